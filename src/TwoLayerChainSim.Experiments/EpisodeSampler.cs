@@ -110,7 +110,7 @@ internal sealed class EpisodeSampler(ResolvedScenario scenario, Legend legend, I
     private static string DescribePoint(PlannedRun[] point)
     {
         var environments = string.Join(" or ", point.Select(run => run.Scenario.Settings.Environment).Distinct());
-        return $"{environments} with {SetupText.DescribeSize([.. point.Select(run => run.Scenario)])}"
+        return $"{environments} with {SizeText.Describe([.. point.Select(run => run.Scenario)])}"
             + (point[0].Scenario.HasDefault("delays") ? "" : ", only the paper's delays");
     }
 

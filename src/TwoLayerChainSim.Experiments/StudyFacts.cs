@@ -12,9 +12,6 @@ namespace TwoLayerChainSim.Experiments;
 /// <summary>The facts about a study that are known before it runs: its configuration, data and limitations.</summary>
 internal static class StudyFacts
 {
-    /// <summary>A BFT committee needs 3f + 1 members to tolerate f Byzantine members.</summary>
-    private const int SmallestTolerantCommittee = 4;
-
     /// <summary>The limitations of the model, each with the runs that it concerns (docs/model/overview.md).</summary>
     private static readonly (Predicate<ScenarioSettings> Concerns, string Text)[] Limitations =
     [
@@ -85,7 +82,7 @@ internal static class StudyFacts
             yield return "Radio transfers use the ergodic rate of the fading channel instead of its gains.";
         }
 
-        if (settings.World.MecNodes < SmallestTolerantCommittee)
+        if (settings.World.MecNodes < PlanSettings.MinSites)
         {
             yield return "A BFT committee of fewer than 4 sites tolerates no compromised site.";
         }

@@ -78,7 +78,7 @@ internal sealed class StudyReport(
         var facts = analysis.AdjustFacts(_facts with
         {
             Title = _facts.Title is "question" or "recommended" && !points.IsEmpty
-                ? $"{experiment.Topic} with {SetupText.DescribeSize([.. points.Select(point => point.Run.Scenario)])}"
+                ? $"{experiment.Topic} with {SizeText.Describe([.. points.Select(point => point.Run.Scenario)])}"
                 : _facts.Title,
             Verdicts = Ledgers.Verdicts,
             Ledgers = Ledgers.Rows,

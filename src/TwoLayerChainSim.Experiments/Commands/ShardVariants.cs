@@ -1,11 +1,10 @@
-using System.Text.RegularExpressions;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>The variants for a list in <c>--shards</c>: one per number, for each design that has shards.</summary>
-internal static partial class ShardVariants
+internal static class ShardVariants
 {
     /// <exception cref="InputException">The scenario's designs cannot take the list.</exception>
     public static void Expand(ScenarioLayers layers, int[] shards)
@@ -51,9 +50,6 @@ internal static partial class ShardVariants
         layers.Set([listed with { Value = Variant.ToValue(variants) }]);
     }
 
-    /// <summary>Returns the name of a variant without its number of shards.</summary>
-    public static string RemoveShards(string name) => ShardSuffix().Replace(name, string.Empty);
-
     private static bool TakesShards(Variant design, ResolvedScenario scenario)
     {
         var layers = ScenarioLayers.CreateEmpty(scenario.Former);
@@ -63,7 +59,7 @@ internal static partial class ShardVariants
 
     private static Variant Shard(Variant design, int count)
     {
-        var name = $"{design.Name} ({count} {(count == 1 ? "shard" : "shards")})";
+        var name = design.NameWithShards(count);
         return name.Length > Variant.MaxNameLength
             ? throw Reject($"the name '{name}' has more than {Variant.MaxNameLength} characters; shorten the variant's")
             : design with
@@ -75,7 +71,4 @@ internal static partial class ShardVariants
     }
 
     private static InputException Reject(string problem) => new($"{Flag.Shards.Option}: {problem}");
-
-    [GeneratedRegex(@" \([0-9]+ shards?\)$")]
-    private static partial Regex ShardSuffix();
 }

@@ -8,7 +8,9 @@ internal static class BuiltInVariants
     public const string HardenedText = "Hardened: each update is checked, and a median replaces the mean.";
 
     public const string TwoLayerRobustId = "two-layer-robust";
+    public const string TwoLayerTunedId = "two-layer-tuned";
 
+    private const string FlChainRobustId = "flchain-robust";
     private const string HardenedId = "two-layer-hardened";
     private const string FormerId = $"{HardenedId}-v1";
 
@@ -36,7 +38,14 @@ internal static class BuiltInVariants
 
     public static ImmutableArray<string> Hardened { get; } = [HardenedId, "flchain-hardened"];
 
-    public static ImmutableArray<string> Robust { get; } = [TwoLayerRobustId, "flchain-robust"];
+    public static ImmutableArray<string> Robust { get; } = [TwoLayerRobustId, FlChainRobustId];
+
+    /// <summary>The id of the robust design in the family of each tuned one.</summary>
+    public static IReadOnlyDictionary<string, string> RobustFormOfTuned { get; } = new Dictionary<string, string>
+    {
+        [TwoLayerTunedId] = TwoLayerRobustId,
+        ["flchain-tuned"] = FlChainRobustId,
+    };
 
     public static bool IsRobust(string id) => Robust.Contains(id);
 

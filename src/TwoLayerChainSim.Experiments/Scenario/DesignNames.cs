@@ -8,6 +8,9 @@ internal static class DesignNames
 {
     public const string Key = "scheme";
 
+    /// <summary>The prefix of a design's id in the rows of the search for its limits.</summary>
+    public const string LimitPrefix = "limit-";
+
     private static readonly Dictionary<string, string> ShortNames = new()
     {
         ["blockfl"] = BlockFlPow.Entry.Name,
@@ -26,6 +29,9 @@ internal static class DesignNames
     public static Variant? FindVariant(string name) => FindScheme(name) is null
         ? BuiltInVariants.All.FirstOrDefault(variant => variant.Id == Variant.CreateId(name, earlier: []))
         : null;
+
+    public static string RemoveLimitPrefix(string id) =>
+        id.StartsWith(LimitPrefix, StringComparison.Ordinal) ? id[LimitPrefix.Length..] : id;
 
     /// <summary>Returns the scheme of a built-in variant, and any other id as it is.</summary>
     public static string GetScheme(string id) =>

@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Schemes.TwoLayer;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
 
@@ -41,6 +42,21 @@ internal sealed class ResolvedScenario
 
     /// <summary>Whether devices really train; else only delays are measured.</summary>
     public bool Trains => Settings.World.Learning.Mode == LearningMode.Real;
+
+    /// <summary>The voters per site of two-layer; null if all devices vote, and in other designs.</summary>
+    public int? FewerVoters
+    {
+        get
+        {
+            if (Settings.Scheme != TwoLayerScheme.Entry.Name
+                || !int.TryParse(this[Flag.Voters.Key].Value.Text, out var voters))
+            {
+                return null;
+            }
+
+            return voters < Settings.World.DevicesPerMec || Settings.World.DeviceFile is not null ? voters : null;
+        }
+    }
 
     /// <summary>
     /// The SHA-256 of the keys that <see cref="ToYaml"/> writes and of their values in SI units, in lower-case

@@ -28,6 +28,10 @@ internal sealed partial record Variant(string Id, string Name, ImmutableArray<Re
     /// <summary>The name as a YAML text.</summary>
     public string QuotedName { get; init; } = Name;
 
+    /// <summary>The name without the suffix of <see cref="NameWithShards"/>.</summary>
+    /// <remarks>config.yaml stores only the name, and its rerun must give the same answer.</remarks>
+    public string Family => ShardSuffix().Replace(Name, string.Empty);
+
     /// <summary>The changes as a YAML mapping.</summary>
     public string Settings => FormatSettings(change => change.Value.Yaml);
 
@@ -44,6 +48,8 @@ internal sealed partial record Variant(string Id, string Name, ImmutableArray<Re
     }
 
     public bool Sets(string key) => Keys.Any(one => one.Key == key);
+
+    public string NameWithShards(int count) => count == 1 ? $"{Name} (1 shard)" : $"{Name} ({count} shards)";
 
     public string FormatSettings(Func<ResolvedValue, string> formatValue)
     {
@@ -71,6 +77,9 @@ internal sealed partial record Variant(string Id, string Name, ImmutableArray<Re
 
         return id;
     }
+
+    [GeneratedRegex(@" \([0-9]+ shards?\)$")]
+    private static partial Regex ShardSuffix();
 
     [GeneratedRegex("[^a-z0-9]+")]
     private static partial Regex NonAlphanumeric();

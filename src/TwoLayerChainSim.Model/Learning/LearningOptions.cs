@@ -1,6 +1,6 @@
 namespace TwoLayerChainSim.Model.Learning;
 
-/// <summary>The source of the training data.</summary>
+/// <summary>The source of the training data, which are images or a table.</summary>
 public enum ImageOrigin
 {
     [Choice("Synthetic handwritten digits, generated from the seed", "[P] no download")]

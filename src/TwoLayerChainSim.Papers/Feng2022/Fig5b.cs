@@ -104,7 +104,7 @@ internal sealed class Fig5b() : FengFigure("fig5b", "Episode delay by devices pe
                 "compare.warm-up=0", // The paper times a task from its first episode.
                 .. changes,
             ]);
-        var runs = ComparisonTranslator.CreateDelayStudy(scenario).PlanRuns();
+        var runs = TimingStudies.CreateDelayStudy(scenario).PlanRuns();
         var table = StudyRunner.Measure(scenario, runs, settings.Threads);
         Figure[] figures = [.. ComparisonFigures.DrawDelayModels(Summary.Compute(table))];
         return (

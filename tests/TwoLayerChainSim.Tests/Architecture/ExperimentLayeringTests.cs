@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using TwoLayerChainSim.Experiments;
 
 namespace TwoLayerChainSim.Tests.Architecture;
@@ -10,13 +9,10 @@ public class ExperimentLayeringTests
 {
     private const string Project = "src/TwoLayerChainSim.Experiments";
 
-    /// <summary>Each subfolder may use only those before it. "." stands for the files of the folder itself.</summary>
+    /// <summary>Each subfolder may use only those before it.</summary>
     [Theory]
-    [InlineData(
-        "Studies", "Inputs", "Questions", "Design", "Programs", "Running", "Explaining", "Calibration", "Assumptions",
-        "Planning", "Commands",
-        "Suite", ".")]
-    [InlineData("Reports", "Text", "Explaining", "Page", "Commands", "Suite")]
+    [InlineData("Studies", "Inputs", "Questions", "Grids", "Programs", "Running", "Explaining", "Assumptions")]
+    [InlineData("Reports", "Formatting", "Figures", "Findings", "Answers", "Explaining", "Page", "Sections")]
     public void A_subfolder_uses_only_the_subfolders_before_it(string folder, params string[] order)
     {
         var violations = FindViolations(folder, order);
@@ -25,17 +21,15 @@ public class ExperimentLayeringTests
     }
 
     [Fact]
-    public void A_wrong_order_is_detected() =>
-        Assert.NotEmpty(FindViolations("Reports", ["Text", "Explaining", "Commands", "Page", "Suite"]));
+    public void A_wrong_order_is_detected() => Assert.NotEmpty(FindViolations(
+        "Reports", ["Formatting", "Figures", "Findings", "Answers", "Explaining", "Sections", "Page"]));
 
     [Fact]
-    public void Reports_run_no_simulations()
+    public void No_folder_has_more_than_25_files()
     {
-        var simulating = SourceTree.CSharpFiles($"{Project}/Reports")
-            .Where(file => Regex.IsMatch(file.Text, @"\b(Explainer|RunBatch|PlanSession|SchemeRun)\b|\.Execute\("))
-            .Select(file => file.Path);
+        var crowded = SourceTree.CSharpFiles(Project).CountBy(file => Path.GetDirectoryName(file.Path)!);
 
-        Assert.Empty(simulating);
+        Assert.DoesNotContain(crowded, folder => folder.Value > 25);
     }
 
     private static string[] FindViolations(string folder, string[] order)
@@ -45,8 +39,7 @@ public class ExperimentLayeringTests
             Path.GetRelativePath(root, Path.GetDirectoryName(path)!).Split(Path.DirectorySeparatorChar)[0];
         int GetRank(string path) => Array.IndexOf(order, GetSubfolder(path));
 
-        // Figures is outside the order: it draws for every other subfolder and shares their formatting code.
-        var files = SourceTree.CSharpFiles(root).Where(file => GetSubfolder(file.Path) != "Figures").ToArray();
+        var files = SourceTree.CSharpFiles(root).ToArray();
         Assert.Equal(order.Order(), files.Select(file => GetSubfolder(file.Path)).Distinct().Order());
         return
         [

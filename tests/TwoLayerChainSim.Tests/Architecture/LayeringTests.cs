@@ -28,10 +28,12 @@ public class LayeringTests
         ["Model.Consensus"] = ["Model.World", "Model.Ledger"],
         ["Model.Incentives"] = ["Model.Ledger", "Model.Learning"],
         ["Model.Schemes"] = ["Model.World", "Model.Ledger", "Model.Learning", "Model.Consensus", "Model.Incentives"],
-        ["Experiments.Scenario"] = [],
-        ["Experiments.Measurements"] = ["Experiments.Scenario"],
-        ["Experiments.Studies"] = ["Experiments.Scenario", "Experiments.Measurements"],
-        ["Experiments.Reports"] = ["Experiments.Scenario", "Experiments.Measurements", "Experiments.Studies"],
+        ["Experiments.Scenario"] = InExperiments(),
+        ["Experiments.Measurements"] = InExperiments("Scenario"),
+        ["Experiments.Studies"] = InExperiments("Scenario", "Measurements"),
+        ["Experiments.Reports"] = InExperiments("Scenario", "Measurements", "Studies"),
+        ["Experiments.Commands"] = InExperiments("Scenario", "Measurements", "Studies", "Reports"),
+        ["Experiments.Compatibility"] = InExperiments("Scenario", "Reports"),
     };
 
     /// <summary>
@@ -133,6 +135,10 @@ public class LayeringTests
     private static int GetSharedLayer(string path) => Array.IndexOf(SharedFolders, Path.GetRelativePath(
         "src/TwoLayerChainSim.Model/Schemes", Path.GetDirectoryName(path)!).Replace(".", "", StringComparison.Ordinal));
 
+    /// <summary>Every layer may ask Compatibility what an older release did.</summary>
+    private static string[] InExperiments(params string[] folders) =>
+        [.. folders.Append("Compatibility").Select(folder => $"Experiments.{folder}")];
+
     /// <summary>Returns a file's layer, such as <c>Model.World</c>; null in the root of its project.</summary>
     private static string? GetLayer(string path) =>
         path.Split('/', '\\') is [_, var project, var folder, _, ..]
@@ -145,6 +151,7 @@ public class LayeringTests
         let own = GetLayer(file.Key)!
         from used in file.Value.Select(path => GetLayer(path)!).Distinct()
         where used != own && !MayUse[own].Contains(used)
+        where used != "Experiments.Commands" // CommandFolderTests checks these uses, and lists the exceptions.
         select $"{file.Key}: {own} must not use {used}",
     ];
 

@@ -23,5 +23,5 @@ public class MeasurementLayerTests
         Assert.Empty(backward);
     }
 
-    private static int FindLayer(string path) => Array.IndexOf(Layers, Path.GetFileName(Path.GetDirectoryName(path)));
+    private static int FindLayer(string path) => Array.IndexOf(Layers, path.Split('/', '\\')[3]);
 }

@@ -25,6 +25,9 @@ public class IdleDesignTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     private static readonly Dictionary<string, (string Command, string Expected, string Praise)> Studies = new()
     {
         ["compare"] = ($"compare {Three} {Timed}", "Busy is the fastest", "Lazy (is the fastest|takes)"),
+        ["baselines"] = (
+            $"compare --replications 2 --designs flchain,local --incentive contract --set {Barrier}",
+            @"No federated design worked\. The accuracy is 0\.\d+ if each site learns alone", "with FLchain, against"),
         ["incentives"] = (
             $"compare {Timed} --designs flchain --incentive deadline,contract --set {Barrier}",
             "Plain deadline is best", "Contract is best"),
@@ -58,5 +61,20 @@ public class IdleDesignTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.False(Regex.IsMatch(reply.Text, praise), $"praised: {reply}");
         Assert.True(Regex.IsMatch(reply.Text, expected), $"not '{expected}': {reply}");
         Assert.Contains("no update", reply.Text);
+    }
+
+    [Theory]
+    [InlineData("flchain", "No federated design worked")]
+    [InlineData("flchain --variant Clean:scheme=central,attackers=0", @"[Ff]ederating [^.]+ 0\.\d+ with Clean")]
+    public void A_design_with_a_backdoor_does_not_stand_for_federating(string designs, string expected)
+    {
+        var reply = CommandReply.Ask(
+            $"compare --designs local,{designs} --sites 8 --devices 16 --non-iid --attackers 25% --as-published "
+                + "--set attacks.label-attack=backdoor --seed 2 --replications 2",
+            scratch.NewFolder());
+
+        Assert.Contains("FLchain learned the attackers' backdoor", reply.Text);
+        Assert.Matches(expected, reply.Text);
+        Assert.DoesNotContain("with FLchain, against", reply.Text);
     }
 }

@@ -10,25 +10,12 @@ namespace TwoLayerChainSim.Experiments;
 /// <param name="clock">The wall clock, for progress and forecasts. No result depends on it.</param>
 internal sealed class PlanExperiment(ResolvedScenario scenario, TimeProvider clock) : Experiment(scenario)
 {
-    /// <summary>
-    /// The number of runs before the time left is forecast. The first runs are slow while code is being compiled, and
-    /// would overstate it.
-    /// </summary>
-    private const int RunsBeforeForecast = 6;
-
-    private const string Continuation = "The plan goes on; Ctrl-C ends it with a report.";
-
-    private static readonly TimeSpan ForecastInterval = TimeSpan.FromSeconds(0.5);
-    private static readonly TimeSpan FirstRowDelay = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan FirstTableDelay = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan TableInterval = TimeSpan.FromSeconds(30);
-
     // The usual and the maximum time that Estimate spends on trial runs.
     private static readonly TimeSpan TrialTime = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan MaxTrialTime = TimeSpan.FromSeconds(5);
 
     private PlanStudy? _study;
-    private PlanState? _state;
+    private PlanResult? _result;
 
     /// <summary>A callback that shows sentences and an optional table while the search runs.</summary>
     public Action<IEnumerable<string>, ResultTable?> Show { get; init; } = (_, _) => { };
@@ -59,10 +46,11 @@ internal sealed class PlanExperiment(ResolvedScenario scenario, TimeProvider clo
         using var trial = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         var study = new PlanStudy(Scenario, new StudyRunner(cancellation: trial.Token) { IsDryRun = true });
         var session = new PlanSession(study, clock);
-        var answer = new PlanAnswer(study, session.Beforehand);
         trial.CancelAfter(MaxTrialTime);
-        var trialTime = study.IsEstimate || study.Points.Any(point => point.Trains) ? TimeSpan.Zero : TrialTime;
-        return ([.. answer.Preamble.Select(Vocabulary.Reword)], answer.Tables.Work(session.Estimate(trialTime)));
+        var trialTime = !study.HasTargets || study.Points.Any(point => point.Trains) ? TimeSpan.Zero : TrialTime;
+        var known = new PlanSetup(study, session.Beforehand).Announce();
+        var work = new PlanTables(study, session.Beforehand.State).Work(session.Estimate(trialTime));
+        return ([.. known.Select(Vocabulary.Reword)], work);
     }
 
     public override Preparation Prepare(StudyRunner runner)
@@ -79,28 +67,20 @@ internal sealed class PlanExperiment(ResolvedScenario scenario, TimeProvider clo
     public override bool Run(StudyRunner runner, Preparation prepared)
     {
         var session = new PlanSession(Study, clock);
-        Show(new PlanAnswer(Study, session.Beforehand).Preamble.Select(Vocabulary.Reword), null);
-        _state = session.Run(CreateProgressCallback(Study, runner.Progress), surveyed =>
-        {
-            if (new PlanAnswer(Study, surveyed).EarlyAdvice is { } advice)
-            {
-                Show([Vocabulary.Reword($"{advice} {Continuation}")], null);
-            }
-            else if (Study is { Survey: SurveyKind.Shards, IsEstimate: false })
-            {
-                Show([], Vocabulary.Reword(new ShardAnswer(Study, surveyed).Rounded));
-            }
-        });
-        return !_state.IsInterrupted;
+        ShowReworded(new PlanSetup(Study, session.Beforehand).Announce(), table: null);
+        var progress = new PlanProgress(Study, runner.Progress, ShowReworded, clock, TimeLimit);
+        progress.Start();
+        _result = session.Run(progress.Update, progress.ShowEarlyResult);
+        return !_result.State.IsInterrupted;
     }
 
     public override StudyAnalysis Analyse(StudyResults results)
     {
-        var answer = new PlanAnswer(Study, _state ?? throw new InvalidOperationException("the search has not run"));
-        var advice = _state.Best ?? _state.Varied;
+        var answer = PlanAnswer.Create(Study, _result ?? throw new InvalidOperationException("the search has not run"));
+        var advice = _result.Chosen;
         if (advice is { Samples.Count: > 0 })
         {
-            RecommendedScenario.Write(results.Folder, Study, _state, advice);
+            RecommendedScenario.Write(results.Folder, Study, _result.State, advice);
         }
 
         return new StudyAnalysis((table, _) => answer.BuildContent(table))
@@ -119,53 +99,6 @@ internal sealed class PlanExperiment(ResolvedScenario scenario, TimeProvider clo
         };
     }
 
-    /// <summary>Creates the callback that shows the time left, the likely answer and the candidates.</summary>
-    private Action<Func<PlanState>, Func<double>> CreateProgressCallback(
-        PlanStudy study, IProgress<ExperimentProgress> progress)
-    {
-        var start = clock.GetTimestamp();
-        var nextForecast = ForecastInterval;
-        var nextTable = FirstTableDelay;
-        string? shownAnswer = null;
-        var surveysShards = study.Survey == SurveyKind.Shards;
-        var shownRows = new HashSet<RunKey>();
-        progress.Report(new ExperimentProgress(Done: 0, Total: 1, "first runs")); // There is no forecast yet.
-        return (getState, getSecondsLeft) =>
-        {
-            var elapsed = clock.GetElapsedTime(start);
-            if (surveysShards && elapsed >= FirstRowDelay && shownRows.Count < study.Points.Length)
-            {
-                var rows = new ShardAnswer(study, getState()).DescribeNewRows(shownRows);
-                Array.ForEach(rows, row => Show([Vocabulary.Reword(row)], null));
-            }
-
-            if (elapsed < nextForecast)
-            {
-                return;
-            }
-
-            nextForecast = elapsed + ForecastInterval;
-            var state = getState();
-            var answer = new PlanAnswer(study, state);
-            var isSurveying = (study.Survey != SurveyKind.None || study.SeeksCapacity)
-                && state.Candidates.All(candidate => candidate.Trial is null);
-            var limitSeconds = TimeLimit > elapsed ? TimeLimit.TotalSeconds : double.MaxValue;
-            var totalSeconds = Math.Min(elapsed.TotalSeconds + getSecondsLeft(), limitSeconds);
-
-            // Reporting zero seconds done suppresses the forecast.
-            var doneSeconds = state.Runs < RunsBeforeForecast || study.SeeksCapacity ? 0 : elapsed.TotalSeconds;
-            progress.Report(new ExperimentProgress(doneSeconds, totalSeconds, answer.SoFar));
-            if (!study.IsQuick && answer.LikelyAnswer is { } likely && likely != shownAnswer)
-            {
-                shownAnswer = likely;
-                Show([Vocabulary.Reword($"{likely} {Continuation}")], null);
-            }
-
-            if (elapsed >= nextTable && !isSurveying)
-            {
-                nextTable = elapsed + TableInterval;
-                Show([], Vocabulary.Reword(answer.Tables.Rounded) with { Title = $"After {answer.SoFar}" });
-            }
-        };
-    }
+    private void ShowReworded(IEnumerable<string> sentences, ResultTable? table) =>
+        Show(sentences.Select(Vocabulary.Reword), table is null ? null : Vocabulary.Reword(table));
 }

@@ -49,7 +49,7 @@ internal sealed class PlanSession
         var surveys = study.Survey != SurveyKind.None;
         if (surveys && _searched > 0 && study.Scenario.Settings.World.Attacks.MaliciousMecNodes == 0)
         {
-            _tried = [.. _tried, .. indexes.Where(i => _candidates[i].Reason == PlanCandidate.TooRisky)];
+            _tried = [.. _tried, .. indexes.Where(i => _candidates[i].Reason == PlanReason.TooRisky)];
         }
 
         _positions = _tried.Index().ToDictionary(tried => _candidates[tried.Item].Key.Point, tried => tried.Index);
@@ -67,8 +67,8 @@ internal sealed class PlanSession
         int CountFirstRuns(int k) => k < _searched ? SurveyDecision.CountFirstRuns(study, _candidates[_tried[k]]) : 1;
     }
 
-    /// <summary>The state before any run.</summary>
-    public PlanState Beforehand => new(_candidates, Runs: 0);
+    /// <summary>The result before any run.</summary>
+    public PlanResult Beforehand => PlanResult.Create(_study, new PlanState(_candidates, Runs: 0));
 
     /// <summary>Predicts the work on each candidate, from the scores of a few runs that are not kept.</summary>
     /// <param name="limit">The limit on the estimated time of those runs.</param>
@@ -100,7 +100,7 @@ internal sealed class PlanSession
         }
 
         // A survey also times the public network, and often has a close call.
-        var added = !_study.IsEstimate || _study.Survey == SurveyKind.Layouts ? 0
+        var added = _study.HasTargets || _study.Survey == SurveyKind.Layouts ? 0
             : PlanVariation.OfPublicNetwork(_study.Scenario).Count()
                 + (_study.IsQuick || _searched == 1 ? 0 : SurveyDecision.AddedRuns);
         var runCounts = _forecast.Runs(ExpectVariationRuns).Select((runs, k) => k < _searched ? runs + added : runs);
@@ -112,8 +112,8 @@ internal sealed class PlanSession
 
     /// <summary>Finds the answer, or the best one so far when it is cancelled or out of runs.</summary>
     /// <param name="onRun">Called after each run with functions that compute the state and the seconds left.</param>
-    /// <param name="onSurvey">Called when a survey or the search for the capacity has its first result.</param>
-    public PlanState Run(Action<Func<PlanState>, Func<double>> onRun, Action<PlanState>? onSurvey = null)
+    /// <param name="onEarlyResult">Called when a survey or the search for the capacity has its first result.</param>
+    public PlanResult Run(Action<Func<PlanState>, Func<double>> onRun, Action<PlanResult>? onEarlyResult = null)
     {
         if (_tried.Length == 0)
         {
@@ -133,20 +133,20 @@ internal sealed class PlanSession
         runs.Sampled += (_, _) => ReportProgress();
         var variations = new VariationRuns(_study, _budget, ReportProgress);
         var analysis = new OperatorAnalysis(_study, variations);
-        if (_study.SeeksCapacity && analysis.FindCapacity(Beforehand, onSurvey) is { } sized)
+        if (_study.SeeksCapacity && analysis.FindCapacity(Beforehand.State, onEarlyResult) is { } capacity)
         {
-            return Conclude(sized, variations);
+            return Conclude(capacity, variations);
         }
 
         if (_study.Survey != SurveyKind.None)
         {
-            var surveyed = Survey(runs, variations, () => Snapshot(runs, search), onSurvey);
-            if (_study.IsEstimate)
+            var surveyed = Survey(runs, variations, () => Snapshot(runs, search), ReportEarlyResult);
+            if (!_study.HasTargets)
             {
-                return Conclude(analysis.AddTo(Recommend(surveyed)), variations);
+                return Conclude(analysis.Analyse(Recommend(surveyed)), variations);
             }
 
-            onSurvey?.Invoke(surveyed);
+            ReportEarlyResult(surveyed);
         }
 
         if (_study.IsQuick)
@@ -156,7 +156,7 @@ internal sealed class PlanSession
         }
         else
         {
-            if (OperatorQuestion.IsAsked(_study.Scenario))
+            if (_study.IsOperatorQuestion)
             {
                 // The cheapest candidate gets these runs in any case. Making them first shows a likely answer sooner.
                 runs.Ensure(
@@ -169,7 +169,7 @@ internal sealed class PlanSession
             EnsureRuns(candidates: _searched, minimum: search.RestsOnMargin ? 1 : PlanForecast.RunsToShow);
         }
 
-        return Conclude(analysis.AddTo(Snapshot(runs, search)), variations);
+        return Conclude(analysis.Analyse(Snapshot(runs, search)), variations);
 
         void EnsureRuns(int candidates, int minimum)
         {
@@ -180,24 +180,32 @@ internal sealed class PlanSession
         }
 
         void ReportProgress() => onRun(() => Snapshot(runs, search), () => EstimateSecondsLeft(runs));
+
+        void ReportEarlyResult(PlanState state) => onEarlyResult?.Invoke(PlanResult.Create(_study, state));
     }
 
     private bool MayUseMargin(int k) => DeadlineMargin.AppliesTo(_study, _candidates[_tried[k]]);
 
-    private PlanState Conclude(PlanState state, VariationRuns variations)
+    private PlanResult Conclude(PlanResult result, VariationRuns variations)
     {
-        state = state with { Bottleneck = Bottleneck.Find(_study, state, variations) };
-        return state with { Runs = _budget.Used, IsInterrupted = _budget.IsCancelled, IsOutOfRuns = _budget.Left == 0 };
+        var bottleneck = Bottleneck.Find(_study, result, variations);
+        var state = result.State with
+        {
+            Runs = _budget.Used,
+            IsInterrupted = _budget.IsCancelled,
+            IsOutOfRuns = _budget.Left == 0,
+        };
+        return result with { State = state, Bottleneck = bottleneck };
     }
 
     /// <summary>Runs the rows that decide the advice, and then gives every other row a value.</summary>
     private PlanState Survey(
-        PlanRuns runs, VariationRuns variations, Func<PlanState> getState, Action<PlanState>? onAdvice)
+        PlanRuns runs, VariationRuns variations, Func<PlanState> getState, Action<PlanState> onAdvice)
     {
-        if (_study.IsEstimate)
+        if (!_study.HasTargets)
         {
             RunWhileOpen(survey => survey.ListOpenRows());
-            onAdvice?.Invoke(Recommend(getState()));
+            onAdvice(Recommend(getState()));
         }
         else
         {
@@ -214,7 +222,7 @@ internal sealed class PlanSession
         }
 
         // Fewer shards are not always slower, so one of the other rows can reopen the advice.
-        RunWhileOpen(survey => _study.IsEstimate ? [.. survey.ListOpenRows(), .. survey.ListQuotedRows()] : []);
+        RunWhileOpen(survey => _study.HasTargets ? [] : [.. survey.ListOpenRows(), .. survey.ListQuotedRows()]);
         return getState();
 
         void RunWhileOpen(Func<SurveyDecision, IEnumerable<(PlanCandidate Row, int Runs)>> listOpen)
@@ -244,7 +252,7 @@ internal sealed class PlanSession
         }
     }
 
-    /// <summary>Gives the safe candidates of an estimate their verdicts, once the advice is known.</summary>
+    /// <summary>Judges the safe candidates of a survey without targets, once the advice is known.</summary>
     private PlanState Recommend(PlanState state) =>
         state with { Candidates = [.. state.Candidates.Select(new SurveyDecision(_study, state.Candidates).Judge)] };
 
@@ -289,7 +297,7 @@ internal sealed class PlanSession
                 Samples = samples,
                 Trial = search.Trials.ElementAtOrDefault(k),
                 HasFailed = runs.HasFailed(k),
-                LooksGood = samples.Count > 0 && !_study.IsEstimate
+                LooksGood = samples.Count > 0 && _study.HasTargets
                     && _study.Targets.All(target => samples.Average(target.Score) >= target.Least),
             };
 

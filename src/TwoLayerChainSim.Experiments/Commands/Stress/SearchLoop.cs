@@ -14,11 +14,17 @@ internal static class SearchLoop
         Func<double, SearchRound> planRound)
     {
         var doneWork = 0.0;
-        while (planRound(doneWork) is var round
-            && round.Runs.Where(run => !runner.Folder.Holds(run.Key)).ToArray() is [_, ..] runs)
+        while (true)
         {
-            runner.Run(scenario, runs, isStored, new RoundProgress(runner.Progress, doneWork, round.LaterWork));
-            doneWork += runs.DistinctBy(run => run.Key).Sum(run => run.Work);
+            var round = planRound(doneWork);
+            var missing = round.Runs.Where(run => !runner.Folder.Holds(run.Key)).ToArray();
+            if (missing.Length == 0)
+            {
+                return;
+            }
+
+            runner.Run(scenario, missing, isStored, new RoundProgress(runner.Progress, doneWork, round.LaterWork));
+            doneWork += missing.DistinctBy(run => run.Key).Sum(run => run.Work);
         }
     }
 

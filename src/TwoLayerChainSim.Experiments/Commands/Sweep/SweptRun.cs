@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
@@ -16,4 +17,10 @@ internal sealed record SweptRun(RunKey Key, double X, double? Value, DesignStatu
            group (run.Key.Replication, run.Value!.Value) by (run.Key.Point, Name: getName(run), run.Status) into point
            select new DesignResult(point.Key.Name, point.ToDictionary(), point.Key.Status),
     ];
+
+    /// <summary>Collects a metric from the rows of one point; null if no replication has a value.</summary>
+    public static DesignResult? CollectPoint(IEnumerable<MetricRow> rows, Metric metric) =>
+        MetricRanking.Collect(rows, metric) is [var result]
+            ? result with { Status = Swept.Judge(rows.First(), metric) }
+            : null;
 }

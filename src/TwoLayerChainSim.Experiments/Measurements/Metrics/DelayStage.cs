@@ -17,6 +17,8 @@ internal sealed record DelayStage(Metric<EpisodeReport> Metric, string Label)
             .SelectMany(stage => stage == Upload ? [stage, ToVoters] : new[] { stage }),
     ];
 
+    public static DelayStage Training { get; } = All.First(stage => stage.Metric.Name == "delay_train");
+
     /// <summary>The stages of consensus. Where sites vote, the exchange of updates is the copying to voters.</summary>
     public static ImmutableArray<DelayStage> OfConsensus { get; } = All.RemoveAll(stage => stage != ToVoters
         && stage.Metric.Name is not ("delay_lmuc" or "delay_cross_chain" or "delay_gmuc" or "delay_restart"));

@@ -94,6 +94,10 @@ internal sealed class Ranking
         }
     }
 
+    /// <summary>Orders results by their means alone, for a statement that recommends none of them.</summary>
+    public static Ranking OfMeans(IEnumerable<DesignResult> results, RankingScale scale, int comparisons) =>
+        new(results.Select(result => result with { Status = DesignStatus.Worked }), scale, comparisons);
+
     public DesignResult Find(string id) => Designs.First(design => design.Id == id);
 
     public DesignResult FindBestOther(string id) => Designs.First(design => design.Id != id);

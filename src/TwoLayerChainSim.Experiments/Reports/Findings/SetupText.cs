@@ -3,8 +3,6 @@ using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Environments;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Experiments.Studies;
-using TwoLayerChainSim.Experiments.Studies.Planning;
-using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.Schemes;
@@ -18,85 +16,120 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <remarks>A number that varies between runs is given as a range.</remarks>
 internal static class SetupText
 {
-    private const string AllVote = "all devices vote";
+    private const string NoAttackers = "no attackers";
 
     /// <summary>Describes the deployment of at least one point, in the same words for every command.</summary>
     /// <param name="table">The answer's table, whose title may already have the size.</param>
     public static StudyFinding Describe(
         ImmutableArray<ObservedPoint> points, string opening = "Simulated", ResultTable? table = null)
     {
-        ResolvedScenario[] scenarios = [.. points.Select(point => point.Run.Scenario)];
-        var environments = Join(points.Select(point => point.Settings.Environment).Distinct());
-        var splits = string.Join(" or ", points.Select(DescribeData).Distinct());
-        var backbones = scenarios.DistinctBy(one =>
-            (one[Flag.Network.Key].Value.Text, one[Flag.Backhaul.Key].Value.Number, one["backbone.port"].Value.Text));
-
-        // The stated delays are modelled as immense rates and speeds, which are no facts about the deployment.
-        var areStated = points.All(point => point.Settings.Delays == CountedDelays.Stated);
-        var links =
-            areStated ? "only the delays that Feng et al. state" : FindCommon(backbones.Select(LinkText.Describe));
-        var (size, voters) = (DescribeSize(scenarios), DescribeVoters(points));
-        var distances = SiteDistances.DescribeDelays(scenarios);
-        var isSizeShown = table?.Title.Contains(size, StringComparison.Ordinal) == true;
-
-        // Without a file, the rate of the links is the user's or that of the named environment.
-        var areLinksKnown = !areStated && points.All(point => point.Settings.World.BackboneFile is null);
-        return new(StudyAnswer.SetupId, Importance.Setup, Compose(isBrief: false)) { Brief = Compose(isBrief: true) };
-
-        string Compose(bool isBrief)
+        Clause[] clauses = [.. ListClauses(points, table)];
+        string Compose(Func<Clause, string?> getText) =>
+            $"{opening}: {string.Join("; ", clauses.Select(getText).OfType<string>())}.";
+        return new(StudyAnswer.SetupId, Importance.Setup, Compose(clause => clause.Text))
         {
-            string?[] clauses =
-            [
-                points[0].Run.Trains ? $"training on {splits}" : "timing only",
-                isBrief && isSizeShown ? environments : $"{environments} with {size}",
-                isBrief && voters == AllVote ? null : voters,
-                DescribeMovement(points),
-                FindCommon(points.Select(point => DescribeModel(point.Settings))),
-                points.Max(point => point.Settings.World.Load.TaskEpisodes) is > 0 and var length
-                    ? $"a new task after {Count([length], "episode")}"
-                    : null,
-                DescribeMasking(points.RemoveAll(point => point.Settings.IsBaseline)),
-                isBrief && areLinksKnown ? null : links,
-                DescribeServices(points.Select(point => point.Settings)),
-                distances,
-                .. DescribeAttackers(points).DefaultIfEmpty(isBrief ? null : "no attackers"),
-            ];
-            return $"{opening}: {string.Join("; ", clauses.OfType<string>())}.";
-        }
+            Brief = Compose(clause => clause.Brief),
+        };
     }
 
     /// <summary>Names only the size and the attackers, for a study beside the main one.</summary>
-    public static string DescribeBriefly(ImmutableArray<ObservedPoint> points, string opening) => points.IsEmpty ? ""
-        : $"{opening}: {DescribeSize([.. points.Select(point => point.Run.Scenario)])}, "
-            + $"{string.Join(", ", DescribeAttackers(points).DefaultIfEmpty("no attackers"))}.";
-
-    /// <summary>Returns null for a property that the study varies.</summary>
-    private static string? FindCommon(IEnumerable<string> texts) =>
-        texts.Distinct().Take(2).ToArray() is [var only] ? only : null;
-
-    private static string? DescribeVoters(ImmutableArray<ObservedPoint> points)
+    public static string DescribeBriefly(ImmutableArray<ObservedPoint> points, string opening)
     {
-        string[] voters =
+        if (points.IsEmpty)
+        {
+            return string.Empty;
+        }
+
+        var size = SizeText.Describe([.. points.Select(point => point.Run.Scenario)]);
+        return $"{opening}: {size}, {string.Join(", ", AttackerClauses.List(points).DefaultIfEmpty(NoAttackers))}.";
+    }
+
+    private static IEnumerable<Clause> ListClauses(ImmutableArray<ObservedPoint> points, ResultTable? table)
+    {
+        ResolvedScenario[] scenarios = [.. points.Select(point => point.Run.Scenario)];
+        var attackers = AttackerClauses.List(points).Select(text => new Clause(text));
+        return
         [
-            .. points.Where(point => point.Settings.Scheme == TwoLayerScheme.Entry.Name)
-                .Select(point => PlanVariation.FindFewerVoters(point.Run.Scenario) is { } few ? $"{few}" : "all")
-                .Distinct(),
+            new(DescribeTraining(points)),
+            DescribeEnvironment(scenarios, table),
+            DescribeVoters(points),
+            new(DescribeMovement(points)),
+            new(FindCommon(points.Select(point => DescribeModel(point.Settings)))),
+            new(DescribeTaskLength(points)),
+            new(DescribeMasking(points.RemoveAll(point => point.Settings.IsBaseline))),
+            DescribeLinks(scenarios),
+            new(DescribeServices(points.Select(point => point.Settings))),
+            new(SiteDistances.DescribeDelays(scenarios)),
+            .. attackers.DefaultIfEmpty(new Clause(NoAttackers) { Brief = null }),
         ];
+    }
+
+    private static string DescribeTraining(ImmutableArray<ObservedPoint> points)
+    {
+        if (!points[0].Run.Trains)
+        {
+            return "timing only";
+        }
+
+        return $"training on {string.Join(" or ", points.Select(DescribeData).Distinct())}";
+    }
+
+    private static Clause DescribeEnvironment(ResolvedScenario[] scenarios, ResultTable? table)
+    {
+        var environments = Join(scenarios.Select(scenario => scenario.Settings.Environment).Distinct());
+        var size = SizeText.Describe(scenarios);
+        var clause = new Clause($"{environments} with {size}");
+        var isSizeShown = table?.Title.Contains(size, StringComparison.Ordinal) == true;
+        return isSizeShown ? clause with { Brief = environments } : clause;
+    }
+
+    private static Clause DescribeLinks(ResolvedScenario[] scenarios)
+    {
+        // The stated delays are modelled as immense rates and speeds, which are no facts about the deployment.
+        if (scenarios.All(scenario => scenario.Settings.Delays == CountedDelays.Stated))
+        {
+            return new("only the delays that Feng et al. state");
+        }
+
+        var backbones = scenarios.DistinctBy(one =>
+            (one[Flag.Network.Key].Value.Text, one[Flag.Backhaul.Key].Value.Number, one["backbone.port"].Value.Text));
+        var clause = new Clause(FindCommon(backbones.Select(LinkText.Describe)));
+
+        // Without a file, the rate of the links is the user's or that of the named environment.
+        var hasFile = scenarios.Any(scenario => scenario.Settings.World.BackboneFile is not null);
+        return hasFile ? clause : clause with { Brief = null };
+    }
+
+    private static Clause DescribeVoters(ImmutableArray<ObservedPoint> points)
+    {
+        var twoLayer = points.Where(point => point.Settings.Scheme == TwoLayerScheme.Entry.Name);
+        int?[] voters = [.. twoLayer.Select(point => point.Run.Scenario.FewerVoters).Distinct()];
         return voters switch
         {
-            [] => null,
-            ["all"] => AllVote,
-            ["1"] => "1 voter per site",
-            _ => $"{Join(voters, "or")} voters per site",
+            [] => new(Text: null),
+            [null] => new("all devices vote") { Brief = null },
+            [1] => new("1 voter per site"),
+            _ => new($"{Join(voters.Select(count => count is null ? "all" : $"{count}"), "or")} voters per site"),
         };
+    }
+
+    private static string? DescribeTaskLength(ImmutableArray<ObservedPoint> points)
+    {
+        var episodes = points.Max(point => point.Settings.World.Load.TaskEpisodes);
+        return episodes > 0 ? $"a new task after {Count([episodes], "episode")}" : null;
     }
 
     private static string? DescribeMasking(ImmutableArray<ObservedPoint> points)
     {
-        var sizes = points.Select(point => point.Settings.World.Privacy.Group).Distinct().Order().ToArray();
-        return sizes is [] or [0] ? null
-            : (sizes[0] == 0 ? "with and without " : "")
-                + $"secure aggregation in groups of {Join(sizes.Except([0]).Select(size => $"{size}"), "or")}";
+        var groups = points.Select(point => point.Settings.World.Privacy.Group).Distinct().Order().ToArray();
+        var sizes = groups.Where(size => size > 0).Select(size => $"{size}").ToArray();
+        if (sizes.Length == 0)
+        {
+            return null;
+        }
+
+        var clause = $"secure aggregation in groups of {Join(sizes, "or")}";
+        return groups.Contains(0) ? $"with and without {clause}" : clause;
     }
 
     /// <summary>Says how the devices move; null if they stand still.</summary>
@@ -104,28 +137,36 @@ internal static class SetupText
     private static string? DescribeMovement(ImmutableArray<ObservedPoint> points)
     {
         var moving = points.RemoveAll(point => !point.Settings.World.Movement.Moves);
+        if (moving.IsEmpty)
+        {
+            return null;
+        }
+
         var ways = moving.GroupBy(
             point => point.Settings.World.Movement.Model == MovementModel.Trace,
             (isTraced, group) => isTraced ? "along a trace" : $"at {DescribeSpeeds([.. group])}");
         var verb = moving.Length < points.Length ? "stand or move" : "move";
-        return moving.IsEmpty ? null : $"devices {verb} {string.Join(" or ", ways)}, and handovers take no time";
+        return $"devices {verb} {string.Join(" or ", ways)}, and handovers take no time";
     }
 
     /// <summary>Returns the range of the mean speeds, in the units in which the user wrote them.</summary>
     private static string DescribeSpeeds(ObservedPoint[] points)
     {
         var lists = points.Select(point => point.Settings.World.DeviceList).OfType<DeviceList>();
+        if (lists.Any(list => list.Devices.Any(device => device.MetresPerSecond is not null)))
+        {
+            return "their listed speeds";
+        }
+
         var speeds = points.OrderBy(point => point.Settings.World.Movement.SpeedMetresPerSecond)
             .Select(point => point.Run.Scenario["movement.speed"].Value.Yaml).ToArray();
-        return lists.Any(list => list.Devices.Any(device => device.MetresPerSecond is not null)) ? "their listed speeds"
-            : speeds[0] == speeds[^1] ? speeds[0]
-            : $"{speeds[0]} to {speeds[^1]}";
+        return speeds[0] == speeds[^1] ? speeds[0] : $"{speeds[0]} to {speeds[^1]}";
     }
 
     /// <summary>Names the services in a measured environment that an ordinary app lacks; null for none.</summary>
     private static string? DescribeServices(IEnumerable<ScenarioSettings> points)
     {
-        var mobile = points.Where(one => one.Environment != ComparisonTerms.PaperEnvironment && !one.World.IsWired);
+        var mobile = points.Where(one => one.Environment != EnvironmentCatalog.Feng2022.Name && !one.World.IsWired);
         var hasMulticast = mobile.Any(one => one.World.Radio.Downlink == DownlinkMode.Multicast);
         var hasD2d = mobile.Any(one => one.World.D2d.Enabled && SchemeCatalog.Find(one.Scheme).Reads("d2d.enabled"));
         return (hasMulticast, hasD2d) switch
@@ -157,55 +198,24 @@ internal static class SetupText
             clauses.Add("non-IID data (off with compare.partition=iid)");
         }
 
-        if (ListSetBy("compare.edge", "environment") is [var moved, ..])
+        if (ListSetBy("compare.edge", "environment").FirstOrDefault() is { } moved)
         {
             clauses.Add($"{moved.Settings.Environment} (off with compare.edge=feng2022)");
         }
 
-        var samples = ListSetBy(SampleShares.Origin, SampleShares.Key) is [var divided, ..]
-            ? $" The data suffice for only {divided.Settings.World.Learning.SamplesPerDevice} samples per device."
-            : string.Empty;
-        return ((clauses.Count == 0 ? "" : $"Added: {string.Join("; ", clauses)}.") + samples).Trim();
-    }
-
-    /// <summary>Returns the nodes, devices and tasks that take part, such as "3 sites × 10 devices".</summary>
-    public static string DescribeSize(params ResolvedScenario[] scenarios)
-    {
-        var worlds = scenarios.Select(scenario => scenario.Settings.World).ToArray();
-        var nodes = Count(worlds.Select(world => world.MecNodes), "site");
-        var devices = Count(worlds.Select(world => world.DevicesPerMec), "device");
-        var tasks = Count(worlds.Select(world => world.Tasks), "task");
-        var inShards = worlds.Any(world => world is { Shards: > 1, Gmuc.Chains: ChainMembers.Area })
-            ? $" in {Count(worlds.Select(world => world.Shards), "shard")}"
-            : string.Empty;
-        var inTasks = worlds.Any(world => world.Tasks > 1) ? $" in {tasks}" : inShards;
-        if (worlds.Any(world => world.TableDevices?.Distinct().Count() > 1))
+        List<string> sentences = [];
+        if (clauses.Count > 0)
         {
-            return $"{nodes} and {Count(worlds.Select(world => world.DeviceCount), "device")}{inTasks}";
+            sentences.Add($"Added: {string.Join("; ", clauses)}.");
         }
 
-        if (worlds.Any(world => world.DeviceList is not null))
+        if (ListSetBy(SampleShares.Origin, SampleShares.Key).FirstOrDefault() is { } divided)
         {
-            var total = Count(worlds.Select(world => world.DeviceCount), "device");
-            var cellSizes = scenarios.SelectMany(scenario =>
-                DeviceFile.CountDevicesByCell(scenario).DefaultIfEmpty(scenario.Settings.World.DevicesPerMec));
-            var range = FormatRange(cellSizes.Select(size => (double)size));
-
-            // If each replication draws other sites, the cell sizes vary. They were counted in replication 0 only.
-            var scope = worlds.Any(DeviceFile.VariesByReplication) ? " in replication 0" : string.Empty;
-            return $"{nodes} and {total} ({range} per site{scope}){inTasks}";
+            var samples = divided.Settings.World.Learning.SamplesPerDevice;
+            sentences.Add($"The data suffice for only {samples} samples per device.");
         }
 
-        if (worlds.Any(world => world.Load.Tasks > 1 || (world.Load.Tasks == 1 && world.CellsPerTask < world.MecNodes)))
-        {
-            var sites = Count(worlds.Select(world => world.CellsPerTask), "site");
-            return $"{nodes}{inShards} and {tasks} of {sites} × {devices}";
-        }
-
-        var cells = worlds.Select(world => (double)world.Tasks * world.CellsPerTask);
-        return worlds.All(world => world.Tasks * world.CellsPerTask == world.MecNodes)
-            ? $"{nodes} × {devices}{inTasks}"
-            : $"{FormatRange(cells)} of {nodes} × {devices}{inTasks}";
+        return string.Join(' ', sentences);
     }
 
     /// <summary>Says what the built-in variants that ran stand for.</summary>
@@ -213,8 +223,8 @@ internal static class SetupText
         .DistinctBy(point => point.Label)
         .Select(point => DesignNames.Identify(point.Run.Scenario) switch
         {
-            "two-layer-tuned" or "flchain-tuned" =>
-                BuiltInVariants.DescribeTuned(HasThreeVoters(points, "two-layer-tuned")),
+            var id when BuiltInVariants.RobustFormOfTuned.ContainsKey(id) =>
+                BuiltInVariants.DescribeTuned(HasThreeVoters(points, BuiltInVariants.TwoLayerTunedId)),
             var id when BuiltInVariants.IsRobust(id) =>
                 BuiltInVariants.DescribeRobust(HasThreeVoters(points, BuiltInVariants.TwoLayerRobustId)),
             _ => string.Concat(point.Settings.Compare.Variants.Where(variant => variant.Name == point.Label)
@@ -229,23 +239,39 @@ internal static class SetupText
     /// <summary>Names the model for which the times are, and its training time on the slowest processor.</summary>
     private static string DescribeModel(ScenarioSettings settings)
     {
-        var (world, model) = (settings.World, settings.World.Learning.SizeOfModel());
-        var isOfEnvironment = EnvironmentCatalog.Find(settings.Environment).Find("learning.operations")?.Value
-            == $"{model.OperationCount}";
-        var isDense = world.Learning is { Operations: 0 } and ({ Parameters: > 0 } or { ProgramModel: null })
-            && model.OperationCount <= model.ParameterCount;
-        var kind = isOfEnvironment ? "convolutional " : isDense ? "dense " : "";
+        var world = settings.World;
+        var kind = DescribeModelKind(settings);
         if (world.Load.HasUnequalTasks)
         {
             var sizes = world.Load.GroupTasksBySize().Select(tasks => ScenarioWork.FormatModelSize(tasks.Key));
             return $"{kind}models of {Join(sizes)} (a time without a size is the largest's)";
         }
 
+        var size = ScenarioWork.FormatModelSize(world.Learning.SizeOfModel().ParameterCount);
+        var model = $"times for a {kind}model of {size}";
         var seconds = ScenarioWork.TrainingCycles(world) / ProcessorSpeeds.GetSlowestHz(world);
-        return $"times for a {kind}model of {ScenarioWork.FormatModelSize(model.ParameterCount)}"
-            + (settings.HasUnequalData || seconds == 0 || settings.Delays == CountedDelays.Stated
-                ? ""
-                : $", trained in up to {EstimateText.WithUnit(seconds, "s", digits: 2)}");
+        if (settings.HasUnequalData || seconds == 0 || settings.Delays == CountedDelays.Stated)
+        {
+            return model;
+        }
+
+        return $"{model}, trained in up to {EstimateText.WithUnit(seconds, "s", digits: 2)}";
+    }
+
+    /// <summary>Returns the adjective before "model", with a trailing space; empty if the kind is unknown.</summary>
+    private static string DescribeModelKind(ScenarioSettings settings)
+    {
+        var learning = settings.World.Learning;
+        var model = learning.SizeOfModel();
+        var ofEnvironment = EnvironmentCatalog.Find(settings.Environment).Find("learning.operations");
+        if (ofEnvironment?.Value == $"{model.OperationCount}")
+        {
+            return "convolutional ";
+        }
+
+        var isOfProgram = learning.Parameters == 0 && learning.ProgramModel is not null;
+        var isDense = learning.Operations == 0 && !isOfProgram && model.OperationCount <= model.ParameterCount;
+        return isDense ? "dense " : string.Empty;
     }
 
     /// <summary>Returns false for a scheme that has a check of its own.</summary>
@@ -264,11 +290,16 @@ internal static class SetupText
         }
 
         var learning = point.Settings.World.Learning;
-        var isAssumed = point.Settings.Compare.HasDesigns && learning.Data == ImageOrigin.Generated;
-        var data = isAssumed ? "generated digits"
-            : learning is { Data: ImageOrigin.Idx, DataDirectory: { } path }
-                ? $"data from {DataSource.ChooseName(point.Run.Scenario, path)}"
-            : "data";
+        var data = "data";
+        if (learning.Data == ImageOrigin.Generated && point.Settings.Compare.HasDesigns)
+        {
+            data = "generated digits";
+        }
+        else if (learning is { Data: ImageOrigin.Idx, DataDirectory: { } path })
+        {
+            data = $"data from {DataSource.ChooseName(point.Run.Scenario, path)}";
+        }
+
         if (learning.Table is { DeviceCount: > 0 } or { Sites.IsEmpty: false })
         {
             return data;
@@ -277,43 +308,10 @@ internal static class SetupText
         return learning.Partition == PartitionKind.Iid ? $"IID {data}" : $"non-IID {data}";
     }
 
-    /// <summary>Returns a clause each for malicious devices, malfunctioning MEC nodes and malicious ones.</summary>
-    private static IEnumerable<string> DescribeAttackers(ImmutableArray<ObservedPoint> points)
+    /// <summary>One fact of the setup. Its text is null if it does not apply, or if the study varies it.</summary>
+    private sealed record Clause(string? Text)
     {
-        // A reference scheme that is never attacked would extend every range to zero.
-        points = points.RemoveAll(point => point.Scheme.IgnoresAttacks);
-        if (points.Any(point => point.HasAttackingDevices))
-        {
-            string[] scopes = [.. points.Select(point => point.KnownScope).OfType<string>().Distinct()];
-            var knowledge = scopes.Length > 0 ? $" that know {string.Join(" or ", scopes)}" : string.Empty;
-            var percent = FormatRange(points.SelectMany(point => point.MaliciousPercentages));
-            var names = points.Where(point => point.HasUpdateAttack).Select(point => AttackText.Name(point.Attacks));
-            var attack = scopes.Length == 0 && FindCommon(names) is { } name ? $" ({name})" : string.Empty;
-            var starts = points.Select(point => point.Attacks.FirstEpisode);
-            var start = starts.Max() > 1 ? $" from episode {string.Join(" or ", starts.Distinct())}" : string.Empty;
-            yield return $"{percent} % malicious devices{knowledge}{attack}{start}";
-        }
-
-        if (points.Any(point => point.MalfunctioningNodes > 0))
-        {
-            yield return Count(points.Select(point => point.MalfunctioningNodes), "malfunctioning site");
-        }
-
-        // Nodes that corrupt are already counted among the malfunctioning ones.
-        var attacks = points.Select(point => point.Attacks).ToArray();
-        if (attacks.Any(attack => attack is { MaliciousMecNodes: > 0, MecAttack: not MecAttack.Corrupt }))
-        {
-            var kinds = attacks.Where(attack => attack.MaliciousMecNodes > 0).Select(attack => attack.MecAttack);
-            yield return $"{Count(attacks.Select(attack => attack.MaliciousMecNodes), "compromised site")} "
-                + $"({string.Join(" or ", kinds.Distinct().Select(DescribeAttack))})";
-        }
+        /// <summary>The text in the short answer; null to leave it out.</summary>
+        public string? Brief { get; init; } = Text;
     }
-
-    private static string DescribeAttack(MecAttack attack) => attack switch
-    {
-        MecAttack.Collude => "colluding",
-        MecAttack.Lie => "lying",
-        MecAttack.PoisonReference => "poisoning the reference",
-        _ => "malfunctioning",
-    };
 }

@@ -16,6 +16,13 @@ internal static class Phrases
         return Join(all.Length > limit ? [.. all[..limit], $"{all.Length - limit} more"] : all);
     }
 
+    /// <summary>Returns the text that all items have; null if they differ, or if there are none.</summary>
+    public static string? FindCommon(IEnumerable<string> texts)
+    {
+        string[] distinct = [.. texts.Distinct().Take(2)];
+        return distinct.Length == 1 ? distinct[0] : null;
+    }
+
     public static string Capitalise(string text) => char.ToUpperInvariant(text[0]) + text[1..];
 
     /// <summary>Returns "2" or "2 to 5.5".</summary>

@@ -22,6 +22,14 @@ internal readonly record struct ReadableUnit(string Symbol, double Size)
         };
     }
 
+    /// <summary>Formats a table's value in the unit that suits it; null for no value.</summary>
+    public static string? Format(double? value, string unit, int digits = 3)
+    {
+        // Terabytes would hide how far a row lies above its neighbours in gigabytes.
+        var readable = Choose(unit, Math.Min(value ?? 0, 1e9));
+        return value is { } known ? EstimateText.WithUnit(known / readable.Size, readable.Symbol, digits) : null;
+    }
+
     public string Format(double value) => value == 0 ? "0" : EstimateText.WithUnit(value / Size, Symbol);
 
     /// <summary>Returns the heading of a column in this unit, narrow enough for five metrics side by side.</summary>

@@ -27,7 +27,7 @@ internal static class ReportLimitations
 
         static bool SharesUpdates(ObservedPoint point) => point.Scheme.Name == BladeFlScheme.Entry.Name
             || (point.Scheme.Name == TwoLayerScheme.Entry.Name
-                && PlanVariation.FindFewerVoters(point.Run.Scenario) is null);
+                && point.Run.Scenario.FewerVoters is null);
     }
 
     /// <summary>

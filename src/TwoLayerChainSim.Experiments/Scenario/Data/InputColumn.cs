@@ -13,6 +13,12 @@ internal sealed partial record InputColumn(string Heading, double[] Values, stri
     /// <summary>The most values that a column of numbers and words, such as 2, 4 and "more", may have.</summary>
     private const int MaximumMixedValues = 20;
 
+    /// <summary>The seconds since 1970 in September 2001. Larger times are taken for a clock's.</summary>
+    private const double EarliestUnixTime = 1e9;
+
+    /// <summary>The largest ratio of a row counter's range to its rows, a few of which may be gone.</summary>
+    private const double MaxCounterSpread = 1.1;
+
     private static readonly StringComparer AnyCase = StringComparer.OrdinalIgnoreCase;
 
     private static readonly HashSet<string> Gaps =
@@ -27,28 +33,32 @@ internal sealed partial record InputColumn(string Heading, double[] Values, stri
     public static InputColumn Read(
         string heading, string[] cells, CellNumbers numbers, Func<string, int, Exception> reject)
     {
-        var unit = Unit().Match(cells.FirstOrDefault(cell => !IsGap(cell), "")).Value;
-        string Trim(string cell) => (unit is "" ? cell : cell.Replace(unit, "")).Trim(' ', '%', '$', '€', '£');
-
-        var values = Array.ConvertAll(cells, cell => ParseNumber(Trim(cell), numbers));
+        var values = ParseNumbers(cells, numbers);
         bool IsWord(int i) => double.IsNaN(values[i]) && !IsGap(cells[i]) && !NoNumber().IsMatch(cells[i]);
         int[] words = [.. Enumerable.Range(0, cells.Length).Where(IsWord)];
         var isMixed = words.Length > 1 && !cells.Distinct().Skip(MaximumMixedValues).Any();
-        if (isMixed || words.Length >= values.Count(double.IsFinite) || (words is not [] && IsNameOfId(heading)))
+        var isMostlyWords = words.Length >= values.Count(double.IsFinite);
+        var isTextualId = words.Length > 0 && IsNameOfId(heading);
+        if (isMixed || isMostlyWords || isTextualId)
         {
             return ReadCategories(heading, cells, IsGap);
         }
 
-        var wrong = words is [var first, ..] ? first : Array.FindIndex(cells, numbers.IsAmbiguous);
-        if (wrong >= 0)
+        if (words.Length > 0)
         {
-            var cause = words is []
-                ? CellNumbers.DescribeAmbiguity(cells[wrong])
-                : "most cells are numbers; correct it, leave it empty, or drop the column with --ignore";
-            throw reject($"found {TableText.Quote([cells[wrong]])}, but {cause}", wrong);
+            throw RejectCell(words[0], "most cells are numbers; correct it, leave it empty, or drop the column with "
+                + "--ignore");
+        }
+
+        var ambiguous = Array.FindIndex(cells, numbers.IsAmbiguous);
+        if (ambiguous >= 0)
+        {
+            throw RejectCell(ambiguous, CellNumbers.DescribeAmbiguity(cells[ambiguous]));
         }
 
         return new InputColumn(heading, values, Categories: []);
+
+        Exception RejectCell(int i, string cause) => reject($"found {TableText.Quote([cells[i]])}, but {cause}", i);
     }
 
     /// <summary>Reads names. Their case does not matter, and those that are numbers are in numerical order.</summary>
@@ -67,30 +77,29 @@ internal sealed partial record InputColumn(string Heading, double[] Values, stri
     public string? FindReasonToDrop()
     {
         var known = Array.FindAll(Values, double.IsFinite);
-        if (known is [] || (known.Min() == known.Max() && (IsNumeric || known.Length == Values.Length)))
+        if (known.Length == 0)
         {
             return "constant";
         }
 
-        if (!IsNumeric)
+        // A single category still tells its rows from the gaps.
+        var hasOneValue = known.Min() == known.Max();
+        if (hasOneValue && (IsNumeric || known.Length == Values.Length))
         {
-            var areMany = Categories.Length > Math.Min(MaximumCategories, Values.Length / 2);
-            return 2 * Categories.Count(DateOrTime().IsMatch) > Categories.Length ? "timestamp"
-                : IsNameOfId(Heading) ? "identifier"
-                : areMany ? "too many different texts" : null;
+            return "constant";
         }
 
-        // "Time" may also be a duration, which neither grows from row to row nor counts the seconds since 1970.
-        var words = PositionColumns.SplitWords(Heading);
-        var isClock = known.Min() > 1e9 || known.Zip(known.Skip(1)).All(pair => pair.First <= pair.Second);
-        if (words.Any(word => word is "timestamp" or "date" or "datetime" || (isClock && word is "time" or "ts")))
+        if (IsNumeric ? IsNumericTime(known) : IsTextualTime())
         {
             return "timestamp";
         }
 
-        var isCounter = known.All(double.IsInteger) && known.Max() - known.Min() < 1.1 * known.Length
-            && known.Distinct().Count() == Values.Length;
-        return isCounter || IsNameOfId(Heading) ? "identifier" : null;
+        if (IsNameOfId(Heading) || (IsNumeric && IsCounter(known)))
+        {
+            return "identifier";
+        }
+
+        return Categories.Length > Math.Min(MaximumCategories, Values.Length / 2) ? "too many different texts" : null;
     }
 
     /// <summary>Lists the inputs of the model. Only the training rows decide their scaling.</summary>
@@ -105,6 +114,39 @@ internal sealed partial record InputColumn(string Heading, double[] Values, stri
         var mean = known.Average();
         var deviation = Math.Sqrt(known.Average(value => (value - mean) * (value - mean)));
         return [new TableFeature(Heading, Category: "", mean, known.Min() < known.Max() ? deviation : 1)];
+    }
+
+    private bool IsTextualTime() => 2 * Categories.Count(DateOrTime().IsMatch) > Categories.Length;
+
+    private bool IsNumericTime(double[] known)
+    {
+        var words = PositionColumns.SplitWords(Heading);
+        if (words.Any(word => word is "timestamp" or "date" or "datetime"))
+        {
+            return true;
+        }
+
+        // "Time" may also be a duration, which neither grows from row to row nor counts the seconds since 1970.
+        var grows = known.Zip(known.Skip(1)).All(pair => pair.First <= pair.Second);
+        var isClock = grows || known.Min() > EarliestUnixTime;
+        return isClock && words.Any(word => word is "time" or "ts");
+    }
+
+    private bool IsCounter(double[] known) =>
+        known.All(double.IsInteger)
+        && known.Max() - known.Min() < MaxCounterSpread * known.Length
+        && known.Distinct().Count() == Values.Length;
+
+    /// <summary>Parses cells without their common unit and any sign of a currency or a percentage.</summary>
+    private static double[] ParseNumbers(string[] cells, CellNumbers numbers)
+    {
+        var first = cells.FirstOrDefault(cell => !IsGap(cell), "");
+        var unit = Unit().Match(first).Value;
+        return Array.ConvertAll(cells, cell =>
+        {
+            var number = unit.Length == 0 ? cell : cell.Replace(unit, "");
+            return ParseNumber(number.Trim(' ', '%', '$', '€', '£'), numbers);
+        });
     }
 
     private static bool IsNameOfId(string heading) => PositionColumns.SplitWords(heading)

@@ -28,7 +28,7 @@ internal static class PublicNetwork
     /// <summary>Adds the network to a question without a file. As a what-if, it is stored in config.yaml.</summary>
     public static ResolvedScenario AddWhatIf(ResolvedScenario question)
     {
-        const string Key = ComparisonTerms.EnvironmentKey;
+        const string Key = "environment";
         var designs = question.Settings.Compare.Variants.Select(question.WithVariant).DefaultIfEmpty(question);
         var applies = !question.IsWritten(WhatIfKey) && designs.All(design =>
             design[Key].Origin.Line > 0 && !design.Settings.HasOwnCode && CanReplaceRadio(design)

@@ -17,6 +17,8 @@ namespace TwoLayerChainSim.Experiments.Studies;
 internal sealed record TrialPoint(
     string Committee, MisbehaviourEntry Misbehaviour, int ByzantineMecNodes, int MaliciousDevices, int Trials)
 {
+    public const string MisbehavioursKey = "stress.misbehaviours";
+
     /// <summary>
     /// Limits the committee <see cref="TrialCommittees.Gmuc"/> to this many MEC nodes. They are the first ones, and the
     /// first of them are Byzantine. Default: no limit.

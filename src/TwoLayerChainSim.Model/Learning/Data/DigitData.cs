@@ -2,9 +2,9 @@ using System.Runtime.CompilerServices;
 
 namespace TwoLayerChainSim.Model.Learning;
 
-/// <summary>The training and test images of a learning task. Despite the name, they need not show digits.</summary>
-/// <param name="Train">Images that are partitioned over devices and validation sets.</param>
-/// <param name="Test">Images on which the global model is measured; no device ever trains on them.</param>
+/// <summary>The training and test samples of a learning task: any images, or the rows of a table.</summary>
+/// <param name="Train">Samples that are partitioned over devices and validation sets.</param>
+/// <param name="Test">Samples on which the global model is measured; no device ever trains on them.</param>
 public sealed record DigitData(LabelledImages Train, LabelledImages Test)
 {
     // A field would take part in the record's equality, and a copy with other owners would keep it.

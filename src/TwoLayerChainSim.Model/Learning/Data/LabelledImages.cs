@@ -6,8 +6,8 @@ using System.Runtime.Intrinsics.X86;
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>
-/// An immutable set of labelled images, each a flat row of features. A feature is a pixel value divided by 255. Pixels
-/// are stored as bytes, a quarter of the memory of floats.
+/// An immutable set of labelled images or rows of a table, each a flat row of features. A feature of an image is a
+/// pixel value divided by 255. Pixels are stored as bytes, a quarter of the memory of floats.
 /// </summary>
 public sealed class LabelledImages
 {

@@ -15,6 +15,9 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
     /// <summary>The share of the slower design's updates below which a faster one is said to do less work.</summary>
     internal const double MinUpdateShare = 0.75;
 
+    private static readonly Wording DelayWording = new("faster", " s", LeadSymbol: "%", LeadUnit: "percent");
+    private static readonly Wording AccuracyWording = new("more accurate", "", "points", "points");
+
     private IEnumerable<Row> Rows =>
         reviews.SelectMany(review => review.Results, (review, result) => new Row(review, result));
 
@@ -25,30 +28,28 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
         var ties = DescribeOutcome(AlternativeOutcome.Ties, "There is no clear winner with");
         var failures = DescribeOutcome(AlternativeOutcome.Failed, "Runs failed with");
         var invalid = DescribeOutcome(AlternativeOutcome.Invalid, "Not valid in this scenario:");
-        var otherSizes = reviews is [var first, var second]
-            && SetupText.DescribeSize(first.Question.Baseline) is var timed
-            && SetupText.DescribeSize(second.Question.Baseline) is var trained && timed != trained
-            ? $"Accuracy is for {trained}; delays are for {timed}, without training."
-            : "";
         StudyFinding[] findings =
         [
-            .. StudyFinding.From("sizes", Importance.Setup, otherSizes),
+            .. StudyFinding.From("sizes", Importance.Setup, DescribeOtherSizes()),
             .. StudyFinding.From("reversal", Importance.Detail, reversals.Select(DescribeReversal)),
             .. StudyFinding.From("not-tried", Importance.Caveat, failures),
             .. StudyFinding.From("tie", Importance.Caveat, ties),
             .. StudyFinding.From("less-work", Importance.Caveat, reversals.Select(DescribeLessWork)),
             .. StudyFinding.From("not-valid", Importance.Detail, invalid),
         ];
-        var table = reversals.Length > 0 ? BuildDisplayTable(reversals) : BuildClosestTable();
+        var tables = new OutcomeTables(Exact: [BuildCsvTable()], Rounded: []);
+        var table = BuildClosestTable();
+        if (reversals.Length > 0)
+        {
+            table = BuildDisplayTable(reversals);
+            tables = tables with { Rounded = [table] };
+        }
+
         var answer = new StudyAnswer(string.Join(' ', verdicts), table.Rows.IsEmpty ? null : table)
         {
             Findings = findings,
         };
-        return new ReportContent([.. reviews.Select(DrawTornado).OfType<Figure>()], answer)
-        {
-            Tables = new OutcomeTables(
-                Exact: [BuildCsvTable()], Rounded: reversals.Length > 0 ? [table] : []),
-        };
+        return new ReportContent([.. reviews.Select(DrawTornado).OfType<Figure>()], answer) { Tables = tables };
     }
 
     /// <summary>
@@ -57,8 +58,29 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
     internal static string AvoidQuoting(string text) =>
         text.Replace(',', ';').Replace('"', '\'').ReplaceLineEndings(" ");
 
+    private static Wording GetWording(AssumptionReview review) =>
+        review.Question.IsDelay ? DelayWording : AccuracyWording;
+
     private static string FormatValue(AssumptionReview review, DesignResult design) =>
-        EstimateText.Significant(design.Mean, digits: 3) + (review.Question.IsDelay ? " s" : "");
+        EstimateText.Significant(design.Mean, digits: 3) + GetWording(review).ValueSuffix;
+
+    private static string NameFirstPlace(RankingQuestion question)
+    {
+        if (question.IsDelay)
+        {
+            return $"the fastest with {SizeText.Describe(question.Baseline)}";
+        }
+
+        return $"the most accurate after {question.Baseline.Settings.Episodes} episodes";
+    }
+
+    /// <summary>Returns a clause such as "2 of 80 alternatives reverse this".</summary>
+    private static string CountReversals(AssumptionReview review, string verb) => review.Reversals.Length switch
+    {
+        0 => $"none of {review.Tried.Length} alternatives {verb}s this",
+        1 => $"1 of {review.Tried.Length} alternatives {verb}s this",
+        var count => $"{count} of {review.Tried.Length} alternatives {verb} this",
+    };
 
     /// <summary>Returns the condition of a reversal, such as "backbone.rate above 3 Gbit/s".</summary>
     private static string FormatCondition(AlternativeResult result)
@@ -84,6 +106,18 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
         return $"{key} {relation} {SettingText.Format(key, crossover.Number, digits)}";
     }
 
+    /// <summary>Says that delays and accuracies are for different deployments; empty if they are not.</summary>
+    private string DescribeOtherSizes()
+    {
+        string[] sizes = [.. reviews.Select(review => SizeText.Describe(review.Question.Baseline)).Distinct()];
+        if (sizes.Length < 2)
+        {
+            return string.Empty;
+        }
+
+        return $"Accuracy is for {sizes[1]}; delays are for {sizes[0]}, without training.";
+    }
+
     /// <summary>
     /// Returns a sentence such as "A is the fastest (90 s, B 99 s); 2 of 80 alternatives change this."
     /// </summary>
@@ -95,19 +129,17 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
             return $"The assumptions about {question.Metric.Name} were not tried: {review.Baseline.Problem}.";
         }
 
-        var best = question.IsDelay
-            ? $"the fastest with {SetupText.DescribeSize(question.Baseline)}"
-            : $"the most accurate after {question.Baseline.Settings.Episodes} episodes";
+        var best = NameFirstPlace(question);
         var leader = legend.Label(baseline.Designs[0].Id);
         var leaderValue = FormatValue(review, baseline.Designs[0]);
         var second = $"{legend.Label(baseline.Designs[1].Id)} {FormatValue(review, baseline.Designs[1])}";
-        var claim = baseline.Winner is null
-            ? $"No design is clearly {best} ({leader} {leaderValue}, {second})"
-            : $"{leader} is {best} ({leaderValue}, {second})";
-        var count = review.Reversals.Length;
-        var howMany = count == 0 ? "none" : $"{count}";
-        var verb = (baseline.Winner is null ? "change" : "reverse") + (count > 1 ? "" : "s");
-        return $"{claim}; {howMany} of {review.Tried.Length} alternatives {verb} this.";
+        if (baseline.Winner is null)
+        {
+            var values = $"{leader} {leaderValue}, {second}";
+            return $"No design is clearly {best} ({values}); {CountReversals(review, "change")}.";
+        }
+
+        return $"{leader} is {best} ({leaderValue}, {second}); {CountReversals(review, "reverse")}.";
     }
 
     /// <summary>
@@ -115,7 +147,7 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
     /// </summary>
     private string DescribeReversal(Row row)
     {
-        var comparative = row.Review.Question.IsDelay ? "faster" : "more accurate";
+        var comparative = GetWording(row.Review).Comparative;
         var values = $"{FormatValue(row.Review, row.Better)} against {FormatValue(row.Review, row.Worse)}";
         var measuredAt = row.Result.Crossover is null ? "" : $" at {row.Result.Alternative.Value}";
         return $"{legend.Label(row.Better.Id)} is {comparative} than {legend.Label(row.Worse.Id)} "
@@ -126,10 +158,13 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
     private string DescribeLessWork(Row row)
     {
         var (ofBetter, ofWorse) = (row.Result.Updates[row.Better.Id], row.Result.Updates[row.Worse.Id]);
-        return row.Review.Question.IsDelay && ofBetter < MinUpdateShare * ofWorse
-            ? $"With {row.Result.Alternative}, {legend.Label(row.Better.Id)} aggregates only "
-                + FormattableString.Invariant($"{ofBetter:0} updates instead of {ofWorse:0}.")
-            : "";
+        if (row.Review.Question.IsDelay && ofBetter < MinUpdateShare * ofWorse)
+        {
+            return $"With {row.Result.Alternative}, {legend.Label(row.Better.Id)} aggregates only "
+                + FormattableString.Invariant($"{ofBetter:0} updates instead of {ofWorse:0}.");
+        }
+
+        return string.Empty;
     }
 
     /// <summary>Returns a sentence that lists the alternatives with an outcome; empty if there are none.</summary>
@@ -138,8 +173,13 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
         const int MaxNamed = 3;
         string[] names =
             [.. Rows.Where(row => row.Result.Outcome == outcome).Select(row => $"{row.Result.Alternative}").Distinct()];
+        if (names.Length == 0)
+        {
+            return string.Empty;
+        }
+
         var rest = names.Length > MaxNamed ? $", and {names.Length - MaxNamed} more (assumptions.csv)" : "";
-        return names.Length == 0 ? "" : $"{opening} {string.Join(", ", names.Take(MaxNamed))}{rest}.";
+        return $"{opening} {string.Join(", ", names.Take(MaxNamed))}{rest}.";
     }
 
     private ResultTable BuildDisplayTable(Row[] reversals) => ResultTable.Of(
@@ -160,7 +200,7 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
             new("With", row => $"{row.Result.Alternative}"),
             new("In", row => row.Review.Question.Metric.Name),
             new("Lead", row => $"{EstimateText.Significant(row.Result.Lead!.Value, digits: 2)} "
-                + (row.Review.Question.IsDelay ? "%" : "points")),
+                + GetWording(row.Review).LeadSymbol),
         ],
         Rows.Where(row => row.Result.Lead is not null).OrderBy(row => row.Result.Lead).Take(MaxClosest));
 
@@ -222,9 +262,14 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
             .ThenByDescending(bar => bar.Length)
             .Take(MaxBars);
         ImmutableArray<TornadoBar> bars = [.. kept.OrderByDescending(bar => bar.Length)];
+        if (bars.IsEmpty)
+        {
+            return null;
+        }
+
         var metric = review.Question.Metric.Name;
-        var unit = review.Question.IsDelay ? "percent" : "points";
-        return bars.IsEmpty ? null : new TornadoChart(lead, bars).ToFigure(
+        var unit = GetWording(review).LeadUnit;
+        return new TornadoChart(lead, bars).ToFigure(
             $"assumptions-{metric}",
             $"Settings with the largest effect on the lead in {metric}",
             "Each bar spans the lead over the rival design when one setting is changed alone. The values at its "
@@ -241,6 +286,9 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
             return new TornadoBar(setting.Key, low.Lead, low.Value, high.Lead, high.Value);
         }
     }
+
+    /// <summary>The words and units that differ between a review of delay and one of accuracy.</summary>
+    private sealed record Wording(string Comparative, string ValueSuffix, string LeadSymbol, string LeadUnit);
 
     /// <summary>The result of one alternative, with the review to which it belongs.</summary>
     private sealed record Row(AssumptionReview Review, AlternativeResult Result)

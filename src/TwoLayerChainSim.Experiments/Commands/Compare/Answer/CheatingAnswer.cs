@@ -1,14 +1,12 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
-using TwoLayerChainSim.Experiments.Studies;
-using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Incentives.Stackelberg;
 using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>The verdict of a comparison of incentives with attackers, from <see cref="CheatingStudies"/>.</summary>
+/// <summary>The words, the table and the figure of a <see cref="CheatingDecision"/>.</summary>
 /// <remarks>Each incentive has its own currency, so amounts are multiples of the cost of honest work.</remarks>
 internal sealed class CheatingAnswer
 {
@@ -16,72 +14,41 @@ internal sealed class CheatingAnswer
 
     private const string FigureId = "cheating";
 
-    /// <summary>The share of an honest device's pay below which a poisoner counts as shut out.</summary>
-    private const double ShutOutShare = 0.5;
-
     private readonly ComparisonResult _results;
-    private readonly Option[] _options;
+    private readonly CheatingOption[] _options;
 
-    private CheatingAnswer(ComparisonResult results, NamedStudy poisoners)
+    private CheatingAnswer(ComparisonResult results)
     {
         _results = results;
-        var designs = poisoners.Designs.Values;
-        _options =
-        [
-            .. from design in designs
-               from point in results.Find(StudyKind.Incentives)!.Points
-               where point.Has(design)
-               let option = new Option(design, point)
-               {
-                   Poisoned = Measure(StudyKind.Poisoners, design, point).FirstOrDefault(),
-                   Unchecked = Measure(StudyKind.UncheckedPoisoners, design, point).FirstOrDefault(),
-                   Ridden = [.. Measure(StudyKind.FreeRiders, design, point)],
-                   Tested = [.. Measure(StudyKind.TestedFreeRiders, design, point)],
-               }
-               where option.Poisoned is not null || (design == designs[0] && !option.HasOwnReward)
-               orderby option.HasOwnReward descending
-               select option,
-        ];
-
-        // An own reward replaces the payments of every incentive, so one row suffices if it also ran without any.
-        var alone = _options.Where(option => option is { HasOwnReward: true, HasIncentive: false }).ToArray();
-        _options = [.. _options.Where(option => !option.HasIncentive || alone.All(one => one.Design != option.Design))];
+        _options = CheatingDecision.ListOptions(results.Studies);
     }
 
-    private Option[] Paid => field ??= [.. _options.Where(option => option.Poisoned is not null)];
+    private CheatingOption[] Paid => field ??= [.. _options.Where(option => option.Poisoned is not null)];
 
     /// <summary>Builds the verdict, its table and its figure; null unless attackers could have been paid.</summary>
-    public static ReportContent? Build(ComparisonResult results) =>
-        results.Find(StudyKind.Poisoners) is { } poisoners
-        && new CheatingAnswer(results, poisoners.Study) is { Paid.Length: > 0 } answer
-            ? answer.Conclude()
-            : null;
+    public static ReportContent? Build(ComparisonResult results)
+    {
+        var answer = new CheatingAnswer(results);
+        return answer.Paid.Length > 0 ? answer.Conclude() : null;
+    }
 
     private static string Format(double multiple) => $"{Math.Round(multiple, 2) + 0:0.00}".Replace('-', '−');
-
-    private IEnumerable<Takings> Measure(StudyKind kind, string design, PointResult main) =>
-        from result in _results.List(kind)
-        from point in result.Points
-        where point.Settings.Incentive == main.Settings.Incentive
-        let takings = Takings.Measure(point, design + result.Study.Grid.ControlSuffix)
-        where takings is not null
-        select takings;
 
     private ReportContent Conclude()
     {
         var design = SchemeStyle.Get(Paid[0].Point.GetSettings(Paid[0].Design).Scheme).Label;
         design = _options.DistinctBy(one => one.Design).Count() > 1 ? design : _results.Legend.Label(Paid[0].Design);
-        var verdict = $"In {design}, poisoning ({Paid[0].Poisoned!.Attack}) {Judge(option => option.Poisoned)}.";
+        var verdict = $"In {design}, poisoning ({Paid[0].Poisoned!.Attack}) {DescribeOutcomes(one => one.Poisoned)}.";
         if (Paid.Select(option => option.BestRider).OfType<Takings>().ToArray() is [_, ..] riders)
         {
             var attack = Phrases.Join(riders.Select(rider => rider.Attack).Distinct(), "or");
-            verdict += $" Free riding ({attack}) {Judge(option => option.BestRider)}.";
+            verdict += $" Free riding ({attack}) {DescribeOutcomes(one => one.BestRider)}.";
         }
 
         var underpaid = Phrases.Join(Paid.Where(option => option.Poisoned!.Kept.IsWorkUnderpaid).Select(Name));
 
         // Beside a user's reward, the short answer has no room for the protection of the other incentives.
-        var protections = Paid.Where(option => option.Unchecked is not null).GroupBy(FindProtector)
+        var protections = Paid.Where(option => option.Unchecked is not null).GroupBy(CheatingDecision.FindProtector)
             .ToLookup(same => same.First().HasOwnReward == Paid[0].HasOwnReward, DescribeProtection);
         string[] explanation =
         [
@@ -102,7 +69,7 @@ internal sealed class CheatingAnswer
     private string DescribeRemedy()
     {
         const string Limit = "Riders that adapt can pass.";
-        Option[] options = [.. Paid.Where(one => one is { BestRider.Kept.HasAttackerProfit: true, Tested: not [] })];
+        var options = Paid.Where(one => one is { BestRider.Kept.HasAttackerProfit: true, Tested: not [] }).ToArray();
         if (options.Length == 0)
         {
             var isOn = Paid.Any(option => option.Poisoned!.Settings.PaysForFreshWork);
@@ -127,29 +94,26 @@ internal sealed class CheatingAnswer
         : "";
 
     /// <summary>Returns a phrase such as "pays with Contract, and does not pay with Stackelberg".</summary>
-    private string Judge(Func<Option, Takings?> getTakings)
+    private string DescribeOutcomes(Func<CheatingOption, Takings?> getTakings)
     {
         var outcomes = Paid.Where(option => getTakings(option) is not null)
-            .GroupBy(option => getTakings(option)! switch
-            {
-                { Kept.HasAttackPaid: true } => "pays",
-                { Kept.HasAttackPaid: null } => "may pay (too few replications)",
-                { Kept: { HasAttackerProfit: true } kept } => $"pays {kept.Shortfall}",
-                { PayShare: >= ShutOutShare } => "pays no better than honest work",
-                _ => "does not pay",
-            });
+            .GroupBy(option => DescribeOutcome(getTakings(option)!));
         return string.Join(", and ", outcomes.Select(same => $"{same.Key} with {Phrases.Join(same.Select(Name))}"));
     }
 
-    private static Protector FindProtector(Option option) =>
-        option.Poisoned!.PayShare >= ShutOutShare ? Protector.None
-        : option.Unchecked!.PayShare >= ShutOutShare ? Protector.Check
-        : Protector.Incentive;
+    private static string DescribeOutcome(Takings attack) => CheatingDecision.Judge(attack) switch
+    {
+        CheatingOutcome.Pays => "pays",
+        CheatingOutcome.MayPay => "may pay (too few replications)",
+        CheatingOutcome.MakesProfit => $"pays {attack.Kept.Shortfall}",
+        CheatingOutcome.IsStillPaid => "pays no better than honest work",
+        _ => "does not pay",
+    };
 
-    private string DescribeProtection(IGrouping<Protector, Option> options)
+    private string DescribeProtection(IGrouping<Protector, CheatingOption> options)
     {
         var scope = options.Count() < Paid.Length ? $"With {Phrases.Join(options.Select(Name))}, " : "";
-        string Describe(Func<Option, Takings?> get) =>
+        string Describe(Func<CheatingOption, Takings?> get) =>
             $"a poisoner gets {Phrases.FormatRange(options.Select(one => Math.Round(100 * get(one)!.PayShare)))} % "
             + "of an honest device's pay";
         var settings = options.First().Poisoned!.Settings;
@@ -169,12 +133,12 @@ internal sealed class CheatingAnswer
         });
     }
 
-    private string Name(Option option) => Name(option, Legend.OfSchemes.Label, _results.Legend.Label);
+    private string Name(CheatingOption option) => Name(option, Legend.OfSchemes.Label, _results.Legend.Label);
 
     /// <remarks>The words for an own reward also identify rows of the figure's CSV file, so they must stay.</remarks>
-    private string Name(Option option, Func<string, string> nameIncentive, Func<string, string> nameDesign)
+    private string Name(CheatingOption option, Func<string, string> nameIncentive, Func<string, string> nameDesign)
     {
-        string Describe(Option one) => (one.HasOwnReward, one.Point.Settings.Incentive) switch
+        string Describe(CheatingOption one) => (one.HasOwnReward, one.Point.Settings.Incentive) switch
         {
             (true, _) when !one.HasIncentive => "Your reward",
             (true, var name) => $"Your reward on {nameIncentive(name)}",
@@ -229,31 +193,5 @@ internal sealed class CheatingAnswer
             bars.Select((devices, i) =>
                 CurveChart.Curve(devices.Key.Name, i, CurveLine.Solid, devices).WithLabel(devices.Key.Label)));
         return CurveChart.WithBars(figure) with { HasSummaryTable = false };
-    }
-
-    private enum Protector
-    {
-        None,
-        Check,
-        Incentive,
-    }
-
-    /// <summary>A design under one incentive. Its takings are missing if nobody is paid.</summary>
-    private sealed record Option(string Design, PointResult Point)
-    {
-        public Takings? Poisoned { get; init; }
-
-        public Takings? Unchecked { get; init; }
-
-        public Takings[] Ridden { get; init; } = [];
-
-        /// <summary>The takings of the free riders if only fresh work is paid.</summary>
-        public Takings[] Tested { get; init; } = [];
-
-        public Takings? BestRider => Ridden.MaxBy(rider => rider.Kept.Attacker.Average());
-
-        public bool HasIncentive => Point.Settings.Incentive != NoIncentive.Entry.Name;
-
-        public bool HasOwnReward => Point.GetSettings(Design).HasOwnReward;
     }
 }

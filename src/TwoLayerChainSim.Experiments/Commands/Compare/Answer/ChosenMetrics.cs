@@ -20,7 +20,7 @@ internal sealed class ChosenMetrics(ComparisonResult results, PointResult point)
             yield return (Phrases.Capitalise(PlainNames.NameMetric(metric)),
                 id => point.Baselines.Contains(id) && !LearningScore.IsScore(metric)
                     ? null
-                    : ComparisonTable.Format(point.FindMean(id, metric), metric.Unit));
+                    : ReadableUnit.Format(point.FindMean(id, metric), metric.Unit));
         }
     }
 
@@ -32,7 +32,7 @@ internal sealed class ChosenMetrics(ComparisonResult results, PointResult point)
         var working = point.Rank(Metrics.Delay).Contenders.Select(design => design.Id).Except(point.Baselines);
         var ranking = point.Rank(metric, [.. working]);
         var values = ranking.Designs.Take(2)
-            .Select(design => $"{ComparisonTable.Format(design.Mean, metric.Unit)} with {Label(design)}");
+            .Select(design => $"{ReadableUnit.Format(design.Mean, metric.Unit)} with {Label(design)}");
         var extreme = MetricRanking.GetScale(metric).IsLessBetter ? "lowest" : "highest";
         var statement = $"{Phrases.Capitalise(name)}: {Phrases.Join(values)}";
         var verdict = ranking.Designs switch
@@ -40,8 +40,8 @@ internal sealed class ChosenMetrics(ComparisonResult results, PointResult point)
             [] => $"No working design measured the {name}.",
             [_] => $"{statement}.",
             [var best, var next, ..] when ranking.Winner is not null =>
-                $"{Label(best)} has the {extreme} {name}: {ComparisonTable.Format(best.Mean, metric.Unit)}, "
-                    + $"against {ComparisonTable.Format(next.Mean, metric.Unit)} for {Label(next)}.",
+                $"{Label(best)} has the {extreme} {name}: {ReadableUnit.Format(best.Mean, metric.Unit)}, "
+                    + $"against {ReadableUnit.Format(next.Mean, metric.Unit)} for {Label(next)}.",
             _ when ranking.AreSame(ranking.Tiers[0]) => $"{statement}, which is about the same.",
             _ => $"{statement}; {Phrases.DescribeDoubt(ranking.Replications, $"the {extreme}")}.",
         };

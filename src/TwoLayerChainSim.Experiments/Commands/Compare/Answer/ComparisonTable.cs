@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Model.Schemes;
+using static TwoLayerChainSim.Experiments.Reports.ReadableUnit;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
@@ -68,20 +69,13 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
     }
 
     /// <summary>Formats a mean. A time says if its design failed, and a stopped design has none.</summary>
-    public static string? Format(DesignResult? design, string unit) => design?.Status switch
+    public static string? FormatResult(DesignResult? design, string unit) => design?.Status switch
     {
         _ when unit != "s" => Format(design?.Mean, unit),
         DesignStatus.Stopped => design.Status.ToWords(),
         > DesignStatus.Worked => $"{Format(design.Mean, unit)} ({design.Status.ToWords()})",
         _ => Format(design?.Mean, unit),
     };
-
-    public static string? Format(double? value, string unit, int digits = 3)
-    {
-        // Terabytes would hide how far a row lies above its neighbours in gigabytes.
-        var readable = ReadableUnit.Choose(unit, Math.Min(value ?? 0, 1e9));
-        return value is { } known ? EstimateText.WithUnit(known / readable.Size, readable.Symbol, digits) : null;
-    }
 
     /// <summary>Formats the number of other devices and sites that receive a raw update; null if unknown.</summary>
     public static string? FormatExposure(PointResult point, string id) =>
@@ -93,7 +87,7 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
     [
         ("Design", results.Legend.Label),
         .. new ChosenMetrics(results, _point).ListColumns(),
-        ("Episode", id => Format(_point.Find(id, Metrics.Delay), "s")),
+        ("Episode", id => FormatResult(_point.Find(id, Metrics.Delay), "s")),
         ("Energy", id => HasTable ? Format(_point.FindEnergy(id), "J", digits: 2)
             : HasOwnAllocation && !verdict.IsCity ? Format(_point.FindMean(id, Metrics.Energy), "J")
             : null),
@@ -109,7 +103,7 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
         if (results.ListedSizes is [.., var largest] && largest.Size != _point.Size)
         {
             var devices = $"{largest.Settings.World.DeviceCount:N0} devices";
-            yield return (devices, id => Format(largest.Find(id, Metrics.Delay), "s"));
+            yield return (devices, id => FormatResult(largest.Find(id, Metrics.Delay), "s"));
             yield return ("Its consensus", id => FormatConsensus(largest, id));
 
             // A further column would seem to belong to the largest size.

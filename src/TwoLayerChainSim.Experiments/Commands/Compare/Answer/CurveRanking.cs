@@ -53,7 +53,7 @@ internal sealed class CurveRanking
     public string DescribeOrder()
     {
         string Format(DesignResult design) =>
-            $"{GetLabel(design.Id)} {ComparisonTable.Format(design, _labels.Y.Unit)}";
+            $"{GetLabel(design.Id)} {ComparisonTable.FormatResult(design, _labels.Y.Unit)}";
         var best = _labels.Words.Best;
         return Prefix + Ranking.Tiers switch
         {

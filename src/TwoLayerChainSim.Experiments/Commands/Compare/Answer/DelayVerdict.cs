@@ -26,18 +26,15 @@ internal sealed class DelayVerdict
         (_results, _kind, Point) = (results, kind, points[^1]);
         var rivals = IsCity ? CityStudy.SelectRivals(Point.Designs) : results.SelectRivals(Point);
         _rivals = rivals.Length;
-        rivals = Point.Rank(Metrics.Delay, rivals).Contenders is [_, ..] working
-            ? [.. working.Select(design => design.Id)]
-            : rivals;
-        _sizes =
-        [
-            .. from point in points
-               where rivals.All(point.Has) // An interrupted study may lack some.
-               let world = point.Settings.World
-               let devices = results.Settings.HasDesigns ? world.DeviceCount : world.DevicesPerMec
-               let size = IsCity ? world.MecNodes : devices
-               select (size, point.Rank(Metrics.Delay, rivals)),
-        ];
+        var working = Point.Rank(Metrics.Delay, rivals).Contenders;
+        if (working.Length > 0)
+        {
+            rivals = [.. working.Select(design => design.Id)];
+        }
+
+        // An interrupted study may lack some rivals.
+        var complete = points.Where(point => rivals.All(point.Has));
+        _sizes = [.. complete.Select(point => (MeasureSize(point), point.Rank(Metrics.Delay, rivals)))];
     }
 
     /// <summary>The largest deployment.</summary>
@@ -59,15 +56,10 @@ internal sealed class DelayVerdict
         var best = Ranking.Designs[0];
         if (best.Status.HasFailed())
         {
-            var advice = Point.GetSettings(best.Id) is { World.Attacks.MaliciousMecNodes: > 0, SurvivesBadSite: false }
-                && Ranking.Designs.Any(design => design.Status == DesignStatus.LearnedNothing)
-                ? " Against compromised sites, try --designs two-layer-robust,flchain-robust."
-                : string.Empty;
-            return $"No {(HasReferences ? "blockchain" : "design")} worked{Place}, so none is ranked."
-                + advice;
+            return DescribeFailure();
         }
 
-        if (Ranking.Designs is not [_, var next, ..])
+        if (Ranking.Designs.Length == 1)
         {
             return $"An episode of {Label(best.Id)} takes {Format(best)}{Place}.";
         }
@@ -77,48 +69,21 @@ internal sealed class DelayVerdict
             return sentence;
         }
 
-        var among = HasReferences && IsCity ? "Among blockchains that record every update, " : "";
-        var fastest = HasReferences && !IsCity ? "the fastest blockchain" : "the fastest";
-        fastest += Ranking.Designs.Length < _rivals ? " of the rest" : "";
-        if (DescribeTiedShards(fastest) is { } tie)
-        {
-            return among + tie;
-        }
-
-        if (Ranking.Winner is null)
-        {
-            // The sentence names at most three designs; the table has all.
-            var others = Ranking.Tiers[0].Skip(1).Prepend(next).Distinct().Take(2)
-                .Select(design => $"{Label(design.Id)} {Format(design)}");
-            var times = Phrases.Join([$"{Label(best.Id)} takes {Format(best)} per episode{Place}", .. others]);
-            var outcome = Ranking.AreSame(Ranking.Tiers[0])
-                ? $"none is faster by more than {Ranking.DefaultMargin} %"
-                : Phrases.DescribeDoubt(Ranking.Replications, fastest);
-            return $"{among}{times}; {outcome}.";
-        }
-
-        // The range is confirmed at each of its sizes. A crossover between two close curves would depend on the seed.
-        var first = Array.FindLastIndex(_sizes, size => size.Ranking.Winner != best.Id) + 1;
-        var range = first == _sizes.Length - 1 ? Place
-            : first == 0 ? $" from {DescribeSizes(_sizes.Select(size => size.Size))}"
-            : $" from {DescribeSizes([_sizes[first].Size])} on";
-        var cause = IsCity ? $", because {DescribeCause(best.Id, next.Id)}" : "";
-        return $"{among}{Label(best.Id)} is {fastest}{range}{cause}: {Format(best)} per episode"
-            + $"{(range == Place ? "" : Place)}, against {Format(next)} for {Label(next.Id)}."
-            + DescribeSmallerSizes(_sizes[..first], best.Id);
+        var ranking = Ranking.Winner is null ? DescribeTiedShards() ?? DescribeTie() : DescribeWinner();
+        return HasReferences && IsCity ? $"Among blockchains that record every update, {ranking}" : ranking;
     }
 
     /// <summary>Returns a caveat if the fastest design aggregates far fewer updates than the next.</summary>
     public string DescribeLessWork()
     {
         double[] updates = [.. Ranking.Contenders.Select(one => Point.FindMean(one.Id, Metrics.Aggregated) ?? 0)];
-        var best = Label(Ranking.Designs[0].Id);
-        return updates switch
+        if (updates.Length < 2 || updates[0] >= AssumptionAnswer.MinUpdateShare * updates[1])
         {
-            [var own, var next, ..] when own < AssumptionAnswer.MinUpdateShare * next =>
-                $"{best} aggregates only {Phrases.Count([Rounding.Nearest(own)], "update")} instead of {next:0}.",
-            _ => string.Empty,
-        };
+            return string.Empty;
+        }
+
+        var own = Phrases.Count([Rounding.Nearest(updates[0])], "update");
+        return $"{Label(Ranking.Designs[0].Id)} aggregates only {own} instead of {updates[1]:0}.";
     }
 
     /// <summary>Returns a caveat if the fastest design must trust a single node and a rival need not.</summary>
@@ -133,58 +98,177 @@ internal sealed class DelayVerdict
             return $"One compromised site can ruin the model of {Label(best)}, but not that of {Label(robust)}.";
         }
 
-        return settings.Trust is { IncludesSingleNode: true } trust
-            && FindSafer(rival => rival.Trust is { IncludesSingleNode: false }) is { } chain
-            ? $"{Label(best)} must trust {trust.Parties}. {Label(chain)} trusts "
-                + $"{Point.GetSettings(chain).Trust!.Parties} for its ledger"
-                + (Point.GetSettings(chain).SurvivesBadSite == false ? ", but every site for its model." : ".")
-            : string.Empty;
+        var chain = FindSafer(rival => rival.Trust is { IncludesSingleNode: false });
+        if (chain is null || settings.Trust is not { IncludesSingleNode: true } trust)
+        {
+            return string.Empty;
+        }
+
+        var ofChain = Point.GetSettings(chain);
+        var exception = ofChain.SurvivesBadSite == false ? ", but every site for its model" : string.Empty;
+        return $"{Label(best)} must trust {trust.Parties}. "
+            + $"{Label(chain)} trusts {ofChain.Trust!.Parties} for its ledger{exception}.";
     }
 
     private static string Format(DesignResult design) => EstimateText.WithUnit(design.Mean, "s");
 
     /// <remarks>A plain comparison counts all devices, as <c>--devices</c> and its figure do.</remarks>
-    private string DescribeSizes(IEnumerable<int> sizes) => IsCity
-        ? Phrases.Count(sizes, "site")
-        : Phrases.Count(sizes, "device") + (_results.Settings.HasDesigns ? "" : " per site");
+    private int MeasureSize(PointResult point)
+    {
+        var world = point.Settings.World;
+        if (IsCity)
+        {
+            return world.MecNodes;
+        }
+
+        return _results.Settings.HasDesigns ? world.DeviceCount : world.DevicesPerMec;
+    }
+
+    private string DescribeSizes(IEnumerable<int> sizes)
+    {
+        if (IsCity)
+        {
+            return Phrases.Count(sizes, "site");
+        }
+
+        var devices = Phrases.Count(sizes, "device");
+        return _results.Settings.HasDesigns ? devices : $"{devices} per site";
+    }
+
+    /// <summary>Returns a phrase such as "the fastest blockchain of the rest".</summary>
+    private string NameFirstPlace()
+    {
+        var words = "the fastest";
+        if (HasReferences && !IsCity)
+        {
+            words += " blockchain";
+        }
+
+        if (Ranking.Designs.Length < _rivals)
+        {
+            words += " of the rest";
+        }
+
+        return words;
+    }
+
+    private string DescribeFailure()
+    {
+        var subject = HasReferences ? "blockchain" : "design";
+        var sentence = $"No {subject} worked{Place}, so none is ranked.";
+        var settings = Point.GetSettings(Ranking.Designs[0].Id);
+        var isExposed = settings.World.Attacks.MaliciousMecNodes > 0 && settings.SurvivesBadSite == false;
+        if (isExposed && Ranking.Designs.Any(design => design.Status == DesignStatus.LearnedNothing))
+        {
+            sentence += " Against compromised sites, try --designs two-layer-robust,flchain-robust.";
+        }
+
+        return sentence;
+    }
+
+    private string DescribeTie()
+    {
+        // The sentence names at most three designs; the table has all.
+        var best = Ranking.Designs[0];
+        var others = Ranking.Tiers[0].Skip(1).Prepend(Ranking.Designs[1]).Distinct().Take(2)
+            .Select(design => $"{Label(design.Id)} {Format(design)}");
+        var times = Phrases.Join([$"{Label(best.Id)} takes {Format(best)} per episode{Place}", .. others]);
+        if (Ranking.AreSame(Ranking.Tiers[0]))
+        {
+            return $"{times}; none is faster by more than {Ranking.DefaultMargin} %.";
+        }
+
+        return $"{times}; {Phrases.DescribeDoubt(Ranking.Replications, NameFirstPlace())}.";
+    }
+
+    private string DescribeWinner()
+    {
+        var (best, next) = (Ranking.Designs[0], Ranking.Designs[1]);
+        var claim = $"{Label(best.Id)} is {NameFirstPlace()}";
+        var time = $"{Format(best)} per episode";
+
+        // The range is confirmed at each of its sizes. A crossover between two close curves would depend on the seed.
+        var firstWon = Array.FindLastIndex(_sizes, size => size.Ranking.Winner != best.Id) + 1;
+        if (firstWon == _sizes.Length - 1)
+        {
+            claim += Place;
+        }
+        else
+        {
+            claim += DescribeRange(firstWon);
+            time += Place;
+        }
+
+        if (IsCity)
+        {
+            claim += $", because {DescribeCause(best.Id, next.Id)}";
+        }
+
+        var smaller = DescribeSmallerSizes(_sizes[..firstWon], best.Id);
+        return $"{claim}: {time}, against {Format(next)} for {Label(next.Id)}.{smaller}";
+    }
+
+    private string DescribeRange(int firstIndex)
+    {
+        if (firstIndex == 0)
+        {
+            return $" from {DescribeSizes(_sizes.Select(size => size.Size))}";
+        }
+
+        return $" from {DescribeSizes([_sizes[firstIndex].Size])} on";
+    }
 
     /// <summary>Names the design whose numbers of shards share the lead; null if that is not the case.</summary>
-    private string? DescribeTiedShards(string fastest)
+    private string? DescribeTiedShards()
     {
-        string Name(DesignResult design) => ShardVariants.RemoveShards(Label(design.Id));
+        string Name(DesignResult design) => _results.Legend.Family(design.Id);
         var best = Ranking.Designs[0];
         var slowest = Ranking.Designs.Last(design => Name(design) == Name(best));
         var rival = Ranking.Designs.FirstOrDefault(design => Name(design) != Name(best));
-        if (Ranking.Winner is not null || slowest == best || rival is null
-            || Ranking.Tiers[0].Contains(rival) || !Ranking.IsBetter(slowest.Id, rival.Id))
+        if (slowest == best || rival is null)
         {
             return null;
         }
 
-        return $"{Name(best)} is {fastest}{Place}: {Format(best)} to {Format(slowest)} per episode, depending on its "
-            + $"shards, against {Format(rival)} for {Label(rival.Id)}.";
+        if (Ranking.Tiers[0].Contains(rival) || !Ranking.IsBetter(slowest.Id, rival.Id))
+        {
+            return null;
+        }
+
+        return $"{Name(best)} is {NameFirstPlace()}{Place}: {Format(best)} to {Format(slowest)} per episode, "
+            + $"depending on its shards, against {Format(rival)} for {Label(rival.Id)}.";
     }
 
     /// <summary>Says what the only blockchain adds to the fastest design; null if that is not the case.</summary>
     private string? DescribeOnlyChain()
     {
         var plain = Ranking.Designs[0];
-        if (Ranking.Designs.Where(design => _results.Blockchains.Contains(design.Id)).ToArray() is not [var chain]
-            || chain == plain || !Ranking.IsBetter(plain.Id, chain.Id))
+        var chains = Ranking.Designs.Where(design => _results.Blockchains.Contains(design.Id)).ToArray();
+        if (chains.Length != 1 || chains[0] == plain)
         {
             return null;
         }
 
+        var chain = chains[0];
         var bytes = Point.FindMean(chain.Id, Metrics.BytesTotal) - Point.FindMean(plain.Id, Metrics.BytesTotal) ?? 0;
-        return bytes <= 0 ? null
-            : $"{Label(chain.Id)} adds {EstimateText.WithUnit(chain.Mean - plain.Mean, "s", digits: 2)} and "
-                + $"{ReadableUnit.Choose("B", bytes).Format(bytes)} of traffic to each episode{Place}: it takes "
-                + $"{Format(chain)}, against {Format(plain)} with {Label(plain.Id)}.";
+        if (bytes <= 0 || !Ranking.IsBetter(plain.Id, chain.Id))
+        {
+            return null;
+        }
+
+        return $"{Label(chain.Id)} adds {EstimateText.WithUnit(chain.Mean - plain.Mean, "s", digits: 2)} and "
+            + $"{ReadableUnit.Choose("B", bytes).Format(bytes)} of traffic to each episode{Place}: it takes "
+            + $"{Format(chain)}, against {Format(plain)} with {Label(plain.Id)}.";
     }
 
     /// <summary>Returns the sentence on the sizes at which the winner of the largest one does not win.</summary>
     private string DescribeSmallerSizes((int Size, Ranking Ranking)[] sizes, string winner)
     {
+        if (sizes.Length == 0)
+        {
+            return string.Empty;
+        }
+
         var failed = sizes.Where(size => size.Ranking.Find(winner).Status.HasFailed()).Select(size => size.Size);
         if (failed.Any())
         {
@@ -194,20 +278,25 @@ internal sealed class DelayVerdict
         var lost = sizes.Where(size => size.Ranking.Leader is { } leader && leader != winner).ToArray();
         if (lost.Length == 0)
         {
-            return sizes.Length == 0
-                ? string.Empty
-                : $" At smaller sizes, {Phrases.DescribeDoubt(Ranking.Replications, "a winner")}.";
+            return $" At smaller sizes, {Phrases.DescribeDoubt(Ranking.Replications, "a winner")}.";
         }
 
         var widest = lost.MinBy(size => size.Ranking.ComputeLead(winner)).Ranking;
         var rival = widest.Leader!;
         lost = [.. lost.Where(size => size.Ranking.Leader == rival)];
         var lead = EstimateText.Significant(widest.ComputeLead(rival, winner), digits: 1);
-        var doubt = lost.Any(size => size.Ranking.IsBetter(rival, winner))
-            ? string.Empty
-            : $"; {Phrases.DescribeDoubt(widest.Replications, "that")}";
-        return $" With {DescribeSizes(lost.Select(size => size.Size))}, {Label(rival)} is "
-            + $"{(lost.Length > 1 ? "up to " : "")}{lead} % faster{doubt}.";
+        if (lost.Length > 1)
+        {
+            lead = $"up to {lead}";
+        }
+
+        var claim = $" With {DescribeSizes(lost.Select(size => size.Size))}, {Label(rival)} is {lead} % faster";
+        if (lost.Any(size => size.Ranking.IsBetter(rival, winner)))
+        {
+            return $"{claim}.";
+        }
+
+        return $"{claim}; {Phrases.DescribeDoubt(widest.Replications, "that")}.";
     }
 
     /// <summary>Returns the clause after "because": the stage in which the winner gains the most time.</summary>
@@ -218,9 +307,12 @@ internal sealed class DelayVerdict
         var stage = DelayStage.All.MaxBy(MeasureSaving)!;
         var savesTraffic = 2 * Point.MeasureLastEpisode(winner, ComparisonTable.Backbone)
             < Point.MeasureLastEpisode(rival, ComparisonTable.Backbone);
-        return stage.Metric == Exchange && savesTraffic && SendsCertifiedMeans(winner) && !SendsCertifiedMeans(rival)
-            ? "each site sends one certified mean"
-            : $"it saves {EstimateText.WithUnit(MeasureSaving(stage), "s", digits: 2)} in the stage '{stage.Label}'";
+        if (stage.Metric == Exchange && savesTraffic && SendsCertifiedMeans(winner) && !SendsCertifiedMeans(rival))
+        {
+            return "each site sends one certified mean";
+        }
+
+        return $"it saves {EstimateText.WithUnit(MeasureSaving(stage), "s", digits: 2)} in the stage '{stage.Label}'";
     }
 
     private bool SendsCertifiedMeans(string id)

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
@@ -32,16 +33,25 @@ internal sealed class DeviceReport(
         : string.Empty;
 
     /// <summary>The sentences that follow a verdict on the same deployment.</summary>
-    public string[] Explanation =>
-        [.. _points.Any(point => point.Settings.HasOwnJudgement) ? DescribeExclusion(Designs) : [], .. DescribePay()];
+    public string[] Explanation => _points.Any(point => point.Settings.HasOwnJudgement)
+        ? [.. DescribeExclusion(), .. DescribePay()]
+        : DescribePay();
 
     /// <summary>The figure that belongs beside a verdict on own rules; null without such rules.</summary>
-    public string? LeadingFigureId =>
-        Rated.Any(design => design.Point.Settings.HasOwnJudgement) ? Reputation
-        : _points.Any(point => point.Settings.HasOwnAllocation) ? Allocation.FirstOrDefault()?.Id
-        : null;
+    public string? LeadingFigureId
+    {
+        get
+        {
+            if (Rated.Any(design => design.Point.Settings.HasOwnJudgement))
+            {
+                return Reputation;
+            }
 
-    private Figure[] Allocation => field ??= DrawAllocation() is { } figure ? [figure] : [];
+            return _points.Any(point => point.Settings.HasOwnAllocation) ? Allocation.FirstOrDefault()?.Id : null;
+        }
+    }
+
+    private Figure[] Allocation => field ??= [.. DrawAllocation()];
 
     private Design[] Designs => field ??=
     [
@@ -58,53 +68,68 @@ internal sealed class DeviceReport(
     /// <summary>Builds the sections on reputations and pay, without the sentences that the opening has.</summary>
     public ReportContent BuildSections(StudyAnswer opening) => ReportContent.TryBuild("reputations and payments", () =>
     {
-        Figure[] reputation = Rated.Length > 0 ? [DrawReputation(Rated)] : [];
-        Figure[] earnings = Paid.Length > 0 ? [DrawEarnings(Paid)] : [];
-        ReportContent Build(Figure[] figures, string[] sentences) =>
+        Figure[] reputation = [.. DrawReputation(Rated)];
+        Figure[] earnings = [.. DrawEarnings(Paid)];
+        ReportContent Build(Figure[] figures, IEnumerable<string> sentences) =>
             ReportContent.FromDetails("exclusion", sentences.Except(opening.Explanation)) with { Figures = figures };
 
         // If the verdict is about another deployment, these figures are only further ones.
-        return !opening.Points.IsEmpty
-            ? Build([.. reputation, .. earnings, .. Allocation], sentences: [])
-            : ReportContent.Join(
-                Build(reputation, DescribeExclusion(Designs)).AsSection($"Are attackers recognised{Scope}?"),
-                Build(earnings, DescribePay()).AsSection($"What does a device earn{Scope}?"),
-                Build(Allocation, sentences: []).AsSection("How fast does each device work?"));
+        if (!opening.Points.IsEmpty)
+        {
+            return Build([.. reputation, .. earnings, .. Allocation], sentences: []);
+        }
+
+        return ReportContent.Join(
+            Build(reputation, DescribeExclusion()).AsSection($"Are attackers recognised{Scope}?"),
+            Build(earnings, DescribePay()).AsSection($"What does a device earn{Scope}?"),
+            Build(Allocation, sentences: []).AsSection("How fast does each device work?"));
     });
 
     private string[] DescribePay() =>
         [.. DescribeAttacking(Paid), .. DescribeUnderpayment(Paid), .. Paid.SelectMany(DescribeRemedy).Distinct()];
 
     /// <summary>Names pay for fresh work where free riders make a profit, and its limits where it is on.</summary>
-    private static string[] DescribeRemedy(Design design)
+    private static IEnumerable<string> DescribeRemedy(Design design)
     {
         var point = design.Point;
         var totals = design.Has(Utility, Honest) ? design.SumUtilities() : null;
-        if (point.Settings.PaysForFreshWork)
+        if (!point.Settings.PaysForFreshWork)
         {
-            return !point.Run.Trains ? ["Without training, every update counts as fresh work."]
-                : totals is { IsWorkUnderpaid: true }
-                    ? ["Honest updates can fail the test of fresh work, above all with noise or a small model."]
-                : [];
+            var canHelp = point.Settings.PaysByIncentive && point.Settings.World.Privacy.Group == 0;
+            if (canHelp && point.Attacks.RidesFree && totals is { HasAttackerProfit: true })
+            {
+                yield return $"A remedy is {CheatingAnswer.Remedy}; "
+                    + "compare --incentive stackelberg,contract measures it.";
+            }
         }
-
-        var canHelp = point.Attacks.RidesFree && point.Settings is { PaysByIncentive: true, World.Privacy.Group: 0 };
-        return canHelp && totals is { HasAttackerProfit: true }
-            ? [$"A remedy is {CheatingAnswer.Remedy}; compare --incentive stackelberg,contract measures it."]
-            : [];
+        else if (!point.Run.Trains)
+        {
+            yield return "Without training, every update counts as fresh work.";
+        }
+        else if (totals is { IsWorkUnderpaid: true })
+        {
+            yield return "Honest updates can fail the test of fresh work, above all with noise or a small model.";
+        }
     }
 
     /// <summary>Reads one run's values by metric and episode. Tokens are added up over the episodes.</summary>
     private static Dictionary<string, double[]> Read(ReplicationResult run) => run.Measurements
         .Where(value => value is { Episode: not null, Value: not null } && Drawn.Contains(value.Metric.Name))
         .GroupBy(value => value.Metric)
-        .ToDictionary(metric => metric.Key.Name, metric =>
+        .ToDictionary(metric => metric.Key.Name, ListByEpisode);
+
+    private static double[] ListByEpisode(IGrouping<Metric, Measurement> values)
+    {
+        var episodes = values.GroupBy(value => value.Episode, value => value.Value!.Value);
+        double[] means = [.. episodes.OrderBy(episode => episode.Key).Select(episode => episode.Average())];
+        if (values.Key.IsShare)
         {
-            var sum = 0.0;
-            var means = metric.GroupBy(value => value.Episode, value => value.Value!.Value)
-                .OrderBy(episode => episode.Key).Select(episode => episode.Average());
-            return means.Select(mean => metric.Key.IsShare ? mean : sum += mean).ToArray();
-        });
+            return means;
+        }
+
+        var sum = 0.0;
+        return Array.ConvertAll(means, mean => sum += mean);
+    }
 
     private static int CountShares(IEnumerable<ObservedPoint> points) =>
         points.DistinctBy(point => point.Attacks.MaliciousFraction).Count();
@@ -114,14 +139,22 @@ internal sealed class DeviceReport(
     private static string NoteOmitted(Design[] designs) =>
         designs.Length > MaxDesigns ? $" It shows the first {MaxDesigns} of {designs.Length} designs." : string.Empty;
 
-    private string[] DescribeExclusion(Design[] designs)
+    private IEnumerable<string> DescribeExclusion()
     {
         static string Share(Design design, string devices) =>
             EstimateText.Percent(design.List(Excluded, devices).Average(run => run[^1]));
-        var shares = designs.Where(design => design.Has(Excluded, Honest) && design.Has(Excluded, Malicious))
-            .Select((design, i) => $"{Name(design.Point)} {(i == 0 ? "keeps out " : "")}{Share(design, Malicious)}"
-                + (i == 0 ? " of attackers" : "") + $" and {Share(design, Honest)}" + (i == 0 ? " of the honest" : ""));
-        return shares.Any() ? [$"In the last episode, {string.Join("; ", shares)}."] : [];
+        Design[] designs = [.. Designs.Where(one => one.Has(Excluded, Honest) && one.Has(Excluded, Malicious))];
+        if (designs.Length == 0)
+        {
+            yield break;
+        }
+
+        var first = designs[0];
+        var opening = $"In the last episode, {Name(first.Point)} keeps out {Share(first, Malicious)} of attackers "
+            + $"and {Share(first, Honest)} of the honest";
+        var others = designs.Skip(1)
+            .Select(one => $"; {Name(one.Point)} {Share(one, Malicious)} and {Share(one, Honest)}");
+        yield return $"{opening}{string.Concat(others)}.";
     }
 
     /// <summary>Compares the total utility of an attacker with that of an honest device, run by run.</summary>
@@ -136,22 +169,30 @@ internal sealed class DeviceReport(
             false => "Attacking did not pay",
             null => "The runs cannot confirm whether attacking paid",
         }
-        group $"{FormatMean(totals.Attacker)} against {FormatMean(totals.Honest)}"
-            + (_points.Length > 1 ? $" in {Name(design.Point)}" : "")
+        group $"{FormatMean(totals.Attacker)} against {FormatMean(totals.Honest)}{Locate([design])}"
             by $"{outcome} ({AttackText.Name(design.Point.Attacks)})" into same
         select $"{same.Key}; tokens kept, attacker against honest device: {Phrases.JoinFirst(same)}.";
 
-    private string[] DescribeUnderpayment(Design[] designs)
+    private IEnumerable<string> DescribeUnderpayment(Design[] designs)
     {
-        var underpaid = Phrases.JoinFirst(
-            designs.Where(design => design.Has(Utility, Honest) && design.SumUtilities().IsWorkUnderpaid)
-                .Select(design => Name(design.Point)));
-        var scope = _points.Length > 1 ? $" in {underpaid}" : "";
-        return underpaid is "" ? [] : [$"The reward does not cover the cost of honest work{scope}."];
+        Design[] underpaid = [.. designs.Where(one => one.Has(Utility, Honest) && one.SumUtilities().IsWorkUnderpaid)];
+        if (underpaid.Length > 0)
+        {
+            yield return $"The reward does not cover the cost of honest work{Locate(underpaid)}.";
+        }
     }
 
-    private Figure DrawReputation(Design[] designs)
+    /// <summary>Returns a phrase such as " in FLchain"; empty if the study has only one design.</summary>
+    private string Locate(Design[] designs) =>
+        _points.Length > 1 ? $" in {Phrases.JoinFirst(designs.Select(design => Name(design.Point)))}" : string.Empty;
+
+    private IEnumerable<Figure> DrawReputation(Design[] designs)
     {
+        if (designs.Length == 0)
+        {
+            yield break;
+        }
+
         var axis = new FigureAxis(Reputation, "Mean reputation", Unit: "1")
         {
             Lowest = 0,
@@ -164,11 +205,16 @@ internal sealed class DeviceReport(
         var figure = CurveChart.Create(
             Reputation, "Reputation by episode", description, Episodes, axis, ListCurves(designs, Reputation));
         var thresholds = designs.Select(design => OwnRuleText.FindThreshold(design.Point)).OfType<double>();
-        return figure with { Targets = [.. thresholds.Distinct()], HasSummaryTable = false };
+        yield return figure with { Targets = [.. thresholds.Distinct()], HasSummaryTable = false };
     }
 
-    private Figure DrawEarnings(Design[] designs)
+    private IEnumerable<Figure> DrawEarnings(Design[] designs)
     {
+        if (designs.Length == 0)
+        {
+            yield break;
+        }
+
         string[] currencies = [.. designs.Take(MaxDesigns).Select(design => design.Currency).Distinct()];
         Figure Draw(char letter, string title, string quantity, string currency) => CurveChart.Create(
             "earnings", $"({letter}) {title}" + (currencies.Length > 1 ? $": {currency}" : ""), string.Empty, Episodes,
@@ -180,7 +226,7 @@ internal sealed class DeviceReport(
         Figure[] pay = [.. currencies.Select(currency => Draw('a', "Cumulative pay", Income, currency))];
         var utility = currencies.Select(currency => Draw('b', "Cumulative utility", Utility, currency));
         var note = currencies.Length > 1 ? " Each row has its own currency." : "";
-        return pay[0] with
+        yield return pay[0] with
         {
             Title = "Pay and utility by episode",
             Description = "What an honest and a malicious device have earned on average, before and after the cost of "
@@ -191,7 +237,7 @@ internal sealed class DeviceReport(
         };
     }
 
-    private Figure? DrawAllocation()
+    private IEnumerable<Figure> DrawAllocation()
     {
         var isAllocated = Paid.Length > 0 || _points.Any(point => point.Settings.HasOwnAllocation);
         var runs =
@@ -201,7 +247,10 @@ internal sealed class DeviceReport(
             let curve = CurveChart.Curve(Name(point), design.Index, CurveLine.Dotted, Array.Empty<(double, double)>())
             select new AllocatedRun(
                 Identify(curve, point, suffix: "") with { HasLine = false }, design.Item.Currency, design.Item.First!);
-        return AllocationFigure.Draw(runs, NoteOmitted(Designs));
+        if (AllocationFigure.Draw(runs, NoteOmitted(Designs)) is { } figure)
+        {
+            yield return figure;
+        }
     }
 
     private IEnumerable<Curve> ListCurves(Design[] designs, string quantity, string? currency = null) =>
@@ -222,18 +271,19 @@ internal sealed class DeviceReport(
     /// <summary>Gives a curve its name in files and, unless incentives are compared, its design's colour.</summary>
     private Curve Identify(Curve curve, ObservedPoint point, string suffix)
     {
-        var (id, isAlone) = (point.Run.Key.Scheme, Name(point) == point.Label);
-        return curve with
+        var id = point.Run.Key.Scheme;
+        if (HasSeveralIncentives(point))
         {
-            Scheme = isAlone ? id + suffix : $"{id}-{point.Settings.Incentive}{suffix}",
-            Style = isAlone ? curve.Style with { Color = legend.Style(id).Color } : curve.Style,
-        };
+            return curve with { Scheme = $"{id}-{point.Settings.Incentive}{suffix}" };
+        }
+
+        return curve with { Scheme = id + suffix, Style = curve.Style with { Color = legend.Style(id).Color } };
     }
 
-    /// <summary>Names a point. A design has several only if the study compares incentives.</summary>
-    private string Name(ObservedPoint point) => _points.Count(other => other.Label == point.Label) > 1
-        ? $"{point.Label} ({point.Settings.Incentive})"
-        : point.Label;
+    private bool HasSeveralIncentives(ObservedPoint point) => _points.Count(other => other.Label == point.Label) > 1;
+
+    private string Name(ObservedPoint point) =>
+        HasSeveralIncentives(point) ? $"{point.Label} ({point.Settings.Incentive})" : point.Label;
 
     private sealed record Design(ObservedPoint Point, Dictionary<string, double[]>[] Runs, ReplicationResult? First)
     {

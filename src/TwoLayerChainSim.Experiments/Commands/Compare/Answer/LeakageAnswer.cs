@@ -129,7 +129,7 @@ internal sealed class LeakageAnswer(PointResult point, LearningScore score, Lege
 
     /// <summary>The verdict names failures. Naming them here would push the last column off a terminal.</summary>
     private static string FormatDelay(DesignResult delay) =>
-        delay.Status == DesignStatus.Stopped ? delay.Status.ToWords() : ComparisonTable.Format(delay.Mean, "s")!;
+        delay.Status == DesignStatus.Stopped ? delay.Status.ToWords() : ReadableUnit.Format(delay.Mean, "s")!;
 
     private string FormatEpsilon(string id) => point.Find(id, Epsilon)?.Values.Values.Max() is { } largest
         ? $"{largest:0.###}{(_decision.GetPrivacy(id).IsNominal ? " (nominal)" : "")}"

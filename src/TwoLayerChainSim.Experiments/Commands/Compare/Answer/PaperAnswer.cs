@@ -104,7 +104,8 @@ internal sealed class PaperAnswer
         var rival = point.Rank(metric, rivals).FindBestOther(TwoLayer);
         var ranking = point.Rank(metric, [TwoLayer, rival.Id]);
         var degree = ranking.Winner == TwoLayer ? "" : ranking.Leader == TwoLayer ? "not clearly " : "not ";
-        string Format(DesignResult one) => metric.IsShare ? $"{one.Mean:0.00}" : ComparisonTable.Format(one, "s")!;
+        string Format(DesignResult one) =>
+            metric.IsShare ? $"{one.Mean:0.00}" : ComparisonTable.FormatResult(one, "s")!;
         return $"{degree}the {superlative} ({Format(ranking.Find(TwoLayer))} against {Format(rival)})";
     }
 }

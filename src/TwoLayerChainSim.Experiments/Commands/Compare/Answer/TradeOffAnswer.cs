@@ -58,12 +58,10 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
     {
         var first = Timed[0].Points[0];
         var size = ReadableUnit.Choose("B", Math.Min(1e9, _designs.Max(MeasureBackbone)));
-        DesignResult InUnit(string id, double bytes) =>
-            new(id, new Dictionary<int, double> { [0] = bytes / size.Size }, DesignStatus.Worked);
         var traffic = DrawBars(
             "trade-off", $"Traffic with {Timed[0].Study.Name}", new FigureAxis("traffic", "Per episode", size.Symbol),
-            ("between-sites", "Between sites", id => InUnit(id, MeasureBackbone(id))),
-            ("radio", "Radio", id => InUnit(id, MeasureRadio(id))));
+            ("between-sites", "Between sites", id => [MeasureBackbone(id) / size.Size]),
+            ("radio", "Radio", id => [MeasureRadio(id) / size.Size]));
         var delays = DrawBars(
             "trade-off-delay", "Delay", ComparisonFigures.Delay.Y,
             Timed.Select(column => Read(column.Study.Name, Phrases.Capitalise(column.Study.Name), column)));
@@ -87,14 +85,13 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
         ]);
     }
 
-    private static (string, string, Func<string, DesignResult>) Read(string name, string label, StudyResult column) =>
-        (name, label, id => column.Points[0].Find(id, column.Metric)
-            ?? new(id, new Dictionary<int, double> { [0] = 0 }, DesignStatus.LearnedNothing));
+    private static (string, string, Func<string, double[]>) Read(string name, string label, StudyResult column) =>
+        (name, label, id => column.Points[0].Find(id, column.Metric)?.Values.Values.ToArray() ?? [0]);
 
     /// <summary>Returns a row's id, or that of its robust form if the row is tuned and limits its runs.</summary>
     private string ChooseShown(Variant row)
     {
-        var robust = row.Id.Replace("-tuned", "-robust", StringComparison.Ordinal);
+        var robust = BuiltInVariants.RobustFormOfTuned.GetValueOrDefault(row.Id, row.Id);
         return row.Sets("replications") && _designs.Contains(robust) ? robust : row.Id;
     }
 
@@ -133,18 +130,18 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
 
     private Figure DrawBars(
         string id, string title, FigureAxis y,
-        params IEnumerable<(string Name, string Label, Func<string, DesignResult> Read)> series) =>
+        params IEnumerable<(string Name, string Label, Func<string, double[]> Read)> series) =>
         DrawBars(Shown, id, title, y, series).WithTableOf(DrawBars(_designs, id, title, y, series));
 
     private Figure DrawBars(
         string[] rows, string id, string title, FigureAxis y,
-        IEnumerable<(string Name, string Label, Func<string, DesignResult> Read)> series)
+        IEnumerable<(string Name, string Label, Func<string, double[]> Read)> series)
     {
         var designs = y == ComparisonFigures.GetLabels(results.Score).Y ? rows : ListOnScale(rows);
         var omitted = Phrases.Join(rows.Except(designs).Select(_legend.Label));
         var curves = series.Select((one, index) => CurveChart.Curve(
             one.Name, index % SchemeStyle.Colors.Count, CurveLine.Solid,
-            designs.Select((design, i) => (i + 1.0, Estimate.OfMean([.. one.Read(design).Values.Values]))))
+            designs.Select((design, i) => (i + 1.0, Estimate.OfMean(one.Read(design)))))
             .WithLabel(one.Label)).ToArray();
         var description = (curves[0].Points[0].Estimate.Count > 1 ? "Means with 95 % intervals." : "Means.")
             + (omitted is "" ? "" : $" Off the scale: {omitted}.");
@@ -220,9 +217,9 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
             new("Design", id => _legend.Label(id)),
             .. Timed.Select(column => new Column<string>(
                 Phrases.Capitalise(column.Study.Name),
-                id => ComparisonTable.Format(column.Points[0].Find(id, Metrics.Delay), "s")!)),
-            new("Between sites", id => ComparisonTable.Format(MeasureBackbone(id), "B", digits: 2)!),
-            new("Radio", id => ComparisonTable.Format(MeasureRadio(id), "B", digits: 2)!),
+                id => ComparisonTable.FormatResult(column.Points[0].Find(id, Metrics.Delay), "s")!)),
+            new("Between sites", id => ReadableUnit.Format(MeasureBackbone(id), "B", digits: 2)!),
+            new("Radio", id => ReadableUnit.Format(MeasureRadio(id), "B", digits: 2)!),
             .. Trained.Select(column => new Column<string>(
                 Trained.Length > 1 ? Phrases.Capitalise(column.Study.Name) : $"{results.Score.Heading}*",
                 id => $"{MeasureAccuracy(column, id).Attacked:0.00}")),

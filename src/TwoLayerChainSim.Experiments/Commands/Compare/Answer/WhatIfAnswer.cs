@@ -146,7 +146,7 @@ internal sealed class WhatIfAnswer(ComparisonResult results)
     private string Label(string id) => results.Legend.Label(id);
 
     private string FormatMeans(IEnumerable<DesignResult> designs, string unit) => string.Join(
-        ", ", designs.Select(design => $"{Label(design.Id)} {ComparisonTable.Format(design, unit)}"));
+        ", ", designs.Select(design => $"{Label(design.Id)} {ComparisonTable.FormatResult(design, unit)}"));
 
     private static ResultTable BuildCsvTable(WhatIfResult[] whatIfs) => ResultTable.Of(
         "what-if",
@@ -177,7 +177,7 @@ internal sealed class WhatIfAnswer(ComparisonResult results)
             .OrderBy(results.Legend.Rank)
             .Select(id => new Column<WhatIfResult>(
                 Label(id),
-                row => ComparisonTable.Format(row.Ranking.Designs.FirstOrDefault(one => one.Id == id), "s")));
+                row => ComparisonTable.FormatResult(row.Ranking.Designs.FirstOrDefault(one => one.Id == id), "s")));
         return ResultTable.Of(
             "what-if", "What if: mean delay of an episode",
             [new("With", whatIf => whatIf.Name), .. columns], onDelay);

@@ -36,7 +36,7 @@ internal sealed class LeakageDecision(PointResult point, LearningScore score)
     public DesignResult? Guaranteeing =>
         Working.FirstOrDefault(design => GetPrivacy(design.Id) is { Noise: not PrivacyNoise.None, IsNominal: false });
 
-    private IEnumerable<DesignResult> Working => Protections.Where(design => !design.Status.HasFailed());
+    private IEnumerable<DesignResult> Working => new Contest<DesignResult>(Protections).Eligible;
 
     public PrivacyOptions GetPrivacy(string design) => point.GetSettings(design).World.Privacy;
 

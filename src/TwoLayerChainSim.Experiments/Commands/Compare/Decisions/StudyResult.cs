@@ -70,7 +70,7 @@ internal sealed class PointResult
     /// <summary>The settings of the first design.</summary>
     public ScenarioSettings Settings => Designs[0].Scenario.Settings;
 
-    public string Size => SetupText.DescribeSize([.. Designs.Select(run => run.Scenario)]);
+    public string Size => SizeText.Describe([.. Designs.Select(run => run.Scenario)]);
 
     public string[] Baselines =>
         [.. Designs.Where(run => run.Scenario.Settings.IsBaseline).Select(run => run.Key.Scheme)];

@@ -64,7 +64,7 @@ internal static class CityStudy
             new("gmuc.shard-mec-nodes", "all", SitesKey));
         var designs = AddEdgeAveraging(Axis.FromDesigns(scenario, "compare.delay-schemes"));
         var withoutMalfunctions = new ScenarioOverride(ComparisonTerms.MalfunctioningNodes, "0");
-        return ComparisonTranslator.CreateTimingStudy(city, [designs, sizes], withoutMalfunctions) with
+        return TimingStudies.CreateTimingStudy(city, [designs, sizes], withoutMalfunctions) with
         {
             Purpose = RunPurpose.City,
         };

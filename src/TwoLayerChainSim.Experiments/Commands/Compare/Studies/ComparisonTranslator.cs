@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Schemes;
 using static TwoLayerChainSim.Experiments.Studies.ComparisonTerms;
+using static TwoLayerChainSim.Experiments.Studies.TimingStudies;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
@@ -8,14 +9,10 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// <param name="scenario">A result of <see cref="DeriveKeys"/>.</param>
 internal sealed class ComparisonTranslator(ResolvedScenario scenario)
 {
+    private const string ReplicationsKey = "replications";
+
     /// <summary>Default maximum of replications for a what-if, enough to see whether the winner changes.</summary>
     private const int WhatIfReplications = 3;
-
-    /// <summary>The most events per device and episode for an added size, as in PBFT among 250 devices.</summary>
-    private const double MaxEventsPerDevice = 1500;
-
-    /// <summary>The further events per pair of MEC nodes, so that no chain of MEC nodes is too costly.</summary>
-    private const double MaxEventsPerNodePair = 100;
 
     private readonly bool _timesDeployment = !scenario.Former.CompareJudgesLargestSize;
     private readonly CompareSettings _compare = scenario.Settings.Compare;
@@ -36,55 +33,18 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
 
     private ResolvedScenario Defended => field ??= ApplyDefence(Adapted);
 
-    /// <summary>Creates a study without training, with the length and warm-up of the section compare.</summary>
-    public static Study CreateTimingStudy(
-        ResolvedScenario scenario, ImmutableArray<Axis> axes, params IEnumerable<ScenarioOverride> changes)
-    {
-        var compare = scenario.Settings.Compare;
-        var episodes = $"{compare.WarmUp + compare.DelayEpisodes}";
-        var timed = scenario.Changed([new("learning.mode", "timing-only"), new("episodes", episodes), .. changes]);
-        return new Study(timed, axes, compare.DelayReplications) { WarmUpEpisodes = compare.WarmUp };
-    }
-
     /// <summary>Creates the study of accuracy by episode.</summary>
     /// <param name="axes">The schemes and any other axes.</param>
     public static Study CreateAccuracyStudy(ResolvedScenario scenario, params ImmutableArray<Axis> axes) =>
         new(scenario, axes, scenario.Settings.Replications) { Purpose = RunPurpose.Accuracy };
 
-    /// <summary>Creates the study of delay by devices per MEC node. Only a plain one has malfunctions.</summary>
-    public static Study CreateDelayStudy(ResolvedScenario scenario)
-    {
-        var (compare, world) = (scenario.Settings.Compare, scenario.Settings.World);
-        List<ScenarioOverride> changes = compare.HasDesigns ? [] : [new(MalfunctioningNodes, "0")];
-        if (CanAddMecNodes(scenario.Settings))
-        {
-            changes.Add(new("network.mec-nodes", $"{compare.DelayMecNodes}", DelayNodesKey));
-            changes.Add(new("gmuc.shard-mec-nodes", $"{world.ShardSize}", DelayNodesKey));
-        }
-
-        Axis[] countedDelays = compare.StatedDelays ? [new Axis("delays", ["stated", "all"])] : [];
-        ImmutableArray<Axis> axes =
-        [
-            Axis.FromDesigns(scenario, "compare.delay-schemes").WithoutFlag(Flag.Devices),
-            Axis.FromList(DevicesKey, scenario, SizesKey),
-            .. countedDelays,
-        ];
-        return CreateTimingStudy(scenario, axes, changes) with { Purpose = RunPurpose.Delay };
-    }
-
     /// <summary>Lists the studies. Their order is that of the columns in the result files.</summary>
     /// <exception cref="InputException">The keys contradict each other.</exception>
     public Comparison Translate()
     {
-        var listed = _compare.Studies.SelectMany(entry => TradeOffStudies.IsColumn(_compare, entry)
-            ? TradeOffStudies.Create(scenario, this, entry)
-            : [CreateListed(entry)]);
         if (_compare.Incentives.Length > 1)
         {
-            var grid = new Study(
-                ApplyDefence(scenario), [_trained, IncentiveAxis.Create(scenario)], scenario.Settings.Replications);
-            var cheating = scenario.Former.CompareSkipsCheating ? [] : CheatingStudies.Create(grid);
-            return new Comparison(scenario, [new(StudyKind.Incentives, Metrics.Payment, grid), .. cheating, .. listed]);
+            return new Comparison(scenario, [.. ListIncentiveStudies(), .. ListOwnStudies()]);
         }
 
         var isTimed = _compare.DelayReplications > 0;
@@ -96,19 +56,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
                 "at least 1, or learning.mode: real")]);
         }
 
-        NamedStudy?[] studies =
-        [
-            .. scenario.Trains ? CreateAccuracies() : [],
-            isTimed && _compare.StatedDelays ? CreateStatedDelay() : null,
-            isTimed ? CreateTimed(StudyKind.Delay, SelectDelays(Defended, "all")) : null,
-            CityStudy.IsPlanned(scenario) ? CreateTimed(StudyKind.City, CityStudy.Create(Defended)) : null,
-            CreateMalfunctions(),
-            CreatePaperAccuracy(),
-            isTimed && !IsAboutCity ? CreateDeployment() : null,
-            .. _compare.WhatIf.Select(CreateWhatIf),
-            .. listed,
-        ];
-        return new Comparison(scenario, [.. studies.OfType<NamedStudy>()])
+        return new Comparison(scenario, [.. ListBuiltInStudies(isTimed).OfType<NamedStudy>(), .. ListOwnStudies()])
         {
             VerdictKind = IsAboutCity ? StudyKind.City : StudyKind.Deployment,
             TrainsWhatIfs = TimesByTraining,
@@ -121,9 +69,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
     /// <param name="isBrief">True to time only <c>compare.delay-episodes</c>, unless faults need more.</param>
     public Study FindVerdictPoint(bool trains, bool isBrief = false)
     {
-        var study = trains ? CreateAccuracyStudy(Adapted, _trained)
-            : IsAboutCity ? CityStudy.Create(Adapted)
-            : TimeDeployment(Adapted, isBrief);
+        var study = CreateVerdictStudy(trains, isBrief);
         var designs = study.Axes[0];
         var lastValues =
             study.Axes.Skip(1).Select(axis => new ScenarioOverride(axis.Key, axis.Values[^1], axis.Source));
@@ -133,37 +79,102 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
             Axes = [designs.Only(SelectAttacked(scenario, designs))],
         };
         var affordable = (study with { Replications = 1 }).PlanRuns().Where(run => trains || !IsTooCostly(run));
-        var rivals = IsAboutCity && !trains
-            ? CityStudy.SelectRivals(affordable)
-            : affordable.Select(run => run.Key.Scheme);
-        return study with { Axes = [designs.Only(rivals)] };
-    }
+        if (IsAboutCity && !trains)
+        {
+            return study with { Axes = [designs.Only(CityStudy.SelectRivals(affordable))] };
+        }
 
-    private static NamedStudy CreateTimed(StudyKind kind, Study grid) => new(kind, Metrics.Delay, grid, IsTooCostly);
-
-    /// <summary>Returns whether a run takes too long for a size that the user did not list for its design.</summary>
-    private static bool IsTooCostly(PlannedRun run)
-    {
-        var (compare, world) = (run.Scenario.Settings.Compare, run.Scenario.Settings.World);
-        var isListed = run.Scenario[SizesKey].SetBy == Setter.Derivation
-            ? world.DevicesPerMec <= new CompareSettings().DelayDevices[^1]
-            : world.DevicesPerMec <= compare.DelayDevices.Max();
-        var limit = (MaxEventsPerDevice * world.DeviceCount) + (MaxEventsPerNodePair * Math.Pow(world.MecNodes, 2));
-        return (!isListed || run.Purpose == RunPurpose.City)
-            && run.Size.Events > limit * run.Scenario.Settings.Episodes;
+        return study with { Axes = [designs.Only(affordable.Select(run => run.Key.Scheme))] };
     }
 
     private static IEnumerable<string> SelectAttacked(ResolvedScenario scenario, Axis schemes) =>
-        schemes.Values.Where(id =>
-            !SchemeCatalog.Find(schemes.FindVariant(id) is { } variant
-                ? scenario.WithVariant(variant).Settings.Scheme
-                : DesignNames.GetScheme(id)).IgnoresAttacks);
+        schemes.Values.Where(id => !SchemeCatalog.Find(FindScheme(scenario, schemes, id)).IgnoresAttacks);
 
-    /// <summary>Creates the delay study for one value of the setting <c>delays</c>, if it varies that.</summary>
-    private static Study SelectDelays(ResolvedScenario scenario, string delays)
+    private static string FindScheme(ResolvedScenario scenario, Axis schemes, string id)
     {
-        var study = CreateDelayStudy(scenario);
-        return study with { Axes = [.. study.Axes.Select(axis => axis.Key == "delays" ? axis.Only([delays]) : axis)] };
+        if (schemes.FindVariant(id) is { } variant)
+        {
+            return scenario.WithVariant(variant).Settings.Scheme;
+        }
+
+        return DesignNames.GetScheme(id);
+    }
+
+    private IEnumerable<NamedStudy> ListIncentiveStudies()
+    {
+        var grid = new Study(
+            ApplyDefence(scenario), [_trained, IncentiveAxis.Create(scenario)], scenario.Settings.Replications);
+        List<NamedStudy> studies = [new(StudyKind.Incentives, Metrics.Payment, grid)];
+        if (!scenario.Former.CompareSkipsCheating)
+        {
+            studies.AddRange(CheatingStudies.Create(grid));
+        }
+
+        return studies;
+    }
+
+    /// <summary>Lists the studies that keys of their own switch on; null stands for one that does not apply.</summary>
+    private List<NamedStudy?> ListBuiltInStudies(bool isTimed)
+    {
+        List<NamedStudy?> studies = [];
+        if (scenario.Trains)
+        {
+            studies.AddRange(CreateAccuracies());
+        }
+
+        if (isTimed && _compare.StatedDelays)
+        {
+            studies.Add(CreateStatedDelay());
+        }
+
+        if (isTimed)
+        {
+            studies.Add(CreateTimed(StudyKind.Delay, SelectDelays(Defended, "all")));
+        }
+
+        if (CityStudy.IsPlanned(scenario))
+        {
+            studies.Add(CreateTimed(StudyKind.City, CityStudy.Create(Defended)));
+        }
+
+        studies.Add(CreateMalfunctions());
+        studies.Add(CreatePaperAccuracy());
+        if (isTimed && !IsAboutCity)
+        {
+            studies.Add(CreateDeployment());
+        }
+
+        studies.AddRange(_compare.WhatIf.Select(CreateWhatIf));
+        return studies;
+    }
+
+    /// <summary>Lists the studies of <c>compare.studies</c>.</summary>
+    private List<NamedStudy> ListOwnStudies()
+    {
+        List<NamedStudy> studies = [];
+        foreach (var entry in _compare.Studies)
+        {
+            if (TradeOffStudies.IsColumn(_compare, entry))
+            {
+                studies.AddRange(TradeOffStudies.Create(scenario, this, entry));
+            }
+            else
+            {
+                studies.Add(CreateListed(entry));
+            }
+        }
+
+        return studies;
+    }
+
+    private Study CreateVerdictStudy(bool trains, bool isBrief)
+    {
+        if (trains)
+        {
+            return CreateAccuracyStudy(Adapted, _trained);
+        }
+
+        return IsAboutCity ? CityStudy.Create(Adapted) : TimeDeployment(Adapted, isBrief);
     }
 
     /// <summary>Creates one study for each share of malicious devices, that of the deployment first.</summary>
@@ -173,9 +184,14 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
         var axis = Axis.FromList(Flag.Attackers.Key, scenario, CompareSettings.SharesKey);
         foreach (var share in _compare.MaliciousFractions.Prepend(own).Distinct())
         {
-            var grid = CreateAccuracyStudy(
-                Defended, axis.Values.IsEmpty ? [_trained] : [_trained, axis.Only([NumberText.FormatShortest(share)])]);
-            yield return new(share == own ? StudyKind.Accuracy : StudyKind.OtherShare, Metrics.Accuracy, grid);
+            ImmutableArray<Axis> axes = [_trained];
+            if (!axis.Values.IsEmpty)
+            {
+                axes = axes.Add(axis.Only([NumberText.FormatShortest(share)]));
+            }
+
+            var kind = share == own ? StudyKind.Accuracy : StudyKind.OtherShare;
+            yield return new(kind, Metrics.Accuracy, CreateAccuracyStudy(Defended, axes));
         }
     }
 
@@ -254,20 +270,27 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
     private NamedStudy? CreateWhatIf(Variant change)
     {
         var trains = change.Sets("learning.mode") && Adapted.WithVariant(change).Trains;
-        if (trains ? !scenario.Trains : _compare.DelayReplications == 0)
+        var hasBaseline = trains ? scenario.Trains : _compare.DelayReplications > 0;
+        if (!hasBaseline)
         {
             return null;
         }
 
         var point = FindVerdictPoint(trains || TimesByTraining);
         var changed = ApplyDefence(point.Base.WithVariant(change));
-        var replications = change.Sets("replications")
-            ? changed.Settings.Replications
-            : Math.Min(WhatIfReplications, point.Replications);
+        if (point.Axes[0].Values.Length < 2)
+        {
+            return null;
+        }
+
+        var replications = Math.Min(WhatIfReplications, point.Replications);
+        if (change.Sets(ReplicationsKey))
+        {
+            replications = changed.Settings.Replications;
+        }
+
         var grid = point with { Base = changed, Replications = replications, Purpose = RunPurpose.OfWhatIf(change.Id) };
-        return point.Axes[0].Values.Length < 2
-            ? null
-            : new(StudyKind.WhatIf, trains ? Metrics.Accuracy : Metrics.Delay, grid) { Name = change.Name };
+        return new(StudyKind.WhatIf, trains ? Metrics.Accuracy : Metrics.Delay, grid) { Name = change.Name };
     }
 
     /// <summary>Creates an entry of <c>compare.studies</c>. Its axis and metric are stored as keys of sweep.</summary>
@@ -275,15 +298,30 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
     {
         var changed = ApplyDefence(Adapted.WithVariant(entry));
         var metric = entry.Sets(SweepStudy.MetricsKey) ? SweepStudy.ResolveMetrics(changed)[0] : Metrics.Delay;
-        var designs = entry.Sets(CompareSettings.DesignsKey)
-            ? Axis.FromList("scheme", changed, CompareSettings.DesignsKey)
-            : Axis.FromDesigns(scenario, scenario.Trains ? "compare.accuracy-schemes" : "compare.delay-schemes");
-        ImmutableArray<Axis> axes = [designs, .. entry.Sets(SweepStudy.AxesKey) ? Axis.FromSweep(changed) : []];
+        ImmutableArray<Axis> axes = [ChooseDesigns(entry, changed)];
+        if (entry.Sets(SweepStudy.AxesKey))
+        {
+            axes = axes.AddRange(Axis.FromSweep(changed));
+        }
 
         // A study that needs many runs for a close call keeps them.
-        var fewest = _compare.Overrides.Contains("replications") ? scenario.Settings.Replications : 1;
-        var replications = Math.Max(fewest, changed.Settings.Replications);
+        var replications = changed.Settings.Replications;
+        if (_compare.Overrides.Contains(ReplicationsKey))
+        {
+            replications = Math.Max(replications, scenario.Settings.Replications);
+        }
+
         var grid = new Study(changed, axes, replications) { Purpose = RunPurpose.OfListed(entry.Id) };
         return new(StudyKind.Listed, metric, grid.SkipNeedlessTraining([metric])) { Name = entry.Name };
+    }
+
+    private Axis ChooseDesigns(Variant entry, ResolvedScenario changed)
+    {
+        if (entry.Sets(CompareSettings.DesignsKey))
+        {
+            return Axis.FromList("scheme", changed, CompareSettings.DesignsKey);
+        }
+
+        return scenario.Trains ? _trained : Axis.FromDesigns(scenario, "compare.delay-schemes");
     }
 }

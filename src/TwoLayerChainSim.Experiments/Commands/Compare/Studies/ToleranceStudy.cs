@@ -73,7 +73,7 @@ internal static class ToleranceStudy
             new(RunPurpose.Column, RunPurpose.Tolerance.Label),
             new(ProtocolKey, point[ProtocolKey].Value.Text),
             new(SizeColumn, size.ToString(CultureInfo.InvariantCulture)),
-            new(StressPlan.Misbehaviours, verb),
+            new(TrialPoint.MisbehavioursKey, verb),
         ];
         var key = new RunKey(point.Name, trials.Committee, swept, replication: 0, point.Seed);
         return new PlannedRun(key, point, WorkEstimate.EstimateTrials(point, trials)) { Trials = trials };

@@ -55,12 +55,12 @@ internal sealed record Bottleneck(PlanCandidate Candidate)
     /// <summary>The ratio to the advice's delay of one shard with faster links; null if that was not run.</summary>
     public (PlanVariation Upgrade, double Ratio)? Unsharded { get; init; }
 
-    public static Bottleneck? Find(PlanStudy study, PlanState state, VariationRuns runs)
+    public static Bottleneck? Find(PlanStudy study, PlanResult result, VariationRuns runs)
     {
         static bool HasWorked(PlanCandidate one) => one is { Verdict: not PlanVerdict.LeftOut, Samples.Count: > 0 }
             && !PointStatuses.Combine(one.Samples.Select(run => run.Status)).HasFailed();
-        PlanCandidate[] worked = [.. state.Candidates.Where(HasWorked)];
-        var chosen = state.Capacity?.Doubled ?? state.Best ?? state.Varied ?? worked.MinBy(one => one.MeanSeconds);
+        PlanCandidate[] worked = [.. result.State.Candidates.Where(HasWorked)];
+        var chosen = result.Limited ?? worked.MinBy(one => one.MeanSeconds);
         if (chosen is null || !HasWorked(chosen))
         {
             return null;
@@ -111,12 +111,9 @@ internal sealed record Bottleneck(PlanCandidate Candidate)
     /// <param name="Quantity">The quantity that an upgrade multiplies.</param>
     private sealed record Resource(string Name, string Quantity, string[] Stages, params string[] Keys)
     {
-        public double BoundSaving(PlanCandidate candidate)
-        {
-            var labels = DelayStage.All.Where(one => Stages.Contains(one.Metric.Name)).Select(one => one.Label);
-            return candidate.Stages.Where(one => labels.Contains(one.Stage)).Sum(one => one.Seconds)
-                / candidate.MeanSeconds;
-        }
+        public double BoundSaving(PlanCandidate candidate) =>
+            candidate.Stages.Where(one => Stages.Contains(one.Stage.Metric.Name)).Sum(one => one.Seconds)
+            / candidate.MeanSeconds;
 
         /// <returns>Null if the scenario does not use the resource.</returns>
         public PlanVariation? CreateUpgrade(ResolvedScenario scenario)

@@ -159,7 +159,7 @@ internal sealed class LeverCatalog(ResolvedScenario scenario)
 
         var step = new PlanVariation(
             $"{Key}-{other.Scheme}", $"{other.Name} instead of {design.Name}", new ScenarioOverride(Key, other.Scheme));
-        return new PlanLever(OtherChainName, [step]) { AffectsLearning = false };
+        return new PlanLever(OtherChainName, [step]) { AffectsLearning = false, SwitchesChain = true };
     }
 
     private PlanLever CreateEdgeAveraging()

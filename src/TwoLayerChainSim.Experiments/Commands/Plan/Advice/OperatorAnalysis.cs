@@ -13,7 +13,7 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs)
     public const double MaxSideRunSeconds = 60;
 
     /// <summary>The ratio to the lowest delay up to which a cheaper candidate counts as equally fast.</summary>
-    private const double SimilarDelayRatio = 1.05;
+    private const double EquallyFastRatio = 1.05;
 
     /// <summary>The estimated seconds for the runs in which all vote, unless a single one takes longer.</summary>
     private const double VotingSeconds = 5;
@@ -21,8 +21,7 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs)
     /// <summary>The runs per step of the headroom if the deadline is far away.</summary>
     private const int WideMarginRuns = 2;
 
-    /// <summary>The first target of an operator's question is its deadline.</summary>
-    private PlanTarget Deadline => study.Targets[0];
+    private PlanTarget Deadline => study.Deadline;
 
     /// <summary>Estimates the number of runs of the analysis, given whether the search finds an answer.</summary>
     public static int ExpectRuns(ResolvedScenario scenario, bool hasAnswer)
@@ -34,34 +33,29 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs)
             : 0;
     }
 
-    /// <summary>Adds the analysis to the result of the search. Other kinds of plan stay unchanged.</summary>
-    public PlanState AddTo(PlanState state)
+    /// <summary>Returns the result of a finished search or survey, with the analysis of its question.</summary>
+    public PlanResult Analyse(PlanState state)
     {
+        var result = PlanResult.Create(study, state);
         PlanCandidate[] ran =
             [.. state.Candidates.Where(one => one is { Samples.Count: > 0, Verdict: not PlanVerdict.LeftOut })];
-        if (!OperatorQuestion.IsAsked(study.Scenario) || ran.Length == 0)
+        if (ran.Length == 0)
         {
-            return state;
+            return result;
         }
 
-        state = study.Survey == SurveyKind.Layouts ? AddSmallestAlone(state, ran[0]) : AddAllVoting(state);
-        if (study.IsEstimate)
+        return result switch
         {
-            return study.Survey == SurveyKind.Layouts ? state : AddPublicNetwork(state);
-        }
-
-        // The estimate precedes the remedies, which can use up the runs.
-        var fewer = new CapacitySearch(study, runs, study.Scenario.Settings.World.DevicesPerMec - 1);
-        var isLate = ran.All(one => one.Samples.Any(run => PlanTarget.ComputeShareOfLimit(study.Targets, run) > 1));
-        var isMet = state.Best is { } best && (study.IsQuick || best.Verdict == PlanVerdict.Answer);
-        var estimate = isLate && !isMet ? fewer.Estimate(ran) : null;
-        state = study.Survey == SurveyKind.Layouts ? state : AddAdvice(state, ran);
-        return state with { Capacity = fewer.Confirm(estimate) };
+            ShardResult shards => AnalyseShards(shards),
+            LayoutResult layouts => AnalyseLayouts(layouts, ran),
+            DeadlineResult deadline => AnalyseDeadline(deadline, ran),
+            _ => result,
+        };
     }
 
     /// <summary>Finds the most devices, and the changes that double them; null if none fit.</summary>
     /// <param name="onEstimate">Called before the number is confirmed.</param>
-    public PlanState? FindCapacity(PlanState state, Action<PlanState>? onEstimate)
+    public CapacityResult? FindCapacity(PlanState state, Action<PlanResult>? onEstimate)
     {
         var search = new CapacitySearch(study, runs);
         if (search.Estimate(state.Candidates) is not { } estimate)
@@ -69,33 +63,90 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs)
             return null;
         }
 
-        onEstimate?.Invoke(state with { Candidates = [search.Deploy(estimate)], Capacity = estimate });
+        onEstimate?.Invoke(new CapacityResult(state with { Candidates = [search.Deploy(estimate)] }, estimate));
         if (search.Confirm(estimate) is not { } found)
         {
             return null;
         }
 
-        var (best, capacity) = (search.Deploy(found), search.AddCurve(found));
-        state = state with { Candidates = [best], Capacity = capacity };
+        var best = search.Deploy(found);
+        var capacity = search.AddCurve(found);
+        var result = new CapacityResult(state with { Candidates = [best] }, capacity);
         if (study.Survey != SurveyKind.Layouts)
         {
-            state = AddAllVoting(state) with { Assumptions = CreateSensitivity(best).Assumptions([best]) };
+            result = result with { SecondsWithAllVoting = TimeAllVoting(best) };
+            result = result with { Assumptions = CreateSensitivity(best).Assumptions([best]) };
+        }
+
+        if (capacity.Doubled is not { } doubled)
+        {
+            return result;
         }
 
         var isCheap = study.CountCheapRuns(best.Work) == SurveyDecision.FirstRuns;
-        return capacity.Doubled is { } doubled
-            ? state with { Advice = CreateAdvisor(doubled).FindFirstChanges(capacity.Curve[^1].Samples, isCheap) }
-            : state;
+        return result with { Doubling = CreateAdvisor(doubled).FindFirstChanges(capacity.Curve[^1].Samples, isCheap) };
     }
 
-    private PlanState AddAdvice(PlanState state, PlanCandidate[] ran)
+    private ShardResult AnalyseShards(ShardResult result)
     {
-        var chosen = state.Best ?? ChooseAmongFastest(ran);
-        var outage = state.Best is null ? null : CreateSensitivity(chosen).Outage();
+        if (result.State.Best is not { } best)
+        {
+            return result;
+        }
+
+        var secondsWithAllVoting = TimeAllVoting(best);
+        var inPublicNetwork = TimePublicNetwork(result.Survey, best);
+        return result with { SecondsWithAllVoting = secondsWithAllVoting, InPublicNetwork = inPublicNetwork };
+    }
+
+    private LayoutResult AnalyseLayouts(LayoutResult result, PlanCandidate[] ran)
+    {
+        var alone = PlanVariation.KeepSmallestTask(study.Scenario.Settings.World);
+        var samples = runs.Collect(ran[0], alone, SurveyDecision.CountFirstRuns(study, ran[0]));
+        result = result with { SecondsAlone = samples.Average(run => (double?)run.MeanSeconds) };
+        if (!study.HasTargets || !IsClearlyLate(result.State, ran))
+        {
+            return result;
+        }
+
+        var fewer = CreateSearchForFewerDevices();
+        return result with { FewerDevices = fewer.Confirm(fewer.Estimate(ran)) };
+    }
+
+    private DeadlineResult AnalyseDeadline(DeadlineResult result, PlanCandidate[] ran)
+    {
+        var best = result.State.Best;
+        var secondsWithAllVoting = best is null ? null : TimeAllVoting(best);
+
+        // The estimate precedes the remedies, which can use up the runs.
+        var fewer = CreateSearchForFewerDevices();
+        var estimate = IsClearlyLate(result.State, ran) ? fewer.Estimate(ran) : null;
+
+        var chosen = best ?? ChooseAmongFastest(ran);
+        var outage = best is null ? null : CreateSensitivity(chosen).Outage();
         var assumptions = CreateSensitivity(chosen, isRough: chosen.Trial?.RestsOnMargin == true).Assumptions(ran);
         var advice = Advise(chosen, outage);
-        return state with { Varied = chosen, Outage = outage, Assumptions = assumptions, Advice = advice };
+        return result with
+        {
+            Analysed = chosen,
+            SecondsWithAllVoting = secondsWithAllVoting,
+            Outage = outage,
+            Assumptions = assumptions,
+            Advice = advice,
+            FewerDevices = fewer.Confirm(estimate),
+        };
     }
+
+    /// <summary>Returns whether every candidate had a late run, and none is the answer.</summary>
+    private bool IsClearlyLate(PlanState state, PlanCandidate[] ran)
+    {
+        var hasAnswer = state.Answer is not null || (study.IsQuick && state.Best is not null);
+        return !hasAnswer
+            && ran.All(one => one.Samples.Any(run => PlanTarget.ComputeShareOfLimit(study.Targets, run) > 1));
+    }
+
+    private CapacitySearch CreateSearchForFewerDevices() =>
+        new(study, runs, maxPerCell: study.Scenario.Settings.World.DevicesPerMec - 1);
 
     private PlanSensitivity CreateSensitivity(PlanCandidate chosen, bool isRough = false) => new(
         study.Scenario, Deadline, chosen,
@@ -104,21 +155,15 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs)
     private PlanAdvisor CreateAdvisor(PlanCandidate chosen) =>
         new(study.ScenarioOf(chosen), study.Targets, (variation, first) => runs.Enumerate(chosen, variation, first));
 
-    private PlanState AddSmallestAlone(PlanState state, PlanCandidate first)
-    {
-        var alone = PlanVariation.KeepSmallestTask(study.Scenario.Settings.World);
-        var samples = runs.Collect(first, alone, SurveyDecision.CountFirstRuns(study, first));
-        return state with { SecondsAlone = samples.Average(run => (double?)run.MeanSeconds) };
-    }
-
     /// <summary>Times the advice with all devices voting, in the replications that it has itself.</summary>
-    private PlanState AddAllVoting(PlanState state)
+    /// <returns>Null if all vote anyway, or if the runs would take too long.</returns>
+    private double? TimeAllVoting(PlanCandidate best)
     {
-        if (state.Best is not { } best || study.Scenario.Former.PlanSkipsAllVoting
-            || PlanVariation.FindFewerVoters(study.ScenarioOf(best)) is null
-            || study.ScenarioOf(best).With(PlanVariation.AllVoting.Changes).Scenario is not { } changed)
+        var scenario = study.ScenarioOf(best);
+        if (study.Scenario.Former.PlanSkipsAllVoting || scenario.FewerVoters is null
+            || scenario.With(PlanVariation.AllVoting.Changes).Scenario is not { } changed)
         {
-            return state;
+            return null;
         }
 
         // The messages of a vote grow with the square of the voters.
@@ -126,34 +171,33 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs)
         var count = work > MaxSideRunSeconds ? 0 : (int)Math.Clamp(VotingSeconds / work, 1, SurveyDecision.FirstRuns);
         var pairs = best.Samples.Take(count).Zip(count == 0 ? [] : runs.Enumerate(best, PlanVariation.AllVoting))
             .Where(pair => !pair.First.Delays.IsEmpty && !pair.Second.Delays.IsEmpty).ToArray();
-        var own = study.IsEstimate ? best.MeanSeconds : Deadline.Measure(best.Samples);
+        var own = study.HasTargets ? Deadline.Measure(best.Samples) : best.MeanSeconds;
         var ratio = pairs.Sum(pair => pair.Second.MeanSeconds) / pairs.Sum(pair => pair.First.MeanSeconds);
-        return pairs is [] ? state : state with { SecondsWithAllVoting = own * ratio };
+        return pairs.Length == 0 ? null : own * ratio;
     }
 
-    /// <summary>Adds the advice in a public network to a finished survey, from one run per safe candidate.</summary>
-    private PlanState AddPublicNetwork(PlanState state)
+    /// <summary>Repeats a finished survey in a public network, with one run per safe candidate.</summary>
+    private AssumptionEffect? TimePublicNetwork(SurveyDecision survey, PlanCandidate best)
     {
-        if (state.Best is not { } best || PlanVariation.OfPublicNetwork(study.Scenario).ToArray() is not [var network])
+        if (PlanVariation.OfPublicNetwork(study.Scenario).FirstOrDefault() is not { } network)
         {
-            return state;
+            return null;
         }
 
-        var survey = new SurveyDecision(study, state.Candidates);
         var firstRuns = survey.Safe.Select(row => row with { Samples = [.. row.Samples.Take(1)] });
         var before = new SurveyDecision(study, firstRuns);
         var after = new SurveyDecision(
             study, survey.Safe.Select(row => row with { Samples = runs.Approximate(row, network, reference: row) }));
         if (after is not { IsComplete: true, Recommended: not null } || before.Recommended is null)
         {
-            return state;
+            return null;
         }
 
         // The advice of one run is noisy, so it counts only if the network changes it.
         var (index, advice) = (survey.Safe.IndexOf(best), after.Rows.IndexOf(after.Recommended!));
         var choice = advice == before.Rows.IndexOf(before.Recommended!) ? best : survey.Safe[advice];
         var seconds = survey.EstimateDelay(best).Mean * survey.ComputeRatio(after.Rows[index], best);
-        return state with { Assumptions = [new(network, seconds!.Value, choice)] };
+        return new AssumptionEffect(network, seconds!.Value, choice);
     }
 
     /// <summary>Returns the cheapest candidate that is about as fast as the fastest one.</summary>
@@ -161,7 +205,7 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs)
     {
         double MeasureDelay(PlanCandidate candidate) => Deadline.Measure(candidate.Samples);
         var fastest = candidates.MinBy(MeasureDelay)!;
-        var similarSeconds = SimilarDelayRatio * MeasureDelay(fastest);
+        var similarSeconds = EquallyFastRatio * MeasureDelay(fastest);
         return candidates.FirstOrDefault(candidate => MeasureDelay(candidate) <= similarSeconds, fastest);
     }
 

@@ -19,6 +19,20 @@ internal sealed record PlanAdvice
 
     /// <summary>A deadline that 95 % of the episodes meet without any change, with 95 % confidence.</summary>
     public double? AchievableSeconds { get; init; }
+
+    /// <summary>The confirmed remedies or, if the plan stopped before it confirmed any, the estimated ones.</summary>
+    public ImmutableArray<LeverResult> Recommended
+    {
+        get
+        {
+            var confirmed = Remedies.RemoveAll(remedy => remedy.Status != LeverStatus.Confirmed);
+            return confirmed.IsEmpty ? Remedies.RemoveAll(remedy => remedy.Status != LeverStatus.Estimated) : confirmed;
+        }
+    }
+
+    /// <summary>The levers that have room to grow.</summary>
+    public ImmutableArray<LeverResult> FoundHeadroom =>
+        Headroom.RemoveAll(result => result.Status == LeverStatus.Insufficient);
 }
 
 /// <summary>Finds the changes that would meet a missed deadline, or the headroom of a deadline that is met.</summary>

@@ -8,6 +8,9 @@ internal sealed record PlanLever(string Name, ImmutableArray<PlanVariation> Step
     /// <summary>Whether the change can affect the accuracy of the model.</summary>
     public bool AffectsLearning { get; init; } = true;
 
+    /// <summary>Whether the steps replace the design by the other chain.</summary>
+    public bool SwitchesChain { get; init; }
+
     /// <summary>
     /// The share of updates that a step must keep, relative to the runs without any change. It stops a step from
     /// meeting the deadline by dropping most updates. The default, 0, sets no such limit.

@@ -60,7 +60,7 @@ internal sealed class PlanSensitivity(
 
         var lostShare = 1 - (pairs.Sum(pair => pair.Changed.Updates) / pairs.Sum(pair => pair.Baseline.Updates));
         var slowest = samples.MaxBy(run => deadline.Measure([run]))!;
-        var longestStage = slowest.Stages.MaxBy(stage => stage.Seconds).Stage.ToLowerInvariant();
+        var longestStage = slowest.Stages.MaxBy(stage => stage.Seconds).Stage.Label.ToLowerInvariant();
         return new OutageEffect(variation, deadline.Measure(samples), [.. samples], lostShare, longestStage);
     }
 

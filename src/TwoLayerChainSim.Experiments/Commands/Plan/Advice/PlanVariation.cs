@@ -2,7 +2,6 @@ using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Experiments.Studies.Assumptions;
 using TwoLayerChainSim.Model.Schemes;
-using TwoLayerChainSim.Model.Schemes.TwoLayer;
 using static System.FormattableString;
 
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
@@ -69,12 +68,6 @@ internal sealed record PlanVariation(string Name, string Words, params Immutable
         "smallest-task-alone", "the smallest task alone",
         new(Flag.TaskSizesKey, "[]"), Flag.Tasks.Set(1), Flag.Episodes.Set(5),
         Flag.Parameters.Set(world.Load.Parameters.Min()));
-
-    /// <summary>Returns the voters per site of two-layer; null if all devices vote.</summary>
-    public static int? FindFewerVoters(ResolvedScenario scenario) =>
-        scenario.Settings is { World: var world, Scheme: var scheme } && scheme == TwoLayerScheme.Entry.Name
-        && int.TryParse(scenario[Flag.Voters.Key].Value.Text, out var voters)
-        && (voters < world.DevicesPerMec || world.DeviceFile is not null) ? voters : null;
 
     /// <summary>Returns the label of a candidate's runs with this change.</summary>
     public string Identify(PlanCandidate candidate) => (candidate.Size?.Add(this) ?? this).Name;

@@ -18,7 +18,7 @@ internal static class BottleneckText
         episode += candidate.Size is { } size ? $" with {size.Words}" : string.Empty;
         var (stage, seconds) = candidate.LongestStage;
         var share = seconds / candidate.MeanSeconds;
-        var longest = $"The longest stage is '{stage}' ({Percent(share)} of {episode})";
+        var longest = $"The longest stage is '{stage.Label}' ({Percent(share)} of {episode})";
         var effect = $"{bottleneck.Name}; {bottleneck.Upgrade?.Words} saves {Percent(bottleneck.Saving)}";
         yield return bottleneck.Upgrade is null ? $"{longest}."
             : bottleneck.IsMinor ? $"{longest}. Largest bottleneck found: {effect}."

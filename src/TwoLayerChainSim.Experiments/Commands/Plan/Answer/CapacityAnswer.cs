@@ -6,30 +6,42 @@ using static TwoLayerChainSim.Experiments.Reports.PlanWords;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>The report of a <see cref="Capacity"/>: how many devices fit, and what would double them.</summary>
-internal sealed class CapacityAnswer(PlanStudy study, PlanState state, Capacity capacity) : ISurveyAnswer
+/// <summary>The report of a <see cref="CapacityResult"/>: how many devices fit, and what would double them.</summary>
+internal sealed class CapacityAnswer : PlanAnswer
 {
     private const string Name = "capacity";
 
-    private readonly PlanCandidate _best = state.Best!;
+    private readonly CapacityResult _result;
+    private readonly Capacity _capacity;
+    private readonly PlanCandidate _best;
 
     /// <summary>The deadline that is the hardest to meet, if the tasks have one each.</summary>
-    private readonly PlanTarget _deadline =
-        study.Targets.MaxBy(target => PlanTarget.ComputeShareOfLimit([target], capacity.Result.Samples))!;
+    private readonly PlanTarget _deadline;
 
-    private int Devices => study.ScenarioOf(_best).Settings.World.DeviceCount;
+    public CapacityAnswer(PlanStudy study, CapacityResult result)
+        : base(study, result)
+    {
+        _result = result;
+        _capacity = result.Capacity;
+        _best = result.State.Best!;
+        _deadline = study.Targets.MaxBy(target => PlanTarget.ComputeShareOfLimit([target], _capacity.Result.Samples))!;
+    }
+
+    public override string EarlyAdvice => DescribeVerdict();
+
+    protected override string Scope => string.Empty;
+
+    private int Devices => Study.ScenarioOf(_best).Settings.World.DeviceCount;
 
     /// <summary>True if no larger number ran, because of a limit of the search, the simulator or the data.</summary>
-    private bool IsLowerBound => capacity.IsAtLimit || (capacity.Curve is [.., var last] && last.Devices == Devices);
+    private bool IsLowerBound => _capacity.IsAtLimit || _capacity.Curve.LastOrDefault().Devices == Devices;
 
-    private string Outage => study.Scenario.Settings.Plan.Outages > 0
-        ? $" and {PlanVariation.Outage(study.Scenario).Words}"
-        : string.Empty;
+    private string Outage => NameOutage(Study) is { } outage ? $" and {outage}" : string.Empty;
 
     private string Title => $"Episodes{(_deadline.Task is { } task ? $" of task {task}" : "")} by number of devices, "
         + $"with {Names(_best)}{Outage}";
 
-    public ResultTable Exact => ResultTable.Of(
+    private ResultTable Exact => ResultTable.Of(
         Name, Title,
         [
             new("devices", "integer", "The devices of all sites and tasks.", point => point.Devices),
@@ -39,40 +51,18 @@ internal sealed class CapacityAnswer(PlanStudy study, PlanState state, Capacity 
             new("in_time", "number", "Share of the episodes that meet the deadline.",
                 point => point.Samples.Average(_deadline.Score)),
         ],
-        capacity.Curve);
+        _capacity.Curve);
 
-    public ResultTable Rounded => ResultTable.Of(
+    private ResultTable Rounded => ResultTable.Of(
         Name, Title,
         [
             new("Devices", point => $"{point.Devices:N0}"),
             new("Mean", point => $"{Number(GetMean(point.Samples))} s"),
             new("95 % within", point => $"{Number(_deadline.Measure(point.Samples))} s"),
             new("In time", point => CountEpisodesInTime(_deadline, point.Samples)),
-            new("Advice", point => point.Devices == Devices ? "use"
-                : point.Devices < Devices ? ""
-                : _deadline.Measure(point.Samples) > _deadline.LimitSeconds ? "late" : "too close to call"),
+            new("Advice", point => Advise(point.Devices, point.Samples)),
         ],
-        capacity.Curve);
-
-    public string Verdict
-    {
-        get
-        {
-            var deadline = _deadline.Task is null ? NameDeadline(study) : "every task's deadline";
-
-            // An estimate leaves room, so the confirmed number is often higher.
-            var isExact = !IsLowerBound && _best.Verdict == PlanVerdict.Answer;
-            var amount = $"{(isExact ? "up to" : "at least")} {capacity.Result.Step.Words}";
-            var setup = new PlanSetup(study, state);
-            var design = PlanStudy.IsVaried(study.Scenario, DesignNames.Key)
-                ? string.Empty
-                : $" in {new PlanDesign(study.Scenario).Name}";
-            var claim = $"{amount} meet {deadline}{design} with {Names(_best)}{Outage}{setup.AssumedModel}";
-            return _best.Verdict == PlanVerdict.Answer
-                ? $"{Phrases.Capitalise(claim)} (95 % confidence).{setup.AllVoting}"
-                : $"{OperatorVerdict.Likely} {claim}.";
-        }
-    }
+        _capacity.Curve);
 
     /// <summary>Says how many devices fit after a missed deadline; empty if that is unknown.</summary>
     public static string DescribeFewer(Capacity? capacity) => capacity is var (candidate, result)
@@ -80,7 +70,53 @@ internal sealed class CapacityAnswer(PlanStudy study, PlanState state, Capacity 
             + $"with {Names(candidate)}."
         : string.Empty;
 
-    public Figure? Draw() => capacity.Curve.Length < 2 ? null : CurveChart.Create(
+    protected override ReportContent Build(Func<ImmutableArray<Figure>> drawCandidates)
+    {
+        var assumptions = _result.Assumptions.Select(effect => Findings.DescribeAssumption(effect));
+        var answer = new StudyAnswer(DescribeVerdict(), Rounded)
+        {
+            Explanation = [DescribeDoubling()],
+            FigureId = Name,
+            Findings = [.. AdviceCaveats.List(Study, _best, _result.Doubling), .. Findings.ListForSurvey(assumptions)],
+        };
+        return new ReportContent(Draw() is { } figure ? [figure] : [], answer)
+        {
+            Tables = Tables.With(_result.Assumptions, _result.Doubling).Append(Exact, Rounded),
+        };
+    }
+
+    private string DescribeVerdict()
+    {
+        // An estimate leaves room, so the confirmed number is often higher.
+        var isConfirmed = _best.Verdict == PlanVerdict.Answer;
+        var bound = isConfirmed && !IsLowerBound ? "up to" : "at least";
+        var deadline = _deadline.Task is null ? NameDeadline(Study) : "every task's deadline";
+        var claim = $"{bound} {_capacity.Result.Step.Words} meet {deadline}";
+        if (!PlanStudy.IsVaried(Study.Scenario, DesignNames.Key))
+        {
+            claim += $" in {new PlanDesign(Study.Scenario).Name}";
+        }
+
+        claim += $" with {Names(_best)}{Outage}{Setup.AssumedModel}";
+        if (!isConfirmed)
+        {
+            return $"{Likely} {claim}.";
+        }
+
+        return $"{Phrases.Capitalise(claim)} (95 % confidence).{Setup.DescribeAllVoting(_result.SecondsWithAllVoting)}";
+    }
+
+    private string Advise(int devices, ImmutableArray<PlanSample> runs)
+    {
+        if (devices <= Devices)
+        {
+            return devices == Devices ? "use" : string.Empty;
+        }
+
+        return _deadline.Measure(runs) > _deadline.LimitSeconds ? "late" : "too close to call";
+    }
+
+    private Figure? Draw() => _capacity.Curve.Length < 2 ? null : CurveChart.Create(
         Name, Title, "The time within which 95 % of the episodes finish, and their mean.",
         new FigureAxis("devices", "Devices", Unit: "1"),
         new FigureAxis("delay", "Episode", "s") { Lowest = 0, Includes = [0], TargetName = "deadline" },
@@ -88,20 +124,13 @@ internal sealed class CapacityAnswer(PlanStudy study, PlanState state, Capacity 
         CreateCurve("mean", color: 1, GetMean).WithLabel("Mean")) with
     {
         Targets = [_deadline.LimitSeconds],
-        Mark = new FigureMark(Devices, $"{capacity.Result.Step.Words} fit safely"),
+        Mark = new FigureMark(Devices, $"{_capacity.Result.Step.Words} fit safely"),
         HasSummaryTable = false,
-    };
-
-    public StudyAnswer Build() => new(Verdict, Rounded)
-    {
-        Explanation = [DescribeDoubling()],
-        FigureId = Name,
-        Findings = [.. new OperatorAnswer(study, state, _best).Caveats],
     };
 
     private Curve CreateCurve(string name, int color, Func<ImmutableArray<PlanSample>, double> measure) =>
         CurveChart.Curve(
-            name, color, CurveLine.Solid, capacity.Curve.Select(one => ((double)one.Devices, measure(one.Samples))));
+            name, color, CurveLine.Solid, _capacity.Curve.Select(one => ((double)one.Devices, measure(one.Samples))));
 
     private double GetMean(ImmutableArray<PlanSample> runs) => _deadline.ListDelays(runs).Average();
 
@@ -109,15 +138,15 @@ internal sealed class CapacityAnswer(PlanStudy study, PlanState state, Capacity 
     {
         string[] ways =
         [
-            .. from remedy in state.Advice.Remedies
+            .. from remedy in _result.Doubling.Remedies
                where remedy.Status != LeverStatus.Insufficient
-               select remedy.Step.Words + (remedy.Status == LeverStatus.Estimated ? " (estimated)" : ""),
+               select MarkEstimate(remedy.Step.Words, remedy),
         ];
         return ways switch
         {
             [_, ..] => $"Twice as many fit with {string.Join(", or with ", ways)}.",
             _ when IsLowerBound => "More were not simulated; --devices checks a larger number.",
-            _ when state.Advice.Remedies.IsEmpty => string.Empty,
+            _ when _result.Doubling.Remedies.IsEmpty => string.Empty,
             _ => "None of the changes that were tried doubles them.",
         };
     }

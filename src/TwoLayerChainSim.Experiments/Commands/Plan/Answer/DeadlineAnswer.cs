@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Experiments.Studies.Planning;
 using static System.FormattableString;
@@ -7,236 +8,210 @@ using static TwoLayerChainSim.Experiments.Reports.PlanWords;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>
-/// The parts of a plan's report that answer an operator's question (<c>plan --devices --sites --deadline</c>): whether
-/// the deadline is met, what would meet it, and how much headroom there is.
-/// </summary>
-/// <param name="chosen">The recommended candidate or, if there is none, the one that the advice is for.</param>
-internal sealed class OperatorAnswer(PlanStudy study, PlanState state, PlanCandidate chosen)
+/// <summary>The report of a <see cref="DeadlineResult"/>: the verdict, the remedies and the headroom.</summary>
+internal sealed class DeadlineAnswer : PlanAnswer
 {
-    /// <summary>The first target of an operator's question is its deadline.</summary>
-    private readonly PlanTarget _deadline = study.Targets[0];
+    private readonly DeadlineResult _result;
+    private readonly PlanCandidate _chosen;
+    private readonly DeadlineVerdict _verdict;
 
-    public static StudyFinding AssumedModel { get; } = new(
-        "assumed-model", Importance.Caveat,
-        "The assumed model is very small. Give the size of yours, for example with --model-size 5MB.");
+    /// <param name="chosen">The recommended candidate or, if there is none, the one that the advice is for.</param>
+    public DeadlineAnswer(PlanStudy study, DeadlineResult result, PlanCandidate chosen)
+        : base(study, result)
+    {
+        _result = result;
+        _chosen = chosen;
+        _verdict = new DeadlineVerdict(study, result, chosen);
+    }
 
-    /// <summary>True if the table of options has rows that the sentences cannot replace.</summary>
-    public bool HasRemedies => Recommended.Length > 0;
+    public override string? LikelyAnswer => _verdict.Outcome == DeadlineOutcome.LikelyMet ? _verdict.Text : null;
 
-    public OperatorVerdict Verdict { get; } = new(study, state, chosen);
-
-    /// <summary>The sentences that follow the headline in the short answer.</summary>
-    public IEnumerable<string> Summary =>
-    [
-        DescribeDelay(),
-        IsAboutBackhaul(chosen) && state.Best == state.Candidates[0] ? "Slower links were not tried." : string.Empty,
-        DescribeRemedies(),
-        DescribeHeadroom(),
-    ];
-
-    /// <summary>The model, the remedies and the headroom, for the long answer.</summary>
-    public IEnumerable<StudyFinding> Findings =>
-    [
-        .. StudyFinding.From("model", Importance.Detail, $"The delays are for {DescribeModel()}."),
-        .. StudyFinding.From("remedies", Importance.Detail, DescribeRemedies(), DescribeInsufficientLevers()),
-        .. StudyFinding.From("headroom", Importance.Detail, DescribeHeadroom()),
-    ];
-
-    /// <summary>The limits of the answer that the operator must know before acting on it.</summary>
-    public IEnumerable<StudyFinding> Caveats
+    /// <remarks>A deadline that is missed only with failed sites does not change the exit code.</remarks>
+    public override IEnumerable<Verdict> Verdicts
     {
         get
         {
-            if (PlanAssumptions.HasAssumedModel(study.Scenario))
+            if (_result.Outage is not { } outage)
             {
-                yield return AssumedModel;
+                return base.Verdicts;
             }
 
-            var design = new PlanDesign(study.ScenarioOf(chosen));
-            if (Recommended.Any(remedy => remedy.Lever.Name.Split('+').Contains(LeverCatalog.OtherChainName))
-                && design.ChecksUpdates && design.FindOtherChain() is { ChecksUpdates: false } other)
-            {
-                yield return new StudyFinding(
-                    "unchecked-updates", Importance.Caveat,
-                    $"Unlike {design.Name}, {other.Name} was timed without a check for poisoned updates"
-                        + (other.Reads("aggregation.check") ? "; --set aggregation.check=reference adds one." : "."));
-            }
-
-            if (!study.Scenario.Trains && Recommended.Any(remedy => remedy.Lever.AffectsLearning))
-            {
-                yield return new StudyFinding(
-                    "accuracy-not-simulated", Importance.Caveat,
-                    "Only time was simulated. Fewer or coarser updates, less training or a smaller model can cost "
-                        + "accuracy.");
-            }
+            var claim = $"The deadline is met with {outage.Variation.Words}";
+            var evidence = $"{Number(outage.Seconds)} s in {outage.Samples.Length} runs";
+            return base.Verdicts.Append(outage.Seconds <= Deadline.LimitSeconds
+                ? new Verdict(claim, "holds", IsAsExpected: true, evidence)
+                : new Verdict(claim, "does not hold", IsAsExpected: null, evidence));
         }
     }
 
-    /// <summary>The plan without changes, followed by the recommended remedies or by the headroom.</summary>
-    public ImmutableArray<DeadlineOption> Options
+    protected override ImmutableArray<ScenarioOverride> MappedChanges => _result.Outage?.Variation.Changes ?? [];
+
+    private PlanTarget Deadline => Study.Deadline;
+
+    private AdviceText Advice => new(Study, _result.Advice);
+
+    protected override ReportContent Build(Func<ImmutableArray<Figure>> drawCandidates)
     {
-        get
+        var options = ListOptions();
+        var answer = new StudyAnswer(_verdict.Text, BuildOptionTable(options))
         {
-            var unchanged = state.Advice.Unchanged;
-            List<DeadlineOption> options = [];
-            if (OutageWords is null)
-            {
-                options.Add(new DeadlineOption("as planned", [.. chosen.Samples, .. unchanged]));
-            }
-            else
-            {
-                options.Add(new DeadlineOption("as planned, all sites up", [.. chosen.Samples]));
-                options.Add(new DeadlineOption($"as planned, {OutageWords}", state.Outage?.Samples ?? unchanged));
-            }
-
-            if (SlowerBackhaul is { } slower)
-            {
-                var sites = OutageWords is null ? string.Empty : ", all sites up";
-                options.Add(new DeadlineOption($"only {slower.Choices[0].Value}{sites}", [.. slower.Samples]));
-            }
-
-            var changes = Recommended.Concat(FoundHeadroom);
-            options.AddRange(changes.Select(result => new DeadlineOption(result.Step.Words, result.Samples)));
-            return [.. options.Where(option => option.Samples.Any(run => !run.Delays.IsEmpty))];
+            Explanation = [.. Explain(options)],
+            FigureId = DeadlineFigure.Id,
+            Findings = [.. ListFindings()],
+        };
+        List<Figure> figures = [.. drawCandidates()];
+        if (options.Length > 0)
+        {
+            figures.Insert(0, DeadlineFigure.Build(options, Deadline));
         }
+
+        var content = new ReportContent(figures, answer) { Tables = Tables.With(_result.Assumptions, _result.Advice) };
+        if (_result.Shards is null)
+        {
+            return content;
+        }
+
+        // The table of options says more than the sentences only if it has remedies.
+        var shards = new ShardTables(Study, _result.Shards, State.Answer);
+        if (_result.Advice.Recommended.Length == 0)
+        {
+            answer = answer with { Table = shards.Rounded, FigureId = shards.Draw()?.Id ?? DeadlineFigure.Id };
+        }
+
+        return shards.AddTo(content with { Answer = answer });
     }
 
-    /// <summary>The table of the short answer, with one row for each of the <see cref="Options"/>.</summary>
-    public ResultTable OptionTable => ResultTable.Of(
-        "options",
-        $"Episodes with {Names(chosen)}{Verdict.Voters}"
-            + (OutageWords is null ? "" : $"; each change is tested with {OutageWords}"),
+    private IEnumerable<string> Explain(ImmutableArray<DeadlineOption> options)
+    {
+        yield return CapacityAnswer.DescribeFewer(_result.FewerDevices);
+        yield return DescribeDelay(options);
+        if (IsAboutBackhaul(_chosen) && State.Best == State.Candidates[0])
+        {
+            yield return "Slower links were not tried.";
+        }
+
+        yield return Advice.DescribeRemedies();
+        yield return Advice.DescribeHeadroom();
+    }
+
+    private IEnumerable<StudyFinding> ListFindings()
+    {
+        var search = new SearchFindings(Study, _result)
+        {
+            Outage = _result.Outage,
+            HasLikelyAnswer = _verdict.Outcome == DeadlineOutcome.LikelyMet,
+        };
+
+        // An assumption gets no sentence if no candidate meets the deadline before or after its change.
+        var assumptions = _result.Assumptions
+            .Where(effect => State.Best is not null || effect.Choice is not null)
+            .Take(SearchFindings.MaxSentences);
+        return
         [
-            new("option", option => option.Label),
-            new("95 % within", option => $"{Number(_deadline.Measure(option.Samples))} s"),
-            new("in time", option => CountEpisodesInTime(_deadline, option.Samples)),
-            new("updates", option => Invariant($"{option.Samples.Average(run => run.Updates):N0}")),
-        ],
-        Options);
-
-    /// <summary>The confirmed remedies or, if the plan stopped before it confirmed any, the estimated ones.</summary>
-    private LeverResult[] Recommended
-    {
-        get
-        {
-            // The statuses are ordered Insufficient < Estimated < Confirmed, so the maximum is the strongest evidence.
-            var sufficient = state.Advice.Remedies.Where(remedy => remedy.Status != LeverStatus.Insufficient).ToArray();
-            return [.. sufficient.Where(remedy => remedy.Status == sufficient.Max(other => other.Status))];
-        }
+            .. search.ListResults(),
+            new("model", Importance.Detail, $"The delays are for {DescribeModel()}."),
+            .. Advice.ListFindings(),
+            .. search.ListMissingConfirmation(),
+            .. AdviceCaveats.List(Study, _chosen, _result.Advice),
+            .. search.ListOthers(),
+            .. assumptions.Select(effect => Findings.DescribeAssumption(effect)),
+            Setup.Describe(),
+        ];
     }
 
-    private IEnumerable<LeverResult> FoundHeadroom =>
-        state.Advice.Headroom.Where(result => result.Status != LeverStatus.Insufficient);
+    /// <summary>Lists the plan without changes, followed by the recommended remedies or by the headroom.</summary>
+    private ImmutableArray<DeadlineOption> ListOptions()
+    {
+        var advice = _result.Advice;
+        List<DeadlineOption> options = [];
+        var sitesUp = string.Empty;
+        if (NameOutage(Study) is { } outage)
+        {
+            sitesUp = ", all sites up";
+            options.Add(new DeadlineOption($"as planned{sitesUp}", [.. _chosen.Samples]));
+            options.Add(new DeadlineOption($"as planned, {outage}", _result.Outage?.Samples ?? advice.Unchanged));
+        }
+        else
+        {
+            options.Add(new DeadlineOption("as planned", [.. _chosen.Samples, .. advice.Unchanged]));
+        }
 
-    /// <summary>A phrase such as "2 sites down"; null if the question names no outages.</summary>
-    private string? OutageWords =>
-        study.Scenario.Settings.Plan.Outages > 0 ? PlanVariation.Outage(study.Scenario).Words : null;
+        var cheaper = State.Candidates.TakeWhile(candidate => candidate != _chosen).LastOrDefault();
+        if (IsAboutBackhaul(_chosen) && State.Best is not null && cheaper is not null)
+        {
+            options.Add(new DeadlineOption($"only {cheaper.Choices[0].Value}{sitesUp}", [.. cheaper.Samples]));
+        }
 
-    /// <summary>The next slower backhaul, if the plan seeks the least one and that one misses the deadline.</summary>
-    private PlanCandidate? SlowerBackhaul =>
-        IsAboutBackhaul(chosen) && state.Best is not null
-        && state.Candidates.TakeWhile(candidate => candidate != chosen).LastOrDefault() is { Samples.Count: > 0 } slower
-            ? slower
-            : null;
+        var changes = advice.Recommended.Concat(advice.FoundHeadroom);
+        options.AddRange(changes.Select(change => new DeadlineOption(change.Step.Words, change.Samples)));
+        return [.. options.Where(option => option.Samples.Any(run => !run.Delays.IsEmpty))];
+    }
+
+    private ResultTable BuildOptionTable(ImmutableArray<DeadlineOption> options)
+    {
+        var title = $"Episodes with {Names(_chosen)}{_verdict.Voters}";
+        if (NameOutage(Study) is { } outage)
+        {
+            title += $"; each change is tested with {outage}";
+        }
+
+        return ResultTable.Of(
+            "options", title,
+            [
+                new("option", option => option.Label),
+                new("95 % within", option => $"{Number(Deadline.Measure(option.Samples))} s"),
+                new("in time", option => CountEpisodesInTime(Deadline, option.Samples)),
+                new("updates", option => Invariant($"{option.Samples.Average(run => run.Updates):N0}")),
+            ],
+            options);
+    }
 
     /// <summary>Names the tasks, the size of the model and the time until the last device has trained it.</summary>
     private string DescribeModel()
     {
-        var world = study.ScenarioOf(chosen).Settings.World;
+        var world = Study.ScenarioOf(_chosen).Settings.World;
+        var kind = PlanAssumptions.HasAssumedModel(Study.Scenario) ? "an assumed model" : "a model";
         var size = ScenarioWork.FormatModelSize(ScenarioWork.Parameters(world.Learning));
-        var tasks = world.Tasks == 1
-            ? string.Empty
-            : Invariant($"{world.Tasks:N0} tasks of {world.DeviceCount / world.Tasks:N0} devices, each with ");
-        var trainingSeconds = chosen.Samples.Average(run => run.TrainingSeconds);
-        var model = PlanAssumptions.HasAssumedModel(study.Scenario) ? "an assumed model" : "a model";
-        return $"{tasks}{model} of {size} that trains in {Number(trainingSeconds)} s";
+        var trainingSeconds = _chosen.Samples.Average(run => run.TrainingSeconds);
+        var model = $"{kind} of {size} that trains in {Number(trainingSeconds)} s";
+        if (world.Tasks == 1)
+        {
+            return model;
+        }
+
+        return Invariant($"{world.Tasks:N0} tasks of {world.DeviceCount / world.Tasks:N0} devices, each with {model}");
     }
 
     /// <summary>Gives the delay and the model. If the deadline is missed, it also names the longest stage.</summary>
-    private string DescribeDelay()
+    private string DescribeDelay(ImmutableArray<DeadlineOption> options)
     {
-        if (state.Outage is { } missed && missed.Seconds > _deadline.LimitSeconds)
+        var outage = _result.Outage;
+        if (outage?.Seconds > Deadline.LimitSeconds)
         {
             return $"This is for {DescribeModel()}.";
         }
 
-        if (state.Best is not null)
+        if (State.Best is not null)
         {
-            var duringOutage = state.Outage is { } outage
-                ? $" ({Number(outage.Seconds)} s with {outage.Variation.Words})"
-                : string.Empty;
-            return $"{Achieved(_deadline, chosen)}{duringOutage}, for {DescribeModel()}.";
+            var duringOutage = outage is null ? "" : $" ({Number(outage.Seconds)} s with {outage.Variation.Words})";
+            return $"{Achieved(Deadline, _chosen)}{duringOutage}, for {DescribeModel()}.";
         }
 
-        if (Options.IsEmpty)
+        if (options.IsEmpty)
         {
             return string.Empty;
         }
 
-        var asPlanned = Options[0];
-        var (stage, seconds) = asPlanned.ListStagesAtQuantile(_deadline).MaxBy(stage => stage.Seconds);
+        var asPlanned = options[0];
+        var delay = $"{Number(Deadline.Measure(asPlanned.Samples))} s";
+        var (stage, seconds) = asPlanned.ListStagesAtQuantile(Deadline).MaxBy(stage => stage.Seconds);
 
         // The description of the model already gives the time of training.
-        var cause = stage == PlanSample.TrainingStage ? "" : $" ({stage.ToLowerInvariant()}: {Number(seconds)} s)";
-        var delay = Number(_deadline.Measure(asPlanned.Samples));
-        return $"95 % of episodes finish within {delay} s{cause}, for {DescribeModel()}.";
-    }
-
-    /// <summary>Lists the ways to meet a missed deadline, and the deadline that can be met without a change.</summary>
-    private string DescribeRemedies()
-    {
-        var remedies = Recommended;
-        var list = string.Join("; ", remedies.Select((remedy, i) => $"({i + 1}) {remedy.Step.Words}"));
-        var ways = remedies switch
+        if (stage != DelayStage.Training)
         {
-            [] => state.Advice.Remedies.IsEmpty ? "" : "None of the changes that were tried meets the deadline.",
-            [{ Status: LeverStatus.Estimated }, ..] => $"Likely ways to meet it, not confirmed: {list}.",
-            [var only] => $"A confirmed way to meet it: {only.Step.Words}.",
-            _ => $"Confirmed ways to meet it: {list}.",
-        };
-        var duringOutage = OutageWords is null ? string.Empty : $" with {OutageWords}";
-        var achievable = state.Advice.AchievableSeconds is { } seconds
-            ? $"As planned, a deadline of {Number(RoundUp(seconds))} s can be met{duringOutage}."
-            : string.Empty;
-        return $"{ways} {achievable}".Trim();
-    }
-
-    /// <summary>Rounds a time up to whole seconds, or to two significant digits if it is below 10 s.</summary>
-    private static double RoundUp(double seconds)
-    {
-        var lastDigit = Math.Min(1, Math.Pow(10, Math.Floor(Math.Log10(seconds)) - 1));
-        return Math.Ceiling(seconds / lastDigit) * lastDigit;
-    }
-
-    /// <summary>Lists the changes that leave episodes too slow even at their strongest.</summary>
-    private string DescribeInsufficientLevers()
-    {
-        string[] changes =
-        [
-            .. from remedy in state.Advice.Remedies
-               let seconds = _deadline.Measure(remedy.Samples)
-               where remedy.Status == LeverStatus.Insufficient && seconds > _deadline.LimitSeconds
-               select $"{remedy.Step.Words} (about {Number(seconds)} s)",
-        ];
-        return changes.Length == 0 ? string.Empty : $"Not enough: {string.Join("; ", changes)}.";
-    }
-
-    private string DescribeHeadroom()
-    {
-        // The first step of a lever is the largest value that was tried, so the true limit may be higher.
-        string[] limits =
-        [
-            .. from result in FoundHeadroom
-               let orMore = result.StepIndex == 0 ? " or more" : string.Empty
-               let status = result.Status == LeverStatus.Estimated ? " (estimated)" : string.Empty
-               select result.Step.Words + orMore + status,
-        ];
-        if (limits.Length > 0)
-        {
-            return $"There is room for {string.Join(", or for ", limits)}.";
+            delay += $" ({stage.Label.ToLowerInvariant()}: {Number(seconds)} s)";
         }
 
-        return state.Advice.Headroom.IsEmpty ? string.Empty : "There is hardly any room to grow.";
+        return $"95 % of episodes finish within {delay}, for {DescribeModel()}.";
     }
 }

@@ -13,7 +13,7 @@ internal sealed record DeadlineOption(string Label, ImmutableArray<PlanSample> S
     /// A run keeps only the mean of each stage over its episodes. The stages are therefore those of the run that
     /// contains the episode at the quantile, scaled to the delay of that episode.
     /// </remarks>
-    public ImmutableArray<(string Stage, double Seconds)> ListStagesAtQuantile(PlanTarget deadline)
+    public ImmutableArray<(DelayStage Stage, double Seconds)> ListStagesAtQuantile(PlanTarget deadline)
     {
         var delay = deadline.Measure(Samples);
         var stages = Samples.First(run => run.Delays.Contains(delay)).Stages;
@@ -40,7 +40,7 @@ internal static class DeadlineFigure
         foreach (var (index, stage) in StageFigures.AllStages.Index())
         {
             // In the CSV file, the upload includes the copying.
-            string[] parts = stage == DelayStage.Upload ? [stage.Label, DelayStage.ToVoters.Label] : [stage.Label];
+            DelayStage[] parts = stage == DelayStage.Upload ? [stage, DelayStage.ToVoters] : [stage];
             double[] seconds =
                 [.. bars.Select(bar => bar.Where(one => parts.Contains(one.Stage)).Sum(one => one.Seconds))];
             if (seconds.Zip(totals, (part, total) => part / total).Max() >= MinimumShare)

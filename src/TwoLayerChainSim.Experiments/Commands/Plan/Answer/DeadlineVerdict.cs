@@ -1,51 +1,27 @@
+using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies.Planning;
 using static TwoLayerChainSim.Experiments.Reports.PlanWords;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>The verdict on an operator's question: which design meets the deadline, and how certain that is.</summary>
+/// <summary>The words for a <see cref="DeadlineDecision"/>: which design meets the deadline, and how surely.</summary>
 /// <param name="chosen">The recommended candidate or, if there is none, the one that the advice is for.</param>
-internal sealed class OperatorVerdict(PlanStudy study, PlanState state, PlanCandidate chosen)
+internal sealed class DeadlineVerdict(PlanStudy study, DeadlineResult result, PlanCandidate chosen)
 {
-    /// <summary>The share of the deadline that must be left over for a likely answer.</summary>
-    private const double ClearShare = 0.1;
-
-    public const string Likely = "Likely answer, not confirmed:";
-
-    /// <summary>The first target of an operator's question is its deadline.</summary>
-    private readonly PlanTarget _deadline = study.Targets[0];
-
+    private readonly PlanState _state = result.State;
     private readonly PlanDesign _design = new(study.ScenarioOf(chosen));
 
-    public string Text => $"{DescribeDesign()}{AllVoting} {DescribeOtherChain()}".TrimEnd();
+    public DeadlineOutcome Outcome { get; } = DeadlineDecision.Judge(study, result);
+
+    public string Text => $"{DescribeOutcome()}{DescribeAllVoting()} {DescribeOtherChain()}".TrimEnd();
 
     /// <summary>The words on the voters that follow the name of a configuration; empty if all vote.</summary>
-    public string Voters => PlanVariation.FindFewerVoters(study.ScenarioOf(chosen)) is { } voters
+    public string Voters => study.ScenarioOf(chosen).FewerVoters is { } voters
         ? $" and {Phrases.Count([voters], "voter")} per site"
         : string.Empty;
 
-    /// <summary>Empty until the search has ended with an answer.</summary>
-    private string AllVoting =>
-        state is { Best: not null, Varied: not null } ? new PlanSetup(study, state).AllVoting : string.Empty;
-
-    /// <summary>
-    /// Whether the best candidate is not confirmed, but several runs met the deadline clearly, with at most half of the
-    /// late episodes that it allows.
-    /// </summary>
-    public bool IsLikelyMet =>
-        state.Best is { Verdict: PlanVerdict.Open, Samples.Count: >= PlanSearch.LikelyRuns } best
-        && _deadline.Measure(best.Samples) <= (1 - ClearShare) * _deadline.LimitSeconds
-        && best.Samples.Average(_deadline.Score) >= (1 + _deadline.Least) / 2;
-
-    /// <summary>Whether a quick plan found most episodes of its fastest candidate late.</summary>
-    private bool IsLikelyMissed =>
-        study.IsQuick && state.Advice.Unchanged.Length >= PlanSearch.LikelyRuns
-        && chosen.Samples.Concat(state.Advice.Unchanged).Average(_deadline.Score) <= 0.5;
-
-    private bool IsAnyOpen => state.Candidates.Any(candidate => candidate.Verdict == PlanVerdict.Open);
-
     /// <summary>If the plan varies the scheme, the names of the candidates include the design.</summary>
-    private bool IsDesignVaried => PlanStudy.IsVaried(study.Scenario, "scheme");
+    private bool IsDesignVaried => PlanStudy.IsVaried(study.Scenario, DesignNames.Key);
 
     /// <summary>The design and its configuration, such as "two-layer with 2 shards of 6 validators".</summary>
     private string Option =>
@@ -56,78 +32,86 @@ internal sealed class OperatorVerdict(PlanStudy study, PlanState state, PlanCand
 
     private bool HasOtherTargets => study.Targets.Length > 1;
 
-    private string DescribeDesign()
+    private string DescribeOutcome()
     {
-        if (state.Best is null)
+        if (result.Outage is { } outage && outage.Seconds > study.Deadline.LimitSeconds)
         {
-            return DescribeMiss();
-        }
-
-        var isConfirmed = chosen.Verdict == PlanVerdict.Answer;
-        if (state.Outage is { } outage && outage.Seconds > _deadline.LimitSeconds)
-        {
+            var certainty = Outcome == DeadlineOutcome.Met ? "95 % confidence" : "not confirmed";
             return $"With {outage.Variation.Words}, episodes take {Number(outage.Seconds)} s and miss {Deadline}. "
-                + $"With all sites up, it is met by {Option} "
-                + (isConfirmed ? "(95 % confidence)." : "(not confirmed).");
+                + $"With all sites up, it is met by {Option} ({certainty}).";
         }
 
         var targets = HasOtherTargets ? $"{Deadline} and the other targets" : Deadline;
-        if (!isConfirmed)
+        return Outcome switch
         {
-            return IsLikelyMet ? $"{Likely} {Option} meets {targets}." : $"Best so far, not confirmed: {Option}.";
-        }
+            DeadlineOutcome.Met => DescribeConfirmed(targets),
+            DeadlineOutcome.LikelyMet => $"{Likely} {Option} meets {targets}.",
+            DeadlineOutcome.MetSoFar => $"Best so far, not confirmed: {Option}.",
+            DeadlineOutcome.MissedSoFar => $"So far, not confirmed: {DescribeMiss()}.",
+            DeadlineOutcome.LikelyMissed => $"{Likely} {DescribeMiss()}.",
+            _ => $"{Phrases.Capitalise(DescribeMiss())} (95 % confidence).",
+        };
+    }
 
+    private string DescribeConfirmed(string targets)
+    {
         if (chosen.SoleDesign is not null)
         {
             return $"{Phrases.Capitalise(Option)} meets {targets} (95 % confidence).";
         }
 
-        return $"Use {Option}: the cheapest option {(IsAnyOpen ? "so far " : "")}that meets {targets} "
-            + "(95 % confidence).";
+        var cheapest = _state.Open.Length > 0 ? "the cheapest option so far" : "the cheapest option";
+        return $"Use {Option}: {cheapest} that meets {targets} (95 % confidence).";
     }
 
     private string DescribeMiss()
     {
         var targets = HasOtherTargets ? $"{Deadline} or another target" : Deadline;
-        var tried = state.Candidates.Any(candidate => candidate is { Verdict: PlanVerdict.Open, Samples.Count: 0 })
-            ? " that was tried"
-            : string.Empty;
-        tried = tried.Length == 0 && state.Candidates.Any(candidate => candidate.Reason == PlanCandidate.TooRisky)
-            ? " that is safe"
-            : tried;
-        var miss = chosen switch
+        var scope = DescribeScopeOfMiss();
+        return chosen switch
         {
-            _ when IsDesignVaried => $"every candidate{tried} misses {targets}",
-            _ when state.Candidates.Length == 1 => $"{_design.Name} misses {targets}",
-            _ when IsAboutShards(chosen) => $"{_design.Name} misses {targets} with any number of shards{tried}",
-            _ when IsAboutBackhaul(chosen) => $"{_design.Name} misses {targets} with any backhaul{tried}",
-            _ => $"{_design.Name} misses {targets} with every candidate{tried}",
+            _ when IsDesignVaried => $"every candidate{scope} misses {targets}",
+            _ when _state.Candidates.Length == 1 => $"{_design.Name} misses {targets}",
+            _ when IsAboutShards(chosen) => $"{_design.Name} misses {targets} with any number of shards{scope}",
+            _ when IsAboutBackhaul(chosen) => $"{_design.Name} misses {targets} with any backhaul{scope}",
+            _ => $"{_design.Name} misses {targets} with every candidate{scope}",
         };
-        return !IsAnyOpen ? $"{Phrases.Capitalise(miss)} (95 % confidence)."
-            : IsLikelyMissed ? $"{Likely} {miss}."
-            : $"So far, not confirmed: {miss}.";
     }
+
+    private string DescribeScopeOfMiss()
+    {
+        if (_state.Open.Any(candidate => candidate.Samples.Count == 0))
+        {
+            return " that was tried";
+        }
+
+        return _state.HasRiskyCandidate ? " that is safe" : string.Empty;
+    }
+
+    /// <summary>Returns the delay if all devices vote; empty until the search has ended with an answer.</summary>
+    private string DescribeAllVoting() => _state.Best is null || result.Analysed is null
+        ? string.Empty
+        : new PlanSetup(study, result).DescribeAllVoting(result.SecondsWithAllVoting);
 
     /// <summary>Says whether the other chain alone meets a missed deadline; empty if it was not tried.</summary>
     private string DescribeOtherChain()
     {
-        var result = state.Advice.Remedies.FirstOrDefault(remedy => remedy.Lever.Name == LeverCatalog.OtherChainName);
-        if (result is null || _design.FindOtherChain() is not { } other)
+        var remedy = result.Advice.Remedies.FirstOrDefault(one => one.Lever.Name == LeverCatalog.OtherChainName);
+        if (remedy is null || _design.FindOtherChain() is not { } other)
         {
             return string.Empty;
         }
 
         var shards = Phrases.Count([study.ScenarioOf(chosen).Settings.World.Shards], "shard");
         var name = Phrases.Capitalise(other.Name) + (other.HasShards ? $" with {shards}" : string.Empty);
-        var seconds = _deadline.Measure(result.Samples);
+        var seconds = study.Deadline.Measure(remedy.Samples);
         var duringOutage = study.Scenario.Settings.Plan.Outages > 0 ? " even with the outage" : string.Empty;
-        return result.Status switch
+        var success = $"meets it{duringOutage}, in {Number(seconds)} s ({Flag.Designs.Option} {other.Scheme})";
+        return remedy.Status switch
         {
-            LeverStatus.Confirmed =>
-                $"{name} meets it{duringOutage}, in {Number(seconds)} s (--scheme {other.Scheme}).",
-            LeverStatus.Estimated =>
-                $"{name} likely meets it{duringOutage}, in {Number(seconds)} s (--scheme {other.Scheme}).",
-            _ when seconds > _deadline.LimitSeconds => $"{name} is too slow as well (about {Number(seconds)} s).",
+            LeverStatus.Confirmed => $"{name} {success}.",
+            LeverStatus.Estimated => $"{name} likely {success}.",
+            _ when seconds > study.Deadline.LimitSeconds => $"{name} is too slow as well (about {Number(seconds)} s).",
             _ => $"{name} does not meet it reliably either.",
         };
     }

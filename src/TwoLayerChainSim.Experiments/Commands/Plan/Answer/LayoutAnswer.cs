@@ -7,23 +7,31 @@ using static TwoLayerChainSim.Experiments.Reports.PlanWords;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>The report of a <see cref="SurveyDecision"/>: which chains to use for tasks with unequal models.</summary>
-internal sealed class LayoutAnswer(PlanStudy study, PlanState state) : ISurveyAnswer
+/// <summary>The report of a <see cref="LayoutResult"/>: which chains to use for tasks with unequal models.</summary>
+internal sealed class LayoutAnswer : PlanAnswer
 {
     private const string Name = "layouts";
     private const double DeadlineShare = 0.95;
 
-    private readonly SurveyDecision _survey = new(study, state.Candidates);
+    private readonly LayoutResult _result;
+    private readonly SurveyDecision _survey;
+
+    public LayoutAnswer(PlanStudy study, LayoutResult result)
+        : base(study, result)
+    {
+        _result = result;
+        _survey = result.Survey;
+    }
 
     private PlanCandidate[] Worked => field ??= [.. _survey.Rows.Where(_survey.HasWorked)];
 
-    public ResultTable Exact => ResultTable.Of<(PlanCandidate Row, int Task)>(
+    private ResultTable Exact => ResultTable.Of<(PlanCandidate Row, int Task)>(
         Name, "Delay of each task and safety by layout",
         [
             new("layout", "string", "The chains of the sites.", one => Names(one.Row)),
             new("task", "integer", "The number of the task.", one => one.Task),
             new("parameters", "integer", "The size of its model.",
-                one => study.Scenario.Settings.World.Load.FindParameters(one.Task)),
+                one => Study.Scenario.Settings.World.Load.FindParameters(one.Task)),
             new("delay_s", "number", "Mean duration of its episodes.", one => Delay(one).Mean),
             new("delay_s_ci95_low", "number", "Lower end of its 95 % interval.", one => Delay(one).Low),
             new("delay_s_ci95_high", "number", "Upper end of that interval.", one => Delay(one).High),
@@ -42,25 +50,72 @@ internal sealed class LayoutAnswer(PlanStudy study, PlanState state) : ISurveyAn
         KeyColumns = 2,
     };
 
-    public ResultTable Rounded => ResultTable.Of(
-        Name,
-        (study.IsEstimate ? "Mean episode" : "95 % of episodes") + " by model; Sites: the fewest that break a chain",
-        [
-            new("Layout", row => Phrases.Capitalise(Names(row)) + (_survey.IsRough(row) ? " (rough)" : "")),
-            .. _survey.Sizes.Select(tasks => new Column<PlanCandidate>(Label(tasks), row =>
-                Worked.Contains(row) ? Seconds(Measure(row, tasks)) : row.Samples.Count > 0 ? "failed" : "")),
-            new("Sites", row => row.Safety?.Capture.NodesToBreakOne),
-            .. study.HasAttackers
-                ? [new("Risk", row => row.Safety is { } safety ? FormatRisk(safety.Risk) : null)]
-                : Array.Empty<Column<PlanCandidate>>(),
-            new("Advice", row => row == state.Best ? "use"
-                : row.Verdict == PlanVerdict.LeftOut ? row.Reason == PlanCandidate.TooRisky ? "unsafe" : "left out"
-                : row.Verdict == PlanVerdict.Refused && !study.IsEstimate ? "late"
-                : ""),
-        ],
-        state.Candidates);
+    protected override ReportContent Build(Func<ImmutableArray<Figure>> drawCandidates)
+    {
+        var table = BuildRounded();
+        List<string> explanation = [CapacityAnswer.DescribeFewer(_result.FewerDevices)];
+        List<StudyFinding> findings = [.. ListCaveats()];
+        var shown = State.Best ?? _survey.Recommended;
+        if (shown is not null)
+        {
+            explanation.Add(DescribeHoldUp(shown));
+            findings.AddRange(StudyFinding.From("task-window", Importance.Setup, DescribeCoverage(shown)));
+        }
 
-    public Figure? Draw() => Worked.Length < 2 ? null : CurveChart.WithBars(CurveChart.Create(
+        findings.AddRange(Study.HasTargets ? new SearchFindings(Study, _result).List() : Findings.ListForSurvey());
+        var verdict = shown is null ? DescribeNoAdvice() : DescribeVerdict(shown);
+        var answer = new StudyAnswer(verdict, table) { Explanation = explanation, FigureId = Name }.With(findings);
+        return new ReportContent(Worked.Length < 2 ? [] : [Draw()], answer)
+        {
+            Tables = Tables.All.Append(Exact, table),
+        };
+    }
+
+    private ResultTable BuildRounded()
+    {
+        List<Column<PlanCandidate>> columns =
+        [
+            new("Layout", row => NameRow(row)),
+            .. _survey.Sizes.Select(tasks => new Column<PlanCandidate>(Label(tasks), row => FormatDelay(row, tasks))),
+            new("Sites", row => row.Safety?.Capture.NodesToBreakOne),
+        ];
+        if (Study.HasAttackers)
+        {
+            columns.Add(new("Risk", row => row.Safety is { } safety ? FormatRisk(safety.Risk) : null));
+        }
+
+        columns.Add(new("Advice", row => Advise(row)));
+        var measure = Study.HasTargets ? "95 % of episodes" : "Mean episode";
+        var title = $"{measure} by model; Sites: the fewest that break a chain";
+        return ResultTable.Of(Name, title, [.. columns], State.Candidates);
+    }
+
+    private string NameRow(PlanCandidate row)
+    {
+        var name = Phrases.Capitalise(Names(row));
+        return _survey.IsRough(row) ? $"{name} (rough)" : name;
+    }
+
+    private string FormatDelay(PlanCandidate row, IEnumerable<int> tasks)
+    {
+        if (Worked.Contains(row))
+        {
+            return Seconds(Measure(row, tasks));
+        }
+
+        return row.Samples.Count > 0 ? "failed" : string.Empty;
+    }
+
+    private string Advise(PlanCandidate row) => row switch
+    {
+        _ when row == State.Best => "use",
+        { Reason: PlanReason.TooRisky } => "unsafe",
+        { Verdict: PlanVerdict.LeftOut } => "left out",
+        { Verdict: PlanVerdict.Refused } when Study.HasTargets => "late",
+        _ => string.Empty,
+    };
+
+    private Figure Draw() => CurveChart.WithBars(CurveChart.Create(
         Name, "Episode of each task by layout",
         $"The mean duration of an episode, relative to that with {Names(Worked[0])}.",
         new FigureAxis("layout", "Layout", Unit: "1") { Names = [.. Worked.Select(row => Names(row))] },
@@ -72,22 +127,17 @@ internal sealed class LayoutAnswer(PlanStudy study, PlanState state) : ISurveyAn
         HasSummaryTable = false,
     };
 
-    public StudyAnswer Build()
+    private IEnumerable<StudyFinding> ListCaveats()
     {
-        var shown = state.Best ?? _survey.Recommended;
-        var isCovered = Worked.SelectMany(row => row.Samples).All(run => run.IsEveryTaskTimed);
-        var outages = study.Scenario.Settings.Plan.Outages > 0 ? "The delays are with all sites up." : "";
-        return new StudyAnswer(DescribeVerdict(shown), Rounded)
+        if (!Worked.SelectMany(row => row.Samples).All(run => run.IsEveryTaskTimed))
         {
-            Explanation = shown is null ? [] : [DescribeHoldUp(shown)],
-            FigureId = Name,
-            Findings =
-            [
-                .. StudyFinding.From("task-window", Importance.Caveat, isCovered ? "" : TaskReport.PartialWindow),
-                .. StudyFinding.From("outages", Importance.Caveat, outages),
-                .. StudyFinding.From("task-window", Importance.Setup, shown is null ? "" : DescribeCoverage(shown)),
-            ],
-        };
+            yield return new("task-window", Importance.Caveat, TaskReport.PartialWindow);
+        }
+
+        if (Study.Scenario.Settings.Plan.Outages > 0)
+        {
+            yield return new("outages", Importance.Caveat, "The delays are with all sites up.");
+        }
     }
 
     private Estimate Delay((PlanCandidate Row, int Task) one) => _survey.EstimateDelay(one.Row, [one.Task]);
@@ -97,31 +147,52 @@ internal sealed class LayoutAnswer(PlanStudy study, PlanState state) : ISurveyAn
     private static string Label(IGrouping<int, int> tasks) => ScenarioWork.FormatModelSize(tasks.Key);
 
     private double Measure(PlanCandidate row, IEnumerable<int> tasks) =>
-        study.IsEstimate ? GetMean(row, tasks) : SurveyDecision.GetQuantile(row, tasks, DeadlineShare);
+        Study.HasTargets ? SurveyDecision.GetQuantile(row, tasks, DeadlineShare) : GetMean(row, tasks);
 
-    private string DescribeVerdict(PlanCandidate? shown)
+    private string DescribeNoAdvice()
     {
-        if (shown is null)
+        if (_survey.Safe.IsEmpty)
         {
-            return state.Candidates.All(row => row.Verdict == PlanVerdict.LeftOut)
-                ? $"No layout works ({state.Candidates[0].Reason})."
-                : "No recommendation: not every safe layout has a run that worked.";
+            return $"No layout works ({DescribeReason(State.Candidates[0])}).";
         }
 
-        var times = Phrases.Join(_survey.Sizes.Select(tasks => $"{Seconds(Measure(shown, tasks))} for {Label(tasks)}"));
-        var advice = $"{Names(shown)}{new PlanSetup(study, state).Voters}";
-        if (study.IsEstimate || shown.Verdict == PlanVerdict.Answer)
+        return "No recommendation: not every safe layout has a run that worked.";
+    }
+
+    private string DescribeVerdict(PlanCandidate shown)
+    {
+        var advice = $"{Names(shown)}{Setup.Voters}";
+        if (!Study.HasTargets)
         {
-            return study.IsEstimate ? $"Use {advice}: an episode takes {times}."
-                : $"Use {advice}: every task meets its deadline (95 % confidence).";
+            var times = _survey.Sizes.Select(tasks => $"{Seconds(GetMean(shown, tasks))} for {Label(tasks)}");
+            return $"Use {advice}: an episode takes {Phrases.Join(times)}.";
         }
 
-        var missed = study.Targets.Where(target => shown.Samples.Average(target.Score) < target.Least)
-            .Select(target => $"'{target.Text}' ({Measured(target, shown)})");
-        var isSettled = state.Candidates.All(row => row.Verdict != PlanVerdict.Open);
-        return state.Best is not null ? $"Likely, but not confirmed: every task meets its deadline with {advice}."
-            : $"No layout meets every deadline{(isSettled ? " (95 % confidence)" : " so far")}."
-                + (missed.Any() ? $" With {Names(shown)}, the runs miss {Phrases.JoinFirst(missed)}." : "");
+        if (shown.Verdict == PlanVerdict.Answer)
+        {
+            return $"Use {advice}: every task meets its deadline (95 % confidence).";
+        }
+
+        if (State.Best is not null)
+        {
+            return $"Likely, but not confirmed: every task meets its deadline with {advice}.";
+        }
+
+        return DescribeMiss(shown);
+    }
+
+    private string DescribeMiss(PlanCandidate shown)
+    {
+        var certainty = State.Open.Length == 0 ? "(95 % confidence)" : "so far";
+        var verdict = $"No layout meets every deadline {certainty}.";
+        var missed = Study.Targets.Where(target => shown.Samples.Average(target.Score) < target.Least).ToArray();
+        if (missed.Length == 0)
+        {
+            return verdict;
+        }
+
+        var names = missed.Select(target => $"'{target.Text}' ({Measured(target, shown)})");
+        return $"{verdict} With {Names(shown)}, the runs miss {Phrases.JoinFirst(names)}.";
     }
 
     /// <summary>Says how much the other tasks slow down the one with the smallest model.</summary>
@@ -130,7 +201,7 @@ internal sealed class LayoutAnswer(PlanStudy study, PlanState state) : ISurveyAn
         var smallest = _survey.Sizes[0];
         string Describe(PlanCandidate row) => $"{Seconds(GetMean(row, smallest))} on average and up to "
             + $"{Seconds(SurveyDecision.GetQuantile(row, smallest, share: 1))} with {Names(row)}";
-        var alone = state.SecondsAlone is { } seconds ? $"{Seconds(seconds)} alone, and beside the others " : "";
+        var alone = _result.SecondsAlone is { } seconds ? $"{Seconds(seconds)} alone, and beside the others " : "";
         var rows = Worked.Take(1).Append(shown).Distinct();
         return $"The task of {Label(smallest)} takes {alone}{string.Join("; ", rows.Select(Describe))}.";
     }

@@ -114,7 +114,7 @@ internal static class PlanFigures
         }
 
         // A throughput target does not depend on the number of tasks, so 1 serves for all candidates.
-        var isThroughputTarget = target.Name == "throughput";
+        var isThroughputTarget = target.Reason == PlanReason.TooLittleThroughput;
         return isThroughputTarget && metric == LoadMetrics.Throughput.Name ? target.EpisodesPerSecond(1) : null;
     }
 

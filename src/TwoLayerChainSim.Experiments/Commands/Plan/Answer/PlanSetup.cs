@@ -5,77 +5,150 @@ using TwoLayerChainSim.Experiments.Studies.Planning;
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>The words on the conditions of a plan's advice: its voters, its model and its other assumptions.</summary>
-internal sealed class PlanSetup(PlanStudy study, PlanState state)
+internal sealed class PlanSetup(PlanStudy study, PlanResult result)
 {
     private static readonly string MarginNote = $"The confidence rests on {DeadlineMargin.Runs} runs below half the "
-        + "deadline, and assumes log-normal delays. ";
+        + "deadline, and assumes log-normal delays.";
 
-    private readonly ResolvedScenario _scenario = study.ScenarioOf(state.Best ?? state.Varied ?? state.Candidates[0]);
+    private readonly PlanState _state = result.State;
 
     /// <summary>The clause of the advice on voters; empty if all vote.</summary>
-    public string Voters => PlanVariation.FindFewerVoters(_scenario) is { } voters
+    public string Voters => Scenario.FewerVoters is { } voters
         ? $", and let {Phrases.Count([voters], "device")} per site vote"
         : string.Empty;
 
-    public string AssumedModel => PlanAssumptions.HasAssumedModel(_scenario)
-        ? $" for an assumed model of {ScenarioWork.FormatModelSize(_scenario.Settings.World.Learning.Parameters)}"
+    public string AssumedModel => PlanAssumptions.HasAssumedModel(Scenario)
+        ? $" for an assumed model of {ScenarioWork.FormatModelSize(Scenario.Settings.World.Learning.Parameters)}"
         : string.Empty;
 
-    /// <summary>The sentence that follows the verdict; empty if all vote.</summary>
-    public string AllVoting
-    {
-        get
-        {
-            var world = _scenario.Settings.World;
-            var devices = world.DeviceFile is null ? $"{world.DevicesPerMec} per site" : "devices";
-            var condition = $"If all {devices} vote, as published";
-            var deadline = _scenario.Settings.Plan.Deadline.TotalSeconds;
-            return Voters is "" ? ""
-                : state.SecondsWithAllVoting is not { } seconds
-                    ? $" {condition}, it can take far longer; --voters all times that."
-                : study.IsEstimate ? $" {condition}, it takes {EstimateText.WithUnit(seconds, "s")}."
-                : $" {condition}, 95 % of episodes take up to about {EstimateText.WithUnit(seconds, "s", digits: 2)}"
-                    + (seconds > deadline ? ", which misses it." : ".");
-        }
-    }
+    private ResolvedScenario Scenario => field ??= study.ScenarioOf(result.Chosen ?? _state.Candidates[0]);
 
-    /// <summary>Describes an operator's deployment before any run.</summary>
-    public IEnumerable<string> Announce() => !OperatorQuestion.IsAsked(_scenario) ? [] :
-    [
-        SetupText.Describe(
-            [.. study.Points.Select(point => new ObservedPoint("", point, Counts: []))],
-            study.SeeksCapacity ? "The search for the most devices starts with" : "To simulate").Brief,
-        .. study.SeeksCapacity ? ["The more devices fit, the longer it takes."] : Array.Empty<string>(),
-    ];
-
-    public StudyFinding Describe()
+    /// <summary>Returns the sentence that follows the verdict, with a leading space; empty if all vote.</summary>
+    /// <param name="seconds">The verdict's delay if all devices vote; null if that was not timed.</param>
+    public string DescribeAllVoting(double? seconds)
     {
-        var risk = study.AcceptedRisk is { } accepted ? $"Accepted risk: {PlanWords.FormatLimit(accepted)}. " : "";
-        var margin = state.Best?.Trial?.RestsOnMargin == true ? MarginNote : "";
-        var progress = state.IsOutOfRuns ? " so far, the limit of plan.runs" : state.IsInterrupted ? " so far" : "";
-        var runs = $"{state.Runs:N0} {(state.Runs == 1 ? "run" : "runs")}{progress}.";
-        var hasRisk = state.Candidates.Any(candidate => candidate.Reason == PlanCandidate.TooRisky);
-        var brief = DescribeAssumptions(isBrief: true) + (hasRisk ? risk : "") + margin + (progress is "" ? "" : runs);
-        return new("run-count", Importance.Setup, DescribeAssumptions(isBrief: false) + risk + margin + runs)
-        {
-            Brief = brief.TrimEnd(),
-        };
-    }
-
-    private string DescribeAssumptions(bool isBrief)
-    {
-        if (!OperatorQuestion.IsAsked(_scenario))
+        if (Scenario.FewerVoters is null)
         {
             return string.Empty;
         }
 
-        var design = new PlanDesign(_scenario);
-        var protocol = design.ConsensusKey is { } key && !PlanStudy.IsVaried(_scenario, key) && !isBrief
-            ? $" with {_scenario[key].Value.Text} among the sites"
-            : string.Empty;
-        var differences = Phrases.Join(PlanAssumptions.ListDifferences(_scenario, isBrief));
-        var opening = isBrief ? "Assumed:" : "Unlike run, plan assumes";
-        return (PlanStudy.IsVaried(_scenario, DesignNames.Key) ? "" : $"Design: {design.Name}{protocol}. ")
-            + (differences is "" ? "" : $"{opening} {differences}. ");
+        var world = Scenario.Settings.World;
+        var devices = world.DeviceFile is null ? $"{world.DevicesPerMec} per site" : "devices";
+        return $" If all {devices} vote, as published, {DescribeDelayWithAllVoting(seconds)}.";
+    }
+
+    /// <summary>Lists what is known before any run: the left-out candidates, and the study's remarks.</summary>
+    public IEnumerable<string> ListKnown()
+    {
+        // The table of shards has the risky ones.
+        var leftOut = _state.Candidates
+            .Where(candidate => candidate.Verdict == PlanVerdict.LeftOut)
+            .Where(candidate => study.Survey != SurveyKind.Shards || candidate.Reason != PlanReason.TooRisky)
+            .GroupBy(PlanWords.DescribeReason)
+            .Select(same => $"Left out without a run: {PlanWords.Names([.. same])} ({same.Key}).");
+        return [.. leftOut, .. study.Remarks];
+    }
+
+    /// <summary>Lists the sentences that precede the runs.</summary>
+    public IEnumerable<string> Announce()
+    {
+        if (!study.IsOperatorQuestion)
+        {
+            return ListKnown();
+        }
+
+        ImmutableArray<ObservedPoint> points = [.. study.Points.Select(run => new ObservedPoint("", run, Counts: []))];
+        if (!study.SeeksCapacity)
+        {
+            return [.. ListKnown(), SetupText.Describe(points, "To simulate").Brief];
+        }
+
+        var start = SetupText.Describe(points, "The search for the most devices starts with").Brief;
+        return [.. ListKnown(), start, "The more devices fit, the longer it takes."];
+    }
+
+    public StudyFinding Describe()
+    {
+        List<string> full = [.. DescribeAssumptions(isBrief: false)];
+        List<string> brief = [.. DescribeAssumptions(isBrief: true)];
+        if (study.AcceptedRisk is { } accepted)
+        {
+            Add($"Accepted risk: {PlanWords.FormatLimit(accepted)}.", isInBrief: _state.HasRiskyCandidate);
+        }
+
+        if (_state.Best?.Trial?.RestsOnMargin == true)
+        {
+            Add(MarginNote, isInBrief: true);
+        }
+
+        Add(DescribeRuns(), isInBrief: _state.IsOutOfRuns || _state.IsInterrupted);
+        return new("run-count", Importance.Setup, string.Join(' ', full)) { Brief = string.Join(' ', brief) };
+
+        void Add(string sentence, bool isInBrief)
+        {
+            full.Add(sentence);
+            if (isInBrief)
+            {
+                brief.Add(sentence);
+            }
+        }
+    }
+
+    private string DescribeDelayWithAllVoting(double? measured)
+    {
+        if (measured is not { } seconds)
+        {
+            return "it can take far longer; --voters all times that";
+        }
+
+        if (!study.HasTargets)
+        {
+            return $"it takes {EstimateText.WithUnit(seconds, "s")}";
+        }
+
+        var delay = $"95 % of episodes take up to about {EstimateText.WithUnit(seconds, "s", digits: 2)}";
+        return seconds > Scenario.Settings.Plan.Deadline.TotalSeconds ? $"{delay}, which misses it" : delay;
+    }
+
+    private string DescribeRuns()
+    {
+        var runs = _state.Runs == 1 ? "1 run" : $"{_state.Runs:N0} runs";
+        if (_state.IsOutOfRuns)
+        {
+            return $"{runs} so far, the limit of plan.runs.";
+        }
+
+        return _state.IsInterrupted ? $"{runs} so far." : $"{runs}.";
+    }
+
+    private IEnumerable<string> DescribeAssumptions(bool isBrief)
+    {
+        if (!study.IsOperatorQuestion)
+        {
+            yield break;
+        }
+
+        if (!PlanStudy.IsVaried(Scenario, DesignNames.Key))
+        {
+            yield return DescribeDesign(namesProtocol: !isBrief);
+        }
+
+        string[] differences = [.. PlanAssumptions.ListDifferences(Scenario, isBrief)];
+        if (differences.Length > 0)
+        {
+            var opening = isBrief ? "Assumed:" : "Unlike run, plan assumes";
+            yield return $"{opening} {Phrases.Join(differences)}.";
+        }
+    }
+
+    private string DescribeDesign(bool namesProtocol)
+    {
+        var design = new PlanDesign(Scenario);
+        if (namesProtocol && design.ConsensusKey is { } key && !PlanStudy.IsVaried(Scenario, key))
+        {
+            return $"Design: {design.Name} with {Scenario[key].Value.Text} among the sites.";
+        }
+
+        return $"Design: {design.Name}.";
     }
 }

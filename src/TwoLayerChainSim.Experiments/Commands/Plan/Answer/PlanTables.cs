@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>
 /// The tables of the command <c>plan</c>: plan.csv, assumptions.csv, changes.csv and their displayed forms.
 /// </summary>
-internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState state)
+internal sealed class PlanTables(PlanStudy study, PlanState state)
 {
     private const string Title = "Candidates, the cheapest first";
     private const string ChangesTitle = "Changes that were tried against the deadline";
@@ -20,19 +20,16 @@ internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState s
     /// <summary>The scenario keys in which the candidates differ.</summary>
     private readonly ImmutableArray<string> _keys = [.. state.Candidates[0].Key.Swept.Select(swept => swept.Key)];
 
-    /// <summary>Whether the displayed table has the two measures of safety.</summary>
-    public bool ShowsRisk { get; init; }
+    private readonly ImmutableArray<PlanTarget> _targets = study.Targets;
 
-    private Column<PlanCandidate>[] RiskColumns => !ShowsRisk ? [] :
+    private Column<PlanCandidate>[] RiskColumns => !study.HasAttackers ? [] :
     [
         new("risk", candidate => candidate.Safety is { } safety ? FormatRisk(safety.Risk) : ""),
         new("sites to break one", candidate => candidate.Safety?.Capture.NodesToBreakOne),
     ];
 
-    /// <summary>The tables of candidates, and of assumptions and changes if there are any.</summary>
-    public OutcomeTables All =>
-        new OutcomeTables(Exact: state.Assumptions.IsEmpty ? [CsvTable] : [CsvTable, Assumptions], Rounded: [Rounded])
-            .Append(Changes, RoundedChanges);
+    /// <summary>The table of candidates. Without targets, a survey's table is displayed in its place.</summary>
+    public OutcomeTables All => new(Exact: [CsvTable], Rounded: study.HasTargets ? [Rounded] : []);
 
     /// <summary>The short table of candidates, with rounded values, for the terminal and the report page.</summary>
     public ResultTable Rounded => ResultTable.Of(
@@ -48,11 +45,12 @@ internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState s
             {
                 PlanVerdict.Dearer => "more expensive",
                 PlanVerdict.LeftOut => "left out",
-                _ => candidate.Reason.Length > 0 ? candidate.Reason : FormatVerdict(candidate),
+                _ when candidate.Reason != PlanReason.None => DescribeReason(candidate),
+                _ => FormatVerdict(candidate),
             }),
 
             // For a target on a delay percentile, the score is the share of episodes that finish in time.
-            .. targets.SelectMany(target => (Column<PlanCandidate>[])
+            .. _targets.SelectMany(target => (Column<PlanCandidate>[])
             [
                 new(target.Name, candidate => candidate.Samples.Count == 0 ? "" : Measured(target, candidate)),
                 new(target.IsQuantile ? "in time" : "score", candidate => Interval(target, candidate) is var (low, high)
@@ -76,14 +74,14 @@ internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState s
             new("price", "number", "What it costs by plan.prices.", candidate => candidate.Price),
             new("verdict", "string", "What became of the candidate; dearer means more expensive than the answer.",
                 candidate => FormatVerdict(candidate)),
-            new("reason", "string", "Why it is not the answer.", candidate => candidate.Reason),
+            new("reason", "string", "Why it is not the answer.", candidate => DescribeReason(candidate)),
             new("runs", "integer", "Its number of runs.", candidate => candidate.Samples.Count),
-            .. targets.SelectMany(CreateTargetColumns),
+            .. _targets.SelectMany(CreateTargetColumns),
             new("busiest", "string", "The busiest kind of station.", candidate =>
                 candidate.Busiest?.Kind.ToString().ToLowerInvariant()),
             new("busy", "number", "Utilisation of the busiest station of that kind.",
                 candidate => candidate.Busiest?.Share),
-            .. targets.SelectMany(target => (Column<PlanCandidate>[])
+            .. _targets.SelectMany(target => (Column<PlanCandidate>[])
             [
                 new(ColumnName(target) + "_score_low", "number",
                     "Lower end of the score's 95 % interval, from all runs.",
@@ -96,8 +94,20 @@ internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState s
         state.Candidates) with
     { KeyColumns = _keys.Length }; // The varied keys identify a row.
 
-    /// <summary>The sensitivity analysis: one row for each assumption that was changed.</summary>
-    private ResultTable Assumptions => ResultTable.Of(
+    /// <summary>Returns the tables of the candidates, and those of any changed assumptions and levers.</summary>
+    public OutcomeTables With(ImmutableArray<AssumptionEffect> assumptions, PlanAdvice advice)
+    {
+        var tables = All;
+        if (!assumptions.IsEmpty)
+        {
+            tables = tables with { Exact = [.. tables.Exact, BuildAssumptions(assumptions)] };
+        }
+
+        ImmutableArray<LeverResult> changes = [.. advice.Remedies, .. advice.Headroom];
+        return tables.Append(BuildChanges(changes), BuildRoundedChanges(changes));
+    }
+
+    private static ResultTable BuildAssumptions(ImmutableArray<AssumptionEffect> assumptions) => ResultTable.Of(
         "assumptions", "Assumptions, the most important first",
         [
             new(PlanVariation.Column, "string", "The assumption that was changed.", effect => effect.Variation.Name),
@@ -107,15 +117,9 @@ internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState s
             new("answer", "string", "The cheapest candidate that then keeps the deadline.",
                 effect => effect.Choice is null ? "none" : Identify(effect.Choice)),
         ],
-        state.Assumptions);
+        assumptions);
 
-    /// <summary>
-    /// The changes that were searched to meet a missed deadline, or to find the headroom (the room to grow). They exist
-    /// only for <c>plan --devices</c>, where <c>targets[0]</c> is the deadline.
-    /// </summary>
-    private ImmutableArray<LeverResult> LeverResults => [.. state.Advice.Remedies, .. state.Advice.Headroom];
-
-    private ResultTable Changes => ResultTable.Of(
+    private ResultTable BuildChanges(ImmutableArray<LeverResult> changes) => ResultTable.Of(
         "changes", ChangesTitle,
         [
             new("lever", "string", "The kind of change.", result => result.Lever.Name),
@@ -124,23 +128,23 @@ internal sealed class PlanTables(ImmutableArray<PlanTarget> targets, PlanState s
             new("status", "string", "Whether it meets the deadline: confirmed, estimated or insufficient.",
                 result => KeyChoice.Word($"{result.Status}")),
             new("delay_p95_s", "number", "The 95th percentile of the delay in its runs.",
-                result => targets[0].Measure(result.Samples)),
+                result => study.Deadline.Measure(result.Samples)),
             new("updates", "number", "The mean number of updates in a global model.",
                 result => result.Samples.Average(run => run.Updates)),
             new("runs", "integer", "The number of runs on which the status rests.", result => result.Samples.Length),
         ],
-        LeverResults);
+        changes);
 
-    private ResultTable RoundedChanges => ResultTable.Of(
+    private ResultTable BuildRoundedChanges(ImmutableArray<LeverResult> changes) => ResultTable.Of(
         "changes", ChangesTitle,
         [
             new("settings", result => ListSettings(result.Step)),
             new("status", result => KeyChoice.Word($"{result.Status}")),
-            new("delay p95", result => $"{Number(targets[0].Measure(result.Samples))} s"),
+            new("delay p95", result => $"{Number(study.Deadline.Measure(result.Samples))} s"),
             new("updates", result => Number(Math.Round(result.Samples.Average(run => run.Updates)))),
             new("runs", result => result.Samples.Length),
         ],
-        LeverResults);
+        changes);
 
     /// <summary>Returns the rows of <see cref="Rounded"/> for one candidate and its neighbours in price.</summary>
     public ResultTable ExcerptAround(PlanCandidate candidate)

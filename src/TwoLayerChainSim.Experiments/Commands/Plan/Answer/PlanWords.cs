@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies.Planning;
 using TwoLayerChainSim.Model.Schemes;
 using static System.FormattableString;
@@ -10,6 +11,8 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// </summary>
 internal static class PlanWords
 {
+    public const string Likely = "Likely answer, not confirmed:";
+
     private const string Shards = "gmuc.shards";
     private const string Backhaul = "backbone.rate";
 
@@ -66,8 +69,29 @@ internal static class PlanWords
     {
         var written = study.Scenario["plan.deadline"].Value.Yaml;
         var isInSeconds = written.EndsWith(" s", StringComparison.Ordinal);
-        return $"your {written}{(isInSeconds ? "" : $" ({Number(study.Targets[0].LimitSeconds)} s)")} deadline";
+        return $"your {written}{(isInSeconds ? "" : $" ({Number(study.Deadline.LimitSeconds)} s)")} deadline";
     }
+
+    /// <summary>Returns a phrase such as "2 sites down"; null if the question names no outages.</summary>
+    public static string? NameOutage(PlanStudy study) =>
+        study.Scenario.Settings.Plan.Outages > 0 ? PlanVariation.Outage(study.Scenario).Words : null;
+
+    /// <summary>Says why a candidate is not the answer. These are also words of plan.csv, so they must stay.</summary>
+    public static string DescribeReason(PlanCandidate candidate) => candidate.Reason switch
+    {
+        PlanReason.None => string.Empty,
+        PlanReason.Overloaded when candidate.Overload.Length > 0 => $"overloaded: {candidate.Overload}",
+        PlanReason.NoDecision => "impossible: its chains reach no decision; raise consensus.view-timeout",
+        PlanReason.CommitteeTooSmall => $"unsafe-committee: less than {PlanSettings.MinSites} members",
+        PlanReason.TooRisky => "unsafe-committee: capture probability",
+        PlanReason.RiskUnknown => "unsafe-committee: its sites do not vote, so its risk of capture is unknown",
+        PlanReason.StoppedByOutages => "unsafe-committee: the outages could stop a shard",
+        var reason => KeyChoice.Word($"{reason}"),
+    };
+
+    /// <summary>Adds a remark to the words for a change that was not confirmed.</summary>
+    public static string MarkEstimate(string words, LeverResult change) =>
+        change.Status == LeverStatus.Estimated ? $"{words} (estimated)" : words;
 
     public static string CountEpisodesInTime(PlanTarget deadline, IEnumerable<PlanSample> runs)
     {

@@ -1,91 +1,109 @@
-using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Experiments.Studies.Planning;
 using static TwoLayerChainSim.Experiments.Reports.EstimateText;
 using static TwoLayerChainSim.Experiments.Reports.PlanWords;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>The report of a <see cref="SurveyDecision"/>: how many shards to use, what they gain and risk.</summary>
-internal sealed class ShardAnswer(PlanStudy study, PlanState state) : ISurveyAnswer
+/// <summary>The report of a <see cref="ShardResult"/>: how many shards to use, and what they gain and risk.</summary>
+internal sealed class ShardAnswer(PlanStudy study, ShardResult result) : PlanAnswer(study, result)
 {
-    private readonly SurveyDecision _survey = new(study, state.Candidates);
+    /// <summary>The smallest saving that is given as a number.</summary>
+    private const double MinSaving = 0.01;
 
-    /// <summary>The marked candidate. While a deadline awaits its confirmation, there is none.</summary>
-    private PlanCandidate? Chosen => state.Best?.Verdict == PlanVerdict.Answer ? state.Best : null;
+    private readonly SurveyDecision _survey = result.Survey;
+    private readonly AssumptionEffect? _inPublicNetwork = result.InPublicNetwork;
+    private readonly double? _secondsWithAllVoting = result.SecondsWithAllVoting;
 
-    public ResultTable Exact => new ShardTables(study, _survey, Chosen).Exact;
-
-    public ResultTable Rounded => new ShardTables(study, _survey, Chosen).Rounded;
-
-    /// <summary>True if the survey is the whole answer: there is no deadline, or no safe candidate for it.</summary>
-    public bool HasVerdict => study.IsEstimate || IsNoneSafe;
-
-    private bool IsNoneSafe => _survey.Safe.IsEmpty && _survey.Rows[0].Reason == PlanCandidate.TooRisky;
-
-    public Figure? Draw() => ShardFigure.Build(study, _survey, Chosen);
-
-    /// <summary>Describes the candidates that have a delay and were not shown yet, and adds them to these.</summary>
-    public string[] DescribeNewRows(HashSet<RunKey> shown) => state.Candidates.Any(row => row.Trial is not null) ? [] :
-    [
-        .. _survey.Rows.Where(row => _survey.HasDelay(row) && shown.Add(row.Key)).Select(row =>
-            $"So far, {Names(row)}{(_survey.Safe.Contains(row) ? "" : " (unsafe)")}: "
-            + $"{Number(_survey.EstimateDelay(row).Mean!.Value)} s per episode."),
-    ];
-
-    public StudyAnswer Build()
+    protected override ReportContent Build(Func<ImmutableArray<Figure>> drawCandidates)
     {
-        var scenario = study.Scenario;
-        var outages = scenario.Settings.Plan.Outages > 0 && _survey.Runs > 0
-            ? "The delays are with all sites up. With --deadline, the outages are simulated too."
-            : string.Empty;
-        var isModelAssumed = PlanAssumptions.HasAssumedModel(scenario) && _survey.Runs > 0;
-        return new StudyAnswer(DescribeVerdict(), Rounded)
-        {
-            Explanation = Chosen is null ? [] : [DescribeMoreShards(Chosen)],
-            FigureId = ShardFigure.Id,
-            Findings =
-            [
-                .. StudyFinding.From("close-call", Importance.Caveat, DescribeDoubt()),
-                .. isModelAssumed ? [OperatorAnswer.AssumedModel] : (StudyFinding[])[],
-                .. StudyFinding.From("outages", Importance.Caveat, outages),
-            ],
-        };
+        var shards = new ShardTables(Study, _survey, State.Answer);
+        var answer = State.Answer is { } best ? BuildAdvice(best) : new StudyAnswer(DescribeNoAdvice());
+        answer = answer with { Table = shards.Rounded, FigureId = ShardFigure.Id };
+        answer = answer.With(ListLimitsOfDelays()).With(Findings.ListForSurvey(DescribePublicNetwork()));
+        return shards.AddTo(new ReportContent(drawCandidates(), answer) { Tables = Tables.All });
     }
 
-    private string DescribeVerdict()
+    private StudyAnswer BuildAdvice(PlanCandidate best) => new(DescribeAdvice(best))
+    {
+        Explanation = [DescribeMoreShards(best)],
+        Findings = [.. StudyFinding.From("close-call", Importance.Caveat, DescribeDoubt())],
+    };
+
+    private IEnumerable<StudyFinding> ListLimitsOfDelays()
+    {
+        if (_survey.Runs == 0)
+        {
+            yield break;
+        }
+
+        if (PlanAssumptions.HasAssumedModel(Study.Scenario))
+        {
+            yield return AdviceCaveats.AssumedModel;
+        }
+
+        if (Study.Scenario.Settings.Plan.Outages > 0)
+        {
+            const string Text = "The delays are with all sites up. With --deadline, the outages are simulated too.";
+            yield return new("outages", Importance.Caveat, Text);
+        }
+    }
+
+    private IEnumerable<StudyFinding> DescribePublicNetwork()
+    {
+        if (_inPublicNetwork is { } effect)
+        {
+            // The delay is part of the verdict, so its change matters too.
+            var ownSeconds = State.Best!.Samples.SelectMany(run => run.Delays).Average();
+            yield return Findings.DescribeAssumption(effect, PublicNetwork.IsNotable(effect.Seconds / ownSeconds));
+        }
+    }
+
+    private string DescribeNoAdvice()
     {
         var fewest = _survey.Rows[0];
-        if (IsNoneSafe)
+        if (_survey.IsNoneSafe)
         {
-            var safest = _survey.Rows.Where(row => row.Safety is not null).MinBy(row => row.Safety!.Risk.Probability)!;
-            return $"No number of shards{(SurveyDecision.CountShards(fewest) == 1 ? "" : " that was tried")} is safe, "
-                + $"not even {SurveyDecision.CountShards(safest)}. "
-                + DescribeSafety(safest.Safety!, hasAttackers: true);
+            var safest = _survey.Safest!;
+            var numbers = fewest.Shards == 1 ? "No number of shards" : "No number of shards that was tried";
+            return $"{numbers} is safe, not even {safest.Shards}. {DescribeSafety(safest.Safety!, hasAttackers: true)}";
         }
 
-        if (Chosen is not { } best)
+        if (_survey.Safe.IsEmpty)
         {
-            return _survey.Safe.IsEmpty
-                ? $"No number of shards works ({fewest.Reason})."
-                : _survey.IsComplete ? "No number of shards works."
-                : "No recommendation: not every safe number of shards has a finished run.";
+            return $"No number of shards works ({DescribeReason(fewest)}).";
         }
 
-        var instead = best != fewest && _survey.HasWorked(fewest)
-            ? $" instead of {FormatDelay(fewest)} with {Names(fewest)}"
-            : string.Empty;
-        var safety = study.HasAttackers && best.Safety is { Risk.Probability: 0 }
-            ? $", and {CountFaultySites(best.Safety)} cannot break a shard"
-            : string.Empty;
-        var setup = new PlanSetup(study, state);
-        return $"Use {Names(best)}{setup.Voters}: an episode takes {FormatDelay(best)}{instead}{setup.AssumedModel}"
-            + $"{safety}.{setup.AllVoting}";
+        if (_survey.IsComplete)
+        {
+            return "No number of shards works.";
+        }
+
+        return "No recommendation: not every safe number of shards has a finished run.";
+    }
+
+    private string DescribeAdvice(PlanCandidate best)
+    {
+        var advice = $"Use {Names(best)}{Setup.Voters}: an episode takes {FormatDelay(best)}";
+        var fewest = _survey.Rows[0];
+        if (best != fewest && _survey.HasWorked(fewest))
+        {
+            advice += $" instead of {FormatDelay(fewest)} with {Names(fewest)}";
+        }
+
+        advice += Setup.AssumedModel;
+        if (Study.HasAttackers && best.Safety is { Risk.Probability: 0 })
+        {
+            advice += $", and {CountFaultySites(best.Safety)} cannot break a shard";
+        }
+
+        return $"{advice}.{Setup.DescribeAllVoting(_secondsWithAllVoting)}";
     }
 
     private string DescribeMoreShards(PlanCandidate best)
     {
-        var fastest = _survey.Rows.Where(_survey.IsMeasured).MinBy(row => _survey.ComputeRatio(row, best))!;
+        var fastest = _survey.FindFastestMeasured(best);
         var saved = 1 - _survey.ComputeRatio(fastest, best);
         if (!_survey.Safe.Contains(fastest) && _survey.ComputeRatio(best, fastest) > SurveyDecision.SimilarDelayRatio)
         {
@@ -93,26 +111,50 @@ internal sealed class ShardAnswer(PlanStudy study, PlanState state) : ISurveyAns
         }
 
         var more = _survey.Rows.SkipWhile(row => row != best).Skip(1).ToArray();
-        var saving = saved < 0.01 ? "less than 1 %" : $"at most {Percent(saved)}";
-        return more.Length == 0 ? "More shards were not tried."
-            : !more.Any(_survey.IsMeasured) ? "More shards are not safe."
-            : more.All(row => _survey.IsMeasured(row) && _survey.ComputeRatio(row, best) >= 1)
-                ? "More shards are no faster."
-            : !more.All(_survey.IsMeasured) ? $"More shards save {saving}, or are not safe."
-            : $"More shards save {saving}.";
+        if (more.Length == 0)
+        {
+            return "More shards were not tried.";
+        }
+
+        if (!more.Any(_survey.IsMeasured))
+        {
+            return "More shards are not safe.";
+        }
+
+        var saving = saved < MinSaving ? $"less than {Percent(MinSaving)}" : $"at most {Percent(saved)}";
+        if (!more.All(_survey.IsMeasured))
+        {
+            return $"More shards save {saving}, or are not safe.";
+        }
+
+        if (more.All(row => _survey.ComputeRatio(row, best) >= 1))
+        {
+            return "More shards are no faster.";
+        }
+
+        return $"More shards save {saving}.";
     }
 
-    private string DescribeDoubt() => _survey switch
+    private string DescribeDoubt()
     {
-        _ when Chosen is null => string.Empty,
-        { Runs: 1 } => "Each delay rests on one run" + (study.IsQuick ? "; leave out --quick for intervals." : "."),
-        { CloseCall: { } close, Fastest: { } fastest } =>
-            $"A close call: an episode with {Names(close)} takes about a tenth longer than with {Names(fastest)}, "
-                + "so another seed may change the advice.",
-        _ => string.Empty,
-    };
+        if (_survey.Runs == 1)
+        {
+            var wayOut = Study.IsQuick ? "; leave out --quick for intervals" : string.Empty;
+            return $"Each delay rests on one run{wayOut}.";
+        }
 
-    private string FormatDelay(PlanCandidate row) => _survey.IsRough(row) && !study.IsQuick
-        ? $"about {FormatRough(_survey.EstimateDelay(row))} s"
-        : $"{EstimateText.FormatMean(_survey.EstimateDelay(row))} s";
+        if (_survey.CloseCall is not { } close || _survey.Fastest is not { } fastest)
+        {
+            return string.Empty;
+        }
+
+        return $"A close call: an episode with {Names(close)} takes about a tenth longer than with {Names(fastest)}, "
+            + "so another seed may change the advice.";
+    }
+
+    private string FormatDelay(PlanCandidate row)
+    {
+        var delay = _survey.EstimateDelay(row);
+        return _survey.IsRough(row) && !Study.IsQuick ? $"about {FormatRough(delay)} s" : $"{FormatMean(delay)} s";
+    }
 }

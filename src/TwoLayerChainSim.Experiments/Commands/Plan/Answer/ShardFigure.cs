@@ -19,14 +19,14 @@ internal static class ShardFigure
             return null;
         }
 
-        var delays = rows.Select(row => (X: (double)SurveyDecision.CountShards(row), Y: survey.EstimateDelay(row)));
+        var delays = rows.Select(row => (X: (double)row.Shards, Y: survey.EstimateDelay(row)));
         var delay = CreatePanel(
             "(a) Time of one round of learning", new FigureAxis("delay", "Episode", "s") { Lowest = 0 },
             CurveChart.Curve("delay", color: 0, CurveLine.Solid, delays.Where(point => point.Y.Mean is not null))
                 .WithLabel("Delay"));
         var mark = chosen is null
             ? null
-            : new FigureMark(SurveyDecision.CountShards(chosen), $"use {PlanWords.Names(chosen)}");
+            : new FigureMark(chosen.Shards, $"use {PlanWords.Names(chosen)}");
         Figure[] panels = [delay, study.AcceptedRisk is { } limit ? DrawRisk(rows, limit) : DrawSitesToBreak(rows)];
         return delay with
         {
@@ -62,7 +62,7 @@ internal static class ShardFigure
     private static Curve CreateCurve(string name, PlanCandidate[] rows, Func<ChainSafety, double> measure) =>
         CurveChart.Curve(
             name, color: 1, CurveLine.Solid,
-            rows.Select(row => ((double)SurveyDecision.CountShards(row), measure(row.Safety!))));
+            rows.Select(row => ((double)row.Shards, measure(row.Safety!))));
 
     private static Figure CreatePanel(string title, FigureAxis y, Curve curve) =>
         CurveChart.Create(Id, title, description: string.Empty, Shards, y with { Includes = [0] }, curve);

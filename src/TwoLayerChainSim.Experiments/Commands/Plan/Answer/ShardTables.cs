@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Studies.Planning;
 
 namespace TwoLayerChainSim.Experiments.Reports;
@@ -24,7 +25,7 @@ internal sealed class ShardTables(PlanStudy study, SurveyDecision survey, PlanCa
     public ResultTable Exact => ResultTable.Of(
         Name, "Delay, throughput and safety by number of shards",
         [
-            new("shards", "integer", "The number of shards.", row => SurveyDecision.CountShards(row)),
+            new("shards", "integer", "The number of shards.", row => row.Shards),
             new("advice", "string", "use, unsafe, left out, or empty.", row => Judge(row)),
             new("runs", "integer", "The runs behind the means.", row => survey.EstimateDelay(row).Count),
             .. CreateColumns("delay_s", "Mean duration of an episode.", row => survey.EstimateDelay(row)),
@@ -65,7 +66,7 @@ internal sealed class ShardTables(PlanStudy study, SurveyDecision survey, PlanCa
             return ResultTable.Of(
                 Name, Phrases.Capitalise(string.Join("; ", title.OfType<string>().DefaultIfEmpty("shards"))),
                 [
-                    new("Shards", row => SurveyDecision.CountShards(row)),
+                    new("Shards", row => row.Shards),
                     .. survey.Runs > 0 ? speed : [],
                     .. study.HasAttackers ? risk : [],
                     new("Sites to break one", row => row.Safety?.Capture.NodesToBreakOne),
@@ -74,6 +75,15 @@ internal sealed class ShardTables(PlanStudy study, SurveyDecision survey, PlanCa
                 survey.Rows);
         }
     }
+
+    public Figure? Draw() => ShardFigure.Build(study, survey, chosen);
+
+    /// <summary>Appends the survey's tables and figure to a report.</summary>
+    public ReportContent AddTo(ReportContent content) => content with
+    {
+        Figures = Draw() is { } figure ? [.. content.Figures, figure] : content.Figures,
+        Tables = content.Tables.Append(Exact, Rounded),
+    };
 
     public static Column<PlanCandidate> CreatePrecisionColumn(SurveyDecision survey) => new(
         "precision", "string", "rough if the delay rests on fewer than three runs; otherwise empty.",
@@ -93,7 +103,7 @@ internal sealed class ShardTables(PlanStudy study, SurveyDecision survey, PlanCa
     private string Judge(PlanCandidate row) => row switch
     {
         _ when row == chosen => "use",
-        { Reason: PlanCandidate.TooRisky } => "unsafe",
+        { Reason: PlanReason.TooRisky } => "unsafe",
         { Verdict: PlanVerdict.LeftOut } => "left out",
         _ => string.Empty,
     };

@@ -16,9 +16,6 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
     private const string VaryKey = "plan.vary";
     private const string DeadlineQuantity = "delay p95";
 
-    private const int MinSites = PlanSettings.MinSites;
-    private const int MaxSites = 1000;
-
     /// <summary>The search takes the first of equally priced candidates, so these rates need no price.</summary>
     private const string LeastBackhaul = "['backbone.rate="
         + "1 Mbit/s,2 Mbit/s,5 Mbit/s,10 Mbit/s,20 Mbit/s,50 Mbit/s,100 Mbit/s,200 Mbit/s,500 Mbit/s,"
@@ -44,55 +41,65 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
 
     /// <summary>Expands the question in a scenario's keys. Other scenarios stay as they are.</summary>
     /// <exception cref="InputException">The question is incomplete or contradicts the scenario.</exception>
-    public static ScenarioReadResult Expand(ScenarioReadResult read) => read.Scenario is { } asked && IsAsked(asked)
-        ? asked.WithChanges([], [], layers => new OperatorQuestion(new Question(), layers).Expand())
-        : read;
+    public static ScenarioReadResult Expand(ScenarioReadResult read)
+    {
+        if (read.Scenario is not { } asked || !IsAsked(asked))
+        {
+            return read;
+        }
+
+        return asked.WithChanges([], [], layers => new OperatorQuestion(new Question(), layers).Expand());
+    }
 
     /// <summary>Adds the keys of the section <c>plan</c> that record the flags.</summary>
     public static Question MoveFlagsToKeys(Question question)
     {
-        var rate = question.Flags.TryGetValue(Flag.Backhaul, out var text) ? Spelling.MatchCase(text, ["least"]) : null;
-        if (rate is not (null or "least" or [>= '0' and <= '9', ..]))
+        var seeksBackhaul = SeeksLeastBackhaul(question);
+        question = question.SplitDeadlines();
+        List<ScenarioOverride> keys = [.. question.Keys];
+        Add(Flag.Sites, "plan.sites", question.Sites);
+        Add(Flag.Devices, "plan.devices", question.Devices.Cast<int?>().FirstOrDefault());
+        var sizeFlag = question.Has(Flag.ModelSize) ? Flag.ModelSize : Flag.Parameters;
+        Add(sizeFlag, "plan.model-size", FindModelSize(question));
+        if (seeksBackhaul)
         {
-            throw Question.Reject(Flag.Backhaul, rate, "least, or a rate such as 100Mbit/s");
+            Add(Flag.Backhaul, VaryKey, LeastBackhaul);
+            question = question with { Flags = question.Flags.Remove(Flag.Backhaul) };
         }
 
-        question = question.SplitDeadlines();
-        var bits = question.Parameters is { } count ? $"{ChainOptions.ModelBits(count)} bit" : null;
-        (Flag Flag, string Key, object? Value)[] values =
-        [
-            (Flag.Sites, "plan.sites", question.Sites),
-            (Flag.Devices, "plan.devices", question.Devices.Cast<int?>().FirstOrDefault()),
-            question.Has(Flag.ModelSize)
-                ? (Flag.ModelSize, "plan.model-size", question.TaskSizes is [_] ? question.Flags[Flag.ModelSize] : bits)
-                : (Flag.Parameters, "plan.model-size", bits),
-            (Flag.Backhaul, VaryKey, rate == "least" ? LeastBackhaul : null),
-            (Flag.Tasks, Flag.Tasks.Key, question.Tasks),
-            (Flag.Compromised, CompromisedSites.Key, question.Has(Flag.Compromised) ? 0 : null),
-        ];
-        var keys = values.Where(one => one.Value is not null).Select(one => question.Sets(one.Key)
-            ? throw new InputException($"{one.Flag.Option} and --set {one.Key} set the same key; keep one")
-            : one.Flag.Set(one.Value!) with { Key = one.Key });
-        return question with
+        Add(Flag.Tasks, Flag.Tasks.Key, question.Tasks);
+        if (question.Has(Flag.Compromised))
         {
-            Keys = [.. question.Keys, .. keys],
-            Flags = rate == "least" ? question.Flags.Remove(Flag.Backhaul) : question.Flags,
-        };
+            Add(Flag.Compromised, CompromisedSites.Key, 0);
+        }
+
+        return question with { Keys = [.. keys] };
+
+        void Add(Flag flag, string key, object? value)
+        {
+            if (value is null)
+            {
+                return;
+            }
+
+            if (question.Sets(key))
+            {
+                throw new InputException($"{flag.Option} and --set {key} set the same key; keep one");
+            }
+
+            keys.Add(flag.Set(value) with { Key = key });
+        }
     }
 
     /// <summary>Applies the flags, and expands the question if there is one.</summary>
     public void Apply()
     {
-        var hasOwnPlan = !Plan.Targets.IsEmpty || (!Plan.Vary.IsEmpty && Draft[VaryKey].Origin.Source != "--backhaul");
-        var hasDeployment = question.File is not null || Draft.Settings.Compare.HasDesigns;
-        var lacksDevices =
-            !hasDeployment && Plan.Devices == 0 && (IsAsked(Draft) ? World.DeviceFile is null : !hasOwnPlan);
+        var hasOwnAxes = !Plan.Vary.IsEmpty && Draft[VaryKey].Origin.Source != Flag.Backhaul.Option;
+        var hasOwnPlan = hasOwnAxes || !Plan.Targets.IsEmpty;
+        var lacksDevices = LacksDevices(hasOwnPlan);
         if (lacksDevices && Plan.Deadline == SimDuration.Zero)
         {
-            throw new InputException(IsAsked(Draft) || World.BackboneFile is not null
-                ? "plan also needs the number of devices (--devices), or a deadline for which it finds the most "
-                    + "devices that fit (--deadline 1min)"
-                : $"plan needs a scenario file or a question, such as: twolayerchain {Example}");
+            throw new InputException(DescribeMissingQuestion());
         }
 
         if (IsAsked(Draft) || !hasOwnPlan)
@@ -117,6 +124,56 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
         }
     }
 
+    /// <exception cref="InputException">The flag's value is neither "least" nor a rate.</exception>
+    private static bool SeeksLeastBackhaul(Question question)
+    {
+        if (!question.Flags.TryGetValue(Flag.Backhaul, out var text))
+        {
+            return false;
+        }
+
+        var rate = Spelling.MatchCase(text, ["least"]);
+        if (rate != "least" && !char.IsAsciiDigit(rate.FirstOrDefault()))
+        {
+            throw Question.Reject(Flag.Backhaul, rate, "least, or a rate such as 100Mbit/s");
+        }
+
+        return rate == "least";
+    }
+
+    /// <summary>Returns a single size as the user wrote it, or else the parameters in bits; null for neither.</summary>
+    private static string? FindModelSize(Question question)
+    {
+        if (question.Has(Flag.ModelSize) && question.TaskSizes.Length == 1)
+        {
+            return question.Flags[Flag.ModelSize];
+        }
+
+        return question.Parameters is { } count ? $"{ChainOptions.ModelBits(count)} bit" : null;
+    }
+
+    private bool LacksDevices(bool hasOwnPlan)
+    {
+        var hasDeployment = question.File is not null || Draft.Settings.Compare.HasDesigns;
+        if (hasDeployment || Plan.Devices != 0)
+        {
+            return false;
+        }
+
+        return IsAsked(Draft) ? World.DeviceFile is null : !hasOwnPlan;
+    }
+
+    private string DescribeMissingQuestion()
+    {
+        if (!IsAsked(Draft) && World.BackboneFile is null)
+        {
+            return $"plan needs a scenario file or a question, such as: twolayerchain {Example}";
+        }
+
+        return "plan also needs the number of devices (--devices), or a deadline for which it finds the most "
+            + "devices that fit (--deadline 1min)";
+    }
+
     private void Expand(bool seeksCapacity = false)
     {
         const string Origin = PlanAssumptions.Origin;
@@ -131,14 +188,8 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
             _flags.AssumeNetwork(Origin);
         }
 
-        var sites = Plan.Sites > 0 ? Plan.Sites
-            : isAsItIs || Draft.IsWritten(Flag.Sites.Key) ? World.MecNodes
-            : World.BackboneFile is null ? 0
-            : BackboneFile.CountSites(Draft);
-
-        // The default number of sites is too small for a plan, so the user must give one.
-        sites = isAsItIs && Plan.Sites == 0 && sites < MinSites && !Draft.IsWritten(Flag.Sites.Key) ? 0 : sites;
-        Validate(Draft, sites);
+        var sites = CountSites(isAsItIs);
+        OperatorRules.Validate(Draft, sites);
         Derive("plan.sites", Flag.Sites.Key, sites);
         if (Plan.ModelSizeBits > 0)
         {
@@ -148,10 +199,7 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
         _flags.SizeTasks();
         if (isAsItIs)
         {
-            Derive(Flag.Sites.Key, "plan.sites", sites);
-            layers.Assume(Origin, question.Has(Flag.Tasks) ? [(FlagTranslator.TaskCellsKey, "0")] : []);
-            _flags.ShardByArea(Origin);
-            _flags.ApplyLearning(World.DeviceCount);
+            KeepDeployment(sites);
         }
         else
         {
@@ -162,24 +210,70 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
         }
 
         layers.Assume(Origin, ("learning.mode", "timing-only"), ("plan.runs", seeksCapacity ? "2000" : "800"));
-        layers.Set(Plan.Vary.IsEmpty ? [ScenarioOverride.OfList(VaryKey, [WriteAxis(sites)], Origin)] : []);
+        if (Plan.Vary.IsEmpty)
+        {
+            layers.Set(ScenarioOverride.OfList(VaryKey, [WriteAxis(sites)], Origin));
+        }
+
         string[] ofTasks = [.. AssignDeadlines()];
         var targets = ListTargets(Draft).Concat(ofTasks);
         Derive("plan.deadline", TargetsKey, ScenarioOverride.OfList(TargetsKey, targets).Value);
+    }
+
+    /// <summary>Returns the number of sites to plan for; 0 if the user must still give one.</summary>
+    private int CountSites(bool isAsItIs)
+    {
+        if (Plan.Sites > 0)
+        {
+            return Plan.Sites;
+        }
+
+        if (Draft.IsWritten(Flag.Sites.Key))
+        {
+            return World.MecNodes;
+        }
+
+        if (isAsItIs)
+        {
+            // The default number of sites is too small for a plan.
+            return World.MecNodes < PlanSettings.MinSites ? 0 : World.MecNodes;
+        }
+
+        return World.BackboneFile is null ? 0 : BackboneFile.CountSites(Draft);
+    }
+
+    private void KeepDeployment(int sites)
+    {
+        Derive(Flag.Sites.Key, "plan.sites", sites);
+        if (question.Has(Flag.Tasks))
+        {
+            layers.Assume(PlanAssumptions.Origin, (FlagTranslator.TaskCellsKey, "0"));
+        }
+
+        _flags.ShardByArea(PlanAssumptions.Origin);
+        _flags.ApplyLearning(World.DeviceCount);
     }
 
     /// <summary>Returns the axis of the survey.</summary>
     private string WriteAxis(int sites)
     {
         // A shard needs 3f + 1 sites to survive the outage of f of them.
+        var smallestShard = Math.Max(PlanSettings.MinSites, (3 * Plan.Outages) + 1);
         var design = new PlanDesign(Draft);
-        var maxShards = design.HasShards ? sites / Math.Max(MinSites, (3 * Plan.Outages) + 1) : 1;
-        int[] counts = [.. ShardCounts.Where(count => count <= maxShards)];
-        var layouts = Draft.Former.PlanTriesFewLayouts ? counts.Take(2).Union(counts.TakeLast(1)) : counts;
-        var byArea = layouts.Select(count => $"{count}+area");
-        return World.Load.HasUnequalTasks && design.SharesChains
-            ? $"gmuc.shards+gmuc.chains={string.Join(',', byArea)},1+task"
-            : $"gmuc.shards={string.Join(',', counts)}";
+        var maxShards = design.HasShards ? sites / smallestShard : 1;
+        var counts = ShardCounts.Where(count => count <= maxShards);
+        if (!World.Load.HasUnequalTasks || !design.SharesChains)
+        {
+            return $"gmuc.shards={string.Join(',', counts)}";
+        }
+
+        if (Draft.Former.PlanTriesFewLayouts)
+        {
+            counts = counts.Take(2).Union(counts.TakeLast(1));
+        }
+
+        var byArea = counts.Select(count => $"{count}+area");
+        return $"gmuc.shards+gmuc.chains={string.Join(',', byArea)},1+task";
     }
 
     /// <summary>Returns a target for each task if <c>--deadline</c> is a list. A shorter list repeats.</summary>
@@ -197,7 +291,12 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
             _flags.Warn(Question.Deadline, "the tasks have the same model, so the shortest deadline holds for all");
         }
 
-        return Enumerable.Range(0, !times.IsEmpty && World.Load.HasUnequalTasks ? World.Tasks : 0)
+        if (times.IsEmpty || !World.Load.HasUnequalTasks)
+        {
+            return [];
+        }
+
+        return Enumerable.Range(0, World.Tasks)
             .Select(task => PlanTarget.AssignTo(task, $"{DeadlineQuantity} <= {times[task % times.Length]}"));
     }
 
@@ -242,11 +341,18 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
     private void LimitRisk(Amount compromised)
     {
         var option = Flag.Compromised.Option;
-        var variesSites = PlanStudy.IsVaried(Draft, Flag.Sites.Key);
-        var count = variesSites && compromised.IsShare
-            ? throw new InputException($"{option}: {VaryKey} varies the sites, so give a number, not a share")
-            : compromised.ToCount(
-                variesSites ? PlanStudy.ListCandidates(Draft).Max(one => one.Settings.World.MecNodes) : World.MecNodes);
+        var sites = World.MecNodes;
+        if (PlanStudy.IsVaried(Draft, Flag.Sites.Key))
+        {
+            if (compromised.IsShare)
+            {
+                throw new InputException($"{option}: {VaryKey} varies the sites, so give a number, not a share");
+            }
+
+            sites = PlanStudy.ListCandidates(Draft).Max(one => one.Settings.World.MecNodes);
+        }
+
+        var count = compromised.ToCount(sites);
         var targets = count > 0 ? CompromisedSites.LimitRisk(Plan.Targets) : Plan.Targets;
         layers.Set(new(CompromisedSites.Key, $"{count}", option), ScenarioOverride.OfList(TargetsKey, targets, option));
 
@@ -270,52 +376,11 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
 
         var hasAttackers = CompromisedSites.AreDeclared(scenario.Settings)
             || (plan.ByzantineMecNodes > 0 && scenario.IsNewlyChosen(scenario[CompromisedSites.Key]));
-        return hasAttackers && new PlanDesign(scenario).ConsensusKey is not null
-            ? CompromisedSites.LimitRisk(targets)
-            : targets;
-    }
-
-    private static void Validate(ResolvedScenario scenario, int sites)
-    {
-        var plan = scenario.Settings.Plan;
-        var variesSitesOrDevices = new[] { Flag.Sites, Flag.Devices }.Any(one => PlanStudy.IsVaried(scenario, one.Key));
-        var asksForShards = new PlanDesign(scenario).HasShards
-            && PlanStudy.ParseAxes(scenario) is [] or [{ Keys: ["gmuc.shards"] or ["gmuc.shards", "gmuc.chains"] }]
-            && plan.Targets.All(PlanTarget.IsCaptureLimit);
-        var listedDevices = scenario.Settings.World.DeviceList?.Devices.Length;
-        var hasNamedSites = scenario.Settings.World.Learning.Table is { Sites.IsEmpty: false };
-        (bool IsWrong, string Key, string Problem)[] rules =
-        [
-            (sites == 0, "plan.sites", "is missing; give the number of sites, such as --sites 120, or --network FILE"),
-            (plan.Deadline == SimDuration.Zero && !asksForShards, "plan.deadline",
-                "is missing; say how long an episode may take, such as --deadline 10s. Without it, plan only "
-                    + "compares numbers of shards of two-layer or FLchain"),
-            (sites is > 0 and < MinSites, "plan.sites",
-                $"found {sites}; a chain needs {MinSites} sites to tolerate a faulty one; "
-                    + (hasNamedSites ? "plan without --site-column" : $"give --sites {MinSites} or more")),
-            (sites > MaxSites, "plan.sites",
-                $"the file has {sites} sites, and at most {MaxSites} are allowed; choose a number, such as "
-                    + $"--sites 120"),
-            (listedDevices is not null && plan.Devices > 0 && listedDevices != plan.Devices, "plan.devices",
-                $"found {plan.Devices}, but network.device-file lists {listedDevices}; leave --devices out"),
-            (listedDevices is null && plan.Devices > 0 && plan.Devices < sites, "plan.devices",
-                $"found {plan.Devices}; each of the {sites} sites needs a device"),
-            (sites >= MinSites && 3 * plan.Outages >= sites, "plan.outages",
-                $"found {plan.Outages}; a chain of {sites} sites survives at most {(sites - 1) / 3} outages"),
-            (sites > 0 && plan.ByzantineMecNodes > sites, CompromisedSites.Key,
-                $"found {plan.ByzantineMecNodes}; allowed: at most the {sites} sites"),
-            (variesSitesOrDevices, "plan.vary",
-                "plan.devices fixes the sites and their devices; to vary them, ask with plan.targets instead"),
-        ];
-        ScenarioDiagnostic[] errors =
-        [
-            .. rules.Where(rule => rule.IsWrong).Select(rule => new ScenarioDiagnostic(
-                Severity.Error, scenario.IsWritten(rule.Key) ? scenario[rule.Key].Origin : new("plan"), rule.Key,
-                rule.Problem)),
-        ];
-        if (errors.Length > 0)
+        if (hasAttackers && new PlanDesign(scenario).ConsensusKey is not null)
         {
-            throw new InputException(errors);
+            targets = CompromisedSites.LimitRisk(targets);
         }
+
+        return targets;
     }
 }

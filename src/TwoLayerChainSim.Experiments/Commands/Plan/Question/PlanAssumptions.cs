@@ -10,8 +10,6 @@ internal static class PlanAssumptions
 {
     public const string Origin = "assumed by plan";
 
-    private const string Settled = "settled queues";
-
     /// <summary>The size of the model if the user chooses none: 100 kB.</summary>
     private const int Parameters = 25_000;
 
@@ -22,32 +20,32 @@ internal static class PlanAssumptions
     private static readonly string[] ModelKeys =
         ["environment", "learning.model", "learning.hidden-units", "learning.program", Flag.TaskSizesKey];
 
-    /// <summary>Each with its words in an answer. The first row of a key whose condition holds counts.</summary>
-    private static readonly (string Key, string Value, string Words, Predicate<ResolvedScenario>? When)[] All =
+    /// <summary>The first row of a key whose condition holds counts.</summary>
+    private static readonly AssumedValue[] All =
     [
-        (Flag.Parameters.Key, $"{Parameters}", "a small model", draft => !ModelKeys.Any(draft.IsWritten)),
-        (Flag.Voters.Key, "4", "up to 4 voters", null),
-        (Flag.Environment.Key, EnvironmentCatalog.Metro.Name, EnvironmentCatalog.Metro.Name, null),
-        (Flag.Attackers.Key, "0", "no attackers", null),
-        (ComparisonTerms.MalfunctioningNodes, "0", "no malfunctions", null),
-        ("network.placement", "uniform", "evenly spread devices", null),
-        ("d2d.enabled", "false", "no D2D", null),
-        ("radio.fading", "ergodic", "mean radio rates", HasShannonRadio),
+        new(Flag.Parameters.Key, $"{Parameters}", "a small model", draft => !ModelKeys.Any(draft.IsWritten)),
+        new(Flag.Voters.Key, "4", "up to 4 voters"),
+        new(Flag.Environment.Key, EnvironmentCatalog.Metro.Name, EnvironmentCatalog.Metro.Name),
+        new(Flag.Attackers.Key, "0", "no attackers"),
+        new("attacks.malfunctioning-mec-nodes", "0", "no malfunctions"),
+        new("network.placement", "uniform", "evenly spread devices"),
+        new("d2d.enabled", "false", "no D2D"),
+        new("radio.fading", "ergodic", "mean radio rates", HasShannonRadio),
 
         // A router sends on all its links at once, but a server's links share its one network card.
-        ("backbone.port", "pair", "a port per link", HasRouters),
-        ("backbone.port", "shared", "one port per site", null),
+        new("backbone.port", "pair", "a port per link", HasRouters),
+        new("backbone.port", "shared", "one port per site"),
 
         // A committee that gave up would end its episode early, without a model.
-        ("consensus.patience", "0", "chains that never give up", null),
+        new("consensus.patience", "0", "chains that never give up"),
 
         // A much smaller task already runs many episodes during one of the largest.
-        (Flag.Episodes.Key, "1", Settled, draft => draft.Settings.World.Load.SizeRatio > MaxSizeRatio),
+        AssumeSettling("1", draft => draft.Settings.World.Load.SizeRatio > MaxSizeRatio),
 
         // Concurrent tasks delay each other, so they need a warm-up.
-        (Flag.Episodes.Key, "5", Settled, draft => draft.Settings.World.Load.Tasks > 1),
-        (Flag.Episodes.Key, "8", "8 episodes", draft => HasUntypicalStart(draft) && !draft.Former.PlanTimesOneEpisode),
-        (Flag.Episodes.Key, "1", "1 episode", null),
+        AssumeSettling("5", draft => draft.Settings.World.Load.Tasks > 1),
+        new(Flag.Episodes.Key, "8", "8 episodes", one => HasUntypicalStart(one) && !one.Former.PlanTimesOneEpisode),
+        new(Flag.Episodes.Key, "1", "1 episode"),
     ];
 
     public static void Apply(Question question, ScenarioLayers layers)
@@ -64,20 +62,20 @@ internal static class PlanAssumptions
     public static IEnumerable<string> ListDifferences(ResolvedScenario scenario, bool isBrief)
     {
         var assumed = All.Where(one => IsAssumed(scenario, one.Key) && scenario[one.Key].Value.Yaml == one.Value)
-            .Where(one => one.Key != Flag.Episodes.Key || (one.Words == Settled) == Settles(scenario))
+            .Where(one => one.Key != Flag.Episodes.Key || one.Settles == Settles(scenario))
             .ToArray();
         var start = scenario.Name == "plan" ? ScenarioTemplate.Write("plan") : "{}";
         var ofRun = ScenarioReader.OpenText(start, "plan", ".", [], new DiagnosticList());
         ofRun.Set(scenario.Values.ExceptBy(assumed.Select(one => one.Key), value => value.Key.Path));
         var draft = DependentDefaults.Apply(ofRun.Draft);
-        var limitsVoters = SeeksCapacity(scenario) || PlanVariation.FindFewerVoters(scenario) is not null;
+        var limitsVoters = SeeksCapacity(scenario) || scenario.FewerVoters is not null;
         return
             from one in assumed
             where draft[one.Key].Value.Yaml != one.Value && new PlanDesign(scenario).Reads(one.Key)
                 && ScenarioKeys.Get(one.Key).When.HoldsIn(scenario) && !PlanStudy.IsVaried(scenario, one.Key)
                 && (one.Key != Flag.Voters.Key || limitsVoters)
             where !isBrief || ScenarioKeys.Get(one.Key).Section is "network" or "d2d" or "radio" or "backbone"
-                || (one.Key == Flag.Voters.Key && PlanVariation.FindFewerVoters(scenario) is null)
+                || (one.Key == Flag.Voters.Key && scenario.FewerVoters is null)
             group one by one.Words into same
             select same.Key;
     }
@@ -95,6 +93,9 @@ internal static class PlanAssumptions
     public static bool SeeksCapacity(ResolvedScenario scenario) =>
         IsAssumed(scenario, "plan.devices") && scenario.Settings.World.DeviceFile is null;
 
+    private static AssumedValue AssumeSettling(string episodes, Predicate<ResolvedScenario> when) =>
+        new(Flag.Episodes.Key, episodes, "settled queues", when) { Settles = true };
+
     private static bool IsAssumed(ResolvedScenario scenario, string key) => scenario[key].SetBy == Setter.Assumption;
 
     private static bool HasRouters(ResolvedScenario draft) =>
@@ -111,4 +112,11 @@ internal static class PlanAssumptions
         Incentive: "none", Faults.IsEmpty: true, World.Movement.Moves: false,
         World.Attacks: { MaliciousFraction: 0, MalfunctioningMecNodes: 0, MaliciousMecNodes: 0 },
     };
+
+    /// <param name="Words">The name of the assumption in an answer.</param>
+    private sealed record AssumedValue(string Key, string Value, string Words, Predicate<ResolvedScenario>? When = null)
+    {
+        /// <summary>True for episodes that only begin a run, which lasts until its queues are steady.</summary>
+        public bool Settles { get; init; }
+    }
 }

@@ -14,9 +14,6 @@ internal sealed class PlanStudy
     /// <summary>The usual factor by which settling lengthens a run.</summary>
     private const double SettlingWork = 2;
 
-    /// <summary>The size of the smallest committee that tolerates one Byzantine member.</summary>
-    private const int SafeCommittee = 4;
-
     /// <summary>
     /// The ratio of required to possible throughput above which a candidate is left out without a run.
     /// </summary>
@@ -100,14 +97,19 @@ internal sealed class PlanStudy
     public bool HasAttackers =>
         AcceptedRisk is not null || Points.Any(point => CompromisedSites.AreDeclared(point.Scenario.Settings));
 
-    /// <summary>True for an operator's question without a deadline, which only has a survey of shards.</summary>
-    public bool IsEstimate => Targets.IsEmpty;
+    /// <summary>False for an operator's question without a deadline, which only has a survey.</summary>
+    public bool HasTargets => !Targets.IsEmpty;
+
+    public bool IsOperatorQuestion => OperatorQuestion.IsAsked(Scenario);
+
+    /// <summary>The deadline of an operator's question, which is its first target.</summary>
+    public PlanTarget Deadline => Targets[0];
 
     public SurveyKind Survey => Axes switch
     {
-        _ when !OperatorQuestion.IsAsked(Scenario) => SurveyKind.None,
+        _ when !IsOperatorQuestion => SurveyKind.None,
         _ when Scenario.Settings.World.Load.HasUnequalTasks => SurveyKind.Layouts,
-        [{ Key: "gmuc.shards" }] when IsEstimate || HasAttackers || Points.Length > 1 => SurveyKind.Shards,
+        [{ Key: "gmuc.shards" }] when !HasTargets || HasAttackers || Points.Length > 1 => SurveyKind.Shards,
         _ => SurveyKind.None,
     };
 
@@ -215,6 +217,7 @@ internal sealed class PlanStudy
         {
             Verdict = PlanVerdict.Open,
             Work = EstimateWork(point),
+            Shards = point.Scenario.Settings.World.Shards,
             Choices = [.. Axes.SelectMany(axis => axis.Keys).Select(key => Flag.Find(key)?.Key ?? key)
                 .Select(key => (key, point.Scenario[key].Value.Yaml))],
             LimitSeconds = Targets.Select(target => target.LimitSeconds).Append(double.PositiveInfinity).Min(),
@@ -222,45 +225,76 @@ internal sealed class PlanStudy
         };
         if (factory.OverloadReason is { } overload)
         {
-            return candidate.LeaveOutFor($"{PlanCandidate.Overloaded}: {overload}");
+            return candidate.LeaveOutFor(PlanReason.Overloaded) with { Overload = overload };
         }
 
         // Building a run, without executing it, shows its chains.
         var world = factory.Create(replication: 0).World;
-        var safety = ChainSafety.Compute(point.Scenario.Settings, world);
-        var riskReason = AcceptedRisk is null || safety?.Risk.Probability <= AcceptedRisk ? string.Empty
-            : safety is null ? "unsafe-committee: its sites do not vote, so its risk of capture is unknown"
-            : PlanCandidate.TooRisky;
-        candidate = candidate with { Safety = safety };
+        candidate = candidate with { Safety = ChainSafety.Compute(point.Scenario.Settings, world) };
         if (world.Shared is not { SmallestChain: > 0 } shared)
         {
-            return candidate.LeaveOutFor(riskReason);
+            return candidate.LeaveOutFor(JudgeRisk(candidate.Safety));
+        }
+
+        var captures = Enumerable.Range(1, LoadMetrics.Captures.Length).Select(shared.CaptureProbabilityOf);
+        candidate = candidate with { Captures = [.. captures] };
+        var safetyReason = JudgeSafety(candidate.Safety, shared.SmallestChain);
+        if (safetyReason != PlanReason.None || (Runner.IsDryRun && world.Options.MecNodes > MaxNodesForDryBounds))
+        {
+            return candidate.LeaveOutFor(safetyReason);
         }
 
         // A block carries at most one model of each task, so the sum is the capacity in episodes per second.
-        var isSkipped = Runner.IsDryRun && world.Options.MecNodes > MaxNodesForDryBounds;
-        var groups = isSkipped ? [] : shared.Bounds();
-        var capacity = isSkipped ? double.PositiveInfinity : groups.Sum(
+        var capacity = shared.Bounds().Sum(
             group => group.Chains * group.Bound.BlocksPerSecond * Math.Min(group.Bound.PartsPerBlock, tasks));
-        var reason = shared.SmallestChain switch
+        return JudgeThroughput(candidate, capacity);
+    }
+
+    private static PlanCandidate JudgeThroughput(PlanCandidate candidate, double capacity)
+    {
+        if (capacity == 0)
         {
-            < SafeCommittee => $"unsafe-committee: less than {SafeCommittee} members",
-            _ when riskReason.Length > 0 => riskReason,
-            _ when safety?.Outages < _settings.Outages => "unsafe-committee: the outages could stop a shard",
-            _ when capacity == 0 =>
-                $"{PlanCandidate.Impossible}: its chains reach no decision; raise consensus.view-timeout",
-            _ when asked > HopelessLoad * capacity => FormattableString.Invariant(
-                $"{PlanCandidate.Overloaded}: its chains carry at most {capacity:G2} episodes/s, {asked:G2} are asked"),
-            _ => string.Empty,
-        };
-        return candidate.LeaveOutFor(reason) with
+            return candidate.LeaveOutFor(PlanReason.NoDecision);
+        }
+
+        if (candidate.Asked > HopelessLoad * capacity)
         {
-            Captures = [.. Enumerable.Range(1, LoadMetrics.Captures.Length).Select(shared.CaptureProbabilityOf)],
-        };
+            var overload = FormattableString.Invariant(
+                $"its chains carry at most {capacity:G2} episodes/s, {candidate.Asked:G2} are asked");
+            return candidate.LeaveOutFor(PlanReason.Overloaded) with { Overload = overload };
+        }
+
+        return candidate;
+    }
+
+    private PlanReason JudgeSafety(ChainSafety? safety, int smallestChain)
+    {
+        if (smallestChain < PlanSettings.MinSites)
+        {
+            return PlanReason.CommitteeTooSmall;
+        }
+
+        var riskReason = JudgeRisk(safety);
+        if (riskReason == PlanReason.None && safety?.Outages < _settings.Outages)
+        {
+            return PlanReason.StoppedByOutages;
+        }
+
+        return riskReason;
+    }
+
+    private PlanReason JudgeRisk(ChainSafety? safety)
+    {
+        if (AcceptedRisk is null || safety?.Risk.Probability <= AcceptedRisk)
+        {
+            return PlanReason.None;
+        }
+
+        return safety is null ? PlanReason.RiskUnknown : PlanReason.TooRisky;
     }
 
     private string? FindSoleDesign(PlannedRun point) =>
-        OperatorQuestion.IsAsked(Scenario) && Points is [{ Key.Swept: [{ Key: "gmuc.shards", Value: "1" }] }]
+        IsOperatorQuestion && Points is [{ Key.Swept: [{ Key: "gmuc.shards", Value: "1" }] }]
         && new PlanDesign(point.Scenario) is { HasShards: false } design
             ? design.Name
             : null;
@@ -309,7 +343,7 @@ internal sealed class PlanStudy
     {
         var target = PlanTarget.Parse(text, Scenario.Settings.TimeUnit.TotalSeconds)
             ?? throw CreateError("plan.targets", $"found '{text}'", PlanTarget.Forms);
-        var isAccuracyTarget = target.Reason == PlanTarget.TooInaccurate;
+        var isAccuracyTarget = target.Reason == PlanReason.TooInaccurate;
         return isAccuracyTarget && !Scenario.Trains
             ? throw CreateError(
                 "plan.targets", $"found '{text}', but nothing is learned (learning.mode is timing-only)")

@@ -13,7 +13,7 @@ namespace TwoLayerChainSim.Experiments.Studies.Planning;
 /// all kinds of target. Mean delay and throughput are scaled so that a run exactly at the limit scores 0.5.
 /// </remarks>
 /// <param name="Text">The target as the user wrote it.</param>
-/// <param name="Reason">The label of candidates that miss the target.</param>
+/// <param name="Reason">The reason given for candidates that miss the target.</param>
 /// <param name="Unit">The unit of the measured quantity; empty if it has none.</param>
 /// <param name="Least">The minimum mean score, in (0, 1).</param>
 /// <param name="EpisodesPerSecond">
@@ -23,12 +23,10 @@ namespace TwoLayerChainSim.Experiments.Studies.Planning;
 /// <param name="Score">Scores a run: at most 1, and negative only for a mean delay above twice the limit.</param>
 /// <param name="Measure">Computes the measured quantity over all runs of a candidate.</param>
 internal sealed partial record PlanTarget(
-    string Text, string Reason, string Unit, double Least, Func<int, double> EpisodesPerSecond,
+    string Text, PlanReason Reason, string Unit, double Least, Func<int, double> EpisodesPerSecond,
     Func<PlanSample, double> Score,
     Func<IReadOnlyCollection<PlanSample>, double> Measure)
 {
-    public const string TooInaccurate = "too-inaccurate";
-
     /// <summary>The accepted forms of a target, for error messages.</summary>
     public const string Forms = "delay p95 <= 5 s (any percentage), delay mean <= 5 s, "
         + "throughput >= 2 (episodes a second), accuracy >= 0.9, capture <= 1e-6; "
@@ -110,14 +108,14 @@ internal sealed partial record PlanTarget(
         {
             ("delay p", "<=", _) when unit is not null => CreateQuantile(text, match.Groups["percent"].Value, limit),
             ("delay mean", "<=", _) when unit is not null => new PlanTarget(
-                text, Reason: "too-slow", Unit: "s", Least: 0.5,
+                text, PlanReason.TooSlow, Unit: "s", Least: 0.5,
                 EpisodesPerSecond: tasks => tasks / limit,
                 // The score falls linearly with the mean delay: 1 at no delay, 0.5 at the limit, 0 at twice the limit.
                 Score: run => run.Delays.IsEmpty ? 0 : 1 - (run.Delays.Average() / (2 * limit)),
                 Measure: runs => runs.SelectMany(run => run.Delays).DefaultIfEmpty(double.NaN).Average())
             { LimitSeconds = limit },
             ("throughput", ">=", "") => new PlanTarget(
-                text, Reason: "too-little-throughput", Unit: "/s", Least: 0.5,
+                text, PlanReason.TooLittleThroughput, Unit: "/s", Least: 0.5,
                 EpisodesPerSecond: _ => limit,
                 // The score rises linearly with the throughput: 0.5 at the limit, and 1 from twice the limit on.
                 Score: run => Math.Min(1, run.EpisodesPerSecond / (2 * limit)),
@@ -143,7 +141,7 @@ internal sealed partial record PlanTarget(
     };
 
     private static PlanTarget CreateAccuracy(string text, double least) => new(
-        text, Reason: TooInaccurate, Unit: "", least,
+        text, PlanReason.TooInaccurate, Unit: "", least,
         EpisodesPerSecond: _ => 0,
         Score: run => run.IsModelRuined ? 0 : run.Accuracy,
         Measure: runs => runs.Average(run => run.Accuracy));
@@ -153,7 +151,7 @@ internal sealed partial record PlanTarget(
     {
         var share = (double)(decimal.Parse(percent, CultureInfo.InvariantCulture) / 100);
         return new PlanTarget(
-            text, Reason: "too-slow", Unit: "s", Least: share,
+            text, PlanReason.TooSlow, Unit: "s", Least: share,
             EpisodesPerSecond: tasks => tasks / limit,
             Score: run => run.Delays.IsEmpty
                 ? 0

@@ -24,7 +24,7 @@ internal static class DeadlineMargin
     private const int CheapRuns = 60;
 
     public static bool AppliesTo(PlanStudy study, PlanCandidate candidate) =>
-        OperatorQuestion.IsAsked(study.Scenario)
+        study.IsOperatorQuestion
         && study.Targets.All(target => target is { IsQuantile: true, Least: <= CoveredShare })
         && CheapRuns * candidate.Work > study.SpareSeconds
         && study.ScenarioOf(candidate) is { Settings: { Plan.Outages: 0, World.Collection.DropOut: 0 } } scenario

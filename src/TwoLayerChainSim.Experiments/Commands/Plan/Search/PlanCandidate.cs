@@ -37,24 +37,18 @@ internal sealed record PlanCandidate(RunKey Key, double Price, double Asked)
     /// </summary>
     private const double SaturatedShare = 0.9;
 
-    /// <summary>The reason given when a candidate lacks the capacity that the targets require.</summary>
-    public const string Overloaded = "overloaded";
-
-    /// <summary>
-    /// The reason given when even the fastest episode exceeds the delay limit without waiting for a chain, or when the
-    /// candidate misses a target by far without being overloaded.
-    /// </summary>
-    public const string Impossible = "impossible";
-
-    public const string TooRisky = "unsafe-committee: capture probability";
-
     public required PlanVerdict Verdict { get; init; }
 
     /// <summary>The strictest delay limit of the targets in seconds; infinite if no target limits the delay.</summary>
     public double LimitSeconds { get; init; } = double.PositiveInfinity;
 
-    /// <summary>The reason why the candidate was rejected or left out; otherwise empty.</summary>
-    public string Reason { get; init; } = string.Empty;
+    public PlanReason Reason { get; init; }
+
+    /// <summary>The numbers that show an overload before any run; otherwise empty.</summary>
+    public string Overload { get; init; } = string.Empty;
+
+    /// <summary>The value of <c>gmuc.shards</c>.</summary>
+    public int Shards { get; init; }
 
     /// <summary>The fault tolerance of the chains; null if MEC nodes do not vote.</summary>
     public ChainSafety? Safety { get; init; }
@@ -121,37 +115,37 @@ internal sealed record PlanCandidate(RunKey Key, double Price, double Asked)
         .Select(run => run.Delays.Min() - run.WaitSeconds).DefaultIfEmpty(0).Min();
 
     /// <summary>The longest stage of an episode and its mean duration in seconds.</summary>
-    public (string Stage, double Seconds) LongestStage => Stages.MaxBy(stage => stage.Seconds);
+    public (DelayStage Stage, double Seconds) LongestStage => Stages.MaxBy(stage => stage.Seconds);
 
     /// <summary>The mean duration of each stage of an episode in seconds.</summary>
-    public IEnumerable<(string Stage, double Seconds)> Stages => Samples.SelectMany(run => run.Stages)
+    public IEnumerable<(DelayStage Stage, double Seconds)> Stages => Samples.SelectMany(run => run.Stages)
         .GroupBy(stage => stage.Stage, stage => stage.Seconds).Select(stage => (stage.Key, stage.Average()));
 
     /// <summary>Returns a copy that is marked as rejected, with the most fundamental reason that applies.</summary>
     /// <param name="missed">The reason of the most clearly missed target, used if no other reason applies.</param>
-    public PlanCandidate Reject(string missed) =>
+    public PlanCandidate Reject(PlanReason missed) =>
         this with { Verdict = PlanVerdict.Refused, Reason = FindFundamentalReason() ?? missed };
 
-    /// <summary>Returns a copy that is left out, unless the reason is empty.</summary>
-    public PlanCandidate LeaveOutFor(string reason) =>
-        reason.Length == 0 ? this : this with { Verdict = PlanVerdict.LeftOut, Reason = reason };
+    /// <summary>Returns a copy that is left out, unless there is no reason.</summary>
+    public PlanCandidate LeaveOutFor(PlanReason reason) =>
+        reason == PlanReason.None ? this : this with { Verdict = PlanVerdict.LeftOut, Reason = reason };
 
-    private string? FindFundamentalReason()
+    private PlanReason? FindFundamentalReason()
     {
         if (AloneSeconds > LimitSeconds)
         {
-            return Impossible;
+            return PlanReason.Impossible;
         }
 
         // Utilisation grows in proportion to throughput. If scaling it from the measured to the required throughput
         // takes it above 1, the station cannot keep up.
         if (Busiest is { Share: >= SaturatedShare } busy && busy.Share * Asked > EpisodesPerSecond)
         {
-            return Overloaded;
+            return PlanReason.Overloaded;
         }
 
         // A mean score of 0 or less is a miss by far: for example, the mean delay is at least twice its limit.
         var isFarFromTarget = Trial!.Bets[Trial.Worst].Mean <= 0;
-        return isFarFromTarget ? Impossible : null;
+        return isFarFromTarget ? PlanReason.Impossible : null;
     }
 }

@@ -12,9 +12,6 @@ namespace TwoLayerChainSim.Experiments.Studies.Planning;
 /// <param name="Accuracy">The final accuracy, averaged over the tasks; NaN in a timing-only run.</param>
 internal sealed record PlanSample(ImmutableArray<double> Delays, double EpisodesPerSecond, double Accuracy)
 {
-    /// <summary>The label of training among the <see cref="Stages"/>.</summary>
-    public const string TrainingStage = "Training";
-
     /// <summary>The mean episode. For unequal tasks, it is that of the largest.</summary>
     public double MeanSeconds => Stages.Sum(stage => stage.Seconds);
 
@@ -51,10 +48,10 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
     public double WaitSeconds { get; init; }
 
     /// <summary>The mean duration of each stage of an episode, in seconds.</summary>
-    public ImmutableArray<(string Stage, double Seconds)> Stages { get; init; } = [];
+    public ImmutableArray<(DelayStage Stage, double Seconds)> Stages { get; init; } = [];
 
     /// <summary>The mean time until the last device of an episode has finished training, in seconds.</summary>
-    public double TrainingSeconds => Stages.FirstOrDefault(stage => stage.Stage == TrainingStage).Seconds;
+    public double TrainingSeconds => Stages.FirstOrDefault(stage => stage.Stage == DelayStage.Training).Seconds;
 
     public PlanSample OfTask(int task) => TaskDelays.IsEmpty ? this : this with { Delays = TaskDelays[task] };
 
@@ -164,7 +161,7 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
                 PointStatuses.Judge(run, scenario) is DesignStatus.LearnedNothing or DesignStatus.Backdoored,
             Updates = ValueOf(Metrics.Aggregated),
             HasLedgerProblem = run.Ledgers.Any(ledger => ledger.Kind is VerdictKind.NoProgress or VerdictKind.Diverged),
-            Stages = [.. DelayStage.All.Select(stage => (stage.Label, stage.Measure(metric => ValueOf(metric))))],
+            Stages = [.. DelayStage.All.Select(stage => (stage, stage.Measure(metric => ValueOf(metric))))],
         };
         var hasSharedChains = !double.IsNaN(ValueOf(LoadMetrics.ChainsAtWork));
         return !hasSharedChains ? sample : sample with

@@ -41,7 +41,7 @@ internal sealed class SurveyDecision
     public SurveyDecision(PlanStudy study, IEnumerable<PlanCandidate> candidates)
     {
         _study = study;
-        _maxRuns = study.IsQuick ? 1 : study.IsEstimate ? MaxRuns : FirstRuns;
+        _maxRuns = study.IsQuick ? 1 : study.HasTargets ? FirstRuns : MaxRuns;
         if (study.Survey == SurveyKind.Layouts)
         {
             Rows = [.. candidates];
@@ -49,7 +49,7 @@ internal sealed class SurveyDecision
         }
         else
         {
-            Rows = [.. candidates.OrderBy(CountShards)];
+            Rows = [.. candidates.OrderBy(row => row.Shards)];
         }
 
         Safe = [.. Rows.Where(row => row.Verdict != PlanVerdict.LeftOut)];
@@ -88,13 +88,18 @@ internal sealed class SurveyDecision
     /// <summary>A row that more runs could move across the limit of a similar delay; null for none.</summary>
     public PlanCandidate? CloseCall => ListCloseCalls().FirstOrDefault();
 
-    public static int CountShards(PlanCandidate candidate) => (int)CsvNumbers.TryParse(candidate.Values[0])!;
+    /// <summary>True if even the simplest row is too risky, and no other is safe.</summary>
+    public bool IsNoneSafe => Safe.IsEmpty && Rows[0].Reason == PlanReason.TooRisky;
+
+    /// <summary>The row with the lowest risk of capture; null if no risk is known.</summary>
+    public PlanCandidate? Safest =>
+        Rows.Where(row => row.Safety is not null).MinBy(row => row.Safety!.Risk.Probability);
 
     /// <summary>Returns a safe row's first runs, which leave most of a small budget to a search.</summary>
     public static int CountFirstRuns(PlanStudy study, PlanCandidate row) => study switch
     {
         { IsQuick: true } => 1,
-        { IsEstimate: true } => study.CountCheapRuns(row.Work),
+        { HasTargets: false } => study.CountCheapRuns(row.Work),
         _ => Math.Clamp(study.Scenario.Settings.Plan.Runs / 4 / study.Points.Length, 1, study.CountCheapRuns(row.Work)),
     };
 
@@ -108,7 +113,7 @@ internal sealed class SurveyDecision
         _ when Recommended is null || !HasDelay(row) || row.Verdict == PlanVerdict.LeftOut => row,
         _ when row == Recommended => row with { Verdict = PlanVerdict.Answer },
         _ when Rows.IndexOf(row) > Rows.IndexOf(Recommended) => row with { Verdict = PlanVerdict.Dearer },
-        _ => row with { Verdict = PlanVerdict.Refused, Reason = "too-slow" },
+        _ => row with { Verdict = PlanVerdict.Refused, Reason = PlanReason.TooSlow },
     };
 
     /// <summary>Lists the rows whose further runs could change the advice, with the runs they need.</summary>
@@ -147,6 +152,10 @@ internal sealed class SurveyDecision
             yield return (fastest, CountFirstRuns(_study, fastest));
         }
     }
+
+    /// <summary>Returns the row that is fastest relative to a measured one, even if it is unsafe.</summary>
+    public PlanCandidate FindFastestMeasured(PlanCandidate reference) =>
+        Rows.Where(IsMeasured).MinBy(row => ComputeRatio(row, reference))!;
 
     /// <summary>Returns whether a row has enough runs for a statement on its delay.</summary>
     public bool IsMeasured(PlanCandidate row) =>

@@ -88,7 +88,7 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
     {
         var reason = _plan.IsSearch ? $": it holds against {ListAttackers([choice], limit => limit.Held, "or")}" : "";
         var name = legend.Label(choice.Id);
-        static string? FormatDelay(DesignLimits design) => ComparisonTable.Format(design.DelaySeconds, "s");
+        static string? FormatDelay(DesignLimits design) => ReadableUnit.Format(design.DelaySeconds, "s");
         return decision.Rival switch
         {
             _ when !HasModels => $"{name} has the safest ledger{reason}.",

@@ -102,7 +102,7 @@ internal static class StressFigures
                     + $"malicious devices, with {rowsAtCount.Key} malfunctioning sites in each episode. Bands are "
                     + "95 % confidence intervals of the mean over replications.",
             X = MaliciousDevices,
-            Y = ComparisonFigures.GetLabels(results.Score).Y,
+            Y = FigureAxis.OfScore(results.Score),
             Curves =
             [
                 .. rowsAtCount.GroupBy(row => row.Scheme).OrderBy(curve => results.Legend.Rank(curve.Key))
@@ -132,7 +132,7 @@ internal static class StressFigures
                     + "the number of those who misbehave. "
                     + "Bands are 95 % confidence intervals of the mean over replications.",
             X = new("taken", "Chosen ones that misbehave", "1"),
-            Y = ComparisonFigures.GetLabels(results.Score).Y,
+            Y = FigureAxis.OfScore(results.Score),
             Curves =
             [
                 .. misbehaviour.GroupBy(row => row.GetSweptValue(StressPlan.Targets)).Select((curve, i) =>
@@ -166,7 +166,7 @@ internal static class StressFigures
             Form = FigureForm.Cells, // a heat map
             X = ByzantineNodes with { Title = "Malfunctioning sites" },
             CurveAxis = MaliciousDevices,
-            Y = ComparisonFigures.GetLabels(results.Score).Y with { IsBetterMore = true },
+            Y = FigureAxis.OfScore(results.Score) with { IsBetterMore = true },
             Curves =
             [
                 .. scheme.GroupBy(row => StressResults.ReadInteger(row, StressPlan.MaliciousDevices)!.Value)

@@ -13,8 +13,6 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// <summary>The designs of a plain <c>stress</c>, and the questions that it asks about each.</summary>
 internal sealed class LimitPlan
 {
-    public const string Prefix = "limit-";
-
     /// <summary>The factor of further runs for a chain of few voters, whose seats attackers get by chance.</summary>
     private const int FewVotersFactor = 5;
 
@@ -74,10 +72,7 @@ internal sealed class LimitPlan
     public ImmutableArray<LimitQuestion> Questions { get; }
 
     public IEnumerable<PlannedRun> ListBaselines(string design) =>
-        Baselines.Where(run => run.Key.Scheme == Prefix + design);
-
-    public static string RemovePrefix(string id) =>
-        id.StartsWith(Prefix, StringComparison.Ordinal) ? id[Prefix.Length..] : id;
+        Baselines.Where(run => run.Key.Scheme == DesignNames.LimitPrefix + design);
 
     /// <summary>Returns the fewest sites that break a committee by its protocol; null without committees.</summary>
     public static int? FindBound(ResolvedScenario timed)
@@ -149,7 +144,7 @@ internal sealed class LimitPlan
 
         var haveDevicesVotes = SchemeCatalog.Find(settings.Scheme).Committees
             .Any(committee => committee.Members.Contains(FaultTarget.Devices));
-        var drawsVoters = replications > 1 && PlanVariation.FindFewerVoters(own) is not null;
+        var drawsVoters = replications > 1 && own.FewerVoters is not null;
         LimitQuestion[] questions =
         [
             Create(LimitKind.DevicesModel, trained, devices),

@@ -70,7 +70,7 @@ internal sealed record LimitQuestion(
             new(StressPlan.ByzantineMecNodes, $"{sites}"),
             new(StressPlan.MaliciousDevices, $"{100 * share:0.######}"),
         ];
-        return new(System.Name, LimitPlan.Prefix + Design, swept, trial.IsLong ? Replications : 0, System.Seed);
+        return new(System.Name, DesignNames.LimitPrefix + Design, swept, trial.IsLong ? Replications : 0, System.Seed);
     }
 
     /// <summary>Plans a trial's first run.</summary>

@@ -15,7 +15,7 @@ namespace TwoLayerChainSim.Experiments.Studies;
 internal sealed class StressPlan(ResolvedScenario scenario)
 {
     /// <summary>The result column for the behaviour of Byzantine members.</summary>
-    public const string Misbehaviours = "stress.misbehaviours";
+    public const string Misbehaviours = TrialPoint.MisbehavioursKey;
 
     /// <summary>The result column for the number of Byzantine or malfunctioning MEC nodes.</summary>
     public const string ByzantineMecNodes = "stress.byzantine-mec-nodes";

@@ -51,6 +51,8 @@ internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
     /// <summary>Names a run's value on an axis, such as "backbone rate 1 Gbit/s" or "12 clients".</summary>
     public string Describe(RunKey run, string axis) => Describe(axis, FormatValue(run, axis));
 
+    public string Describe(RunKey run, string[] axes) => string.Join(" and ", axes.Select(axis => Describe(run, axis)));
+
     /// <param name="value">One or more formatted values.</param>
     public string Describe(string axis, string value)
     {

@@ -59,7 +59,8 @@ internal sealed class SweepReport(
         [
             .. from item in leading.Take(MaxVerdictMetrics)
                let runs = item.Curves.SelectMany(curve => curve).Where(run => run.Value is not null)
-               let text = new SweepVerdict(item.Metric, [.. runs], axes, labels).Describe()
+               let decision = new SweepDecision(item.Metric, [.. runs], axes, labels.Describe)
+               let text = new SweepVerdict(decision, labels).Describe()
                where text.Length > 0
                select text,
         ];
@@ -256,10 +257,7 @@ internal sealed class SweepReport(
         var points = SweptRun.Collect(
             runs.Where(run => ends.Contains(run.X)).OrderBy(run => run.X), run => labels.Describe(run.Key, axes[0]));
 
-        // The ends are ordered by their means alone, because a trend recommends neither.
-        var ranking = new Ranking(
-            points.Select(point => point with { Status = DesignStatus.Worked }),
-            new RankingScale(IsLessBetter: true, metric.IsShare), comparisons);
+        var ranking = Ranking.OfMeans(points, new RankingScale(IsLessBetter: true, metric.IsShare), comparisons);
         if (points is not [var start, var end] || (start.Mean == 0 && end.Mean == 0)
             || ranking.CompareValues(end.Id, start.Id).Difference is not { Mean: { } change } difference)
         {

@@ -130,9 +130,7 @@ internal sealed class SweepSummary(
 
     /// <summary>Returns the values of a point's replications; null if none has a value.</summary>
     private DesignResult? Collect(RunKey point, Metric metric) =>
-        MetricRanking.Collect(_rows[GetPoint(point, axes)], metric) is [var result]
-            ? result with { Status = Judge(_rows[GetPoint(point, axes)].First(), metric) }
-            : null;
+        SweptRun.CollectPoint(_rows[GetPoint(point, axes)], metric);
 
     private Column<RunKey> CreateColumn(Metric metric)
     {

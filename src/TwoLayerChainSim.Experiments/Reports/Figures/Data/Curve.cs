@@ -98,6 +98,11 @@ public sealed record FigureAxis(string Column, string Title, string Unit, bool I
         Highest = metric.IsShare ? 1 : double.PositiveInfinity,
     };
 
+    /// <summary>Creates the axis of the score that judges learning; null stands for plain accuracy.</summary>
+    internal static FigureAxis OfScore(LearningScore? score) => score == LearningScore.Balanced
+        ? Of(Metrics.BalancedAccuracy, LearningScore.Balanced.Heading)
+        : Of(Metrics.Accuracy, "Test accuracy (fraction)");
+
     /// <summary>The title followed by the unit in parentheses, if there is one.</summary>
     public string TitleWithUnit => Unit == "1" ? Title : $"{Title} ({Unit})";
 

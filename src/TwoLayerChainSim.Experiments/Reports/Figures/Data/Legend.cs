@@ -1,6 +1,5 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model;
 
 namespace TwoLayerChainSim.Experiments.Reports.Figures;
@@ -62,14 +61,17 @@ internal sealed class Legend(ImmutableArray<Variant> variants)
             IsOpen: cycle % 2 == 1);
     }
 
-    public string Label(string id) => Style(IndexOf(id) < 0 ? LimitPlan.RemovePrefix(id) : id).Label;
+    public string Label(string id) => Style(IndexOf(id) < 0 ? DesignNames.RemoveLimitPrefix(id) : id).Label;
+
+    /// <summary>Returns the label that the variants of a design with different numbers of shards share.</summary>
+    public string Family(string id) => IndexOf(id) < 0 ? Label(id) : variants[IndexOf(id)].Family;
 
     /// <summary>Returns the word for a variant or a scheme in the CSV file of a figure.</summary>
     public string Identify(string id)
     {
         if (IndexOf(id) < 0)
         {
-            id = LimitPlan.RemovePrefix(id);
+            id = DesignNames.RemoveLimitPrefix(id);
         }
 
         return IndexOf(id) < 0 ? FileWords.Identify(SoleDesign ?? id) : variants[IndexOf(id)].Name;
@@ -113,7 +115,7 @@ internal sealed class Legend(ImmutableArray<Variant> variants)
         }
 
         var repeated = Enumerable.Range(0, variants.Length)
-            .Where(index => DesignNames.FindVariant(LimitPlan.RemovePrefix(variants[index].Id)) is null)
+            .Where(index => DesignNames.FindVariant(DesignNames.RemoveLimitPrefix(variants[index].Id)) is null)
             .GroupBy(index => schemes[index])
             .SelectMany(family => family.Skip(1));
         string[] unused = [.. SpareColors, .. SchemeStyle.Colors.Except(colors)];

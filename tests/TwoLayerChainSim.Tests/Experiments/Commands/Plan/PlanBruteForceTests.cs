@@ -74,7 +74,7 @@ public class PlanBruteForceTests(ITestOutputHelper output)
         var study = new PlanStudy(scenario, runner) { SpareSeconds = 0 };
 
         // The headroom that follows a decided search is not under test.
-        var state = new PlanSession(study, TimeProvider.System).Run((getState, _) =>
+        var result = new PlanSession(study, TimeProvider.System).Run((getState, _) =>
         {
             var rows = getState().Candidates;
             if (rows.Any(row => row.Verdict == PlanVerdict.Answer) && rows.All(row => row.Verdict != PlanVerdict.Open))
@@ -82,7 +82,7 @@ public class PlanBruteForceTests(ITestOutputHelper output)
                 stop.Cancel();
             }
         });
-        return state.Best is { } best ? Identify(study.ScenarioOf(best)) : null;
+        return result.State.Best is { } best ? Identify(study.ScenarioOf(best)) : null;
     }
 
     /// <summary>Times a row by size of model, without the planner's replications or its window.</summary>

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Studies.Planning;
 
 namespace TwoLayerChainSim.Tests.Experiments.Studies.Planning;
@@ -15,7 +16,7 @@ public class PlanCandidateTests
     [InlineData(0.6, 0.5, 10, "too-slow")]
     public void A_rejected_candidate_gets_the_most_fundamental_reason(
         double busy, double score, double limit, string reason) =>
-            Assert.Equal(reason, Refused(busy, score, limit).Reason);
+            Assert.Equal(reason, PlanWords.DescribeReason(Refused(busy, score, limit)));
 
     /// <summary>
     /// An episode takes 9 s, of which it waits 2 s for chains: with 6 s asked no further chain helps, however busy they
@@ -25,14 +26,14 @@ public class PlanCandidateTests
     [InlineData(6, "impossible")]
     [InlineData(7.5, "overloaded")]
     public void A_candidate_is_impossible_if_an_episode_without_waiting_is_too_slow(double limit, string reason) =>
-        Assert.Equal(reason, Refused(busy: 1, score: 0, limit).Reason);
+        Assert.Equal(reason, PlanWords.DescribeReason(Refused(busy: 1, score: 0, limit)));
 
     /// <summary>
     /// A station with room is not the cause, though the target asks for more episodes than were done.
     /// </summary>
     [Fact]
     public void An_unsaturated_station_is_not_overloaded() =>
-        Assert.Equal("too-slow", Refused(busy: 0.8, score: 0.5, limit: 10).Reason);
+        Assert.Equal(PlanReason.TooSlow, Refused(busy: 0.8, score: 0.5, limit: 10).Reason);
 
     private static PlanCandidate Refused(double busy, double score, double limit)
     {
@@ -45,7 +46,7 @@ public class PlanCandidateTests
             Samples = [new([9], 2, double.NaN) { Busy = [0, 0, 0, 0, busy], WaitSeconds = 2 }],
             Trial = trial,
         };
-        var refused = candidate.Reject("too-slow");
+        var refused = candidate.Reject(PlanReason.TooSlow);
         Assert.Equal(PlanVerdict.Refused, refused.Verdict);
         return refused;
     }

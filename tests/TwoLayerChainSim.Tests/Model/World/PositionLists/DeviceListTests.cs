@@ -134,7 +134,7 @@ public sealed class DeviceListTests : IDisposable
     [Fact]
     public void The_size_of_the_network_gives_the_total_and_the_range_of_the_cells() => Assert.Equal(
         "4 sites and 6 devices (0 to 5 per site)",
-        SetupText.DescribeSize(SchemeRuns.Scenario(WriteFiles(Devices))));
+        SizeText.Describe(SchemeRuns.Scenario(WriteFiles(Devices))));
 
     [Fact]
     public void One_crowded_cell_is_estimated_with_its_own_size()

@@ -28,17 +28,15 @@ internal sealed class ComparisonCharts(ComparisonResult results, OptionalSection
         Figure[] byShare =
         [
             .. from share in results.Shares
-               from figure in DrawCurves(share.Result)
-               select figure with
-               {
-                   Title = figure.Title.Replace("by episode", $"with {share.Percent} attackers"),
-                   Y = figure.Y with { Includes = [0, 1] },
-               },
+               let title = $"{results.Score.Heading} with {share.Percent} attackers"
+               let labels = ComparisonFigures.GetLabels(results.Score) with { Title = title }
+               from figure in DrawCurves(share.Result, labels)
+               select figure with { Y = figure.Y with { Includes = [0, 1] } },
         ];
         var isPlain = results.Settings.HasDesigns && accuracy.Length + delay.Length is > 0 and <= MaxPanels;
         var plain = isPlain || byShare.Length > 0
             ? NoteStandIn(OverviewFigure.BuildPlain(
-                [.. byShare.Length > 0 ? byShare : accuracy, .. delay.Select(CountAllDevices)], results.Score))
+                [.. byShare.Length > 0 ? byShare : accuracy, .. DrawDelayByAllDevices()], results.Score))
             : null;
         var byTime = TryDraw("accuracy by time", StudyKind.Accuracy, result => accuracy
             .Select(figure => figure with { Targets = results.Settings.TargetAccuracy })
@@ -80,7 +78,7 @@ internal sealed class ComparisonCharts(ComparisonResult results, OptionalSection
     public Figure[] DrawDeployment() =>
     [
         .. DrawCurves(StudyKind.Accuracy).Take(1).Select(figure => NoteStandIn(figure) with { Id = "accuracy" }),
-        .. DrawCurves(StudyKind.Delay).Take(1).Select(figure => CountAllDevices(figure) with { Id = "delay" }),
+        .. DrawDelayByAllDevices().Take(1).Select(figure => figure with { Id = "delay" }),
         .. results.Verdict is { } verdict && StageFigures.Build(verdict.Point, results.Legend) is { } stages
             ? [stages]
             : Array.Empty<Figure>(),
@@ -89,10 +87,14 @@ internal sealed class ComparisonCharts(ComparisonResult results, OptionalSection
     private Figure[] TryDraw(string subject, StudyKind kind, Func<StudyResult, IEnumerable<Figure?>> draw) =>
         optional.TryBuild<Figure[]>(subject, () => [.. results.List(kind).SelectMany(draw).OfType<Figure>()], []);
 
-    private Figure[] DrawCurves(StudyKind kind) => TryDraw("the curves of the designs", kind, DrawCurves);
+    private Figure[] DrawCurves(StudyKind kind) => TryDraw("the curves of the designs", kind, result =>
+        DrawCurves(result, ComparisonFigures.FindLabels(result.Study, results.Score)!));
 
-    private IEnumerable<Figure> DrawCurves(StudyResult result) =>
-        ComparisonFigures.FindLabels(result.Study, results.Score)!.Draw(result.Summary).Select(results.Legend.Apply);
+    private Figure[] DrawDelayByAllDevices() => TryDraw("the delay by devices", StudyKind.Delay, result =>
+        DrawCurves(result, ComparisonFigures.LabelByAllDevices(result.Study)).Select(CountAllDevices));
+
+    private IEnumerable<Figure> DrawCurves(StudyResult result, CurveLabels labels) =>
+        labels.Draw(result.Summary).Select(results.Legend.Apply);
 
     private Figure[] DrawStages(StudyKind kind, Figure[] delays) =>
         TryDraw("the stages of the delay", kind, result =>
@@ -110,7 +112,6 @@ internal sealed class ComparisonCharts(ComparisonResult results, OptionalSection
         };
         return delay with
         {
-            Description = delay.Description.Replace("devices per site", "devices", StringComparison.Ordinal),
             Title = results.Shares is [] ? delay.Title
                 : $"{delay.Title}, {100 * _training?.World.Attacks.MaliciousFraction:0.#} % attackers",
             X = new FigureAxis("devices", "Devices", "1"),

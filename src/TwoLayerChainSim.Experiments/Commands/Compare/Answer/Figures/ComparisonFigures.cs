@@ -28,7 +28,7 @@ internal static class ComparisonFigures
 
     public static CurveLabels Accuracy { get; } = new(
         Metrics.Accuracy, XKey: null, new FigureAxis("episode", "Episode", Unit: "1"),
-        FigureAxis.Of(Metrics.Accuracy, "Test accuracy (fraction)"),
+        FigureAxis.OfScore(LearningScore.Plain),
         new FigureWords("after episode {0}", "more accurate", "less accurate", "most accurate", IsLessBetter: false))
     {
         Id = "fig5a",
@@ -40,7 +40,7 @@ internal static class ComparisonFigures
     private static CurveLabels BalancedAccuracy { get; } = Accuracy with
     {
         Metric = Metrics.BalancedAccuracy,
-        Y = FigureAxis.Of(Metrics.BalancedAccuracy, LearningScore.Balanced.Heading),
+        Y = FigureAxis.OfScore(LearningScore.Balanced),
         Title = "Balanced accuracy by episode",
         Description = $"Mean recall of the classes on the test set, against the episode, one curve per design. {Bands}",
     };
@@ -52,8 +52,7 @@ internal static class ComparisonFigures
     {
         Id = "fig5b",
         Title = "Delay by number of devices",
-        Description = "Simulated time of an episode against the number of devices per site, one curve per "
-            + $"design. {Bands}",
+        Description = DescribeDelay("devices per site"),
     };
 
     public static CurveLabels GetLabels(LearningScore? score) =>
@@ -69,44 +68,52 @@ internal static class ComparisonFigures
             Title = $"{GetLabels(score).Title}, under the paper's conditions",
             Description = $"{GetLabels(score).Description} Each design uses only its own defence.",
         },
-        _ => LabelTimes(study),
+        _ => LabelTimes(study, Delay),
     };
 
-    private static CurveLabels? LabelTimes(NamedStudy study) => (study.Kind, study.Grid.Base.Settings.Compare) switch
-    {
-        (StudyKind.StatedDelay, { HasEdge: true }) => LabelDelays(DelayModels[0] with
+    /// <summary>Returns the labels of a study of delay whose caption counts the devices of all sites.</summary>
+    public static CurveLabels LabelByAllDevices(NamedStudy study) =>
+        LabelTimes(study, Delay with { Description = DescribeDelay("devices") })!;
+
+    private static string DescribeDelay(string devices) =>
+        $"Simulated time of an episode against the number of {devices}, one curve per design. {Bands}";
+
+    private static CurveLabels? LabelTimes(NamedStudy study, CurveLabels delay) =>
+        (study.Kind, study.Grid.Base.Settings.Compare) switch
         {
-            Name = "under the paper's conditions",
-            Explanation = "Only the delays that Feng et al. state count, nobody attacks, "
-                + "and FLchain sends the decided model again.",
-        }),
-        (StudyKind.StatedDelay, _) => LabelDelays(DelayModels[0]),
-        (StudyKind.Delay, { StatedDelays: false }) => Delay,
-        (StudyKind.Delay, { HasEdge: true }) =>
-            LabelDelays(DelayModels[1] with { Name = $"in {study.Grid.Base.Settings.Environment}" }),
-        (StudyKind.Delay, _) => LabelDelays(DelayModels[1]),
-        (StudyKind.City, var compare) => Delay with
-        {
-            Id = "city",
-            Title = "Delay by the size of the city",
-            Description = "Simulated time of an episode against the number of devices in a city that grows by sites, "
-                + $"one curve per design. {Bands}",
-            XKey = CityStudy.DevicesColumn,
-            X = new(CityStudy.DevicesColumn, $"Devices in the city, {compare.CityDevices} at each site", "1"),
-            Words = Delay.Words with { At = "with {0} devices in the city" },
-        },
-        _ => null,
-    };
+            (StudyKind.StatedDelay, { HasEdge: true }) => LabelDelays(delay, DelayModels[0] with
+            {
+                Name = "under the paper's conditions",
+                Explanation = "Only the delays that Feng et al. state count, nobody attacks, "
+                    + "and FLchain sends the decided model again.",
+            }),
+            (StudyKind.StatedDelay, _) => LabelDelays(delay, DelayModels[0]),
+            (StudyKind.Delay, { StatedDelays: false }) => delay,
+            (StudyKind.Delay, { HasEdge: true }) =>
+                LabelDelays(delay, DelayModels[1] with { Name = $"in {study.Grid.Base.Settings.Environment}" }),
+            (StudyKind.Delay, _) => LabelDelays(delay, DelayModels[1]),
+            (StudyKind.City, var compare) => delay with
+            {
+                Id = "city",
+                Title = "Delay by the size of the city",
+                Description = DescribeDelay("devices in a city that grows by sites"),
+                XKey = CityStudy.DevicesColumn,
+                X = new(CityStudy.DevicesColumn, $"Devices in the city, {compare.CityDevices} at each site", "1"),
+                Words = delay.Words with { At = "with {0} devices in the city" },
+            },
+            _ => null,
+        };
 
     /// <summary>Draws the delays of a study that varies the setting <c>delays</c>, one figure for each value.</summary>
     public static IEnumerable<Figure> DrawDelayModels(IReadOnlyList<SummaryRow> summary) => DelayModels.SelectMany(
-        model => LabelDelays(model).Draw([.. summary.Where(row => row.GetSweptValue("delays") == model.Value)]));
+        model => LabelDelays(Delay, model)
+            .Draw([.. summary.Where(row => row.GetSweptValue("delays") == model.Value)]));
 
-    private static CurveLabels LabelDelays(DelayModel model) => Delay with
+    private static CurveLabels LabelDelays(CurveLabels delay, DelayModel model) => delay with
     {
-        Id = Delay.Id + model.IdSuffix,
-        Title = $"{Delay.Title}, {model.Name}",
-        Description = $"{Delay.Description} {model.Explanation}",
-        Words = Delay.Words with { At = $"{Delay.Words.At} {model.Name}" },
+        Id = delay.Id + model.IdSuffix,
+        Title = $"{delay.Title}, {model.Name}",
+        Description = $"{delay.Description} {model.Explanation}",
+        Words = delay.Words with { At = $"{delay.Words.At} {model.Name}" },
     };
 }

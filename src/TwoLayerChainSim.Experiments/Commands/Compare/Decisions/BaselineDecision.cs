@@ -1,0 +1,127 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.Baselines;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>What the runs show about federating in comparison with each site learning alone.</summary>
+internal enum FederationOutcome
+{
+    NoDesignWorked,
+
+    /// <summary>The choice of test rows, which all replications share, can explain the difference.</summary>
+    TooFewTestRows,
+
+    FederatingWins,
+    AloneWins,
+    NoGain,
+
+    /// <summary>The mean is higher, but the replications are too few to confirm it.</summary>
+    FederatingLeads,
+
+    /// <inheritdoc cref="FederatingLeads"/>
+    AloneLeads,
+}
+
+/// <summary>Whether federating is worth it: the best design that worked, against the baselines.</summary>
+internal sealed class BaselineDecision
+{
+    private readonly PointResult _point;
+    private readonly LearningScore _score;
+
+    private BaselineDecision(PointResult point, LearningScore score, Contest<DesignResult> federated, string alone)
+    {
+        _point = point;
+        _score = score;
+        Best = federated.Eligible.MaxBy(design => design.Mean)?.Id;
+        Federated = point.GetSettings(Best ?? federated.All[0].Id).World;
+        Alone = alone;
+    }
+
+    /// <summary>The id of the most accurate design that federates and worked; null if none worked.</summary>
+    public string? Best { get; }
+
+    /// <summary>The settings of the best design, or of the first if none worked.</summary>
+    public WorldOptions Federated { get; }
+
+    /// <summary>The id of the baseline in which each site learns alone.</summary>
+    public string Alone { get; }
+
+    /// <summary>The id of the baseline with pooled data; null if it did not run.</summary>
+    public string? Pooled => FindBaseline(_point, PooledData.Entry);
+
+    public ImmutableArray<TableSite> Sites => _point.Settings.World.Learning.Table?.Sites ?? [];
+
+    /// <summary>Returns null unless the deployment was trained both together and alone.</summary>
+    public static BaselineDecision? Create(PointResult point, LearningScore score)
+    {
+        var federated = new Contest<DesignResult>(point.Measure(score.Metric).ExceptBy(point.Baselines, one => one.Id));
+        if (federated.All.IsEmpty || FindBaseline(point, SitesAlone.Entry) is not { } alone)
+        {
+            return null;
+        }
+
+        return new BaselineDecision(point, score, federated, alone);
+    }
+
+    /// <summary>Returns the metric of the score on one site's own test rows, or of its mean over the sites.</summary>
+    public Metric GetOwnScore(int? site = null) => SiteMetrics.Define(_score.Metric.Name, site);
+
+    /// <summary>Returns whether both the best design and the sites alone have values of a metric.</summary>
+    public bool IsMeasured(Metric metric) => Compare(metric) is not null;
+
+    public FederationOutcome Judge(Metric metric)
+    {
+        if (Best is null)
+        {
+            return FederationOutcome.NoDesignWorked;
+        }
+
+        return Compare(metric) switch
+        {
+            Standing.Same => FederationOutcome.NoGain,
+            _ when IsWithinTestError(metric) => FederationOutcome.TooFewTestRows,
+            Standing.Better => FederationOutcome.FederatingWins,
+            Standing.Worse => FederationOutcome.AloneWins,
+            _ when ComputeGain(metric) > 0 => FederationOutcome.FederatingLeads,
+            _ => FederationOutcome.AloneLeads,
+        };
+    }
+
+    /// <summary>Returns whether more replications could confirm a lead.</summary>
+    public bool IsUnconfirmed(Metric metric) =>
+        IsMeasured(metric) && Judge(metric) is FederationOutcome.FederatingLeads or FederationOutcome.AloneLeads;
+
+    /// <summary>Lists the sites that are better off alone, although the mean over all sites is not.</summary>
+    public IEnumerable<TableSite> ListLosers()
+    {
+        bool IsWorse(Metric own) =>
+            Compare(own, Sites.Length) == Standing.Worse && !IsWithinTestError(own, Sites.Length);
+        return ComputeGain(GetOwnScore()) >= 0 ? Sites.Where((_, site) => IsWorse(GetOwnScore(site))) : [];
+    }
+
+    private static string? FindBaseline(PointResult point, SchemeEntry baseline) =>
+        point.Baselines.FirstOrDefault(id => point.GetSettings(id).Scheme == baseline.Name);
+
+    private double? ComputeGain(Metric metric) => _point.FindMean(Best!, metric) - _point.FindMean(Alone, metric);
+
+    /// <param name="parts">The number of parts of the test set, of which the metric uses one.</param>
+    private bool IsWithinTestError(Metric metric, int parts = 1)
+    {
+        if (_point.FindMean(Best!, metric) is not { } together || _point.FindMean(Alone, metric) is not { } apart)
+        {
+            return false;
+        }
+
+        var error = _score.EstimateTestError((together + apart) / 2, _point.Settings.World.Learning.Profile);
+        return Math.Abs(together - apart) < Math.Sqrt(parts) * error;
+    }
+
+    /// <summary>Compares the values of the best design with those of learning alone; null if one has none.</summary>
+    private Standing? Compare(Metric metric, int comparisons = 1)
+    {
+        DesignResult[] pair = [.. _point.Measure(metric).Where(design => design.Id == Best || design.Id == Alone)];
+        return pair.Length < 2 ? null : Ranking.OfMeans(pair, RankingScale.Accuracy, comparisons).Compare(Best!, Alone);
+    }
+}

@@ -1,0 +1,78 @@
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model.Schemes;
+using static TwoLayerChainSim.Experiments.Studies.ComparisonTerms;
+
+namespace TwoLayerChainSim.Experiments.Studies;
+
+/// <summary>The studies of a comparison that time episodes without training, and the limit on their cost.</summary>
+internal static class TimingStudies
+{
+    /// <summary>The most events per device and episode for an added size, as in PBFT among 250 devices.</summary>
+    private const double MaxEventsPerDevice = 1500;
+
+    /// <summary>The further events per pair of MEC nodes, so that no chain of MEC nodes is too costly.</summary>
+    private const double MaxEventsPerNodePair = 100;
+
+    /// <summary>Creates a study without training, with the length and warm-up of the section compare.</summary>
+    public static Study CreateTimingStudy(
+        ResolvedScenario scenario, ImmutableArray<Axis> axes, params IEnumerable<ScenarioOverride> changes)
+    {
+        var compare = scenario.Settings.Compare;
+        var episodes = $"{compare.WarmUp + compare.DelayEpisodes}";
+        var timed = scenario.Changed([new("learning.mode", "timing-only"), new("episodes", episodes), .. changes]);
+        return new Study(timed, axes, compare.DelayReplications) { WarmUpEpisodes = compare.WarmUp };
+    }
+
+    /// <summary>Creates the study of delay by devices per MEC node. Only a plain one has malfunctions.</summary>
+    public static Study CreateDelayStudy(ResolvedScenario scenario)
+    {
+        var (compare, world) = (scenario.Settings.Compare, scenario.Settings.World);
+        List<ScenarioOverride> changes = [];
+        if (!compare.HasDesigns)
+        {
+            changes.Add(new(MalfunctioningNodes, "0"));
+        }
+
+        if (CanAddMecNodes(scenario.Settings))
+        {
+            changes.Add(new("network.mec-nodes", $"{compare.DelayMecNodes}", DelayNodesKey));
+            changes.Add(new("gmuc.shard-mec-nodes", $"{world.ShardSize}", DelayNodesKey));
+        }
+
+        ImmutableArray<Axis> axes =
+        [
+            Axis.FromDesigns(scenario, "compare.delay-schemes").WithoutFlag(Flag.Devices),
+            Axis.FromList(DevicesKey, scenario, SizesKey),
+        ];
+        if (compare.StatedDelays)
+        {
+            axes = axes.Add(new Axis("delays", ["stated", "all"]));
+        }
+
+        return CreateTimingStudy(scenario, axes, changes) with { Purpose = RunPurpose.Delay };
+    }
+
+    /// <summary>Creates the delay study for one value of the setting <c>delays</c>, if it varies that.</summary>
+    public static Study SelectDelays(ResolvedScenario scenario, string delays)
+    {
+        var study = CreateDelayStudy(scenario);
+        return study with { Axes = [.. study.Axes.Select(axis => axis.Key == "delays" ? axis.Only([delays]) : axis)] };
+    }
+
+    public static NamedStudy CreateTimed(StudyKind kind, Study grid) => new(kind, Metrics.Delay, grid, IsTooCostly);
+
+    /// <summary>Returns whether a run takes too long for a size that the user did not list for its design.</summary>
+    public static bool IsTooCostly(PlannedRun run)
+    {
+        var (compare, world) = (run.Scenario.Settings.Compare, run.Scenario.Settings.World);
+        var areSizesDerived = run.Scenario[SizesKey].SetBy == Setter.Derivation;
+        var listed = areSizesDerived ? new CompareSettings().DelayDevices : compare.DelayDevices;
+        if (world.DevicesPerMec <= listed.Max() && run.Purpose != RunPurpose.City)
+        {
+            return false;
+        }
+
+        var limit = (MaxEventsPerDevice * world.DeviceCount) + (MaxEventsPerNodePair * Math.Pow(world.MecNodes, 2));
+        return run.Size.Events > limit * run.Scenario.Settings.Episodes;
+    }
+}

@@ -1,0 +1,38 @@
+using TwoLayerChainSim.Experiments.Studies.Planning;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The limits of a plan's advice that an operator must know before acting on it.</summary>
+internal static class AdviceCaveats
+{
+    public static StudyFinding AssumedModel { get; } = new(
+        "assumed-model", Importance.Caveat,
+        "The assumed model is very small. Give the size of yours, for example with --model-size 5MB.");
+
+    /// <param name="chosen">The candidate that the advice changes.</param>
+    public static IEnumerable<StudyFinding> List(PlanStudy study, PlanCandidate chosen, PlanAdvice advice)
+    {
+        if (PlanAssumptions.HasAssumedModel(study.Scenario))
+        {
+            yield return AssumedModel;
+        }
+
+        var design = new PlanDesign(study.ScenarioOf(chosen));
+        var switchesChain = advice.Recommended.Any(remedy => remedy.Lever.SwitchesChain);
+        if (switchesChain && design.ChecksUpdates && design.FindOtherChain() is { ChecksUpdates: false } other)
+        {
+            var wayOut = other.Reads("aggregation.check") ? "; --set aggregation.check=reference adds one" : "";
+            yield return new StudyFinding(
+                "unchecked-updates", Importance.Caveat,
+                $"Unlike {design.Name}, {other.Name} was timed without a check for poisoned updates{wayOut}.");
+        }
+
+        if (!study.Scenario.Trains && advice.Recommended.Any(remedy => remedy.Lever.AffectsLearning))
+        {
+            yield return new StudyFinding(
+                "accuracy-not-simulated", Importance.Caveat,
+                "Only time was simulated. Fewer or coarser updates, less training or a smaller model can cost "
+                    + "accuracy.");
+        }
+    }
+}

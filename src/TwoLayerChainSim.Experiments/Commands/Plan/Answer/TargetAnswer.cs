@@ -1,0 +1,46 @@
+using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Studies.Planning;
+using static TwoLayerChainSim.Experiments.Reports.PlanWords;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The report of a <see cref="TargetResult"/>: the cheapest candidate that meets all targets.</summary>
+/// <param name="shards">The survey that preceded the search; null for none.</param>
+internal sealed class TargetAnswer(PlanStudy study, PlanResult result, SurveyDecision? shards)
+    : PlanAnswer(study, result)
+{
+    private readonly SearchFindings _search = new(study, result);
+
+    protected override ReportContent Build(Func<ImmutableArray<Figure>> drawCandidates)
+    {
+        var evidence = State.Best is { } best ? [_search.DescribeBest(best)] : _search.DescribeRefused();
+        var verdict = string.Join(' ', evidence.Take(1).Prepend(DescribeChoice()));
+        var table = Tables.ExcerptAround(State.Best ?? State.Candidates[0]);
+        var answer = new StudyAnswer(verdict, table).With(_search.List());
+        var content = new ReportContent(drawCandidates(), answer) { Tables = Tables.All };
+        return shards is null ? content : new ShardTables(Study, shards, State.Answer).AddTo(content);
+    }
+
+    private string DescribeChoice()
+    {
+        var isAnyOpen = State.Open.Length > 0;
+        if (State.Answer is { } answer)
+        {
+            var option = isAnyOpen ? "the cheapest option so far" : "the cheapest option";
+            return $"Use {FullName(answer)}: {option} that meets every target (95 % confidence).";
+        }
+
+        if (State.Best is { } best)
+        {
+            return $"Best so far, not confirmed: {FullName(best)}.";
+        }
+
+        if (isAnyOpen)
+        {
+            return "No candidate meets all targets so far.";
+        }
+
+        var ground = State.Runs == 0 ? DescribeReason(State.Candidates[0]) : "95 % confidence";
+        return $"No candidate meets all targets ({ground}).";
+    }
+}

@@ -1,0 +1,15 @@
+namespace TwoLayerChainSim.Experiments.Studies.Planning;
+
+/// <summary>The most devices that meet a deadline. The state's only candidate has that many.</summary>
+internal sealed record CapacityResult(PlanState State, Capacity Capacity) : PlanResult(State)
+{
+    public override PlanCandidate? Limited => Capacity.Doubled ?? Chosen;
+
+    /// <summary>The changes with which twice as many devices fit.</summary>
+    public PlanAdvice Doubling { get; init; } = new();
+
+    public ImmutableArray<AssumptionEffect> Assumptions { get; init; } = [];
+
+    /// <summary>The deadline's quantile if all devices vote; null if that was not timed.</summary>
+    public double? SecondsWithAllVoting { get; init; }
+}

@@ -1,0 +1,24 @@
+namespace TwoLayerChainSim.Experiments.Studies.Planning;
+
+/// <summary>The reason why a candidate of a plan was refused or left out.</summary>
+internal enum PlanReason
+{
+    None,
+    TooSlow,
+    TooLittleThroughput,
+    TooInaccurate,
+
+    /// <summary>The candidate lacks the capacity that the targets require.</summary>
+    Overloaded,
+
+    /// <summary>
+    /// Even an episode that waits for no chain is late, or a target is missed by far without an overload.
+    /// </summary>
+    Impossible,
+
+    NoDecision,
+    CommitteeTooSmall,
+    TooRisky,
+    RiskUnknown,
+    StoppedByOutages,
+}

@@ -1,0 +1,64 @@
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using static TwoLayerChainSim.Experiments.Reports.Phrases;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The clauses of a <see cref="SetupText"/> on who attacks.</summary>
+internal static class AttackerClauses
+{
+    /// <summary>Returns a clause each for malicious devices, malfunctioning MEC nodes and malicious ones.</summary>
+    public static IEnumerable<string> List(ImmutableArray<ObservedPoint> points)
+    {
+        // A reference scheme that is never attacked would extend every range to zero.
+        points = points.RemoveAll(point => point.Scheme.IgnoresAttacks);
+        if (points.Any(point => point.HasAttackingDevices))
+        {
+            yield return DescribeDevices(points);
+        }
+
+        if (points.Any(point => point.MalfunctioningNodes > 0))
+        {
+            yield return Count(points.Select(point => point.MalfunctioningNodes), "malfunctioning site");
+        }
+
+        // Nodes that corrupt are already counted among the malfunctioning ones.
+        var attacks = points.Select(point => point.Attacks).ToArray();
+        if (attacks.Any(attack => attack is { MaliciousMecNodes: > 0, MecAttack: not MecAttack.Corrupt }))
+        {
+            var kinds = attacks.Where(attack => attack.MaliciousMecNodes > 0).Select(attack => attack.MecAttack);
+            yield return $"{Count(attacks.Select(attack => attack.MaliciousMecNodes), "compromised site")} "
+                + $"({string.Join(" or ", kinds.Distinct().Select(DescribeAttack))})";
+        }
+    }
+
+    private static string DescribeDevices(ImmutableArray<ObservedPoint> points)
+    {
+        var clause = $"{FormatRange(points.SelectMany(point => point.MaliciousPercentages))} % malicious devices";
+        string[] scopes = [.. points.Select(point => point.KnownScope).OfType<string>().Distinct()];
+        var names = points.Where(point => point.HasUpdateAttack).Select(point => AttackText.Name(point.Attacks));
+        if (scopes.Length > 0)
+        {
+            clause += $" that know {string.Join(" or ", scopes)}";
+        }
+        else if (FindCommon(names) is { } name)
+        {
+            clause += $" ({name})";
+        }
+
+        var starts = points.Select(point => point.Attacks.FirstEpisode);
+        if (starts.Max() > 1)
+        {
+            clause += $" from episode {string.Join(" or ", starts.Distinct())}";
+        }
+
+        return clause;
+    }
+
+    private static string DescribeAttack(MecAttack attack) => attack switch
+    {
+        MecAttack.Collude => "colluding",
+        MecAttack.Lie => "lying",
+        MecAttack.PoisonReference => "poisoning the reference",
+        _ => "malfunctioning",
+    };
+}

@@ -1,0 +1,66 @@
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Schemes;
+using static TwoLayerChainSim.Experiments.Reports.Phrases;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The size of a deployment in words. A number that varies between scenarios is given as a range.</summary>
+internal static class SizeText
+{
+    /// <summary>Returns the nodes, devices and tasks that take part, such as "3 sites × 10 devices".</summary>
+    public static string Describe(params ResolvedScenario[] scenarios)
+    {
+        var worlds = scenarios.Select(scenario => scenario.Settings.World).ToArray();
+        var nodes = Count(worlds.Select(world => world.MecNodes), "site");
+        var devices = Count(worlds.Select(world => world.DevicesPerMec), "device");
+        var allDevices = Count(worlds.Select(world => world.DeviceCount), "device");
+        var tasks = Count(worlds.Select(world => world.Tasks), "task");
+        var inShards = DescribeShards(worlds);
+        var inTasks = worlds.Any(world => world.Tasks > 1) ? $" in {tasks}" : inShards;
+        if (worlds.Any(world => world.TableDevices?.Distinct().Count() > 1))
+        {
+            return $"{nodes} and {allDevices}{inTasks}";
+        }
+
+        if (worlds.Any(world => world.DeviceList is not null))
+        {
+            return $"{nodes} and {allDevices} ({DescribeListedCells(scenarios)}){inTasks}";
+        }
+
+        if (worlds.Any(world => world.Load.Tasks > 1 || (world.Load.Tasks == 1 && world.CellsPerTask < world.MecNodes)))
+        {
+            var sites = Count(worlds.Select(world => world.CellsPerTask), "site");
+            return $"{nodes}{inShards} and {tasks} of {sites} × {devices}";
+        }
+
+        if (worlds.All(world => world.Tasks * world.CellsPerTask == world.MecNodes))
+        {
+            return $"{nodes} × {devices}{inTasks}";
+        }
+
+        var usedCells = FormatRange(worlds.Select(world => (double)world.Tasks * world.CellsPerTask));
+        return $"{usedCells} of {nodes} × {devices}{inTasks}";
+    }
+
+    private static string DescribeShards(WorldOptions[] worlds)
+    {
+        if (!worlds.Any(world => world.Shards > 1 && world.Gmuc.Chains == ChainMembers.Area))
+        {
+            return string.Empty;
+        }
+
+        return $" in {Count(worlds.Select(world => world.Shards), "shard")}";
+    }
+
+    private static string DescribeListedCells(ResolvedScenario[] scenarios)
+    {
+        var sizes = scenarios.SelectMany(scenario =>
+            DeviceFile.CountDevicesByCell(scenario).DefaultIfEmpty(scenario.Settings.World.DevicesPerMec));
+        var range = $"{FormatRange(sizes.Select(size => (double)size))} per site";
+
+        // If each replication draws other sites, the cell sizes vary. They were counted in replication 0 only.
+        var varies = scenarios.Any(scenario => DeviceFile.VariesByReplication(scenario.Settings.World));
+        return varies ? $"{range} in replication 0" : range;
+    }
+}

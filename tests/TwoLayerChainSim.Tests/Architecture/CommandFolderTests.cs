@@ -1,0 +1,96 @@
+using System.Text.RegularExpressions;
+using TwoLayerChainSim.Experiments;
+
+namespace TwoLayerChainSim.Tests.Architecture;
+
+/// <summary>The rules for the folder that each command has in Experiments/Commands.</summary>
+public class CommandFolderTests
+{
+    private const string Project = "src/TwoLayerChainSim.Experiments";
+
+    /// <summary>The files that use a command other than their own. This list may only shrink.</summary>
+    private static readonly (string File, string Command)[] Exceptions =
+    [
+        // A run is reported as a comparison of one design.
+        ("RunExperiment", "Compare"),
+
+        // The listed studies of a comparison, and the figures of a plan's candidates, are sweeps.
+        ("ChosenMetrics", "Sweep"),
+        ("ComparisonReport", "Sweep"),
+        ("ComparisonTranslator", "Sweep"),
+        ("PlanFigures", "Sweep"),
+
+        // Stress counts the sites that break a chain as plan does.
+        ("LimitPlan", "Plan"),
+
+        // Shared code that also serves compare.
+        ("IgnoredKeys", "Compare"),
+        ("ParetoFigures", "Compare"),
+        ("StageFigures", "Compare"),
+    ];
+
+    /// <summary>The files that execute runs. Whatever uses one of them can simulate.</summary>
+    private static readonly string[] Executors =
+        ["StudyRunner", "RunBatch", "PlanSession", "PlanRuns", "VariationRuns"];
+
+    private static readonly (string Path, string Text)[] Files = [.. SourceTree.CSharpFiles(Project)];
+
+    private static readonly Lazy<(string User, string Used)[]> Uses = new(() =>
+    [
+        .. from file in FileReferences.Of(typeof(ExperimentOutcome).Assembly.Location, Files)
+           from used in file.Value
+           select (file.Key, used),
+    ]);
+
+    [Fact]
+    public void Only_the_listed_files_use_another_command()
+    {
+        // The files in Commands itself resolve the questions of all commands.
+        var foreign =
+            from use in Uses.Value
+            let command = FindCommand(use.Used)
+            where command is not null && command != FindCommand(use.User) && ListFolders(use.User) is not ["Commands"]
+            select (GetName(use.User), command);
+
+        Assert.Equal(Exceptions.Order(), foreign.Distinct().Order());
+    }
+
+    [Fact]
+    public void Every_command_has_a_folder_for_its_answer()
+    {
+        var commands = Files.Where(file => FindCommand(file.Path) is not null).GroupBy(file => FindCommand(file.Path));
+
+        Assert.Contains(commands, command => command.Key == "Plan");
+        Assert.All(commands, command => Assert.Contains(command, file => IsWording(file.Path)));
+    }
+
+    [Fact]
+    public void No_answer_or_report_runs_a_simulation()
+    {
+        string[] byType =
+        [
+            .. from use in Uses.Value
+               where IsWording(use.User) && Executors.Contains(GetName(use.Used))
+               select use.User,
+        ];
+
+        Assert.All(Executors, name => Assert.Contains(Files, file => GetName(file.Path) == name));
+        Assert.Empty(byType);
+        Assert.Empty(ListWordingThatMatches(@"\b(Explainer|SchemeRun)\b|\.Execute\("));
+    }
+
+    [Fact]
+    public void No_answer_or_report_sets_a_status_or_holds_a_contest() =>
+        Assert.Empty(ListWordingThatMatches(@"Status = DesignStatus\.|, DesignStatus\.\w+\)|new Contest<"));
+
+    private static IEnumerable<string> ListWordingThatMatches(string pattern) =>
+        Files.Where(file => IsWording(file.Path) && Regex.IsMatch(file.Text, pattern)).Select(file => file.Path);
+
+    private static bool IsWording(string path) => ListFolders(path) is ["Reports", ..] or ["Commands", _, "Answer", ..];
+
+    private static string? FindCommand(string path) => ListFolders(path) is ["Commands", var name, ..] ? name : null;
+
+    private static string[] ListFolders(string path) => path.Split('/', '\\')[2..^1];
+
+    private static string GetName(string path) => Path.GetFileNameWithoutExtension(path);
+}
