@@ -106,7 +106,14 @@ internal sealed class DeadlineVerdict(PlanStudy study, DeadlineResult result, Pl
         var name = Phrases.Capitalise(other.Name) + (other.HasShards ? $" with {shards}" : string.Empty);
         var seconds = study.Deadline.Measure(remedy.Samples);
         var duringOutage = study.Scenario.Settings.Plan.Outages > 0 ? " even with the outage" : string.Empty;
-        var success = $"meets it{duringOutage}, in {Number(seconds)} s ({Flag.Designs.Option} {other.Scheme})";
+        var success = $"meets it{duringOutage}, in {Number(seconds)} s";
+
+        // The other chain ran with the keys of a built-in variant, which the option would drop.
+        if (DesignNames.Identify(study.ScenarioOf(chosen)) == _design.Scheme)
+        {
+            success += $" ({Flag.Designs.Option} {other.Scheme})";
+        }
+
         return remedy.Status switch
         {
             LeverStatus.Confirmed => $"{name} {success}.",

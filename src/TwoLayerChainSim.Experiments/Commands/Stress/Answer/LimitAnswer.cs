@@ -126,6 +126,12 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
 
     private IEnumerable<string> ListCaveats(int attacks)
     {
+        DesignLimits[] unattacked = [.. decision.Designs.All.Where(design => design.IgnoresAttacks)];
+        if (unattacked.Length > 0)
+        {
+            yield return $"{Say(unattacked, "ignore")} attackers by definition, so no limit can be found.";
+        }
+
         if (!HasModels)
         {
             yield return "No model was attacked; add --set learning.mode=real --episodes 8 to train one.";

@@ -69,8 +69,9 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
 
     private int? FindHeld(Limit limit)
     {
-        var status = decision.Rows.First(design => design.Id == limit.Question.Design).Status;
-        return limit.IsUnknown || (limit.Question.IsOfModel && status.HasFailed()) ? null : limit.Held;
+        var design = decision.Rows.First(row => row.Id == limit.Question.Design);
+        var hasNoModel = limit.Question.IsOfModel && design.Status.HasFailed();
+        return limit.IsUnknown || hasNoModel || design.IgnoresAttacks ? null : limit.Held;
     }
 
     private string Format(DesignLimits design, Limit? limit)
@@ -80,6 +81,7 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
         {
             null => CurveTable.Missing,
             _ when design.Status.HasFailed() => design.Status.ToWords(),
+            _ when design.IgnoresAttacks => "not attacked",
             { IsUnknown: true } => "failed runs",
             { Count: null } when decision.Plan.IsSearch => $"over {limit.MostTried}{mark}",
             { Count: null } => $"holds{mark}",

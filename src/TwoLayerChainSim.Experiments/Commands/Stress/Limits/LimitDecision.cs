@@ -10,6 +10,9 @@ internal sealed record DesignLimits(
 {
     public string Scheme => Limits[0].Question.System.Settings.Scheme;
 
+    /// <summary>True for a baseline or an ideal design. Attackers never reach it, so it has no limits.</summary>
+    public bool IgnoresAttacks => SchemeCatalog.Find(Scheme).IgnoresAttacks;
+
     /// <summary>Returns the lowest of the limits of some kinds; null if none was asked.</summary>
     public Limit? Find(Func<LimitQuestion, bool> isWanted) => Limits.Where(limit => isWanted(limit.Question))
         .MinBy(limit => limit.IsUnknown ? -1 : limit.Count ?? int.MaxValue);
@@ -42,7 +45,8 @@ internal sealed class LimitDecision
             .Where(limit => limit is { Break: not null, Count: > 0 })];
 
         // In a search, a design survives unless a single attacker breaks it.
-        var survives = Designs.Eligible.Where(design => !design.Limits.Any(limit => limit.IsUnknown))
+        var survives = Designs.Eligible
+            .Where(design => !design.IgnoresAttacks && !design.Limits.Any(limit => limit.IsUnknown))
             .ToLookup(design => design.Limits.All(limit => limit.Count is null || (plan.IsSearch && limit.Count > 1)));
         Fallen = [.. survives[false]];
         Survivors = [.. survives[true].OrderByDescending(design =>

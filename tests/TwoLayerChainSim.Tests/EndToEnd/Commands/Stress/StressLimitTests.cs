@@ -30,6 +30,19 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
             name => Assert.True(File.Exists(Path.Combine(folder, "figures", name)), name));
     }
 
+    [Theory]
+    [InlineData("local", "Sites alone")]
+    [InlineData("vanilla-ideal", "Ideal server")]
+    public void A_design_that_ignores_attackers_is_not_chosen_and_has_no_limit(string id, string name)
+    {
+        var (text, folder) = Stress("--sites", "4", "--devices", "8", "--designs", $"flchain,{id}");
+
+        Assert.DoesNotContain("Choose", text);
+        Assert.Contains($"{name} ignores attackers", text);
+        var rows = ResultFolderCheck.Rows(Path.Combine(folder, "limits.csv")).Where(row => row["scheme"] == id);
+        Assert.Equal([("", "0")], rows.Select(row => (row["holds_up_to"], row["confirmed"])).Distinct());
+    }
+
     /// <summary>PBFT among n voters tolerates (n - 1) / 3 of them, rounded down.</summary>
     [Theory]
     [InlineData("1", 5)]
