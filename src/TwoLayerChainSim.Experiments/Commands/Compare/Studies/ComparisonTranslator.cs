@@ -100,7 +100,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
         return DesignNames.GetScheme(id);
     }
 
-    private IEnumerable<NamedStudy> ListIncentiveStudies()
+    private List<NamedStudy> ListIncentiveStudies()
     {
         var grid = new Study(
             ApplyDefence(scenario), [_trained, IncentiveAxis.Create(scenario)], scenario.Settings.Replications);
