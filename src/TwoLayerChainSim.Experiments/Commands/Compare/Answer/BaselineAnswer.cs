@@ -29,21 +29,22 @@ internal sealed class BaselineAnswer(ComparisonResult results, PointResult point
     public string Describe()
     {
         var metric = _score.Metric;
-        var outcome = Phrases.Capitalise(Name(decision.Judge(metric)));
+        var outcome = Phrases.Capitalise(Name(decision.Judge()));
         var baselines = $"{Format(decision.Alone, metric)} if each site learns alone{DescribeSpared()}";
         if (decision.Pooled is { } pooled)
         {
             baselines += $", and {DescribePooled(pooled)}";
         }
 
-        if (decision.Best is not { } best)
+        if (!decision.HasWorked)
         {
-            return $"{outcome}. The {_score.Name} is {baselines}.";
+            return $"{outcome}. The {_score.Name} is {baselines}. {DescribeOwnRows()}".Trim();
         }
 
+        var best = decision.Best;
         var federated = $"{_score.WithArticle} of {Format(best, metric)} with {results.Legend.Label(best)}";
-        var sentences = $"{outcome}: {federated}, against {baselines}. {DescribeOwnRows(best)}".Trim();
-        return sentences + SuggestReplications(metric, decision.GetOwnScore());
+        var sentences = $"{outcome}: {federated}, against {baselines}. {DescribeOwnRows()}".Trim();
+        return sentences + SuggestReplications(decision.Judge(), decision.JudgeOwnRows());
     }
 
     /// <summary>Says what the fastest blockchain costs beyond a central server; empty unless both worked.</summary>
@@ -65,13 +66,13 @@ internal sealed class BaselineAnswer(ComparisonResult results, PointResult point
     /// <summary>Builds the section with the scores of each site on its own rows.</summary>
     public ReportContent BuildSites()
     {
-        if (decision.Best is not { } best || !decision.IsMeasured(decision.GetOwnScore()))
+        if (decision.JudgeOwnRows() is not { } outcome)
         {
             return ReportContent.Empty;
         }
 
         var sites = decision.Sites;
-        var designs = point.Baselines.Prepend(best)
+        var designs = point.Baselines.Prepend(decision.Best)
             .Select(id => new Column<int>(results.Legend.Label(id), site => Format(id, decision.GetOwnScore(site))));
         Column<int>[] counts =
         [
@@ -81,7 +82,7 @@ internal sealed class BaselineAnswer(ComparisonResult results, PointResult point
         var table = ResultTable.Of(
             "sites", $"{_score.Heading} on each site's own test rows",
             [new("Site", site => sites[site].Name), .. designs, .. counts], Enumerable.Range(0, sites.Length));
-        var verdict = DescribeOwnRows(best) + SuggestReplications(decision.GetOwnScore());
+        var verdict = DescribeOwnRows() + SuggestReplications(outcome);
         return new ReportContent([], new StudyAnswer(verdict, table)).AsSection("Which sites gain from federating?");
     }
 
@@ -125,20 +126,21 @@ internal sealed class BaselineAnswer(ComparisonResult results, PointResult point
         return hasNoise ? $"{text} with noise" : $"{text} without noise";
     }
 
-    private string SuggestReplications(params Metric[] metrics) => metrics.Any(decision.IsUnconfirmed)
-        ? $" To test the lead, use --replications {ConfirmingFactor * point.Rank(_score.Metric).Replications}."
-        : string.Empty;
+    private string SuggestReplications(params FederationOutcome?[] outcomes) =>
+        outcomes.Any(outcome => outcome is FederationOutcome.FederatingLeads or FederationOutcome.AloneLeads)
+            ? $" To test the lead, use --replications {ConfirmingFactor * point.Rank(_score.Metric).Replications}."
+            : string.Empty;
 
-    private string DescribeOwnRows(string best)
+    private string DescribeOwnRows()
     {
-        var mean = decision.GetOwnScore();
-        if (!decision.IsMeasured(mean))
+        if (decision.JudgeOwnRows() is not { } outcome)
         {
             return string.Empty;
         }
 
-        var text = $"On each site's own rows, {Name(decision.Judge(mean))} "
-            + $"({Format(best, mean)} federated, {Format(decision.Alone, mean)} alone)";
+        var mean = decision.GetOwnScore();
+        var text = $"On each site's own rows, {Name(outcome)} "
+            + $"({Format(decision.Best, mean)} federated, {Format(decision.Alone, mean)} alone)";
         string[] losers = [.. decision.ListLosers().Select(site => site.Name)];
         return losers.Length == 0 ? $"{text}." : $"{text}; alone is better for {TableText.Quote(losers, limit: 3)}.";
     }

@@ -34,16 +34,18 @@ internal sealed class BaselineDecision
     {
         _point = point;
         _score = score;
-        Best = federated.Eligible.MaxBy(design => design.Mean)?.Id;
-        Federated = point.GetSettings(Best ?? federated.All[0].Id).World;
+        HasWorked = !federated.Eligible.IsEmpty;
+        Best = federated.OrderBy(design => -design.Mean).First().Id;
         Alone = alone;
     }
 
-    /// <summary>The id of the most accurate design that federates and worked; null if none worked.</summary>
-    public string? Best { get; }
+    /// <summary>True if some design that federates has worked.</summary>
+    public bool HasWorked { get; }
 
-    /// <summary>The settings of the best design, or of the first if none worked.</summary>
-    public WorldOptions Federated { get; }
+    /// <summary>The id of the most accurate design that federates and worked, or of the first if none did.</summary>
+    public string Best { get; }
+
+    public WorldOptions Federated => _point.GetSettings(Best).World;
 
     /// <summary>The id of the baseline in which each site learns alone.</summary>
     public string Alone { get; }
@@ -68,30 +70,21 @@ internal sealed class BaselineDecision
     /// <summary>Returns the metric of the score on one site's own test rows, or of its mean over the sites.</summary>
     public Metric GetOwnScore(int? site = null) => SiteMetrics.Define(_score.Metric.Name, site);
 
-    /// <summary>Returns whether both the best design and the sites alone have values of a metric.</summary>
-    public bool IsMeasured(Metric metric) => Compare(metric) is not null;
+    /// <summary>Judges by the test rows of all sites.</summary>
+    public FederationOutcome Judge() => HasWorked ? Judge(_score.Metric) : FederationOutcome.NoDesignWorked;
 
-    public FederationOutcome Judge(Metric metric)
+    /// <summary>Judges by each site's own test rows; null if they show nothing.</summary>
+    /// <remarks>If the sites contradict each other, every common model fails, and learning alone still wins.</remarks>
+    public FederationOutcome? JudgeOwnRows()
     {
-        if (Best is null)
+        if (Compare(GetOwnScore()) is null)
         {
-            return FederationOutcome.NoDesignWorked;
+            return null;
         }
 
-        return Compare(metric) switch
-        {
-            Standing.Same => FederationOutcome.NoGain,
-            _ when IsWithinTestError(metric) => FederationOutcome.TooFewTestRows,
-            Standing.Better => FederationOutcome.FederatingWins,
-            Standing.Worse => FederationOutcome.AloneWins,
-            _ when ComputeGain(metric) > 0 => FederationOutcome.FederatingLeads,
-            _ => FederationOutcome.AloneLeads,
-        };
+        var outcome = Judge(GetOwnScore());
+        return HasWorked || outcome == FederationOutcome.AloneWins ? outcome : null;
     }
-
-    /// <summary>Returns whether more replications could confirm a lead.</summary>
-    public bool IsUnconfirmed(Metric metric) =>
-        IsMeasured(metric) && Judge(metric) is FederationOutcome.FederatingLeads or FederationOutcome.AloneLeads;
 
     /// <summary>Lists the sites that are better off alone, although the mean over all sites is not.</summary>
     public IEnumerable<TableSite> ListLosers()
@@ -104,12 +97,22 @@ internal sealed class BaselineDecision
     private static string? FindBaseline(PointResult point, SchemeEntry baseline) =>
         point.Baselines.FirstOrDefault(id => point.GetSettings(id).Scheme == baseline.Name);
 
-    private double? ComputeGain(Metric metric) => _point.FindMean(Best!, metric) - _point.FindMean(Alone, metric);
+    private FederationOutcome Judge(Metric metric) => Compare(metric) switch
+    {
+        Standing.Same => FederationOutcome.NoGain,
+        _ when IsWithinTestError(metric) => FederationOutcome.TooFewTestRows,
+        Standing.Better => FederationOutcome.FederatingWins,
+        Standing.Worse => FederationOutcome.AloneWins,
+        _ when ComputeGain(metric) > 0 => FederationOutcome.FederatingLeads,
+        _ => FederationOutcome.AloneLeads,
+    };
+
+    private double? ComputeGain(Metric metric) => _point.FindMean(Best, metric) - _point.FindMean(Alone, metric);
 
     /// <param name="parts">The number of parts of the test set, of which the metric uses one.</param>
     private bool IsWithinTestError(Metric metric, int parts = 1)
     {
-        if (_point.FindMean(Best!, metric) is not { } together || _point.FindMean(Alone, metric) is not { } apart)
+        if (_point.FindMean(Best, metric) is not { } together || _point.FindMean(Alone, metric) is not { } apart)
         {
             return false;
         }
@@ -122,6 +125,6 @@ internal sealed class BaselineDecision
     private Standing? Compare(Metric metric, int comparisons = 1)
     {
         DesignResult[] pair = [.. _point.Measure(metric).Where(design => design.Id == Best || design.Id == Alone)];
-        return pair.Length < 2 ? null : Ranking.OfMeans(pair, RankingScale.Accuracy, comparisons).Compare(Best!, Alone);
+        return pair.Length < 2 ? null : Ranking.OfMeans(pair, RankingScale.Accuracy, comparisons).Compare(Best, Alone);
     }
 }
