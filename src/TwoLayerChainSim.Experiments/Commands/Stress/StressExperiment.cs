@@ -30,5 +30,5 @@ internal sealed class StressExperiment : Experiment
     };
 
     public override StudyAnalysis Analyse(StudyResults results) =>
-        new((_, summary) => StressAnswer.BuildReport(summary, Legend, Scenario.Settings));
+        new((_, summary) => StressAnswer.BuildReport(summary, Runs, Legend, Scenario.Settings));
 }

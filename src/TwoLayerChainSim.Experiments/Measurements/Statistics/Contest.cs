@@ -12,9 +12,9 @@ internal sealed class Contest<T>(IEnumerable<T> options)
 {
     public ImmutableArray<T> All { get; } = [.. options];
 
-    public ImmutableArray<T> Eligible => All.RemoveAll(option => option.Status.HasFailed());
+    public ImmutableArray<T> Eligible => All.RemoveAll(option => !option.Status.IsEligible());
 
-    public ImmutableArray<T> Excluded => All.RemoveAll(option => !option.Status.HasFailed());
+    public ImmutableArray<T> Excluded => All.RemoveAll(option => option.Status.IsEligible());
 
     /// <summary>The eligible options in their given order, and then the excluded ones.</summary>
     public IEnumerable<T> EligibleFirst => OrderBy(_ => 0);

@@ -3,6 +3,9 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 /// <summary>What became of a design at one point of a study, from best to worst.</summary>
 internal enum DesignStatus
 {
+    /// <summary>Attackers never reach it, so it cannot be ranked by the attacks that it withstands.</summary>
+    Unattacked = -2,
+
     /// <summary>It is an alternative to federating, which is shown beside the designs but never ranked.</summary>
     Baseline = -1,
 
@@ -31,9 +34,12 @@ internal static class DesignStatusWords
 {
     public static bool HasFailed(this DesignStatus status) => status > DesignStatus.Untrained;
 
+    public static bool IsEligible(this DesignStatus status) => !status.HasFailed() && status != DesignStatus.Unattacked;
+
     /// <summary>Returns the words for a table or a figure.</summary>
     public static string ToWords(this DesignStatus status) => status switch
     {
+        DesignStatus.Unattacked => "not attacked",
         DesignStatus.Untrained => "devices do not train",
         DesignStatus.Idle => "no updates",
         DesignStatus.LearnedNothing => "learned nothing",

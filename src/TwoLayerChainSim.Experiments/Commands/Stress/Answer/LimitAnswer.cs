@@ -34,6 +34,7 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
             Points = trained.IsEmpty ? timed : trained,
             Findings =
             [
+                .. UnattackedText.List(decision.Designs, design => design.Id, legend),
                 .. StudyFinding.From(LimitTables.Id, Importance.Caveat, ListCaveats(attacks.Length)),
                 .. StudyFinding.From(StudyAnswer.SetupId, Importance.Setup, ListSetup(trained)),
                 .. timed.IsEmpty ? [] : new[] { SetupText.Describe(timed, "Delays") },
@@ -126,12 +127,6 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
 
     private IEnumerable<string> ListCaveats(int attacks)
     {
-        DesignLimits[] unattacked = [.. decision.Designs.All.Where(design => design.IgnoresAttacks)];
-        if (unattacked.Length > 0)
-        {
-            yield return $"{Say(unattacked, "ignore")} attackers by definition, so no limit can be found.";
-        }
-
         if (!HasModels)
         {
             yield return "No model was attacked; add --set learning.mode=real --episodes 8 to train one.";

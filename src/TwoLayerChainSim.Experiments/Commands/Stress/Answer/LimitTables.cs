@@ -71,7 +71,7 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
     {
         var design = decision.Rows.First(row => row.Id == limit.Question.Design);
         var hasNoModel = limit.Question.IsOfModel && design.Status.HasFailed();
-        return limit.IsUnknown || hasNoModel || design.IgnoresAttacks ? null : limit.Held;
+        return limit.IsUnknown || hasNoModel || design.Status == DesignStatus.Unattacked ? null : limit.Held;
     }
 
     private string Format(DesignLimits design, Limit? limit)
@@ -80,8 +80,7 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
         return limit switch
         {
             null => CurveTable.Missing,
-            _ when design.Status.HasFailed() => design.Status.ToWords(),
-            _ when design.IgnoresAttacks => "not attacked",
+            _ when !design.Status.IsEligible() => design.Status.ToWords(),
             { IsUnknown: true } => "failed runs",
             { Count: null } when decision.Plan.IsSearch => $"over {limit.MostTried}{mark}",
             { Count: null } => $"holds{mark}",

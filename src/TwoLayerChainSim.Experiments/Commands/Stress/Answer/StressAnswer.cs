@@ -15,7 +15,8 @@ internal static class StressAnswer
     /// <summary>The maximum number of designs that the verdict names. The table has all.</summary>
     private const int MaxNamed = 3;
 
-    public static ReportContent BuildReport(IReadOnlyList<SummaryRow> summary, Legend legend, ScenarioSettings settings)
+    public static ReportContent BuildReport(
+        IReadOnlyList<SummaryRow> summary, IEnumerable<PlannedRun> runs, Legend legend, ScenarioSettings settings)
     {
         var optional = new OptionalSections();
         var results = StressResults.From(summary) with { Legend = legend };
@@ -23,20 +24,21 @@ internal static class StressAnswer
         var details = optional.TryBuild("the answer in words", () => ListDetails(results), fallback: []);
         var answer = StudyAnswer.None.With(StudyFinding.From("stress", Importance.Detail, details));
         return new ReportContent(figures, answer) { LeftOut = optional.LeftOut }
-            .Conclude(() => Conclude(results, settings) ?? StudyAnswer.FromSentences([.. details.Take(1)]));
+            .Conclude(() => Conclude(results, runs, settings) ?? StudyAnswer.FromSentences([.. details.Take(1)]));
     }
 
     public static IReadOnlyList<string> ListDetails(StressResults results) =>
         [.. FindShardsAtLimit(results).Select(DescribeFailures)];
 
     /// <summary>Builds the verdict and its table; null if the study has neither accuracies nor shard trials.</summary>
-    public static StudyAnswer? Conclude(StressResults results, ScenarioSettings settings)
+    private static StudyAnswer? Conclude(StressResults results, IEnumerable<PlannedRun> runs, ScenarioSettings settings)
     {
         var (attacks, maxLoss) = (settings.World.Attacks, settings.Stress.MaxAccuracyLoss);
         FailurePoint[] shards = [.. FindShardsAtLimit(results).Select(pair => pair.Shard)];
         var legend = results.Legend;
-        var accuracies = results.CommonAccuracies.SelectMany(rows => rows);
-        var decision = new ToleranceDecision([.. accuracies.OrderBy(row => legend.Rank(row.Scheme))], maxLoss);
+        var accuracies = results.CommonAccuracies.SelectMany(rows => rows).OrderBy(row => legend.Rank(row.Scheme));
+        var decision = new ToleranceDecision([.. accuracies], runs, maxLoss);
+        StudyFinding[] unattacked = [.. UnattackedText.List(decision.Designs, design => design.Design, legend)];
         var sentences = new List<string>();
         if (decision is { Percentages.Length: > 1, Designs.Eligible.IsEmpty: false })
         {
@@ -49,18 +51,19 @@ internal static class StressAnswer
             sentences.Add(DescribeShard(worst));
         }
 
-        if (sentences.Count == 0)
+        if (sentences.Count == 0 && unattacked.Length == 0)
         {
             return null;
         }
 
         var verdict = string.Join(' ', sentences);
-        return decision.Percentages.Length > 1
+        StudyAnswer answer = decision.Percentages.Length > 1
             ? new(verdict, BuildAccuracyTable(decision, legend, maxLoss, results.Score))
             {
                 FigureId = StressFigures.AccuracyId,
             }
             : new(verdict, BuildShardTable(shards));
+        return answer.With(unattacked);
     }
 
     /// <summary>Returns each misbehaviour's trials at the most Byzantine nodes that the GMUC tolerates.</summary>
@@ -107,11 +110,11 @@ internal static class StressAnswer
             $"A design holds while it loses at most {CsvNumbers.Text(maxLoss)} of {score.Name}",
             [
                 new("Design", row => legend.Label(row.Design)),
-                new("Holds up to", row => row.Status.HasFailed() ? row.Status.ToWords() : $"{row.HeldPercent} %"),
+                new("Holds up to", row => row.Status.IsEligible() ? $"{row.HeldPercent} %" : row.Status.ToWords()),
                 CreateColumn(decision.Percentages[0]),
                 CreateColumn(decision.Percentages[^1]),
             ],
-            [.. decision.Designs.Eligible, .. decision.Designs.Excluded]);
+            decision.Designs.EligibleFirst);
     }
 
     private static ResultTable BuildShardTable(FailurePoint[] shards) => ResultTable.Of(

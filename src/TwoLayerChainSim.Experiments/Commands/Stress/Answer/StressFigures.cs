@@ -120,7 +120,7 @@ internal static class StressFigures
     /// The x axis is the number of nodes that the attacker controls (<see cref="StressPlan.Taken"/>).
     /// </remarks>
     private static IEnumerable<Figure> BuildTargetedCurves(StressResults results) => results.Aimed
-        .GroupBy(row => row.GetSweptValue(StressPlan.Misbehaviours)).OrderBy(rows => GetRank(rows.Key))
+        .GroupBy(row => row.GetSweptValue(TrialPoint.MisbehavioursKey)).OrderBy(rows => GetRank(rows.Key))
         .Select(misbehaviour => new Figure
         {
             Id = $"accuracy-{misbehaviour.Key}",

@@ -8,10 +8,11 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// The chart of the attack suite: the breaking points, with a row per design and a column per attack.
 /// </summary>
 /// <remarks>Version 1 colours a cell by its outcome. Version 2 shades it by its share, to rank the designs.</remarks>
-internal sealed class SuiteChart(
-    SuitePlan suite, ImmutableArray<BreakingPoint> points, Legend legend, LearningScore score)
+internal sealed class SuiteChart(SuitePlan suite, SuiteDecision decision, Legend legend, LearningScore score)
 {
     public const string Id = "breaking-points";
+
+    private const string UnattackedSymbol = "n";
 
     /// <summary>The symbol and colour of each outcome. The symbols keep the chart readable in greyscale.</summary>
     private static readonly Dictionary<AttackOutcome, (string Symbol, string Color)> Styles = new()
@@ -33,7 +34,7 @@ internal sealed class SuiteChart(
     /// <param name="data">The table of breaking points, which becomes the chart's CSV file.</param>
     public Figure Build(ResultTable data)
     {
-        var pointsByCase = points.ToDictionary(point => point.Case);
+        var pointsByCase = decision.Points.ToDictionary(point => point.Case);
         MatrixRow BuildRow(string design, SuiteSection section)
         {
             var cases = section.Attacks.Select(attack => new SuiteCase(design, section.Partition, attack));
@@ -68,6 +69,11 @@ internal sealed class SuiteChart(
 
     private MatrixCell BuildCell(BreakingPoint point)
     {
+        if (!decision.IsAttacked(point.Case.Design))
+        {
+            return new MatrixCell(UnattackedSymbol, SchemeStyle.White);
+        }
+
         var result = point.Result;
         var (symbol, color) = Styles[result.Outcome];
         var text = result.IsBroken ? $"{result.Percent} {symbol}" : symbol;
@@ -81,6 +87,12 @@ internal sealed class SuiteChart(
     /// <summary>Lists the outcomes that occur, and the mark of doubt if any cell has it.</summary>
     private IEnumerable<MatrixCell> BuildLegend()
     {
+        BreakingPoint[] points = [.. decision.Points.Where(point => decision.IsAttacked(point.Case.Design))];
+        if (points.Length < decision.Points.Length)
+        {
+            yield return new MatrixCell($"{UnattackedSymbol} {DesignStatus.Unattacked.ToWords()}", SchemeStyle.White);
+        }
+
         foreach (var result in points.Select(point => point.Result).DistinctBy(result => result.Outcome)
             .OrderBy(result => result.Outcome))
         {

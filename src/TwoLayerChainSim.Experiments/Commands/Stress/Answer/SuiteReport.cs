@@ -22,28 +22,31 @@ internal sealed class SuiteReport(SuitePlan suite, SuiteDecision decision, Legen
 
     private readonly ImmutableArray<DesignBaseline> _baselines = DesignBaseline.Collect(decision.Points);
 
+    private string[] Attacked => field ??= [.. suite.Designs.Where(decision.IsAttacked)];
+
     public ReportContent Build()
     {
         var points = decision.Points;
         var breakingPoints = SuiteTables.BuildBreakingPoints(suite, points);
         ResultTable[] probabilities = suite.EstimatesProbabilities ? [SuiteTables.BuildProbabilities(points)] : [];
-        var summary = new SuiteSummary(suite, points, _baselines, legend, score).Build();
+        var summary = new SuiteSummary(suite, decision, _baselines, legend, score).Build();
 
         // The table of version 2 already shows which attackers break every design.
         var ofUnbeaten = suite.EstimatesProbabilities ? Importance.Detail : Importance.Caveat;
         var doubt = suite.EstimatesProbabilities ? DescribeUncertainty() : DescribeAgreement();
         StudyFinding[] findings =
         [
+            .. UnattackedText.List(decision.Designs, design => design.Id, legend),
             .. StudyFinding.From("unbeaten-attacks", ofUnbeaten, DescribeUnbeatenAttacks()),
             .. StudyFinding.From("unequal-baselines", Importance.Caveat, DescribeUnequalBaselines()),
             .. StudyFinding.From("no-learning", Importance.Warning, DescribeWeakBaselines()),
             .. StudyFinding.From("untouched-chains", Importance.Caveat, DescribeUntouchedChains()),
             .. StudyFinding.From("replications", Importance.Caveat, doubt),
             new("suite", Importance.Setup, DescribeSuite()),
-            .. StudyFinding.From("breaking-points", Importance.Detail, suite.Designs.Select(ListBreakingPoints)),
+            .. StudyFinding.From("breaking-points", Importance.Detail, Attacked.Select(ListBreakingPoints)),
         ];
         var answer = new StudyAnswer(DescribeWeakestPoints(), summary).With(findings);
-        var chart = new SuiteChart(suite, points, legend, score).Build(breakingPoints);
+        var chart = new SuiteChart(suite, decision, legend, score).Build(breakingPoints);
         return new ReportContent([chart, .. ProbabilityFigures.Build(suite, points, legend)], answer)
         {
             Tables = new OutcomeTables(
@@ -51,7 +54,7 @@ internal sealed class SuiteReport(SuitePlan suite, SuiteDecision decision, Legen
         };
     }
 
-    private WeakestPoint FindWeakest(string design) => decision.Designs.First(one => one.Id == design).Weakest;
+    private WeakestPoint FindWeakest(string design) => decision.Find(design).Weakest;
 
     /// <summary>Returns whether a design held against an attack at every share, on all data.</summary>
     private bool Withstands(string design, SuiteAttack attack) =>
@@ -67,7 +70,13 @@ internal sealed class SuiteReport(SuitePlan suite, SuiteDecision decision, Legen
     private string DescribeWeakestPoints()
     {
         // The result reads "Weakest point of A: unsafe at 20 % attackers (Sybils). B and C: backdoored at ...".
-        var groups = decision.Designs.GroupBy(DescribeWeakestPoint, design => legend.Label(design.Id)).ToArray();
+        var groups = decision.Order.Where(design => decision.IsAttacked(design.Id))
+            .GroupBy(DescribeWeakestPoint, design => legend.Label(design.Id)).ToArray();
+        if (groups.Length == 0)
+        {
+            return string.Empty;
+        }
+
         var clauses = groups.Take(MaxClauses).Select(group => $"{Phrases.JoinFirst(group, MaxNames)}: {group.Key}.");
         var others = groups.Length > MaxClauses ? " The table has the other designs." : string.Empty;
         return $"Weakest point of {string.Join(' ', clauses)}{others}";
@@ -119,7 +128,7 @@ internal sealed class SuiteReport(SuitePlan suite, SuiteDecision decision, Legen
     {
         // The best design is one that never breaks, or else the one that breaks at the largest share.
         int? FindBreakOfBestDesign(SuiteAttack attack) =>
-            suite.Designs.Select(design => FindBreak(design, attack)).MaxBy(percent => percent ?? int.MaxValue);
+            Attacked.Select(design => FindBreak(design, attack)).MaxBy(percent => percent ?? int.MaxValue);
 
         string[] clauses =
         [
@@ -129,7 +138,7 @@ internal sealed class SuiteReport(SuitePlan suite, SuiteDecision decision, Legen
                 .Take(MaxUnbeatenShares)
                 .Select(attacks => $"{attacks.Key} % attackers under {Phrases.Join(attacks)}"),
         ];
-        return clauses.Length == 0 || suite.Designs.Length == 1
+        return clauses.Length == 0 || Attacked.Length == 1
             ? string.Empty
             : $"No design holds at {string.Join(", or at ", clauses)}.";
     }
@@ -162,6 +171,7 @@ internal sealed class SuiteReport(SuitePlan suite, SuiteDecision decision, Legen
         [
             .. from point in decision.Points
                where point.Case.Attack.Question == SuiteQuestion.Chain && !point.Samples.IsEmpty
+               where decision.IsAttacked(point.Case.Design)
                group point by point.Case.Design into design
                where design.SelectMany(point => point.Samples).All(sample => sample.Breaks.Successes == 0)
                select legend.Label(design.Key),

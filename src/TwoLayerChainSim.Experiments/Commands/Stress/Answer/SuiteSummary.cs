@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>The small table in the answer of the attack suite, with a row per design.</summary>
 internal sealed class SuiteSummary(
-    SuitePlan suite, ImmutableArray<BreakingPoint> points, ImmutableArray<DesignBaseline> baselines, Legend legend,
+    SuitePlan suite, SuiteDecision decision, ImmutableArray<DesignBaseline> baselines, Legend legend,
     LearningScore score)
 {
     private const string NoBreak = "-";
@@ -42,7 +42,7 @@ internal sealed class SuiteSummary(
     }
 
     private IEnumerable<Column<string>> ListColumnsByAttacker() => suite.Attacks.GroupBy(GetAttackerHeading).Select(
-        attacks => new Column<string>(attacks.Key, design =>
+        attacks => CreateColumn(attacks.Key, design =>
         {
             // Attackers who may choose their places can also stay where they are.
             BreakingPoint[] all = [.. GetPoints(design).Where(point => attacks.Contains(point.Case.Attack))];
@@ -57,13 +57,17 @@ internal sealed class SuiteSummary(
         BreakingPoint? FindWeakest(string design) => new WeakestPoint(GetPoints(design)).Point;
         return
         [
-            new("Attack", design => FindWeakest(design)?.Case.Attack.Label ?? NoBreak),
-            new("At", design => FindWeakest(design) is { } point ? $"{point.Result.Percent} %" : NoBreak),
-            new("Median", design => FormatMedianBreak(design)),
+            CreateColumn("Attack", design => FindWeakest(design)?.Case.Attack.Label ?? NoBreak),
+            CreateColumn("At", design => FindWeakest(design) is { } point ? $"{point.Result.Percent} %" : NoBreak),
+            CreateColumn("Median", FormatMedianBreak),
         ];
     }
 
-    private IEnumerable<BreakingPoint> GetPoints(string design) => points.Where(point => point.Case.Design == design);
+    private Column<string> CreateColumn(string heading, Func<string, string> format) =>
+        new(heading, design => decision.IsAttacked(design) ? format(design) : DesignStatus.Unattacked.ToWords());
+
+    private IEnumerable<BreakingPoint> GetPoints(string design) =>
+        decision.Points.Where(point => point.Case.Design == design);
 
     /// <summary>
     /// Formats the median over the attacks of a design's breaking share; of two middle values, the lower.

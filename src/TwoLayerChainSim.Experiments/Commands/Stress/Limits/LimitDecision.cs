@@ -10,9 +10,6 @@ internal sealed record DesignLimits(
 {
     public string Scheme => Limits[0].Question.System.Settings.Scheme;
 
-    /// <summary>True for a baseline or an ideal design. Attackers never reach it, so it has no limits.</summary>
-    public bool IgnoresAttacks => SchemeCatalog.Find(Scheme).IgnoresAttacks;
-
     /// <summary>Returns the lowest of the limits of some kinds; null if none was asked.</summary>
     public Limit? Find(Func<LimitQuestion, bool> isWanted) => Limits.Where(limit => isWanted(limit.Question))
         .MinBy(limit => limit.IsUnknown ? -1 : limit.Count ?? int.MaxValue);
@@ -36,7 +33,7 @@ internal sealed class LimitDecision
                group new LimitJudge(question, folder.Find).Conclude() by question.Design into design
                let baselines = plan.ListBaselines(design.Key)
                select new DesignLimits(
-                   design.Key, baselines.Max(run => statuses[run.Key]), [.. design],
+                   design.Key, baselines.Max(run => StressStatus.Judge(run, statuses[run.Key])), [.. design],
                    Measure(baselines.Where(run => run.Trains), plan.Score.Metric),
                    Measure(baselines.Where(run => !run.Trains), Metrics.Delay)),
         ];
@@ -46,7 +43,7 @@ internal sealed class LimitDecision
 
         // In a search, a design survives unless a single attacker breaks it.
         var survives = Designs.Eligible
-            .Where(design => !design.IgnoresAttacks && !design.Limits.Any(limit => limit.IsUnknown))
+            .Where(design => !design.Limits.Any(limit => limit.IsUnknown))
             .ToLookup(design => design.Limits.All(limit => limit.Count is null || (plan.IsSearch && limit.Count > 1)));
         Fallen = [.. survives[false]];
         Survivors = [.. survives[true].OrderByDescending(design =>

@@ -98,7 +98,7 @@ internal sealed class LimitExperiment : Experiment
                 timed: results.Observe(baselines.Where(run => !run.Trains), Legend));
             var searched = _plan.Baselines.Select(run => run.Key.Scheme).ToHashSet();
             var trials = StressAnswer.BuildReport(
-                [.. summary.Where(row => !searched.Contains(row.Scheme))], Legend, Scenario.Settings);
+                [.. summary.Where(row => !searched.Contains(row.Scheme))], _trials, Legend, Scenario.Settings);
             var note = ReportContent.FromDetails(
                 "stress", "The further figures try one attack and single committees, under compare.defence.");
             return ReportContent.Join(limits, new LimitFigures(decision, Legend).Build(results.Folder), note, trials);

@@ -66,7 +66,7 @@ internal sealed record LimitQuestion(
         var name = trial.Attack?.Name ?? SuitePlan.NoAttack + (System.Trains ? "" : "-without-training");
         SweptValue[] swept =
         [
-            new(StressPlan.Misbehaviours, trial.IsLong ? $"{name}-long" : name),
+            new(TrialPoint.MisbehavioursKey, trial.IsLong ? $"{name}-long" : name),
             new(StressPlan.ByzantineMecNodes, $"{sites}"),
             new(StressPlan.MaliciousDevices, $"{100 * share:0.######}"),
         ];

@@ -7,17 +7,23 @@ internal sealed record SuiteDesign(string Id, DesignStatus Status, WeakestPoint 
 
 /// <summary>The breaking points of the attack suite, and the order of its designs.</summary>
 /// <param name="Points">The breaking point of each design, partition of the data and attack.</param>
-/// <param name="Designs">The strongest design first, and those that fail without attackers last.</param>
-internal sealed record SuiteDecision(ImmutableArray<BreakingPoint> Points, ImmutableArray<SuiteDesign> Designs)
+internal sealed record SuiteDecision(ImmutableArray<BreakingPoint> Points, Contest<SuiteDesign> Designs)
 {
+    /// <summary>The strongest design first, and those that cannot be ranked last.</summary>
+    public IEnumerable<SuiteDesign> Order =>
+        Designs.OrderBy(design => -(design.Weakest.Point?.Result.Percent ?? int.MaxValue));
+
     public static SuiteDecision Create(
-        SuitePlan suite, ImmutableArray<BreakingPoint> points, Func<RunKey, DesignStatus> getStatus)
-    {
-        var contest = new Contest<SuiteDesign>(
+        SuitePlan suite, ImmutableArray<BreakingPoint> points, Func<RunKey, DesignStatus> getStatus) => new(
+        points,
+        new Contest<SuiteDesign>(
             from design in suite.Designs
             let own = points.Where(point => point.Case.Design == design)
-            let status = own.Select(point => getStatus(point.Result.Series.Baseline.Key)).DefaultIfEmpty().Max()
-            select new SuiteDesign(design, status, new WeakestPoint(own)));
-        return new(points, [.. contest.OrderBy(design => -(design.Weakest.Point?.Result.Percent ?? int.MaxValue))]);
-    }
+            let baselines = own.Select(point => point.Result.Series.Baseline)
+            let status = baselines.Select(run => StressStatus.Judge(run, getStatus(run.Key))).DefaultIfEmpty().Max()
+            select new SuiteDesign(design, status, new WeakestPoint(own))));
+
+    public SuiteDesign Find(string design) => Designs.All.First(one => one.Id == design);
+
+    public bool IsAttacked(string design) => Find(design).Status != DesignStatus.Unattacked;
 }

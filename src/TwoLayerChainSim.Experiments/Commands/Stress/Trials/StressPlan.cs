@@ -14,9 +14,6 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// </remarks>
 internal sealed class StressPlan(ResolvedScenario scenario)
 {
-    /// <summary>The result column for the behaviour of Byzantine members.</summary>
-    public const string Misbehaviours = TrialPoint.MisbehavioursKey;
-
     /// <summary>The result column for the number of Byzantine or malfunctioning MEC nodes.</summary>
     public const string ByzantineMecNodes = "stress.byzantine-mec-nodes";
 
@@ -42,8 +39,8 @@ internal sealed class StressPlan(ResolvedScenario scenario)
         get
         {
             Axis byzantine = new(ByzantineMecNodes, ToSingletonLists(_byzantineCounts));
-            Axis misbehaviours = new(Misbehaviours, ToSingletonLists(_stress.Misbehaviours));
-            Axis firstMisbehaviour = new(Misbehaviours, misbehaviours.Values[..1]);
+            Axis misbehaviours = new(TrialPoint.MisbehavioursKey, ToSingletonLists(_stress.Misbehaviours));
+            Axis firstMisbehaviour = new(TrialPoint.MisbehavioursKey, misbehaviours.Values[..1]);
             Axis maliciousDevices = new(MaliciousDevices, ToSingletonLists(_stress.MaliciousDevices));
             return
             [
@@ -112,7 +109,7 @@ internal sealed class StressPlan(ResolvedScenario scenario)
             scenario,
             [
                 _schemes.Only(_schemes.Values[..1]),
-                new(Misbehaviours, ToSingletonLists([misbehaviour])),
+                new(TrialPoint.MisbehavioursKey, ToSingletonLists([misbehaviour])),
                 new(Targets, ToSingletonLists([FaultKeys.Word(target)])),
 
                 new(

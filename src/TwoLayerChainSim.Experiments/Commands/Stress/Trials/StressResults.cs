@@ -46,7 +46,7 @@ internal sealed record StressResults(
         // For committee trials, the scheme column holds the kind of committee.
         var points = summary.GroupBy(row => (
             row.Scheme,
-            Misbehaviour: row.GetSweptValue(StressPlan.Misbehaviours),
+            Misbehaviour: row.GetSweptValue(TrialPoint.MisbehavioursKey),
             Target: row.GetSweptValue(StressPlan.Targets),
             AttackedNodes: ReadInteger(row, StressPlan.Taken),
             ByzantineNodes: ReadInteger(row, StressPlan.ByzantineMecNodes),

@@ -10,7 +10,8 @@ internal sealed record DesignTolerance(
 
 /// <summary>The order of the designs that <c>stress</c> trains beside its consensus trials.</summary>
 /// <param name="accuracies">The final accuracies with one number of malfunctioning sites.</param>
-internal sealed class ToleranceDecision(IReadOnlyList<SummaryRow> accuracies, double maxLoss)
+internal sealed class ToleranceDecision(
+    IReadOnlyList<SummaryRow> accuracies, IEnumerable<PlannedRun> runs, double maxLoss)
 {
     public int[] Percentages { get; } = [.. accuracies.Select(GetPercent).Distinct().Order()];
 
@@ -20,8 +21,9 @@ internal sealed class ToleranceDecision(IReadOnlyList<SummaryRow> accuracies, do
         let rows = design.OrderBy(GetPercent).ToArray()
         let held = GetPercent(rows.TakeWhile(row => row.Estimate.Mean >= rows[0].Estimate.Mean - maxLoss).Last())
         let means = rows.ToDictionary(GetPercent, row => row.Estimate.Mean!.Value)
+        let status = StressStatus.Judge(runs.First(run => run.Key.Scheme == design.Key), rows[0].Status)
         orderby held descending
-        select new DesignTolerance(design.Key, rows[0].Status, held, means));
+        select new DesignTolerance(design.Key, status, held, means));
 
     private static int GetPercent(SummaryRow row) =>
         CsvNumbers.ReadWhole(row.GetSweptValue(StressPlan.MaliciousDevices))!.Value;

@@ -159,7 +159,7 @@ public class StressFiguresTests
 
     private static IEnumerable<SummaryRow> Trial(
         string committee, string word, int byzantine, int stalled, double closedForm, int captured = 0) => Rows(
-            committee, [new(StressPlan.Misbehaviours, word), new(StressPlan.ByzantineMecNodes, Text(byzantine))],
+            committee, [new(TrialPoint.MisbehavioursKey, word), new(StressPlan.ByzantineMecNodes, Text(byzantine))],
             [
                 .. Ends(stalled, captured), (TrialMetrics.ClosedForm, closedForm),
                 (TrialMetrics.Size, committee == "gmuc" ? 10 : 4),
@@ -169,7 +169,7 @@ public class StressFiguresTests
     private static IEnumerable<SummaryRow> Episode(int byzantine, int percent, int stalled) => Rows(
         "episode",
         [
-            new(StressPlan.Misbehaviours, "silent"), new(StressPlan.ByzantineMecNodes, Text(byzantine)),
+            new(TrialPoint.MisbehavioursKey, "silent"), new(StressPlan.ByzantineMecNodes, Text(byzantine)),
             new(StressPlan.MaliciousDevices, Text(percent)),
         ],
         Ends(stalled, captured: 0));

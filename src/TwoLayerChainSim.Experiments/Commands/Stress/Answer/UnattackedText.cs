@@ -1,0 +1,23 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports.Figures;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The caveat of every answer of <c>stress</c> on the designs that attackers never reach.</summary>
+internal static class UnattackedText
+{
+    public static IEnumerable<StudyFinding> List<T>(Contest<T> designs, Func<T, string> getId, Legend legend)
+        where T : IOption
+    {
+        var unattacked = designs.All.Where(design => design.Status == DesignStatus.Unattacked);
+        string[] names = [.. unattacked.Select(getId).Select(legend.Label)];
+        if (names.Length == 0)
+        {
+            return [];
+        }
+
+        var verb = names.Length == 1 ? "ignores" : "ignore";
+        var text = $"{Phrases.JoinFirst(names)} {verb} attackers by definition, so no limit can be found.";
+        return StudyFinding.From(UnusedMechanisms.FindingId, Importance.Warning, text);
+    }
+}
