@@ -44,19 +44,20 @@ compare:
     FLchain: {scheme: flchain}
     Two-layer tuned: {scheme: two-layer-tuned, replications: 3}
     FLchain tuned: {scheme: flchain-tuned, replications: 3}
-    BlockFL (PoW): {scheme: blockfl-pow}
-    Central server: {scheme: vanilla-plain}   # BLADE-FL and BlockFL (BFT) take too long to simulate at this size
-    Two-layer robust: {scheme: two-layer-robust}   # in the answer, these two replace the tuned rows
+    BlockFL (PoW): {scheme: blockfl-pow}   # BLADE-FL and BlockFL (BFT) take too long to simulate at this size
+    Central server: {scheme: vanilla-plain, replications: 4}
+    Two-layer robust: {scheme: two-layer-robust}   # in the answer, these three replace the tuned rows and the server
     FLchain robust: {scheme: flchain-robust}
+    Central robust: {scheme: central-robust}
 
   studies:                    # its columns: the largest city in two networks, and a small attack
     public 5G: {environment: public-5g, episodes: 3}
     multicast: {environment: metro-5g, episodes: 3}
-    one bad site:             # a MEC node lets one phone of 49 send -500 times its update
+    one bad site:             # the server's MEC node lets one phone of 49 send -500 times its update
       metric: accuracy
       episodes: 10
       network: {mec-nodes: 7, devices-per-mec: 7}
-      learning: {model: softmax, learning-rate: 0.3, samples-per-device: 50, validation-samples: 50}
+      learning: {model: softmax, learning-rate: 0.3, samples-per-device: 50, validation-samples: 10}
       attacks:
         malicious-mec-nodes: 1
         malicious-fraction: 0.02

@@ -6,6 +6,8 @@ description: Two-layer blockchain against FLchain, BlockFL and a central server
 environment: feng2022         # the paper's setting, with 30 % attackers and one malfunctioning site: Fig. 5a
 episodes: 10
 replications: 4
+learning:
+  validation-samples: 10      # clean samples per site for the update check; 50 would train a good model by themselves
 
 compare:
   defence: own
@@ -13,7 +15,7 @@ compare:
   delay-replications: 0       # the studies below replace the built-in curves of delay
   warm-up: 2                  # in the city, nobody has a reputation at first
 
-  trade-off:                  # the rows of the table; in the answer, the robust ones replace the tuned ones
+  trade-off:                  # the rows of the table; in the answer, the robust ones replace the tuned ones and the server
     Two-layer: {scheme: two-layer}
     FLchain: {scheme: flchain}
     Two-layer tuned: {scheme: two-layer-tuned, replications: 2}
@@ -22,6 +24,7 @@ compare:
     Central server: {scheme: central, replications: 2}
     Two-layer robust: {scheme: two-layer-robust, replications: 2}
     FLchain robust: {scheme: flchain-robust, replications: 2}
+    Central robust: {scheme: central-robust, replications: 2}
 
   studies:
     public 5G:                # the columns of the table
@@ -38,13 +41,22 @@ compare:
       network: {mec-nodes: 100, devices-per-mec: 20}
       attacks: {malfunctioning-mec-nodes: 0}
       compare: {defence: same}
-    a compromised site:       # it lets one phone of 49 send -500 times its update
+    a compromised site:       # that of the server; it lets one phone of 49 send -500 times its update
       metric: accuracy
       environment: metro-5g
       replications: 2
       network: {mec-nodes: 7, devices-per-mec: 7}
-      learning: {model: softmax, learning-rate: 0.3, samples-per-device: 50, validation-samples: 50, partition: dirichlet}
+      learning: {model: softmax, learning-rate: 0.3, samples-per-device: 50, partition: dirichlet}
       attacks: {malicious-mec-nodes: 1, malicious-fraction: 0.02, placement: together, malfunctioning-mec-nodes: 0,
+        label-attack: none, update-attack: sign-reversal, update-strength: 500}
+      compare: {defence: same}
+    another compromised site:
+      metric: accuracy
+      environment: metro-5g
+      replications: 2
+      network: {mec-nodes: 7, devices-per-mec: 7}
+      learning: {model: softmax, learning-rate: 0.3, samples-per-device: 50, partition: dirichlet}
+      attacks: {malicious-mec-nodes: 1, malicious-fraction: 0.02, placement: spare-server, malfunctioning-mec-nodes: 0,
         label-attack: none, update-attack: sign-reversal, update-strength: 500}
       compare: {defence: same}
 

@@ -58,6 +58,7 @@ internal sealed record ExploreControl(
         [
             TwoLayerScheme.Entry.Name, "two-layer-robust", FlChainScheme.Entry.Name, "flchain-robust",
             FlChainScheme.EdgeAveraging.Name, BlockFlPow.Entry.Name, BladeFlScheme.Entry.Name, VanillaFl.Plain.Name,
+            BuiltInVariants.CentralRobustId,
         ];
         return
         [

@@ -43,6 +43,8 @@ internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision
     /// <summary>Another search made the runs, so the limits are those that its runs show.</summary>
     public bool StressAddsNoRuns => ResumedRevision < 6;
 
+    public bool StressOmitsServer => ResumedRevision < 7;
+
     /// <summary>A number of attackers becomes a share of the devices before those are rounded up.</summary>
     public bool PlanSharesUnroundedDevices => ResumedRevision < 6;
 

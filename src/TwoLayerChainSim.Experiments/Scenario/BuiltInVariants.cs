@@ -9,6 +9,7 @@ internal static class BuiltInVariants
 
     public const string TwoLayerRobustId = "two-layer-robust";
     public const string TwoLayerTunedId = "two-layer-tuned";
+    public const string CentralRobustId = "central-robust";
 
     private const string FlChainRobustId = "flchain-robust";
     private const string HardenedId = "two-layer-hardened";
@@ -31,6 +32,10 @@ internal static class BuiltInVariants
                 scheme: flchain-edge
                 compression.bits: 8
                 aggregation: {check: reference, cell-rule: median, rule: median}
+              Central robust:
+                scheme: vanilla-plain
+                compression.bits: 8
+                aggregation: {at-edge: true, check: reference, cell-rule: median, rule: median}
             """),
     ]);
 
@@ -38,7 +43,7 @@ internal static class BuiltInVariants
 
     public static ImmutableArray<string> Hardened { get; } = [HardenedId, "flchain-hardened"];
 
-    public static ImmutableArray<string> Robust { get; } = [TwoLayerRobustId, FlChainRobustId];
+    public static ImmutableArray<string> RobustChains { get; } = [TwoLayerRobustId, FlChainRobustId];
 
     /// <summary>The id of the robust design in the family of each tuned one.</summary>
     public static IReadOnlyDictionary<string, string> RobustFormOfTuned { get; } = new Dictionary<string, string>
@@ -47,7 +52,7 @@ internal static class BuiltInVariants
         ["flchain-tuned"] = FlChainRobustId,
     };
 
-    public static bool IsRobust(string id) => Robust.Contains(id);
+    public static bool IsRobust(string id) => id == CentralRobustId || RobustChains.Contains(id);
 
     /// <summary>Returns the published design from which the variants of a scheme derive.</summary>
     public static string GetPublishedForm(string scheme) =>

@@ -34,6 +34,20 @@ public enum PartitionKind
     Natural,
 }
 
+/// <summary>The origin of the clean samples with which a MEC node checks updates.</summary>
+public enum ValidationSource
+{
+    [Choice("Samples of the whole data set that no device has; of a table, the site's rows, class by class in turn",
+        "Cao 2021 (FLTrust)")]
+    Balanced,
+
+    [Choice("Copies of samples of the site's devices, as skewed as they are together", "[P]")]
+    Site,
+
+    [Choice("Copies of samples of one of the site's devices", "[P]")]
+    Device,
+}
+
 /// <summary>The architecture of the built-in model.</summary>
 public enum ModelKind
 {
@@ -118,6 +132,13 @@ public sealed record LearningOptions
 
     [Setting("Samples that each MEC node keeps for the update check", "[P] as many as a device holds", 1, 1e6)]
     public int ValidationSamples { get; init; } = 300;
+
+    [Setting("Where the samples for the update check come from", "[P] the best case for the check",
+        When = "learning.mode=real")]
+    public ValidationSource ValidationSource { get; init; }
+
+    /// <summary>True if the samples for the update check are copies of the devices' samples.</summary>
+    internal bool CopiesValidationSamples => Table is not null || ValidationSource != ValidationSource.Balanced;
 
     [Setting("How samples are divided among devices", "[P] not given by Feng 2022",
         When = "learning.mode=real or learning.partition=quantity-skew|natural and learning.device-column=none")]

@@ -26,6 +26,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
     [InlineData("How does the delay grow", @"Consensus .* Two-layer \(5 shards\)")]
     [InlineData("What can others learn", "DP-SGD")]
     [InlineData("How many malicious phones", "fall to")]
+    [InlineData("What does a blockchain cost", "a server with the same protections .* Central robust falls to")]
     [InlineData("How many shards do I need", "Sites to break one .* An episode of Two-layer takes .* It would take")]
     [InlineData("How do I get curves", "Two-layer, FLchain and BlockFL .* non-IID data from")]
     [InlineData("Is federated learning worth it", "if each site learns alone, .* J more than Central server")]
@@ -44,7 +45,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
     public void The_other_examples_are_valid()
     {
         using var cli = new CliRunner();
-        Assert.Equal(13, Recipes.Length);
+        Assert.Equal(14, Recipes.Length);
         foreach (var command in ListCommands("Other questions"))
         {
             var result = command[0] is "compare" or "plan" or "sweep" or "map"
@@ -64,7 +65,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
 
         Assert.Equal(0, Assert.Single(results).ExitCode);
         var others = Regex.Matches(Read("README.md"), "(?m)^twolayerchain .*\n");
-        Assert.Equal(5, others.Count);
+        Assert.Equal(7, others.Count);
         Assert.All(others, command => Assert.Contains(command.Value, string.Concat(Recipes)));
     }
 

@@ -19,6 +19,8 @@ internal sealed record DelayStage(Metric<EpisodeReport> Metric, string Label)
 
     public static DelayStage Training { get; } = All.First(stage => stage.Metric.Name == "delay_train");
 
+    public static DelayStage Exchange { get; } = All.First(stage => stage.Metric.Name == "delay_cross_chain");
+
     /// <summary>The stages of consensus. Where sites vote, the exchange of updates is the copying to voters.</summary>
     public static ImmutableArray<DelayStage> OfConsensus { get; } = All.RemoveAll(stage => stage != ToVoters
         && stage.Metric.Name is not ("delay_lmuc" or "delay_cross_chain" or "delay_gmuc" or "delay_restart"));

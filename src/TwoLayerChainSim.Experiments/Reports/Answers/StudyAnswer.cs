@@ -36,6 +36,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
         BackdoorId, MaskingCaveats.LeakId, "bad-site", LocalChainsId, "tolerance", "capture", // Safety.
         ProtocolText.TimeoutId, // What the time of a protocol leaves out.
         "unequal-checks", "unequal-trust", "less-work", "too-costly", PaymentCaveats.CurrencyId, // Unequal terms.
+        ReferenceDataCaveat.FindingId, NetworkCaveats.PortId, // Our own choices.
         "overhearing", PublicNetworkId, NetworkCaveats.WindowId, BoundaryId, // Assumptions.
     ];
 
@@ -164,6 +165,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
             .. StudyFinding.From(ProtocolText.TimeoutId, Importance.Caveat, ProtocolText.DescribeTimeout(points)),
             .. StudyFinding.From("bad-site", Importance.Caveat, ToleranceText.DescribeBadSite(points)),
             .. StudyFinding.From("less-work", Importance.Caveat, StatusText.DescribeUntrained(points)),
+            .. ReferenceDataCaveat.List(points.Where(point => point.HasAttackingDevices)),
             .. StudyFinding.From("added", Importance.Setup, SetupText.DescribeAdditions(points)),
             .. StudyFinding.From("faults", Importance.Setup, FaultTimeline.Describe(points)),
             .. StudyFinding.From("attacks", Importance.Detail, AttackText.Describe(points)),

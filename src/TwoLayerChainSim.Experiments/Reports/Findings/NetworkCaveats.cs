@@ -9,6 +9,7 @@ namespace TwoLayerChainSim.Experiments.Reports;
 internal static class NetworkCaveats
 {
     public const string WindowId = "tcp-window";
+    public const string PortId = "assumed-port";
 
     private const long LinuxWindowBits = 4L * 8 << 20;
 

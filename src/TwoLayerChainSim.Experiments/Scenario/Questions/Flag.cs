@@ -51,7 +51,7 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
     public static Flag Episodes { get; } = new("episodes", "episodes", "n", "Episodes per run");
 
     public static Flag Designs { get; } = new(
-        "designs", CompareSettings.DesignsKey, "a,b", "Such as two-layer,flchain-robust,blockfl,central");
+        "designs", CompareSettings.DesignsKey, "a,b", "Such as two-layer,flchain-robust,central-robust");
 
     public static Flag AsPublished { get; } =
         new("as-published", "compare.defence", "", "Each design has only its own defence");

@@ -143,10 +143,12 @@ internal sealed record ScenarioSettings
     internal bool? SurvivesBadSite => HasOwnCode ? null : Trust?.SurvivesBadSite(World);
 
     /// <summary>True if the update check or a rule may read the MEC nodes' clean samples.</summary>
-    internal bool UsesValidationSets =>
+    internal bool UsesValidationSets => HasReferenceDefence || HasOwnJudgement;
+
+    /// <summary>True if a built-in update check or rule reads them.</summary>
+    internal bool HasReferenceDefence =>
         QualityOptions.HasSamples(SchemeCatalog.Find(Scheme).Check(World, Schemes))
-        || AggregationCatalog.Find(World.Aggregation.Rule).NeedsReference
-        || HasOwnJudgement;
+        || AggregationCatalog.Find(World.Aggregation.Rule).NeedsReference;
 
     /// <summary>The rules that the user has replaced. Those of a program are known once it has started.</summary>
     internal RuleKinds OwnRules =>

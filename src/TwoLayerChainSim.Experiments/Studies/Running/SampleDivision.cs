@@ -22,7 +22,7 @@ internal sealed class SampleDivision(ScenarioSettings settings, SimulatedWorld w
         if (_learning.Table is { } table)
         {
             var devices = DivideTable(table, random);
-            return new(devices, [.. Cells.Select(cell => CopyReferenceRows(train, devices, cell, random))]);
+            return CopyValidationSets(train, devices, random);
         }
 
         var options = new PartitionOptions
@@ -33,7 +33,8 @@ internal sealed class SampleDivision(ScenarioSettings settings, SimulatedWorld w
             ValidationSize = _learning.ValidationSamples,
             UsesValidationSets = settings.UsesValidationSets,
         };
-        return DataPartition.Create(train, options, _learning.Partitioner, random);
+        var partition = DataPartition.Create(train, options, _learning.Partitioner, random);
+        return _learning.CopiesValidationSamples ? CopyValidationSets(train, partition.Devices, random) : partition;
     }
 
     /// <summary>Counts the samples of each identity (null if equal) and of the largest validation set.</summary>
@@ -41,10 +42,13 @@ internal sealed class SampleDivision(ScenarioSettings settings, SimulatedWorld w
     {
         var counts = CountUnequalSamples();
         var validation = _learning.ValidationSamples;
-        if (_learning.Table is not null)
+        if (_learning.CopiesValidationSamples)
         {
             long CountRows(int device) => counts?[device] ?? _learning.SamplesPerDevice;
-            validation = (int)Math.Min(validation, Cells.Max(cell => ListDevices(cell).Sum(CountRows)));
+            var available = _learning.ValidationSource == ValidationSource.Device
+                ? Enumerable.Range(0, _devices).Max(CountRows)
+                : Cells.Max(cell => ListDevices(cell).Sum(CountRows));
+            validation = (int)Math.Min(validation, available);
         }
 
         var identities = world.Topology.Devices;
@@ -137,12 +141,28 @@ internal sealed class SampleDivision(ScenarioSettings settings, SimulatedWorld w
         }
     }
 
-    /// <summary>Draws clean copies of a site's own rows, class by class in turn, to include a rare one.</summary>
+    private DataPartition CopyValidationSets(
+        LabelledImages train, ImmutableArray<ImmutableArray<int>> devices, RandomStream random) =>
+        new(devices, [.. Cells.Select(cell => CopyReferenceRows(train, devices, cell, random))]);
+
+    /// <summary>Draws clean copies of a site's own rows.</summary>
     private ImmutableArray<int> CopyReferenceRows(
         LabelledImages train, ImmutableArray<ImmutableArray<int>> samplesByDevice, int cell, RandomStream random)
     {
-        var rows = Shuffle([.. ListDevices(cell).DefaultIfEmpty().SelectMany(one => samplesByDevice[one])], random);
+        int[] owners = [.. ListDevices(cell).DefaultIfEmpty()];
+        if (_learning.ValidationSource == ValidationSource.Device)
+        {
+            owners = Shuffle(owners, random)[..1];
+        }
+
+        var rows = Shuffle([.. owners.SelectMany(one => samplesByDevice[one])], random);
         var size = _learning.ValidationSamples;
+        if (_learning.ValidationSource != ValidationSource.Balanced)
+        {
+            return [.. rows.Take(size)];
+        }
+
+        // Taking the classes in turn includes a rare one.
         var inTurn = rows.GroupBy(row => train.Labels[row]).SelectMany(ofClass => ofClass.Take(size).Index());
         return [.. inTurn.OrderBy(row => row.Index).Take(size).Select(row => row.Item)];
     }

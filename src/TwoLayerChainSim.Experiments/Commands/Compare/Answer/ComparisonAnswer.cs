@@ -30,7 +30,7 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
         var learnAlike = results.Shares is []
             && results.Trained?.Rank(results.Score.Metric) is { Tiers: [_] } or { Contenders: [_] };
         accuracy = baselines is not null && learnAlike ? string.Empty : accuracy;
-        var costs = $"{scope}{delays.Describe()} {baselines?.DescribeCosts()}".TrimEnd();
+        var costs = $"{scope}{DescribeDelays(delays)} {baselines?.DescribeCosts()}".TrimEnd();
         string[] sentences = baselines is null ? [] : [baselines.Describe()];
         var chosen = new ChosenMetrics(results, delays.Point).Describe();
         sentences = [.. chosen, .. sentences, $"{costs} {accuracy}".TrimEnd()];
@@ -44,12 +44,28 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
             [
                 .. StudyFinding.From("less-work", Importance.Caveat, delays.DescribeLessWork()),
                 .. StudyFinding.From("unequal-trust", Importance.Caveat, delays.DescribeUnequalTrust()),
+                .. ChainPriceAnswer.ListCaveats(delays.Point, results.Legend),
+                .. TimingNotes.ListPortCaveats(delays.Point, delays.Ranking, results.Legend, delays.Place),
                 .. StudyFinding.From("incentive-baseline", Importance.Caveat, DescribeMissingBaseline()),
                 .. new TimingNotes(results, delays.Point).List(),
                 .. new[] { ComparisonTable.ConsensusMeaning, ComparisonTable.SeenByMeaning }
                     .Where(meaning => table.Columns.Any(column => column.Name == meaning.Column)),
             ],
         };
+    }
+
+    /// <summary>Gives the price of the robust blockchains first, and ranks the designs if there are others.</summary>
+    private string DescribeDelays(DelayVerdict delays)
+    {
+        if (ChainPrice.Find(delays.Point) is not { } price)
+        {
+            return delays.Describe();
+        }
+
+        var cost = new ChainPriceAnswer(price, results.Legend).DescribeCost(delays.Place);
+        var ranked = delays.Ranking.Designs;
+        var isComplete = price.Chains.Length == 1 && ranked.All(design => price.Covers(design.Id));
+        return isComplete ? cost : $"{cost} {delays.Describe()}";
     }
 
     /// <summary>Ranks the designs at the sizes that the user listed for a plain comparison, if there are any.</summary>

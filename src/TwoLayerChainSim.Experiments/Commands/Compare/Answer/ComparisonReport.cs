@@ -151,8 +151,11 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
             IsLeading = mayLead && !own.IsCity && kind != StudyKind.StatedDelay
                 && (verdict.IsCity || !results.Settings.HasDesigns) && !result.Points.Contains(own.Point)
                 && result.Points.Any(point => point.Size != own.Point.Size),
-            Findings = mayLead || !result.Points.Contains(own.Point) ? []
-                : [.. new TimingNotes(results, own.Point).List()],
+            Findings =
+            [
+                .. mayLead || !result.Points.Contains(own.Point) ? [] : new TimingNotes(results, own.Point).List(),
+                .. TimingNotes.ListPortCaveats(verdict.Point, verdict.Ranking, results.Legend, verdict.Place),
+            ],
         };
         return Join(new ReportContent([], answer), Describe(rankings), reason)
             .About(results.Observe(result.Runs, results.Legend), ComparisonFigures.FindLabels(result.Study)!.Id)

@@ -9,8 +9,6 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The verdict on delay: which design is the fastest and, for several sizes, from which size on.</summary>
 internal sealed class DelayVerdict
 {
-    private static readonly Metric Exchange = MetricCatalog.Find("delay_cross_chain");
-
     private readonly ComparisonResult _results;
     private readonly StudyKind _kind;
 
@@ -307,7 +305,7 @@ internal sealed class DelayVerdict
         var stage = DelayStage.All.MaxBy(MeasureSaving)!;
         var savesTraffic = 2 * Point.MeasureLastEpisode(winner, ComparisonTable.Backbone)
             < Point.MeasureLastEpisode(rival, ComparisonTable.Backbone);
-        if (stage.Metric == Exchange && savesTraffic && SendsCertifiedMeans(winner) && !SendsCertifiedMeans(rival))
+        if (stage == DelayStage.Exchange && savesTraffic && SendsCertifiedMeans(winner) && !SendsCertifiedMeans(rival))
         {
             return "each site sends one certified mean";
         }

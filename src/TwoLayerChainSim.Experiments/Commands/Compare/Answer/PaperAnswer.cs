@@ -50,22 +50,41 @@ internal sealed class PaperAnswer
         var isAttacked = _accuracy?.Points[0].Settings.World.Attacks.MaliciousFraction > 0;
         var attackers = isAttacked && Largest?.Settings.World.Attacks.MaliciousFraction == 0 ? " and no attackers" : "";
         var size = $"{Largest?.Settings.World.DevicesPerMec} devices per site{attackers}";
-        string?[] claims =
+        Claim?[] judged =
         [
             Judge(_accuracy?.Points[0], _accuracy?.Metric ?? Metrics.Accuracy, "most accurate blockchain"),
             Judge(Largest, Metrics.Delay, $"fastest with {size}"),
         ];
-        return claims is [null, null]
-            ? string.Empty
-            : $"In the setting of Feng et al., two-layer is {string.Join(" and ", claims.OfType<string>())}.";
+        Claim[] claims = [.. judged.OfType<Claim>()];
+        if (claims.Length == 0)
+        {
+            return string.Empty;
+        }
+
+        var opening = claims.All(claim => claim.Holds)
+            ? "Our runs agree with Feng et al.: in their setting"
+            : "In the setting of Feng et al.";
+        return $"{opening}, two-layer is {string.Join(" and ", claims.Select(claim => claim.Text))}.";
     }
 
-    /// <summary>Returns the reason why the claim on accuracy compares unequal designs.</summary>
-    public IEnumerable<StudyFinding> ListCaveats() => StudyFinding.From(
-        "unequal-checks", Importance.Caveat,
-        _accuracy?.Points[0].Designs.Where(run => run.Scenario.Settings.UsesValidationSets).ToArray() is [var only]
-            ? $"In the paper's setting, only {_results.Legend.Label(only.Key.Scheme)} has an update check."
-            : string.Empty);
+    /// <summary>Names the choices of ours on which the claim on accuracy rests.</summary>
+    public IEnumerable<StudyFinding> ListCaveats()
+    {
+        var designs = _accuracy?.Points[0].Designs ?? [];
+        PlannedRun[] checking = [.. designs.Where(run => run.Scenario.Settings.UsesValidationSets)];
+        if (checking.Length != 1)
+        {
+            return [];
+        }
+
+        var scenario = checking[0].Scenario;
+        var assumesStrength = scenario.Settings.World.Attacks.MalfunctioningMecNodes > 0
+            && !scenario.IsChosen("attacks.malfunction-strength");
+        var text = assumesStrength
+            ? "The paper's accuracies rest on our update check and our malfunction strength."
+            : $"In the paper's setting, only {_results.Legend.Label(checking[0].Key.Scheme)} has an update check.";
+        return StudyFinding.From("unequal-checks", Importance.Caveat, text);
+    }
 
     public ReportContent BuildSection()
     {
@@ -83,7 +102,7 @@ internal sealed class PaperAnswer
             from study in _limits
             let claim = Judge(study.Points[0], Metrics.Delay, "fastest")
             where claim is not null
-            select $"With {study.Study.Name}, it is {claim}.";
+            select $"With {study.Study.Name}, it is {claim.Text}.";
         string DescribeRuns(IEnumerable<PlannedRun> runs, string subject) =>
             SetupText.DescribeBriefly(_results.Observe(runs, _results.Legend), subject);
         return new ReportContent(figures, new StudyAnswer(Describe()))
@@ -94,7 +113,7 @@ internal sealed class PaperAnswer
             .AsSection("Does the paper hold?");
     }
 
-    private string? Judge(PointResult? point, Metric metric, string superlative)
+    private Claim? Judge(PointResult? point, Metric metric, string superlative)
     {
         if (point is null || _results.SelectRivals(point) is not { Length: > 1 } rivals || !rivals.Contains(TwoLayer))
         {
@@ -106,6 +125,9 @@ internal sealed class PaperAnswer
         var degree = ranking.Winner == TwoLayer ? "" : ranking.Leader == TwoLayer ? "not clearly " : "not ";
         string Format(DesignResult one) =>
             metric.IsShare ? $"{one.Mean:0.00}" : ComparisonTable.FormatResult(one, "s")!;
-        return $"{degree}the {superlative} ({Format(ranking.Find(TwoLayer))} against {Format(rival)})";
+        var text = $"{degree}the {superlative} ({Format(ranking.Find(TwoLayer))} against {Format(rival)})";
+        return new Claim(text, Holds: ranking.Winner == TwoLayer);
     }
+
+    private sealed record Claim(string Text, bool Holds);
 }

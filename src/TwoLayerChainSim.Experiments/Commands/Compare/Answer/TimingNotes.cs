@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 
@@ -30,6 +32,20 @@ internal sealed class TimingNotes(ComparisonResult results, PointResult verdict)
             .. StudyFinding.From("too-costly", Importance.Caveat, Describe(omitted[true])),
             .. StudyFinding.From("timing", Importance.Setup, string.Join(' ', setup.Where(text => text.Length > 0))),
         ];
+    }
+
+    /// <summary>Returns a caveat if the lead in a ranking by delay rests on the assumed rate of a port.</summary>
+    /// <param name="place">A phrase such as " with multicast"; may be empty.</param>
+    public static IEnumerable<StudyFinding> ListPortCaveats(
+        PointResult point, Ranking ranking, Legend legend, string place)
+    {
+        if (PortDependence.Find(point, ranking) is not { } port)
+        {
+            return [];
+        }
+
+        var text = $"{legend.Label(port.Winner)}'s lead{place} needs our guess of one {port.Rate} port per site.";
+        return StudyFinding.From(NetworkCaveats.PortId, Importance.Caveat, text);
     }
 
     private static bool IsFarBehind(string design, PointResult point) =>

@@ -2,8 +2,10 @@ using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
+using TwoLayerChainSim.Model.Schemes.Vanilla;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
@@ -27,6 +29,19 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
 
     private StudyResult[] Trained => field ??= ListColumns(Metrics.Accuracy);
 
+    /// <summary>The price of the robust blockchains; null without their server.</summary>
+    private ChainPrice? Price => field ??= ChainPrice.Find(Timed[0].Points[0]);
+
+    /// <summary>The column in which the server's site is compromised; null if there is none.</summary>
+    private StudyResult? AtServer => Trained.FirstOrDefault(column => GetAttacks(column).CompromisesServer == true);
+
+    /// <summary>The column that spares the server. Beside <see cref="AtServer"/>, only one number matters.</summary>
+    private StudyResult? Elsewhere => Price is null || AtServer is null
+        ? null
+        : Trained.FirstOrDefault(column => GetAttacks(column).CompromisesServer == false);
+
+    private StudyResult[] Tabulated => [.. Trained.Where(column => column != Elsewhere)];
+
     private string[][] Pairs => [.. Shown.Chunk(2).Where(pair => pair.Length == 2).Take(MaxPairs)];
 
     public PlannedRun[] TimedDesigns => Timed[0].Points[0].Designs;
@@ -40,17 +55,23 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
     /// <param name="paper">The sentence on the claims of the paper; may be empty.</param>
     public StudyAnswer Build(string paper, IEnumerable<string> tolerance)
     {
-        var tradeOff = string.Join(' ', Pairs.Select((pair, index) =>
-            DescribeSpeed(pair[0], pair[1], index == 0) + string.Concat(Trained.Select(one => Judge(one, pair)))));
+        string[][] pairs = [.. Pairs.Where(pair => Price is null || !pair.All(Price.Covers))];
+        var comparisons = pairs.Select((pair, index) =>
+            DescribeSpeed(pair[0], pair[1], index == 0) + string.Concat(Tabulated.Select(one => Judge(one, pair))));
+        var tradeOff = string.Join(' ', DescribePrice().Concat(comparisons));
         var points = results.Observe(Timed[0].Runs.Where(run => Shown.Contains(run.Key.Scheme)), _legend);
-        var setup = Trained.Select(DescribeAttack).Append(SetupText.DescribeBriefly(points, "Timed"));
+        var setup = Tabulated.Select(DescribeAttack).Append(SetupText.DescribeBriefly(points, "Timed"));
         return new StudyAnswer(paper is "" ? tradeOff : paper, BuildTable())
         {
             Explanation = paper is "" ? [.. tolerance] : [tradeOff, .. tolerance],
             FigureId = paper is "" ? "trade-off" : OverviewFigure.PaperId,
             Points = points,
             Findings =
-                [.. StudyFinding.From(StudyAnswer.SetupId, Importance.Setup, setup), ComparisonTable.SeenByMeaning],
+            [
+                .. ChainPriceAnswer.ListCaveats(Timed[0].Points[0], _legend),
+                .. ListPortCaveats(pairs),
+                .. StudyFinding.From(StudyAnswer.SetupId, Importance.Setup, setup),
+            ],
         };
     }
 
@@ -71,6 +92,8 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
             Table = _legend.Tables[0],
             Findings =
             [
+                .. ListPortCaveats(Pairs),
+                .. StudyFinding.From("seen-by", Importance.Detail, DescribeExposure()),
                 .. StudyFinding.From(StudyAnswer.LocalChainsId, Importance.Caveat, DescribeLocalChains()),
                 .. StudyFinding.From(
                     StudyAnswer.SetupId, Importance.Setup, SetupText.Describe(Observe(Timed[0])).Text,
@@ -88,10 +111,34 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
     private static (string, string, Func<string, double[]>) Read(string name, string label, StudyResult column) =>
         (name, label, id => column.Points[0].Find(id, column.Metric)?.Values.Values.ToArray() ?? [0]);
 
-    /// <summary>Returns a row's id, or that of its robust form if the row is tuned and limits its runs.</summary>
+    private static AttackOptions GetAttacks(StudyResult column) => column.Points[0].Settings.World.Attacks;
+
+    private IEnumerable<string> DescribePrice()
+    {
+        if (Price is null)
+        {
+            return [];
+        }
+
+        var answer = new ChainPriceAnswer(Price, _legend);
+        return AtServer is null
+            ? [answer.DescribeCost()]
+            : [answer.DescribeCost(), answer.DescribeGain(AtServer, Elsewhere)];
+    }
+
+    private IEnumerable<StudyFinding> ListPortCaveats(string[][] pairs) =>
+        from pair in pairs
+        from column in Timed
+        let ranking = column.Points[0].Rank(Metrics.Delay, pair)
+        from caveat in TimingNotes.ListPortCaveats(column.Points[0], ranking, _legend, $" with {column.Study.Name}")
+        select caveat;
+
+    /// <summary>Returns a row's id, or that of its robust form if it has one and limits its runs.</summary>
     private string ChooseShown(Variant row)
     {
-        var robust = BuiltInVariants.RobustFormOfTuned.GetValueOrDefault(row.Id, row.Id);
+        var robust = Timed[0].Points[0].Identify(row.Id) == VanillaFl.Plain.Name
+            ? BuiltInVariants.CentralRobustId
+            : BuiltInVariants.RobustFormOfTuned.GetValueOrDefault(row.Id, row.Id);
         return row.Sets("replications") && _designs.Contains(robust) ? robust : row.Id;
     }
 
@@ -220,12 +267,23 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
                 id => ComparisonTable.FormatResult(column.Points[0].Find(id, Metrics.Delay), "s")!)),
             new("Between sites", id => ReadableUnit.Format(MeasureBackbone(id), "B", digits: 2)!),
             new("Radio", id => ReadableUnit.Format(MeasureRadio(id), "B", digits: 2)!),
-            .. Trained.Select(column => new Column<string>(
-                Trained.Length > 1 ? Phrases.Capitalise(column.Study.Name) : $"{results.Score.Heading}*",
+            .. Tabulated.Select(column => new Column<string>(
+                Tabulated.Length > 1 ? Phrases.Capitalise(column.Study.Name) : $"{results.Score.Heading}*",
                 id => $"{MeasureAccuracy(column, id).Attacked:0.00}")),
-            new(ComparisonTable.SeenBy, id => ComparisonTable.FormatExposure(Timed[0].Points[0], id) ?? ""),
         ],
         Shown);
+
+    private string DescribeExposure()
+    {
+        string[] counts =
+        [
+            .. from id in Shown
+               let count = ComparisonTable.FormatExposure(Timed[0].Points[0], id)
+               where count is not null
+               select $"{count} in {_legend.Label(id)}",
+        ];
+        return counts.Length == 0 ? "" : $"Devices and sites that receive a raw update: {Phrases.Join(counts)}.";
+    }
 
     /// <summary>Names the costs of local chains that the table does not show.</summary>
     private string DescribeLocalChains()

@@ -80,6 +80,10 @@ internal sealed class PointResult
     public ScenarioSettings GetSettings(string design) =>
         Designs.First(run => run.Key.Scheme == design).Scenario.Settings;
 
+    /// <summary>Returns the id of the built-in variant that a design amounts to, or else its scheme.</summary>
+    public string Identify(string design) =>
+        DesignNames.Identify(Designs.First(run => run.Key.Scheme == design).Scenario);
+
     public DesignResult[] Measure(Metric metric) => MetricRanking.Collect(_rows, metric);
 
     /// <summary>Returns a design's values in the replications; null if it did not measure the metric.</summary>

@@ -35,6 +35,7 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
             Findings =
             [
                 .. UnattackedText.List(decision.Designs, design => design.Id, legend),
+                .. ReferenceDataCaveat.List(trained),
                 .. StudyFinding.From(LimitTables.Id, Importance.Caveat, ListCaveats(attacks.Length)),
                 .. StudyFinding.From(StudyAnswer.SetupId, Importance.Setup, ListSetup(trained)),
                 .. timed.IsEmpty ? [] : new[] { SetupText.Describe(timed, "Delays") },
@@ -66,7 +67,14 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
         var given = ListAttackers([.. survivors, .. fallen], limit => limit.MostTried, "with");
         if (_plan.IsSearch && fallen is not [])
         {
-            yield return $"{Say(fallen, "fall")} to {ListAttackers(fallen, limit => limit.Count, "or")}.";
+            foreach (var group in fallen.GroupBy(design => design.FallsOnlyWithServer))
+            {
+                DesignLimits[] designs = [.. group];
+                var attackers = group.Key
+                    ? "1 compromised site, that of the server"
+                    : ListAttackers(designs, limit => limit.Count, "or");
+                yield return $"{Say(designs, "fall")} to {attackers}.";
+            }
         }
         else if (!_plan.IsSearch && survivors is not [])
         {

@@ -51,6 +51,7 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
     {
         { Count: 0 } => "no attack",
         { Question.IsCensored: true } => "censorship",
+        { Question: { Kind: LimitKind.SitesLedger, IsOfServer: true } } => "server forges",
         { Break: null } => "protocol's bound",
         { Question.Kind: LimitKind.SitesModel, Break.Typical.HasStopped: true } => "chain stops",
         _ => limit.Break.Attack.Words,

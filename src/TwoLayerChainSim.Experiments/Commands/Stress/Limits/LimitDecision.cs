@@ -15,6 +15,11 @@ internal sealed record DesignLimits(
         .MinBy(limit => limit.IsUnknown ? -1 : limit.Count ?? int.MaxValue);
 
     public Limit? Find(bool ofSites) => Find(question => question.IsOfSites == ofSites);
+
+    /// <summary>True for a server that withstands one malicious device, but not the loss of its own site.</summary>
+    public bool FallsOnlyWithServer => Limits[0].Question.IsOfServer
+        && Find(ofSites: true) is { Count: 1 }
+        && Find(ofSites: false) is { Count: null or > 1 };
 }
 
 /// <summary>The limits of all designs of a plain <c>stress</c>, and the design to choose.</summary>

@@ -50,6 +50,9 @@ internal sealed class LimitPlan
         Questions = [.. all.Where(question => question.Counts is not [])];
     }
 
+    private static string[] Blockchains =>
+        [.. Published, .. BuiltInVariants.Hardened, .. BuiltInVariants.RobustChains];
+
     public StressSettings Settings { get; }
 
     public LearningScore Score { get; }
@@ -107,7 +110,8 @@ internal sealed class LimitPlan
     {
         { Settings.World.Learning.ProgramFacts.Aggregates: true } => [.. Published],
         { Former.StressAddsNoRuns: true } => [.. Published, .. BuiltInVariants.Hardened],
-        _ => [.. Published, .. BuiltInVariants.Hardened, .. BuiltInVariants.Robust],
+        { Former.StressOmitsServer: true } => [.. Blockchains],
+        _ => [.. Blockchains, BuiltInVariants.CentralRobustId],
     };
 
     private bool MayHaveOwnModel(ResolvedScenario design) => _introduce(design).Settings.World.Learning

@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.Vanilla;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
@@ -51,6 +52,8 @@ internal sealed record LimitQuestion(
     public int Replications { get; init; }
 
     public bool IsOfModel => Kind is LimitKind.DevicesModel or LimitKind.SitesModel;
+
+    public bool IsOfServer => System.Settings.Scheme == VanillaFl.Plain.Name;
 
     public bool IsOfSites => Kind >= LimitKind.SitesModel;
 

@@ -27,13 +27,24 @@ public class TradeOffTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         Assert.StartsWith("In the setting of Feng et al.", answer);
         Assert.Matches(
-            @"Neither survives one bad site.*With one bad site, they lose at most 0\.0\d",
+            @"site is compromised, it reaches an accuracy of 0\.[67]\d.*, and the server 0\.1\d\..*Neither survives",
             answer.ReplaceLineEndings(" "));
-        Assert.Matches(@"\n Two-layer  .* 0\.1\d +[\d.]+\n", answer);
+        Assert.Matches(@"\n Two-layer  .* 0\.1\d\n", answer);
         Assert.Matches(@"without, 0\.[78]\d", answer.ReplaceLineEndings(" "));
-        Assert.Contains("\n Central server ", answer);
+        Assert.Contains("\n Central robust ", answer);
+        Assert.DoesNotContain("Central server", answer);
         Assert.Contains("Robust:", answer);
         Assert.DoesNotContain("tuned", answer, StringComparison.OrdinalIgnoreCase);
+    }
+
+    [Fact]
+    public void Robust_blockchains_without_their_server_are_compared_with_each_other()
+    {
+        var answer = Ask(
+            $"compare.trade-off={{Two-layer robust: {{scheme: two-layer-robust}}, {RobustRow}}}", "episodes=1",
+            "replications=1", "compare.city-devices=4");
+
+        Assert.Matches(@"With one bad site, they lose at most 0\.0\d", answer.ReplaceLineEndings(" "));
     }
 
     [Fact]
@@ -65,7 +76,7 @@ public class TradeOffTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         string[] designs = [.. ResultFolderCheck.Rows($"{folder}/figures/trade-off.csv").Select(row => row["design"])];
         Assert.Equal(["Two-layer tuned", "FLchain tuned"], designs[2..4]);
-        Assert.Equal(["Central server", "Two-layer robust", "FLchain robust"], designs[^3..]);
+        Assert.Equal(["Central server", "Two-layer robust", "FLchain robust", "Central robust"], designs[^4..]);
         Assert.Contains("tuned", File.ReadAllText($"{folder}/figures/stages.csv"));
         Assert.All(
             ["trade-off.svg", "trade-off.tex", "stages.svg"],

@@ -43,6 +43,37 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.Equal([("", "0")], rows.Select(row => (row["holds_up_to"], row["confirmed"])).Distinct());
     }
 
+    [Theory]
+    [InlineData("Weakest point of FLchain", "stress.suite=v1", "stress.attacks=[sybils]", "stress.partitions=[iid]")]
+    [InlineData("Weakest point of FLchain", "stress.suite=v2", "stress.attacks=[sybils]", "stress.partitions=[iid]")]
+    [InlineData("FLchain holds up to", "device-table=always")]
+    public void The_suite_and_the_trials_do_not_rank_a_design_that_ignores_attackers(
+        string verdict, params string[] settings)
+    {
+        var text = Execute(
+        [
+            "stress", "--sites", "4", "--devices", "8", "--episodes", "2", "--replications", "1", "--designs",
+            "local,flchain", "--output", study.NewFolder(), "--set", "stress.trials=1", "--set",
+            "stress.malicious-devices=[0,50]", "--set", "stress.byzantine-mec-nodes=[0]",
+            .. settings.SelectMany(setting => (string[])["--set", setting]),
+        ]);
+
+        var opening = text[..text.IndexOf("Design", StringComparison.Ordinal)];
+        Assert.Contains(verdict, opening);
+        Assert.DoesNotContain("Sites alone", opening);
+        Assert.Matches("Sites alone +not attacked", text);
+    }
+
+    [Fact]
+    public void The_robust_server_falls_only_with_its_own_site()
+    {
+        var (text, folder) = Stress("--sites", "7", "--devices", "21", "--designs", "flchain-robust,central-robust");
+
+        Assert.StartsWith("Central robust falls to 1 compromised site, that of the server. Choose FLchain", text);
+        Assert.Contains("1: server forges", text);
+        Assert.Equal(1, ReadLimit(folder, "central-robust", "sites", "model"));
+    }
+
     /// <summary>PBFT among n voters tolerates (n - 1) / 3 of them, rounded down.</summary>
     [Theory]
     [InlineData("1", 5)]

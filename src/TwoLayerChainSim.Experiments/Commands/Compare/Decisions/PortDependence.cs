@@ -1,0 +1,33 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>A lead in delay that comes from the rate of a site's port, which the user has not set.</summary>
+/// <param name="Rate">The assumed rate, with its unit.</param>
+internal sealed record PortDependence(string Winner, string Rate)
+{
+    /// <summary>The smallest lead that needs a reason, in percent.</summary>
+    private const double MinimumLead = 5;
+
+    /// <summary>Returns null unless the exchange between the sites gives the winner most of its lead.</summary>
+    public static PortDependence? Find(PointResult point, Ranking ranking)
+    {
+        if (ranking.Contenders.Length < 2 || ranking.ComputeLead(ranking.Contenders[0].Id) < MinimumLead)
+        {
+            return null;
+        }
+
+        var (winner, rival) = (ranking.Contenders[0], ranking.Contenders[1]);
+        var scenario = point.Designs.First(run => run.Key.Scheme == rival.Id).Scenario;
+        var isAssumed = !scenario.IsChosen(Flag.Backhaul.Key) && scenario.HasDefault(Flag.Network.Key)
+            && scenario["backbone.port"].Value.Text == "shared";
+        var saving = point.FindMean(rival.Id, DelayStage.Exchange.Metric)
+            - (point.FindMean(winner.Id, DelayStage.Exchange.Metric) ?? 0);
+        var sendsLess = 2 * point.MeasureLastEpisode(winner.Id, ComparisonTable.Backbone)
+            < point.MeasureLastEpisode(rival.Id, ComparisonTable.Backbone);
+        return isAssumed && sendsLess && 2 * saving > rival.Mean - winner.Mean
+            ? new(winner.Id, scenario[Flag.Backhaul.Key].Value.Text)
+            : null;
+    }
+}
