@@ -38,10 +38,9 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
             .. StudyFinding.From("not-valid", Importance.Detail, invalid),
         ];
         var tables = new OutcomeTables(Exact: [BuildCsvTable()], Rounded: []);
-        var table = BuildClosestTable();
+        var table = reversals.Length > 0 ? BuildDisplayTable(reversals) : BuildClosestTable();
         if (reversals.Length > 0)
         {
-            table = BuildDisplayTable(reversals);
             tables = tables with { Rounded = [table] };
         }
 

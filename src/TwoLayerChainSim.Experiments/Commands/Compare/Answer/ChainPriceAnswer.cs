@@ -32,8 +32,8 @@ internal sealed class ChainPriceAnswer(ChainPrice price, Legend legend)
         var delays = FormatRange(chain => chain.Mean, seconds => EstimateText.WithUnit(seconds, "s"));
         var traffic = FormatRange(MeasureTraffic, FormatBytes);
         return $"{Subject} takes {delays} per episode{place}, and a server with the same protections "
-            + $"{EstimateText.WithUnit(price.Server.Mean, "s")}. It sends {traffic} between sites instead of "
-            + $"{FormatBytes(MeasureTraffic(price.Server))}.";
+            + $"{EstimateText.WithUnit(price.Server.Mean, "s")}. The blockchain sends {traffic} between sites "
+            + $"instead of {FormatBytes(MeasureTraffic(price.Server))}.";
     }
 
     /// <param name="atServer">The training runs in which the site of the server is compromised.</param>
@@ -44,8 +44,8 @@ internal sealed class ChainPriceAnswer(ChainPrice price, Legend legend)
             column.Points[0].FindMean(design.Id, column.Metric) ?? 0;
         var kept = FormatRange(chain => Measure(atServer, chain), value => $"{value:0.00}");
         var other = elsewhere is null ? "" : $" ({Measure(elsewhere, price.Server):0.00} if another site is)";
-        return $"If the server's site is compromised, it reaches {atServer.Table.Score.WithArticle} of {kept}, and "
-            + $"the server {Measure(atServer, price.Server):0.00}{other}.";
+        return $"If the server's site is compromised, the blockchain reaches {atServer.Table.Score.WithArticle} of "
+            + $"{kept}, and the server {Measure(atServer, price.Server):0.00}{other}.";
     }
 
     private static string FormatBytes(double bytes) => ReadableUnit.Format(bytes, "B", digits: 2)!;

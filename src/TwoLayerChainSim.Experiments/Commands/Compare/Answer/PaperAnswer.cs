@@ -62,29 +62,17 @@ internal sealed class PaperAnswer
         }
 
         var opening = claims.All(claim => claim.Holds)
-            ? "Our runs agree with Feng et al.: in their setting"
-            : "In the setting of Feng et al.";
-        return $"{opening}, two-layer is {string.Join(" and ", claims.Select(claim => claim.Text))}.";
+            ? $"Our runs agree with Feng et al.{DescribeChoices()}:"
+            : "In the setting of Feng et al.,";
+        return $"{opening} two-layer is {string.Join(" and ", claims.Select(claim => claim.Text))}.";
     }
 
-    /// <summary>Names the choices of ours on which the claim on accuracy rests.</summary>
-    public IEnumerable<StudyFinding> ListCaveats()
-    {
-        var designs = _accuracy?.Points[0].Designs ?? [];
-        PlannedRun[] checking = [.. designs.Where(run => run.Scenario.Settings.UsesValidationSets)];
-        if (checking.Length != 1)
-        {
-            return [];
-        }
-
-        var scenario = checking[0].Scenario;
-        var assumesStrength = scenario.Settings.World.Attacks.MalfunctioningMecNodes > 0
-            && !scenario.IsChosen("attacks.malfunction-strength");
-        var text = assumesStrength
-            ? "The paper's accuracies rest on our update check and our malfunction strength."
-            : $"In the paper's setting, only {_results.Legend.Label(checking[0].Key.Scheme)} has an update check.";
-        return StudyFinding.From("unequal-checks", Importance.Caveat, text);
-    }
+    /// <summary>Returns the reason why the claim on accuracy compares unequal designs.</summary>
+    public IEnumerable<StudyFinding> ListCaveats() => StudyFinding.From(
+        "unequal-checks", Importance.Caveat,
+        _accuracy?.Points[0].Designs.Where(run => run.Scenario.Settings.UsesValidationSets).ToArray() is [var only]
+            ? $"In the paper's setting, only {_results.Legend.Label(only.Key.Scheme)} has an update check."
+            : string.Empty);
 
     public ReportContent BuildSection()
     {
@@ -111,6 +99,30 @@ internal sealed class PaperAnswer
                 StudyAnswer.SetupId, Importance.Setup, DescribeRuns(_accuracy?.Runs ?? [], "Accuracy"),
                 DescribeRuns(_curves.SelectMany(one => one.Runs), "Delay")))
             .AsSection("Does the paper hold?");
+    }
+
+    /// <summary>Names our choices, where the paper is silent, on which the lead in accuracy rests.</summary>
+    private string DescribeChoices()
+    {
+        var run = _accuracy?.Points[0].Designs.FirstOrDefault(design => design.Key.Scheme == TwoLayer);
+        if (run is null)
+        {
+            return string.Empty;
+        }
+
+        var (scenario, choices) = (run.Scenario, new List<string>());
+        if (scenario.Settings.HasReferenceDefence)
+        {
+            choices.Add("update check");
+        }
+
+        var hasMalfunction = scenario.Settings.World.Attacks.MalfunctioningMecNodes > 0;
+        if (hasMalfunction && !scenario.IsChosen("attacks.malfunction-strength"))
+        {
+            choices.Add("malfunction strength");
+        }
+
+        return choices.Count == 0 ? string.Empty : $", given our {Phrases.Join(choices)}";
     }
 
     private Claim? Judge(PointResult? point, Metric metric, string superlative)

@@ -35,7 +35,7 @@ internal sealed class TimingNotes(ComparisonResult results, PointResult verdict)
     }
 
     /// <summary>Returns a caveat if the lead in a ranking by delay rests on the assumed rate of a port.</summary>
-    /// <param name="place">A phrase such as " with multicast"; may be empty.</param>
+    /// <param name="place">A phrase such as " with 100 sites"; may be empty.</param>
     public static IEnumerable<StudyFinding> ListPortCaveats(
         PointResult point, Ranking ranking, Legend legend, string place)
     {
@@ -44,9 +44,11 @@ internal sealed class TimingNotes(ComparisonResult results, PointResult verdict)
             return [];
         }
 
-        var text = $"{legend.Label(port.Winner)}'s lead{place} needs our guess of one {port.Rate} port per site.";
+        var text = $"{legend.Label(port.Winner)}'s lead{place} needs {NameGuess(port)}; set yours with --backhaul.";
         return StudyFinding.From(NetworkCaveats.PortId, Importance.Caveat, text);
     }
+
+    public static string NameGuess(PortDependence port) => $"our guess of one {port.Rate} port per site";
 
     private static bool IsFarBehind(string design, PointResult point) =>
         point.FindMean(design, Metrics.Delay) > FarBehindFactor * point.Rank(Metrics.Delay).Designs[0].Mean;

@@ -55,9 +55,10 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
     /// <param name="paper">The sentence on the claims of the paper; may be empty.</param>
     public StudyAnswer Build(string paper, IEnumerable<string> tolerance)
     {
-        string[][] pairs = [.. Pairs.Where(pair => Price is null || !pair.All(Price.Covers))];
+        var pairs = Pairs.Where(pair => Price is null || !pair.All(Price.Covers));
         var comparisons = pairs.Select((pair, index) =>
-            DescribeSpeed(pair[0], pair[1], index == 0) + string.Concat(Tabulated.Select(one => Judge(one, pair))));
+            DescribeSpeed(pair[0], pair[1], namesMechanism: index == 0 && Price is null)
+            + string.Concat(Tabulated.Select(one => Judge(one, pair))));
         var tradeOff = string.Join(' ', DescribePrice().Concat(comparisons));
         var points = results.Observe(Timed[0].Runs.Where(run => Shown.Contains(run.Key.Scheme)), _legend);
         var setup = Tabulated.Select(DescribeAttack).Append(SetupText.DescribeBriefly(points, "Timed"));
@@ -69,7 +70,6 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
             Findings =
             [
                 .. ChainPriceAnswer.ListCaveats(Timed[0].Points[0], _legend),
-                .. ListPortCaveats(pairs),
                 .. StudyFinding.From(StudyAnswer.SetupId, Importance.Setup, setup),
             ],
         };
@@ -87,12 +87,12 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
             "trade-off-delay", "Delay", ComparisonFigures.Delay.Y,
             Timed.Select(column => Read(column.Study.Name, Phrases.Capitalise(column.Study.Name), column)));
         var warmUp = first.Designs[0].WarmUpEpisodes;
-        var speed = new StudyAnswer(string.Join(' ', Pairs.Select(pair => DescribeSpeed(pair[0], pair[1], false))))
+        var comparisons = Pairs.Select((pair, index) => DescribeSpeed(pair[0], pair[1], namesMechanism: index == 0));
+        var speed = new StudyAnswer(string.Join(' ', comparisons))
         {
             Table = _legend.Tables[0],
             Findings =
             [
-                .. ListPortCaveats(Pairs),
                 .. StudyFinding.From("seen-by", Importance.Detail, DescribeExposure()),
                 .. StudyFinding.From(StudyAnswer.LocalChainsId, Importance.Caveat, DescribeLocalChains()),
                 .. StudyFinding.From(
@@ -125,13 +125,6 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
             ? [answer.DescribeCost()]
             : [answer.DescribeCost(), answer.DescribeGain(AtServer, Elsewhere)];
     }
-
-    private IEnumerable<StudyFinding> ListPortCaveats(string[][] pairs) =>
-        from pair in pairs
-        from column in Timed
-        let ranking = column.Points[0].Rank(Metrics.Delay, pair)
-        from caveat in TimingNotes.ListPortCaveats(column.Points[0], ranking, _legend, $" with {column.Study.Name}")
-        select caveat;
 
     /// <summary>Returns a row's id, or that of its robust form if it has one and limits its runs.</summary>
     private string ChooseShown(Variant row)
@@ -205,10 +198,18 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
 
     private string DescribeSpeed(string one, string other, bool namesMechanism)
     {
-        var outcomes = Timed.GroupBy(column => CompareDelays(column.Points[0], one, other), column => column.Study.Name)
-            .ToArray();
-        var speed = Phrases.Join(
-            outcomes.Select(same => outcomes.Length == 1 ? same.Key : $"{same.Key} with {string.Join(" or ", same)}"));
+        var outcomes = Timed.GroupBy(column => CompareDelays(column.Points[0], one, other)).ToArray();
+        string Describe(IGrouping<string, StudyResult> same)
+        {
+            var names = string.Join(" or ", same.Select(column => column.Study.Name));
+            var port = same.Select(column => column.Points[0])
+                .Select(point => PortDependence.Find(point, point.Rank(Metrics.Delay, [one, other])))
+                .FirstOrDefault(found => found is not null);
+            var place = outcomes.Length == 1 ? "" : $" with {names}";
+            return same.Key + place + (port is null ? "" : $" (given {TimingNotes.NameGuess(port)})");
+        }
+
+        var speed = Phrases.Join(outcomes.Select(Describe));
         var movesTraffic = namesMechanism && 2 * MeasureBackbone(one) < MeasureBackbone(other)
             && MeasureRadio(one) > MeasureRadio(other);
         var mechanism = movesTraffic ? " needs less traffic between sites, but more radio. It" : "";

@@ -27,7 +27,7 @@ internal sealed record PortDependence(string Winner, string Rate)
         var sendsLess = 2 * point.MeasureLastEpisode(winner.Id, ComparisonTable.Backbone)
             < point.MeasureLastEpisode(rival.Id, ComparisonTable.Backbone);
         return isAssumed && sendsLess && 2 * saving > rival.Mean - winner.Mean
-            ? new(winner.Id, scenario[Flag.Backhaul.Key].Value.Text)
+            ? new(winner.Id, scenario[Flag.Backhaul.Key].Value.Yaml)
             : null;
     }
 }

@@ -212,7 +212,7 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs)
     private PlanAdvice Advise(PlanCandidate chosen, OutageEffect? outage)
     {
         var advisor = CreateAdvisor(chosen);
-        if (outage?.Seconds > Deadline.LimitSeconds)
+        if (outage is { MissesDeadline: true })
         {
             return advisor.FindRemedies(outage.Samples);
         }

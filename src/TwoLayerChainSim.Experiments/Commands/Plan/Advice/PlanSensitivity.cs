@@ -14,7 +14,10 @@ internal sealed record AssumptionEffect(PlanVariation Variation, double Seconds,
 /// <param name="LostShare">The share of the updates that no longer reach the global model.</param>
 /// <param name="Stage">The longest stage of the slowest run.</param>
 internal sealed record OutageEffect(
-    PlanVariation Variation, double Seconds, ImmutableArray<PlanSample> Samples, double LostShare, string Stage);
+    PlanVariation Variation, double Seconds, ImmutableArray<PlanSample> Samples, double LostShare, string Stage)
+{
+    public bool MissesDeadline { get; init; }
+}
 
 /// <summary>The sensitivity analysis of a plan: its answer with failed sites and with changed assumptions.</summary>
 /// <param name="deadline">The delay target that represents the operator's deadline.</param>
@@ -61,7 +64,11 @@ internal sealed class PlanSensitivity(
         var lostShare = 1 - (pairs.Sum(pair => pair.Changed.Updates) / pairs.Sum(pair => pair.Baseline.Updates));
         var slowest = samples.MaxBy(run => deadline.Measure([run]))!;
         var longestStage = slowest.Stages.MaxBy(stage => stage.Seconds).Stage.Label.ToLowerInvariant();
-        return new OutageEffect(variation, deadline.Measure(samples), [.. samples], lostShare, longestStage);
+        var seconds = deadline.Measure(samples);
+        return new OutageEffect(variation, seconds, [.. samples], lostShare, longestStage)
+        {
+            MissesDeadline = seconds > deadline.LimitSeconds,
+        };
     }
 
     /// <summary>

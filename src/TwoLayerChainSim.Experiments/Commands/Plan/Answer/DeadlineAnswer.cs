@@ -38,7 +38,7 @@ internal sealed class DeadlineAnswer : PlanAnswer
 
             var claim = $"The deadline is met with {outage.Variation.Words}";
             var evidence = $"{Number(outage.Seconds)} s in {outage.Samples.Length} runs";
-            return base.Verdicts.Append(outage.Seconds <= Deadline.LimitSeconds
+            return base.Verdicts.Append(!outage.MissesDeadline
                 ? new Verdict(claim, "holds", IsAsExpected: true, evidence)
                 : new Verdict(claim, "does not hold", IsAsExpected: null, evidence));
         }
@@ -186,7 +186,7 @@ internal sealed class DeadlineAnswer : PlanAnswer
     private string DescribeDelay(ImmutableArray<DeadlineOption> options)
     {
         var outage = _result.Outage;
-        if (outage?.Seconds > Deadline.LimitSeconds)
+        if (outage is { MissesDeadline: true })
         {
             return $"This is for {DescribeModel()}.";
         }

@@ -34,7 +34,7 @@ internal sealed class DeadlineVerdict(PlanStudy study, DeadlineResult result, Pl
 
     private string DescribeOutcome()
     {
-        if (result.Outage is { } outage && outage.Seconds > study.Deadline.LimitSeconds)
+        if (result.Outage is { MissesDeadline: true } outage)
         {
             var certainty = Outcome == DeadlineOutcome.Met ? "95 % confidence" : "not confirmed";
             return $"With {outage.Variation.Words}, episodes take {Number(outage.Seconds)} s and miss {Deadline}. "

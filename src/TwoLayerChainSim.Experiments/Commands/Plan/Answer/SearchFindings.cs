@@ -77,7 +77,7 @@ internal sealed class SearchFindings(PlanStudy study, PlanResult result)
         }
 
         results += $"; with {Outage.Variation.Words}, {Number(Outage.Seconds)} s ({Outage.Samples.Length} runs)";
-        if (Outage.Seconds > study.Deadline.LimitSeconds)
+        if (Outage.MissesDeadline)
         {
             return $"{results}, which misses the deadline; the longest stage is then '{Outage.Stage}'.";
         }

@@ -20,7 +20,7 @@ public class FairTermsTests(TinyStudy study) : IClassFixture<TinyStudy>
 
         Assert.Matches(
             @"^FLchain robust takes [\d.]+ s per episode, and a server with the same protections [\d.]+ s\. "
-                + @"It sends 9\d MB between sites instead of 18 MB\.",
+                + @"The blockchain sends 9\d MB between sites instead of 18 MB\.",
             text);
         Assert.DoesNotContain("Not like for like", text);
     }

@@ -14,10 +14,10 @@ public class TradeOffTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     ];
 
     [Theory]
-    [InlineData("1Gbit/s", "It is slower with public 5G and about as fast with multicast.")]
-    [InlineData("5Mbit/s", "It is faster.")]
+    [InlineData("1Gbit/s", "is slower with public 5G and about as fast with multicast.")]
+    [InlineData("5Mbit/s", "is faster.")]
     public void The_links_between_the_sites_decide_the_verdict(string rate, string expected) => Assert.Contains(
-        $"Compared with FLchain, Two-layer needs less traffic between sites, but more radio. {expected}",
+        $"Compared with FLchain, Two-layer {expected}",
         Ask($"backbone.rate={rate}", "learning.mode=timing-only", "replications=6").ReplaceLineEndings(" "));
 
     [Fact]
@@ -27,7 +27,7 @@ public class TradeOffTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         Assert.StartsWith("In the setting of Feng et al.", answer);
         Assert.Matches(
-            @"site is compromised, it reaches an accuracy of 0\.[67]\d.*, and the server 0\.1\d\..*Neither survives",
+            @"the blockchain reaches an accuracy of 0\.[67]\d.*, and the server 0\.1\d\..*Neither survives",
             answer.ReplaceLineEndings(" "));
         Assert.Matches(@"\n Two-layer  .* 0\.1\d\n", answer);
         Assert.Matches(@"without, 0\.[78]\d", answer.ReplaceLineEndings(" "));
