@@ -179,6 +179,9 @@ internal sealed class StudyReport(
         // The other runs of a search are trials, which may be invalid on purpose.
         var planned = _runs.Where(run => !run.StopsWhenRuined).Select(run => run.Key.Point).ToHashSet();
         ReplicationResult[] atPoints = [.. _ended.Where(result => planned.Contains(result.Run.Point))];
+        var trained = points.Select(point => point.Run)
+            .Concat(_runs.Where(run => !run.IsAside && !run.StopsWhenRuined))
+            .Where(run => run.Trains);
         return
         [
             .. UnusedMechanisms.ListWarnings(points),
@@ -193,6 +196,7 @@ internal sealed class StudyReport(
             .. NetworkCaveats.List(_networks.Where(
                 network => !experiment.IsSearch || points.Any(point => point.Run.Scenario == network.Scenario))),
             .. MaskingCaveats.List(points, _ended),
+            .. RejectionCaveat.List(ObservedPoint.Collect(trained, _ended, legend)),
             .. StudyFinding.From("overhearing", Importance.Caveat, ReportLimitations.DescribeOverhearing(points)),
             .. StudyFinding.From(
                 "trace-ends", Importance.Caveat, TraceFile.FindEarlyEnd(_ended.Select(run => run.Remark))),

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Schemes;
 
@@ -44,6 +45,10 @@ internal sealed record RunActivity(
     /// <summary>Whether privacy noise was added; null if an earlier release made the run.</summary>
     public bool? HasAddedNoise { get; init; }
 
+    /// <summary>The honest updates that the check kept out; null for none, or for a run of an earlier release.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public HonestRejections? HonestRejections { get; init; }
+
     /// <summary>What each fault hit; null without faults, or if an earlier release made the run.</summary>
     public IReadOnlyList<FaultHits>? Faults { get; init; }
 
@@ -73,6 +78,7 @@ internal sealed record RunActivity(
 
         var readsLabels = run.World.Options.Learning.ProgramFacts is not { UsesLabels: false };
         var hasFaults = !run.World.Options.Faults.Faults.IsEmpty;
+        var lastEpisode = reports.Select(report => report.Episode).DefaultIfEmpty().Max();
         return new RunActivity(
             Devices: run.World.IsMalicious.Length,
             MaliciousDevices: run.World.IsMalicious.Count(isMalicious => isMalicious),
@@ -90,6 +96,7 @@ internal sealed record RunActivity(
             NamesDropped = counters.Any(counter => counter.NamesDropped),
             HasRuleScored = counters.Any(counter => counter.HasRuleScored),
             HasAddedNoise = counters.Any(counter => counter.HasAddedNoise),
+            HonestRejections = RejectionTally.Summarise(counters.Select(counter => counter.Rejections), lastEpisode),
             Faults = hasFaults ? [.. run.World.Faults.Hits] : null,
             EndSeconds = hasFaults ? reports.Max(report => (report.EndedAt - SimTime.Zero).TotalSeconds) : null,
             Samples = Enumerable.Range(0, run.World.Topology.PhysicalDeviceCount)

@@ -30,6 +30,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
     private static readonly string[] UrgentIds =
     [
         "interrupted", FailedRuns.FindingId, "ledgers", // The causes of an exit code.
+        RejectionCaveat.FindingId, // A check that decides the result.
         NominalEpsilon.FindingId, MaskingCaveats.ClippingId, DataText.WarningId, // Numbers that mislead.
         DpSgdText.UncoveredId, // The limits of a guarantee.
         "overload", "program", "leaked-state", UnusedMechanisms.FindingId, "diverged", // Runs not as configured.

@@ -107,6 +107,20 @@ internal sealed record ObservedPoint(string Label, PlannedRun Run, ImmutableArra
     public bool LacksAskedNoise => Run.Trains && AskedNoise != "none" && !Counts.IsEmpty
         && !Counts.Any(run => run.HasAddedNoise ?? !Scheme.IsBaseline);
 
+    /// <summary>The mean share of honest updates that the check kept out, and the main ground; null for none.</summary>
+    public HonestRejections? HonestRejections
+    {
+        get
+        {
+            var byGround = Counts.Select(run => run.HonestRejections).OfType<HonestRejections>()
+                .AggregateBy(run => run.Ground, seed: 0.0, (sum, run) => sum + (run.Share / Counts.Length))
+                .ToArray();
+            return byGround.Length == 0
+                ? null
+                : new(byGround.Sum(ground => ground.Value), byGround.MaxBy(ground => ground.Value).Key);
+        }
+    }
+
     /// <summary>The faults that should act in the runs.</summary>
     public IEnumerable<FaultSpec> Faults =>
         Scheme.IgnoresAttacks ? [] : Settings.World.Faults.Faults.Where(fault => !fault.IsNothing);

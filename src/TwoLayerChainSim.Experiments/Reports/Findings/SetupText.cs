@@ -275,7 +275,7 @@ internal static class SetupText
     }
 
     /// <summary>Returns false for a scheme that has a check of its own.</summary>
-    private static bool HasCommonCheck(ObservedPoint point)
+    public static bool HasCommonCheck(ObservedPoint point)
     {
         var (world, schemes) = (point.Settings.World, point.Settings.Schemes);
         var without = world with { Aggregation = world.Aggregation with { Check = QualityCheck.None } };

@@ -31,7 +31,8 @@ internal static class StatusText
         _ => "learned nothing: the model only guesses",
     };
 
-    private static string DescribePlace(ObservedPoint[] failed, ObservedPoint[] all)
+    /// <summary>Says at which of a design's points something failed; empty if it did at all of them.</summary>
+    public static string DescribePlace(ObservedPoint[] failed, ObservedPoint[] all)
     {
         var values =
             from swept in failed[0].Run.Key.Swept

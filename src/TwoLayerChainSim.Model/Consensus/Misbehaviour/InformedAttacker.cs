@@ -36,6 +36,9 @@ public sealed record InformedAttacker(
 
     /// <summary>The maximum norm that the validator accepts, as a multiple of the reference's norm.</summary>
     public double MaximumNormRatio { get; init; }
+
+    /// <summary>The maximum norm without the room for privacy noise, as a share of that with it.</summary>
+    internal double SignalShare { get; init; } = 1;
 }
 
 /// <summary>

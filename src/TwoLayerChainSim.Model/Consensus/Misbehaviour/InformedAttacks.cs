@@ -20,7 +20,7 @@ internal static class InformedAttacks
     private const double CosineMargin = 0.05;
 
     /// <summary>The share of the reference check's maximum norm that <see cref="WithinBounds"/> uses.</summary>
-    private const double NormShare = 0.95;
+    internal const double NormShare = 0.95;
 
     /// <summary>The factor b, by which <see cref="Fang"/> may exceed the most extreme honest value.</summary>
     private const double FangRange = 2;
@@ -69,7 +69,7 @@ internal static class InformedAttacks
             : CraftWithinBounds(
                 attacker.Own.Parameters,
                 reference,
-                cosine: Math.Min(1, attacker.MinimumCosine + CosineMargin),
+                cosine: Math.Min(1, attacker.MinimumCosine + (CosineMargin * attacker.SignalShare)),
                 normRatio: NormShare * attacker.MaximumNormRatio),
     };
 

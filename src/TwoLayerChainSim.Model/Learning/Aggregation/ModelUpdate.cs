@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Model.Learning.Quality;
+
 namespace TwoLayerChainSim.Model.Learning.Aggregation;
 
 /// <summary>One device's contribution to an episode.</summary>
@@ -6,7 +8,11 @@ namespace TwoLayerChainSim.Model.Learning.Aggregation;
 /// Weight before normalisation, normally the number of samples trained on; finite and at least 0.
 /// </param>
 /// <param name="Delta">The device's trained parameters minus the parameters of the global model.</param>
-public readonly record struct ModelUpdate(int Device, double Weight, ReadOnlyMemory<float> Delta);
+public readonly record struct ModelUpdate(int Device, double Weight, ReadOnlyMemory<float> Delta)
+{
+    /// <summary>The privacy noise for which an update check allows; by default none.</summary>
+    internal NoiseAllowance Noise { get; init; }
+}
 
 /// <summary>The reason why an update was rejected before aggregation.</summary>
 public enum RefusalReason

@@ -5,7 +5,11 @@ namespace TwoLayerChainSim.Model.Learning.Privacy;
 /// <param name="Steps">The number of gradient steps; 0 once the budget is spent.</param>
 /// <param name="Mechanism">The sampling rate of a step, and its noise as a multiple of the clipping norm.</param>
 /// <param name="Clip">The norm to which each sample's gradient is clipped.</param>
-internal sealed record DpSgdTerms(int Number, int Steps, SampledGaussian Mechanism, double Clip);
+internal sealed record DpSgdTerms(int Number, int Steps, SampledGaussian Mechanism, double Clip)
+{
+    /// <summary>Returns the standard deviation of the noise in each parameter of one step's gradient.</summary>
+    public double GetGradientDeviation(int samples) => Mechanism.Noise * Clip / (Mechanism.Rate * samples);
+}
 
 /// <summary>The budgets of devices that train by DP-SGD. They last for a run, over all successive tasks.</summary>
 /// <remarks>

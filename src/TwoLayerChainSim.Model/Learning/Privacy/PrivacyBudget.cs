@@ -81,6 +81,13 @@ public sealed class PrivacyBudget(PrivacyOptions options, int episodes)
     internal double? FindEpsilon(int device) =>
         !IsActive ? null : _spentByDevice.TryGetValue(device, out var cost) ? Epsilon(cost) : 0;
 
+    /// <summary>Returns the standard deviation of the noise that <see cref="Protect"/> adds to each parameter.</summary>
+    internal double GetDeviation(int samples)
+    {
+        var deviationPerScale = options.Noise == PrivacyNoise.Laplace ? Math.Sqrt(2) : 1;
+        return EpisodeCost == 0 ? 0 : deviationPerScale * Noise * options.Sensitivity(samples);
+    }
+
     /// <summary>Clips an update and adds noise. Returns zeros once the budget is spent.</summary>
     /// <param name="samples">Samples on which the device trained.</param>
     public float[] Protect(ReadOnlySpan<float> update, int samples, RandomStream stream)

@@ -18,28 +18,43 @@ public sealed class ReferenceCheck(double threshold, double normBound)
     /// <param name="updates">The updates in the order of their arrival.</param>
     /// <param name="reference">The validator's own update; its weight is the validator's number of samples.</param>
     /// <returns>True for each update that passes.</returns>
-    public bool[] Judge(IReadOnlyList<ModelUpdate> updates, ModelUpdate reference)
+    public bool[] Judge(IReadOnlyList<ModelUpdate> updates, ModelUpdate reference) =>
+        [.. FindGrounds(updates, reference).Select(ground => ground == RejectionGround.None)];
+
+    /// <summary>Validates like <see cref="Judge"/>, and returns the test that each update failed.</summary>
+    internal RejectionGround[] FindGrounds(IReadOnlyList<ModelUpdate> updates, ModelUpdate reference)
     {
         var copies = FindCopies(updates);
-        return [.. updates.Select((update, i) => !copies[i] && AgreesWithReference(update, reference))];
+        return [.. updates.Select((update, i) => copies[i] ? RejectionGround.Copy : Compare(update, reference))];
     }
 
-    /// <summary>Returns false if an update is zero, not finite, too long, or points away from the reference.</summary>
+    /// <summary>Tests whether an update is zero, not finite, too long, or points away from the reference.</summary>
     /// <param name="update">The update; its weight is the number of samples.</param>
-    internal bool AgreesWithReference(ModelUpdate update, ModelUpdate reference)
+    internal RejectionGround Compare(ModelUpdate update, ModelUpdate reference)
     {
         var norm = Norm(update);
         var referenceNorm = Norm(reference);
         if (!IsPositiveAndFinite(norm))
         {
-            return false;
+            return RejectionGround.Unusable;
         }
 
         // A zero reference gives no direction, so it accepts every update that got this far.
-        var maximumNorm = normBound * GetAllowance(update.Weight, reference.Weight) * referenceNorm;
-        return referenceNorm == 0
-            || (norm <= maximumNorm
-                && PortableMath.Dot(update.Delta.Span, reference.Delta.Span) >= threshold * norm * referenceNorm);
+        if (referenceNorm == 0)
+        {
+            return RejectionGround.None;
+        }
+
+        var parameters = update.Delta.Length;
+        var signalBound = normBound * GetAllowance(update.Weight, reference.Weight) * referenceNorm;
+        if (norm > update.Noise.GetMaximumLength(signalBound, parameters))
+        {
+            return RejectionGround.TooLong;
+        }
+
+        var minimum = update.Noise.GetMinimumProjection(threshold, norm, parameters) * referenceNorm;
+        var agrees = PortableMath.Dot(update.Delta.Span, reference.Delta.Span) >= minimum;
+        return agrees ? RejectionGround.None : RejectionGround.AgainstReference;
     }
 
     /// <summary>

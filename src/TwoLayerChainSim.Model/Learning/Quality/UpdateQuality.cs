@@ -11,23 +11,28 @@ public static class UpdateQuality
     /// <param name="judge">The validator, usually a MEC node, which supplies what a check compares with.</param>
     /// <returns>True for each update that passed.</returns>
     public static bool[] Judge(
+        QualityCheck check, QualityOptions options, IReadOnlyList<ModelUpdate> updates, IJudge judge) =>
+        [.. FindGrounds(check, options, updates, judge).Select(ground => ground == RejectionGround.None)];
+
+    /// <summary>Validates like <see cref="Judge"/>, and returns the test that each update failed.</summary>
+    internal static RejectionGround[] FindGrounds(
         QualityCheck check, QualityOptions options, IReadOnlyList<ModelUpdate> updates, IJudge judge)
     {
         if (check == QualityCheck.None)
         {
-            return [.. updates.Select(_ => true)];
+            return [.. updates.Select(_ => RejectionGround.None)];
         }
 
         // Reject non-finite updates first; they would corrupt the comparisons between updates, such as their median.
         ImmutableArray<ModelUpdate> finite =
             [.. updates.Where(update => TensorPrimitives.IsFiniteAll(update.Delta.Span))];
-        var passedByDevice = finite.Select(update => update.Device)
+        var groundByDevice = finite.Select(update => update.Device)
             .Zip(RunCheck(check, options, finite, judge))
             .ToDictionary();
-        return [.. updates.Select(update => passedByDevice.GetValueOrDefault(update.Device))];
+        return [.. updates.Select(update => groundByDevice.GetValueOrDefault(update.Device, RejectionGround.Unusable))];
     }
 
-    private static IEnumerable<bool> RunCheck(
+    private static IEnumerable<RejectionGround> RunCheck(
         QualityCheck check, QualityOptions options, ImmutableArray<ModelUpdate> updates, IJudge judge)
     {
         switch (check)
@@ -36,18 +41,50 @@ public static class UpdateQuality
                 var referenceCheck = new ReferenceCheck(options.ReferenceThreshold, options.NormBound);
                 var reference = judge.Reference();
                 return options.AreMeans
-                    ? updates.Select(update => referenceCheck.AgreesWithReference(update, reference))
-                    : referenceCheck.Judge(updates, reference);
+                    ? updates.Select(update => referenceCheck.Compare(update, reference))
+                    : referenceCheck.FindGrounds(updates, reference);
             case QualityCheck.Roni:
-                var lossWithoutUpdate = judge.LossWith(update: ReadOnlySpan<float>.Empty);
-                var limit = lossWithoutUpdate + options.RoniTolerance;
-                return updates.Select(update => judge.LossWith(update.Delta.Span) <= limit);
+                var lossCheck = new LossCheck(judge, options.RoniTolerance, options.NoiseKey);
+                return updates.Select(update => Require(lossCheck.Passes(update), RejectionGround.RaisesLoss));
             case QualityCheck.Watermark:
-                return Watermark.AreCopies(updates, judge.Episode, options.WatermarkSnrDb).Select(isCopy => !isCopy);
+                return Watermark.AreCopies(updates, judge.Episode, options.WatermarkSnrDb)
+                    .Select(isCopy => Require(!isCopy, RejectionGround.ForeignWatermark));
             case QualityCheck.Cosine when !updates.IsEmpty:
-                return CosinesToMedian(updates).Select(cosine => cosine >= options.CosineThreshold);
+                return CompareWithMedian(updates, options.CosineThreshold);
             default:
                 return []; // The cosine check without any update.
+        }
+    }
+
+    private static RejectionGround Require(bool condition, RejectionGround otherwise) =>
+        condition ? RejectionGround.None : otherwise;
+
+    private static IEnumerable<RejectionGround> CompareWithMedian(ImmutableArray<ModelUpdate> updates, double threshold)
+    {
+        var median = FindMedian(updates);
+        var medianNorm = Math.Sqrt(PortableMath.Dot(median, median));
+
+        // The median of n normal draws has at most π / 2 times the variance of their mean.
+        var meanDeviation = updates.Average(update => update.Noise.Deviation) / Math.Sqrt(updates.Length);
+        var medianNoise = new NoiseAllowance(Math.Sqrt(Math.PI / 2) * meanDeviation);
+        var medianSignal = medianNoise.EstimateSignal(medianNorm, median.Length, isUpperBound: threshold < 0);
+        return updates.Select(update =>
+        {
+            var cosine = ComputeCosine(update, median);
+            return double.IsNaN(cosine)
+                ? RejectionGround.Unusable
+                : Require(cosine >= GetMinimumCosine(update), RejectionGround.AgainstMedian);
+        });
+
+        double GetMinimumCosine(ModelUpdate update)
+        {
+            if (update.Noise.Deviation == 0)
+            {
+                return threshold;
+            }
+
+            var norm = Math.Sqrt(PortableMath.Dot(update.Delta.Span, update.Delta.Span));
+            return update.Noise.GetMinimumProjection(threshold * medianSignal / medianNorm, norm, median.Length) / norm;
         }
     }
 
@@ -55,12 +92,19 @@ public static class UpdateQuality
     /// <param name="updates">At least one, all of the same length.</param>
     internal static double[] CosinesToMedian(ImmutableArray<ModelUpdate> updates)
     {
+        var median = FindMedian(updates);
+        return [.. updates.Select(update => ComputeCosine(update, median))];
+    }
+
+    private static float[] FindMedian(ImmutableArray<ModelUpdate> updates)
+    {
         var median = new float[updates[0].Delta.Length];
         TrimmedMean.Median.Combine(updates, median);
-        var medianSquaredNorm = PortableMath.Dot(median, median);
-        return [.. updates.Select(update => PortableMath.Dot(update.Delta.Span, median)
-            / Math.Sqrt(PortableMath.Dot(update.Delta.Span, update.Delta.Span) * medianSquaredNorm))];
+        return median;
     }
+
+    private static double ComputeCosine(ModelUpdate update, float[] other) => PortableMath.Dot(update.Delta.Span, other)
+        / Math.Sqrt(PortableMath.Dot(update.Delta.Span, update.Delta.Span) * PortableMath.Dot(other, other));
 }
 
 /// <summary>A validator of model updates. It holds the global model and clean samples.</summary>

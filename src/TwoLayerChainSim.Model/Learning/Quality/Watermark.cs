@@ -72,7 +72,11 @@ public static class Watermark
         return [.. indices.Select(suspect => indices.Any(author => IsCopyOf(suspect, author)))];
 
         bool IsCopyOf(int suspect, int author) => suspect != author
-            && Correlation(updates[suspect].Delta.Span, updates[author].Device, episode) > thresholds[author];
+            && Correlation(updates[suspect].Delta.Span, updates[author].Device, episode)
+                > Math.Max(thresholds[author], GetReachOfNoise(updates[suspect]));
+
+        // The suspect's privacy noise can be far larger than the watermark of an author with a larger budget.
+        static double GetReachOfNoise(ModelUpdate update) => update.Noise.Reach * Math.Sqrt(update.Delta.Length);
     }
 
     /// <summary>

@@ -25,7 +25,7 @@ internal sealed class DpSgdGradient(IModel model)
         // empty batch gets its noise too.
         var expectedSize = terms.Mechanism.Rate * shard.Count;
         TensorPrimitives.Multiply(gradient, (float)(_batch.Count / expectedSize), gradient);
-        var deviation = (float)(terms.Mechanism.Noise * terms.Clip / expectedSize);
+        var deviation = (float)terms.GetGradientDeviation(shard.Count);
         stream.FillNormal(_noise);
         TensorPrimitives.MultiplyAdd(_noise, deviation, gradient, gradient);
     }

@@ -36,12 +36,38 @@ internal sealed class AttackerIntelligence(
         var quality = world.Options.Aggregation.Quality;
 
         // Only RealLearning gives access to samples and a reference. Any other ILearningTask yields neither.
-        return new InformedAttacker(ToKnownUpdate(own), GetKnowledge(own.Device), world.Options.Attacks, stream)
+        var attacker = new InformedAttacker(ToKnownUpdate(own), GetKnowledge(own.Device), world.Options.Attacks, stream)
         {
             ReadSamples = () => (learning as RealLearning)?.ReadSamples(own.Device) ?? [],
             GetReference = () => GetReference(validatingCell),
             MinimumCosine = quality.ReferenceThreshold,
             MaximumNormRatio = quality.NormBound * ComputeWidening(own.Samples),
+        };
+        var noise = (learning as RealLearning)?.Origins.GetNoise(own) ?? default;
+        return noise.Deviation > 0 ? AllowForNoise(attacker, noise) : attacker;
+    }
+
+    /// <summary>Widens the bounds that an attacker knows, as the check does for privacy noise.</summary>
+    private static InformedAttacker AllowForNoise(InformedAttacker attacker, NoiseAllowance noise)
+    {
+        var reference = attacker.GetReference() ?? [];
+        var referenceNorm = Math.Sqrt(PortableMath.Dot(reference, reference));
+        if (referenceNorm == 0)
+        {
+            return attacker;
+        }
+
+        var signalBound = attacker.MaximumNormRatio * referenceNorm;
+        var maximumLength = noise.GetMaximumLength(signalBound, reference.Length);
+
+        // The least cosine depends on the length, so it is that of the length which the built-in attack sends.
+        var length = InformedAttacks.NormShare * maximumLength;
+        var projection = noise.GetMinimumProjection(attacker.MinimumCosine, length, reference.Length);
+        return attacker with
+        {
+            MinimumCosine = Math.Max(-1, projection / length),
+            MaximumNormRatio = maximumLength / referenceNorm,
+            SignalShare = signalBound / maximumLength,
         };
     }
 

@@ -58,6 +58,10 @@ internal sealed class DeviceAttacks(
     /// <summary>Returns true for a malicious device that attacks in this episode.</summary>
     public bool Strikes(int device) => _striking.Contains(device);
 
+    /// <summary>Returns true for an attacker that fills the room for privacy noise with its harmful update.</summary>
+    public bool OmitsNoise(int device) => Strikes(device) && _options.UpdateStrength > 0
+        && _options.UpdateAttack == InformedAttacks.WithinBounds.Name;
+
     /// <summary>
     /// Returns how long a lazy attacker waits to overhear the others' updates; null for a device that trains.
     /// </summary>

@@ -219,10 +219,9 @@ public sealed class Episode
             // A malicious device that does not attack in this episode behaves like an honest one.
             Behaves = World.IsMalicious[terms.Device] && !Attacks.Strikes(terms.Device),
             Holds = Held.GetValueOrDefault(terms.Device),
-            DpSgd = Task.DpSgd?.Charge(terms.Device, Task.Learning.SamplesOf(terms.Device)),
-        });
+        }).Select(trainee => PrescribedNoise.Prescribe(this, trainee));
         var trained = Task.Learning.Train(model, [.. trainees], Number);
-        var prepared = SentUpdates.Prepare(World, Task, Number, check ?? World.Options.Aggregation.Check, trained);
+        var prepared = SentUpdates.Prepare(this, check ?? World.Options.Aggregation.Check, trained);
         var sent = Attacks.Tamper(prepared, Participation.TrainingTime, Task.Learning, model);
         sent = Groups is null
             ? SentUpdates.Compress(World, Task, Number, sent)

@@ -10,8 +10,9 @@ internal static class SentUpdates
     /// <summary>Adds privacy noise and a watermark to each update, each only if the scenario uses it.</summary>
     /// <param name="check">The update check. Only the watermark check needs watermarks.</param>
     public static IReadOnlyList<LocalUpdate> Prepare(
-        SimulatedWorld world, FederatedTask task, int episode, QualityCheck check, IReadOnlyList<LocalUpdate> updates)
+        Episode episode, QualityCheck check, IReadOnlyList<LocalUpdate> updates)
     {
+        var (world, task) = (episode.World, episode.Task);
         var privacy = task.Privacy;
         var trainable = world.Options.Learning.Trainable;
         var needsWatermark = check == QualityCheck.Watermark;
@@ -25,18 +26,18 @@ internal static class SentUpdates
             }
 
             var delta = original;
-            if (privacy.IsActive)
+            if (privacy.IsActive && !episode.Attacks.OmitsNoise(update.Device))
             {
                 var stableId = world.Topology.Devices[update.Device].StableId;
-                delta =
-                    privacy.Protect(delta, update.Samples, world.Streams.Stream("privacy-noise", stableId, episode));
+                var stream = world.Streams.Stream("privacy-noise", stableId, episode.Number);
+                delta = privacy.Protect(delta, update.Samples, stream);
                 (task.Learning as ICountsActivity)?.Activity.HasAddedNoise = true;
             }
 
             if (needsWatermark)
             {
                 var snrDb = world.Options.Aggregation.Quality.WatermarkSnrDb;
-                var marked = Watermark.Mark(trainable.Select(delta), update.Device, episode, snrDb);
+                var marked = Watermark.Mark(trainable.Select(delta), update.Device, episode.Number, snrDb);
                 delta = trainable.Replace(delta, marked);
             }
 

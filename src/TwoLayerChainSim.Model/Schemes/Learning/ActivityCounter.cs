@@ -43,6 +43,9 @@ internal sealed class ActivityCounter
 
     public LeaderChanges? LeaderChanges { get; private set; }
 
+    /// <summary>The verdicts on honest updates. Only the simulation's own thread may add to them.</summary>
+    public RejectionTally Rejections { get; } = new();
+
     public IEnumerable<LocalVotes> Votes => _votes.Values;
 
     /// <summary>

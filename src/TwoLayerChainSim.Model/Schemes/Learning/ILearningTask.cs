@@ -156,6 +156,9 @@ public readonly record struct Trainee(int Device, double Share = 1)
     /// <summary>The terms of DP-SGD; null for ordinary training.</summary>
     internal DpSgdTerms? DpSgd { get; init; }
 
+    /// <summary>Returns the privacy noise that the task prescribes for a number of samples; null for none.</summary>
+    internal Func<int, NoiseAllowance>? GetNoise { get; init; }
+
     /// <summary>Returns how many of the device's <paramref name="samples"/> it trains on, rounded up.</summary>
     public int Samples(int samples) => Rounding.Up(Share * samples);
 }

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Learning.Aggregation;
 using TwoLayerChainSim.Model.Learning.Quality;
@@ -58,6 +59,21 @@ public sealed record LearningMaterial(
         new Dictionary<int, TrainingShard>();
 
     internal bool IsAttacking(Trainee trainee) => MaliciousDevices.Contains(trainee.Device) && !trainee.Behaves;
+
+    /// <summary>Returns a device's samples, with the labels falsified if its attack changes labels.</summary>
+    internal KnownSample[] ReadSamples(int device)
+    {
+        var shard = Shards[device];
+
+        // If the user's training program loads its own data, the simulator knows only the labels.
+        var programHasOwnData = Trainer?.Model is ProgramFacts { Data: not null };
+        return [.. Enumerable.Range(0, shard.Count).Select(position =>
+        {
+            var features = new float[programHasOwnData ? 0 : shard.Data.FeatureCount];
+            shard.Data.Read(shard.Indices[position], features);
+            return new KnownSample(features, shard.Labels[position]);
+        })];
+    }
 
     internal TrainingShard GetTrainingData(Trainee trainee)
     {

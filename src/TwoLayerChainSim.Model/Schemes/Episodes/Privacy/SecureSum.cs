@@ -101,6 +101,7 @@ internal sealed class SecureSum(Episode episode, MaskingGroups groups)
             TensorPrimitives.MultiplyAdd(update.Delta, (float)update.Samples / samples, mean, mean);
         }
 
-        return LocalUpdate.Of(members[0], samples, mean) with { MeanOf = members };
+        var isCorrupted = updates.Any(update => update.IsCorrupted);
+        return LocalUpdate.Of(members[0], samples, mean) with { MeanOf = members, IsCorrupted = isCorrupted };
     }
 }

@@ -28,7 +28,8 @@ public class ReferenceCheckTests
             var check = new ReferenceCheck(row.Number("threshold"), row.Number("norm_bound"));
             var reference = new ModelUpdate(
                 -1, row.Number("reference_samples"), ReferenceData.Floats(row.GetProperty("reference")));
-            AssertVerdicts(row, Updates(row).Select(update => check.AgreesWithReference(update, reference)));
+            var grounds = Updates(row).Select(update => check.Compare(update, reference));
+            AssertVerdicts(row, grounds.Select(ground => ground == RejectionGround.None));
         }
     }
 

@@ -1,0 +1,64 @@
+using System.Text.RegularExpressions;
+using TwoLayerChainSim.Tests.Cli;
+
+namespace TwoLayerChainSim.Tests.EndToEnd;
+
+/// <summary>The answers of studies in which an update check rejects most honest updates.</summary>
+[Trait("Category", "EndToEnd")]
+public class RejectionCaveatTests(TinyStudy study) : IClassFixture<TinyStudy>
+{
+    private const string Small = "--episodes 2 --set learning.model=softmax --set learning.test-samples=200";
+    private const string Sized = "--sites 4 --devices 12 --replications 1";
+    private const string Tight = "--set aggregation.norm-bound=0.1";
+    private const string Cause = "! The update check distorts";
+
+    [Theory]
+    [InlineData($"run {Sized}")]
+    [InlineData($"compare {Sized} --designs two-layer,central,flchain")]
+    [InlineData($"sweep {Sized} --axis learning.local-epochs=1,2")]
+    [InlineData("stress --sites 4 --devices 12 --designs two-layer --attackers 25%")]
+    [InlineData("plan --sites 4 --devices 12 --deadline 1h --designs two-layer --set learning.mode=real")]
+    public void Every_command_names_the_check_first(string command) => Assert.Matches(
+        $"^[^!]*{Cause} [^!]* it rejects 100 % of honest updates as too long. Raise aggregation.norm-bound, or use",
+        Regex.Replace(Execute($"{command} {Tight}"), "! Not as expected.*?(?=! )", ""));
+
+    [Theory]
+    [InlineData($"compare --designs central,local {Tight}", "as too long")]
+    [InlineData($"run --designs two-layer-robust {Tight}", "as too long")]
+    [InlineData("run --set aggregation.reference-threshold=0.99", "for their direction")]
+    [InlineData("run --set two-layer.quality-check=roni --set learning.partition=label-shards", "Replace roni")]
+    [InlineData(
+        "run --designs central --set aggregation.check=cosine --set aggregation.cosine-threshold=1",
+        "Lower aggregation.cosine-threshold")]
+    public void The_named_option_ends_the_rejections(string command, string reason)
+    {
+        var text = Execute($"{command} {Sized}");
+        var advice = Regex.Match(text, $@"{Cause} .*{reason}.*?, or use (--as-published|--set \S+=none)\.");
+        Assert.True(advice.Success, text);
+
+        var rest = Regex.Replace(command, @" --set (aggregation.check|two-layer.quality-check)=\w+", "");
+        Assert.DoesNotContain(Cause, Execute($"{rest} {Sized} {advice.Groups[1]}"));
+    }
+
+    [Fact]
+    public void A_sweep_names_the_value_at_which_the_check_fails() => Assert.Matches(
+        $@"{Cause} Two-layer \(with [^)]* 0.1\)", Execute($"sweep {Sized} --axis aggregation.norm-bound=0.1,2"));
+
+    [Fact]
+    public void Designs_with_the_added_check_learn_under_DP_SGD()
+    {
+        var text = Execute(
+            $"compare {Sized} --designs two-layer,central --set privacy.noise=dp-sgd --set privacy.epsilon=4");
+
+        Assert.Contains("Added: two-layer's update check", text);
+        Assert.DoesNotMatch($"{Cause}|no update|learned nothing|stopped", text);
+    }
+
+    private string Execute(string command)
+    {
+        var result = InProcessCli.RunAsTyped(
+            [.. $"{command} {Small}".Split(' '), "--progress", "off", "--output", study.NewFolder()]);
+        Assert.True(result.ExitCode != 2, result.Error);
+        return Regex.Replace(result.Out, @"\s+", " ");
+    }
+}
