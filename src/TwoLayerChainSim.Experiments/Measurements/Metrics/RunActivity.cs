@@ -45,7 +45,7 @@ internal sealed record RunActivity(
     /// <summary>Whether privacy noise was added; null if an earlier release made the run.</summary>
     public bool? HasAddedNoise { get; init; }
 
-    /// <summary>The honest updates that the check kept out; null for none, or for a run of an earlier release.</summary>
+    /// <summary>The honest updates that the check kept out; null for none, or for an earlier release.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public HonestRejections? HonestRejections { get; init; }
 

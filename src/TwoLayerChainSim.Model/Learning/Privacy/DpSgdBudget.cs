@@ -34,7 +34,7 @@ internal sealed class DpSgdBudget(PrivacyOptions options, TrainingOptions traini
     /// <param name="devices">At least one device. These devices must always be charged together.</param>
     public DpSgdTerms ChargePool(ImmutableArray<int> devices, int samples)
     {
-        var batches = Math.Max(1, (samples + training.BatchSize - 1) / training.BatchSize);
+        var batches = CountBatches(samples);
         var mechanism = Calibrate(devices.Min(options.GetBudget), batches);
         var earlier = _spendingByDevice.GetValueOrDefault(devices[0]);
         var steps = earlier.Updates < episodes ? batches * training.LocalEpochs : 0;
@@ -44,6 +44,13 @@ internal sealed class DpSgdBudget(PrivacyOptions options, TrainingOptions traini
         }
 
         return new DpSgdTerms(earlier.Updates + 1, steps, mechanism, options.Clip);
+    }
+
+    /// <summary>Returns the terms on which an observer imitates a device's sampling and clipping.</summary>
+    public DpSgdTerms GetTermsWithoutNoise(int samples)
+    {
+        var batches = CountBatches(samples);
+        return new DpSgdTerms(Number: 1, batches * training.LocalEpochs, new(0, 1.0 / batches), options.Clip);
     }
 
     /// <summary>Returns the epsilon that a device has spent so far.</summary>
@@ -65,6 +72,8 @@ internal sealed class DpSgdBudget(PrivacyOptions options, TrainingOptions traini
     /// <summary>Returns the largest and the mean epsilon of some devices; null before the first update.</summary>
     public (double Largest, double Mean)? Summarise(IReadOnlyList<int> devices) =>
         _spendingByDevice.Count == 0 ? null : (devices.Max(ComputeEpsilon), devices.Average(ComputeEpsilon));
+
+    private int CountBatches(int samples) => Math.Max(1, (samples + training.BatchSize - 1) / training.BatchSize);
 
     /// <param name="batches">The steps of an epoch, in which each sample is drawn once on average.</param>
     private SampledGaussian Calibrate(double budget, int batches)

@@ -81,7 +81,7 @@ public sealed class PrivacyBudget(PrivacyOptions options, int episodes)
     internal double? FindEpsilon(int device) =>
         !IsActive ? null : _spentByDevice.TryGetValue(device, out var cost) ? Epsilon(cost) : 0;
 
-    /// <summary>Returns the standard deviation of the noise that <see cref="Protect"/> adds to each parameter.</summary>
+    /// <summary>Returns the standard deviation of the noise that <see cref="Protect"/> adds to a parameter.</summary>
     internal double GetDeviation(int samples)
     {
         var deviationPerScale = options.Noise == PrivacyNoise.Laplace ? Math.Sqrt(2) : 1;

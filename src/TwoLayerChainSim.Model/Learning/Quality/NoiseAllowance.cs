@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Model.Learning.Quality;
 /// <param name="IsLaplace">True for Laplace noise, whose length varies more than that of Gaussian noise.</param>
 internal readonly record struct NoiseAllowance(double Deviation, bool IsLaplace = false)
 {
-    /// <summary>The standard deviations by which noise may move a tested quantity. About 1 in 700 draws does more.</summary>
+    /// <summary>The standard deviations by which noise may move a tested value; 1 in 700 draws does more.</summary>
     public const double Deviations = 3;
 
     /// <summary>The distance by which the noise may move an update along any one direction.</summary>

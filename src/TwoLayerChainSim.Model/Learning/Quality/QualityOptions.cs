@@ -55,7 +55,7 @@ public sealed record QualityOptions
     /// <summary>True if the updates are the means of groups, which resemble each other without being copies.</summary>
     internal bool AreMeans { get; init; }
 
-    /// <summary>The key of the stream from which the validator draws noise, to see what that does to its loss.</summary>
+    /// <summary>The key of the stream from which the validator draws noise, to see its effect on the loss.</summary>
     internal ulong NoiseKey { get; init; }
 
     /// <summary>Returns true if a check needs clean validation samples at the MEC nodes.</summary>

@@ -4,34 +4,34 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>
-/// A curious receiver that guesses each honest device's commonest class: the one whose loss its updates lower most.
-/// </summary>
-/// <remarks>It only scores models, so it changes no simulated time and draws no random number.</remarks>
+/// <summary>A curious receiver that guesses each honest device's commonest class.</summary>
+/// <remarks>
+/// For each class it trains a <em>shadow device</em>, in which that class is commonest, as the devices train. It
+/// guesses the class whose shadow's updates point most like the device's. The change of a class's loss would not do:
+/// long steps overshoot, and then raise the loss of the commonest class. The probe takes no simulated time, and draws
+/// only from a stream of its own.
+/// </remarks>
 internal sealed class LabelProbe
 {
     private const int MaxDevices = 100;
-    private const int SamplesPerClass = 10;
+    private const int SamplesPerClass = 30;
 
-    /// <summary>The floor that keeps the logarithm of a loss finite.</summary>
-    private const double MinLoss = 1e-12;
-
-    private readonly LabelledImages _data;
     private readonly (int Label, int[] Samples)[] _classes;
+    private readonly TrainingShard[] _shadows;
     private readonly Dictionary<int, Subject> _subjects;
 
     /// <param name="devices">The devices of the task, of which evenly spaced honest ones are probed.</param>
     public LabelProbe(LearningMaterial material, IEnumerable<int> devices)
     {
-        _data = material.Data.Train;
+        var data = material.Data.Train;
 
         // Other samples fill up a class of which the validation sets have too few.
         var known = material.Validation.OrderBy(set => set.Key).SelectMany(set => set.Value)
-            .Concat(Enumerable.Range(0, _data.Count));
+            .Concat(Enumerable.Range(0, data.Count));
         _classes =
         [
             .. from sample in known
-               group sample by (int)_data.Labels[sample] into ofClass
+               group sample by (int)data.Labels[sample] into ofClass
                orderby ofClass.Key
                select (ofClass.Key, ofClass.Distinct().Take(SamplesPerClass).ToArray()),
         ];
@@ -40,6 +40,11 @@ internal sealed class LabelProbe
         _subjects = Enumerable.Range(0, count)
             .Select(i => honest[(long)i * honest.Length / count])
             .ToDictionary(device => device, device => new Subject(material.Shards[device]));
+
+        // The number of samples sets the number of steps, which shapes an update.
+        var medianSize = _subjects.Keys.Select(device => material.Shards[device].Count).Order()
+            .ElementAtOrDefault(count / 2);
+        _shadows = [.. _classes.Select((_, i) => new TrainingShard(data, MixSamples(i, Math.Max(1, medianSize))))];
     }
 
     /// <summary>Adds what others received in an episode to the tallies.</summary>
@@ -50,18 +55,11 @@ internal sealed class LabelProbe
             return;
         }
 
-        var before = ComputeLogLosses(learning.Trainer, model);
-        var updated = new float[model.Length];
-        var visible = episode.Groups?.All.Select(group => group.Mean).OfType<LocalUpdate>() ?? episode.Work.Updates;
-        foreach (var update in visible)
+        // A user's program may fail on a diverged model.
+        var isUsable = _subjects.Count > 0 && TensorPrimitives.IsFiniteAll<float>(model);
+        if (isUsable)
         {
-            int[] owners = [.. LocalUpdate.GetContributors([update]).Where(_subjects.ContainsKey)];
-            if (owners.Length > 0)
-            {
-                TensorPrimitives.Add(model, update.Delta, updated);
-                double[] gains = [.. before.Zip(ComputeLogLosses(learning.Trainer, updated), (old, now) => old - now)];
-                Array.ForEach(owners, owner => _subjects[owner].GainsInTransit = gains);
-            }
+            Compare(episode, FindSignatures(episode, learning.Trainer, model));
         }
 
         // An asynchronous update may arrive in a later episode, and that of a device which gives up never does.
@@ -86,20 +84,83 @@ internal sealed class LabelProbe
         return (Score(Guess), Score(_ => blind));
     }
 
-    private double[] ComputeLogLosses(ITrainer trainer, float[] model)
+    /// <summary>Scores each visible update by its direction alone, so that its length does not matter.</summary>
+    private void Compare(Episode episode, float[][] signatures)
     {
-        // A user's program may fail on a diverged model.
-        var isFinite = TensorPrimitives.IsFiniteAll<float>(model);
-        double ComputeLoss(int[] samples) => isFinite ? trainer.Evaluate(model, _data, samples).MeanLoss : double.NaN;
-        return [.. _classes.Select(one => Math.Log(Math.Max(MinLoss, ComputeLoss(one.Samples))))];
+        var trainable = episode.World.Options.Learning.Trainable;
+        var visible = episode.Groups?.All.Select(group => group.Mean).OfType<LocalUpdate>() ?? episode.Work.Updates;
+        foreach (var update in visible)
+        {
+            int[] owners = [.. LocalUpdate.GetContributors([update]).Where(_subjects.ContainsKey)];
+            if (owners.Length > 0)
+            {
+                var direction = Normalise(trainable.Select(update.Delta!));
+                double[] scores = [.. signatures.Select(signature => PortableMath.Dot(direction, signature))];
+                Array.ForEach(owners, owner => _subjects[owner].ScoresInTransit = scores);
+            }
+        }
     }
 
-    /// <summary>A probed device. Its gains and tallies are in the order of <see cref="_classes"/>.</summary>
+    /// <summary>Returns a vector with the length 1. It is not finite if the vector is zero or not finite.</summary>
+    private static float[] Normalise(float[] vector)
+    {
+        var length = Math.Sqrt(PortableMath.Dot(vector, vector));
+        return Array.ConvertAll(vector, value => (float)(value / length));
+    }
+
+    /// <summary>Returns a shadow device's samples: half are of one class, and the rest are of all classes.</summary>
+    /// <param name="commonest">An index into <see cref="_classes"/>.</param>
+    private ImmutableArray<int> MixSamples(int commonest, int count)
+    {
+        var taken = new int[_classes.Length];
+        var mix = ImmutableArray.CreateBuilder<int>(count);
+        for (var i = 0; i < count; i++)
+        {
+            var index = i % 2 == 0 ? commonest : i / 2 % _classes.Length;
+            var samples = _classes[index].Samples;
+            mix.Add(samples[taken[index]++ % samples.Length]);
+        }
+
+        return mix.MoveToImmutable();
+    }
+
+    /// <summary>Returns the direction of each shadow device's update, less the mean of these directions.</summary>
+    private float[][] FindSignatures(Episode episode, ITrainer trainer, float[] model)
+    {
+        var world = episode.World;
+        var trainable = world.Options.Learning.Trainable;
+        float[][] directions = [.. _shadows.Select(shadow => Normalise(trainable.Select(Train(shadow))))];
+        var mean = new float[directions[0].Length];
+        foreach (var direction in directions)
+        {
+            TensorPrimitives.Add(mean, direction, mean);
+        }
+
+        TensorPrimitives.Divide(mean, directions.Length, mean);
+        Array.ForEach(directions, direction => TensorPrimitives.Subtract(direction, mean, direction));
+        return directions;
+
+        float[] Train(TrainingShard shadow)
+        {
+            var delta = new float[model.Length];
+            var task = new TrainingTask(shadow, world.Streams.Stream("probe", episode.Number), delta)
+            {
+                // A user's program may keep a state for each trainer, so this is a MEC node that does not exist.
+                Trainer = -1 - world.Options.MecNodes,
+                Episode = episode.Number,
+                DpSgd = episode.Task.DpSgd?.GetTermsWithoutNoise(shadow.Count),
+            };
+            trainer.Train([task], model);
+            return delta;
+        }
+    }
+
+    /// <summary>A probed device. Its scores and tallies are in the order of <see cref="_classes"/>.</summary>
     private sealed class Subject(TrainingShard shard)
     {
         private readonly int[] _counts = DataProfile.CountClasses(shard.Labels, shard.Data.ClassCount);
 
-        public double[]? GainsInTransit { get; set; }
+        public double[]? ScoresInTransit { get; set; }
 
         public double[]? Tallies { get; private set; }
 
@@ -107,13 +168,13 @@ internal sealed class LabelProbe
 
         public void Receive()
         {
-            if (GainsInTransit is { } gains && gains.All(double.IsFinite))
+            if (ScoresInTransit is { } scores && scores.All(double.IsFinite))
             {
-                Tallies ??= new double[gains.Length];
-                TensorPrimitives.Add<double>(Tallies, gains, Tallies);
+                Tallies ??= new double[scores.Length];
+                TensorPrimitives.Add<double>(Tallies, scores, Tallies);
             }
 
-            GainsInTransit = null;
+            ScoresInTransit = null;
         }
     }
 }

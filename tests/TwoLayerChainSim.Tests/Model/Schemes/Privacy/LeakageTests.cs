@@ -80,6 +80,55 @@ public class LeakageTests
     public void An_update_that_nobody_received_tells_nothing() =>
         Assert.Null(SchemeRuns.Run("vanilla-plain", [.. Probed, "collection.drop-out=1"]).Last.LabelLeak);
 
+    [Theory]
+    [InlineData(1e-3f)]
+    [InlineData(1e3f)]
+    public void Scaling_updates_does_not_change_the_guess(float factor)
+    {
+        double[] Guess(Func<int, float> getFactor)
+        {
+            string[] settings = [.. Probed, "learning.partition=dirichlet", "network.devices-per-mec=6", "episodes=4"];
+            var probe = SchemeRuns.Create("vanilla-plain", settings).Probes![0];
+            var run = SchemeRuns.Create("vanilla-plain", [.. settings, "privacy.probe=false"]);
+            var shares = new List<double>();
+
+            // The episode has ended, so only the probe sees the scaled updates.
+            run.EpisodeSettled += episode =>
+            {
+                var scaled = episode.Work.Updates.Select(update => Scale(update, getFactor(episode.Number)));
+                episode.Work = episode.Work with { Updates = [.. scaled] };
+                probe.Observe(episode);
+                shares.Add(probe.Measure()!.Value.Guessed);
+            };
+            SchemeRuns.Execute(run);
+            return [.. shares];
+        }
+
+        var plain = Guess(_ => 1);
+
+        Assert.InRange(plain[^1], 0.5, 1);
+        Assert.Equal(plain, Guess(_ => factor));
+        Assert.Equal(plain, Guess(episode => episode == 2 ? factor : 1));
+        Assert.InRange(Guess(_ => -factor)[^1], 0, 0.2);
+
+        static LocalUpdate Scale(LocalUpdate update, float by) =>
+            update with { Delta = Array.ConvertAll(update.Delta!, value => by * value) };
+    }
+
+    [Fact]
+    public void Steps_that_overshoot_still_give_the_class_away()
+    {
+        var run = SchemeRuns.Run(
+            "vanilla-plain",
+            [
+                .. Probed, "learning.partition=dirichlet", "network.devices-per-mec=6", "episodes=4",
+                "learning.batch-size=40", "learning.learning-rate=2", "learning.local-epochs=2",
+            ]);
+
+        var (guessed, blind) = run.Last.LabelLeak!.Value;
+        Assert.InRange(guessed, blind + 0.3, 1);
+    }
+
     /// <summary>The own class's bias leads, so success is the integral of phi(z) Phi(z + lead)^(classes - 1).</summary>
     [Theory]
     [InlineData(2, 0.5, 0.63816)]

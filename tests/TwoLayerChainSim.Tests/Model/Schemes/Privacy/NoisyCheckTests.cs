@@ -28,7 +28,8 @@ public class NoisyCheckTests
     [InlineData("two-layer", "privacy.budgets=[0.1, 2, 1000]", "learning.partition=quantity-skew")]
     [InlineData("two-layer", "privacy.budgets=[0.01, 1000]", "two-layer.quality-check=watermark")]
     [InlineData("two-layer", "two-layer.quality-check=roni", "privacy.epsilon=0.1")]
-    [InlineData("two-layer", "two-layer.quality-check=cosine", "aggregation.cosine-threshold=0.7", "privacy.epsilon=0.1")]
+    [InlineData(
+        "two-layer", "two-layer.quality-check=cosine", "aggregation.cosine-threshold=0.7", "privacy.epsilon=0.1")]
     [InlineData("two-layer", "aggregation.reference-threshold=0.1", "privacy.epsilon=0.1")]
     [InlineData("two-layer", "compression.bits=3", "privacy.epsilon=0.1")]
     [InlineData("vanilla-plain", "privacy.group=4", "privacy.budgets=[0.3, 2]")]
@@ -78,7 +79,10 @@ public class NoisyCheckTests
     {
         var run = SchemeRuns.Run(
             "vanilla-plain",
-            [.. Checked, .. Attacked, "privacy.noise=gaussian", "privacy.epsilon=0.01", "attacks.overstated-samples=2"]);
+            [
+                .. Checked, .. Attacked, "privacy.noise=gaussian", "privacy.epsilon=0.01",
+                "attacks.overstated-samples=2",
+            ]);
 
         Assert.Equal(0, run.First.Counts.Rejected);
     }
@@ -132,7 +136,8 @@ public class NoisyCheckTests
     }
 
     [Theory]
-    [InlineData("attacks.malicious-fraction=0.75", "attacks.update-attack=sign-reversal", "attacks.update-strength=100")]
+    [InlineData(
+        "attacks.malicious-fraction=0.75", "attacks.update-attack=sign-reversal", "attacks.update-strength=100")]
     [InlineData("attacks.malfunctioning-mec-nodes=3", "attacks.malfunction-strength=100")]
     public void Spoiled_updates_do_not_count_as_honest(params string[] settings)
     {
