@@ -212,16 +212,17 @@ public sealed class Episode
             Processing.StartReferences(MecNodesUp, World.Options.Aggregation.Check);
         }
 
-        // Train, add privacy noise and watermarks, let attackers tamper, and compress. A watermark lets the quality
-        // check expose an update that is a copy of another.
+        // Train, add privacy noise and watermarks, let attackers tamper, and compress.
+        var noise = new PrescribedNoise(World.Options, Task, Groups);
         var trainees = participants.Select(terms => new Trainee(terms.Device, terms.TrainingShare)
         {
             // A malicious device that does not attack in this episode behaves like an honest one.
             Behaves = World.IsMalicious[terms.Device] && !Attacks.Strikes(terms.Device),
             Holds = Held.GetValueOrDefault(terms.Device),
-        }).Select(trainee => PrescribedNoise.Prescribe(this, trainee));
+        }).Select(trainee => noise.Prescribe(trainee, Attacks.OmitsNoise(trainee.Device)));
         var trained = Task.Learning.Train(model, [.. trainees], Number);
-        var prepared = SentUpdates.Prepare(this, check ?? World.Options.Aggregation.Check, trained);
+        check ??= World.Options.Aggregation.Check;
+        var prepared = SentUpdates.Prepare(World, Task, Number, check.Value, trained, Attacks.OmitsNoise);
         var sent = Attacks.Tamper(prepared, Participation.TrainingTime, Task.Learning, model);
         sent = Groups is null
             ? SentUpdates.Compress(World, Task, Number, sent)

@@ -9,10 +9,11 @@ internal static class SentUpdates
 {
     /// <summary>Adds privacy noise and a watermark to each update, each only if the scenario uses it.</summary>
     /// <param name="check">The update check. Only the watermark check needs watermarks.</param>
+    /// <param name="omitsNoise">Returns true for an attacker that adds no noise.</param>
     public static IReadOnlyList<LocalUpdate> Prepare(
-        Episode episode, QualityCheck check, IReadOnlyList<LocalUpdate> updates)
+        SimulatedWorld world, FederatedTask task, int episode, QualityCheck check, IReadOnlyList<LocalUpdate> updates,
+        Func<int, bool> omitsNoise)
     {
-        var (world, task) = (episode.World, episode.Task);
         var privacy = task.Privacy;
         var trainable = world.Options.Learning.Trainable;
         var needsWatermark = check == QualityCheck.Watermark;
@@ -26,10 +27,10 @@ internal static class SentUpdates
             }
 
             var delta = original;
-            if (privacy.IsActive && !episode.Attacks.OmitsNoise(update.Device))
+            if (privacy.IsActive && !omitsNoise(update.Device))
             {
                 var stableId = world.Topology.Devices[update.Device].StableId;
-                var stream = world.Streams.Stream("privacy-noise", stableId, episode.Number);
+                var stream = world.Streams.Stream("privacy-noise", stableId, episode);
                 delta = privacy.Protect(delta, update.Samples, stream);
                 (task.Learning as ICountsActivity)?.Activity.HasAddedNoise = true;
             }
@@ -37,7 +38,7 @@ internal static class SentUpdates
             if (needsWatermark)
             {
                 var snrDb = world.Options.Aggregation.Quality.WatermarkSnrDb;
-                var marked = Watermark.Mark(trainable.Select(delta), update.Device, episode.Number, snrDb);
+                var marked = Watermark.Mark(trainable.Select(delta), update.Device, episode, snrDb);
                 delta = trainable.Replace(delta, marked);
             }
 

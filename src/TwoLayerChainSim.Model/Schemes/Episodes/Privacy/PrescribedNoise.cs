@@ -7,26 +7,27 @@ namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>The privacy noise that a task demands of a device, and for which its update check allows.</summary>
 /// <remarks>It follows from the settings and from the device's true number of samples.</remarks>
-internal static class PrescribedNoise
+/// <param name="groups">The groups of secure aggregation; null if updates are not masked.</param>
+internal sealed class PrescribedNoise(WorldOptions options, FederatedTask task, MaskingGroups? groups)
 {
     /// <summary>Gives a trainee its terms of privacy, and charges its update to any budget of DP-SGD.</summary>
-    public static Trainee Prescribe(Episode episode, Trainee trainee)
+    /// <param name="omitsNoise">True for an attacker that trains without the noise.</param>
+    public Trainee Prescribe(Trainee trainee, bool omitsNoise)
     {
-        var (task, options) = (episode.Task, episode.World.Options);
         if (task.DpSgd is null && !task.Privacy.IsActive)
         {
             return trainee;
         }
 
         var dpSgd = task.DpSgd?.Charge(trainee.Device, task.Learning.SamplesOf(trainee.Device));
-        return trainee with { DpSgd = episode.Attacks.OmitsNoise(trainee.Device) ? null : dpSgd, GetNoise = GetNoise };
+        return trainee with { DpSgd = omitsNoise ? null : dpSgd, GetNoise = GetNoise };
 
         NoiseAllowance GetNoise(int samples)
         {
             var deviation = dpSgd is null
                 ? task.Privacy.GetDeviation(samples)
                 : SumSteps(dpSgd, options.Learning.Training, samples);
-            return AddRounding(new(deviation, IsLaplace: options.Privacy.Noise == PrivacyNoise.Laplace), episode);
+            return AddRounding(new(deviation, IsLaplace: options.Privacy.Noise == PrivacyNoise.Laplace));
         }
     }
 
@@ -45,19 +46,18 @@ internal static class PrescribedNoise
     }
 
     /// <summary>Adds the error of rounding, whose steps grow with the largest value of the noise.</summary>
-    private static NoiseAllowance AddRounding(NoiseAllowance noise, Episode episode)
+    private NoiseAllowance AddRounding(NoiseAllowance noise)
     {
-        var options = episode.World.Options;
-        var bits = episode.Groups?.ValueBits ?? options.Compression.Bits;
+        var bits = groups?.ValueBits ?? options.Compression.Bits;
         if (bits >= CompressionOptions.FullBits || noise.Deviation == 0)
         {
             return noise;
         }
 
         // Of n draws of deviation 1, the largest exceeds these values in about one update of 100.
-        var logarithm = Math.Log(100.0 * episode.Task.Learning.ParameterCount);
+        var logarithm = Math.Log(100.0 * task.Learning.ParameterCount);
         var peak = noise.IsLaplace ? logarithm / Math.Sqrt(2) : Math.Sqrt(2 * logarithm);
-        var limit = episode.Groups is null ? peak * noise.Deviation : options.Privacy.Clip;
+        var limit = groups is null ? peak * noise.Deviation : options.Privacy.Clip;
         var step = limit / ((1L << (bits - 1)) - 1);
 
         // Random rounding has a variance of step² / 6. Error feedback adds the error of the previous update.

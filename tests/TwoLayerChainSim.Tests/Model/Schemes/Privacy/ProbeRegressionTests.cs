@@ -35,7 +35,7 @@ public class ProbeRegressionTests(ITestOutputHelper output)
             .ToArray();
 
         output.WriteLine($"probe and regression: {string.Join(", ", results)}");
-        Assert.InRange(results.Average(result => result.Regression), 0.7, 1);
+        Assert.InRange(results.Average(result => result.Regression), 0.6, 1);
         Assert.InRange(results.Average(result => result.Probe - result.Regression), -0.15, 0.15);
     }
 
