@@ -5,7 +5,11 @@ namespace TwoLayerChainSim.Model.Learning.Privacy;
 /// <param name="Steps">The number of gradient steps; 0 once the budget is spent.</param>
 /// <param name="Mechanism">The sampling rate of a step, and its noise as a multiple of the clipping norm.</param>
 /// <param name="Clip">The norm to which each sample's gradient is clipped.</param>
-internal sealed record DpSgdTerms(int Number, int Steps, SampledGaussian Mechanism, double Clip);
+internal sealed record DpSgdTerms(int Number, int Steps, SampledGaussian Mechanism, double Clip)
+{
+    /// <summary>Returns the standard deviation of the noise in each parameter of one step's gradient.</summary>
+    public double GetGradientDeviation(int samples) => Mechanism.Noise * Clip / (Mechanism.Rate * samples);
+}
 
 /// <summary>The budgets of devices that train by DP-SGD. They last for a run, over all successive tasks.</summary>
 /// <remarks>
@@ -30,7 +34,7 @@ internal sealed class DpSgdBudget(PrivacyOptions options, TrainingOptions traini
     /// <param name="devices">At least one device. These devices must always be charged together.</param>
     public DpSgdTerms ChargePool(ImmutableArray<int> devices, int samples)
     {
-        var batches = Math.Max(1, (samples + training.BatchSize - 1) / training.BatchSize);
+        var batches = CountBatches(samples);
         var mechanism = Calibrate(devices.Min(options.GetBudget), batches);
         var earlier = _spendingByDevice.GetValueOrDefault(devices[0]);
         var steps = earlier.Updates < episodes ? batches * training.LocalEpochs : 0;
@@ -40,6 +44,13 @@ internal sealed class DpSgdBudget(PrivacyOptions options, TrainingOptions traini
         }
 
         return new DpSgdTerms(earlier.Updates + 1, steps, mechanism, options.Clip);
+    }
+
+    /// <summary>Returns the terms on which an observer imitates a device's sampling and clipping.</summary>
+    public DpSgdTerms GetTermsWithoutNoise(int samples)
+    {
+        var batches = CountBatches(samples);
+        return new DpSgdTerms(Number: 1, batches * training.LocalEpochs, new(0, 1.0 / batches), options.Clip);
     }
 
     /// <summary>Returns the epsilon that a device has spent so far.</summary>
@@ -61,6 +72,8 @@ internal sealed class DpSgdBudget(PrivacyOptions options, TrainingOptions traini
     /// <summary>Returns the largest and the mean epsilon of some devices; null before the first update.</summary>
     public (double Largest, double Mean)? Summarise(IReadOnlyList<int> devices) =>
         _spendingByDevice.Count == 0 ? null : (devices.Max(ComputeEpsilon), devices.Average(ComputeEpsilon));
+
+    private int CountBatches(int samples) => Math.Max(1, (samples + training.BatchSize - 1) / training.BatchSize);
 
     /// <param name="batches">The steps of an epoch, in which each sample is drawn once on average.</param>
     private SampledGaussian Calibrate(double budget, int batches)

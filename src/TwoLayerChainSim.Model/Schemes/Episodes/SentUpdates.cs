@@ -9,8 +9,10 @@ internal static class SentUpdates
 {
     /// <summary>Adds privacy noise and a watermark to each update, each only if the scenario uses it.</summary>
     /// <param name="check">The update check. Only the watermark check needs watermarks.</param>
+    /// <param name="omitsNoise">Returns true for an attacker that adds no noise.</param>
     public static IReadOnlyList<LocalUpdate> Prepare(
-        SimulatedWorld world, FederatedTask task, int episode, QualityCheck check, IReadOnlyList<LocalUpdate> updates)
+        SimulatedWorld world, FederatedTask task, int episode, QualityCheck check, IReadOnlyList<LocalUpdate> updates,
+        Func<int, bool> omitsNoise)
     {
         var privacy = task.Privacy;
         var trainable = world.Options.Learning.Trainable;
@@ -25,11 +27,11 @@ internal static class SentUpdates
             }
 
             var delta = original;
-            if (privacy.IsActive)
+            if (privacy.IsActive && !omitsNoise(update.Device))
             {
                 var stableId = world.Topology.Devices[update.Device].StableId;
-                delta =
-                    privacy.Protect(delta, update.Samples, world.Streams.Stream("privacy-noise", stableId, episode));
+                var stream = world.Streams.Stream("privacy-noise", stableId, episode);
+                delta = privacy.Protect(delta, update.Samples, stream);
                 (task.Learning as ICountsActivity)?.Activity.HasAddedNoise = true;
             }
 
