@@ -104,6 +104,9 @@ internal static class ModelRevision
         new(7, "the downloads just before and after an outage", "faults!=none"),
         new(7, "targets of accuracy for a model that guesses or has a backdoor",
             "plan.targets!=none and learning.mode=real"),
+        new(7, "the update check and the attack within-bounds under privacy noise",
+            "privacy.noise!=none and learning.mode=real"),
+        new(7, "the probe of leakage", "privacy.probe=true"),
     ];
 
     /// <summary>
