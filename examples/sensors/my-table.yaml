@@ -2,7 +2,6 @@
 # The table is generated: 12 machines in 3 plants, and each plant mostly sees one of three kinds of fault.
 description: Is federated learning better than each plant learning alone?
 environment: metro-5g
-episodes: 8
 replications: 4
 learning:
   data: idx                    # from a file

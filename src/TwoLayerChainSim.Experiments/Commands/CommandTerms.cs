@@ -9,7 +9,7 @@ internal sealed record CommandTerms
     /// <summary>The terms of a command that simulates nothing but its file, or has its own use for designs.</summary>
     public static CommandTerms Common { get; } = new();
 
-    public static CommandTerms Compare { get; } = new() { TakesLists = true };
+    public static CommandTerms Compare { get; } = new() { TakesLists = true, SettlesBaselines = true };
 
     public static CommandTerms Run { get; } = new()
     {
@@ -53,6 +53,9 @@ internal sealed record CommandTerms
 
     /// <summary>True if <c>--devices</c>, <c>--attackers</c> and <c>--shards</c> may be lists.</summary>
     public bool TakesLists { get; init; }
+
+    /// <summary>True if a study with baselines gets the episodes of <see cref="BaselineLength"/>.</summary>
+    public bool SettlesBaselines { get; init; }
 
     /// <summary>True if the sizes are an <see cref="OperatorQuestion"/>, which has assumptions of its own.</summary>
     public bool Plans { get; init; }

@@ -145,9 +145,28 @@ internal sealed class QuestionResolver
             _flags.Imply(replications.Origin.Source, (key, $"{Draft.Settings.Replications}"));
         }
 
+        if (_terms.SettlesBaselines)
+        {
+            AssumeLengthOfBaselines();
+        }
+
         if (_question.IsQuick)
         {
             ApplyQuickLimits();
+        }
+    }
+
+    /// <summary>Lengthens a comparison with baselines, unless an option or a file has its episodes.</summary>
+    private void AssumeLengthOfBaselines()
+    {
+        // Without a file, a written value may be that of the template.
+        var key = Flag.Episodes.Key;
+        var isGiven = _question.File is null
+            ? _question.Has(Flag.Episodes) || _question.Sets(key)
+            : Draft.IsWritten(key);
+        if (!isGiven && !Draft.Former.BaselinesKeepUsualLength && BaselineLength.Choose(Draft) is { } episodes)
+        {
+            _layers.Set(new ScenarioOverride(key, $"{episodes}", "the baselines") { SetBy = Setter.Assumption });
         }
     }
 

@@ -55,6 +55,8 @@ internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision
 
     public bool TradeOffIgnoresReplications => ResumedRevision < 7;
 
+    public bool BaselinesKeepUsualLength => ResumedRevision < 7;
+
     private int StoredRevision => Stored?.Revision ?? ModelRevision.Current;
 
     private int OldestRevision => Math.Min(StoredRevision, ResumedRevision);

@@ -18,6 +18,9 @@ internal sealed class MapExperiment : Experiment
 
     public override IReadOnlyList<PlannedRun> Runs => _study.Runs;
 
-    public override StudyAnalysis Analyse(StudyResults results) =>
-        new((table, _) => new MapReport(table, _study, Scenario.Settings.Map.By).Content);
+    public override StudyAnalysis Analyse(StudyResults results) => new((table, summary) =>
+    {
+        var report = new MapReport(table, _study, Scenario.Settings.Map.By);
+        return report.Content.With(report.DescribeUnsettled(new LearningCurves(results.Runs, summary, table.Score)));
+    });
 }

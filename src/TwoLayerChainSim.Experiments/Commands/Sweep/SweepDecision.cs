@@ -8,6 +8,9 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <param name="Run">Any run at the place.</param>
 internal sealed record SweepPlace(RunKey Run, Ranking Ranking)
 {
+    /// <summary>The runs of all rivals.</summary>
+    public RunKey[] Runs { get; init; } = [];
+
     /// <summary>The rivals that can be the best; none unless the runs rule out some other.</summary>
     public DesignResult[] Leaders { get; } = Ranking.Tiers.Length > 1 ? Ranking.Tiers[0] : [];
 }
@@ -30,8 +33,8 @@ internal sealed class SweepDecision
     {
         Metric = metric;
         string[] varied = [.. axes.Where(axis => runs.DistinctBy(run => GetValue(run.Key, axis)).Count() > 1)];
-        var rivalAxes = varied.Length == 0 ? [.. axes] : ChooseRivalAxes(varied, runs);
-        PlaceAxes = [.. varied.Except(rivalAxes)];
+        RivalAxes = varied.Length == 0 ? [.. axes] : ChooseRivalAxes(varied, runs);
+        PlaceAxes = [.. varied.Except(RivalAxes)];
         IsOrdered = PlaceAxes.Length == 1 && IsNumeric(PlaceAxes[0], runs);
 
         // A design that failed is never the best, but it can have the lowest value of a count.
@@ -43,14 +46,21 @@ internal sealed class SweepDecision
         }
 
         var places = groups
-            .Select(place => (place.First().Key, Rivals: SweptRun.Collect(place, run => identify(run.Key, rivalAxes))))
+            .Select(place => (Runs: place, Rivals: SweptRun.Collect(place, run => identify(run.Key, RivalAxes))))
             .ToArray();
         var comparisons = places.Sum(place => place.Rivals.Length - 1);
         var scale = MetricRanking.GetScale(metric);
-        Places = [.. places.Select(place => new SweepPlace(place.Key, new Ranking(place.Rivals, scale, comparisons)))];
+        Places =
+        [
+            .. from place in places
+               let ranking = new Ranking(place.Rivals, scale, comparisons)
+               select new SweepPlace(place.Runs.First().Key, ranking) { Runs = [.. place.Runs.Select(run => run.Key)] },
+        ];
     }
 
     public Metric Metric { get; }
+
+    public string[] RivalAxes { get; }
 
     public string[] PlaceAxes { get; }
 

@@ -17,7 +17,8 @@ internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scena
     public override (string Yaml, string RunIdPrefix) Identify(ResolvedScenario recorded, Preparation prepared) =>
         (StudyFacts.FormatConfig(recorded, study.ConfigComments, prepared.Runs), recorded.Configuration);
 
-    public override StudyAnalysis Analyse(StudyResults results) => new((table, _) => BuildContent(table))
+    public override StudyAnalysis Analyse(StudyResults results) => new((table, rows) =>
+        BuildContent(table, new LearningCurves(results.Runs, rows, table.Score)))
     {
         // The tables for programs keep the units of the result files, and only the metrics that were named.
         BuildTables = content => content.Tables.With(OutcomeTables.FromFigures(content.Figures) with
@@ -31,10 +32,13 @@ internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scena
         .Where(figure => study.DrawnMetrics.Contains(Metrics.TotalEnergy)
             || !figure.Id.StartsWith(CurveChart.ToSlug(Metrics.TotalEnergy.Name), StringComparison.Ordinal));
 
-    private ReportContent BuildContent(MetricTable table)
+    private ReportContent BuildContent(MetricTable table, LearningCurves curves)
     {
         string[] axes = [.. study.Axes.Select(axis => axis.Key)];
-        var report = new SweepReport(table, axes, Runs.Select(run => run.Key), new SweepLabels(Runs, Legend));
+        var report = new SweepReport(table, axes, Runs.Select(run => run.Key), new SweepLabels(Runs, Legend))
+        {
+            Curves = curves,
+        };
         var designs = Runs.Select(run => run.Scenario).Distinct().Select(DesignNames.Identify).Distinct().ToArray();
         var design = designs is [var only] && !axes.Contains(DesignNames.Key) ? $"Design: {Legend.Label(only)}." : "";
         var metrics = Scenario.Settings.Sweep.Metrics.IsEmpty

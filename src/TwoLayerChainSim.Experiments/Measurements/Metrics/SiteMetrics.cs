@@ -26,6 +26,9 @@ internal static partial class SiteMetrics
         Summary = RunSummary.Final,
     };
 
+    /// <summary>Returns whether a metric is the sites' mean of a score that can judge learning.</summary>
+    public static bool IsMeanScore(Metric metric) => metric.Name is "site_accuracy" or "site_balanced_accuracy";
+
     public static Metric? Find(string name) =>
         NamePattern().Match(name).Groups is [_, var site, var score] && Scores.ContainsKey(score.Value)
             ? Define(score.Value, CsvNumbers.ReadWhole(site.Value))

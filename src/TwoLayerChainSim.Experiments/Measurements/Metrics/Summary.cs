@@ -143,9 +143,9 @@ internal static class SummaryCsv
             previous = row;
             var isFirstMatch = row.IsOfOneRun && !hasSingleRun;
             hasSingleRun |= isFirstMatch;
-            var isDrawnByEpisode = LearningScore.IsScore(row.Metric) || row.Metric == Metrics.BackdoorSuccess
-                || row.Metric == PrivacyMetrics.LabelLeak;
-            if (isFirstMatch || (isDrawnByEpisode && row.Episode is not null))
+            var isReadByEpisode = LearningScore.IsScore(row.Metric) || SiteMetrics.IsMeanScore(row.Metric)
+                || row.Metric == Metrics.BackdoorSuccess || row.Metric == PrivacyMetrics.LabelLeak;
+            if (isFirstMatch || (isReadByEpisode && row.Episode is not null))
             {
                 kept.Add((index, row));
             }

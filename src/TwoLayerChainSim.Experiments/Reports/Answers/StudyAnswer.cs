@@ -23,6 +23,8 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
 
     public const string PublicNetworkId = "public-network";
 
+    public const string UnsettledId = "unsettled";
+
     /// <summary>The number of characters, about four lines, of plain sentences that open an answer.</summary>
     private const int MaxOpeningLength = 300;
 
@@ -30,7 +32,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
     private static readonly string[] UrgentIds =
     [
         "interrupted", FailedRuns.FindingId, "ledgers", // The causes of an exit code.
-        NominalEpsilon.FindingId, MaskingCaveats.ClippingId, DataText.WarningId, // Numbers that mislead.
+        NominalEpsilon.FindingId, MaskingCaveats.ClippingId, DataText.WarningId, UnsettledId, // Numbers that mislead.
         DpSgdText.UncoveredId, // The limits of a guarantee.
         "overload", "program", "leaked-state", UnusedMechanisms.FindingId, "diverged", // Runs not as configured.
         BackdoorId, MaskingCaveats.LeakId, "bad-site", LocalChainsId, "tolerance", "capture", // Safety.

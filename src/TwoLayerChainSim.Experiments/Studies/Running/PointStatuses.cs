@@ -109,6 +109,7 @@ internal sealed class PointStatuses
         settings is { World.Attacks.MaliciousFraction: > 0 } && !SchemeCatalog.Find(settings.Scheme).IgnoresAttacks
         && Measurement.GetFinal(run.Measurements, Metrics.BackdoorSuccess) > settings.Stress.MaxBackdoorSuccess;
 
-    private static string Locate(string design, IEnumerable<SweptValue> swept) =>
+    /// <summary>Returns a text that is equal for a point's runs and its rows of summary.csv.</summary>
+    public static string Locate(string design, IEnumerable<SweptValue> swept) =>
         $"{design} {string.Join(',', swept.OrderBy(value => value.Key, StringComparer.Ordinal))}";
 }

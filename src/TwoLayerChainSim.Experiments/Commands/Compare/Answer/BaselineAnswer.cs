@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Learning.Privacy;
 using TwoLayerChainSim.Model.Schemes;
@@ -117,13 +118,14 @@ internal sealed class BaselineAnswer(ComparisonResult results, PointResult point
     private string DescribePooled(string pooled)
     {
         var text = $"{Format(pooled, _score.Metric)} pooled";
-        if (decision.Federated.Privacy.Noise == PrivacyNoise.None)
+        if (decision.Federated.Privacy.Noise != PrivacyNoise.None)
         {
-            return text;
+            var hasNoise = point.GetSettings(pooled).World.Privacy.Noise != PrivacyNoise.None;
+            text += hasNoise ? " with noise" : " without noise";
         }
 
-        var hasNoise = point.GetSettings(pooled).World.Privacy.Noise != PrivacyNoise.None;
-        return hasNoise ? $"{text} with noise" : $"{text} without noise";
+        var peak = decision.FindPeakOfPooled(results.Find(StudyKind.Accuracy)!.Curves);
+        return peak is null ? text : $"{text} ({peak:0.000} earlier in its run)";
     }
 
     private string SuggestReplications(params FederationOutcome?[] outcomes) =>

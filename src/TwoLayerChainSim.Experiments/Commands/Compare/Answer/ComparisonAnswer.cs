@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Incentives;
@@ -50,6 +51,15 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
                     .Where(meaning => table.Columns.Any(column => column.Name == meaning.Column)),
             ],
         };
+    }
+
+    /// <summary>Returns the caveat that more episodes could change a verdict on accuracy, if they could.</summary>
+    public IEnumerable<StudyFinding> ListUnsettled()
+    {
+        string Name(RunKey run) => run.GetSweptValue(IncentiveDecision.Key) is { Length: > 0 } incentive
+            ? SchemeStyle.Get(incentive).Label
+            : results.Legend.Label(run.Scheme);
+        return UnsettledText.List(results.FindUnsettled(), Name);
     }
 
     /// <summary>Ranks the designs at the sizes that the user listed for a plain comparison, if there are any.</summary>

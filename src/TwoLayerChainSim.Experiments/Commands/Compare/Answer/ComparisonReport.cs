@@ -54,6 +54,8 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
         var timed = paper.TimedDesigns ?? tradeOff?.TimedDesigns ?? results.Verdict?.Point.Designs;
         return Join(
             opening with { Answer = AddTargets(opening.Answer), TimedDesigns = timed ?? [] },
+            TryBuild("whether the training has settled", () => Empty.With(
+                tradeOff is null ? new ComparisonAnswer(results).ListUnsettled() : paper.ListUnsettled())),
             scores with
             {
                 Answer = StudyAnswer.None,
@@ -202,8 +204,12 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
         var (study, legend) = (result.Study, results.Legend);
         string[] axes = [.. study.Grid.Axes.Skip(1).Append(study.Designs).Select(axis => axis.Key)];
         var labels = new SweepLabels(result.Runs, legend);
-        var (figures, answer) =
-            new SweepReport(result.Table, axes, result.Runs.Select(run => run.Key), labels).Build([study.Metric]);
+        var report = new SweepReport(result.Table, axes, result.Runs.Select(run => run.Key), labels)
+        {
+            Curves = result.Curves,
+            AdviseEpisodes = episodes => $"give this study {episodes} episodes",
+        };
+        var (figures, answer) = report.Build([study.Metric]);
         var verdict = figures.Count > 0 ? answer.Verdict : $"No run measured {study.Metric.Name}.";
         figures = [.. figures.Take(1).Select(one => one with { Id = study.Grid.Purpose!.Label, Title = study.Name })];
         var section = new StudyAnswer(verdict) { IsLeading = true }.With(answer.Findings)

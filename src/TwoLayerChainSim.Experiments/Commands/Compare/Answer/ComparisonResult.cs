@@ -70,6 +70,25 @@ internal sealed record ComparisonResult(
         return all.Count(Blockchains.Contains) > 1 ? [.. all.Where(Blockchains.Contains)] : all;
     }
 
+    /// <summary>Finds a gap that still closes: to learning alone, among the designs, or among incentives.</summary>
+    public UnsettledTraining? FindUnsettled()
+    {
+        List<LearningCurve[]> contests = [];
+        if (Trained is { } trained && BaselineDecision.Create(trained, Score) is { } baselines)
+        {
+            var curves = Find(StudyKind.Accuracy)!.Curves;
+            var pair = trained.Only([baselines.Best, baselines.Alone]).Designs;
+            contests.AddRange(curves.Read(pair), curves.Read(pair, baselines.GetOwnScore()));
+        }
+
+        contests.AddRange(List(StudyKind.Accuracy, StudyKind.OtherShare).Select(one => one.Curves.Read(one.Runs)));
+        contests.AddRange(
+            from study in List(StudyKind.Incentives)
+            from design in study.Runs.GroupBy(run => run.Key.Scheme)
+            select study.Curves.Read(design));
+        return UnsettledTraining.Find([.. contests]);
+    }
+
     /// <summary>Ranks the designs of each task in some studies: by devices at the own size, else at the end.</summary>
     public CurveRanking[] RankTasks(params StudyKind[] kinds) =>
         [.. List(kinds).SelectMany(result => _rankings.GetOrAdd(result, RankTasks))];

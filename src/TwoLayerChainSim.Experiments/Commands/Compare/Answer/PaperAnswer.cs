@@ -67,6 +67,22 @@ internal sealed class PaperAnswer
             ? $"In the paper's setting, only {_results.Legend.Label(only.Key.Scheme)} has an update check."
             : string.Empty);
 
+    /// <summary>Returns the caveat that more episodes could change the claim on accuracy, if they could.</summary>
+    public IEnumerable<StudyFinding> ListUnsettled()
+    {
+        if (_accuracy is null)
+        {
+            return [];
+        }
+
+        var point = _accuracy.Points[0];
+        var curves = _accuracy.Curves.Read(point.Only(_results.SelectRivals(point)).Designs);
+        var isShortened = _accuracy.Study.Kind == StudyKind.PaperAccuracy;
+        return UnsettledText.List(
+            UnsettledTraining.Find(curves), run => _results.Legend.Label(run.Scheme), "in the paper's setting, ",
+            isShortened ? episodes => $"try --episodes {episodes} --set compare.paper-episodes={episodes}" : null);
+    }
+
     public ReportContent BuildSection()
     {
         var accuracy = _accuracy is null

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.Baselines;
@@ -92,6 +93,14 @@ internal sealed class BaselineDecision
         bool IsWorse(Metric own) =>
             Compare(own, Sites.Length) == Standing.Worse && !IsWithinTestError(own, Sites.Length);
         return ComputeGain(GetOwnScore()) >= 0 ? Sites.Where((_, site) => IsWorse(GetOwnScore(site))) : [];
+    }
+
+    /// <summary>Returns the best score of pooled data if it has fallen clearly since; otherwise null.</summary>
+    /// <remarks>The episodes that a federation needs can be too many for one model on all rows.</remarks>
+    public double? FindPeakOfPooled(LearningCurves curves)
+    {
+        var curve = curves.Read(_point.Designs.Where(run => run.Key.Scheme == Pooled)).FirstOrDefault();
+        return 100 * (curve?.Peak - curve?.Final) > Ranking.DefaultMargin ? curve!.Peak : null;
     }
 
     private static string? FindBaseline(PointResult point, SchemeEntry baseline) =>

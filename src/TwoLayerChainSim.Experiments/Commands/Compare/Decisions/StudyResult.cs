@@ -49,6 +49,8 @@ internal sealed class StudyResult
     /// <summary>The study's rows of summary.csv.</summary>
     public SummaryRow[] Summary { get; }
 
+    public LearningCurves Curves => field ??= new(Runs, Summary, Table.Score);
+
     /// <summary>The values of the axis at which a run finished, the smallest deployment first.</summary>
     public PointResult[] Points { get; }
 }

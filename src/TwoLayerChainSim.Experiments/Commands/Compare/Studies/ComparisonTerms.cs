@@ -17,8 +17,14 @@ internal static class ComparisonTerms
 
     private const string DerivedOrigin = "derived";
 
+    /// <summary>The episodes of the curves of delay if the command has chosen the length of the training.</summary>
+    private const int BriefEpisodes = 8;
+
     /// <summary>The multiples of its own size at which a plain comparison is timed.</summary>
     private static readonly double[] SizeFactors = [0.25, 0.5, 1, 2];
+
+    private static IEnumerable<string> Baselines =>
+        SchemeCatalog.Entries.Where(entry => entry.IsBaseline).Select(entry => entry.Name);
 
     /// <summary>Derives the unset keys of the section <c>compare</c> from the scenario's own deployment.</summary>
     public static ResolvedScenario DeriveKeys(ResolvedScenario scenario)
@@ -30,15 +36,14 @@ internal static class ComparisonTerms
         {
             var designs = scenario[CompareSettings.DesignsKey].Value.Yaml;
             derived["compare.accuracy-schemes"] = derived["compare.delay-schemes"] = designs;
-            if (settings is { World.Learning.Table: not null, HasOwnCode: false, Compare.Incentives.Length: < 2 })
+            if (AddsBaselines(settings))
             {
-                var baselines = SchemeCatalog.Entries.Where(entry => entry.IsBaseline).Select(entry => entry.Name);
-                var trained = settings.Compare.Designs.Union(baselines);
+                var trained = settings.Compare.Designs.Union(Baselines);
                 derived["compare.accuracy-schemes"] = $"[{string.Join(", ", trained)}]";
             }
 
             derived["compare.delay-replications"] = $"{settings.Replications}";
-            derived["compare.delay-episodes"] = $"{Math.Min(settings.Episodes, CompareSettings.MaxDelayEpisodes)}";
+            derived["compare.delay-episodes"] = $"{CountTimedEpisodes(scenario)}";
             derived[SizesKey] = FormatSizes(ListSizesAround(scenario));
         }
         else if (scenario.IsWritten(DevicesKey))
@@ -58,6 +63,21 @@ internal static class ComparisonTerms
             from entry in derived
             where !scenario.IsWritten(entry.Key) || scenario[entry.Key].Origin.Source == "--quick"
             select new ScenarioOverride(entry.Key, entry.Value, DerivedOrigin) { SetBy = Setter.Derivation });
+    }
+
+    /// <summary>Returns whether the study of accuracy has a baseline. The keys need not be derived yet.</summary>
+    public static bool HasBaselines(ResolvedScenario scenario)
+    {
+        var compare = scenario.Settings.Compare;
+        if (!compare.Variants.IsEmpty)
+        {
+            return compare.Variants.SelectMany(variant => variant.Changes)
+                .Any(change => change.Key.Path == DesignNames.Key && Baselines.Contains(change.Value.Text));
+        }
+
+        return compare.HasDesigns && !scenario.IsWritten("compare.accuracy-schemes")
+            ? AddsBaselines(scenario.Settings) || compare.Designs.Intersect(Baselines).Any()
+            : compare.AccuracySchemes.Intersect(Baselines).Any();
     }
 
     /// <summary>Returns whether <c>compare.delay-mec-nodes</c> has room for the shards, whose size stays.</summary>
@@ -111,6 +131,17 @@ internal static class ComparisonTerms
                 scenario.Changed(new ScenarioOverride(CommonCheck, scenario[TwoLayerCheck].Value.Yaml, Key)),
             _ => scenario,
         };
+    }
+
+    private static bool AddsBaselines(ScenarioSettings settings) =>
+        settings is { World.Learning.Table: not null, HasOwnCode: false, Compare.Incentives.Length: < 2 };
+
+    /// <remarks>Delays do not need the length at which training settles, but a fault may begin late.</remarks>
+    private static int CountTimedEpisodes(ResolvedScenario scenario)
+    {
+        var isBrief = scenario[Flag.Episodes.Key].SetBy == Setter.Assumption && scenario.Settings.Faults.IsEmpty
+            && HasBaselines(scenario);
+        return Math.Min(scenario.Settings.Episodes, isBrief ? BriefEpisodes : CompareSettings.MaxDelayEpisodes);
     }
 
     /// <summary>Lists the devices per MEC node that fit into a cell. A list of devices has only its own size.</summary>

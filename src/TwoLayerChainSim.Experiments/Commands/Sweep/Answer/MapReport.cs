@@ -98,6 +98,15 @@ internal sealed class MapReport
         ],
     };
 
+    /// <summary>Names a gap in accuracy that still closes. The runs of a map by another goal have no curves.</summary>
+    public IEnumerable<StudyFinding> DescribeUnsettled(LearningCurves curves)
+    {
+        var cells = _study.Runs.GroupBy(run => FindCell(run.Key)).Select(cell => curves.Read(cell));
+        return UnsettledText.List(
+            UnsettledTraining.Find([.. cells]), run => GetStyle(GetValueText(run, _study.Between.Key)).Label,
+            opening: "at some points, ");
+    }
+
     private MapAxis CreateAxis(string key) => new(GetShortName(key), Places: [.. ListValues(key)]);
 
     private (int Column, int Row) FindCell(RunKey run) => (

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Model.Schemes;
 using static TwoLayerChainSim.Experiments.Reports.Swept;
@@ -41,6 +42,12 @@ internal sealed class SweepReport(
     private readonly string[] _curveAxes =
         [.. axes.Skip(1).Where(axis => planned.DistinctBy(run => GetValue(run, axis)).Count() > 1)];
 
+    /// <summary>The curves that show whether a verdict on accuracy has settled; null not to judge that.</summary>
+    public LearningCurves? Curves { get; init; }
+
+    /// <summary>Says how to get a number of episodes, if <c>--episodes</c> does not reach the runs.</summary>
+    public Func<int, string>? AdviseEpisodes { get; init; }
+
     /// <summary>True if the first axis is numeric. Otherwise its values are drawn at x = 1, 2 and so on.</summary>
     private bool IsNumeric => Array.TrueForAll(_places, place => CsvNumbers.TryParse(place) is not null);
 
@@ -58,9 +65,7 @@ internal sealed class SweepReport(
         string[] verdicts =
         [
             .. from item in leading.Take(MaxVerdictMetrics)
-               let runs = item.Curves.SelectMany(curve => curve).Where(run => run.Value is not null)
-               let decision = new SweepDecision(item.Metric, [.. runs], axes, labels.Describe)
-               let text = new SweepVerdict(decision, labels).Describe()
+               let text = new SweepVerdict(Decide(item.Metric, item.Curves), labels).Describe()
                where text.Length > 0
                select text,
         ];
@@ -71,7 +76,9 @@ internal sealed class SweepReport(
             .Where(metric => ProgramMetrics.Find(metric.Name) is not null)
             .Select(metric => $"No learning.program reported {metric.Name}; summary.csv lists the measured metrics.");
         var answer = Summarise(opening, [.. leading.Select(item => item.Metric)])
-            .With(StudyFinding.From("unreported-metric", Importance.Warning, unreported));
+            .With(StudyFinding.From("unreported-metric", Importance.Warning, unreported))
+            .With(leading.Where(item => LearningScore.IsScore(item.Metric)).Take(1)
+                .SelectMany(item => DescribeUnsettled(Decide(item.Metric, item.Curves))));
         var sections =
             from item in measured
             let changes = item.Curves.Select(runs => DescribeChange(item.Metric, runs, item.Curves.Length))
@@ -79,6 +86,19 @@ internal sealed class SweepReport(
             select (part with { Figures = [.. DrawMetric(item.Metric, item.Curves)] })
                 .AsSection($"What happens to {PlainNames.NameMetric(item.Metric)}?");
         return ReportContent.Join([new(Figures: [], answer), .. sections]);
+    }
+
+    private SweepDecision Decide(Metric metric, SweptRun[][] curves) =>
+        new(metric, [.. curves.SelectMany(curve => curve).Where(run => run.Value is not null)], axes, labels.Describe);
+
+    private IEnumerable<StudyFinding> DescribeUnsettled(SweepDecision decision)
+    {
+        var contests = decision.Places.Select(place => Curves?.Read(place.Runs, decision.Metric) ?? []);
+        var unsettled = UnsettledTraining.Find([.. contests]);
+        var place = unsettled is null || decision.PlaceAxes.Length == 0
+            ? string.Empty
+            : $"for {labels.Describe(unsettled.Rising.Run, decision.PlaceAxes)}, ";
+        return UnsettledText.List(unsettled, run => labels.Describe(run, decision.RivalAxes), place, AdviseEpisodes);
     }
 
     /// <summary>Gives a sweep of several metrics one table, and compares its designs if it has two.</summary>

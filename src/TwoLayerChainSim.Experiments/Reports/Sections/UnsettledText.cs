@@ -1,0 +1,41 @@
+using TwoLayerChainSim.Experiments.Measurements;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The caveat for an <see cref="UnsettledTraining"/>.</summary>
+internal static class UnsettledText
+{
+    /// <summary>Returns one finding, or none if the training has settled.</summary>
+    /// <param name="name">Names the point of a run.</param>
+    /// <param name="opening">The words that name the runs, if they are not those of the answer's table.</param>
+    /// <param name="advise">Says how to get a number of episodes, if <c>--episodes</c> does not reach the runs.</param>
+    public static IEnumerable<StudyFinding> List(
+        UnsettledTraining? unsettled, Func<RunKey, string> name, string opening = "", Func<int, string>? advise = null)
+    {
+        if (unsettled is null)
+        {
+            return [];
+        }
+
+        var advice = advise?.Invoke(unsettled.AdvisedEpisodes) ?? $"try --episodes {unsettled.AdvisedEpisodes}";
+        var id = unsettled.HasTrend ? StudyAnswer.UnsettledId : "one-episode";
+        return [new(id, Importance.Caveat, Phrases.Capitalise($"{opening}{Describe(unsettled, name)}; {advice}."))];
+    }
+
+    private static string Describe(UnsettledTraining unsettled, Func<RunKey, string> name)
+    {
+        if (!unsettled.HasTrend)
+        {
+            return "one episode cannot show whether the accuracy has settled";
+        }
+
+        if (unsettled.Rival is not { } rival)
+        {
+            return "the accuracy still rises";
+        }
+
+        var rows = rival.IsOfOwnRows ? " on own rows" : "";
+        return $"the accuracy{rows} still rises with {name(unsettled.Rising.Run)}, and its gap to {name(rival.Run)} "
+            + "still closes";
+    }
+}
