@@ -32,7 +32,8 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
     private static readonly string[] UrgentIds =
     [
         "interrupted", FailedRuns.FindingId, "ledgers", // The causes of an exit code.
-        NominalEpsilon.FindingId, MaskingCaveats.ClippingId, DataText.WarningId, UnsettledId, // Numbers that mislead.
+        RejectionCaveat.FindingId, UnsettledId, // A check or a length that decides the result.
+        NominalEpsilon.FindingId, MaskingCaveats.ClippingId, DataText.WarningId, // Numbers that mislead.
         DpSgdText.UncoveredId, // The limits of a guarantee.
         "overload", "program", "leaked-state", UnusedMechanisms.FindingId, "diverged", // Runs not as configured.
         BackdoorId, MaskingCaveats.LeakId, "bad-site", LocalChainsId, "tolerance", "capture", // Safety.
