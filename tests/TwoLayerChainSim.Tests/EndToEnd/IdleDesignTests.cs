@@ -26,7 +26,7 @@ public class IdleDesignTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         ["compare"] = ($"compare {Three} {Timed}", "Busy is the fastest", "Lazy (is the fastest|takes)"),
         ["baselines"] = (
-            $"compare --replications 2 --designs flchain,local --incentive contract --set {Barrier}",
+            $"compare --replications 2 --episodes 8 --designs flchain,local --incentive contract --set {Barrier}",
             @"No federated design worked\. The accuracy is 0\.\d+ if each site learns alone", "with FLchain, against"),
         ["incentives"] = (
             $"compare {Timed} --designs flchain --incentive deadline,contract --set {Barrier}",
@@ -70,7 +70,7 @@ public class IdleDesignTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         var reply = CommandReply.Ask(
             $"compare --designs local,{designs} --sites 8 --devices 16 --non-iid --attackers 25% --as-published "
-                + "--set attacks.label-attack=backdoor --seed 2 --replications 2",
+                + "--set attacks.label-attack=backdoor --seed 2 --replications 2 --episodes 8",
             scratch.NewFolder());
 
         Assert.Contains("FLchain learned the attackers' backdoor", reply.Text);

@@ -17,6 +17,8 @@ internal sealed record LearningCurve(RunKey Run, ImmutableArray<double> Means, D
 
     public bool IsBaseline { get; init; }
 
+    public bool IsAttacked { get; init; }
+
     /// <summary>True for the mean score of the sites on their own test rows.</summary>
     public bool IsOfOwnRows { get; init; }
 

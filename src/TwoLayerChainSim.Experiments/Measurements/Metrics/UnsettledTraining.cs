@@ -2,7 +2,7 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 
 /// <summary>The evidence that more episodes could change a verdict on accuracy.</summary>
 /// <param name="Rising">The curve that still rises.</param>
-/// <param name="Rival">The curve on which it gains; null if it has no rival.</param>
+/// <param name="Rival">The curve on which it gains; null if the verdict is on this curve alone.</param>
 internal sealed record UnsettledTraining(LearningCurve Rising, LearningCurve? Rival)
 {
     private const double Margin = Ranking.DefaultMargin / 100;
@@ -55,7 +55,17 @@ internal sealed record UnsettledTraining(LearningCurve Rising, LearningCurve? Ri
                 yield return new(best!, other);
             }
         }
+
+        foreach (var curve in curves.Where(MayHaveBegun))
+        {
+            yield return new(curve, Rival: null);
+        }
     }
+
+    /// <summary>With rare classes or noise, a curve starts too flat for a trend, and steepens later.</summary>
+    private static bool MayHaveBegun(LearningCurve curve) =>
+        curve is { Status: DesignStatus.LearnedNothing, IsAttacked: false, Episodes: < MinAdvisedEpisodes }
+        && curve.Final - curve.Means[0] > Margin;
 
     private static bool GainsOn(LearningCurve curve, LearningCurve rival)
     {
@@ -68,7 +78,9 @@ internal sealed record UnsettledTraining(LearningCurve Rising, LearningCurve? Ri
         // Curves that have only just met may still cross.
         var wasBehind = gap + closed > least && gap >= -least;
         var closes = curve.Episodes == 1 || closed > Math.Max(Margin / 2, MinClosedShare * gap);
-        return wasBehind && closes && Rises(curve, least);
+
+        // A gap that counts for the verdict is threatened by a smaller rise.
+        return wasBehind && closes && Rises(curve, gap > least ? Margin : least);
     }
 
     private static bool Rises(LearningCurve curve, double least)

@@ -32,8 +32,9 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
     private static readonly string[] UrgentIds =
     [
         "interrupted", FailedRuns.FindingId, "ledgers", // The causes of an exit code.
-        RejectionCaveat.FindingId, UnsettledId, // A check or a length that decides the result.
+        RejectionCaveat.FindingId, // A check that decides the result.
         NominalEpsilon.FindingId, MaskingCaveats.ClippingId, DataText.WarningId, // Numbers that mislead.
+        UnsettledId, // A length that decides the result.
         DpSgdText.UncoveredId, // The limits of a guarantee.
         "overload", "program", "leaked-state", UnusedMechanisms.FindingId, "diverged", // Runs not as configured.
         BackdoorId, MaskingCaveats.LeakId, "bad-site", LocalChainsId, "tolerance", "capture", // Safety.

@@ -31,7 +31,9 @@ internal static class UnsettledText
 
         if (unsettled.Rival is not { } rival)
         {
-            return "the accuracy still rises";
+            return unsettled.Rising.Status == DesignStatus.LearnedNothing
+                ? $"learning may only have begun with {name(unsettled.Rising.Run)}"
+                : "the accuracy still rises";
         }
 
         var rows = rival.IsOfOwnRows ? " on own rows" : "";

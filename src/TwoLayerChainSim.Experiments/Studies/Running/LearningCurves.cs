@@ -48,6 +48,8 @@ internal sealed class LearningCurves(IEnumerable<PlannedRun> runs, IEnumerable<S
         {
             TestError = score.EstimateTestError(Math.Clamp(means[^1], 0, 1), settings.World.Learning.Profile),
             IsBaseline = settings.IsBaseline,
+            IsAttacked =
+                settings.World.Attacks is not { MaliciousFraction: 0, MaliciousMecNodes: 0, MalfunctioningMecNodes: 0 },
             IsOfOwnRows = SiteMetrics.IsMeanScore(metric),
         };
     }

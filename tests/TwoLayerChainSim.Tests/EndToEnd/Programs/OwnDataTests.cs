@@ -28,7 +28,7 @@ public class OwnDataTests(TinyStudy study) : IClassFixture<TinyStudy>
 
         var answer = Ask(
             "compare", "--data", study.PathOf("opposite.csv"), "--label", "fault", "--site-column", "plant",
-            "--devices", "4", "--designs", "central", "--output", study.PathOf("opposite"));
+            "--devices", "4", "--designs", "central", "--episodes", "8", "--output", study.PathOf("opposite"));
 
         Assert.Contains("On each site's own rows, learning alone wins", answer);
         Assert.Matches("Sites alone .* Pooled data .* 800 rows train, and 200 test", answer);
@@ -41,7 +41,7 @@ public class OwnDataTests(TinyStudy study) : IClassFixture<TinyStudy>
     {
         var answer = Ask(
             "compare", "--data", Sensors, "--label", "fault", "--device-column", "machine", "--site-column", "plant",
-            "--designs", "central", "--replications", "1", "--output", study.PathOf("once"));
+            "--designs", "central", "--episodes", "8", "--replications", "1", "--output", study.PathOf("once"));
 
         Assert.Matches("leads, unconfirmed.* use --replications 4", answer);
         var page = Regex.Replace(File.ReadAllText(study.PathOf("once/report.html")), @"(<[^>]*>|\s)+", " ");

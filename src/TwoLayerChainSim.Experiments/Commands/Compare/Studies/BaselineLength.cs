@@ -11,7 +11,7 @@ internal static class BaselineLength
     private const int SettledEpisodes = 100;
 
     /// <summary>The work of a run, in training steps on one row of a small table. It takes a few seconds.</summary>
-    private const double MaxWork = 2.5e6;
+    private const double MaxWork = 5e6;
 
     /// <summary>The size of a model that doubles the time of a training step.</summary>
     private const double ParametersPerStep = 1e4;
