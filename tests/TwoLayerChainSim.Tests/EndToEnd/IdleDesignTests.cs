@@ -26,7 +26,7 @@ public class IdleDesignTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         ["compare"] = ($"compare {Three} {Timed}", "Busy is the fastest", "Lazy (is the fastest|takes)"),
         ["baselines"] = (
-            $"compare --replications 2 --episodes 8 --designs flchain,local --incentive contract --set {Barrier}",
+            $"compare --replications 2 --designs flchain,local --incentive contract --set {Barrier}",
             @"No federated design worked\. The accuracy is 0\.\d+ if each site learns alone", "with FLchain, against"),
         ["incentives"] = (
             $"compare {Timed} --designs flchain --incentive deadline,contract --set {Barrier}",

@@ -18,7 +18,10 @@ internal static class UnsettledText
         }
 
         var advice = advise?.Invoke(unsettled.AdvisedEpisodes) ?? $"try --episodes {unsettled.AdvisedEpisodes}";
-        var id = unsettled.HasTrend ? StudyAnswer.UnsettledId : "one-episode";
+
+        // A score that only grows changes no winner, so graver caveats come first.
+        var mayReverse = unsettled.Rival is not null || unsettled.Rising.Status.HasFailed();
+        var id = unsettled.HasTrend && mayReverse ? StudyAnswer.UnsettledId : "short-training";
         return [new(id, Importance.Caveat, Phrases.Capitalise($"{opening}{Describe(unsettled, name)}; {advice}."))];
     }
 

@@ -27,7 +27,7 @@ public class TrainingLengthTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("TABLE --set episodes=8", 8)]
     [InlineData("TABLE --incentive none,contract", 8)]
     [InlineData("TABLE --set learning.mode=timing-only", 8)]
-    [InlineData("TABLE --set learning.local-epochs=50", 80)]
+    [InlineData("TABLE --set learning.local-epochs=50", 70)]
     [InlineData("--designs central,two-layer", 8)]
     [InlineData("--designs central,local", 50)]
     [InlineData("--designs central,pooled --devices 8", 100)]
