@@ -70,7 +70,7 @@ public class IdleDesignTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         var reply = CommandReply.Ask(
             $"compare --designs local,{designs} --sites 8 --devices 16 --non-iid --attackers 25% --as-published "
-                + "--set attacks.label-attack=backdoor --seed 2 --replications 2",
+                + "--set attacks.label-attack=backdoor --seed 2 --replications 2 --episodes 8",
             scratch.NewFolder());
 
         Assert.Contains("FLchain learned the attackers' backdoor", reply.Text);
