@@ -13,13 +13,15 @@ namespace TwoLayerChainSim.Experiments.Studies;
 internal sealed class QuestionResolver
 {
     private const string ModeKey = "learning.mode";
-    private const string ReplicationsKey = "replications";
 
     /// <summary>The largest city that <c>--quick</c> keeps.</summary>
     private const int QuickSites = 50;
 
     private static readonly (string Key, int Maximum)[] QuickLimits =
-        [(ReplicationsKey, 2), ("compare.delay-replications", 5), ("stress.trials", 50), ("stress.replications", 1)];
+    [
+        (ScenarioSettings.ReplicationsKey, 2), ("compare.delay-replications", 5), ("stress.trials", 50),
+        ("stress.replications", 1),
+    ];
 
     private readonly Question _question;
     private readonly CommandTerms _terms;
@@ -140,7 +142,7 @@ internal sealed class QuestionResolver
         }
 
         if (_terms.ReplicationsKey is { } key && !Draft.Former.StressIgnoresReplications
-            && Draft[ReplicationsKey] is { Origin.Source: "--replications" } replications)
+            && Draft[ScenarioSettings.ReplicationsKey] is { Origin.Source: "--replications" } replications)
         {
             _flags.Imply(replications.Origin.Source, (key, $"{Draft.Settings.Replications}"));
         }
@@ -185,9 +187,10 @@ internal sealed class QuestionResolver
             AddOverride(Flag.AsPublished.Key, Flag.AsPublished.Option);
         }
 
-        if (_question.Sets(ReplicationsKey) && hasTradeOff && !Draft.Former.TradeOffIgnoresReplications)
+        if (_question.Sets(ScenarioSettings.ReplicationsKey) && hasTradeOff
+            && !Draft.Former.TradeOffIgnoresReplications)
         {
-            AddOverride(ReplicationsKey, "--replications");
+            AddOverride(ScenarioSettings.ReplicationsKey, "--replications");
         }
     }
 

@@ -96,7 +96,7 @@ internal sealed class Fig5a() : FengFigure(
         var runs = ComparisonTranslator.CreateAccuracyStudy(
             scenario,
             new Axis("scheme", [Schemes.TwoLayer, Schemes.FlChain, Schemes.Mined, Schemes.Ideal]),
-            new Axis(ComparisonTerms.MalfunctioningNodes, ["0", "1"])).PlanRuns();
+            new Axis(ScenarioSettings.MalfunctionsKey, ["0", "1"])).PlanRuns();
         var table = StudyRunner.Measure(scenario, runs, settings.Threads);
         Figure[] figures =
             [.. ComparisonFigures.Accuracy.Draw(Summary.Compute(table))

@@ -39,10 +39,12 @@ public class FairVerdictTests(TinyStudy scratch, ITestOutputHelper output) : ICl
         Check(DrawTraining(new RandomStreams((ulong)seed, 0).Stream("fair-verdict")));
 
     /// <summary>Random questions are seldom reversed, so this one and the next keep the test able to fail.</summary>
-    [Fact]
-    public void A_win_of_learning_alone_that_vanishes_with_more_episodes_has_a_warning()
+    [Theory]
+    [InlineData(33)] // The gap still closes.
+    [InlineData(40)] // Both curves are flat, and the sites overfit later.
+    public void A_win_of_learning_alone_that_vanishes_with_more_episodes_has_a_warning(int episodes)
     {
-        var question = Common.With(Sensors).With("--designs central", "--episodes 33", "--replications 2");
+        var question = Common.With(Sensors).With("--designs central", $"--episodes {episodes}", "--replications 2");
 
         Assert.NotEqual(0, Check(question));
     }

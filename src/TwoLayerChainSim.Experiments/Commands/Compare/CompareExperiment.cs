@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 
 namespace TwoLayerChainSim.Experiments;
@@ -15,8 +16,8 @@ internal sealed class CompareExperiment(Comparison comparison) : Experiment(comp
 
     /// <summary>In release 0.4.0, the scenario of the command <c>new</c> had a study of malfunctions.</summary>
     public override IReadOnlyList<string> FormerSweptKeys =>
-        Scenario.Settings.Compare.HasDesigns && !SweptKeys.Contains(ComparisonTerms.MalfunctioningNodes)
-            ? [ComparisonTerms.MalfunctioningNodes]
+        Scenario.Settings.Compare.HasDesigns && !SweptKeys.Contains(ScenarioSettings.MalfunctionsKey)
+            ? [ScenarioSettings.MalfunctionsKey]
             : [];
 
     /// <summary>True to put the figures of <see cref="ComparisonCharts.DrawDeployment"/> first.</summary>

@@ -19,6 +19,9 @@ internal sealed record UnsettledTraining(LearningCurve Rising, LearningCurve? Ri
     /// <summary>False after a single episode, which cannot show whether a curve has settled.</summary>
     public bool HasTrend => Rising.Episodes > 1;
 
+    /// <summary>True if no trend shows it, but the rival is a baseline that wins before its usual length.</summary>
+    public bool IsEarlyWin { get; init; }
+
     public int AdvisedEpisodes => Math.Max(MinAdvisedEpisodes, LongerFactor * Rising.Episodes);
 
     /// <summary>Returns the first gap that still closes, or else null. A sole curve only has to rise.</summary>

@@ -48,7 +48,7 @@ internal static class ReferenceDataCaveat
 
     private static double CountSamplesPerSite(ObservedPoint point)
     {
-        var sites = FederatedTask.CellsOfTasks(point.Settings.World).Sum(cells => cells.Count());
+        var sites = FederatedTask.CellsOfTasks(point.Settings.World).Sum(cells => cells.Length);
         return point.Counts.Average(run => run.Samples) / sites;
     }
 }

@@ -32,6 +32,11 @@ internal static class UnsettledText
             return "one episode cannot show whether the accuracy has settled";
         }
 
+        if (unsettled.IsEarlyWin)
+        {
+            return "learning alone is faster per episode, so its lead may not last";
+        }
+
         if (unsettled.Rival is not { } rival)
         {
             return unsettled.Rising.Status == DesignStatus.LearnedNothing

@@ -43,6 +43,9 @@ internal enum PaidWork
 /// </remarks>
 internal sealed record ScenarioSettings
 {
+    public const string ReplicationsKey = "replications";
+    public const string MalfunctionsKey = "attacks.malfunctioning-mec-nodes";
+
     [Setting("Name of the study and its result folder; defaults to the file name", "[P]")]
     public string Name { get; init; } = "scenario";
 

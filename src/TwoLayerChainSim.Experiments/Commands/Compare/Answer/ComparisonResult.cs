@@ -74,11 +74,13 @@ internal sealed record ComparisonResult(
     public UnsettledTraining? FindUnsettled()
     {
         List<LearningCurve[]> contests = [];
+        UnsettledTraining? earlyWin = null;
         if (Trained is { } trained && BaselineDecision.Create(trained, Score) is { } baselines)
         {
             var curves = Find(StudyKind.Accuracy)!.Curves;
             var pair = trained.Only([baselines.Best, baselines.Alone]).Designs;
             contests.AddRange(curves.Read(pair), curves.Read(pair, baselines.GetOwnScore()));
+            earlyWin = baselines.FindEarlyWin(curves);
         }
 
         contests.AddRange(List(StudyKind.Accuracy, StudyKind.OtherShare).Select(one => one.Curves.Read(one.Runs)));
@@ -86,7 +88,7 @@ internal sealed record ComparisonResult(
             from study in List(StudyKind.Incentives)
             from design in study.Runs.GroupBy(run => run.Key.Scheme)
             select study.Curves.Read(design));
-        return UnsettledTraining.Find([.. contests]);
+        return UnsettledTraining.Find([.. contests]) ?? earlyWin;
     }
 
     /// <summary>Ranks the designs of each task in some studies: by devices at the own size, else at the end.</summary>

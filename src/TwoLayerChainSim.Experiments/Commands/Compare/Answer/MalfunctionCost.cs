@@ -1,6 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
-using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Reports;
@@ -23,7 +23,7 @@ internal static class MalfunctionCost
         [
             .. from scheme in schemes
                let delays = MetricRanking.Collect(
-                   scheme, Metrics.Delay, run => run.GetSweptValue(ComparisonTerms.MalfunctioningNodes))
+                   scheme, Metrics.Delay, run => run.GetSweptValue(ScenarioSettings.MalfunctionsKey))
                let ranking = new Ranking(delays, RankingScale.Delay, comparisons: schemes.Length)
                where ranking.Contenders.Length == 2 && ranking.Winner == "0"
                let cost = ranking.CompareValues(ranking.Designs[1].Id, "0").Difference.Mean!.Value

@@ -87,6 +87,17 @@ internal sealed class BaselineDecision
         return HasWorked || outcome == FederationOutcome.AloneWins ? outcome : null;
     }
 
+    /// <summary>Returns a win of learning alone in a run shorter than the default; otherwise null.</summary>
+    /// <remarks>Sites that learn alone overfit later, which no trend of their flat curves foretells.</remarks>
+    public UnsettledTraining? FindEarlyWin(LearningCurves curves)
+    {
+        var pair = curves.Read(_point.Only([Best, Alone]).Designs);
+        var winsAlone = Judge() == FederationOutcome.AloneWins || JudgeOwnRows() == FederationOutcome.AloneWins;
+        return HasWorked && winsAlone && pair.Length == 2 && pair[0].Episodes < BaselineLength.SettledEpisodes
+            ? new UnsettledTraining(pair[0], pair[1]) { IsEarlyWin = true }
+            : null;
+    }
+
     /// <summary>Lists the sites that are better off alone, although the mean over all sites is not.</summary>
     public IEnumerable<TableSite> ListLosers()
     {

@@ -14,7 +14,8 @@ internal sealed record ChainPrice(PointResult Point, DesignResult Server, Design
     {
         var working = new Contest<DesignResult>(point.Measure(Metrics.Delay).Where(one => point.Has(one.Id))).Eligible;
         var server = working.FirstOrDefault(one => point.Identify(one.Id) == BuiltInVariants.CentralRobustId);
-        DesignResult[] chains = [.. working.Where(one => BuiltInVariants.RobustChains.Contains(point.Identify(one.Id)))];
+        DesignResult[] chains =
+            [.. working.Where(one => BuiltInVariants.RobustChains.Contains(point.Identify(one.Id)))];
         return server is null || chains.Length == 0 ? null : new(point, server, chains);
     }
 

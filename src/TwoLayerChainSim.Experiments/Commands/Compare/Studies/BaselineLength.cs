@@ -8,7 +8,7 @@ namespace TwoLayerChainSim.Experiments.Studies;
 internal static class BaselineLength
 {
     /// <summary>The length at which tables of some thousand rows have settled (docs/guides/table.md).</summary>
-    private const int SettledEpisodes = 100;
+    public const int SettledEpisodes = 100;
 
     /// <summary>The work of a run, in training steps on one row of a small table. It takes a few seconds.</summary>
     private const double MaxWork = 5e6;

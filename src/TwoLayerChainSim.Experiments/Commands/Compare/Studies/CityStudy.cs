@@ -63,7 +63,7 @@ internal static class CityStudy
             new("network.devices-per-mec", $"{compare.CityDevices}", DevicesKey),
             new("gmuc.shard-mec-nodes", "all", SitesKey));
         var designs = AddEdgeAveraging(Axis.FromDesigns(scenario, "compare.delay-schemes"));
-        var withoutMalfunctions = new ScenarioOverride(ComparisonTerms.MalfunctioningNodes, "0");
+        var withoutMalfunctions = new ScenarioOverride(ScenarioSettings.MalfunctionsKey, "0");
         return TimingStudies.CreateTimingStudy(city, [designs, sizes], withoutMalfunctions) with
         {
             Purpose = RunPurpose.City,

@@ -11,7 +11,6 @@ internal static class ComparisonTerms
     public const string SizesKey = CompareSettings.SizesKey;
     public const string DelayNodesKey = "compare.delay-mec-nodes";
     public const string DevicesKey = "network.devices-per-mec";
-    public const string MalfunctioningNodes = "attacks.malfunctioning-mec-nodes";
     public const string EnvironmentKey = "environment";
     public const string PaperEnvironment = "feng2022";
 
@@ -52,11 +51,11 @@ internal static class ComparisonTerms
         }
 
         if (scenario.Former.CompareDropsMalfunction && !scenario.Trains && settings.Compare.Incentives.Length < 2
-            && !scenario.IsWritten(MalfunctioningNodes))
+            && !scenario.IsWritten(ScenarioSettings.MalfunctionsKey))
         {
             // The config.yaml of a rerun is of this revision, so it needs the value as a line.
             var setter = scenario.Former.IsResumed ? Setter.Derivation : Setter.User;
-            scenario = scenario.Changed([new(MalfunctioningNodes, "0", DerivedOrigin) { SetBy = setter }]);
+            scenario = scenario.Changed([new(ScenarioSettings.MalfunctionsKey, "0", DerivedOrigin) { SetBy = setter }]);
         }
 
         return scenario.Changed(

@@ -9,8 +9,6 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// <param name="scenario">A result of <see cref="DeriveKeys"/>.</param>
 internal sealed class ComparisonTranslator(ResolvedScenario scenario)
 {
-    private const string ReplicationsKey = "replications";
-
     /// <summary>Default maximum of replications for a what-if, enough to see whether the winner changes.</summary>
     private const int WhatIfReplications = 3;
 
@@ -260,8 +258,9 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
 
         // A variant that sets the number of malfunctions itself cannot have it varied.
         var affected = SelectAttacked(Defended, _trained)
-            .Where(id => _trained.FindVariant(id)?.Sets(MalfunctioningNodes) != true);
-        var malfunctions = new Axis(MalfunctioningNodes, ["0", scenario[MalfunctioningNodes].Value.Yaml]);
+            .Where(id => _trained.FindVariant(id)?.Sets(ScenarioSettings.MalfunctionsKey) != true);
+        const string Key = ScenarioSettings.MalfunctionsKey;
+        var malfunctions = new Axis(Key, ["0", scenario[Key].Value.Yaml]);
         var grid = CreateTimingStudy(Defended, [_trained.Only(affected), malfunctions]);
         return new(StudyKind.Malfunctions, Metrics.Delay, grid with { Purpose = RunPurpose.Malfunctions });
     }
@@ -284,7 +283,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
         }
 
         var replications = Math.Min(WhatIfReplications, point.Replications);
-        if (change.Sets(ReplicationsKey))
+        if (change.Sets(ScenarioSettings.ReplicationsKey))
         {
             replications = changed.Settings.Replications;
         }
@@ -306,7 +305,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
 
         // A study that needs many runs for a close call keeps them.
         var replications = changed.Settings.Replications;
-        if (_compare.Overrides.Contains(ReplicationsKey))
+        if (_compare.Overrides.Contains(ScenarioSettings.ReplicationsKey))
         {
             replications = Math.Max(replications, scenario.Settings.Replications);
         }

@@ -30,7 +30,7 @@ internal static class TimingStudies
         List<ScenarioOverride> changes = [];
         if (!compare.HasDesigns)
         {
-            changes.Add(new(MalfunctioningNodes, "0"));
+            changes.Add(new(ScenarioSettings.MalfunctionsKey, "0"));
         }
 
         if (CanAddMecNodes(scenario.Settings))

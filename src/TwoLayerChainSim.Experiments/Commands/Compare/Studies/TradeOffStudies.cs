@@ -60,12 +60,17 @@ internal static class TradeOffStudies
         entry = entry with { Changes = entry.Changes.RemoveAll(change => overrides.Contains(change.Key.Path)) };
 
         var rows = Axis.FromVariants(scenario, Key)!;
+        if (overrides.Contains(ScenarioSettings.ReplicationsKey))
+        {
+            rows = rows.WithoutChangesOf(ScenarioSettings.ReplicationsKey);
+        }
+
         var point = translator.FindVerdictPoint(trains);
         var changed = ComparisonTerms.ApplyDefence(point.Base.WithVariant(entry));
         var grid = point with
         {
             Base = changed,
-            Axes = [overrides.Contains("replications") ? rows.WithoutChangesOf("replications") : rows],
+            Axes = [rows],
             Replications = changed.Settings.Replications,
             WarmUpEpisodes = point.Replications == 0 ? scenario.Settings.Compare.WarmUp : point.WarmUpEpisodes,
             Purpose = RunPurpose.OfListed(entry.Id),

@@ -27,7 +27,7 @@ internal static class PlanAssumptions
         new(Flag.Voters.Key, "4", "up to 4 voters"),
         new(Flag.Environment.Key, EnvironmentCatalog.Metro.Name, EnvironmentCatalog.Metro.Name),
         new(Flag.Attackers.Key, "0", "no attackers"),
-        new("attacks.malfunctioning-mec-nodes", "0", "no malfunctions"),
+        new(ScenarioSettings.MalfunctionsKey, "0", "no malfunctions"),
         new("network.placement", "uniform", "evenly spread devices"),
         new("d2d.enabled", "false", "no D2D"),
         new("radio.fading", "ergodic", "mean radio rates", HasShannonRadio),

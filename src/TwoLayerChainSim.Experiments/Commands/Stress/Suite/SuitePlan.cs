@@ -143,7 +143,7 @@ internal sealed class SuitePlan
     private IEnumerable<AttackSeries> PlanSeries(IGrouping<ScenarioOverride?, SuiteAttack> attacks)
     {
         // The attacked system has no malfunctioning MEC nodes, so that each result shows one attack alone.
-        var system = Scenario.Changed(new ScenarioOverride("attacks.malfunctioning-mec-nodes", "0", AttackSuite.Key));
+        var system = Scenario.Changed(new ScenarioOverride(ScenarioSettings.MalfunctionsKey, "0", AttackSuite.Key));
 
         // A user's own value replaces a precondition, but attacks on the chain never train.
         if (attacks.Key is { } precondition && (precondition == WithoutTraining || !system.IsChosen(precondition.Key)))

@@ -91,7 +91,7 @@ internal sealed class StressPlan(ResolvedScenario scenario)
             scenario,
             [
                 _schemes.Only(schemes),
-                new("attacks.malfunctioning-mec-nodes", nodes) { Column = new(ByzantineMecNodes, nodes) },
+                new(ScenarioSettings.MalfunctionsKey, nodes) { Column = new(ByzantineMecNodes, nodes) },
                 new("attacks.malicious-fraction",
                     [.. _stress.MaliciousDevices.Select(percent => NumberText.FormatShortest(percent / 100.0))])
                 {

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 
@@ -20,7 +21,7 @@ public class MalfunctionCostTests
             let swept = new SweptValue[]
             {
                 new(RunPurpose.Column, RunPurpose.Malfunctions.Label),
-                new(ComparisonTerms.MalfunctioningNodes, $"{nodes}"),
+                new(ScenarioSettings.MalfunctionsKey, $"{nodes}"),
             }
             let own = scheme == "two-layer" ? nodes * cost : 0
             select new MetricRow(
@@ -28,6 +29,6 @@ public class MalfunctionCostTests
                 new(Metrics.Delay, 10 + replication + own + (0.01 * nodes * (replication - 2)), Task: "0"));
 
         Assert.Equal(
-            sentence, MalfunctionCost.Describe(new([RunPurpose.Column, ComparisonTerms.MalfunctioningNodes], rows)));
+            sentence, MalfunctionCost.Describe(new([RunPurpose.Column, ScenarioSettings.MalfunctionsKey], rows)));
     }
 }
