@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Schemes.Vanilla;
 using static TwoLayerChainSim.Experiments.Reports.Phrases;
 
 namespace TwoLayerChainSim.Experiments.Reports;
@@ -27,8 +28,24 @@ internal static class AttackerClauses
         {
             var kinds = attacks.Where(attack => attack.MaliciousMecNodes > 0).Select(attack => attack.MecAttack);
             yield return $"{Count(attacks.Select(attack => attack.MaliciousMecNodes), "compromised site")} "
-                + $"({string.Join(" or ", kinds.Distinct().Select(DescribeAttack))})";
+                + $"({string.Join(" or ", kinds.Distinct().Select(DescribeAttack))}{DescribeServer(points)})";
         }
+    }
+
+    /// <summary>Says whether the site of a central server is compromised; empty if that is not known.</summary>
+    private static string DescribeServer(ImmutableArray<ObservedPoint> points)
+    {
+        bool?[] outcomes =
+        [
+            .. points.Where(point => point.Scheme == VanillaFl.Plain && point.Attacks.MaliciousMecNodes > 0)
+                .Select(point => point.Settings.World.IsServerCompromised).Distinct(),
+        ];
+        if (outcomes.Length != 1 || outcomes[0] is not { } isCompromised)
+        {
+            return string.Empty;
+        }
+
+        return isCompromised ? "; the server is there" : "; the server is elsewhere";
     }
 
     private static string DescribeDevices(ImmutableArray<ObservedPoint> points)

@@ -26,7 +26,7 @@ internal static class ReferenceDataCaveat
 
         var modest = Math.Max(1, Rounding.Nearest(ModestShare * CountSamplesPerSite(richest)));
         var text = $"The defence rests on clean samples at the sites, {100 * MeasureShare(richest):0} % as many as the "
-            + $"devices have. Try --set learning.validation-samples={modest}.";
+            + $"devices have. Test it with fewer: --set learning.validation-samples={modest}.";
         return StudyFinding.From(FindingId, Importance.Caveat, text);
     }
 

@@ -67,6 +67,12 @@ public sealed record WorldOptions
         "[P] the papers' devices are phones", "0 bit/s", "10000 Gbit/s", SinceRevision = 3)]
     public double WiredRateBitsPerSecond { get; internal init; }
 
+    /// <summary>Whether the first task's server is at a malicious MEC node; null without any, or if drawn.</summary>
+    internal bool? IsServerCompromised =>
+        Attacks.MaliciousMecNodes == 0 || Attacks.Placement == AttackerPlacement.Random
+            ? null
+            : Attacks.Placement != AttackerPlacement.SpareServer || Attacks.MaliciousMecNodes == MecNodes;
+
     /// <summary>True if devices have cables instead of radio links.</summary>
     internal bool IsWired => WiredRateBitsPerSecond > 0;
 

@@ -17,6 +17,7 @@ public class StoredConfigTests
         ["input-files"] = "[]",
         ["load.parameters"] = "[]",
         ["movement.trace-offset"] = "0 s",
+        ["learning.validation-source"] = "balanced",
         ["learning.split"] = "\"none\"",
         ["learning.program"] = "[]",
         ["learning.program-sha256"] = "\"any\"",

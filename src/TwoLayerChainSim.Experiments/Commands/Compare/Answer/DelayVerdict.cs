@@ -93,7 +93,9 @@ internal sealed class DelayVerdict
             Ranking.Contenders.FirstOrDefault(design => isSafer(Point.GetSettings(design.Id)))?.Id;
         if (settings.SurvivesBadSite == false && FindSafer(rival => rival.SurvivesBadSite == true) is { } robust)
         {
-            return $"One compromised site can ruin the model of {Label(best)}, but not that of {Label(robust)}.";
+            return Point.Identify(best) == BuiltInVariants.CentralRobustId
+                ? $"{Label(best)} must trust the server's own site. {Label(robust)} can lose any one site."
+                : $"One compromised site can ruin the model of {Label(best)}, but not that of {Label(robust)}.";
         }
 
         var chain = FindSafer(rival => rival.Trust is { IncludesSingleNode: false });

@@ -2,7 +2,6 @@ using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
-using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
 using TwoLayerChainSim.Model.Schemes.Vanilla;
@@ -33,12 +32,12 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
     private ChainPrice? Price => field ??= ChainPrice.Find(Timed[0].Points[0]);
 
     /// <summary>The column in which the server's site is compromised; null if there is none.</summary>
-    private StudyResult? AtServer => Trained.FirstOrDefault(column => GetAttacks(column).CompromisesServer == true);
+    private StudyResult? AtServer => Trained.FirstOrDefault(column => HitsServer(column) == true);
 
     /// <summary>The column that spares the server. Beside <see cref="AtServer"/>, only one number matters.</summary>
     private StudyResult? Elsewhere => Price is null || AtServer is null
         ? null
-        : Trained.FirstOrDefault(column => GetAttacks(column).CompromisesServer == false);
+        : Trained.FirstOrDefault(column => HitsServer(column) == false);
 
     private StudyResult[] Tabulated => [.. Trained.Where(column => column != Elsewhere)];
 
@@ -111,7 +110,7 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
     private static (string, string, Func<string, double[]>) Read(string name, string label, StudyResult column) =>
         (name, label, id => column.Points[0].Find(id, column.Metric)?.Values.Values.ToArray() ?? [0]);
 
-    private static AttackOptions GetAttacks(StudyResult column) => column.Points[0].Settings.World.Attacks;
+    private static bool? HitsServer(StudyResult column) => column.Points[0].Settings.World.IsServerCompromised;
 
     private IEnumerable<string> DescribePrice()
     {

@@ -116,6 +116,12 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
             yield return $"Fewer shards are safer: the ledger would break only at {Phrases.Join(safer, "or")}.";
         }
 
+        foreach (var server in decision.Fallen.Where(design => _plan.IsSearch && design.FallsOnlyWithServer))
+        {
+            var devices = CountAttackers([server.Find(ofSites: false)!.Held], areSites: false);
+            yield return $"{legend.Label(server.Id)} holds against {devices}.";
+        }
+
         // The table shows only the lower of the devices' two limits.
         foreach (var design in decision.Designs.Eligible)
         {

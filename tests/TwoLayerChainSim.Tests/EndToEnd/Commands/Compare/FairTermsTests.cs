@@ -37,15 +37,17 @@ public class FairTermsTests(TinyStudy study) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData("with-sites", 0, 0.2)]
-    [InlineData("spare-server", 0.6, 1)]
-    public void The_robust_server_survives_every_site_but_its_own(string placement, double low, double high)
+    [InlineData("with-sites", "there", 0, 0.2)]
+    [InlineData("spare-server", "elsewhere", 0.6, 1)]
+    public void The_robust_server_survives_every_site_but_its_own(
+        string placement, string place, double low, double high)
     {
         var folder = study.NewFolder();
 
-        Ask($"run {Trained} --sites 5 --devices 15 --designs central-robust --compromised 1 "
+        var text = Ask($"run {Trained} --sites 5 --devices 15 --designs central-robust --compromised 1 "
             + $"--set attacks.placement={placement}", folder);
 
+        Assert.Contains($"the server is {place})", text);
         Assert.InRange(ReadValues(folder, "accuracy")[^1], low, high);
     }
 
