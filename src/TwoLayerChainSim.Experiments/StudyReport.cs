@@ -184,7 +184,7 @@ internal sealed class StudyReport(
             .Where(run => run.Trains);
         return
         [
-            .. UnusedMechanisms.ListWarnings(points),
+            .. UnusedMechanisms.ListWarnings(points, omitsIgnoredAttacks: experiment.ReportsFailures),
             .. ReplacedValues.ListOfDesigns(scenario, _runs, legend),
             .. StudyFinding.From("program", Importance.Caveat, LearningPrograms.ListWarnings(_runs)),
             .. StudyFinding.From("leaked-state", Importance.Warning, FailedRuns.DescribeLeakedState(_ended)),

@@ -15,7 +15,8 @@ internal static class OutcomeWriter
     public static void WriteOutcome(this Terminal terminal, ExperimentOutcome outcome, ParseResult parsed)
     {
         var answer = outcome.Answer;
-        var warnings = answer.Findings.Where(finding => finding.Importance == Importance.Warning);
+        var warnings = answer.Findings.Where(finding => finding.Importance == Importance.Warning)
+            .DistinctBy(finding => finding.Text);
         var document = new JsonObject
         {
             ["folder"] = outcome.Folder,

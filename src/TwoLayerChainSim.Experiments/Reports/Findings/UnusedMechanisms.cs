@@ -22,13 +22,18 @@ internal static class UnusedMechanisms
     /// <summary>
     /// Returns one warning for each inactive setting and cause. Points whose runs stored no counts are skipped.
     /// </summary>
-    public static IEnumerable<StudyFinding> ListWarnings(ImmutableArray<ObservedPoint> points)
+    /// <param name="omitsIgnoredAttacks">True if the answer itself names the designs that ignore attackers.</param>
+    public static IEnumerable<StudyFinding> ListWarnings(
+        ImmutableArray<ObservedPoint> points, bool omitsIgnoredAttacks = false)
     {
         var hasAttackedScheme = points.Any(point => !point.Scheme.IgnoresAttacks);
         return
             from point in points
             where !point.Counts.IsEmpty
-            from inactive in FindInactive(point, hasAttackedScheme)
+
+            // Beside attacked designs, the ideal server is there to show the result without attacks.
+            let isReference = hasAttackedScheme && !point.Scheme.IsBaseline
+            from inactive in FindInactive(point, omitsIgnoredAttacks || isReference)
             group point by inactive into affected
             let finding = affected.Key.Describe(ListNames([.. affected], points))
 
@@ -53,7 +58,7 @@ internal static class UnusedMechanisms
         return ReplacedValues.ListOfStudies(scenario, studies).Concat(missed);
     }
 
-    private static IEnumerable<Inactive> FindInactive(ObservedPoint point, bool hasAttackedScheme)
+    private static IEnumerable<Inactive> FindInactive(ObservedPoint point, bool omitsIgnoredAttacks)
     {
         var protections = FindDroppedProtections(point).Concat(FindInactiveDefences(point));
         if (!point.Scheme.IgnoresAttacks)
@@ -61,9 +66,7 @@ internal static class UnusedMechanisms
             return [.. FindMissedFaults(point), .. FindInactiveAttacks(point), .. protections];
         }
 
-        // Beside attacked designs, the ideal server is there to show the result without attacks.
-        var isReference = hasAttackedScheme && !point.Scheme.IsBaseline;
-        return isReference ? protections : [.. protections, .. FindIgnoredAttacks(point)];
+        return omitsIgnoredAttacks ? protections : [.. protections, .. FindIgnoredAttacks(point)];
     }
 
     private static IEnumerable<Inactive> FindMissedFaults(ObservedPoint point) =>

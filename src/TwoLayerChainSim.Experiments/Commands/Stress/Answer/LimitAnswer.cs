@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
@@ -150,7 +151,7 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
             yield return "No backdoor was tried: its trigger needs images from --data.";
         }
 
-        if (attacks == 0)
+        if (attacks == 0 || decision.Designs.All.All(design => design.Status == DesignStatus.Unattacked))
         {
             yield break;
         }

@@ -13,7 +13,7 @@ internal static class ProbabilityFigures
         new("break_probability", "Probability of breaking", "1") { Lowest = 0, Highest = 1 };
 
     /// <summary>Builds one figure for each section of the chart that has a result; none for version 1.</summary>
-    public static IEnumerable<Figure> Build(SuitePlan suite, ImmutableArray<BreakingPoint> points, Legend legend) =>
+    public static IEnumerable<Figure> Build(SuitePlan suite, BreakingPoint[] points, Legend legend) =>
         from section in SuiteSection.List(suite)
         let sampled = points.Where(point => section.Contains(point) && !point.Samples.IsEmpty).ToArray()
         where sampled.Length > 0

@@ -87,7 +87,7 @@ internal sealed class SuiteChart(SuitePlan suite, SuiteDecision decision, Legend
     /// <summary>Lists the outcomes that occur, and the mark of doubt if any cell has it.</summary>
     private IEnumerable<MatrixCell> BuildLegend()
     {
-        BreakingPoint[] points = [.. decision.Points.Where(point => decision.IsAttacked(point.Case.Design))];
+        var points = decision.AttackedPoints;
         if (points.Length < decision.Points.Length)
         {
             yield return new MatrixCell($"{UnattackedSymbol} {DesignStatus.Unattacked.ToWords()}", SchemeStyle.White);

@@ -24,11 +24,13 @@ internal sealed class SuiteReport(SuitePlan suite, SuiteDecision decision, Legen
 
     private string[] Attacked => field ??= [.. suite.Designs.Where(decision.IsAttacked)];
 
+    private DesignBaseline[] AttackedBaselines =>
+        field ??= [.. _baselines.Where(one => decision.IsAttacked(one.Design))];
+
     public ReportContent Build()
     {
-        var points = decision.Points;
-        var breakingPoints = SuiteTables.BuildBreakingPoints(suite, points);
-        ResultTable[] probabilities = suite.EstimatesProbabilities ? [SuiteTables.BuildProbabilities(points)] : [];
+        var breakingPoints = SuiteTables.BuildBreakingPoints(suite, decision);
+        ResultTable[] probabilities = suite.EstimatesProbabilities ? [SuiteTables.BuildProbabilities(decision)] : [];
         var summary = new SuiteSummary(suite, decision, _baselines, legend, score).Build();
 
         // The table of version 2 already shows which attackers break every design.
@@ -47,7 +49,7 @@ internal sealed class SuiteReport(SuitePlan suite, SuiteDecision decision, Legen
         ];
         var answer = new StudyAnswer(DescribeWeakestPoints(), summary).With(findings);
         var chart = new SuiteChart(suite, decision, legend, score).Build(breakingPoints);
-        return new ReportContent([chart, .. ProbabilityFigures.Build(suite, points, legend)], answer)
+        return new ReportContent([chart, .. ProbabilityFigures.Build(suite, decision.AttackedPoints, legend)], answer)
         {
             Tables = new OutcomeTables(
                 Exact: [breakingPoints, SuiteTables.BuildBaselines(_baselines), .. probabilities], Rounded: [summary]),
@@ -149,11 +151,11 @@ internal sealed class SuiteReport(SuitePlan suite, SuiteDecision decision, Legen
     private string DescribeUnequalBaselines()
     {
         double? GetGapToBest(DesignBaseline baseline) =>
-            _baselines.Where(other => other.Partition == baseline.Partition).Max(other => other.Accuracy)
+            AttackedBaselines.Where(other => other.Partition == baseline.Partition).Max(other => other.Accuracy)
             - baseline.Accuracy;
 
-        var worst = _baselines.MaxBy(GetGapToBest)!;
-        if (GetGapToBest(worst) is not { } gap || gap <= suite.Settings.MaxAccuracyLoss)
+        var worst = AttackedBaselines.MaxBy(GetGapToBest);
+        if (worst is null || GetGapToBest(worst) is not { } gap || gap <= suite.Settings.MaxAccuracyLoss)
         {
             return string.Empty;
         }
@@ -169,9 +171,8 @@ internal sealed class SuiteReport(SuitePlan suite, SuiteDecision decision, Legen
     {
         string[] untouched =
         [
-            .. from point in decision.Points
+            .. from point in decision.AttackedPoints
                where point.Case.Attack.Question == SuiteQuestion.Chain && !point.Samples.IsEmpty
-               where decision.IsAttacked(point.Case.Design)
                group point by point.Case.Design into design
                where design.SelectMany(point => point.Samples).All(sample => sample.Breaks.Successes == 0)
                select legend.Label(design.Key),
@@ -203,7 +204,7 @@ internal sealed class SuiteReport(SuitePlan suite, SuiteDecision decision, Legen
 
     private string DescribeWeakBaselines()
     {
-        var weak = _baselines.Where(baseline => baseline.Accuracy < MinimumUsefulAccuracy)
+        var weak = AttackedBaselines.Where(baseline => baseline.Accuracy < MinimumUsefulAccuracy)
             .Select(baseline => legend.Label(baseline.Design))
             .Distinct()
             .ToArray();
@@ -217,7 +218,7 @@ internal sealed class SuiteReport(SuitePlan suite, SuiteDecision decision, Legen
     private string DescribeUncertainty()
     {
         BreakingPoint[] shown =
-            [.. SuiteSection.List(suite).SelectMany(section => decision.Points.Where(section.Contains))];
+            [.. SuiteSection.List(suite).SelectMany(section => decision.AttackedPoints.Where(section.Contains))];
         var uncertain = shown.Where(point => point.IsUncertain && point.Result.Outcome != AttackOutcome.Unknown);
         var limits = uncertain.Select(point => point.Case.Attack.Question == SuiteQuestion.Poisoning
             ? $"stress.replications ({suite.Settings.Replications})"
@@ -236,10 +237,11 @@ internal sealed class SuiteReport(SuitePlan suite, SuiteDecision decision, Legen
             return "One replication: another seed can move a breaking point by several steps (stress.replications).";
         }
 
-        var disputed = decision.Points.Count(point => point.IsUncertain);
+        var points = decision.AttackedPoints;
+        var disputed = points.Count(point => point.IsUncertain);
         return disputed == 0
             ? string.Empty
-            : $"The {replications} replications disagree on {disputed} of {decision.Points.Length} breaking points; "
+            : $"The {replications} replications disagree on {disputed} of {points.Length} breaking points; "
                 + "the smallest share is reported.";
     }
 

@@ -6,32 +6,18 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The CSV tables of the attack suite.</summary>
 internal static class SuiteTables
 {
-    private static readonly ImmutableArray<Column<BreakingPoint>> ColumnsOfVersion2 =
-    [
-        new("question", "string", "poisoning, or chain; a chain result has no data, and is listed for every partition",
-            point => KeyChoice.Word(point.Case.Attack.Question.ToString())),
-        new("placement", "string", "the attackers' places, as in attacks.placement",
-            point => point.Result.Series.Steps[0].Run.Scenario["attacks.placement"].Value.Text),
-        new("certain", "string", "true if 99 % intervals at the breaking share and the one below exclude one half",
-            point => point.IsUncertain ? "false" : "true"),
-    ];
+    private const string UnattackedOutcome = "unattacked";
 
     /// <summary>Builds breaking-points.csv. Its measurements are those of the reported replication.</summary>
-    public static ResultTable BuildBreakingPoints(SuitePlan suite, IEnumerable<BreakingPoint> points)
+    public static ResultTable BuildBreakingPoints(SuitePlan suite, SuiteDecision decision)
     {
         const string InThatRun = "in a run that broke, or else in a run with the most attackers";
         var (broken, where) = suite.EstimatesProbabilities
             ? ("most runs", "at that share, or else at the largest")
             : ("a replication", "at any share");
-        ImmutableArray<Column<BreakingPoint>> columns =
+        bool IsAttacked(BreakingPoint point) => decision.IsAttacked(point.Case.Design);
+        ImmutableArray<Column<BreakingPoint>> results =
         [
-            new("scheme", "string", "the scheme or variant", point => point.Case.Design),
-            new("partition", "string", "the division of the data among devices", point => point.Case.Partition),
-            new("attack", "string", "the attack", point => point.Case.Attack.Name),
-            new("breaks_at_percent", "integer", $"smallest share of attackers that broke {broken}; empty if none",
-                point => point.Result.IsBroken ? point.Result.Percent : ResultCell.Missing),
-            new("outcome", "string", "holds, inaccurate, backdoored, stalled, unsafe, or unknown if a run failed",
-                point => SuiteWords.GetName(point.Result.Outcome)),
             new("holds_up_to_percent", "integer", "largest share up to which the design held",
                 point => (double?)point.HeldPercent),
             new("replications", "integer", $"replications that ran {where}", point => point.Replications.Length),
@@ -51,30 +37,59 @@ internal static class SuiteTables
                 point => point.Result.Health?.UndecidedShare),
             new("slowdown", "number", $"mean delay divided by that without attack, {InThatRun}",
                 point => point.Result.Health?.DelaySeconds / point.Result.Baseline?.DelaySeconds),
+        ];
+        ImmutableArray<Column<BreakingPoint>> ofVersion2 =
+        [
+            new("question", "string",
+                "poisoning, or chain; a chain result has no data, and is listed for every partition",
+                point => KeyChoice.Word(point.Case.Attack.Question.ToString())),
+            new("placement", "string", "the attackers' places, as in attacks.placement",
+                point => point.Result.Series.Steps[0].Run.Scenario["attacks.placement"].Value.Text),
+            new("certain", "string",
+                "true if 99 % intervals at the breaking share and the one below exclude one half",
+                point => point.IsUncertain || !IsAttacked(point) ? "false" : "true"),
+        ];
+        ImmutableArray<Column<BreakingPoint>> columns =
+        [
+            new("scheme", "string", "the scheme or variant", point => point.Case.Design),
+            new("partition", "string", "the division of the data among devices", point => point.Case.Partition),
+            new("attack", "string", "the attack", point => point.Case.Attack.Name),
+            new("breaks_at_percent", "integer", $"smallest share of attackers that broke {broken}; empty if none",
+                point => IsAttacked(point) && point.Result.IsBroken ? point.Result.Percent : ResultCell.Missing),
+            new("outcome", "string",
+                "holds, inaccurate, backdoored, stalled, unsafe, unknown if a run failed, or "
+                    + $"{UnattackedOutcome} for a design that ignores attackers and so has no results",
+                point => IsAttacked(point) ? SuiteWords.GetName(point.Result.Outcome) : UnattackedOutcome),
+            .. FillOnly(IsAttacked, results),
             new("suite", "string", "the version of the suite", _ => KeyChoice.Word(suite.Settings.Suite.ToString())),
-            .. suite.EstimatesProbabilities ? ColumnsOfVersion2 : [],
+            .. suite.EstimatesProbabilities ? ofVersion2 : [],
         ];
         var table = ResultTable.Of(
-            SuiteChart.Id, "The smallest share of attackers that breaks each design", columns, points);
+            SuiteChart.Id, "The smallest share of attackers that breaks each design", columns, decision.Points);
         return table with { KeyColumns = 3 }; // The first three columns identify a row.
     }
 
     /// <summary>Builds break-probabilities.csv, with a row for each share that version 2 has tried.</summary>
-    public static ResultTable BuildProbabilities(IEnumerable<BreakingPoint> points)
+    public static ResultTable BuildProbabilities(SuiteDecision decision)
     {
+        ImmutableArray<Column<(SuiteCase Case, int Percent, Proportion Breaks)>> results =
+        [
+            new("runs", "integer", "number of replications; empty, like the rest, for a design that ignores attackers",
+                row => row.Breaks.Trials),
+            new("broken", "integer", "replications in which the design broke", row => row.Breaks.Successes),
+            new("probability", "number", "share of the replications that broke", row => row.Breaks.ToEstimate().Mean),
+            new("ci95_low", "number", "lower end of the exact 95 % confidence interval", row => row.Breaks.Low),
+            new("ci95_high", "number", "upper end of the exact 95 % confidence interval", row => row.Breaks.High),
+        ];
         ImmutableArray<Column<(SuiteCase Case, int Percent, Proportion Breaks)>> columns =
         [
             new("scheme", "string", "the scheme or variant", row => row.Case.Design),
             new("partition", "string", "the division of the data among devices", row => row.Case.Partition),
             new("attack", "string", "the attack", row => row.Case.Attack.Name),
             new("attackers_percent", "integer", "share of malicious devices or MEC nodes", row => row.Percent),
-            new("runs", "integer", "number of replications", row => row.Breaks.Trials),
-            new("broken", "integer", "replications in which the design broke", row => row.Breaks.Successes),
-            new("probability", "number", "share of the replications that broke", row => row.Breaks.ToEstimate().Mean),
-            new("ci95_low", "number", "lower end of the exact 95 % confidence interval", row => row.Breaks.Low),
-            new("ci95_high", "number", "upper end of the exact 95 % confidence interval", row => row.Breaks.High),
+            .. FillOnly(row => decision.IsAttacked(row.Case.Design), results),
         ];
-        var rows = points.SelectMany(
+        var rows = decision.Points.SelectMany(
             point => point.Samples, (point, sample) => (point.Case, sample.Percent, sample.Breaks));
         return ResultTable.Of("break-probabilities", "The probability of breaking", columns, rows) with
         {
@@ -98,6 +113,10 @@ internal static class SuiteTables
             KeyColumns = 2, // The first two columns identify a row.
         };
     }
+
+    /// <summary>Returns the columns with empty cells in all rows but some.</summary>
+    private static IEnumerable<Column<T>> FillOnly<T>(Func<T, bool> isFilled, IEnumerable<Column<T>> columns) =>
+        columns.Select(column => column with { Cell = row => isFilled(row) ? column.Cell(row) : ResultCell.Missing });
 
     private static string DescribeReplication(SeriesResult result) =>
         $"{SuiteWords.GetName(result.Outcome)} at {result.Percent}";

@@ -13,6 +13,9 @@ internal sealed record SuiteDecision(ImmutableArray<BreakingPoint> Points, Conte
     public IEnumerable<SuiteDesign> Order =>
         Designs.OrderBy(design => -(design.Weakest.Point?.Result.Percent ?? int.MaxValue));
 
+    /// <summary>The breaking points of the designs that attackers reach.</summary>
+    public BreakingPoint[] AttackedPoints => field ??= [.. Points.Where(point => IsAttacked(point.Case.Design))];
+
     public static SuiteDecision Create(
         SuitePlan suite, ImmutableArray<BreakingPoint> points, Func<RunKey, DesignStatus> getStatus) => new(
         points,

@@ -64,6 +64,57 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.Matches("Sites alone +not attacked", text);
     }
 
+    [Theory]
+    [InlineData("v1")]
+    [InlineData("v2")]
+    public void The_files_of_the_suite_have_no_results_for_a_design_that_ignores_attackers(string version)
+    {
+        var folder = study.NewFolder();
+
+        Execute(
+        [
+            "stress", "--sites", "4", "--devices", "8", "--episodes", "2", "--replications", "2", "--designs",
+            "vanilla-ideal,flchain", "--output", folder, "--set", "stress.malicious-devices=[0,50]", "--set",
+            $"stress.suite={version}", "--set", "stress.attacks=[sybils]", "--set", "stress.partitions=[iid]",
+        ]);
+
+        var points = ResultFolderCheck.Rows(Path.Combine(folder, "breaking-points.csv"))
+            .ToDictionary(row => row["scheme"]);
+        Assert.Equal("unattacked", points["vanilla-ideal"]["outcome"]);
+        Assert.All(["holds_up_to_percent", "by_replication", "accuracy_loss"], column =>
+        {
+            Assert.Empty(points["vanilla-ideal"][column]);
+            Assert.NotEmpty(points["flchain"][column]);
+        });
+        if (version == "v2")
+        {
+            var shares = ResultFolderCheck.Rows(Path.Combine(folder, "break-probabilities.csv"));
+            Assert.Equal(
+                [("vanilla-ideal", false), ("flchain", true)],
+                shares.Select(row => (row["scheme"], row["probability"] != "")).Distinct());
+            var figure = File.ReadAllText(Path.Combine(folder, "figures", "break-probability-iid.svg"));
+            Assert.Contains("FLchain", figure);
+            Assert.DoesNotContain("Ideal", figure);
+        }
+    }
+
+    [Theory]
+    [InlineData("stress.suite=none")]
+    [InlineData("stress.suite=v2", "stress.attacks=[sybils]", "stress.partitions=[iid]")]
+    public void A_study_without_an_attacked_design_has_one_warning_and_no_caveat(params string[] settings)
+    {
+        var result = InProcessCli.RunAsTyped(
+        [
+            "stress", "--sites", "4", "--devices", "8", "--episodes", "2", "--replications", "2", "--designs",
+            "vanilla-ideal", "--output", study.NewFolder(), "--set", "stress.trials=1",
+            .. settings.SelectMany(setting => (string[])["--set", setting]),
+        ]);
+
+        Assert.StartsWith("Ideal server ignores attackers", result.Out);
+        Assert.DoesNotContain("\n!", result.Out);
+        Assert.Single(result.Error.Split('\n'), line => line.Contains(" ignores ", StringComparison.Ordinal));
+    }
+
     [Fact]
     public void The_robust_server_falls_only_with_its_own_site()
     {

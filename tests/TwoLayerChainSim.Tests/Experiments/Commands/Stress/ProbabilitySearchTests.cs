@@ -64,7 +64,10 @@ public class ProbabilitySearchTests
     [Fact]
     public void The_table_of_probabilities_has_exact_intervals()
     {
-        var table = SuiteTables.BuildProbabilities(Search(Poisoning, (_, _) => true));
+        var points = Search(Poisoning, (_, _) => true);
+        var decision = SuiteDecision.Create(Poisoning, [.. points], _ => DesignStatus.Worked);
+
+        var table = SuiteTables.BuildProbabilities(decision);
 
         // The lower end for 8 of 8 is the eighth root of 0.025.
         Assert.Contains("flchain,iid,label-flip,10,8,8,1,0.6305", table.ToCsv(), StringComparison.Ordinal);
