@@ -36,7 +36,7 @@ internal sealed record Correction(string ChangelogWords, string Pattern)
         new("so its rows with `limit-` are those of other runs",
             @"0\.6\.0 stress .+: (Means of \w+: limit-|Words of limits\.csv (attack|harm):)"),
         new("are means of several runs again", @"0\.7\.0 compare (overview|feng2022) .+: Means of \w+: \S+-tuned="),
-        new("Each now has 10", @"\S+ compare (overview|feng2022) .+: Means of \w+: \S+="),
+        new("Each now has 10", @"\S+ compare feng2022 .+: Means of \w+: study-one-bad-site(\.baseline)?/"),
     ];
 
     /// <param name="today">The call of today's program that gave the differences.</param>

@@ -99,11 +99,17 @@ internal static class OutputObserver
     private static Observation ObserveMeans(IGrouping<string, Row> metric)
     {
         var means =
-            from design in metric.GroupBy(row => row["scheme"])
+            from design in metric.GroupBy(NameDesign)
             let points = design.GroupBy(IdentifyPoint).Select(AverageEachRun)
             select DesignMean.Estimate(design.Key, [.. points]).ToString();
         return new(ObservationKind.Means, metric.Key, [.. means]);
     }
+
+    /// <summary>Keeps a scenario's listed studies apart, so that an added one changes no mean.</summary>
+    private static string NameDesign(Row row) =>
+        row.TryGetValue("study", out var study) && study.StartsWith("study-", StringComparison.Ordinal)
+            ? $"{study}/{row["scheme"]}"
+            : row["scheme"];
 
     private static string IdentifyPoint(Row row) => string.Join(',', row.ExceptBy(RunColumns, cell => cell.Key));
 

@@ -19,7 +19,7 @@ internal static class ReleaseQuestion
         $"run faults-example {SmallTraining}",
         $"compare bad-sites {SmallTraining} --sites 4 --devices 8",
         $"compare leakage {SmallTraining}",
-        $"compare overview {SmallTraining}",
+        $"compare overview {SmallTraining} --set learning.validation-samples=50", // Its own size was corrected.
         $"compare hospitals {SmallTraining}",
         $"sweep smart-contract {SmallTraining}",
         $"compare privacy {SmallTraining}",

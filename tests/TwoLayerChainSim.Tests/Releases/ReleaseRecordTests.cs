@@ -50,6 +50,18 @@ public sealed class ReleaseRecordTests : IDisposable
         Assert.Empty(_record.ListDifferences(ObserveChanged(before, after)));
 
     [Fact]
+    public void Each_listed_study_has_its_own_means()
+    {
+        const string Output = "0||metrics.csv|scheme,study,replication,metric,value\nflchain,study-a,0,delay,1";
+        _record.Write("1.0.0", Observe(Output));
+
+        Assert.Empty(_record.ListDifferences(Observe($"{Output}\nflchain,study-b,0,delay,9")));
+        Assert.Equal(
+            ["1.0.0 study: Means of delay: study-a/flchain=1 became 10"],
+            _record.ListDifferences(Observe($"{Output}0")));
+    }
+
+    [Fact]
     public void A_lost_interval_is_a_difference()
     {
         const string Output = "0||summary.csv|scheme,mean,ci95_low\nflchain,2,1\ncentral,3,";
