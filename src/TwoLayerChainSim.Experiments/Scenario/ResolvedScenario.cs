@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
@@ -88,6 +89,9 @@ internal sealed class ResolvedScenario
 
     /// <summary>Returns whether a key has the value that it has in an empty scenario, whoever set it.</summary>
     public bool HasDefault(string key) => this[key].Value.Yaml == Default[key].Value.Yaml;
+
+    /// <summary>Returns whether the scheme reads a key, and the key's condition holds.</summary>
+    public bool Uses(string key) => SchemeCatalog.Find(Settings.Scheme).Reads(key) && this[key].Key.When.HoldsIn(this);
 
     /// <inheritdoc cref="ResolvedValue.IsWritten"/>
     public bool IsWritten(string key) => this[key].IsWritten;

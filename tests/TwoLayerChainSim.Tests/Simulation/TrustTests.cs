@@ -64,6 +64,24 @@ public class TrustTests
     }
 
     [Theory]
+    [InlineData($"aggregation.at-edge=true {Median}", true)]
+    [InlineData("aggregation.rule=median", true)]
+    [InlineData("aggregation.at-edge=true", false)]
+    [InlineData("aggregation.rule=fedavg", false)]
+    public void A_server_survives_another_site_only_with_a_median_over_the_sites(string keys, bool survives)
+    {
+        var settings = SchemeRuns.Scenario([.. SevenSites, "scheme=vanilla-plain", .. keys.Split(' ')]).Settings;
+        var clean = Train("vanilla-plain", keys, nodes: 0, devices: 0);
+
+        var attacked = ((string[])["collude", "lie"]).Min(attack => Train(
+            "vanilla-plain", $"{keys} attacks.placement=spare-server attacks.mec-attack={attack}", nodes: 1,
+            devices: 1));
+
+        Assert.Equal(survives, settings.TrustsOnlyServer);
+        Assert.Equal(survives, clean - attacked <= new StressSettings().MaxAccuracyLoss);
+    }
+
+    [Theory]
     [InlineData("two-layer", "mec-nodes", 2)]
     [InlineData("flchain", "mec-nodes", 2)]
     [InlineData("flchain-edge", "mec-nodes", 2)]

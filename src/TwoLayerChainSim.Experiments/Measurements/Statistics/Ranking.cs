@@ -44,6 +44,9 @@ internal sealed class Ranking
     /// <summary>The lead, in percent or percentage points, up to which two designs count as equal.</summary>
     public const double DefaultMargin = 1;
 
+    /// <summary>The lead in percent below which two designs are about as fast.</summary>
+    public const double SimilarLead = 5;
+
     private readonly RankingScale _scale;
     private readonly double _margin;
 

@@ -71,7 +71,7 @@ internal static class OwnRuleText
         string GetText(string key) => point.Run.Scenario[key].Value.Text;
         (bool Acts, string Name)[] defences =
         [
-            (point.Scheme.Check(settings.World, settings.Schemes) != QualityCheck.None, "the update check"),
+            (settings.Check != QualityCheck.None, "the update check"),
             (point.Scheme.Majorities(settings.World, settings.Schemes) is { Scorers: > 0 }, "peer scoring"),
             (HasReputations(point) && !own.HasFlag(RuleKinds.Reputation), "reputations"),
             (FindThreshold(point) is not null, "the reputation threshold"),

@@ -225,12 +225,29 @@ internal static class SetupText
         {
             var id when BuiltInVariants.RobustFormOfTuned.ContainsKey(id) =>
                 BuiltInVariants.DescribeTuned(HasThreeVoters(points, BuiltInVariants.TwoLayerTunedId)),
-            var id when BuiltInVariants.IsRobust(id) =>
-                BuiltInVariants.DescribeRobust(HasThreeVoters(points, BuiltInVariants.TwoLayerRobustId)),
+            var id when BuiltInVariants.IsRobust(id) => DescribeLostProtections(point)
+                ?? BuiltInVariants.DescribeRobust(HasThreeVoters(points, BuiltInVariants.TwoLayerRobustId)),
             _ => string.Concat(point.Settings.Compare.Variants.Where(variant => variant.Name == point.Label)
                 .Select(BuiltInVariants.Describe)),
         })
         .Distinct();
+
+    /// <summary>Names the protections of a robust design that other keys switch off; null if it has all.</summary>
+    private static string? DescribeLostProtections(ObservedPoint point)
+    {
+        List<string> lost = [];
+        if (point.Settings.Check == QualityCheck.None)
+        {
+            lost.Add("its update check");
+        }
+
+        if (!point.Run.Scenario.Uses("aggregation.cell-rule"))
+        {
+            lost.Add("its median at each site");
+        }
+
+        return lost.Count == 0 ? null : $"{point.Label} runs without {Phrases.Join(lost)}.";
+    }
 
     private static bool HasThreeVoters(ImmutableArray<ObservedPoint> points, string design) => points
         .Select(point => point.Run.Scenario)

@@ -163,7 +163,7 @@ internal static class UnusedMechanisms
             yield break;
         }
 
-        var check = point.Scheme.Check(point.Settings.World, point.Settings.Schemes);
+        var check = point.Settings.Check;
         if (check != QualityCheck.None && point.Counts.All(run => run.Checks.Count == 0))
         {
             var hint = point.Settings.IsBuiltIn ? "" : " (a design of your own must call episode.Aggregate)";

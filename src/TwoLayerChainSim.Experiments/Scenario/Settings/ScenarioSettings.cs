@@ -145,13 +145,18 @@ internal sealed record ScenarioSettings
     /// <summary>Whether the model survives one malicious site; null if unknown, as with the user's own rules.</summary>
     internal bool? SurvivesBadSite => HasOwnCode ? null : Trust?.SurvivesBadSite(World);
 
+    /// <summary>True if the model is known to survive any one malicious site but that of its server.</summary>
+    internal bool TrustsOnlyServer => !HasOwnCode && Trust?.NeedsOnlyServer(World) == true;
+
+    /// <summary>The update check that the scheme applies.</summary>
+    internal QualityCheck Check => SchemeCatalog.Find(Scheme).Check(World, Schemes);
+
     /// <summary>True if the update check or a rule may read the MEC nodes' clean samples.</summary>
     internal bool UsesValidationSets => HasReferenceDefence || HasOwnJudgement;
 
     /// <summary>True if a built-in update check or rule reads them.</summary>
     internal bool HasReferenceDefence =>
-        QualityOptions.HasSamples(SchemeCatalog.Find(Scheme).Check(World, Schemes))
-        || AggregationCatalog.Find(World.Aggregation.Rule).NeedsReference;
+        QualityOptions.HasSamples(Check) || AggregationCatalog.Find(World.Aggregation.Rule).NeedsReference;
 
     /// <summary>The rules that the user has replaced. Those of a program are known once it has started.</summary>
     internal RuleKinds OwnRules =>
@@ -193,7 +198,7 @@ internal sealed record ScenarioSettings
         || HasOwnCode
         || Incentive != "none"
         || World.Attacks is not { MaliciousFraction: 0, MalfunctioningMecNodes: 0, MaliciousMecNodes: 0 }
-        || SchemeCatalog.Find(Scheme).Check(World, Schemes) != QualityCheck.None
+        || Check != QualityCheck.None
         || SchemeCatalog.Find(Scheme) is { Keys.IsDefault: true } or { Metrics: not null };
 
     internal static ImmutableArray<Setting> All { get; } = Setting.Discover(new ScenarioSettings());

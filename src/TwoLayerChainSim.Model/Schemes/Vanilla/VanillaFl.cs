@@ -121,7 +121,8 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
             ? UpdateCounts.AverageByCell(world)
             : UpdateCounts.CollectByTask(world).LimitToGroups(world);
 
-    private static Trust GetTrust(WorldOptions world) => world.Aggregation.AtEdge ? Trust.EveryMecNode : Trust.Server;
+    private static Trust GetTrust(WorldOptions world) =>
+        world.Aggregation.AtEdge ? Trust.EveryMecNode with { HasServer = true } : Trust.Server;
 
     private static IEnumerable<VanillaFl> Create(SchemeContext context) =>
         context.Tasks.Select(task => new VanillaFl(context.World, task));

@@ -12,11 +12,14 @@ internal sealed record Trust(string Parties, bool IncludesSingleNode)
     /// <summary>The fewest sites among which a committee outvotes one.</summary>
     private const int MinSites = 4;
 
-    public static Trust Server { get; } = new("the server", IncludesSingleNode: true);
+    public static Trust Server { get; } = new("the server", IncludesSingleNode: true) { HasServer = true };
 
     public static Trust EveryMecNode { get; } = new("every site", IncludesSingleNode: true);
 
     public static Trust MiningMajority { get; } = new("most mining power", IncludesSingleNode: false);
+
+    /// <summary>True if one site hosts a server, which alone computes the model.</summary>
+    public bool HasServer { get; init; }
 
     /// <summary>True if the ledger has one mean per cell, and nothing that a device has signed.</summary>
     public bool RecordsOnlyMeans { get; init; }
@@ -25,15 +28,10 @@ internal sealed record Trust(string Parties, bool IncludesSingleNode)
     public bool ChecksByMajority { get; init; }
 
     /// <summary>Returns whether the model survives a malicious MEC node with a device; null if untested.</summary>
-    public bool? SurvivesBadSite(WorldOptions world) => world.Aggregation.Rule switch
-    {
-        _ when IncludesSingleNode => false,
-        _ when ChecksByMajority => null,
-        AggregationCatalog.Mean when world.Aggregation.Mixing == UpdateMixing.None => false,
-        AggregationCatalog.Median
-            when this != MiningMajority && Math.Min(world.ChainSize, world.CellsPerTask) >= MinSites => true,
-        _ => null,
-    };
+    public bool? SurvivesBadSite(WorldOptions world) => IncludesSingleNode ? false : FiltersBadSite(world);
+
+    /// <summary>Returns whether the model survives any malicious MEC node but that of the server.</summary>
+    public bool NeedsOnlyServer(WorldOptions world) => HasServer && FiltersBadSite(world) == true;
 
     /// <summary>Returns the trust in the committees of a design, which the weakest protocol determines.</summary>
     /// <param name="members">The words that complete "2/3 of".</param>
@@ -48,4 +46,14 @@ internal sealed record Trust(string Parties, bool IncludesSingleNode)
         var parties = models.Contains(FaultModel.None) ? "most miners, 2/3 of voters" : $"2/3 of {members}";
         return new Trust(parties, IncludesSingleNode: false);
     }
+
+    /// <summary>Returns whether honest aggregation limits the harm of one site's updates; null if untested.</summary>
+    private bool? FiltersBadSite(WorldOptions world) => world.Aggregation.Rule switch
+    {
+        _ when ChecksByMajority => null,
+        AggregationCatalog.Mean when world.Aggregation.Mixing == UpdateMixing.None => false,
+        AggregationCatalog.Median
+            when this != MiningMajority && Math.Min(world.ChainSize, world.CellsPerTask) >= MinSites => true,
+        _ => null,
+    };
 }

@@ -1,39 +1,40 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Model.Schemes.Vanilla;
+using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>The sentences on what a robust blockchain costs and buys against an equally protected server.</summary>
-internal sealed class ChainPriceAnswer(ChainPrice price, Legend legend)
+/// <summary>The sentences on what a blockchain costs and buys against a server.</summary>
+/// <param name="isOfLastEpisode">True if the answer's table has the traffic of the last episode, not the mean.</param>
+internal sealed class ChainPriceAnswer(ChainPrice price, Legend legend, bool isOfLastEpisode)
 {
+    /// <summary>The share of one kind of added traffic from which the other kind is named too.</summary>
+    private const double MinGrowthShare = 0.5;
+
     private string Subject => price.Chains.Length == 1 ? legend.Label(price.Chains[0].Id) : "A robust blockchain";
 
-    /// <summary>Returns a caveat if a robust blockchain is set against a server without its protections.</summary>
-    public static IEnumerable<StudyFinding> ListCaveats(PointResult point, Legend legend)
+    /// <summary>Returns a caveat if a robust blockchain is set only against servers with other settings.</summary>
+    public static IEnumerable<StudyFinding> ListCaveats(Legend legend, params IEnumerable<PointResult> points)
     {
-        var byKind = point.Designs.Select(run => run.Key.Scheme).ToLookup(point.Identify, legend.Label);
-        var chain = BuiltInVariants.RobustChains.SelectMany(id => byKind[id]).FirstOrDefault();
-        var server = byKind[VanillaFl.Plain.Name].FirstOrDefault();
-        if (chain is null || server is null || byKind.Contains(BuiltInVariants.CentralRobustId))
-        {
-            return [];
-        }
-
-        var text = $"Not like for like: {server} lacks protections of {chain} that change its delay, traffic and "
-            + $"accuracy. The design {BuiltInVariants.CentralRobustId} has them.";
-        return StudyFinding.From("unequal-checks", Importance.Caveat, text);
+        var differences =
+            from point in points
+            let pair = ServerPairing.FindUnequal(point)
+            where pair is not null
+            select $"Not like for like: {DescribeDifference(pair, point, legend)}";
+        return StudyFinding.From("unequal-checks", Importance.Caveat, differences.Take(1));
     }
 
     /// <param name="place">A phrase such as " with 100 sites"; may be empty.</param>
     public string DescribeCost(string place = "")
     {
         var delays = FormatRange(chain => chain.Mean, seconds => EstimateText.WithUnit(seconds, "s"));
-        var traffic = FormatRange(MeasureTraffic, FormatBytes);
-        return $"{Subject} takes {delays} per episode{place}, and a server with the same protections "
-            + $"{EstimateText.WithUnit(price.Server.Mean, "s")}. The blockchain sends {traffic} between sites "
-            + $"instead of {FormatBytes(MeasureTraffic(price.Server))}.";
+        var server = price.HasEqualTerms ? "a server with the same protections" : legend.Label(price.Server.Id);
+        var added = price.AddsTime
+            ? $"adds {EstimateText.WithUnit(price.Chains[0].Mean - price.Server.Mean, "s", digits: 2)}, and "
+            : "";
+        return $"{Subject} takes {delays} per episode{place}, and {server} "
+            + $"{EstimateText.WithUnit(price.Server.Mean, "s")}. The blockchain {added}sends {DescribeTraffic()}.";
     }
 
     /// <param name="atServer">The training runs in which the site of the server is compromised.</param>
@@ -50,8 +51,51 @@ internal sealed class ChainPriceAnswer(ChainPrice price, Legend legend)
 
     private static string FormatBytes(double bytes) => ReadableUnit.Format(bytes, "B", digits: 2)!;
 
-    private double MeasureTraffic(DesignResult design) =>
-        price.Point.MeasureLastEpisode(design.Id, ComparisonTable.Backbone);
+    private static string DescribeDifference(ServerPairing pair, PointResult point, Legend legend)
+    {
+        var (chain, server) = (legend.Label(pair.Chain), legend.Label(pair.Server));
+        if (!point.GetSettings(pair.Server).World.Aggregation.AtEdge)
+        {
+            return $"{server} lacks protections of {chain} that change its delay, traffic and accuracy. The design "
+                + $"{BuiltInVariants.CentralRobustId} has them.";
+        }
+
+        bool IsUsedByBoth(string key) =>
+            point.GetScenario(pair.Chain).Uses(key) && point.GetScenario(pair.Server).Uses(key);
+        var keys = pair.OtherKeys.Select(key => IsUsedByBoth(key) ? key : $"their use of {key}");
+        var differences = pair.HasOtherCheck ? keys.Prepend("their update checks") : keys;
+        return $"{chain} and {server} differ in {Phrases.JoinFirst(differences)}.";
+    }
+
+    /// <summary>Describes the traffic between the sites, within them, or both if they grow about equally.</summary>
+    private string DescribeTraffic()
+    {
+        var isWired = price.Point.GetSettings(price.Server.Id).World.IsWired;
+        Metric[] between = [TrafficMetrics.BetweenSites];
+        var within = TrafficMetrics.WithinSites;
+        double MeasureGrowth(Metric[] metrics) =>
+            Math.Max(0, price.Chains.Max(one => MeasureTraffic(one, metrics)) - MeasureTraffic(price.Server, metrics));
+        string Describe(Metric[] metrics, string place) =>
+            $"{FormatRange(chain => MeasureTraffic(chain, metrics), FormatBytes)} {place} instead of "
+            + FormatBytes(MeasureTraffic(price.Server, metrics));
+
+        List<string> clauses = [];
+        if (MeasureGrowth(between) >= MinGrowthShare * MeasureGrowth(within))
+        {
+            clauses.Add(Describe(between, "between sites"));
+        }
+
+        if (MeasureGrowth(within) > MinGrowthShare * MeasureGrowth(between))
+        {
+            clauses.Add(Describe(within, isWired ? "on local cables" : "by radio"));
+        }
+
+        return string.Join(", and ", clauses);
+    }
+
+    private double MeasureTraffic(DesignResult design, Metric[] metrics) => metrics.Sum(metric => isOfLastEpisode
+        ? price.Point.MeasureLastEpisode(design.Id, metric)
+        : price.Point.FindMean(design.Id, metric) ?? 0);
 
     private string FormatRange(Func<DesignResult, double> measure, Func<double, string> format) =>
         string.Join(" to ", new[] { price.Chains.Min(measure), price.Chains.Max(measure) }.Select(format).Distinct());

@@ -117,7 +117,7 @@ internal sealed class CheatingAnswer
             $"a poisoner gets {Phrases.FormatRange(options.Select(one => Math.Round(100 * get(one)!.PayShare)))} % "
             + "of an honest device's pay";
         var settings = options.First().Poisoned!.Settings;
-        var hasCheck = SchemeCatalog.Find(settings.Scheme).Check(settings.World, settings.Schemes) != QualityCheck.None;
+        var hasCheck = settings.Check != QualityCheck.None;
         return Phrases.Capitalise(scope + options.Key switch
         {
             Protector.Check => "the update check stops poisoners, not the incentive: without the check, "

@@ -45,7 +45,7 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
             [
                 .. StudyFinding.From("less-work", Importance.Caveat, delays.DescribeLessWork()),
                 .. StudyFinding.From("unequal-trust", Importance.Caveat, delays.DescribeUnequalTrust()),
-                .. ChainPriceAnswer.ListCaveats(delays.Point, results.Legend),
+                .. ChainPriceAnswer.ListCaveats(results.Legend, delays.Point),
                 .. TimingNotes.ListPortCaveats(delays.Point, delays.Ranking, results.Legend, delays.Place),
                 .. StudyFinding.From("incentive-baseline", Importance.Caveat, DescribeMissingBaseline()),
                 .. new TimingNotes(results, delays.Point).List(),
@@ -55,18 +55,20 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
         };
     }
 
-    /// <summary>Gives the price of the robust blockchains first, and ranks the designs if there are others.</summary>
+    /// <summary>Gives the price of a blockchain if there is one to give, and ranks the designs that it omits.</summary>
     private string DescribeDelays(DelayVerdict delays)
     {
-        if (ChainPrice.Find(delays.Point) is not { } price)
+        var price = ChainPrice.FindRobust(delays.Point)
+            ?? (delays.IsCity ? null : ChainPrice.FindOnlyChain(delays.Point, delays.Ranking, results.Blockchains));
+        if (price is null)
         {
             return delays.Describe();
         }
 
-        var cost = new ChainPriceAnswer(price, results.Legend).DescribeCost(delays.Place);
-        var ranked = delays.Ranking.Designs;
-        var isComplete = price.Chains.Length == 1 && ranked.All(design => price.Covers(design.Id));
-        return isComplete ? cost : $"{cost} {delays.Describe()}";
+        var answer = new ChainPriceAnswer(price, results.Legend, isOfLastEpisode: delays.IsCity);
+        var cost = answer.DescribeCost(delays.Place);
+        var coversAll = price.Chains.Length == 1 && delays.Ranking.Designs.All(design => price.Covers(design.Id));
+        return coversAll || !price.HasEqualTerms ? cost : $"{cost} {delays.Describe()}";
     }
 
     /// <summary>Returns the caveat that more episodes could change a verdict on accuracy, if they could.</summary>

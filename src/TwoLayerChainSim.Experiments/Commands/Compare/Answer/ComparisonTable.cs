@@ -27,12 +27,7 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
         Column = Consensus,
     };
 
-    public static readonly Metric Backbone = MetricCatalog.Find("bytes_backbone");
-    private static readonly Metric Downlink = MetricCatalog.Find("bytes_downlink");
     private static readonly Metric Selected = MetricCatalog.Find("devices_selected");
-
-    public static readonly Metric[] InCells =
-        [MetricCatalog.Find("bytes_uplink"), Downlink, MetricCatalog.Find("bytes_d2d")];
 
     private readonly PointResult _point = verdict.Point;
 
@@ -117,9 +112,10 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
 
         if (results is { Settings.HasDesigns: true, Shares: [] })
         {
-            yield return ("Between sites", id => Format(_point.FindMean(id, Backbone), "B", digits: 2));
+            yield return ("Between sites",
+                id => Format(_point.FindMean(id, TrafficMetrics.BetweenSites), "B", digits: 2));
             yield return (_point.Settings.World.IsWired ? "Local cables" : "Radio",
-                id => Format(InCells.Sum(metric => _point.FindMean(id, metric)), "B", digits: 2));
+                id => Format(TrafficMetrics.WithinSites.Sum(metric => _point.FindMean(id, metric)), "B", digits: 2));
         }
 
         yield return (SeenBy, id => FormatExposure(_point, id));
@@ -146,8 +142,8 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
 
     private (string, Func<string, string?>)[] ListCityColumns() =>
     [
-        ("Backbone", id => Format(_point.MeasureLastEpisode(id, Backbone), "B", digits: 2)),
-        ("Downlink", id => Format(_point.MeasureLastEpisode(id, Downlink), "B", digits: 2)),
+        ("Backbone", id => Format(_point.MeasureLastEpisode(id, TrafficMetrics.BetweenSites), "B", digits: 2)),
+        ("Downlink", id => Format(_point.MeasureLastEpisode(id, TrafficMetrics.Downlink), "B", digits: 2)),
 
         // Designs train different numbers of updates.
         ("Energy", id => _point.MeasureLastEpisode(id, Selected) is > 0 and var updates

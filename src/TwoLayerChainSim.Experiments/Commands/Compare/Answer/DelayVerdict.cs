@@ -62,11 +62,6 @@ internal sealed class DelayVerdict
             return $"An episode of {Label(best.Id)} takes {Format(best)}{Place}.";
         }
 
-        if (!IsCity && DescribeOnlyChain() is { } sentence)
-        {
-            return sentence;
-        }
-
         var ranking = Ranking.Winner is null ? DescribeTiedShards() ?? DescribeTie() : DescribeWinner();
         return HasReferences && IsCity ? $"Among blockchains that record every update, {ranking}" : ranking;
     }
@@ -93,7 +88,7 @@ internal sealed class DelayVerdict
             Ranking.Contenders.FirstOrDefault(design => isSafer(Point.GetSettings(design.Id)))?.Id;
         if (settings.SurvivesBadSite == false && FindSafer(rival => rival.SurvivesBadSite == true) is { } robust)
         {
-            return Point.Identify(best) == BuiltInVariants.CentralRobustId
+            return settings.TrustsOnlyServer
                 ? $"{Label(best)} must trust the server's own site. {Label(robust)} can lose any one site."
                 : $"One compromised site can ruin the model of {Label(best)}, but not that of {Label(robust)}.";
         }
@@ -239,28 +234,6 @@ internal sealed class DelayVerdict
             + $"depending on its shards, against {Format(rival)} for {Label(rival.Id)}.";
     }
 
-    /// <summary>Says what the only blockchain adds to the fastest design; null if that is not the case.</summary>
-    private string? DescribeOnlyChain()
-    {
-        var plain = Ranking.Designs[0];
-        var chains = Ranking.Designs.Where(design => _results.Blockchains.Contains(design.Id)).ToArray();
-        if (chains.Length != 1 || chains[0] == plain)
-        {
-            return null;
-        }
-
-        var chain = chains[0];
-        var bytes = Point.FindMean(chain.Id, Metrics.BytesTotal) - Point.FindMean(plain.Id, Metrics.BytesTotal) ?? 0;
-        if (bytes <= 0 || !Ranking.IsBetter(plain.Id, chain.Id))
-        {
-            return null;
-        }
-
-        return $"{Label(chain.Id)} adds {EstimateText.WithUnit(chain.Mean - plain.Mean, "s", digits: 2)} and "
-            + $"{ReadableUnit.Choose("B", bytes).Format(bytes)} of traffic to each episode{Place}: it takes "
-            + $"{Format(chain)}, against {Format(plain)} with {Label(plain.Id)}.";
-    }
-
     /// <summary>Returns the sentence on the sizes at which the winner of the largest one does not win.</summary>
     private string DescribeSmallerSizes((int Size, Ranking Ranking)[] sizes, string winner)
     {
@@ -305,8 +278,7 @@ internal sealed class DelayVerdict
         double MeasureSaving(DelayStage stage) =>
             stage.Measure(metric => Point.FindMean(rival, metric) - Point.FindMean(winner, metric));
         var stage = DelayStage.All.MaxBy(MeasureSaving)!;
-        var savesTraffic = 2 * Point.MeasureLastEpisode(winner, ComparisonTable.Backbone)
-            < Point.MeasureLastEpisode(rival, ComparisonTable.Backbone);
+        var savesTraffic = Point.SendsFarLess(winner, rival);
         if (stage == DelayStage.Exchange && savesTraffic && SendsCertifiedMeans(winner) && !SendsCertifiedMeans(rival))
         {
             return "each site sends one certified mean";

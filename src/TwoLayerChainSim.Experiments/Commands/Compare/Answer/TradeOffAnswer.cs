@@ -15,9 +15,6 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
     private const int MaxPairs = 2;
     private const double MaxDrawnRatio = 10;
 
-    /// <summary>The lead in percent below which two designs are about as fast.</summary>
-    private const double SimilarLead = 5;
-
     private readonly Legend _legend = new(results.Settings.TradeOff);
     private readonly string[] _designs = [.. results.Settings.TradeOff.Select(design => design.Id)];
 
@@ -29,7 +26,7 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
     private StudyResult[] Trained => field ??= ListColumns(Metrics.Accuracy);
 
     /// <summary>The price of the robust blockchains; null without their server.</summary>
-    private ChainPrice? Price => field ??= ChainPrice.Find(Timed[0].Points[0]);
+    private ChainPrice? Price => field ??= ChainPrice.FindRobust(Timed[0].Points[0]);
 
     /// <summary>The column in which the server's site is compromised; null if there is none.</summary>
     private StudyResult? AtServer => Trained.FirstOrDefault(column => HitsServer(column) == true);
@@ -68,7 +65,7 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
             Points = points,
             Findings =
             [
-                .. ChainPriceAnswer.ListCaveats(Timed[0].Points[0], _legend),
+                .. ChainPriceAnswer.ListCaveats(_legend, Timed.Concat(Trained).Select(column => column.Points[0])),
                 .. StudyFinding.From(StudyAnswer.SetupId, Importance.Setup, setup),
             ],
         };
@@ -119,7 +116,7 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
             return [];
         }
 
-        var answer = new ChainPriceAnswer(Price, _legend);
+        var answer = new ChainPriceAnswer(Price, _legend, isOfLastEpisode: true);
         return AtServer is null
             ? [answer.DescribeCost()]
             : [answer.DescribeCost(), answer.DescribeGain(AtServer, Elsewhere)];
@@ -209,7 +206,7 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
         }
 
         var speed = Phrases.Join(outcomes.Select(Describe));
-        var movesTraffic = namesMechanism && 2 * MeasureBackbone(one) < MeasureBackbone(other)
+        var movesTraffic = namesMechanism && Timed[0].Points[0].SendsFarLess(one, other)
             && MeasureRadio(one) > MeasureRadio(other);
         var mechanism = movesTraffic ? " needs less traffic between sites, but more radio. It" : "";
         return $"Compared with {_legend.Label(other)}, {_legend.Label(one)}{mechanism} is {speed}.";
@@ -231,14 +228,15 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
         var ranking = point.Rank(Metrics.Delay, [one, other]);
         var best = ranking.Designs[0].Id;
         return ranking.Contenders.Length < 2 ? "not ranked"
-            : ranking.ComputeLead(best) < SimilarLead ? "about as fast"
+            : ranking.ComputeLead(best) < Ranking.SimilarLead ? "about as fast"
             : (best == one ? "faster" : "slower") + (ranking.Winner is null ? " (unconfirmed)" : "");
     }
 
-    private double MeasureBackbone(string id) => Timed[0].Points[0].MeasureLastEpisode(id, ComparisonTable.Backbone);
+    private double MeasureBackbone(string id) =>
+        Timed[0].Points[0].MeasureLastEpisode(id, TrafficMetrics.BetweenSites);
 
     private double MeasureRadio(string id) =>
-        ComparisonTable.InCells.Sum(metric => Timed[0].Points[0].MeasureLastEpisode(id, metric));
+        TrafficMetrics.WithinSites.Sum(metric => Timed[0].Points[0].MeasureLastEpisode(id, metric));
 
     private (double? Attacked, double? Baseline) MeasureAccuracy(StudyResult column, string id) => (
         column.Points[0].FindMean(id, column.Metric),

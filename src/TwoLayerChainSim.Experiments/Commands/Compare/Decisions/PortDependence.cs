@@ -7,26 +7,21 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <param name="Rate">The assumed rate, with its unit.</param>
 internal sealed record PortDependence(string Winner, string Rate)
 {
-    /// <summary>The smallest lead that needs a reason, in percent.</summary>
-    private const double MinimumLead = 5;
-
     /// <summary>Returns null unless the exchange between the sites gives the winner most of its lead.</summary>
     public static PortDependence? Find(PointResult point, Ranking ranking)
     {
-        if (ranking.Contenders.Length < 2 || ranking.ComputeLead(ranking.Contenders[0].Id) < MinimumLead)
+        if (ranking.Contenders.Length < 2 || ranking.ComputeLead(ranking.Contenders[0].Id) < Ranking.SimilarLead)
         {
             return null;
         }
 
         var (winner, rival) = (ranking.Contenders[0], ranking.Contenders[1]);
-        var scenario = point.Designs.First(run => run.Key.Scheme == rival.Id).Scenario;
+        var scenario = point.GetScenario(rival.Id);
         var isAssumed = !scenario.IsChosen(Flag.Backhaul.Key) && scenario.HasDefault(Flag.Network.Key)
             && scenario["backbone.port"].Value.Text == "shared";
         var saving = point.FindMean(rival.Id, DelayStage.Exchange.Metric)
             - (point.FindMean(winner.Id, DelayStage.Exchange.Metric) ?? 0);
-        var sendsLess = 2 * point.MeasureLastEpisode(winner.Id, ComparisonTable.Backbone)
-            < point.MeasureLastEpisode(rival.Id, ComparisonTable.Backbone);
-        return isAssumed && sendsLess && 2 * saving > rival.Mean - winner.Mean
+        return isAssumed && point.SendsFarLess(winner.Id, rival.Id) && 2 * saving > rival.Mean - winner.Mean
             ? new(winner.Id, scenario[Flag.Backhaul.Key].Value.Yaml)
             : null;
     }

@@ -79,12 +79,12 @@ internal sealed class PointResult
 
     public bool Has(string design) => Designs.Any(run => run.Key.Scheme == design);
 
-    public ScenarioSettings GetSettings(string design) =>
-        Designs.First(run => run.Key.Scheme == design).Scenario.Settings;
+    public ResolvedScenario GetScenario(string design) => Designs.First(run => run.Key.Scheme == design).Scenario;
+
+    public ScenarioSettings GetSettings(string design) => GetScenario(design).Settings;
 
     /// <summary>Returns the id of the built-in variant that a design amounts to, or else its scheme.</summary>
-    public string Identify(string design) =>
-        DesignNames.Identify(Designs.First(run => run.Key.Scheme == design).Scenario);
+    public string Identify(string design) => DesignNames.Identify(GetScenario(design));
 
     public DesignResult[] Measure(Metric metric) => MetricRanking.Collect(_rows, metric);
 

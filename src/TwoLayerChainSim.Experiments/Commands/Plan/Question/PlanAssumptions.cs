@@ -71,8 +71,8 @@ internal static class PlanAssumptions
         var limitsVoters = SeeksCapacity(scenario) || scenario.FewerVoters is not null;
         return
             from one in assumed
-            where draft[one.Key].Value.Yaml != one.Value && new PlanDesign(scenario).Reads(one.Key)
-                && ScenarioKeys.Get(one.Key).When.HoldsIn(scenario) && !PlanStudy.IsVaried(scenario, one.Key)
+            where draft[one.Key].Value.Yaml != one.Value && scenario.Uses(one.Key)
+                && !PlanStudy.IsVaried(scenario, one.Key)
                 && (one.Key != Flag.Voters.Key || limitsVoters)
             where !isBrief || ScenarioKeys.Get(one.Key).Section is "network" or "d2d" or "radio" or "backbone"
                 || (one.Key == Flag.Voters.Key && scenario.FewerVoters is null)

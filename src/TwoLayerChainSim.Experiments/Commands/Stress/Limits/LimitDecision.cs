@@ -16,8 +16,8 @@ internal sealed record DesignLimits(
 
     public Limit? Find(bool ofSites) => Find(question => question.IsOfSites == ofSites);
 
-    /// <summary>True for a server that withstands one malicious device, but not the loss of its own site.</summary>
-    public bool FallsOnlyWithServer => Limits[0].Question.IsOfServer
+    /// <summary>True for a server that withstands one malicious device or another site, but not its own.</summary>
+    public bool FallsOnlyWithServer => Limits[0].Question.System.Settings.TrustsOnlyServer
         && Find(ofSites: true) is { Count: 1 }
         && Find(ofSites: false) is { Count: null or > 1 };
 }

@@ -20,7 +20,7 @@ public class FairTermsTests(TinyStudy study) : IClassFixture<TinyStudy>
 
         Assert.Matches(
             @"^FLchain robust takes [\d.]+ s per episode, and a server with the same protections [\d.]+ s\. "
-                + @"The blockchain sends 9\d MB between sites instead of 18 MB\.",
+                + @"The blockchain (adds [\d.]+ s, and )?sends 9\d MB between sites instead of 18 MB\.",
             text);
         Assert.DoesNotContain("Not like for like", text);
     }
@@ -34,6 +34,61 @@ public class FairTermsTests(TinyStudy study) : IClassFixture<TinyStudy>
         var text = Ask($"{Timed} --sites 4 --devices 12 --designs {designs}");
 
         Assert.Equal(isNamed, text.Contains("The design central-robust has them", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("two-layer-robust", "two-layer.quality-check=none", "", "their update checks")]
+    [InlineData("two-layer-robust", "two-layer.quality-check=roni", "", "their update checks")]
+    [InlineData("two-layer-robust", "two-layer.cross-chain=updates", "", "their use of aggregation.cell-rule")]
+    [InlineData("flchain-robust", "", "compression.keep=0.1", "compression.keep")]
+    [InlineData("flchain-robust", "", "compression.bits=4", "compression.bits")]
+    [InlineData("flchain-robust", "privacy.noise=gaussian", "", "privacy.noise")]
+    [InlineData("flchain-robust", "aggregation.failover=false", "", "aggregation.failover")]
+    [InlineData("flchain-robust", "", "learning.local-epochs=3", "learning.local-epochs")]
+    public void A_server_with_other_settings_is_not_called_equal(
+        string chain, string ofChain, string ofServer, string difference)
+    {
+        var text = AskAboutVariants(chain, ofChain, ofServer);
+
+        Assert.DoesNotContain("same protections", text);
+        Assert.Contains($"Not like for like: A and B differ in {difference}.", text);
+    }
+
+    [Theory]
+    [InlineData("two-layer-robust", "", "")]
+    [InlineData("two-layer-robust", "gmuc.consensus=hotstuff", "")]
+    [InlineData("flchain-robust", "compression.keep=0.1", "compression.keep=0.1")]
+    [InlineData("flchain-robust", "", "privacy.epsilon=8")]
+    [InlineData("two-layer-robust", "two-layer.quality-check=roni", "aggregation.check=roni")]
+    public void A_server_with_the_same_settings_in_effect_is_called_equal(string chain, string ofChain, string ofServer)
+    {
+        var text = AskAboutVariants(chain, ofChain, ofServer);
+
+        Assert.Contains("a server with the same protections", text);
+        Assert.DoesNotContain("Not like for like", text);
+    }
+
+    [Theory]
+    [InlineData("two-layer.quality-check=none", "its update check")]
+    [InlineData("two-layer.cross-chain=updates", "its median at each site")]
+    public void A_robust_design_names_the_protection_that_a_key_switches_off(string setting, string protection)
+    {
+        var text = Ask($"{Timed} --sites 4 --devices 12 --designs two-layer-robust,flchain --set {setting}");
+
+        Assert.Contains($"Two-layer robust runs without {protection}.", text);
+        Assert.DoesNotContain("Robust:", text);
+    }
+
+    /// <summary>FLchain copies each update to every site, and BLADE-FL to every device.</summary>
+    [Theory]
+    [InlineData("flchain --environment feng2022", "between sites")]
+    [InlineData("blade-fl", "by radio")]
+    public void The_cost_of_the_only_blockchain_names_the_traffic_that_grows_most(string options, string place)
+    {
+        var text = Ask("compare --replications 6 --episodes 1 --set learning.mode=timing-only --sites 4 --devices 16 "
+            + $"--designs central,{options}");
+
+        Assert.Matches($@"and Central server [\d.]+ s\. The blockchain adds [\d.]+ s, and sends \S+ .B {place} ", text);
     }
 
     [Theory]
@@ -97,9 +152,18 @@ public class FairTermsTests(TinyStudy study) : IClassFixture<TinyStudy>
            select double.Parse(row["value"], CultureInfo.InvariantCulture),
     ];
 
-    private string Ask(string command, string? folder = null)
+    private string AskAboutVariants(string chain, string ofChain, string ofServer) => Ask(
+    [
+        .. $"{Timed} --sites 4 --devices 12".Split(' '),
+        "--variant", $"A: scheme={chain}, {ofChain}".TrimEnd(',', ' '),
+        "--variant", $"B: scheme=central-robust, {ofServer}".TrimEnd(',', ' '),
+    ]);
+
+    private string Ask(string command, string? folder = null) =>
+        Ask(command.Split(' ', StringSplitOptions.RemoveEmptyEntries), folder);
+
+    private string Ask(string[] words, string? folder = null)
     {
-        var words = command.Split(' ', StringSplitOptions.RemoveEmptyEntries);
         var result = InProcessCli.RunAsTyped([.. words, "--verbose", "--output", folder ?? study.NewFolder()]);
         Assert.True(result.ExitCode == 0, result.Error);
         return result.Out.ReplaceLineEndings(" ");

@@ -116,6 +116,16 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
     }
 
     [Fact]
+    public void A_server_that_averages_falls_to_any_site()
+    {
+        var (text, _) = Stress(
+            "--sites", "7", "--devices", "49", "--set", "attacks.sybil-identities=1",
+            "--variant", "Mean: scheme=central-robust, aggregation.rule=fedavg");
+
+        Assert.Matches(@"^Mean falls to \d+ malicious devices or 1 compromised site\.", text);
+    }
+
+    [Fact]
     public void The_robust_server_falls_only_with_its_own_site()
     {
         var (text, folder) = Stress("--sites", "7", "--devices", "21", "--designs", "flchain-robust,central-robust");
