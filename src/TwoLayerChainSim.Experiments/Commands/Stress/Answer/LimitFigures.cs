@@ -20,8 +20,11 @@ internal sealed class LimitFigures(LimitDecision decision, Legend legend)
     private string Description => $"Harm is the {Score.Name} that an attack costs, or the success of its backdoor if "
         + "that is larger. A point shows the worst attack that ran with that many or fewer, often once.";
 
-    private readonly Limit[] _models = [.. decision.Rows.SelectMany(design => design.Limits)
-        .Where(limit => limit.Question.IsOfModel && ListHarms(limit).Any())];
+    private readonly Limit[] _models =
+    [
+        .. decision.Rows.Where(design => design.Status != DesignStatus.Unattacked).SelectMany(design => design.Limits)
+            .Where(limit => limit.Question.IsOfModel && ListHarms(limit).Any()),
+    ];
 
     public ReportContent Build(ResultFolder folder)
     {

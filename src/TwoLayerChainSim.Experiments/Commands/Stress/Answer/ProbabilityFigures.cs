@@ -10,7 +10,7 @@ internal static class ProbabilityFigures
     private static readonly FigureAxis Attackers = new("attackers", "Attackers", "%");
 
     private static readonly FigureAxis Probability =
-        new("break_probability", "Probability of breaking", "1") { Lowest = 0, Highest = 1 };
+        new("break_probability", "Probability of breaking", "1") { Lowest = 0, Highest = 1, Includes = [0, 1] };
 
     /// <summary>Builds one figure for each section of the chart that has a result; none for version 1.</summary>
     public static IEnumerable<Figure> Build(SuitePlan suite, BreakingPoint[] points, Legend legend) =>
