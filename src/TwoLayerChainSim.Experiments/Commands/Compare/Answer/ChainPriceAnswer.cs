@@ -64,7 +64,7 @@ internal sealed class ChainPriceAnswer(ChainPrice price, Legend legend, bool isO
             point.GetScenario(pair.Chain).Uses(key) && point.GetScenario(pair.Server).Uses(key);
         var keys = pair.OtherKeys.Select(key => IsUsedByBoth(key) ? key : $"their use of {key}");
         var differences = pair.HasOtherCheck ? keys.Prepend("their update checks") : keys;
-        return $"{chain} and {server} differ in {Phrases.JoinFirst(differences)}.";
+        return $"{chain} and {server} differ in {Phrases.JoinFirst(differences)}. Give both the same.";
     }
 
     /// <summary>Describes the traffic between the sites, within them, or both if they grow about equally.</summary>

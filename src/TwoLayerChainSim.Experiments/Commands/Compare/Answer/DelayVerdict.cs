@@ -89,7 +89,7 @@ internal sealed class DelayVerdict
         if (settings.SurvivesBadSite == false && FindSafer(rival => rival.SurvivesBadSite == true) is { } robust)
         {
             return settings.TrustsOnlyServer
-                ? $"{Label(best)} must trust the server's own site. {Label(robust)} can lose any one site."
+                ? $"{Label(best)} must trust the server's own site. No single site can ruin {Label(robust)}."
                 : $"One compromised site can ruin the model of {Label(best)}, but not that of {Label(robust)}.";
         }
 

@@ -123,6 +123,13 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
             yield return $"{legend.Label(server.Id)} holds against {devices}.";
         }
 
+        if (decision.ListRobustLosers() is [_, ..] losers)
+        {
+            var losses = losers.Select(design => $"{design.LossToOneSite:0.00} in {legend.Label(design.Id)}");
+            yield return $"The {_plan.Score.Name} lost to 1 compromised site is {Phrases.Join(losses)}; "
+                + $"over {_stress.MaxAccuracyLoss} counts as a fall.";
+        }
+
         // The table shows only the lower of the devices' two limits.
         foreach (var design in decision.Designs.Eligible)
         {

@@ -8,7 +8,9 @@ namespace TwoLayerChainSim.Experiments.Studies;
 internal sealed record DesignLimits(
     string Id, DesignStatus Status, Limit[] Limits, double? Accuracy, double? DelaySeconds) : IOption
 {
-    public string Scheme => Limits[0].Question.System.Settings.Scheme;
+    public ScenarioSettings Settings => Limits[0].Question.System.Settings;
+
+    public string Scheme => Settings.Scheme;
 
     /// <summary>Returns the lowest of the limits of some kinds; null if none was asked.</summary>
     public Limit? Find(Func<LimitQuestion, bool> isWanted) => Limits.Where(limit => isWanted(limit.Question))
@@ -17,9 +19,13 @@ internal sealed record DesignLimits(
     public Limit? Find(bool ofSites) => Find(question => question.IsOfSites == ofSites);
 
     /// <summary>True for a server that withstands one malicious device or another site, but not its own.</summary>
-    public bool FallsOnlyWithServer => Limits[0].Question.System.Settings.TrustsOnlyServer
+    public bool FallsOnlyWithServer => Settings.TrustsOnlyServer
         && Find(ofSites: true) is { Count: 1 }
         && Find(ofSites: false) is { Count: null or > 1 };
+
+    /// <summary>The accuracy that one compromised site costs; null unless that loss breaks the model.</summary>
+    public double? LossToOneSite => Find(question => question.Kind == LimitKind.SitesModel)
+        is { Count: 1, Break: { Typical.Outcome: AttackOutcome.Inaccurate } sample } ? sample.Harm : null;
 }
 
 /// <summary>The limits of all designs of a plain <c>stress</c>, and the design to choose.</summary>
@@ -80,6 +86,18 @@ internal sealed class LimitDecision
     /// <summary>The break of the first design that falls, by the fewest attackers; null if none falls.</summary>
     public Limit? FirstBreak => Breaks.Where(limit => !limit.Question.IsAside).GroupBy(limit => limit.Question.Design)
         .FirstOrDefault()?.MinBy(limit => (limit.Count, !limit.Question.IsOfModel));
+
+    /// <summary>Lists the robust designs whose model one site breaks, if a blockchain is among them.</summary>
+    /// <remarks>A median may only just miss the threshold, while a server loses everything.</remarks>
+    public DesignLimits[] ListRobustLosers()
+    {
+        DesignLimits[] losers =
+        [
+            .. Designs.Eligible.Where(design => design.LossToOneSite is not null)
+                .Where(design => design.Settings is { SurvivesBadSite: true } or { TrustsOnlyServer: true }),
+        ];
+        return losers.Any(design => design.Settings.SurvivesBadSite == true) ? losers : [];
+    }
 
     /// <summary>Lists the fewest sites that would break the first sharded ledger with fewer shards.</summary>
     public IEnumerable<(int Shards, int Sites)> ListSaferShards() =>

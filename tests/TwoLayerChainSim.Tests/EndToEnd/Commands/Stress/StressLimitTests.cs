@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.RegularExpressions;
 using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
@@ -41,6 +42,8 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.Contains($"{name} ignores attackers", text);
         var rows = ResultFolderCheck.Rows(Path.Combine(folder, "limits.csv")).Where(row => row["scheme"] == id);
         Assert.Equal([("", "0")], rows.Select(row => (row["holds_up_to"], row["confirmed"])).Distinct());
+        var drawn = ResultFolderCheck.Rows(Path.Combine(folder, "figures", "limits.csv"));
+        Assert.Equal(["flchain"], drawn.Select(row => row["scheme"]).Distinct());
     }
 
     [Theory]
@@ -126,12 +129,26 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
     }
 
     [Fact]
+    public void A_robust_blockchain_that_falls_to_one_site_has_its_loss_beside_that_of_the_server()
+    {
+        var (text, _) = Stress(
+            "--sites", "4", "--devices", "12", "--designs", "flchain-robust,central-robust",
+            "--set", "stress.max-accuracy-loss=0.001");
+
+        var losses = Regex.Match(text, @"site is (\S+) in FLchain robust and (\S+) in Central robust; over 0\.001 ");
+        Assert.True(losses.Success, text);
+        double Read(int group) => double.Parse(losses.Groups[group].Value, CultureInfo.InvariantCulture);
+        Assert.InRange(Read(1), 0.001, Read(2) / 3);
+    }
+
+    [Fact]
     public void The_robust_server_falls_only_with_its_own_site()
     {
         var (text, folder) = Stress("--sites", "7", "--devices", "21", "--designs", "flchain-robust,central-robust");
 
         Assert.StartsWith("Central robust falls to 1 compromised site, that of the server. Choose FLchain", text);
         Assert.Contains("1: server forges", text);
+        Assert.DoesNotContain("counts as a fall", text);
         Assert.Equal(1, ReadLimit(folder, "central-robust", "sites", "model"));
     }
 
