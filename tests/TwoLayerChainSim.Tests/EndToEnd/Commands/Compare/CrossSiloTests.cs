@@ -58,8 +58,10 @@ public partial class CrossSiloTests(TinyStudy scratch) : IClassFixture<TinyStudy
         Assert.StartsWith(shown, answer, StringComparison.Ordinal);
 
         // The chain sends 8 × 7 copies of 4 bytes per parameter between sites, and a server 2 × 7.
-        var addedGigabytes = (56 - 14) * 4 * 25_557_032L / 1e9;
-        Assert.Contains(FormattableString.Invariant($"{addedGigabytes:0.00} GB"), answer, StringComparison.Ordinal);
+        var gigabytesPerCopy = 4 * 25_557_032L / 1e9;
+        var traffic = FormattableString.Invariant(
+            $"{56 * gigabytesPerCopy:0.0} GB between sites instead of {14 * gigabytesPerCopy:0.0} GB");
+        Assert.Contains(traffic, answer, StringComparison.Ordinal);
     }
 
     [Theory]
