@@ -19,6 +19,10 @@ public sealed record FaultSpec
     [Section]
     public FaultSelection Select { get; init; } = FaultSelection.All;
 
+    /// <summary>The two ends of the link that <c>link-down</c> cuts, as names or numbers of sites.</summary>
+    [Setting("The two ends of the link that link-down cuts, by name or number", "[P]", Form = TextForm.Line)]
+    public ImmutableArray<string> Between { get; init; } = [];
+
     /// <summary>The period in which the fault is active. Default: always.</summary>
     [Section]
     public FaultWindow Window { get; init; } = FaultWindow.Always;
@@ -69,7 +73,8 @@ public sealed record FaultSpec
 
     /// <summary>True if the fault has no effect, because it has no victims, no duration or zero strength.</summary>
     public bool IsNothing =>
-        Select.IsEmpty || FirstEpisode > LastEpisode || Window.Start >= Window.End || Kind.Strength(this) == 0;
+        (Select.IsEmpty && Between.IsEmpty)
+        || FirstEpisode > LastEpisode || Window.Start >= Window.End || Kind.Strength(this) == 0;
 
     /// <summary>Returns true if the fault may be active in an episode at some time between two instants.</summary>
     public bool MayBeOn(int episode, SimTime first, SimTime last) =>

@@ -103,6 +103,9 @@ public sealed class BackboneGraph
     /// </summary>
     public IEnumerable<int> Places => Enumerable.Range(0, Nodes.Length).Where(node => !Nodes[node].IsSharedLine);
 
+    /// <summary>The names of the nodes in answers and scenarios.</summary>
+    internal NodeNames Names => field ??= new NodeNames(this);
+
     /// <summary>The links.</summary>
     public ImmutableArray<BackboneLink> Links { get; }
 
