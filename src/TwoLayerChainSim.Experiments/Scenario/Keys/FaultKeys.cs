@@ -9,9 +9,12 @@ internal static class FaultKeys
 {
     /// <summary>
     /// The fields that are documented without a default. The field <c>kind</c> is required, the default of <c>on</c>
-    /// depends on the kind, and <c>nodes</c> is an optional list of the affected nodes.
+    /// depends on the kind, and <c>nodes</c> and <c>between</c> are optional lists of the affected nodes.
     /// </summary>
-    private static readonly ImmutableArray<string> WithoutDefault = ["kind", "on", "nodes"];
+    private static readonly ImmutableArray<string> WithoutDefault = ["kind", "on", "nodes", "between"];
+
+    /// <summary>The fields whose items are numbers or names of sites.</summary>
+    private static readonly ImmutableArray<string> NodeLists = ["nodes", "between"];
 
     /// <summary>The link between each field and its property of <see cref="FaultSpec"/>.</summary>
     /// <remarks>Reflection reads the defaults from a sample fault, whose kind is only a placeholder.</remarks>
@@ -24,6 +27,7 @@ internal static class FaultKeys
         .. Settings.Select(setting => setting.Key).Select(key => key with
         {
             Path = $"faults.{key.Path}",
+            Kind = NodeLists.Contains(key.Path) ? KeyKind.NodeList : key.Kind,
             Default = WithoutDefault.Contains(key.Path) ? "" : key.Default,
         }),
     ];

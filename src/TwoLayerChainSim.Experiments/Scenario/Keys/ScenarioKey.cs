@@ -16,6 +16,7 @@ internal enum KeyKind
     TextList,
     WholeList,
     NumberList,
+    NodeList,
     Name,
     Text,
     File,
@@ -106,6 +107,7 @@ internal sealed record ScenarioKey
         KeyKind.TextList => "a list [a, b] of texts, or []",
         KeyKind.WholeList => $"a list [a, b] of whole numbers from {Minimum} to {Maximum}",
         KeyKind.NumberList => $"a list [a, b] of numbers from {Minimum} to {Maximum}",
+        KeyKind.NodeList => $"a list [a, b] of names of sites, or of whole numbers from {Minimum} to {Maximum}",
         KeyKind.Name when !Choices.IsEmpty => $"{ChoiceNames}, or a name",
         KeyKind.Name => "1 to 64 of A-Z a-z 0-9 _ . -, the first a letter or digit",
         // A spreadsheet would read a text that starts with one of these four characters as a formula.
@@ -123,7 +125,7 @@ internal sealed record ScenarioKey
     /// <summary>Whether a value is a list in brackets.</summary>
     public bool IsList =>
         Kind is KeyKind.ChoiceList or KeyKind.TextList or KeyKind.WholeList or KeyKind.NumberList or KeyKind.FaultList
-            or KeyKind.Command;
+            or KeyKind.NodeList or KeyKind.Command;
 
     /// <summary>Returns whether a word is one of the key's choices.</summary>
     public bool IsChoice(string word) => Choices.Any(choice => choice.Name == word);

@@ -70,6 +70,7 @@ internal static class ScenarioSchema
         KeyKind.WholeList =>
             DescribeEither(DescribeList(DescribeRange("integer", key)), DescribeRange("integer", key)),
         KeyKind.NumberList => DescribeEither(DescribeList(DescribeNumber(key)), DescribeNumber(key)),
+        KeyKind.NodeList => DescribeEither(DescribeList(DescribeNode(key)), DescribeNode(key)),
         KeyKind.TextList or KeyKind.Command => DescribeList(new() { ["type"] = "string" }),
 
         // The keys that a variant changes are not checked here.
@@ -80,6 +81,9 @@ internal static class ScenarioSchema
         // Names, texts and paths. YAML reads a name that consists of digits as a number.
         _ => new() { ["type"] = new JsonArray("string", "number") },
     };
+
+    private static JsonObject DescribeNode(ScenarioKey key) =>
+        DescribeEither(DescribeRange("integer", key), new() { ["type"] = "string" });
 
     private static string DescribeUnits(Dimension dimension) => dimension == Dimension.DataRate
         ? Spelling.BitRatePattern

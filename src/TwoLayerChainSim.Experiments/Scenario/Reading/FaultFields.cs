@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Scenario.Keys;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 
@@ -36,6 +37,11 @@ internal sealed class FaultFields(string path, ValueOrigin origin)
         ? Enum.GetValues<FaultTarget>().First(target => FaultKeys.Word(target) == on.Text)
         : Entry?.Targets[0] ?? FaultTarget.Validators;
 
+    /// <summary>The items of the field <c>nodes</c> that are no numbers.</summary>
+    public ImmutableArray<string> SiteNames => [.. Nodes.Where(item => !NodeNames.IsNumber(item))];
+
+    private ImmutableArray<string> Nodes => Values.TryGetValue("nodes", out var nodes) ? nodes.Items : [];
+
     /// <summary>Returns the source location of a field, or of the item if the field is not written.</summary>
     public ValueOrigin GetOrigin(string field) => Origins.GetValueOrDefault(field, Origin);
 
@@ -52,9 +58,15 @@ internal sealed class FaultFields(string path, ValueOrigin origin)
     {
         // The loop below overwrites the fault's properties in place, including those of Select. Each fault therefore
         // needs a Select of its own.
-        var spec = new FaultSpec { Kind = Entry!, On = Target, Select = new() };
-        var writtenSettings =
-            FaultKeys.Settings.Where(setting => setting.Key.Path != "kind" && Values.ContainsKey(setting.Key.Path));
+        var numbers = Nodes.Where(NodeNames.IsNumber).Select(item => int.Parse(item, CultureInfo.InvariantCulture));
+        var spec = new FaultSpec
+        {
+            Kind = Entry!,
+            On = Target,
+            Select = new() { Nodes = [.. numbers], Names = SiteNames },
+        };
+        var writtenSettings = FaultKeys.Settings
+            .Where(setting => setting.Key.Path is not ("kind" or "nodes") && Values.ContainsKey(setting.Key.Path));
 
         // Set requires the length of the time unit t. The scenario's t is unknown here, so pass the default, 0.1 s.
         var defaultTimeUnit = DelayDistribution.UsualUnit;

@@ -11,7 +11,7 @@ internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser
 {
     private const int MaxFaults = 1_000;
 
-    /// <summary>The fields that select a fault's victims. An item must have exactly one of them.</summary>
+    /// <summary>The fields that select a fault's victims. An item has one of them, unless it cuts a link.</summary>
     private static readonly ImmutableArray<string> Selectors = ["count", "fraction", "nodes"];
 
     // An item limits its duration by simulated times or by episodes, but not by both.
@@ -105,12 +105,13 @@ internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser
 
     private void CheckItem(FaultFields fields)
     {
-        var selectors = Selectors.Where(fields.Origins.ContainsKey).ToArray();
-        if (selectors.Length != 1)
+        if (fields.Entry == LinkOutage.Entry)
         {
-            var origin = selectors.Length == 0 ? fields.Origin : fields.Origins[selectors[1]];
-            var problem = selectors.Length == 0 ? "names no victims" : $"found {string.Join(" and ", selectors)}";
-            ReportError(fields, origin, field: "", problem, allowed: "exactly one of count, fraction, nodes");
+            CheckEnds(fields);
+        }
+        else if (!fields.Origins.ContainsKey("between"))
+        {
+            CheckSelectors(fields);
         }
 
         CheckTime(fields);
@@ -123,10 +124,62 @@ internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser
         else if (fields.Entry is { } entry)
         {
             // ReadField has already reported an invalid kind.
+            CheckSiteNames(fields, entry);
             CheckParameters(fields, entry);
             CheckName(fields, entry);
         }
     }
+
+    private void CheckSelectors(FaultFields fields)
+    {
+        var selectors = Selectors.Where(fields.Origins.ContainsKey).ToArray();
+        if (selectors.Length != 1)
+        {
+            var origin = selectors.Length == 0 ? fields.Origin : fields.Origins[selectors[1]];
+            var problem = selectors.Length == 0 ? "names no victims" : $"found {string.Join(" and ", selectors)}";
+            ReportError(fields, origin, field: "", problem, allowed: "exactly one of count, fraction, nodes");
+        }
+    }
+
+    /// <summary>Checks that a cut link is given by two different ends, and by nothing else.</summary>
+    private void CheckEnds(FaultFields fields)
+    {
+        const string Allowed = "between: [A, B], with two different ends";
+        foreach (var selector in Selectors.Where(fields.Origins.ContainsKey))
+        {
+            ReportError(fields, fields.Origins[selector], $".{selector}", $"{fields.Entry} does not take it", Allowed);
+        }
+
+        if (fields.Values.TryGetValue("between", out var ends)
+            && (ends.Items.Length != 2 || ends.Items[0] == ends.Items[1]))
+        {
+            ReportError(fields, fields.Origins["between"], ".between", $"found {ends.Yaml}", Allowed);
+        }
+    }
+
+    /// <summary>Only sites have names, so a fault with names is on the MEC nodes.</summary>
+    private void CheckSiteNames(FaultFields fields, MisbehaviourEntry entry)
+    {
+        if (fields.SiteNames.IsEmpty || fields.Target == FaultTarget.MecNodes || entry == LinkOutage.Entry)
+        {
+            return;
+        }
+
+        var hitsSites = entry.Targets.Contains(FaultTarget.MecNodes);
+        if (hitsSites && !fields.Origins.ContainsKey("on"))
+        {
+            SetField(fields, "on", FaultKeys.Word(FaultTarget.MecNodes));
+            return;
+        }
+
+        ReportError(
+            fields, fields.Origins["nodes"], ".nodes",
+            $"found '{TextNode.Printable(fields.SiteNames[0])}' ({FaultKeys.Word(fields.Target)} have no names)",
+            hitsSites ? "whole numbers; or names of sites with on: mec-nodes" : "whole numbers");
+    }
+
+    private void SetField(FaultFields fields, string field, string text) => fields.Values[field] =
+        parser.Parse(FaultKeys.Find(field)!, new TextNode(text, IsPlain: true, fields.Origin), folder: null)!;
 
     private void CheckTime(FaultFields fields)
     {
@@ -184,7 +237,7 @@ internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser
                 $"found '{FaultKeys.Word(fields.Target)}' ({entry.Name} does not happen there)",
                 string.Join(", ", entry.Targets.Select(FaultKeys.Word)));
         }
-        else if (fields.Target == FaultTarget.Links && nodeSelector is not null)
+        else if (fields.Target == FaultTarget.Links && nodeSelector is not null && entry != LinkOutage.Entry)
         {
             // Links are not numbered like nodes, so only a fraction can select them.
             ReportError(
@@ -207,8 +260,7 @@ internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser
                 name = FormattableString.Invariant($"{entry.Name}-{number}");
             }
 
-            var nameNode = new TextNode(name, IsPlain: true, fields.Origin);
-            fields.Values["name"] = parser.Parse(FaultKeys.Find("name")!, nameNode, folder: null)!;
+            SetField(fields, "name", name);
         }
 
         if (fields.Values.TryGetValue("name", out var named) && !_names.TryAdd(named.Text, fields.Origin))

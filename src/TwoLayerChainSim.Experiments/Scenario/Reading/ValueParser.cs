@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 
@@ -36,7 +37,7 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
                 (ListNode list, KeyKind.Command) => ParseCommand(key, list, folder),
                 (ListNode list, KeyKind.FaultList) => new FaultReader(diagnostics, this).Read(key, list),
                 (ListNode list, _) => ParseList(key, list),
-                (TextNode { IsEmpty: false }, KeyKind.NumberList or KeyKind.WholeList) =>
+                (TextNode { IsEmpty: false }, KeyKind.NumberList or KeyKind.WholeList or KeyKind.NodeList) =>
                     ParseList(key, new ListNode([node], node.Origin)),
                 _ => Reject(key, node),
             };
@@ -191,6 +192,17 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
         return isValid ? Quoted(node.Value) : Reject(key, node, reason);
     }
 
+    /// <summary>Parses a number or a site's name. A name may begin with any character, as it may in a file.</summary>
+    private ScenarioValue? ParseNode(ScenarioKey key, TextNode node)
+    {
+        if (NodeNames.IsNumber(node.Value))
+        {
+            return ParseNumber(key, node, isWhole: true);
+        }
+
+        return Printable().IsMatch(node.Value) ? Quoted(node.Value) : Reject(key, node);
+    }
+
     private ScenarioValue? ParseList(ScenarioKey key, ListNode list)
     {
         // Variants may take the place of stress.schemes. Those of --variant are not known yet, so stress checks that.
@@ -207,6 +219,7 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
             {
                 (TextNode text, KeyKind.ChoiceList) => ParseChoice(key, text),
                 (TextNode text, KeyKind.TextList) => ParseText(key, text),
+                (TextNode text, KeyKind.NodeList) => ParseNode(key, text),
                 (TextNode text, _) => ParseNumber(key, text, isWhole: key.Kind == KeyKind.WholeList),
                 _ => Reject(key, item),
             };

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 
@@ -41,12 +42,23 @@ internal sealed class FaultRules(ResolvedScenario scenario, IReadOnlySet<string>
                 FormattableString.Invariant($"a whole number from 0 to {candidates}"));
         }
 
-        foreach (var node in selection.Nodes.Where(node => node >= candidates))
+        var ends = fault.Spec.Between.Where(NodeNames.IsNumber);
+        CheckNumbers(fault, "nodes", selection.Nodes, fault.Spec.On);
+        CheckNumbers(
+            fault, "between", ends.Select(end => int.Parse(end, CultureInfo.InvariantCulture)), FaultTarget.MecNodes);
+    }
+
+    private void CheckNumbers(ScenarioFault fault, string field, IEnumerable<int> numbers, FaultTarget target)
+    {
+        var (candidates, population) = CountCandidates(target);
+        foreach (var node in numbers.Where(node => node >= candidates))
         {
+            var mayBeId = target == FaultTarget.MecNodes && Settings.World.BackboneFile is not null;
+            var hint = mayBeId ? $", or a name; write 'node {node}' for the file's id {node}" : "";
             Diagnostics.Error(
-                fault.GetOrigin("nodes"), $"{fault.Path}.nodes",
+                fault.GetOrigin(field), $"{fault.Path}.{field}",
                 FormattableString.Invariant($"found {node}, which does not exist"),
-                FormattableString.Invariant($"0 to {candidates - 1} ({population})"));
+                FormattableString.Invariant($"0 to {candidates - 1} ({population}){hint}"));
         }
     }
 

@@ -32,7 +32,7 @@ internal static class BackboneFile
             graph = BackboneGraph.FullMesh(world.MecNodes, world.Backbone);
         }
 
-        ValidateConsensusNodes(scenario, graph);
+        CreateNameCheck(scenario, graph).CheckOtherNames();
         return graph;
     }
 
@@ -43,7 +43,7 @@ internal static class BackboneFile
     /// <summary>Counts the nodes of <c>backbone.file</c> that can host a MEC node.</summary>
     /// <exception cref="InputException">The file is invalid.</exception>
     public static int CountSites(ResolvedScenario scenario) =>
-        (FindSiteList(scenario)?.Unlinked ?? Load(scenario)).Places.Count();
+        (FindSiteList(scenario)?.Unlinked ?? Import(scenario)?.Graph ?? Load(scenario)).Places.Count();
 
     /// <summary>Counts the links that the file gives no rate; null unless it is a network with links.</summary>
     /// <exception cref="InputException">The file is invalid.</exception>
@@ -118,31 +118,8 @@ internal static class BackboneFile
             : [];
     }
 
-    /// <summary>
-    /// Checks that the backbone has the nodes that the scenario names as consensus client and leader.
-    /// </summary>
-    private static void ValidateConsensusNodes(ResolvedScenario scenario, BackboneGraph graph)
-    {
-        var world = scenario.Settings.World;
-        var client = world.Chain.Client;
-        if (client.Length > 0 && graph.Find(client) is null)
-        {
-            throw CreateError(scenario, "consensus.client", $"found '{client}', but no backbone node has that name");
-        }
-
-        if (world.Chain.LeaderNode is { } leader && !CanHostMecNode(leader))
-        {
-            throw CreateError(
-                scenario,
-                "consensus.leader",
-                $"found '{leader}'; allowed: turns, first, or a backbone node that has a MEC node");
-        }
-
-        // The site rule "first" takes the first places as hosts, so the named node must be among them. Under any other
-        // rule, the named node only has to exist.
-        bool CanHostMecNode(string name) => graph.Find(name) is { } node
-            && (world.Sites.Rule != SiteRule.First || graph.Places.Take(world.MecNodes).Contains(node));
-    }
+    private static NamedNodes CreateNameCheck(ResolvedScenario scenario, BackboneGraph graph) =>
+        new(scenario, graph, () => Read(scenario)?.ListNodes() ?? graph);
 
     /// <summary>Checks the settings that select the sites, the backbone nodes that host MEC nodes.</summary>
     private static void ValidateSites(ResolvedScenario scenario, BackboneGraph graph)
@@ -157,13 +134,7 @@ internal static class BackboneFile
                 + $"network.mec-nodes must be at least {nodes}, found {world.MecNodes}");
         }
 
-        var unknown = world.Sites.Names.Where(name => graph.Find(name) is null).ToArray();
-        if (unknown.Length > 0)
-        {
-            throw new InputException(
-                $"{source}: backbone.site-names: '{string.Join("', '", unknown)}' "
-                + "is neither the id nor the label of one node");
-        }
+        CreateNameCheck(scenario, graph).CheckSiteNames();
     }
 
     /// <summary>Builds the backbone from the user's table of round-trip times, or from the built-in AWS one.</summary>

@@ -20,7 +20,8 @@ public sealed record FaultSpec
     public FaultSelection Select { get; init; } = FaultSelection.All;
 
     /// <summary>The two ends of the link that <c>link-down</c> cuts, as names or numbers of sites.</summary>
-    [Setting("The two ends of the link that link-down cuts, by name or number", "[P]", Form = TextForm.Line)]
+    [Setting("The two ends of the link that link-down cuts, by name or number", "[P]", 0, 1_000_000,
+        AllowsAnyOrder = true)]
     public ImmutableArray<string> Between { get; init; } = [];
 
     /// <summary>The period in which the fault is active. Default: always.</summary>
@@ -126,14 +127,17 @@ public sealed record FaultSelection
     [Setting("Share of the group to choose at random", "[P]", 0, 1)]
     public double Fraction { get; init; }
 
-    [Setting("The victims' numbers, counted from 0", "[P]", 0, 1_000_000)]
+    [Setting("The victims' numbers, counted from 0, or the names of sites", "[P]", 0, 1_000_000)]
     public ImmutableArray<int> Nodes { get; init; } = [];
+
+    /// <summary>The sites that a scenario lists by name. Each world turns them into <see cref="Nodes"/>.</summary>
+    internal ImmutableArray<string> Names { get; init; } = [];
 
     /// <summary>The selection of every candidate.</summary>
     public static FaultSelection All => new() { Fraction = 1 };
 
     /// <summary>True if the selection contains no candidate.</summary>
-    public bool IsEmpty => Count == 0 && Fraction == 0 && Nodes.IsEmpty;
+    public bool IsEmpty => Count == 0 && Fraction == 0 && Nodes.IsEmpty && Names.IsEmpty;
 
     /// <summary>
     /// Chooses the candidates with the lowest draws and the listed ones. Returns a flag per candidate.

@@ -67,7 +67,7 @@ internal sealed class ModelChain : Chain, ISharedChain
         _transactions = world.HasSingleTransactions ? new TransactionStream(world, name, _cutter, Submit) : null;
 
         // If the scenario names no leader, or one that is not a member, the first member leads.
-        if (world.Options.Chain.LeaderNode is { } leaderName && world.Topology.Backbone.Find(leaderName) is { } leader)
+        if (world.Options.Chain.LeaderNode is { } named && world.Topology.Backbone.Names.Find(named) is { } leader)
         {
             _fixedLeader = Math.Max(0, _backboneNodes.IndexOf(leader));
         }
@@ -381,7 +381,7 @@ internal sealed class ModelChain : Chain, ISharedChain
             return null;
         }
 
-        var clientNode = World.Topology.Backbone.Find(chain.Client)!.Value;
+        var clientNode = World.Topology.Backbone.Names.Find(chain.Client)!.Value;
         var delays = World.Streams.Stream("client", Nodes[0], turn);
         return new ChainClient(
             chain.Replies > 0 ? chain.Replies : ConsensusCatalog.FindCommittee(Protocol).Faults(Nodes.Length) + 1,

@@ -6,27 +6,76 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <summary>Finds the sites and links that faults name. Their numbers depend on the layout of a replication.</summary>
 internal static class FaultTargets
 {
-    /// <summary>Returns the indices of all links between the two ends of a fault <c>link-down</c>.</summary>
-    public static ImmutableArray<int> FindLinks(FaultSpec fault, Topology topology)
+    /// <summary>Returns the fault with the numbers of the MEC nodes in place of their names.</summary>
+    public static FaultSpec Resolve(FaultSpec fault, Topology topology)
     {
-        if (FindNode(fault.Between[0], topology) is not { } one || FindNode(fault.Between[1], topology) is not { } other)
+        if (fault.Select.Names.IsEmpty)
+        {
+            return fault;
+        }
+
+        var hosts = GetHosts(topology);
+        var sites = fault.Select.Nodes.ToList();
+        foreach (var name in fault.Select.Names)
+        {
+            var named = FindSites(name, topology.Backbone, hosts);
+            Require.That(!named.IsEmpty, $"there is no MEC node at {name}");
+            sites.AddRange(named);
+        }
+
+        return fault with { Select = fault.Select with { Nodes = [.. sites.Distinct().Order()], Names = [] } };
+    }
+
+    /// <summary>Returns the numbers of all MEC nodes at the place with a name.</summary>
+    /// <param name="hosts">The backbone node of each MEC node.</param>
+    public static ImmutableArray<int> FindSites(string name, BackboneGraph graph, ImmutableArray<int> hosts)
+    {
+        var nodes = FindNodes(name, graph, hosts);
+        return [.. Enumerable.Range(0, hosts.Length).Where(site => nodes.Contains(hosts[site]))];
+    }
+
+    /// <summary>Returns the indices of all links between the two ends of a fault <c>link-down</c>.</summary>
+    public static ImmutableArray<int> FindLinks(FaultSpec fault, Topology topology) =>
+        FindLinks(fault, topology.Backbone, GetHosts(topology));
+
+    /// <inheritdoc cref="FindLinks(FaultSpec, Topology)"/>
+    public static ImmutableArray<int> FindLinks(FaultSpec fault, BackboneGraph graph, ImmutableArray<int> hosts)
+    {
+        if (fault.Between is not [var one, var other])
         {
             return [];
         }
 
-        var edges = topology.Backbone.Edges.AdjacentEdges(one);
-        return [.. edges.Where(edge => edge.Source == other || edge.Target == other).Select(edge => edge.Tag)];
+        var otherEnd = FindNodes(other, graph, hosts);
+        return
+        [
+            .. from node in FindNodes(one, graph, hosts)
+               from edge in graph.Edges.AdjacentEdges(node)
+               where otherEnd.Contains(graph.Links[edge.Tag].OtherEnd(node))
+               orderby edge.Tag
+               select edge.Tag,
+        ];
     }
 
-    /// <summary>Returns the backbone node with a name, or that of the MEC node with a number.</summary>
-    private static int? FindNode(string text, Topology topology)
+    /// <summary>Returns the backbone node of the MEC node with a number, or the nodes at a named place.</summary>
+    public static ImmutableArray<int> FindNodes(string text, BackboneGraph graph, ImmutableArray<int> hosts)
     {
-        if (!NodeNames.IsNumber(text))
+        if (NodeNames.IsNumber(text))
         {
-            return topology.Backbone.Names.Find(text);
+            var isSite = int.TryParse(text, CultureInfo.InvariantCulture, out var site)
+                && site >= 0 && site < hosts.Length;
+            return isSite ? [hosts[site]] : [];
         }
 
-        var isSite = int.TryParse(text, CultureInfo.InvariantCulture, out var site) && site < topology.Cells.Length;
-        return isSite ? topology.Cells[site].BackboneNode : null;
+        if (graph.Names.Find(text) is not { } named)
+        {
+            return [];
+        }
+
+        var id = graph.Nodes[named].Name;
+        return [named, .. graph.Places.Where(node => graph.Nodes[node].FirstAtPlace == id)];
     }
+
+    private static ImmutableArray<int> GetHosts(Topology topology) =>
+        [.. topology.Cells.Select(cell => cell.BackboneNode)];
 }

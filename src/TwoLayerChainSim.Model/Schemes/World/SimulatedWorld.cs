@@ -73,8 +73,9 @@ public sealed class SimulatedWorld
         // Attackers, faults and processor speeds.
         IsMalicious = [.. Topology.Devices.Select(device => isMalicious[device.SybilOwner ?? device.Id])];
         MaliciousMecNodes = new MaliciousMecNodes(options.Attacks, options.MecNodes, streams);
+        var listed = options.Faults.Faults.Select(fault => FaultTargets.Resolve(fault, Topology));
         var plan = new FaultPlan( // Votes() returns the fault that makes malicious validators collude, if any.
-            [.. options.Faults.Faults, .. options.Attacks.Votes(), .. MaliciousMecNodes.CreateVotingFaults()]);
+            [.. listed, .. options.Attacks.Votes(), .. MaliciousMecNodes.CreateVotingFaults()]);
         Faults =
             new FaultSchedule(plan, options.MecNodes, [.. Topology.Devices.Select(device => device.StableId)], streams);
         _frequencyHz = ParallelLoop.Array(

@@ -18,6 +18,9 @@ public sealed record BackboneNode(string Name, GeoLocation? Location = null)
     /// Internet Topology Zoo). It only forwards messages. Default false.
     /// </summary>
     public bool IsSharedLine { get; init; }
+
+    /// <summary>The name of the first node at the same place of a table of round trips; null for that node.</summary>
+    internal string? FirstAtPlace { get; init; }
 }
 
 /// <summary>A link of the backbone; it carries both directions independently.</summary>

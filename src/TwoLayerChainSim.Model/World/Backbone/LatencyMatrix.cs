@@ -78,7 +78,7 @@ public sealed class LatencyMatrix
             var place = Places[placeOfNode[node]];
             var numberAtPlace = (node / places.Length) + 1;
             var name = numberAtPlace == 1 ? place : FormattableString.Invariant($"{place}#{numberAtPlace}");
-            return new BackboneNode(name);
+            return new BackboneNode(name) { FirstAtPlace = numberAtPlace == 1 ? null : place };
         }
     }
 

@@ -70,7 +70,7 @@ public sealed record MecSites(
                 nodes =
                 [
                     .. Names.Select(
-                        name => graph.Find(name) ?? throw new InvariantException($"there is no node {name}")),
+                        name => graph.Names.Find(name) ?? throw new InvariantException($"there is no node {name}")),
                 ];
                 break;
             // Without geographic positions, Spread keeps the original order of the candidates.

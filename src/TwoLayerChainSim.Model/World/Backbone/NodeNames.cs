@@ -1,40 +1,125 @@
+using System.Text;
+
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>The names by which users know the nodes of a backbone. Each name stands for one node.</summary>
-/// <remarks>No name is a whole number, because a whole number stands for a MEC node.</remarks>
+/// <remarks>
+/// No name is a whole number, because a whole number stands for a MEC node. Every name is one printable line.
+/// </remarks>
 internal sealed class NodeNames
 {
+    // Without culture data, .NET does not decompose letters. These are the accented ones of European alphabets.
+    private const string Accented =
+        "àáâãäåāăąçćĉċčďđðèéêëēĕėęěĝğġģĥħìíîïĩīĭįıİĵķĺļľłñńņňòóôõöøōŏőŕŗřśŝşšșţťțùúûüũūŭůűųŵýÿŷźżž";
+
+    private const string Unaccented =
+        "aaaaaaaaacccccdddeeeeeeeeegggghhiiiiiiiiiijkllllnnnnooooooooorrrssssstttuuuuuuuuuuwyyyzzz";
+
     private readonly BackboneGraph _graph;
     private readonly string[] _names;
+    private readonly Lazy<ILookup<string, int>> _nodesByFoldedName;
 
     public NodeNames(BackboneGraph graph)
     {
         _graph = graph;
-        var labels = graph.Nodes.ToLookup(node => node.Label);
-        var ids = graph.Nodes.Select(node => node.Name).ToHashSet();
+        var labels = graph.Nodes.ToLookup(GetLabel);
+        var ids = graph.Nodes.ToLookup(node => MakePrintable(node.Name));
         _names = [.. graph.Nodes.Select(ChooseName)];
+        _nodesByFoldedName = new(() => Enumerable.Range(0, _names.Length)
+            .SelectMany(node => ListSpellings(node).Select(Fold).Distinct().Select(text => (text, node)))
+            .ToLookup(pair => pair.text, pair => pair.node));
 
-        string ChooseName(BackboneNode node)
+        string ChooseName(BackboneNode node, int index)
         {
-            var label = string.IsNullOrWhiteSpace(node.Label) || IsNumber(node.Label) ? null : node.Label;
-            if (label is not null && labels[label].Count() == 1 && (label == node.Name || !ids.Contains(label)))
+            var id = MakePrintable(node.Name);
+            if (GetLabel(node) is { } label && labels[label].Count() == 1 && (label == id || !ids.Contains(label)))
             {
                 return label;
             }
 
-            return IsNumber(node.Name) ? $"{label ?? "node"} #{node.Name}" : node.Name;
+            if (id.Length == 0 || ids[id].Count() > 1)
+            {
+                return FormattableString.Invariant($"{id} (node {index + 1} of {graph.Nodes.Length})").TrimStart();
+            }
+
+            return IsNumber(id) ? JoinLabelAndId(node) : id;
         }
     }
 
     /// <summary>Returns the label of a node if it is unique, and otherwise a name that contains its id.</summary>
     public string this[int node] => _names[node];
 
-    public static bool IsNumber(string text) => text.Length > 0 && text.All(char.IsAsciiDigit);
-
-    /// <summary>Returns the node with this name, id or unique label; null if there is none.</summary>
-    public int? Find(string name)
+    public static bool IsNumber(string text)
     {
-        var node = Array.IndexOf(_names, name);
-        return node >= 0 ? node : _graph.Find(name);
+        var digits = text.StartsWith('-') ? text[1..] : text;
+        return digits.Length > 0 && digits.All(char.IsAsciiDigit);
     }
+
+    /// <summary>Returns a name in lower case, without accents, and with one blank between its words.</summary>
+    public static string Fold(string name)
+    {
+        var folded = new StringBuilder();
+        foreach (var character in name.ToLowerInvariant())
+        {
+            var accent = Accented.IndexOf(character, StringComparison.Ordinal);
+            if (accent >= 0)
+            {
+                folded.Append(Unaccented[accent]);
+            }
+            else if (char.IsWhiteSpace(character) || char.IsPunctuation(character))
+            {
+                folded.Append(' ');
+            }
+            else if (character is < '\u0300' or > '\u036F') // The range of accents that follow their letter.
+            {
+                folded.Append(character);
+            }
+        }
+
+        return JoinWords(folded.Replace("ß", "ss").ToString());
+    }
+
+    /// <summary>Returns the one node that <see cref="FindAll"/> finds; null if it finds none or several.</summary>
+    public int? Find(string name) => FindAll(name) is [var only] ? only : null;
+
+    /// <summary>
+    /// Returns the node with this name, id or unique label. Without one, it returns all nodes that have the text as
+    /// one of these apart from case, accents and punctuation.
+    /// </summary>
+    public ImmutableArray<int> FindAll(string name)
+    {
+        var node = _graph.Find(name) ?? Array.IndexOf(_names, name);
+        return node >= 0 ? [node] : [.. _nodesByFoldedName.Value[Fold(name)]];
+    }
+
+    /// <summary>Returns the texts by which a user may know a node.</summary>
+    public IEnumerable<string> ListSpellings(int node)
+    {
+        var named = _graph.Nodes[node];
+        var id = MakePrintable(named.Name);
+        string?[] spellings = [_names[node], GetLabel(named), JoinLabelAndId(named), id, $"node #{id}"];
+        return spellings.OfType<string>().Where(text => !IsNumber(text));
+    }
+
+    private static string? GetLabel(BackboneNode node)
+    {
+        var label = MakePrintable(node.Label ?? "");
+        return label.Length == 0 || IsNumber(label) ? null : label;
+    }
+
+    private static string JoinLabelAndId(BackboneNode node) =>
+        $"{GetLabel(node) ?? "node"} #{MakePrintable(node.Name)}";
+
+    /// <summary>Puts blanks for the characters that would steer a terminal, or turn the direction of a line.</summary>
+    private static string MakePrintable(string text)
+    {
+        return JoinWords(string.Concat(text.Select(character => IsHidden(character) ? ' ' : character)));
+
+        static bool IsHidden(char character) => char.IsControl(character)
+            || character is (>= '\u2028' and <= '\u202E') or (>= '\u2066' and <= '\u2069') or '\uFEFF'
+                or (>= '\uFFF9' and <= '\uFFFB') or >= '\uFFFE';
+    }
+
+    private static string JoinWords(string text) =>
+        string.Join(' ', text.Split(' ', StringSplitOptions.RemoveEmptyEntries));
 }

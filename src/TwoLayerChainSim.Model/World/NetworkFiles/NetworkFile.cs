@@ -30,6 +30,19 @@ internal sealed record NetworkFile(GraphMlDocument? Graph, SiteList? Sites)
             line: 1, $"{DescribeUnknown(beginning, isBinary)}; the known formats are {KnownFormats}");
     }
 
+    /// <summary>Returns all nodes of the file with their ids and labels, without links.</summary>
+    public BackboneGraph ListNodes()
+    {
+        if (Graph is null)
+        {
+            return Sites!.Unlinked;
+        }
+
+        var attributes = new GraphMlAttributes(Graph, new GraphMlErrors(Graph.FileName));
+        var nodes = Graph.Nodes.Select(node => new BackboneNode(node.Id) { Label = attributes.ReadLabel(node) });
+        return new BackboneGraph([.. nodes], links: []);
+    }
+
     /// <summary>Reads JSON, GML or CSV; returns null if the file is none of them.</summary>
     private static NetworkFile? ReadTextFormat(string path, string beginning)
     {

@@ -48,10 +48,12 @@ public class FaultListTests
                 ["variant"] = "1",
                 ["pause"] = "true",
                 ["one-way"] = "true",
+                ["between"] = "[0, 1]",
             };
             var parameters = string.Concat(entry.Needs.Concat(entry.Takes).Select(name => $", {name}: {values[name]}"));
+            var victims = entry.Needs.Contains("between") ? "" : ", fraction: 0.5";
             var fault = Assert.Single(
-                Valid($"faults: [{{kind: {entry.Name}, fraction: 0.5{parameters}}}]").Settings.Faults).Spec;
+                Valid($"faults: [{{kind: {entry.Name}{victims}{parameters}}}]").Settings.Faults).Spec;
             Assert.Equal((entry, entry.Targets[0], false), (fault.Kind, fault.On, fault.IsNothing));
         }
     }
