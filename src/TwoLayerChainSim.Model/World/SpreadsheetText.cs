@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using CsvHelper;
 
 namespace TwoLayerChainSim.Model.World;
 
@@ -9,7 +10,42 @@ namespace TwoLayerChainSim.Model.World;
 /// </summary>
 internal sealed partial class SpreadsheetText(TextReader text) : TextReader
 {
+    private const int MaximumTitleRows = 20;
+
     private ReadOnlyMemory<char> _restOfLine;
+
+    /// <summary>Returns the first rows, split at each separator in turn. Rows above the headings are titles.</summary>
+    public static IEnumerable<(char Separator, int Index, (int Line, string[] Cells) Row)> ListPossibleHeadings(
+        string text) =>
+        from separator in ",;\t| "
+        from row in ReadRows(text, separator).Take(MaximumTitleRows).Index()
+        select (separator, row.Index, row.Item);
+
+    /// <summary>Returns the rows that are neither empty nor comments.</summary>
+    public static IEnumerable<(int Line, string[] Cells)> ReadRows(string text, char separator)
+    {
+        using var table = new SpreadsheetText(new StringReader(text));
+        using var csv = CsvReader.Create(table, new CsvReaderOptions
+        {
+            CommentPrefix = '#',
+            HasHeader = false,
+            Separator = separator,
+            TrackLineNumbers = true,
+            TrimWhitespace = true,
+        });
+        while (csv.Read())
+        {
+            var cells = Array.ConvertAll(csv.Current.ToArray(), ColumnHeading.NormaliseSpaces);
+            if (Array.Exists(cells, cell => cell.Length > 0))
+            {
+                // Several spaces in a row align the columns; they do not enclose empty cells.
+                yield return ((int)csv.LineNumber, separator == ' ' ? [.. cells.Where(cell => cell != "")] : cells);
+            }
+        }
+    }
+
+    /// <summary>Returns true for a spreadsheet's error value.</summary>
+    public static bool IsError(string cell) => LeadingError().IsMatch($"{cell} ");
 
     public override int Read(char[] buffer, int index, int count) => Read(buffer.AsSpan(index, count));
 

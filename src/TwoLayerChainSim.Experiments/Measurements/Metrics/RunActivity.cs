@@ -97,7 +97,7 @@ internal sealed record RunActivity(
             HasRuleScored = counters.Any(counter => counter.HasRuleScored),
             HasAddedNoise = counters.Any(counter => counter.HasAddedNoise),
             HonestRejections = RejectionTally.Summarise(counters.Select(counter => counter.Rejections), lastEpisode),
-            Faults = hasFaults ? [.. run.World.Faults.Hits] : null,
+            Faults = hasFaults ? [.. FaultTargets.ListHits(run.World)] : null,
             EndSeconds = hasFaults ? reports.Max(report => (report.EndedAt - SimTime.Zero).TotalSeconds) : null,
             Samples = Enumerable.Range(0, run.World.Topology.PhysicalDeviceCount)
                 .Sum(device => (long)run.LargestTask.Learning.SamplesOf(device)),

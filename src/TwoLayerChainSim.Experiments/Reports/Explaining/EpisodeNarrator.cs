@@ -20,7 +20,7 @@ internal sealed class EpisodeNarrator(Recording recording, EpisodeLog log, Narra
 
     /// <summary>The words that tell this task from others in a scheme with local chains.</summary>
     private string OfCells =>
-        _hasLocalChains && _hasOtherTasks ? $" of {NodeWords.List("site", Episode.Task.Cells)}" : "";
+        _hasLocalChains && _hasOtherTasks ? $" of {ListSites(Episode.Task.Cells)}" : "";
 
     public void Narrate()
     {
@@ -82,7 +82,7 @@ internal sealed class EpisodeNarrator(Recording recording, EpisodeLog log, Narra
                 narration.Mark(Episode.StartedAt, node, kind, reason);
             }
 
-            var nodes = Phrases.Capitalise(NodeWords.List("site", group));
+            var nodes = Phrases.Capitalise(ListSites(group));
             var text = group.Count() == 1
                 ? $"{nodes} is {state}: it {reason}."
                 : $"{nodes} are {state}: each {reason}.";
@@ -125,7 +125,7 @@ internal sealed class EpisodeNarrator(Recording recording, EpisodeLog log, Narra
         {
             var judge = rejected switch
             {
-                { Liar: { } liar } => $"the compromised site {liar}",
+                { Liar: { } liar } => $"the compromised site {Number(liar)}",
                 { AreOutscored: true } => "the scoring by peers",
                 _ => "the update check",
             };
@@ -144,7 +144,7 @@ internal sealed class EpisodeNarrator(Recording recording, EpisodeLog log, Narra
         var noun = senders.Length == 1 ? "update" : "updates";
         if (MecNodesTrain)
         {
-            return $"{noun} of {NodeWords.List("site", senders)}";
+            return $"{noun} of {ListSites(senders)}";
         }
 
         var attackers = Phrases.Count([senders.Count(device => World.IsMalicious[device])], "attacker");
@@ -204,8 +204,8 @@ internal sealed class EpisodeNarrator(Recording recording, EpisodeLog log, Narra
 
         foreach (var (at, repeated) in log.List<DownloadRepeated>())
         {
-            var text = $"The download at site {repeated.Cell} does not match the chain, so the devices fetch it from "
-                + $"site {repeated.Source}.{(repeated.IsValid ? "" : " That copy is corrupt too.")}";
+            var text = $"The download at site {Number(repeated.Cell)} does not match the chain, so the devices fetch "
+                + $"it from site {Number(repeated.Source)}.{(repeated.IsValid ? "" : " That copy is corrupt too.")}";
             Say(at, WorkflowStep.GlobalUpdate, text, involved: [repeated.Cell, repeated.Source]);
         }
     }
@@ -224,4 +224,8 @@ internal sealed class EpisodeNarrator(Recording recording, EpisodeLog log, Narra
         var needsTask = !_hasLocalChains && _hasOtherTasks;
         narration.Say(at, step, needsTask ? $"Task {Episode.Task.Index}: {text}" : text, involved);
     }
+
+    private string ListSites(IEnumerable<int> sites) => NodeWords.ListSites(World, sites);
+
+    private string Number(int site) => World.Topology.NumberSite(site);
 }

@@ -143,7 +143,9 @@ internal sealed class EpisodePlayer(IReadOnlyList<Recording> recordings, string 
         foreach (var mark in marks.Take(MaxMarkRows))
         {
             var device = mark.Node - recording.World.Options.MecNodes;
-            var name = device < 0 ? $"site {mark.Node}" : NodeWords.NameDevice(recording.World, device);
+            var name = device < 0
+                ? recording.World.Topology.NameSite(mark.Node)
+                : NodeWords.NameDevice(recording.World, device);
             var state = KeyChoice.Word(mark.Kind.ToString()).Replace('-', ' ');
             html.Add($"<tr data-node=\"{mark.Node}\"><td>{Phrases.Capitalise(name)}</td><td>{state}</td>")
                 .Add($"<td>It {mark.Reason}.</td>");

@@ -17,6 +17,18 @@ internal static class NodeWords
         return sorted.Length == 1 ? $"{noun} {list}" : $"{noun}s {list}";
     }
 
+    /// <summary>Lists sites by their numbers, and also by their names if the network has any.</summary>
+    public static string ListSites(SimulatedWorld world, IEnumerable<int> sites)
+    {
+        if (world.Topology.Backbone.IsFullMesh)
+        {
+            return List("site", sites);
+        }
+
+        string[] names = [.. sites.Distinct().Order().Select(world.Topology.NumberSite)];
+        return $"{(names.Length == 1 ? "site" : "sites")} {Phrases.JoinFirst(names, MaxListed)}";
+    }
+
     /// <summary>Returns "device 3 (an attacker)" or "device 3 (honest)". The designs do not know which it is.</summary>
     public static string NameDevice(SimulatedWorld world, int device) =>
         $"device {device} ({(world.IsMalicious[device] ? "an attacker" : "honest")})";

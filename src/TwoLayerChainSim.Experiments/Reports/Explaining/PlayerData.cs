@@ -37,6 +37,8 @@ internal sealed class PlayerData(Recording recording, Vocabulary vocabulary)
             ["ticks"] = Ticks,
             ["cells"] = world.Options.MecNodes,
             ["cellWord"] = vocabulary.Reword("Site"),
+            ["cellNames"] = new JsonArray(
+                [.. world.Topology.Cells.Select(cell => JsonValue.Create(world.Topology.NumberSite(cell.Id)))]),
             ["nodesTitle"] = vocabulary.Reword(recording.Chains.Any() ? "Other sites" : "Sites, no chain"),
             ["cellsTitle"] = recording.HasLocalChains ? "Local chains" : vocabulary.Reword("Devices"),
             ["radius"] = world.Options.Placement.CellRadiusMetres,

@@ -111,7 +111,7 @@ internal sealed class ReputationNarrator(Recording recording, EpisodeLog log, Na
                 DemeritCause.FailedCheck => "failed the update check",
                 DemeritCause.BlockedVote => "was blamed for a stalled vote",
                 DemeritCause.RejectedByAttackers => "was voted out by attackers",
-                _ => $"was falsely reported by site {demerit.Cell}",
+                _ => $"was falsely reported by {recording.World.Topology.NameSite(demerit.Cell)}",
             },
             (what, all) => $"{what} in {NodeWords.List("episode", all.Select(demerit => demerit.Episode))}");
         return Phrases.Join(demerits.DefaultIfEmpty("has too few accepted updates"));

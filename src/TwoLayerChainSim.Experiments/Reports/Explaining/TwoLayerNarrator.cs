@@ -26,12 +26,12 @@ internal sealed class TwoLayerNarrator(Recording recording, EpisodeLog log, Narr
         {
             var name = NodeWords.NameShard(shard.Chain.Name);
             var progress = Episode.Number == recording.Episode.Episode ? "" : $" It is in episode {Episode.Number}.";
-            var text = $"When the task was published, {NodeWords.List("site", shard.MecNodes!)} formed {name} of "
+            var text = $"When the task was published, {ListSites(shard.MecNodes!)} formed {name} of "
                 + $"the global chain.{progress}";
             narration.Say(Episode.StartedAt, WorkflowStep.TaskPublishing, text);
         }
 
-        var cells = NodeWords.List("site", Episode.Task.Cells);
+        var cells = ListSites(Episode.Task.Cells);
         var devices = Phrases.Count([recording.World.DevicesOf(Episode.Task).Length], "device");
         var selection = $"The task selects {Episode.Counts.Selected} of {devices} in {cells}, by reputation. Those of "
             + "each site form its local chain.";
@@ -71,28 +71,28 @@ internal sealed class TwoLayerNarrator(Recording recording, EpisodeLog log, Narr
         {
             if (silentCellsByChain.TryGetValue(block.Chain, out var cell))
             {
-                var text = $"Site {cell} has no block, because no device is left to vote.";
+                var text = $"Site {Number(cell!.Value)} has no block, because no device is left to vote.";
                 narration.Say(at, WorkflowStep.LocalUpdate, text, involved: []);
             }
         }
     }
 
-    private static string Describe(LocalBlockAgreed agreed)
+    private string Describe(LocalBlockAgreed agreed)
     {
         if (agreed.Block is not { } block)
         {
             var blame = agreed.Blockers.IsEmpty
                 ? ""
                 : $" It blames {NodeWords.List("device", agreed.Blockers)}.";
-            return $"Site {agreed.Cell} has no agreement on a block, so its updates are lost.{blame}";
+            return $"Site {Number(agreed.Cell)} has no agreement on a block, so its updates are lost.{blame}";
         }
 
         var all = Phrases.Count([block.Accepted.Length + block.Rejected.Length + block.Cleared.Length], "update");
         var share = $"{block.Accepted.Length} of {all} accepted";
         var cleared = block.Cleared.IsEmpty ? "" : $", and {block.Cleared.Length} passed on probation";
         return agreed.IsCaptured
-            ? $"Attackers win the vote at site {agreed.Cell}: {share}, all their own."
-            : $"The voters of site {agreed.Cell} agree on a block: {share}{cleared}.";
+            ? $"Attackers win the vote at site {Number(agreed.Cell)}: {share}, all their own."
+            : $"The voters of site {Number(agreed.Cell)} agree on a block: {share}{cleared}.";
     }
 
     private void NarrateRelays()
@@ -102,7 +102,7 @@ internal sealed class TwoLayerNarrator(Recording recording, EpisodeLog log, Narr
         foreach (var shard in routine.GroupBy(entry => NameShardOf(entry.Milestone.Cell)))
         {
             var (at, last) = shard.Last();
-            var senders = NodeWords.List("site", shard.Select(entry => entry.Milestone.Sender));
+            var senders = ListSites(shard.Select(entry => entry.Milestone.Sender));
             var check = last.IsChecked ? "verifies each against its signed votes" : "takes them unchecked";
             narration.Say(at, WorkflowStep.CrossChain, $"{shard.Key} has the local blocks of {senders}, and {check}.");
         }
@@ -120,21 +120,21 @@ internal sealed class TwoLayerNarrator(Recording recording, EpisodeLog log, Narr
 
             if (attempts.Last() is (var end, { IsCorrupt: true, IsChecked: true }))
             {
-                var text = $"No valid copy is in reach, so the updates of site {attempts.Key} are lost.";
+                var text = $"No valid copy is in reach, so the updates of site {Number(attempts.Key)} are lost.";
                 narration.Say(end, WorkflowStep.CrossChain, text, involved: []);
             }
         }
     }
 
-    private static string Describe(BlockRelayed relayed, string shard) => relayed switch
+    private string Describe(BlockRelayed relayed, string shard) => relayed switch
     {
         { Device: { } device } =>
-            $"{shard} refetches the block of site {relayed.Cell} from device {device}, through site "
-            + $"{relayed.Sender}. This copy {(relayed.IsCorrupt ? "is corrupt too" : "is valid")}.",
+            $"{shard} refetches the block of site {Number(relayed.Cell)} from device {device}, through site "
+            + $"{Number(relayed.Sender)}. This copy {(relayed.IsCorrupt ? "is corrupt too" : "is valid")}.",
         { IsChecked: true } =>
-            $"Site {relayed.Sender} relays a corrupt block. {shard} refuses it, because it does not match the "
-            + "signed votes.",
-        _ => $"Site {relayed.Sender} relays a corrupt block. {shard} takes it unchecked.",
+            $"Site {Number(relayed.Sender)} relays a corrupt block. {shard} refuses it, because it does not match "
+            + "the signed votes.",
+        _ => $"Site {Number(relayed.Sender)} relays a corrupt block. {shard} takes it unchecked.",
     };
 
     private void NarrateExchange()
@@ -150,4 +150,8 @@ internal sealed class TwoLayerNarrator(Recording recording, EpisodeLog log, Narr
     /// <summary>Returns the name, with a capital, of the shard to which a cell relays its blocks.</summary>
     private string NameShardOf(int cell) =>
         Phrases.Capitalise(NodeWords.NameShard(_shards.First(shard => shard.MecNodes!.Contains(cell)).Chain.Name));
+
+    private string ListSites(IEnumerable<int> sites) => NodeWords.ListSites(recording.World, sites);
+
+    private string Number(int site) => recording.World.Topology.NumberSite(site);
 }

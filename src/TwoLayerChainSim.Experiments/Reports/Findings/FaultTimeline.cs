@@ -7,6 +7,9 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The faults of a scenario in the order in which they begin, and the episodes that they affect.</summary>
 internal static class FaultTimeline
 {
+    private const int MaximumSites = 4;
+    private const int MaximumLinks = 2;
+
     /// <summary>The blocks or decisions that an episode lost. An episode that loses one has stalled.</summary>
     public static Metric Lost { get; } = MetricCatalog.Find("lost");
 
@@ -22,7 +25,7 @@ internal static class FaultTimeline
             where !point.IsMissedBy(fault)
             orderby fault.FirstEpisode, fault.Window.Start
             group (Point: point, Fault: fault) by DescribePeriod(fault, point.Settings.Episodes) into period
-            let kinds = period.GroupBy(one => one.Fault.Kind.Name, one => one.Point.ListHits(one.Fault))
+            let kinds = period.GroupBy(one => one.Fault.Kind.Name)
             select $"{Phrases.Join(kinds.Select(DescribeKind))} {period.Key}";
         return string.Join("; ", periods) is { Length: > 0 } list ? $"Faults: {list}." : string.Empty;
     }
@@ -104,12 +107,39 @@ internal static class FaultTimeline
             : $"A chain stalls in {episodes} {Phrases.JoinFirst(stalled.Select(FormatNumbers))}{runs}{recovery}.");
     }
 
-    /// <summary>Names a kind of fault, and its share of the runs if it missed some.</summary>
-    private static string DescribeKind(IGrouping<string, FaultHits[]> kind)
+    /// <summary>Names a kind of fault with its places, and its share of the runs if it missed some.</summary>
+    private static string DescribeKind(IGrouping<string, (ObservedPoint Point, FaultSpec Fault)> kind)
     {
-        FaultHits[] runs = [.. kind.SelectMany(hits => hits)];
+        FaultHits[] runs = [.. kind.SelectMany(one => one.Point.ListHits(one.Fault))];
         var missed = runs.Count(run => run.FirstEpisode == 0);
-        return missed == 0 ? kind.Key : $"{kind.Key} (in {runs.Length - missed} of {runs.Length} runs)";
+        var cutsLinks = !kind.First().Fault.Between.IsEmpty;
+        var places = cutsLinks ? DescribeLinks(runs) : DescribeSites(runs);
+        return kind.Key + places + (missed == 0 ? "" : $" (in {runs.Length - missed} of {runs.Length} runs)");
+    }
+
+    private static string DescribeLinks(FaultHits[] runs)
+    {
+        string[] links =
+        [
+            .. from run in runs
+               where run.Places?.Length == 2
+               select $"between {run.Places![0]} and {run.Places[1]}",
+        ];
+        return links.Length == 0 ? "" : $" {Phrases.JoinFirst(links, MaximumLinks)}";
+    }
+
+    private static string DescribeSites(FaultHits[] runs)
+    {
+        FaultHits[] named = [.. runs.Where(run => run.Places?.Length > 0)];
+        if (named.Length == 0)
+        {
+            return "";
+        }
+
+        var sites = Phrases.JoinFirst(named.SelectMany(run => run.Places!), MaximumSites);
+        var areFixed = named.GroupBy(run => run.Name, run => run.Places!)
+            .All(fault => fault.All(places => places.ToHashSet().SetEquals(fault.First())));
+        return areFixed ? $" at {sites}" : $" at sites that differ between runs ({sites})";
     }
 
     /// <remarks>Earlier releases counted no hits. For their runs, the mean times of the episode decide.</remarks>

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Schemes;
@@ -57,7 +58,8 @@ internal static class ToleranceText
         }
 
         var ofNodes = !committee.Members.Contains(FaultTarget.Devices);
-        FaultSpec[] faults = [.. world.Faults.Faults.Where(fault => Hits(fault, committee.Layer, ofNodes))];
+        var listed = BackboneFile.ListFaults(point.Run.Scenario);
+        FaultSpec[] faults = [.. listed.Where(fault => Hits(fault, committee.Layer, ofNodes))];
         var maliciousNodes = ofNodes ? attacks.MaliciousMecNodes : 0;
         var malfunctioning = ofNodes && point.MalfunctioningNodes > 0;
         var faulty = Math.Min(

@@ -3,6 +3,7 @@ using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Environments;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes.SmartContract;
 
 namespace TwoLayerChainSim.Experiments.Reports;
@@ -52,7 +53,7 @@ internal sealed record Vocabulary(string Device, string Node)
         var hasContract = points.Any(point => point.Scheme == SmartContractScheme.Entry.Name)
             && points.All(point => point.Environment != EnvironmentCatalog.CrossSiloName);
         var nouns = hasContract ? Contract : isWired ? CrossSilo : Mobile;
-        var kept = points.SelectMany(ListOwnTexts).Concat(quotations ?? []);
+        var kept = points.SelectMany(ListOwnTexts).Concat(quotations ?? []).Concat(isWired ? ListSites(points) : []);
         (string Term, string)[] replacements = isWired
             ? [.. WiredTerms.Select(term => (term.Mobile, nouns.InsertNouns(term.Wired)))]
             : [(MecNode, Mobile.Node)];
@@ -108,6 +109,12 @@ internal sealed record Vocabulary(string Device, string Node)
             .Concat(point.World.Learning.Table?.Sites.Select(site => site.Name) ?? [])
             .Concat(point.World.Learning.Table?.Warnings.Add(point.World.Learning.Table.Data.Note) ?? [])
             .Concat([point.Description, $"Scenario {point.Name}"]);
+
+    /// <summary>Returns the names of sites that contain a term, such as "Cell Tower 5".</summary>
+    private static IEnumerable<string> ListSites(IEnumerable<ScenarioSettings> points) => points
+        .Select(point => point.World.BackboneFile).OfType<string>().Distinct()
+        .SelectMany(BackboneFile.ListNames)
+        .Where(name => WiredTerms.Any(term => name.Contains(term.Mobile, StringComparison.OrdinalIgnoreCase)));
 
     private static Regex CreatePattern(IEnumerable<string> replaced, IEnumerable<string> ownTexts)
     {

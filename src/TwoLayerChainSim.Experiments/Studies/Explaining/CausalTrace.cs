@@ -20,10 +20,6 @@ internal sealed class CausalTrace(CauseNames names, SimTime from, SimTime to, IR
     /// <summary>The maximum number of spans. Trace viewers cannot open more.</summary>
     public const int MaxSpans = 300_000;
 
-    /// <summary>The wanted nodes in the words of the causes. Answers call a MEC node a site.</summary>
-    private readonly string[] _wanted =
-        [.. wanted.Select(node => node.Replace("site ", "MEC node ", StringComparison.Ordinal))];
-
     private readonly List<TraceSpan> _spans = [];
     private readonly Dictionary<CausalStep, int> _spanIndexes = [];
 
@@ -46,7 +42,7 @@ internal sealed class CausalTrace(CauseNames names, SimTime from, SimTime to, IR
         }
 
         var words = names.Describe(cause);
-        if (_wanted.Length > 0 && !_wanted.Any(node => MentionsNode(words, node)))
+        if (wanted.Count > 0 && !wanted.Any(node => MentionsNode(words, node)))
         {
             return;
         }

@@ -44,9 +44,19 @@ internal sealed partial class CauseNames(SimulatedWorld world)
             {
                 "n" => NameLedgerNode(number),
                 "b" => NameBackboneNode(number),
+                _ when noun is "MEC node" or "edge server" => $"{noun} {NumberSite(number)}",
                 _ => FormattableString.Invariant($"{noun} {number}"),
             };
         });
+    }
+
+    /// <summary>Returns how causes name the MEC nodes at a place, or else the node that only forwards there.</summary>
+    public IEnumerable<string> NamePlace(string name)
+    {
+        var graph = world.Topology.Backbone;
+        return FaultTargets.FindNodes(name, graph, hosts: []).SelectMany(node => _cellsByBackboneNode[node]
+            .Select(cell => FormattableString.Invariant($"MEC node {cell}"))
+            .DefaultIfEmpty(NameRouter(node)));
     }
 
     /// <summary>Names the kind of a cause. A cause of a user's design has none, and serves as an example.</summary>
@@ -111,12 +121,23 @@ internal sealed partial class CauseNames(SimulatedWorld world)
     {
         // A negative number stands for the client that requests a block. It is not a ledger node.
         < 0 => "the client",
-        _ when node < world.Options.MecNodes => FormattableString.Invariant($"MEC node {node}"),
+        _ when node < world.Options.MecNodes => $"MEC node {NumberSite(node)}",
         _ => FormattableString.Invariant($"device {node - world.Options.MecNodes}"),
     };
 
     private string NameBackboneNode(int node) =>
         world.Topology.Cells.FirstOrDefault(cell => cell.BackboneNode == node) is { } cell
-            ? FormattableString.Invariant($"MEC node {cell.Id}")
-            : $"node {world.Topology.Backbone.Nodes[node].Name}";
+            ? $"MEC node {NumberSite(cell.Id)}"
+            : NameRouter(node);
+
+    private string NameRouter(int node)
+    {
+        var name = world.Topology.Backbone.Names[node];
+        return name.StartsWith("node ", StringComparison.Ordinal) ? name : $"node {name}";
+    }
+
+    /// <remarks>A user's design may put any number into its causes.</remarks>
+    private string NumberSite(int site) => site >= 0 && site < world.Options.MecNodes
+        ? world.Topology.NumberSite(site)
+        : site.ToString(CultureInfo.InvariantCulture);
 }

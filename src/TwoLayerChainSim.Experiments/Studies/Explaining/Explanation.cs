@@ -169,7 +169,9 @@ internal sealed class Explainer(
         var recorder = new CauseRecorder(new LadderCalendar(), planted);
         var run = CreateRun(recorder, explained.Episode, explained.Task);
         var start = explained.EndedAt - explained.Delay.Total;
-        var trace = new CausalTrace(new CauseNames(run.World), start, explained.EndedAt, wanted);
+        var names = new CauseNames(run.World);
+        var check = BackboneFile.CreateNameCheck(scenario, run.World.Topology.Backbone);
+        var trace = new CausalTrace(names, start, explained.EndedAt, TracedNodes.Resolve(wanted, names, check));
         recorder.Named += trace.Add;
         run.Execute(cancellation);
         return trace;

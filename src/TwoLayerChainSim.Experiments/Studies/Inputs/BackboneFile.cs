@@ -1,6 +1,8 @@
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Model;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Studies;
@@ -34,6 +36,34 @@ internal static class BackboneFile
 
         CreateNameCheck(scenario, graph).CheckOtherNames();
         return graph;
+    }
+
+    /// <summary>Returns the faults with the numbers that their named sites have in the first replication.</summary>
+    public static IEnumerable<FaultSpec> ListFaults(ResolvedScenario scenario)
+    {
+        var world = scenario.Settings.World;
+        if (world.Faults.Faults.All(fault => fault.Select.Names.IsEmpty))
+        {
+            return world.Faults.Faults;
+        }
+
+        var graph = Load(scenario);
+        var hosts = world.Sites.In(graph, world.MecNodes, new RandomStreams(scenario.Seed, 0));
+        return world.Faults.Faults.Select(fault => FaultTargets.Resolve(fault, graph, hosts));
+    }
+
+    /// <summary>Returns the names of the nodes in a network file; none if it cannot be read.</summary>
+    public static IEnumerable<string> ListNames(string path)
+    {
+        try
+        {
+            var nodes = NetworkFile.Read(path).ListNodes();
+            return nodes.Places.Select(node => nodes.Names[node]);
+        }
+        catch (Exception exception) when (PositionFiles.IsFileError(exception))
+        {
+            return [];
+        }
     }
 
     /// <summary>Returns the list of sites in <c>backbone.file</c>; null if that is a network or is not set.</summary>
@@ -112,13 +142,33 @@ internal static class BackboneFile
             return ReadDiagnostics.List(scenario, "backbone.round-trips", report, HeadingHint.RoundTrips);
         }
 
-        return Import(scenario) is { } import
-            ? ReadDiagnostics.List(
-                scenario, Key, import.Report, HeadingHint.ListForNetwork(import.Notes), KnownAttributes)
-            : [];
+        if (Import(scenario) is not { } import)
+        {
+            return [];
+        }
+
+        var ofNetwork = import.Report.AddWarning(WarnOfAssumedDelays(scenario, import));
+        return ReadDiagnostics.List(
+            scenario, Key, ofNetwork, HeadingHint.ListForNetwork(import.Notes), KnownAttributes);
     }
 
-    private static NamedNodes CreateNameCheck(ResolvedScenario scenario, BackboneGraph graph) =>
+    /// <summary>Returns a warning if links of a table get a delay that the user did not choose; else null.</summary>
+    private static string? WarnOfAssumedDelays(ResolvedScenario scenario, BackboneImport import)
+    {
+        var assumed = import.Notes.DefaultedDelays;
+        if (assumed == 0 || !Read(scenario)!.Graph!.IsTable || scenario.IsChosen("backbone.delay-mean"))
+        {
+            return null;
+        }
+
+        var milliseconds = scenario["backbone.delay-mean"].Value.Number * 1000;
+        return FormattableString.Invariant(
+            $"{import.Report.Location}: {assumed} of {import.Graph.Links.Length} links have no delay, and get ")
+            + FormattableString.Invariant($"backbone.delay-mean, {milliseconds:0.###} ms; give them a column ")
+            + "'delay (ms)', or give all links a 'length (km)'";
+    }
+
+    public static NamedNodes CreateNameCheck(ResolvedScenario scenario, BackboneGraph graph) =>
         new(scenario, graph, () => Read(scenario)?.ListNodes() ?? graph);
 
     /// <summary>Checks the settings that select the sites, the backbone nodes that host MEC nodes.</summary>

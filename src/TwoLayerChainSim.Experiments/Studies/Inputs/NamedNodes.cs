@@ -69,6 +69,14 @@ internal sealed class NamedNodes(ResolvedScenario scenario, BackboneGraph graph,
         ThrowIfAny();
     }
 
+    /// <summary>Checks the name that an option of a command gives.</summary>
+    /// <exception cref="InputException">The name is unknown or ambiguous.</exception>
+    public void CheckOption(string option, string name)
+    {
+        CheckName(name, new Field(Key: "", new ValueOrigin(option)));
+        ThrowIfAny();
+    }
+
     private void CheckLeader(string name)
     {
         // Under the other rules, the first member of a committee leads if the named node is no member.

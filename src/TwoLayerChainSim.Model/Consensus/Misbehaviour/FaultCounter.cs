@@ -5,6 +5,9 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 /// <param name="HasVictims">False if its choice of devices or sites is empty.</param>
 internal sealed record FaultHits(string Name, int FirstEpisode, int LastEpisode, bool HasVictims)
 {
+    /// <summary>The names of the fault's sites, or of its link's two ends; null if they have none.</summary>
+    public string[]? Places { get; init; }
+
     public bool Includes(int episode) => FirstEpisode <= episode && episode <= LastEpisode;
 }
 

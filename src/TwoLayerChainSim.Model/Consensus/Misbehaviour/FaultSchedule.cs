@@ -171,6 +171,10 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
         }
     }
 
+    /// <summary>Returns the MEC nodes or devices that the fault with an index in the plan has chosen.</summary>
+    internal IEnumerable<int> ListVictims(int fault) =>
+        Enumerable.Range(0, _victimFlags[fault].Length).Where(node => _victimFlags[fault][node]);
+
     /// <summary>Returns a negative id for a MEC node and the device's id for a device.</summary>
     private long GetStableId(int node) => node < mecNodes ? -1 - node : deviceIds[node - mecNodes];
 }

@@ -7,18 +7,21 @@ namespace TwoLayerChainSim.Model.Schemes;
 internal static class FaultTargets
 {
     /// <summary>Returns the fault with the numbers of the MEC nodes in place of their names.</summary>
-    public static FaultSpec Resolve(FaultSpec fault, Topology topology)
+    public static FaultSpec Resolve(FaultSpec fault, Topology topology) =>
+        Resolve(fault, topology.Backbone, GetHosts(topology));
+
+    /// <inheritdoc cref="Resolve(FaultSpec, Topology)"/>
+    public static FaultSpec Resolve(FaultSpec fault, BackboneGraph graph, ImmutableArray<int> hosts)
     {
         if (fault.Select.Names.IsEmpty)
         {
             return fault;
         }
 
-        var hosts = GetHosts(topology);
         var sites = fault.Select.Nodes.ToList();
         foreach (var name in fault.Select.Names)
         {
-            var named = FindSites(name, topology.Backbone, hosts);
+            var named = FindSites(name, graph, hosts);
             Require.That(!named.IsEmpty, $"there is no MEC node at {name}");
             sites.AddRange(named);
         }
@@ -75,6 +78,44 @@ internal static class FaultTargets
         var id = graph.Nodes[named].Name;
         return [named, .. graph.Places.Where(node => graph.Nodes[node].FirstAtPlace == id)];
     }
+
+    /// <summary>Returns what each fault of a run has hit, with the names of its sites or of its link's ends.</summary>
+    public static IEnumerable<FaultHits> ListHits(SimulatedWorld world)
+    {
+        var faults = world.Options.Faults.Faults;
+        return world.Faults.Hits.Select(
+            (hits, index) => index < faults.Length ? hits with { Places = NamePlaces(world, index) } : hits);
+    }
+
+    private static string[]? NamePlaces(SimulatedWorld world, int index)
+    {
+        var fault = world.Options.Faults.Faults[index];
+        var graph = world.Topology.Backbone;
+        var hosts = GetHosts(world.Topology);
+        if (!fault.Between.IsEmpty)
+        {
+            var ends = fault.Between.SelectMany(end => FindNodes(end, graph, hosts).Take(1));
+            return [.. ends.Select(node => graph.IsFullMesh ? world.Topology.NameSite(node) : graph.Names[node])];
+        }
+
+        if (fault.On != FaultTarget.MecNodes || graph.IsFullMesh)
+        {
+            return null;
+        }
+
+        // The name of a place stands for all of its MEC nodes, so a part of them keeps the numbers.
+        var victims = world.Faults.ListVictims(index).ToHashSet();
+        var sitesByPlace = Enumerable.Range(0, hosts.Length).ToLookup(site => GetPlace(graph, hosts[site]));
+        return
+        [
+            .. sitesByPlace.SelectMany(place => victims.IsSupersetOf(place)
+                ? [place.Key]
+                : place.Where(victims.Contains).Select(world.Topology.NameSite)),
+        ];
+    }
+
+    private static string GetPlace(BackboneGraph graph, int node) =>
+        graph.Nodes[node].FirstAtPlace ?? graph.Names[node];
 
     private static ImmutableArray<int> GetHosts(Topology topology) =>
         [.. topology.Cells.Select(cell => cell.BackboneNode)];

@@ -118,7 +118,7 @@ public sealed record WorldOptions
     }
 
     [Section("backbone")]
-    [Setting("Network between the MEC nodes (GraphML, GML, node-link JSON), whose distances and link speeds override "
+    [Setting("Network between the MEC nodes (GraphML, GML, JSON, CSV of links), whose distances and speeds override "
         + "backbone.delay-mean, backbone.delay-deviation and backbone.rate; a CSV list of sites, or none, is a full "
         + "mesh",
         "Internet Topology Zoo dialect of GraphML", Form = TextForm.File, Name = "file")]

@@ -78,6 +78,14 @@ public sealed class Topology
     /// <summary>The network between the MEC nodes.</summary>
     public BackboneGraph Backbone { get; }
 
+    /// <summary>Returns "site 2 (Graz)", or "site 2" in a full mesh, whose nodes have no names of the user.</summary>
+    internal string NameSite(int site) => $"site {NumberSite(site)}";
+
+    /// <summary>Returns <see cref="NameSite"/> without the noun.</summary>
+    internal string NumberSite(int site) => Backbone.IsFullMesh
+        ? site.ToString(CultureInfo.InvariantCulture)
+        : FormattableString.Invariant($"{site} ({Backbone.Names[Cells[site].BackboneNode]})");
+
     /// <summary>Creates cells on a hexagonal grid and places devices around their base stations.</summary>
     /// <param name="devicesPerCell">Number of devices of each cell.</param>
     /// <param name="backbone">The network between the MEC nodes; at least one node per cell.</param>

@@ -142,6 +142,12 @@ public sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Not
         GraphMlDocument document, ImmutableArray<GraphMlNode> nodes, GeoLocation?[] locations, FileLink[] edges,
         GraphMlErrors errors)
     {
+        if (document.IsTable)
+        {
+            RejectLinksWithoutDelay(locations, edges, errors);
+            return;
+        }
+
         var missing = edges.Where(edge => edge.Latency is null)
             .SelectMany(edge => (int[])[edge.From, edge.To])
             .Distinct()
@@ -160,6 +166,18 @@ public sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Not
         foreach (var number in missing)
         {
             errors.Add(nodes[number].Line, $"node {nodes[number].Id} has no position ({Attributes}); {Help}");
+        }
+    }
+
+    private static void RejectLinksWithoutDelay(GeoLocation?[] locations, FileLink[] edges, GraphMlErrors errors)
+    {
+        const string Advice = "give them a column 'delay (ms)', give all links a 'length (km)', or set "
+            + "backbone.missing-position to delay-mean for links with backbone.delay-mean";
+        var unknown = Array.FindAll(
+            edges, edge => edge.Latency is null && (locations[edge.From] is null || locations[edge.To] is null));
+        if (unknown.Length > 0)
+        {
+            errors.Add(unknown[0].Line, $"{unknown.Length} of {edges.Length} links have no delay; {Advice}");
         }
     }
 

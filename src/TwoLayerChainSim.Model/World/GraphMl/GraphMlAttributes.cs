@@ -10,7 +10,7 @@ namespace TwoLayerChainSim.Model.World;
 public sealed record NetworkAttribute(string Domain, ImmutableArray<string> Names, string Meaning)
 {
     internal static readonly NetworkAttribute Label = new(
-        "node", ["label", "name"], "What people call the node; `backbone.site-names` takes it as well as the id");
+        "node", ["label", "name"], "What people call the node; scenarios take it as well as the id");
 
     internal static readonly NetworkAttribute Latitude = new("node", ["Latitude", "lat"], "Degrees north, -90 to 90");
 
@@ -72,7 +72,7 @@ internal sealed class GraphMlAttributes
     /// <summary>The most keys that are tried for one quantity. networkx declares one for each value type.</summary>
     private const int MaximumKeys = 8;
 
-    private readonly string _fileName;
+    private readonly ReadReport _report;
     private readonly GraphMlErrors _errors;
     private readonly Dictionary<NetworkAttribute, GraphMlKey[]> _keys;
     private readonly AttributeUse _nodes;
@@ -82,7 +82,7 @@ internal sealed class GraphMlAttributes
 
     public GraphMlAttributes(GraphMlDocument document, GraphMlErrors errors)
     {
-        _fileName = document.FileName;
+        _report = new ReadReport(document.FileName) { Warnings = document.Warnings };
         _errors = errors;
         _keys = NetworkAttribute.All.ToDictionary(attribute => attribute, attribute => attribute.FindKeys(document));
         _nodes = new AttributeUse(document, "node");
@@ -107,7 +107,7 @@ internal sealed class GraphMlAttributes
     public bool HasLengthUnit { get; }
 
     /// <summary>Reports the attributes that have not been read so far.</summary>
-    public ReadReport CreateReport() => new(_fileName) { Ignored = [.. Links.ListIgnored(), .. _nodes.ListIgnored()] };
+    public ReadReport CreateReport() => _report with { Ignored = [.. Links.ListIgnored(), .. _nodes.ListIgnored()] };
 
     public string? ReadLabel(GraphMlNode node) => Value(NetworkAttribute.Label, node.Data);
 

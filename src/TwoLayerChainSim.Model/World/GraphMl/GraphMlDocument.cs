@@ -44,6 +44,12 @@ public sealed record GraphMlDocument
     /// <summary>The edges.</summary>
     public ImmutableArray<GraphMlEdge> Edges { get; init; } = [];
 
+    /// <summary>True if the file is a table of links, whose nodes are only the ends of its rows.</summary>
+    internal bool IsTable { get; init; }
+
+    /// <inheritdoc cref="ReadReport.Warnings"/>
+    internal ImmutableArray<string> Warnings { get; init; } = [];
+
     /// <summary>Returns the key of an attribute; null if it is not declared.</summary>
     /// <param name="domain">"node", "edge" or "graph". Keys of the domain "all" also match.</param>
     public GraphMlKey? FindKey(string domain, string name) =>

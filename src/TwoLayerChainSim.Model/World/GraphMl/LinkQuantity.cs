@@ -80,10 +80,10 @@ internal sealed partial class LinkQuantity
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex LengthNames();
 
-    [GeneratedRegex(@"\A(?<prefix>[kKmMgGtT]?) ?(?<ending>(?:bits?|Bits?|b)[/_]s|(?:bit|b)ps|[bB]its?)?\z")]
+    [GeneratedRegex(@"\A(?<prefix>[kKmMgGtT]?) ?(?<ending>(?i:bits?[/_]s(?:ec)?)|b[/_]s|(?:bit|b)ps|(?i:bits?))?\z")]
     private static partial Regex RateUnit();
 
-    /// <summary>Matches what surrounds the unit in "_ms", " (ms)" and " in ms".</summary>
-    [GeneratedRegex(@"\A[ _(\[-]*(?:in[ _])?|[)\]]\z")]
+    /// <summary>Matches what surrounds the unit in "_ms", " (ms)", "/ms" and " in ms".</summary>
+    [GeneratedRegex(@"\A[ _(\[/-]*(?:(?i:in)[ _])?|[)\]]\z")]
     private static partial Regex UnitFrame();
 }

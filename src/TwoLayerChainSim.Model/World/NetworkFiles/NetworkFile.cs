@@ -8,7 +8,7 @@ internal sealed record NetworkFile(GraphMlDocument? Graph, SiteList? Sites)
 {
     private const string KnownFormats =
         "GraphML, GML, node-link JSON, and a CSV list of sites whose first row names the columns latitude "
-            + "and longitude";
+            + "and longitude, or of links with the columns from and to";
 
     /// <summary>The number of characters at the beginning of a file from which its format is recognised.</summary>
     private const int BeginningLength = 1 << 16;
@@ -56,7 +56,13 @@ internal sealed record NetworkFile(GraphMlDocument? Graph, SiteList? Sites)
             return FromGraph(GmlReader.Read(ReadGraphText(), path));
         }
 
-        var table = PositionTable.Read(InputFile.ReadText(path), path);
+        var text = InputFile.ReadText(path);
+        if (LinkTable.Read(text, path) is { } links)
+        {
+            return new NetworkFile(links, Sites: null);
+        }
+
+        var table = PositionTable.Read(text, path);
         return table is null ? null : new NetworkFile(Graph: null, SiteList.FromTable(table));
 
         string ReadGraphText() => InputFile.ReadText(path, maximumBytes: GraphMlXml.MaximumCharacters);

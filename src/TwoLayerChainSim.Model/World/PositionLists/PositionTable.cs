@@ -1,5 +1,3 @@
-using CsvHelper;
-
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>A row of a <see cref="PositionTable"/>.</summary>
@@ -15,7 +13,6 @@ internal sealed record PositionRow(int Line, GeoLocation Location, string[] Cell
 /// <summary>A CSV table with a latitude and a longitude in each row: a list of sites or of devices.</summary>
 internal sealed class PositionTable
 {
-    private const int MaximumTitleRows = 20;
     private const int MaximumRows = 2_000_000;
 
     /// <summary>The columns of the cell tower database OpenCelliD, whose country files have no headings.</summary>
@@ -48,27 +45,27 @@ internal sealed class PositionTable
     /// <exception cref="FormatException">A row is invalid. The message names the file and the line.</exception>
     public static PositionTable? Read(string text, string fileName)
     {
-        // Try each separator until one splits a row into headings that name a latitude and a longitude. Any rows above
-        // the headings are titles and are skipped.
-        foreach (var separator in ",;\t| ")
+        foreach (var (separator, index, row) in SpreadsheetText.ListPossibleHeadings(text))
         {
-            foreach (var (index, row) in ReadRows(text, separator).Take(MaximumTitleRows).Index())
+            var isOpenCellIdRow = row.Cells.Length == OpenCellIdHeadings.Length
+                && row.Cells[0] is "GSM" or "UMTS" or "CDMA" or "LTE" or "NR" or "NBIOT";
+            var headings = isOpenCellIdRow ? OpenCellIdHeadings : row.Cells;
+            if (PositionColumns.Find(headings, $"{fileName}:{row.Line}") is { } columns)
             {
-                var isOpenCellIdRow = row.Cells.Length == OpenCellIdHeadings.Length
-                    && row.Cells[0] is "GSM" or "UMTS" or "CDMA" or "LTE" or "NR" or "NBIOT";
-                var headings = isOpenCellIdRow ? OpenCellIdHeadings : row.Cells;
-                if (PositionColumns.Find(headings, $"{fileName}:{row.Line}") is { } columns)
-                {
-                    var table = new PositionTable(fileName, headings, columns, row.Line, separator);
-                    var rowsBeforeData = isOpenCellIdRow ? index : index + 1;
-                    table.AddRows(ReadRows(text, separator).Skip(rowsBeforeData));
-                    return table;
-                }
+                var table = new PositionTable(fileName, headings, columns, row.Line, separator);
+                var rowsBeforeData = isOpenCellIdRow ? index : index + 1;
+                table.AddRows(SpreadsheetText.ReadRows(text, separator).Skip(rowsBeforeData));
+                return table;
             }
         }
 
         return null;
     }
+
+    /// <summary>Parses two cells of degrees. An invalid cell gives NaN.</summary>
+    public static GeoLocation ParseLocation(string latitude, string longitude) => new(
+        ParseDegrees(latitude, positiveSide: 'N', negativeSide: 'S'),
+        ParseDegrees(longitude, positiveSide: 'E', negativeSide: 'W'));
 
     /// <summary>Returns the column of the first name that occurs as a heading; null if none does.</summary>
     /// <param name="names">Lower-case names without spaces or underscores: "siteid" matches "SITE_ID".</param>
@@ -110,29 +107,6 @@ internal sealed class PositionTable
         var ignored =
             IgnoredField.ListColumns(Headings, column => used.Contains(column), _rows.Select(row => row.Cells));
         return new ReadReport(Locate(_headingLine)) { Ignored = [.. ignored] }.AddWarning(_skipped.Warning);
-    }
-
-    /// <summary>Returns the rows that are neither empty nor comments.</summary>
-    private static IEnumerable<(int Line, string[] Cells)> ReadRows(string text, char separator)
-    {
-        using var table = new SpreadsheetText(new StringReader(text));
-        using var csv = CsvReader.Create(table, new CsvReaderOptions
-        {
-            CommentPrefix = '#',
-            HasHeader = false,
-            Separator = separator,
-            TrackLineNumbers = true,
-            TrimWhitespace = true,
-        });
-        while (csv.Read())
-        {
-            var cells = Array.ConvertAll(csv.Current.ToArray(), ColumnHeading.NormaliseSpaces);
-            if (Array.Exists(cells, cell => cell.Length > 0))
-            {
-                // Several spaces in a row align the columns; they do not enclose empty cells.
-                yield return ((int)csv.LineNumber, separator == ' ' ? [.. cells.Where(cell => cell != "")] : cells);
-            }
-        }
     }
 
     private void AddRows(IEnumerable<(int Line, string[] Cells)> rows)
@@ -179,9 +153,7 @@ internal sealed class PositionTable
             return null;
         }
 
-        var location = new GeoLocation(
-            ParseDegrees(latitude, positiveSide: 'N', negativeSide: 'S'),
-            ParseDegrees(longitude, positiveSide: 'E', negativeSide: 'W'));
+        var location = ParseLocation(latitude, longitude);
         if (location.IsValid)
         {
             var isZeroZero = location == default;

@@ -50,7 +50,7 @@ public class NetworkFileTests(TinyStudy study) : IClassFixture<TinyStudy>
         "the network has 3 nodes: network.mec-nodes must be at least 3, found 2", "network.mec-nodes=2",
         "backbone.sites=all")]
     [InlineData(
-        "traps.graphml: backbone.site-names: 'Twin', 'x' is neither the id nor the label of one node",
+        "backbone.site-names: found 'Twin', which 2 nodes share; write one of",
         "backbone.sites=by-name", "backbone.site-names=[3, Twin, x]")]
     public void Nodes_that_the_file_does_not_have_are_refused(string message, params string[] settings)
     {

@@ -124,7 +124,8 @@ function layOutLayers(data, width, page) {
         places[cell] = [left + cellWidth / 2, bandTop + 72];
         if (devices[cell].length) {
           const box = { x: left + 2, y: panelTop, width: cellWidth - 4, height: areaHeight + PANEL_FOOTER };
-          layout.panels.push({ ...box, title: `${data.cellWord} ${cell}`, colour, chain: localChains.get(cell), cell });
+          const cellTitle = `${data.cellWord} ${data.cellNames[cell]}`;
+          layout.panels.push({ ...box, title: cellTitle, colour, chain: localChains.get(cell), cell });
           const axes = /** @type {Point} */ ([Math.min(areaHeight, cellWidth / 2 - 19), areaHeight / 2 - 20]);
           const centre = /** @type {Point} */ ([left + cellWidth / 2, panelTop + areaHeight / 2 - 3]);
           const { points, spacing } = fillEllipse(devices[cell].length, centre, axes);

@@ -217,8 +217,9 @@ function listViews() {
     const range = `${page * CELLS_PER_VIEW}–${Math.min(cells, (page + 1) * CELLS_PER_VIEW) - 1}`;
     return new Option(cells > CELLS_PER_VIEW ? `Layers ${range}` : "Layers", `layers ${page}`);
   });
-  const word = episodes[0].data.cellWord;
-  const zooms = Array.from({ length: cells }, (_, cell) => new Option(`${word} ${cell}`, `cell ${cell}`));
+  const { cellWord, cellNames } = episodes[0].data;
+  const nameCell = (/** @type {number} */ cell) => `${cellWord} ${cellNames[cell] ?? cell}`;
+  const zooms = Array.from({ length: cells }, (_, cell) => new Option(nameCell(cell), `cell ${cell}`));
   return [...pages, new Option("Map", "map"), ...zooms];
 }
 

@@ -23,6 +23,8 @@ interface EpisodeData {
   ticks: number;
   cells: number;
   cellWord: string;
+  /** The number of each cell, with the name of its site if it has one. */
+  cellNames: string[];
   nodesTitle: string;
   cellsTitle: string;
   /** The radius of a cell in metres. */
