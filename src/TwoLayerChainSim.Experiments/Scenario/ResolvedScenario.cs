@@ -32,6 +32,9 @@ internal sealed class ResolvedScenario
     /// <summary>The config.yaml from which the scenario derives; null if a person wrote its file.</summary>
     public StoredConfig? Stored => Former.Stored;
 
+    /// <summary>True if <c>backbone.file</c> has links, so that messages may pass through other sites.</summary>
+    public bool HasNetworkOfLinks => new KeyCondition("backbone.file!=none and backbone.file!=site-list").HoldsIn(this);
+
     public FormerBehaviour Former { get; }
 
     public ScenarioSettings Settings => field ??= ScenarioSettings.FromValues(Values, _program);

@@ -189,13 +189,14 @@ internal sealed class PlanSession
     private PlanResult Conclude(PlanResult result, VariationRuns variations)
     {
         var bottleneck = Bottleneck.Find(_study, result, variations);
+        var failures = FailureAnalysis.Find(_study, result, variations);
         var state = result.State with
         {
             Runs = _budget.Used,
             IsInterrupted = _budget.IsCancelled,
             IsOutOfRuns = _budget.Left == 0,
         };
-        return result with { State = state, Bottleneck = bottleneck };
+        return result with { State = state, Bottleneck = bottleneck, Failures = failures };
     }
 
     /// <summary>Runs the rows that decide the advice, and then gives every other row a value.</summary>

@@ -9,13 +9,15 @@ namespace TwoLayerChainSim.Experiments.Studies.Planning;
 internal static class RecommendedScenario
 {
     public const string FileName = "recommended.yaml";
+    public const string LinkFileName = "worst-link.yaml";
+    public const string SiteFileName = "worst-site.yaml";
 
-    public static void Write(ResultFolder folder, PlanStudy study, PlanState state, PlanCandidate advice)
+    public static void Write(ResultFolder folder, PlanStudy study, PlanResult result, PlanCandidate advice)
     {
         var planned = study.ScenarioOf(advice);
         var (world, design) = (planned.Settings.World, DesignNames.Identify(planned));
         var runs = study.Survey != SurveyKind.None
-            ? new SurveyDecision(study, state.Candidates).EstimateDelay(advice).Count
+            ? new SurveyDecision(study, result.State.Candidates).EstimateDelay(advice).Count
             : Math.Min(advice.Samples.Count, SurveyDecision.MaxRuns);
         ScenarioOverride[] changes =
         [
@@ -39,7 +41,22 @@ internal static class RecommendedScenario
             headline += $"\n# No site attacks here, because plan only computed the risk. Add --compromised {sites}.";
         }
 
-        PortableScenario.WriteDeployment(folder, FileName, headline, planned.Changed(changes));
+        var recommended = planned.Changed(changes);
+        PortableScenario.WriteDeployment(folder, FileName, headline, recommended);
+        if (result.Failures is { } failures)
+        {
+            WriteFailure(folder, LinkFileName, recommended, failures.Link);
+            WriteFailure(folder, SiteFileName, recommended, failures.Site);
+        }
+    }
+
+    private static void WriteFailure(
+        ResultFolder folder, string fileName, ResolvedScenario recommended, FailureEffect effect)
+    {
+        ScenarioOverride[] changes =
+            [new("name", Path.GetFileNameWithoutExtension(fileName)), new("replications", "1"), .. effect.Variation.Changes];
+        const string Headline = "The advice of plan, with the failure that hurts it most among those of its kind.";
+        PortableScenario.WriteDeployment(folder, fileName, Headline, recommended.Changed(changes));
     }
 
     /// <summary>Returns the other chain in the same form, such as robust, since it inherits the file's keys.</summary>

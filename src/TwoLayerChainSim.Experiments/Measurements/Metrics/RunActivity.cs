@@ -52,6 +52,10 @@ internal sealed record RunActivity(
     /// <summary>What each fault hit; null without faults, or if an earlier release made the run.</summary>
     public IReadOnlyList<FaultHits>? Faults { get; init; }
 
+    /// <summary>What outages did; null without any, or if an earlier release made the run.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public OutageReport? Outages { get; init; }
+
     /// <summary>The simulated time at which a run with <see cref="Faults"/> ended.</summary>
     public double? EndSeconds { get; init; }
 
@@ -98,6 +102,7 @@ internal sealed record RunActivity(
             HasAddedNoise = counters.Any(counter => counter.HasAddedNoise),
             HonestRejections = RejectionTally.Summarise(counters.Select(counter => counter.Rejections), lastEpisode),
             Faults = hasFaults ? [.. run.World.Faults.Hits] : null,
+            Outages = run.World.Outages.Report,
             EndSeconds = hasFaults ? reports.Max(report => (report.EndedAt - SimTime.Zero).TotalSeconds) : null,
             Samples = Enumerable.Range(0, run.World.Topology.PhysicalDeviceCount)
                 .Sum(device => (long)run.LargestTask.Learning.SamplesOf(device)),

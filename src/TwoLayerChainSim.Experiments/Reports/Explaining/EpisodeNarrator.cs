@@ -92,7 +92,7 @@ internal sealed class EpisodeNarrator(Recording recording, EpisodeLog log, Narra
 
     private (MarkKind Kind, string State, string Reason)? FindFault(int mecNode)
     {
-        if (!Episode.IsUp(mecNode))
+        if (Episode.IsMissedBy(mecNode))
         {
             return (MarkKind.Down, "down", "misses this episode");
         }

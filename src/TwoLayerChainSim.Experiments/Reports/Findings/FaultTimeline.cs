@@ -50,8 +50,13 @@ internal static class FaultTimeline
             return "it acts on votes, and met no voter or message to disturb";
         }
 
-        return fault.Window == FaultWindow.Always
-            ? "none of its victims takes part"
+        if (fault.Window == FaultWindow.Always)
+        {
+            return "none of its victims takes part";
+        }
+
+        return fault.Kind == MecOutage.Entry && point.Settings.World.OutageModel == OutageModel.Detailed
+            ? "in its period, its sites hold no update, cast no vote and send no model"
             : "it lasts whole episodes, and none of a victim begins in its period; use from-episode and to-episode";
     }
 

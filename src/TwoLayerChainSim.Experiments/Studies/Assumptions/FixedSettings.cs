@@ -66,7 +66,7 @@ internal static class FixedSettings
         ]),
         ("defines a specific attack; the command stress varies attacks",
         [
-            "faults", "attacks.target-from", "attacks.target-to", "blockfl.attacker-share",
+            "faults", "network.outages", "attacks.target-from", "attacks.target-to", "blockfl.attacker-share",
             "crowdsensing.forged-submissions", "crowdsensing.replayed-submissions",
             "attacks.backdoor-share", "attacks.trigger-size", "attacks.knowledge", "attacks.alie-z",
             "attacks.min-max-direction", "attacks.sybil-identities", "attacks.whitewashing",

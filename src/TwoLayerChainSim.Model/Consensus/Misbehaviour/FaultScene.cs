@@ -180,6 +180,12 @@ public sealed record CommitteeScene(
     /// </summary>
     public Func<int, bool> Misbehaves { get; init; } = _ => false;
 
+    /// <summary>Returns the site whose outage silences a node; the default is the node itself, if it is one.</summary>
+    internal Func<int, int> GetSite { get; init; } = node => node;
+
+    /// <summary>The predicate, by node number, for sites that must catch up before they vote. Default: none.</summary>
+    internal Func<int, bool> IsBehind { get; init; } = _ => false;
+
     /// <summary>Replica index of the leader of the first view. Default 0.</summary>
     public int FirstLeader { get; init; }
 

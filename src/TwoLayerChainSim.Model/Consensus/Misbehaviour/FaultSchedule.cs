@@ -27,9 +27,22 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
 
     private readonly bool _slowsDevices = plan.Faults.Any(fault => fault.Kind == SlowDevice.Entry);
     private readonly bool _hasOutages = plan.Faults.Any(fault => fault.Kind == MecOutage.Entry);
+    private readonly bool _hasTimedOutages = plan.Faults.Any(fault =>
+        (fault.Kind == MecOutage.Entry || fault.Kind == LinkOutage.Entry) && fault.Window != FaultWindow.Always);
 
     /// <summary>The outages of MEC nodes that a user's simulated process causes, in addition to the plan.</summary>
     internal UnplannedOutages UnplannedOutages { get; } = new();
+
+    /// <summary>The cut links; null if the plan has no fault <c>link-down</c>.</summary>
+    internal LinkCuts? Cuts { get; init; }
+
+    internal OutageModel OutageModel { get; init; }
+
+    /// <summary>True if any site may be down at some time.</summary>
+    internal bool HasOutages => _hasOutages || Cuts is not null || !UnplannedOutages.IsEmpty;
+
+    /// <summary>True if an outage may begin or end within an episode.</summary>
+    internal bool HasTimedOutages => _hasTimedOutages && OutageModel == OutageModel.Detailed;
 
     /// <summary>What each fault of the plan has hit so far.</summary>
     internal IEnumerable<FaultHits> Hits => plan.Faults.Select((fault, i) => new FaultHits(
@@ -46,8 +59,38 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
     /// <summary>Returns true if a MEC node is down in an episode.</summary>
     /// <param name="start">The start time of the episode.</param>
     public bool IsDown(int mec, int episode, SimTime start) =>
-        UnplannedOutages.IsDown(mec, start)
+        IsDownWithoutOwnFault(mec, episode, start)
         || (_hasOutages && GetActiveFaults(MecOutage.Entry, mec, episode, start).Any());
+
+    /// <summary>Returns true, and counts a hit, if a timed outage of a site overlaps a period of its work.</summary>
+    internal bool Interrupts(int mec, int episode, SimTime first, SimTime last)
+    {
+        if (!HasTimedOutages)
+        {
+            return false;
+        }
+
+        var isInterrupted = false;
+        foreach (var (_, counter) in ListTimedOutages(mec, first, last))
+        {
+            counter?.AddHit(episode);
+            isInterrupted = true;
+        }
+
+        return isInterrupted;
+    }
+
+    /// <summary>Counts the faults <c>link-down</c> that were active in an episode that has ended.</summary>
+    internal void CountCuts(int episode, SimTime start, SimTime end)
+    {
+        foreach (var (i, fault) in Cuts is null ? [] : plan.Faults.Index())
+        {
+            if (fault.Kind == LinkOutage.Entry && fault.MayBeOn(episode, start, end))
+            {
+                _counters[i].AddHit(episode);
+            }
+        }
+    }
 
     /// <summary>Counts the episode-long faults that hit any of the sites or devices at work in an episode.</summary>
     /// <param name="kind">Says whether the nodes are MEC nodes or devices.</param>
@@ -81,7 +124,7 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
             var isActive = fault.Kind.LastsEpisodes
                 ? fault.MayBeOn(scene.Episode, scene.EpisodeStart, scene.EpisodeStart)
                 : fault.MayBeOn(scene.Episode, scene.Now, scene.LatestEnd);
-            if (!isActive || (fault.Layers & scene.Layer) == 0)
+            if (!isActive || (fault.Layers & scene.Layer) == 0 || fault.Kind == LinkOutage.Entry)
             {
                 continue;
             }
@@ -97,17 +140,59 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
             }
         }
 
-        return UnplannedOutages.IsEmpty ? wiring : ApplyUnplannedOutages(wiring, scene, coalition);
+        foreach (var (replica, fault, counter) in HasOutages ? ListOtherOutages(wiring, scene) : [])
+        {
+            applied.Add(new FaultScene(fault, [replica], scene, coalition, wiring, streams) { Counter = counter });
+            wiring = applied[^1].Play();
+        }
+
+        return wiring;
     }
 
-    /// <summary>Applies the fault <c>mec-down</c> to the members that have an unplanned outage.</summary>
-    private CommitteeWiring ApplyUnplannedOutages(CommitteeWiring wiring, CommitteeScene scene, Coalition coalition)
+    /// <summary>Returns the outages of members that no fault <c>mec-down</c> covers from the episode's start.</summary>
+    private IEnumerable<(int Replica, FaultSpec Fault, FaultCounter? Counter)> ListOtherOutages(
+        CommitteeWiring wiring, CommitteeScene scene)
     {
-        var members = wiring.Members;
-        ImmutableArray<int> replicas = [.. Enumerable.Range(0, members.Count)
-            .Where(replica => UnplannedOutages.IsDown(members[replica].Node, scene.EpisodeStart))];
-        var fault = new FaultSpec { Kind = MecOutage.Entry, On = FaultTarget.MecNodes };
-        return replicas.IsEmpty ? wiring : new FaultScene(fault, replicas, scene, coalition, wiring, streams).Play();
+        foreach (var (replica, member) in wiring.Members.Index())
+        {
+            var isSite = member.Node < mecNodes;
+            if (isSite
+                && (IsDownWithoutOwnFault(member.Node, scene.Episode, scene.EpisodeStart) || scene.IsBehind(member.Node)))
+            {
+                yield return (replica, new FaultSpec { Kind = MecOutage.Entry, On = FaultTarget.MecNodes }, null);
+                continue;
+            }
+
+            var site = scene.GetSite(member.Node);
+            if (!HasTimedOutages || site < 0 || site >= mecNodes)
+            {
+                continue;
+            }
+
+            var outages = ListTimedOutages(site, scene.Now, scene.LatestEnd, scene.Layer);
+            foreach (var (window, counter) in outages.Where(outage => outage.Window.Start > scene.EpisodeStart))
+            {
+                yield return (replica, new FaultSpec { Kind = CrashedReplica.Entry, Window = window }, counter);
+            }
+        }
+    }
+
+    /// <summary>Returns true if a user's process or a cut link has taken a site down for an episode.</summary>
+    private bool IsDownWithoutOwnFault(int mec, int episode, SimTime start) =>
+        UnplannedOutages.IsDown(mec, start) || (Cuts is not null && Cuts.IsCutOff(mec, episode, start));
+
+    /// <summary>Returns the timed outages of a site that overlap a period. A cut link counts its own hits.</summary>
+    private IEnumerable<(FaultWindow Window, FaultCounter? Counter)> ListTimedOutages(
+        int mec, SimTime first, SimTime last, ChainLayers layers = ChainLayers.All)
+    {
+        var ofFaults =
+            from entry in plan.Faults.Index()
+            let fault = entry.Item
+            where fault.Kind == MecOutage.Entry && fault.Window != FaultWindow.Always && !fault.IsNothing
+                && _victimFlags[entry.Index][mec] && (fault.Layers & layers) != 0
+            select (fault.Window, Counter: (FaultCounter?)_counters[entry.Index]);
+        var ofCuts = Cuts?.ListOutages(mec).Select(window => (Window: window, Counter: (FaultCounter?)null)) ?? [];
+        return ofFaults.Concat(ofCuts).Where(outage => outage.Window.Start <= last && outage.Window.End > first);
     }
 
     /// <summary>

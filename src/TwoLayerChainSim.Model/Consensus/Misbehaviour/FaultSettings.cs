@@ -3,6 +3,8 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 /// <summary>One fault of a scenario: its kind, victims, time and strength.</summary>
 public sealed record FaultSpec
 {
+    private const int MaxEpisode = 100_000;
+
     [Setting("Name that seeds the fault's random draws; defaults to its kind, numbered if repeated", "[P]")]
     public string Name { get; init; } = "";
 
@@ -29,11 +31,11 @@ public sealed record FaultSpec
 
     // A scenario limits a fault either by episodes (from-episode, to-episode) or by the times of the window (start,
     // stop). "Replaces" means that the episode is given instead of the time. By default, all episodes are included.
-    [Setting("First episode of the fault; replaces start", "[P]", 1, 100_000, Name = "from-episode")]
+    [Setting("First episode of the fault; replaces start", "[P]", 1, MaxEpisode, Name = "from-episode")]
     public int FirstEpisode { get; init; } = 1;
 
-    [Setting("Last episode of the fault; replaces stop", "[P]", 1, 100_000, Name = "to-episode")]
-    public int LastEpisode { get; init; } = 100_000;
+    [Setting("Last episode of the fault; replaces stop", "[P]", 1, MaxEpisode, Name = "to-episode")]
+    public int LastEpisode { get; init; } = MaxEpisode;
 
     [Setting("Probability that a message is hit", "[P]", 0, 1)]
     public double Probability { get; init; } = 1;
@@ -75,6 +77,9 @@ public sealed record FaultSpec
     public bool IsNothing =>
         (Select.IsEmpty && Between.IsEmpty)
         || FirstEpisode > LastEpisode || Window.Start >= Window.End || Kind.Strength(this) == 0;
+
+    /// <summary>True if the scenario gives the fault a last episode or a time at which it stops.</summary>
+    internal bool Ends => LastEpisode < MaxEpisode || Window.End < FaultWindow.Never;
 
     /// <summary>Returns true if the fault may be active in an episode at some time between two instants.</summary>
     public bool MayBeOn(int episode, SimTime first, SimTime last) =>

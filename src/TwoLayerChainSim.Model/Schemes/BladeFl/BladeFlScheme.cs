@@ -98,7 +98,8 @@ public sealed class BladeFlScheme : IScheme, ITracksExposure
 
         // Every client aggregates the same updates. A client whose update is rejected may not mine.
         var aggregate = await episode.AggregateOnDevices(clients, Model, pool, samplesOf: validatingCell);
-        ImmutableArray<int> miners = [.. clients.Except(episode.Work.Refused)];
+        ImmutableArray<int> miners =
+            [.. clients.Except(episode.Work.Refused).Where(client => episode.IsUp(_world.CellOf(client)))];
         Block? block = null;
         var blockBits = GetBlockBits(episode, clients.Length);
         if (await Mine(episode, peers, miners, blockBits) is { } winner)
@@ -207,8 +208,11 @@ public sealed class BladeFlScheme : IScheme, ITracksExposure
             episode, [.. updates.Select(update => update.Device)], abortTransfers: _ => gossip.Stop());
         await window.TrainAndDeliver(updates, Spread, onArrived: update =>
         {
-            arrived.Add(update.Device);
-            episode.Log.NoteArrival(update.Device, episode.World.Simulator.Now);
+            if (!episode.HasLost(episode.World.CellOf(update.Device), update.Device))
+            {
+                arrived.Add(update.Device);
+                episode.Log.NoteArrival(update.Device, episode.World.Simulator.Now);
+            }
         });
         pool.RemoveAll(update => !arrived.Contains(update.Device));
         gossip.Reveal(pool);

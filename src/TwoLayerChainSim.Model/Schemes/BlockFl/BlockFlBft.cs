@@ -86,9 +86,9 @@ public sealed class BlockFlBft : IScheme, ITracksExposure
 
         if (devicesAggregate)
         {
-            await _world.ForEach(_task.Cells, cell => episode.DistributeChecked(
-                cell, episode.DevicesIn(cell), updates.Length * episode.UpdateBits, firstStage: Stage.CrossChain,
-                retryStage: Stage.Recovery));
+            var sizeBits = updates.Length * episode.UpdateBits;
+            await _world.ForEach(_task.Cells, cell => episode.Distribute(
+                cell, new Download(episode.DevicesIn(cell), sizeBits, Stage.CrossChain, Stage.Recovery)));
             BlockFlSharing.RevealToDevices(episode, updates);
         }
 

@@ -81,6 +81,8 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
         var appended = await _chain.AppendMined(episode, block, blockBits, _chain.ListSubmitted(collected));
         if (appended is not null)
         {
+            var digestedBits = _world.Options.ProposesDigests ? collected.Sum(episode.SizeOf) : 0;
+            episode.NoteMissedBlock(_task.Cells, blockBits, digestedBits);
             var aggregate = await episode.AggregateAt(episode.MecNodesUp, Model, collected);
             Model = aggregate.Model;
             episode.Aggregated(aggregate.Used);

@@ -22,7 +22,7 @@ internal static class BlockFlSharing
                 cell => cell, cell => new UpdateBroadcast(episode, cell, episode.Task.Cells))
             : null;
 
-        collection.Arrived = cell => broadcasts?[cell].Offer(episode.UpdateBits);
+        collection.Arrived = (cell, device) => broadcasts?[cell].OfferUpdate(device);
         var held = new ImmutableArray<LocalUpdate>[world.Options.MecNodes];
         await world.ForEach(Enumerable.Range(0, held.Length), async cell =>
         {
@@ -48,7 +48,7 @@ internal static class BlockFlSharing
         }
 
         episode.Clock.Finish(Stage.CrossChain);
-        LocalUpdate[] all = [.. held.SelectMany(updates => updates)];
+        LocalUpdate[] all = [.. held.SelectMany((updates, cell) => episode.DropLost(cell, updates))];
         episode.Exposure?.RevealToNodes(all, episode.MecNodesUp);
         return all;
     }

@@ -122,6 +122,11 @@ internal class Chain(SimulatedWorld world, string name, IReadOnlyList<int>? mecN
         }
 
         var members = world.Options.Chain.WithStakes(request.Members);
+        if (world.Outages.CatchUp.IsSimulated && request is { Layer: ChainLayers.Global, Pipeline: null })
+        {
+            await episode.WaitForQuorum(mecNodes ?? [], request.Options.Protocol);
+        }
+
         var faults = new List<FaultScene>();
         var wiring = ApplyFaults(episode, request, members, faults);
         var startedAt = world.Simulator.Now;
@@ -218,11 +223,16 @@ internal class Chain(SimulatedWorld world, string name, IReadOnlyList<int>? mecN
         Episode episode, DecisionRequest request, ImmutableArray<CommitteeMember> members, List<FaultScene> applied)
     {
         var now = world.Simulator.Now;
+        var isGlobal = request.Layer == ChainLayers.Global;
         var scene = new CommitteeScene(
             name, request.Layer, episode.Number, episode.StartedAt, now, LatestEnd: now + request.Options.LongestWait)
         {
             FirstLeader = request.Options.FirstLeader,
             Misbehaves = node => Misbehaves(episode, node),
+            GetSite = node => isGlobal && node >= world.Options.MecNodes
+                ? world.CellOf(node - world.Options.MecNodes)
+                : node,
+            IsBehind = node => isGlobal && world.Outages.CatchUp.IsBehind(node),
             Variant = BlockProposals.CreateVariant,
             Poisoned = strength => new AgreedProposal(request.Poisoned(strength)),
         };

@@ -197,6 +197,9 @@ internal sealed class ModelChain : Chain, ISharedChain
                 part.ReadDecision(entries);
             }
 
+            var sizeBits = cut.SizeBits + World.Options.Chain.CertificateBits(block);
+            episode.NoteMissedBlock(Nodes, sizeBits, parts.Sum(part => part.Content.DigestedBits));
+
             // The first part's episode has counted its own entries, the header and the certificate.
             foreach (var request in cut.Requests.Where(request => request.Part is not null).Skip(1))
             {

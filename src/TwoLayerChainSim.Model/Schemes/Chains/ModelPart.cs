@@ -14,7 +14,11 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// </param>
 internal sealed record ModelBlock(
     ImmutableArray<Transaction> Entries, long SizeBits, ImmutableArray<RelayedEntry> Submitted,
-    Func<Block, string?>? FurtherCheck = null, bool IsRecomputed = true);
+    Func<Block, string?>? FurtherCheck = null, bool IsRecomputed = true)
+{
+    /// <summary>The size of the updates of which the block holds only digests.</summary>
+    public long DigestedBits { get; init; }
+}
 
 /// <summary>
 /// One task's request to a <see cref="ModelChain"/>. It is called a part because one block may combine the requests of

@@ -25,6 +25,8 @@ internal sealed class UpdateBroadcast(Episode episode, int source, IEnumerable<i
             .ThenBy(node => node),
     ];
 
+    /// <summary>The devices of the updates that wait for the next batch.</summary>
+    private readonly List<int> _waitingDevices = [];
     private long _offeredBits;
     private long _waitingBits;
     private int _piecesSent;
@@ -32,16 +34,11 @@ internal sealed class UpdateBroadcast(Episode episode, int source, IEnumerable<i
     /// <summary>Signals that all offered data have arrived; null while nothing is being sent.</summary>
     private Completion? _idle;
 
-    /// <summary>Starts to spread further data.</summary>
-    public void Offer(long sizeBits)
+    /// <summary>Starts to spread a device's update.</summary>
+    public void OfferUpdate(int device)
     {
-        _offeredBits += sizeBits;
-        _waitingBits += sizeBits;
-        if (_idle is null && _waitingBits > 0)
-        {
-            var idle = _idle = new Completion(episode.World.Simulator);
-            _ = episode.World.Simulator.Spawn(() => SendBatches(idle));
-        }
+        _waitingDevices.Add(device);
+        Offer(episode.UpdateBits);
     }
 
     /// <summary>Spreads the data that have not been offered yet, and waits until every member has everything.</summary>
@@ -55,18 +52,35 @@ internal sealed class UpdateBroadcast(Episode episode, int source, IEnumerable<i
         }
     }
 
+    private void Offer(long sizeBits)
+    {
+        _offeredBits += sizeBits;
+        _waitingBits += sizeBits;
+        if (_idle is null && _waitingBits > 0)
+        {
+            var idle = _idle = new Completion(episode.World.Simulator);
+            _ = episode.World.Simulator.Spawn(() => SendBatches(idle));
+        }
+    }
+
     private async Task SendBatches(Completion idle)
     {
         while (_waitingBits > 0)
         {
             var batchBits = _waitingBits;
+            int[] devices = [.. _waitingDevices];
             _waitingBits = 0;
+            _waitingDevices.Clear();
 
             // The task's own MEC nodes are busy sending their updates; the remaining receivers are idle. Split the
             // batch only if there are at least as many idle receivers as busy nodes.
             var taskNodes = episode.MecNodesUp.Length;
             var hasIdlePorts = _receivers.Length - taskNodes >= taskNodes;
             await (hasIdlePorts ? Disperse(batchBits) : episode.SendBetweenMecNodes(source, _receivers, batchBits));
+            foreach (var device in devices)
+            {
+                episode.World.Outages.Updates.Release(device, source, episode.Number);
+            }
         }
 
         _idle = null;

@@ -2,10 +2,19 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>
-/// The download of a model or block by devices that verify it against a ledger, and so detect a copy that their MEC
-/// node has corrupted.
-/// </summary>
+/// <summary>The same content for some devices of a cell.</summary>
+/// <param name="FirstStage">The stage of the episode to which the time of the first download is added.</param>
+/// <param name="RetryStage">The stage to which the time of further downloads is added.</param>
+internal sealed record Download(IReadOnlyList<int> Devices, long SizeBits, Stage FirstStage, Stage RetryStage)
+{
+    /// <summary>True if the devices verify the content against a ledger, and so detect a corrupt copy.</summary>
+    public bool IsVerified { get; init; } = true;
+
+    /// <summary>The time at which the content was sent to the cell's site; null if the site had it.</summary>
+    public SimTime? SentAt { get; init; }
+}
+
+/// <summary>The download of a model or block by devices that turn to other sites if their own fails.</summary>
 internal static class CheckedDistribution
 {
     /// <summary>
@@ -23,7 +32,8 @@ internal static class CheckedDistribution
         return episode.World.ForEach(episode.Task.Cells, async cell =>
         {
             var devices = receivers?.Invoke(cell) ?? episode.DevicesIn(cell);
-            if (!await episode.DistributeChecked(cell, devices, sizeBits, Stage.Download, Stage.SecondDownload))
+            var download = new Download(devices, sizeBits, Stage.Download, Stage.SecondDownload);
+            if (await episode.Distribute(cell, download) is null)
             {
                 episode.SetHeldModel(devices, previousModel);
             }
@@ -31,38 +41,49 @@ internal static class CheckedDistribution
     }
 
     /// <summary>
-    /// Sends content to devices of a cell. If their MEC node malfunctions, they download it again from the other base
-    /// stations, nearest first, until a copy is valid.
+    /// Sends content to devices of a cell. If their site goes down or sends a copy that does not verify, they download
+    /// it again from the other base stations, nearest first.
     /// </summary>
-    /// <param name="firstStage">The stage of the episode to which the time of the first download is added.</param>
-    /// <param name="retryStage">The stage to which the time of further downloads is added.</param>
-    /// <returns>False if no copy was valid.</returns>
-    public static async Task<bool> DistributeChecked(
-        this Episode episode, int cell, IReadOnlyList<int> devices, long sizeBits, Stage firstStage, Stage retryStage)
+    /// <returns>The site whose copy the devices took; null if they got none.</returns>
+    public static async Task<int?> Distribute(this Episode episode, int cell, Download download)
     {
-        await episode.Distribute(cell, devices, sizeBits);
-        episode.Clock.Finish(firstStage);
-        if (devices.Count == 0 || !episode.Forwarding[cell].Malfunctions)
+        var world = episode.World;
+        var start = download.SentAt ?? world.Simulator.Now;
+        bool IsInterrupted(int site) => download.Devices.Count > 0 && episode.WasInterrupted(site, start);
+        bool IsRefused(int site) => download.IsVerified && episode.Forwarding[site].Malfunctions;
+
+        if (!IsInterrupted(cell))
         {
-            return true;
+            await episode.Distribute(cell, download.Devices, download.SizeBits);
         }
 
-        var world = episode.World;
-        var runningNeighbours = world.Neighbours(cell).Where(episode.IsUp);
-        foreach (var neighbour in runningNeighbours)
+        episode.Clock.Finish(download.FirstStage);
+        var isInterrupted = IsInterrupted(cell);
+        if (download.Devices.Count == 0 || !(isInterrupted || IsRefused(cell)))
         {
-            var download = episode.Distribute(neighbour, devices, sizeBits);
+            return cell;
+        }
 
-            await world.Simulator.Because(EpisodeCauses.NotVerified(cell), download);
-            episode.Clock.Finish(retryStage);
-            var isValid = !episode.Forwarding[neighbour].Malfunctions;
-            episode.Observer?.Invoke(new DownloadRepeated(cell, neighbour, isValid));
+        // After a short outage, the devices' own site is the nearest one again.
+        var cause = isInterrupted ? EpisodeCauses.WentDown(cell) : EpisodeCauses.NotVerified(cell);
+        var sites = isInterrupted ? world.Neighbours(cell).Prepend(cell) : world.Neighbours(cell);
+        foreach (var site in sites.Where(episode.IsUp))
+        {
+            start = world.Simulator.Now;
+            await world.Simulator.Because(cause, episode.Distribute(site, download.Devices, download.SizeBits));
+            episode.Clock.Finish(download.RetryStage);
+            var isValid = !IsRefused(site) && !IsInterrupted(site);
+            if (!isInterrupted)
+            {
+                episode.Observer?.Invoke(new DownloadRepeated(cell, site, isValid));
+            }
+
             if (isValid)
             {
-                return true;
+                return site;
             }
         }
 
-        return false;
+        return null;
     }
 }

@@ -57,11 +57,8 @@ public sealed class Episode
     /// <summary>Simulated time at which the episode began.</summary>
     public SimTime StartedAt { get; }
 
-    /// <summary>MEC nodes of the task that are up in this episode, in order.</summary>
+    /// <summary>MEC nodes of the task that are up when this episode begins, in order.</summary>
     public ImmutableArray<int> MecNodesUp => Handovers.MecNodesUp;
-
-    /// <summary>Returns whether a MEC node of any task runs in this episode.</summary>
-    internal bool IsUp(int mecNode) => !World.Faults.IsDown(mecNode, Number, StartedAt);
 
     /// <summary>The clock that divides the episode's duration into stages.</summary>
     public EpisodeClock Clock { get; }
@@ -184,7 +181,7 @@ public sealed class Episode
         Log.Model = model;
         reputation ??= Task.Book.ReputationRule is null ? null : device => Task.Book[device].Reputation;
         devices = [.. Sample.Filter(devices).Where(device => World.CellOf(device) != CellularNetwork.Nowhere
-            && (Groups is null || (Groups.Find(device) is { } group && IsUp(group.Collector))))];
+            && (Groups is null || (Groups.Find(device) is { } group && this.IsUp(group.Collector))))];
         var participants = Participation.Agree(devices, consensusCycles ?? (_ => 0), reputation);
 
         // In a timing-only run, devices strike only if the scenario gives a rate at which attacks are detected.
@@ -359,6 +356,7 @@ public sealed class Episode
     internal void EndTraining(int device, SimTime at)
     {
         Handovers.EndTraining(device, Participation.GivesUp(device));
+        World.Outages.Updates.Add(device, sentAt: at);
         Clock.Finish(Stage.Train, at);
         Log.TrainedAt?[device] = at;
     }

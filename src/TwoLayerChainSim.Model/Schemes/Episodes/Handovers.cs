@@ -91,7 +91,10 @@ internal sealed class Handovers
     {
         if (HasMobility)
         {
-            _world.Attach(_task, _episode + 1, outageEpisode: _episode);
+            // A site that has returned during the episode lacks the model, unless it catches up at no cost.
+            var holders = _world.Faults.OutageModel == OutageModel.Detailed ? MecNodesUp : _task.Cells;
+            var running = holders.RemoveAll(cell => _world.Faults.IsDown(cell, _episode, _world.Simulator.Now));
+            _world.Attach(_task, _episode + 1, running);
 
             // A timed outage that has begun by now reroutes the download, so it acts in this episode.
             _world.Faults.CountEpisodeHits(FaultTarget.MecNodes, _task.Cells, _episode, _world.Simulator.Now);

@@ -33,7 +33,7 @@ public sealed class UpdateCollection : IEventHandler
     private readonly Episode _episode;
     private readonly int? _server;
 
-    /// <summary>The episode's updates; an item becomes null if a malfunctioning MEC node drops it.</summary>
+    /// <summary>The episode's updates; an item becomes null if its MEC node drops it on the way to a server.</summary>
     private readonly LocalUpdate?[] _updates;
 
     /// <summary>The arrivals by destination: at each MEC node, or only at the server.</summary>
@@ -82,8 +82,8 @@ public sealed class UpdateCollection : IEventHandler
         AtServer,
     }
 
-    /// <summary>Called with the cell whenever an update reaches its MEC node. Optional.</summary>
-    internal Action<int>? Arrived { get; set; }
+    /// <summary>Called with the cell and the device whenever an update reaches its MEC node. Optional.</summary>
+    internal Action<int, int>? Arrived { get; set; }
 
     /// <summary>Waits until a MEC node stops collecting; by default it waits for every update.</summary>
     /// <returns>
@@ -103,7 +103,9 @@ public sealed class UpdateCollection : IEventHandler
             arrivals.Indices.Sort();
         }
 
-        LocalUpdate[] arrived = [.. arrivals.Indices.Select(index => _updates[index]!)];
+        var indices = arrivals.Indices.Where(
+            index => _server is not null || !_episode.HasLost(mecNode, _updates[index]!.Device));
+        LocalUpdate[] arrived = [.. indices.Select(index => _updates[index]!)];
         if (_episode.Groups is not { } groups)
         {
             return arrived;
@@ -270,10 +272,17 @@ public sealed class UpdateCollection : IEventHandler
 
     private void OnArrivedAtMecNode(int index, int device, int cell)
     {
+        if (_episode.HasLost(cell, device))
+        {
+            _episode.Clock.Finish(Stage.Upload);
+            Resolve(index, cell, isLost: true);
+            return;
+        }
+
         Reveal(device, cell);
         _episode.Arrivals.Add(device);
         _episode.Log.NoteArrival(device, _episode.World.Simulator.Now);
-        Arrived?.Invoke(cell);
+        Arrived?.Invoke(cell, device);
         _episode.Clock.Finish(Stage.Upload);
         if (_server is not { } server)
         {
@@ -293,6 +302,11 @@ public sealed class UpdateCollection : IEventHandler
 
     private void OnArrivedAtServer(int index, int cell)
     {
+        if (_episode.HasLost(cell, _episode.Work.Updates[index].Device))
+        {
+            _updates[index] = null;
+        }
+
         if (_updates[index] is { } update)
         {
             Reveal(update.Device, _server!.Value);

@@ -64,9 +64,8 @@ internal sealed class AsynchronousFlChain : FlChainChannel, ITracksExposure
             .Where(group => episode.MecNodesUp.Contains(group.Key));
         await World.ForEach(groupsAtRunningNodes, async group =>
         {
-            var atLeader =
-                await ForwardInChannel(episode, group.Key, [.. group.Select(waiting => waiting.Update)], leader);
-            collected.AddRange(atLeader);
+            var held = episode.DropLost(group.Key, [.. group.Select(waiting => waiting.Update)]);
+            collected.AddRange(await ForwardInChannel(episode, group.Key, held, leader));
         });
 
         // An update's age is the number of model versions that have appeared since its training began.

@@ -128,7 +128,7 @@ public abstract class FlChainChannel : IScheme
             from channel in World.Options.Chain.EarlyBroadcast && ForwardsEveryUpdate ? _channels : []
             from cell in episode.MecNodesUp.Intersect(channel.Cells)
             select (cell, new UpdateBroadcast(episode, cell, channel.Chain.Nodes))).ToDictionary();
-        collection.Arrived = cell => broadcasts.GetValueOrDefault(cell)?.Offer(episode.UpdateBits);
+        collection.Arrived = (cell, device) => broadcasts.GetValueOrDefault(cell)?.OfferUpdate(device);
         return new Uploads(collection, broadcasts);
     }
 
@@ -192,7 +192,10 @@ public abstract class FlChainChannel : IScheme
         var content = new ModelBlock(
             Entries: [.. chain.CreateUpdateEntries(collected, episode), .. payments],
             SizeBits: World.Options.Chain.BlockHeaderBits + payloadBits,
-            Submitted: chain.ListSubmitted(collected));
+            Submitted: chain.ListSubmitted(collected))
+        {
+            DigestedBits = hasDigestsOnly ? updateBits : 0,
+        };
         if (await chain.Decide(episode, Model, aggregate.Model, content) is not { } model)
         {
             return null;
@@ -236,7 +239,7 @@ public abstract class FlChainChannel : IScheme
 
         await episode.SendBetweenMecNodes(cell, leader, updates.Sum(episode.SizeOf));
         episode.Clock.Finish(Stage.CrossChain);
-        return episode.Forwarding[cell].Forward(updates);
+        return episode.Forwarding[cell].Forward(episode.DropLost(cell, updates));
     }
 
     /// <summary>Completes the broadcast of a MEC node's updates and returns them as they arrive.</summary>
@@ -247,7 +250,7 @@ public abstract class FlChainChannel : IScheme
         await broadcast.Finish(sizeBits);
         episode.Traffic.SpreadBits += sizeBits;
         episode.Clock.Finish(Stage.CrossChain);
-        return episode.Forwarding[cell].Forward(updates);
+        return episode.Forwarding[cell].Forward(episode.DropLost(cell, updates));
     }
 
     /// <summary>Sends the new model from the leader to each running member, which stores it.</summary>

@@ -50,11 +50,13 @@ internal sealed class ChainUsage(Episode episode, SmartContractOptions options)
     }
 
     /// <summary>Counts the header of a block that one of the episode's transactions opens.</summary>
-    public void AddHeader()
+    /// <param name="payloadBits">The size of the block's transactions, which have been counted already.</param>
+    public void AddBlock(long payloadBits)
     {
         var headerBits = episode.World.Options.Chain.BlockHeaderBits;
         episode.Traffic.LedgerBits += headerBits;
         episode.Traffic.BackboneBits += CountCopies() * headerBits;
+        episode.NoteMissedBlock(episode.Task.Cells, headerBits + payloadBits, skippedBits: 0);
     }
 
     public void AddInclusion(long block, SimDuration latency)

@@ -105,7 +105,7 @@ internal sealed class ContractChain(SimulatedWorld world, string name, SmartCont
     {
         ImmutableArray<Transaction> entries = [.. transactions.Select(transaction => new Transaction(
             transaction.Call.Kind, transaction.SenderNode, transaction.Call.SizeBits, transaction.Digest))];
-        transactions[0].Usage.AddHeader();
+        transactions[0].Usage.AddBlock(entries.Sum(entry => entry.PayloadBits));
         var submitted = transactions
             .Where(transaction => transaction.Call.Kind is TransactionKind.LocalUpdate or TransactionKind.Reputation)
             .Select(transaction => new RelayedEntry(transaction.SenderNode, transaction.Digest));

@@ -191,7 +191,7 @@ internal sealed class ContractEpisode(ContractSystem system, Episode episode, Ch
             await episode.Upload(device, call.SizeBits);
         }
 
-        if (window.HasClosedEarly)
+        if (window.HasClosedEarly || IsLost(device, call))
         {
             return false;
         }
@@ -202,4 +202,9 @@ internal sealed class ContractEpisode(ContractSystem system, Episode episode, Ch
         await system.Chain.Send(usage.Create(call, node, digest));
         return true;
     }
+
+    /// <summary>Returns true if an outage of a device's site has destroyed its call, or the update in it.</summary>
+    private bool IsLost(int device, ContractCall call) => call.Kind == TransactionKind.LocalUpdate
+        ? episode.HasLost(_world.CellOf(device), device)
+        : episode.WasInterrupted(_world.CellOf(device), since: _world.Simulator.Now);
 }

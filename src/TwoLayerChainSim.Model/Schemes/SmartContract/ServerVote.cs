@@ -19,7 +19,7 @@ internal sealed class ServerVote(SimulatedWorld world, FederatedTask task, Contr
     {
         GlobalModel? winner = null;
         var closed = new Completion(world.Simulator);
-        var votes = new List<Digest>();
+        var votes = new List<Digest?>();
         foreach (var (server, model) in ListResults(episode, previous, aggregate))
         {
             var earlierProcess = _processes.GetValueOrDefault(server);
@@ -30,8 +30,9 @@ internal sealed class ServerVote(SimulatedWorld world, FederatedTask task, Contr
                     await earlierProcess;
                 }
 
-                var timeline = await Vote(episode, usage, server, submitted, kept, model.Digest);
-                votes.Add(model.Digest);
+                var timeline = new PhaseTimeline(world.Simulator);
+                var hasVoted = await Vote(episode, usage, server, submitted, kept, model.Digest, timeline);
+                votes.Add(hasVoted ? model.Digest : null);
 
                 // Servers that are down count too.
                 var hasMajority = 2 * votes.Count(vote => vote == model.Digest) > task.Cells.Length;
@@ -70,18 +71,19 @@ internal sealed class ServerVote(SimulatedWorld world, FederatedTask task, Contr
         }
     }
 
-    private async Task<PhaseTimeline> Vote(
+    /// <returns>False if the server skipped the episode, or went down during its work.</returns>
+    private async Task<bool> Vote(
         Episode episode, ChainUsage usage, int server, IReadOnlyList<LocalUpdate> submitted,
-        IReadOnlyList<LocalUpdate> kept, Digest digest)
+        IReadOnlyList<LocalUpdate> kept, Digest digest, PhaseTimeline timeline)
     {
-        var timeline = new PhaseTimeline(world.Simulator);
         var node = SimulatedWorld.NodeOfMec(server);
         await system.Polling.Notice(node);
         if (episode.Number <= _lastEndedEpisode)
         {
-            return timeline;
+            return false;
         }
 
+        var start = world.Simulator.Now;
         var vote = usage.Create(ContractCall.CreateAggregate(system.Options.Payload, episode.ModelBits), node, digest);
         timeline.Begin(Stage.CrossChain);
         foreach (var update in submitted)
@@ -94,10 +96,14 @@ internal sealed class ServerVote(SimulatedWorld world, FederatedTask task, Contr
         episode.TestFreshnessAt([server], kept.ExceptBy(episode.Work.Refused, update => update.Device));
         await episode.Processing.WaitFor([server]);
         await system.Store.PutFromNode(episode, server, episode.ModelBits);
+        if (episode.WasInterrupted(server, start))
+        {
+            return false;
+        }
 
         timeline.Begin(Stage.GlobalChain);
         system.Polling.Restart(node);
         await system.Chain.Send(vote);
-        return timeline;
+        return true;
     }
 }

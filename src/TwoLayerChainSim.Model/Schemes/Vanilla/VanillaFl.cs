@@ -37,7 +37,7 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
         Trust = (world, _) => GetTrust(world),
     };
 
-    private readonly int _server = task.Cells[0];
+    private readonly int _server = PlaceServer(world, task);
 
     /// <inheritdoc/>
     public GlobalModel Model { get; private set; } = task.Learning.InitialModel;
@@ -92,6 +92,7 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
                     .Forward(means);
                 episode.CountForgedMean(cell);
                 await episode.SendBetweenMecNodes(cell, _server, episode.MeanBits);
+                means = episode.DropLost(cell, means);
                 episode.Exposure?.RevealToNodes(means, [_server]);
             }
 
@@ -104,16 +105,31 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
     /// <summary>Sends the new model from the server to a cell's MEC node, and on to the devices that need it.</summary>
     private async Task DistributeModel(Episode episode, int cell, GlobalModel previousModel)
     {
+        var start = world.Simulator.Now;
         await episode.SendBetweenMecNodes(_server, cell, episode.ModelBits);
 
         var devices = episode.NextSample.Filter(episode.DevicesIn(cell));
-        await episode.Distribute(cell, devices, episode.ModelBits);
-        episode.Clock.Finish(Stage.Download);
-        if (cell != _server && episode.Forwarding[cell].Malfunctions)
+
+        // Without a ledger the devices cannot detect that a MEC node corrupted the model.
+        var download = new Download(devices, episode.ModelBits, Stage.Download, Stage.SecondDownload)
         {
-            // Without a ledger the devices cannot detect that their MEC node corrupted the model.
-            episode.SetHeldModel(devices, episode.Forwarding[cell].Publish(previousModel, Model));
+            IsVerified = false,
+            SentAt = start,
+        };
+        if (await episode.Distribute(cell, download) is not { } sender)
+        {
+            episode.SetHeldModel(devices, previousModel);
         }
+        else if (sender != _server && episode.Forwarding[sender].Malfunctions)
+        {
+            episode.SetHeldModel(devices, episode.Forwarding[sender].Publish(previousModel, Model));
+        }
+    }
+
+    private static int PlaceServer(SimulatedWorld world, FederatedTask task)
+    {
+        world.Faults.Cuts?.AddServer(task.Cells[0], task.Cells);
+        return task.Cells[0];
     }
 
     private static UpdateCounts CountUpdates(WorldOptions world) =>

@@ -61,6 +61,8 @@ internal static class EpisodeCauses
     /// <summary>The reason, for <c>Because</c>, why a transfer is repeated: a MEC node's data failed a check.</summary>
     public static Cause NotVerified(int cell) => new("because what MEC node {0} relayed did not verify", cell);
 
+    public static Cause WentDown(int cell) => new("because MEC node {0} had gone down", cell);
+
     /// <summary>Awaits work that has just started and labels its duration with the reason why it was needed.</summary>
     public static async Task Because(this Simulator simulator, Cause reason, Task work)
     {

@@ -6,6 +6,15 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <summary>Finds the sites and links that faults name. Their numbers depend on the layout of a replication.</summary>
 internal static class FaultTargets
 {
+    /// <summary>Returns the cuts of a plan's faults <c>link-down</c>; null if it has none.</summary>
+    public static LinkCuts? FindCuts(FaultPlan plan, Topology topology)
+    {
+        FaultSpec[] faults = [.. plan.Faults.Where(fault => fault.Kind == LinkOutage.Entry && !fault.IsNothing)];
+        return faults.Length == 0
+            ? null
+            : new LinkCuts(topology, [.. faults.Select(fault => (fault, FindLinks(fault, topology)))]);
+    }
+
     /// <summary>Returns the indices of all links between the two ends of a fault <c>link-down</c>.</summary>
     public static ImmutableArray<int> FindLinks(FaultSpec fault, Topology topology)
     {

@@ -44,9 +44,9 @@ public sealed class SimulatedWorld
             ? options.Sites.ReachRadii * options.Placement.CellRadiusMetres // ReachRadii is the reach in cell radii.
             : double.PositiveInfinity;
         _taskByDevice = WorldLayout.AssignTasks(Topology, _tasksByCell);
+        var areas = WorldLayout.CreateMovementAreas(options, Topology, _taskByDevice, AreInReach);
         DevicePositions = new DevicePositions(
-            simulator, Topology, WorldLayout.GetPlacement(options), options.Movement, CreateMovementAreas(options),
-            options.Trace, streams);
+            simulator, Topology, WorldLayout.GetPlacement(options), options.Movement, areas, options.Trace, streams);
 
         // Networks and the resources of nodes.
         Checkers = new EntryCheckers(simulator, options);
@@ -75,8 +75,13 @@ public sealed class SimulatedWorld
         MaliciousMecNodes = new MaliciousMecNodes(options.Attacks, options.MecNodes, streams);
         var plan = new FaultPlan( // Votes() returns the fault that makes malicious validators collude, if any.
             [.. options.Faults.Faults, .. options.Attacks.Votes(), .. MaliciousMecNodes.CreateVotingFaults()]);
-        Faults =
-            new FaultSchedule(plan, options.MecNodes, [.. Topology.Devices.Select(device => device.StableId)], streams);
+        Faults = new(plan, options.MecNodes, [.. Topology.Devices.Select(device => device.StableId)], streams)
+        {
+            Cuts = FaultTargets.FindCuts(plan, Topology),
+            OutageModel = options.OutageModel,
+        };
+        Backbone.FindRoutes = Faults.Cuts is { } cuts ? () => cuts.FindRoutes(simulator.Now) : null;
+        Outages = new SiteOutages(this);
         _frequencyHz = ParallelLoop.Array(
             Topology.Devices.Length,
             device => options.Devices.DrawFrequency(Topology.GetPhysicalDevice(device), streams));
@@ -150,10 +155,12 @@ public sealed class SimulatedWorld
     /// <summary>The scenario's scheduled faults, such as crashes, partitions and Byzantine validators.</summary>
     public FaultSchedule Faults { get; }
 
+    internal SiteOutages Outages { get; }
+
     /// <summary>Takes a MEC node down until the result is disposed of.</summary>
     /// <remarks>
-    /// As with the fault <c>mec-down</c>, the node misses the whole of each episode that starts during the outage. It
-    /// completes an episode that has started already.
+    /// The node misses the whole of each episode that starts during the outage, and then catches up. It completes an
+    /// episode that has started already.
     /// </remarks>
     /// <param name="mec">The number of the MEC node, from 0.</param>
     public IDisposable TakeDown(int mec)
@@ -212,12 +219,12 @@ public sealed class SimulatedWorld
     /// cell with the best radio path. A device that is offline or out of reach gets no cell.
     /// </summary>
     /// <returns>The MEC nodes of the task that are up, in order.</returns>
-    public ImmutableArray<int> Attach(FederatedTask task, int episode) => Attach(task, episode, outageEpisode: episode);
+    public ImmutableArray<int> Attach(FederatedTask task, int episode) =>
+        Attach(task, episode, task.Cells.RemoveAll(cell => Faults.IsDown(cell, episode, Simulator.Now)));
 
-    /// <summary>Attaches the devices that are online in one episode to the sites that are up in another.</summary>
-    internal ImmutableArray<int> Attach(FederatedTask task, int episode, int outageEpisode)
+    /// <summary>Attaches the devices that are online in an episode to some of the task's cells.</summary>
+    internal ImmutableArray<int> Attach(FederatedTask task, int episode, ImmutableArray<int> runningCells)
     {
-        var runningCells = task.Cells.RemoveAll(cell => Faults.IsDown(cell, outageEpisode, Simulator.Now));
         var isRunning = runningCells.ToHashSet();
         foreach (var device in DevicesOf(task))
         {
@@ -270,6 +277,8 @@ public sealed class SimulatedWorld
 
     /// <summary>Returns the backbone node at which a cell's MEC node is located.</summary>
     public int BackboneNode(int cell) => Topology.Cells[cell].BackboneNode;
+
+    internal string NameSite(int cell) => Options.HasNetwork ? Topology.Backbone.Names[BackboneNode(cell)] : $"{cell}";
 
     /// <summary>Assigns device-to-device (D2D) channels to some of a cell's devices for one episode.</summary>
     public D2dNetwork ScheduleD2d(int cell, ImmutableArray<int> devices, int episode) =>
@@ -377,24 +386,4 @@ public sealed class SimulatedWorld
     private bool IsOffline(int device, int episode) => Options.Movement.Churn > 0
         && Streams.Stream("churn", Topology.GetPhysicalDevice(device).StableId, episode).NextDouble()
             < Options.Movement.Churn;
-
-    /// <summary>
-    /// Returns the area in which each device moves. The area surrounds the base stations that belong to the device's
-    /// task and are in reach of its home cell.
-    /// </summary>
-    private ImmutableArray<Area> CreateMovementAreas(WorldOptions options)
-    {
-        if (!options.Movement.Moves)
-        {
-            return [];
-        }
-
-        Area CreateArea(int home, ImmutableArray<int> taskCells) => Area.CoveredBy(
-            [.. taskCells.Where(cell => AreInReach(home, cell)).Select(cell => Topology.Cells[cell].BaseStation)],
-            options.Placement.CellRadiusMetres);
-        var areasByTaskAndHome = FederatedTask.CellsOfTasks(options)
-            .Select(cells => cells.ToDictionary(home => home, home => CreateArea(home, cells)))
-            .ToArray();
-        return [.. Topology.Devices.Select(device => areasByTaskAndHome[_taskByDevice[device.Id]][device.Cell])];
-    }
 }

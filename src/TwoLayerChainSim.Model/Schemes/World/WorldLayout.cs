@@ -61,6 +61,27 @@ internal static class WorldLayout
         }
     }
 
+    /// <summary>
+    /// Returns the area in which each device moves. The area surrounds the base stations that belong to the device's
+    /// task and are in reach of its home cell.
+    /// </summary>
+    public static ImmutableArray<Area> CreateMovementAreas(
+        WorldOptions options, Topology topology, ImmutableArray<int> taskByDevice, Func<int, int, bool> areInReach)
+    {
+        if (!options.Movement.Moves)
+        {
+            return [];
+        }
+
+        Area CreateArea(int home, ImmutableArray<int> taskCells) => Area.CoveredBy(
+            [.. taskCells.Where(cell => areInReach(home, cell)).Select(cell => topology.Cells[cell].BaseStation)],
+            options.Placement.CellRadiusMetres);
+        var areasByTaskAndHome = FederatedTask.CellsOfTasks(options)
+            .Select(cells => cells.ToDictionary(home => home, home => CreateArea(home, cells)))
+            .ToArray();
+        return [.. topology.Devices.Select(device => areasByTaskAndHome[taskByDevice[device.Id]][device.Cell])];
+    }
+
     private static BackboneGraph GetFullMesh(WorldOptions options)
     {
         if (_latestMesh is not var (links, mesh) || mesh.Nodes.Length != options.MecNodes || links != options.Backbone)

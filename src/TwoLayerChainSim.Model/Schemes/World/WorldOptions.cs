@@ -67,6 +67,11 @@ public sealed record WorldOptions
         "[P] the papers' devices are phones", "0 bit/s", "10000 Gbit/s", SinceRevision = 3)]
     public double WiredRateBitsPerSecond { get; internal init; }
 
+    [Section("network")]
+    [Setting("How the outages of the faults mec-down and link-down are simulated", "[P]", When = "faults!=none",
+        Before = "whole-episodes", SinceRevision = 7, Name = "outages")]
+    public OutageModel OutageModel { get; init; }
+
     /// <summary>Whether the first task's server is at a malicious MEC node; null without any, or if drawn.</summary>
     internal bool? IsServerCompromised =>
         Attacks.MaliciousMecNodes == 0 || Attacks.Placement == AttackerPlacement.Random

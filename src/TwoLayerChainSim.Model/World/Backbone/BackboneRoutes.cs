@@ -38,6 +38,12 @@ public sealed class BackboneRoutes(BackboneGraph graph, RouteMetric metric = Rou
     private readonly int[]?[] _trees = new int[]?[graph.Nodes.Length];
     private long? _minimumCost;
 
+    /// <summary>The indices of the links that no route may use.</summary>
+    internal IReadOnlySet<int> CutLinks { get; init; } = ImmutableHashSet<int>.Empty;
+
+    private IUndirectedGraph<int, TaggedEdge<int, int>> Edges =>
+        field ??= CutLinks.Count == 0 ? graph.Edges : RemoveCutLinks();
+
     /// <summary>
     /// Returns the next link from a node towards a destination; -1 at the destination or if there is no route.
     /// </summary>
@@ -70,6 +76,14 @@ public sealed class BackboneRoutes(BackboneGraph graph, RouteMetric metric = Rou
     internal double ComputeWindowRate(int from, int to, long windowBits) => windowBits / (2 * Route(from, to)
         .Sum(link => Math.Max(graph.Links[link].Delay.MeanSeconds, graph.Links[link].MinimumDelay.TotalSeconds)));
 
+    private UndirectedGraph<int, TaggedEdge<int, int>> RemoveCutLinks()
+    {
+        var remaining = new UndirectedGraph<int, TaggedEdge<int, int>>();
+        remaining.AddVertexRange(graph.Edges.Vertices);
+        remaining.AddEdgeRange(graph.Edges.Edges.Where(edge => !CutLinks.Contains(edge.Tag)));
+        return remaining;
+    }
+
     /// <summary>Returns the next link of every node towards a destination.</summary>
     private int[] BuildTree(int destination)
     {
@@ -79,7 +93,7 @@ public sealed class BackboneRoutes(BackboneGraph graph, RouteMetric metric = Rou
         // Shortcut for a uniform mesh: a direct link of minimum cost is always the best route. If every other node has
         // one, no search is needed.
         _minimumCost ??= _costs.DefaultIfEmpty().Min();
-        var cheapestEdges = graph.Edges.AdjacentEdges(destination).Where(edge => _costs[edge.Tag] == _minimumCost);
+        var cheapestEdges = Edges.AdjacentEdges(destination).Where(edge => _costs[edge.Tag] == _minimumCost);
 
         // An edge's Tag is its link index. If several links join the same two nodes, the lowest index must win. The
         // loop therefore runs in reverse order, so that this link is written last.
@@ -97,14 +111,14 @@ public sealed class BackboneRoutes(BackboneGraph graph, RouteMetric metric = Rou
     {
         var tree = new int[graph.Nodes.Length];
         Array.Fill(tree, None);
-        var search = new UndirectedDijkstraShortestPathAlgorithm<int, TaggedEdge<int, int>>(graph.Edges, Weight);
+        var search = new UndirectedDijkstraShortestPathAlgorithm<int, TaggedEdge<int, int>>(Edges, Weight);
         search.FinishVertex += node =>
         {
             // All nodes nearer to the destination already have their link. Of the edges that begin a shortest route
             // through one of them, take the one that wins the tie.
             if (node != destination)
             {
-                tree[node] = graph.Edges.AdjacentEdges(node)
+                tree[node] = Edges.AdjacentEdges(node)
                     .Where(edge => BeginsShortestRoute(edge, node, edge.GetOtherVertex(node)))
                     .Select(edge => edge.Tag)
                     .MinBy(link => GetLinksDescending(tree, node, link), ByHighestLink);

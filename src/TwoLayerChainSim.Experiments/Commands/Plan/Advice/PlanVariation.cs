@@ -21,10 +21,16 @@ internal sealed record PlanVariation(string Name, string Words, params Immutable
     public static PlanVariation Outage(ResolvedScenario scenario)
     {
         var count = scenario.Settings.Plan.Outages;
-        var faults = scenario.Settings.Faults.Select(fault => fault.Yaml).Append($"{{kind: mec-down, count: {count}}}");
-        return new(
-            "outages", count == 1 ? "1 site down" : $"{count} sites down",
-            new ScenarioOverride("faults", $"[{string.Join(", ", faults)}]"));
+        var words = count == 1 ? "1 site down" : $"{count} sites down";
+        return AddFaults(scenario, "outages", words, [$"{{kind: mec-down, count: {count}}}"]);
+    }
+
+    /// <summary>Returns the variation with further faults, which are given as YAML.</summary>
+    public static PlanVariation AddFaults(
+        ResolvedScenario scenario, string name, string words, IEnumerable<string> faults)
+    {
+        var all = scenario.Settings.Faults.Select(fault => fault.Yaml).Concat(faults);
+        return new(name, words, new ScenarioOverride("faults", $"[{string.Join(", ", all)}]"));
     }
 
     /// <summary>

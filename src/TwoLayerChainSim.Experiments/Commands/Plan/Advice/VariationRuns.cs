@@ -43,32 +43,43 @@ internal sealed class VariationRuns(PlanStudy study, PlanBudget budget, Action o
     {
         var count = study.IsQuick || study.UsesBriefRuns ? 1 : study.CountCheapRuns(reference.Work);
         PlanSample[] baseline = [.. reference.Samples.Take(count)];
-        _unstoredRuns += baseline.Length;
+        var change = isRough ? Shorten(variation) : variation;
+        var changed = Simulate(candidate, [.. baseline.Select(run => (change, run.Replication))])
+            .Select(result => PlanSample.FromResult(result))
+            .Where(run => !run.Status.HasFailed())
+            .SelectMany(run => isRough ? Correct(run, reference) : [run]).ToArray();
+        return changed.Length > 0 && changed.Length == baseline.Length
+            ? changed.Sum(run => run.MeanSeconds) / baseline.Sum(run => run.MeanSeconds)
+            : null;
+    }
+
+    /// <summary>Makes some runs of a changed candidate without storing them, and returns them in order.</summary>
+    /// <returns>Nothing if a change is invalid, a run does not finish, or the plan must stop.</returns>
+    public ImmutableArray<ReplicationResult> Simulate(
+        PlanCandidate candidate, IReadOnlyList<(PlanVariation Variation, int Replication)> runs)
+    {
+        _unstoredRuns += runs.Count;
         if (!budget.IsOpen || _unstoredRuns > budget.Left)
         {
-            return null;
+            return [];
         }
 
         try
         {
-            var first = study.PlanVariationRun(candidate, isRough ? Shorten(variation) : variation);
-            PlannedRun[] planned = [.. baseline.Select(run => first.WithReplication(run.Replication))];
-            var changed = study.Runner.Simulate(study.Scenario, planned, study.Measure)
-                .Where(result => result.IsFinished).Select(result => PlanSample.FromResult(result))
-                .Where(run => !run.Status.HasFailed())
-                .SelectMany(run => isRough ? Correct(run, reference) : [run]).ToArray();
-            return changed.Length == baseline.Length
-                ? changed.Sum(run => run.MeanSeconds) / baseline.Sum(run => run.MeanSeconds)
-                : null;
+            var firstRuns = runs.Select(run => run.Variation).Distinct()
+                .ToDictionary(variation => variation, variation => study.PlanVariationRun(candidate, variation));
+            PlannedRun[] planned = [.. runs.Select(run => firstRuns[run.Variation].WithReplication(run.Replication))];
+            var results = study.Runner.Simulate(study.Scenario, planned, study.Measure);
+            return results.All(result => result.IsFinished) ? results : [];
         }
         catch (InputException)
         {
-            return null;
+            return [];
         }
         catch (OperationCanceledException)
         {
             budget.IsCancelled = true;
-            return null;
+            return [];
         }
     }
 

@@ -83,7 +83,9 @@ internal abstract class PlanAnswer(PlanStudy study, PlanResult result)
     private StudyAnswer AddSharedParts(StudyAnswer answer)
     {
         var check = BottleneckText.DescribeCheck(result.Bottleneck);
-        var explanation = answer.Explanation.Concat(BottleneckText.Describe(result.Bottleneck));
+        var explanation = answer.Explanation.Concat(BottleneckText.Describe(result.Bottleneck))
+            .Append(FailureText.Describe(result.Failures));
+        answer = answer.With(StudyFinding.From("failures", Importance.Detail, FailureText.DescribeMethod(result.Failures)));
         answer = answer.With(StudyFinding.From("bottleneck", Importance.Detail, check)) with
         {
             Verdict = Scope + answer.Verdict,

@@ -154,6 +154,13 @@ internal sealed class PlanStudy
         return candidate.Size is { } size ? scenario.Changed(size.Changes) : scenario;
     }
 
+    /// <summary>Builds the world of a candidate's first run with its chains, without executing the run.</summary>
+    public SimulatedWorld CreateWorld(PlanCandidate candidate)
+    {
+        var run = PlanVariationRun(candidate, new PlanVariation("unchanged", "no change"));
+        return Runner.Prepare(Scenario, [run]).Factories[run.Scenario].Create(replication: 0).World;
+    }
+
     /// <summary>Executes one run, and also measures the quantiles that the targets ask for.</summary>
     public ReplicationResult Measure(RunKey key, RunFactory factory, CancellationToken cancellation)
     {

@@ -12,6 +12,9 @@ internal abstract record PlanResult(PlanState State)
     /// <summary>Null if no candidate has a run that worked.</summary>
     public Bottleneck? Bottleneck { get; init; }
 
+    /// <summary>Null without a network of links, or without a working advice.</summary>
+    public WorstFailures? Failures { get; init; }
+
     /// <summary>Creates the result of the question that a study asks, before any further analysis.</summary>
     /// <remarks>
     /// Only a search that succeeds makes a <see cref="CapacityResult"/>. Until then, and if no devices fit, the

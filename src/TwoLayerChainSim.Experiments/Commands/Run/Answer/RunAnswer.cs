@@ -63,7 +63,7 @@ internal static class RunAnswer
         var targets = SchemeScores.DescribeAsked(point.Run.Scenario, SchemeScores.Compute(table, legend));
         return new StudyAnswer(verdict, timeline?.Table ?? (stages.Length > 0 ? stageTable : null))
         {
-            Explanation = [.. targets.Append(stalls).Where(sentence => sentence.Length > 0)],
+            Explanation = [.. targets.Append(stalls).Where(text => text.Length > 0), .. OutageAnswer.Describe(point)],
             Findings = [.. StudyFinding.From("collection", Importance.Caveat, DescribeCollection(table))],
         };
     }

@@ -1,0 +1,124 @@
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.World;
+
+namespace TwoLayerChainSim.Experiments.Studies.Planning;
+
+/// <summary>The loss of all links between two nodes, or of one node with all its links.</summary>
+/// <param name="Ends">The name of the node, or the names of the link's two ends.</param>
+/// <param name="Links">The indices of the links that are lost.</param>
+internal sealed record NetworkFailure(ImmutableArray<string> Ends, ImmutableArray<int> Links)
+{
+    public string Name => string.Join('–', Ends);
+}
+
+/// <summary>The choice of the few failures that are worth a simulation, from the routes that they leave.</summary>
+/// <remarks>
+/// A failure hurts if it cuts sites off, as the loss of a bridge or a cut vertex does, or if it moves traffic to slow
+/// links or long routes. The screen takes the first few failures by each of these measures.
+/// </remarks>
+internal sealed class FailureScreen
+{
+    /// <summary>The most shortest-route trees that the screen of links, or that of nodes, computes.</summary>
+    private const int MaxRouteTrees = 4000;
+
+    private const int MinScreened = 4;
+
+    private readonly Topology _topology;
+    private readonly int? _server;
+
+    /// <summary>The pairs of sites that exchange updates.</summary>
+    private readonly (int From, int To)[] _pairs;
+
+    private readonly Estimate _intact;
+
+    /// <param name="world">A world with its chains.</param>
+    /// <param name="hasServer">True if the first site collects the updates of all others.</param>
+    public FailureScreen(SimulatedWorld world, bool hasServer)
+    {
+        _topology = world.Topology;
+        _server = hasServer ? 0 : null;
+        int[] sites = [.. _topology.Cells.Select(cell => cell.Id)];
+        IEnumerable<IReadOnlyList<int>> groups =
+            world.MecChains.Count > 0 ? world.MecChains.Select(chain => (IReadOnlyList<int>)chain.Nodes) : [sites];
+        var pairs =
+            from members in groups
+            from sender in members
+            from receiver in members
+            where sender != receiver && (!hasServer || receiver == _server)
+            select (sender, receiver);
+        _pairs = [.. pairs.Distinct()];
+        _intact = EstimateHarm(new NetworkFailure([], []));
+    }
+
+    /// <summary>The loss of each link. Parallel links count as one, because a fault cuts them together.</summary>
+    public IEnumerable<NetworkFailure> AllLinks =>
+        from entry in Graph.Links.Index()
+        let ends = new[] { Graph.Names[entry.Item.From], Graph.Names[entry.Item.To] }.Order(StringComparer.Ordinal)
+        group entry.Index by (ends.First(), ends.Last()) into links
+        select new NetworkFailure([links.Key.Item1, links.Key.Item2], [.. links]);
+
+    /// <summary>The loss of each place, whether it has a MEC node or only a router.</summary>
+    public IEnumerable<NetworkFailure> AllSites => Graph.Places.Select(
+        node => new NetworkFailure([Graph.Names[node]], [.. Graph.Edges.AdjacentEdges(node).Select(edge => edge.Tag)]));
+
+    private BackboneGraph Graph => _topology.Backbone;
+
+    /// <summary>Returns the failures that may be the worst. Their names break ties, not their order in a file.</summary>
+    public NetworkFailure[] Choose(IEnumerable<NetworkFailure> failures)
+    {
+        Estimate[] estimates =
+        [
+            .. failures.OrderByDescending(failure => failure.Links.Sum(link => _intact.Updates[link]))
+                .ThenBy(failure => failure.Name, StringComparer.Ordinal)
+                .Take(Math.Max(MinScreened, MaxRouteTrees / _topology.Cells.Length))
+                .Select(EstimateHarm),
+        ];
+        IEnumerable<Estimate> TakeWorst(int count, Func<Estimate, double> measure) =>
+            estimates.Where(one => measure(one) > measure(_intact)).OrderByDescending(measure).Take(count);
+
+        Estimate[] chosen =
+        [
+            .. TakeWorst(2, one => one.DevicesCutOff), .. TakeWorst(3, one => one.LongestQueue),
+            .. TakeWorst(1, one => one.LongestRoute), .. estimates.Take(1),
+        ];
+        return [.. chosen.Select(one => one.Failure).Distinct()];
+    }
+
+    private Estimate EstimateHarm(NetworkFailure failure)
+    {
+        var fault = new FaultSpec { Kind = LinkOutage.Entry };
+        var cuts = new LinkCuts(_topology, [(fault, failure.Links)]);
+        var sites = _topology.Cells.Select(cell => cell.Id).ToArray();
+        if (_server is { } server)
+        {
+            cuts.AddServer(server, sites);
+        }
+
+        cuts.BeginEpisode(task: 0, episode: 1);
+        var routes = cuts.FindRoutes(SimTime.Zero);
+        var cutOff = sites.Where(site => cuts.IsCutOff(site, episode: 1, SimTime.Zero)).ToHashSet();
+        var updates = new double[Graph.Links.Length];
+        var longestRoute = 0.0;
+        foreach (var (from, to) in _pairs.Where(pair => !cutOff.Contains(pair.From) && !cutOff.Contains(pair.To)))
+        {
+            var seconds = 0.0;
+            foreach (var link in routes.Route(_topology.Cells[from].BackboneNode, _topology.Cells[to].BackboneNode))
+            {
+                updates[link] += _topology.DevicesOf(from).Length;
+                seconds += Graph.Links[link].Delay.MeanSeconds;
+            }
+
+            longestRoute = Math.Max(longestRoute, seconds);
+        }
+
+        var longestQueue = updates.Select((count, link) => count / Graph.Links[link].RateBitsPerSecond).Max();
+        return new(failure, cutOff.Sum(site => _topology.DevicesOf(site).Length), longestQueue, longestRoute, updates);
+    }
+
+    /// <param name="LongestQueue">The seconds per bit of an update that the busiest link needs.</param>
+    /// <param name="LongestRoute">The longest propagation delay between two sites, in seconds.</param>
+    /// <param name="Updates">The number of updates that cross each link.</param>
+    private sealed record Estimate(
+        NetworkFailure Failure, int DevicesCutOff, double LongestQueue, double LongestRoute, double[] Updates);
+}

@@ -1,0 +1,54 @@
+using TwoLayerChainSim.Experiments.Studies.Planning;
+using static TwoLayerChainSim.Experiments.Reports.EstimateText;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The sentences on a plan's <see cref="WorstFailures"/>.</summary>
+internal static class FailureText
+{
+    /// <summary>The slowdown from which a factor is clearer than a percentage.</summary>
+    private const double MinFactor = 2;
+
+    public static string Describe(WorstFailures? failures)
+    {
+        if (failures is not var (link, site, _))
+        {
+            return string.Empty;
+        }
+
+        var ofLink = link.IsHarmless
+            ? "No single cut link slows an episode or cuts a device off"
+            : $"Worst link to lose: {link.Failure.Name}, which {DescribeEffect(link)}";
+        var ofSite = site.IsHarmless
+            ? "No single lost site slows an episode or cuts a device off, even if it forwards no traffic"
+            : $"Worst site, if it forwards no traffic either: {site.Failure.Name}, which {DescribeEffect(site)}";
+        return $"{ofLink}. {ofSite}. Run {RecommendedScenario.LinkFileName} or {RecommendedScenario.SiteFileName}.";
+    }
+
+    public static string DescribeMethod(WorstFailures? failures) => failures is null
+        ? string.Empty
+        : $"Loads, bridges and cut vertices gave {failures.Tried} failures to simulate, each in one replication. "
+            + "A stall ranks first, then the time per used update. With mec-down alone, a site still forwards traffic.";
+
+    private static string DescribeEffect(FailureEffect effect)
+    {
+        var devices = $"cuts off {Phrases.Count([effect.DevicesCutOff], "device")}";
+        var hasCutOff = effect.DevicesCutOff > 0;
+        if (effect.Stalls)
+        {
+            return hasCutOff ? $"{devices} and stalls learning" : "stalls learning";
+        }
+
+        var seconds = WithUnit(effect.Seconds, "s", digits: 2);
+        if (effect.Slowdown < FailureEffect.MinSlowdown)
+        {
+            return $"{devices} ({seconds} per episode)";
+        }
+
+        var growth = effect.Slowdown < MinFactor
+            ? $"{Percent(effect.Slowdown - 1)} longer"
+            : $"{Significant(effect.Slowdown, digits: 2)} times as long";
+        var delay = $"makes episodes {growth} ({seconds})";
+        return hasCutOff ? $"{devices} and {delay}" : delay;
+    }
+}

@@ -1,0 +1,102 @@
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Schemes;
+using static TwoLayerChainSim.Experiments.Reports.EstimateText;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The sentences of <c>run</c> on what outages of sites and links did, and on the return of a site.</summary>
+internal static class OutageAnswer
+{
+    public static IEnumerable<string> Describe(ObservedPoint point)
+    {
+        OutageReport[] runs = [.. point.Counts.Select(run => run.Outages).OfType<OutageReport>()];
+        FaultSpec[] outages =
+        [
+            .. point.Faults.Where(fault =>
+                (fault.Kind == MecOutage.Entry || fault.Kind == LinkOutage.Entry) && !point.IsMissedBy(fault)),
+        ];
+        if (runs.Length == 0 || outages.Length == 0)
+        {
+            return [];
+        }
+
+        string[] sentences =
+        [
+            DescribeSitesCutOff(runs, outages), DescribeLosses(runs), DescribeForwarding(point, outages),
+            DescribeReturn(point, runs, outages),
+        ];
+        return [string.Join(' ', sentences.Where(sentence => sentence.Length > 0))];
+    }
+
+    private static string DescribeSitesCutOff(OutageReport[] runs, FaultSpec[] outages)
+    {
+        if (outages.All(fault => fault.Kind != LinkOutage.Entry))
+        {
+            return string.Empty;
+        }
+
+        string[] sites = [.. runs.SelectMany(run => run.SitesCutOff).Distinct()];
+        return sites.Length switch
+        {
+            0 => "Every site still has a route to the others.",
+            1 => $"Site {sites[0]} loses its route to the others.",
+            _ => $"Sites {Phrases.JoinFirst(sites)} lose their route to the others.",
+        };
+    }
+
+    private static string DescribeLosses(OutageReport[] runs)
+    {
+        string Count(Func<OutageReport, int> count, string noun, string one, string several)
+        {
+            var most = runs.Max(count);
+            return most == 0 ? string.Empty : $"{Phrases.Count(runs.Select(count), noun)} {(most == 1 ? one : several)}";
+        }
+
+        string[] clauses =
+        [
+            Count(run => run.DevicesCutOff, "device", "is cut off", "are cut off"),
+            Count(run => run.DevicesMoved, "device", "moves to another site", "move to other sites"),
+            Count(run => run.UpdatesLost, "update", "is lost on the way", "are lost on the way"),
+        ];
+        if (clauses[0].Length == 0)
+        {
+            clauses[0] = "No device is cut off";
+        }
+
+        return $"{string.Join("; ", clauses.Where(clause => clause.Length > 0))}.";
+    }
+
+    /// <summary>Only a network of links has routes through other sites.</summary>
+    private static string DescribeForwarding(ObservedPoint point, FaultSpec[] outages) =>
+        point.Run.Scenario.HasNetworkOfLinks && outages.All(fault => fault.Kind == MecOutage.Entry)
+            ? "A site that is down still forwards traffic."
+            : string.Empty;
+
+    private static string DescribeReturn(ObservedPoint point, OutageReport[] runs, FaultSpec[] outages)
+    {
+        if (point.Settings.World.OutageModel == OutageModel.WholeEpisodes)
+        {
+            return string.Empty;
+        }
+
+        CatchUpReport[] catchUps = [.. runs.Select(run => run.CatchUp).OfType<CatchUpReport>()];
+        if (catchUps.Length == 0)
+        {
+            var isUnfinished = runs.Any(run => run.IsSiteBehind) && outages.Any(fault => fault.Ends);
+            return isUnfinished ? "The run ends before a site returns; add episodes to time its catch-up." : string.Empty;
+        }
+
+        var site = Phrases.FindCommon(catchUps.Select(one => one.Site)) is { } name ? $"site {name}" : "a site";
+        var blocks = catchUps.Any(one => one.Blocks > 0)
+            ? $"{Phrases.Count(catchUps.Select(one => one.Blocks), "missed block")} and "
+            : string.Empty;
+        var skipped = catchUps.Any(one => one.SkippedBits > 0)
+            ? $", but not the {FormatSize(catchUps, one => one.SkippedBits)} of updates behind their digests"
+            : string.Empty;
+        return $"On its return, {site} catches up in {WithUnit(catchUps.Average(one => one.Seconds), "s", digits: 2)}. "
+            + $"It fetches {blocks}the model ({FormatSize(catchUps, one => one.FetchedBits)}){skipped}.";
+    }
+
+    private static string FormatSize(CatchUpReport[] catchUps, Func<CatchUpReport, long> getBits) =>
+        WithUnit(catchUps.Average(getBits) / 8, "B", digits: 2);
+}

@@ -1,0 +1,113 @@
+using TwoLayerChainSim.Model.World;
+
+namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
+
+/// <summary>The links that the faults <c>link-down</c> of a run cut, and the routes and sites that remain.</summary>
+/// <remarks>Tasks share the links, so a cut that is given in episodes lasts while any task is in one of them.</remarks>
+/// <param name="cuts">Each fault with the indices of its links.</param>
+internal sealed class LinkCuts(Topology topology, ImmutableArray<(FaultSpec Fault, ImmutableArray<int> Links)> cuts)
+{
+    /// <summary>The times at which a timed cut begins or ends, ascending. The last is never reached.</summary>
+    private readonly SimTime[] _changes =
+    [
+        .. cuts.SelectMany(cut => new[] { cut.Fault.Window.Start, cut.Fault.Window.End })
+            .Where(time => time > SimTime.Zero).Append(FaultWindow.Never).Distinct().Order(),
+    ];
+
+    private readonly Dictionary<int, int> _episodeByTask = [];
+    private readonly Dictionary<int, int> _serverBySite = [];
+
+    /// <summary>The network for each set of active faults that has occurred. The key has a digit per fault.</summary>
+    private readonly Dictionary<string, Remainder> _remainders = [];
+
+    /// <summary>The result of <see cref="ListOutages"/> by site, valid until the next episode begins.</summary>
+    private readonly Dictionary<int, FaultWindow[]> _outages = [];
+    private (BackboneRoutes Routes, SimTime ValidUntil)? _current;
+
+    /// <summary>Notes that some sites are only up while they reach a central server.</summary>
+    public void AddServer(int server, IEnumerable<int> sites)
+    {
+        foreach (var site in sites)
+        {
+            _serverBySite.TryAdd(site, server);
+        }
+    }
+
+    public void BeginEpisode(int task, int episode)
+    {
+        _episodeByTask[task] = episode;
+        _outages.Clear();
+        _current = null;
+    }
+
+    public BackboneRoutes FindRoutes(SimTime now)
+    {
+        if (_current is not { } current || now >= current.ValidUntil)
+        {
+            _current = current = (FindRemainder(episode: 0, now).Routes, _changes.First(time => time > now));
+        }
+
+        return current.Routes;
+    }
+
+    /// <summary>Returns true if a site has no route to its server or, without one, to the largest part.</summary>
+    public bool IsCutOff(int site, int episode, SimTime time)
+    {
+        var remainder = FindRemainder(episode, time);
+        var centre = _serverBySite.GetValueOrDefault(site, remainder.SiteInLargestPart);
+        return !remainder.Routes.AreConnected(GetNode(site), GetNode(centre));
+    }
+
+    /// <summary>Returns the periods in which timed cuts leave a site cut off.</summary>
+    public FaultWindow[] ListOutages(int site)
+    {
+        if (!_outages.TryGetValue(site, out var outages))
+        {
+            var periods = _changes.Zip(_changes.Skip(1), (start, end) => new FaultWindow(start, end));
+            _outages[site] = outages = [.. periods.Where(period => IsCutOff(site, episode: 0, period.Start))];
+        }
+
+        return outages;
+    }
+
+    /// <param name="episode">An episode to consider besides the current ones of the tasks; 0 for none.</param>
+    private Remainder FindRemainder(int episode, SimTime time)
+    {
+        bool IsActive(FaultSpec fault) => fault.MayBeOn(episode, time, time)
+            || _episodeByTask.Values.Any(current => fault.MayBeOn(current, time, time));
+
+        var key = string.Concat(cuts.Select(cut => IsActive(cut.Fault) ? '1' : '0'));
+        if (!_remainders.TryGetValue(key, out var remainder))
+        {
+            var routes = new BackboneRoutes(topology.Backbone, topology.Backbone.Routing)
+            {
+                CutLinks = cuts.Where(cut => IsActive(cut.Fault)).SelectMany(cut => cut.Links).ToHashSet(),
+            };
+            _remainders[key] = remainder = new Remainder(routes, FindSiteInLargestPart(routes));
+        }
+
+        return remainder;
+    }
+
+    /// <summary>Returns the first site of the part with the most sites. Of equal parts, the first one wins.</summary>
+    private int FindSiteInLargestPart(BackboneRoutes routes)
+    {
+        var (best, bestSize) = (0, 0);
+        var unassigned = Enumerable.Range(0, topology.Cells.Length).ToList();
+        while (unassigned.Count > bestSize)
+        {
+            var first = unassigned[0];
+            var size = unassigned.RemoveAll(site => routes.AreConnected(GetNode(site), GetNode(first)));
+            if (size > bestSize)
+            {
+                (best, bestSize) = (first, size);
+            }
+        }
+
+        return best;
+    }
+
+    private int GetNode(int site) => topology.Cells[site].BackboneNode;
+
+    private sealed record Remainder(BackboneRoutes Routes, int SiteInLargestPart);
+}

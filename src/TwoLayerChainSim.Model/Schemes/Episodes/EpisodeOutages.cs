@@ -1,0 +1,99 @@
+using TwoLayerChainSim.Model.Consensus;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Ledger;
+
+namespace TwoLayerChainSim.Model.Schemes;
+
+/// <summary>The outages of sites as the steps of an episode see them.</summary>
+internal static class EpisodeOutages
+{
+    /// <summary>Returns whether a site of any task is down for the whole episode.</summary>
+    public static bool IsMissedBy(this Episode episode, int site) =>
+        episode.World.Faults.IsDown(site, episode.Number, episode.StartedAt);
+
+    /// <summary>Returns whether a site of any task runs now.</summary>
+    public static bool IsUp(this Episode episode, int site) =>
+        !episode.IsMissedBy(site) && !episode.WasInterrupted(site, since: episode.World.Simulator.Now);
+
+    /// <summary>Returns whether a timed outage has hit a site between a given time and now.</summary>
+    public static bool WasInterrupted(this Episode episode, int site, SimTime since) =>
+        episode.World.Faults.Interrupts(site, episode.Number, since, episode.World.Simulator.Now);
+
+    /// <summary>Returns whether an outage of a site has destroyed a device's update by now.</summary>
+    public static bool HasLost(this Episode episode, int site, int device) =>
+        episode.World.Outages.Updates.IsLost(device, site, episode.Number);
+
+    /// <summary>Removes the updates that an outage of their site has destroyed. A mean is lost as a whole.</summary>
+    public static ImmutableArray<LocalUpdate> DropLost(
+        this Episode episode, int site, ImmutableArray<LocalUpdate> updates)
+    {
+        if (!episode.World.Faults.HasTimedOutages)
+        {
+            return updates;
+        }
+
+        // Every contributor is tested, so that each is counted.
+        int CountLost(LocalUpdate update) =>
+            LocalUpdate.GetContributors([update]).Count(device => episode.HasLost(site, device));
+        return updates.RemoveAll(update => CountLost(update) > 0);
+    }
+
+    /// <summary>Waits for the sites that are catching up, if their committee has no quorum without them.</summary>
+    public static async Task WaitForQuorum(this Episode episode, IReadOnlyList<int> members, string protocol)
+    {
+        var catchUp = episode.World.Outages.CatchUp;
+        foreach (var member in members)
+        {
+            if (catchUp.FindTransfer(member) is { } transfer && CountVoters() < GetQuorum())
+            {
+                await transfer;
+            }
+        }
+
+        int CountVoters() => members.Count(site => episode.IsUp(site) && !catchUp.IsBehind(site));
+
+        int GetQuorum() => ConsensusCatalog.FindCommittee(protocol).Quorum(members.Count);
+    }
+
+    /// <summary>Notes a new block of a ledger for those of its sites that are down.</summary>
+    /// <param name="skippedBits">The size of the updates of which the block holds only digests.</param>
+    public static void NoteMissedBlock(
+        this Episode episode, IReadOnlyList<int> holders, long sizeBits, long skippedBits)
+    {
+        var catchUp = episode.World.Outages.CatchUp;
+        foreach (var site in catchUp.IsSimulated ? holders.Where(site => !episode.IsUp(site)) : [])
+        {
+            catchUp.MissBlock(site, holders, sizeBits, skippedBits);
+        }
+    }
+
+    /// <summary>Lets the sites that have returned start to catch up, and counts the displaced devices.</summary>
+    public static void BeginOutages(this Episode episode)
+    {
+        var world = episode.World;
+        if (world.Faults.HasOutages)
+        {
+            world.Outages.CountDisplacedDevices(episode.Task, episode.MecNodesUp);
+            episode.Traffic.BackboneBits += world.Outages.CatchUp.Begin(episode.IsUp);
+        }
+
+        world.Faults.CountEpisodeHits(FaultTarget.MecNodes, episode.Task.Cells, episode.Number, episode.StartedAt);
+    }
+
+    /// <summary>Notes the cut links of an episode that ends now, and the sites that have missed its model.</summary>
+    public static void EndOutages(this Episode episode, bool hasNewModel)
+    {
+        var world = episode.World;
+        world.Faults.CountCuts(episode.Number, episode.StartedAt, world.Simulator.Now);
+        world.Outages.NoteSitesCutOff(episode.Task, episode.Number, episode.StartedAt);
+        if (!hasNewModel || !world.Outages.CatchUp.IsSimulated)
+        {
+            return;
+        }
+
+        foreach (var site in episode.Task.Cells.Where(site => !episode.IsUp(site)))
+        {
+            world.Outages.CatchUp.MissModel(site, episode.Task, episode.ModelBits);
+        }
+    }
+}

@@ -1,0 +1,47 @@
+namespace TwoLayerChainSim.Model.Schemes;
+
+/// <summary>The updates that a timed outage can destroy, by device.</summary>
+/// <remarks>An update is at risk from the start of its upload until its site has passed it on.</remarks>
+internal sealed class HeldUpdates(SimulatedWorld world)
+{
+    private readonly Dictionary<int, SimTime> _sentAt = [];
+    private readonly HashSet<int> _lost = [];
+
+    /// <summary>The number of updates that were lost so far.</summary>
+    public int LostCount { get; private set; }
+
+    /// <summary>Notes the time at which a device starts to send a new update.</summary>
+    public void Add(int device, SimTime sentAt)
+    {
+        if (world.Faults.HasTimedOutages)
+        {
+            _sentAt[device] = sentAt;
+            _lost.Remove(device);
+        }
+    }
+
+    /// <summary>Returns true if the site has lost a device's update by now.</summary>
+    public bool IsLost(int device, int site, int episode)
+    {
+        if (_sentAt.TryGetValue(device, out var sentAt)
+            && world.Faults.Interrupts(site, episode, sentAt, world.Simulator.Now))
+        {
+            _sentAt.Remove(device);
+            _lost.Add(device);
+            CountLosses(1);
+        }
+
+        return _lost.Contains(device);
+    }
+
+    /// <summary>Notes that a site has passed an update on. A later outage of the site no longer destroys it.</summary>
+    public void Release(int device, int site, int episode)
+    {
+        if (!IsLost(device, site, episode))
+        {
+            _sentAt.Remove(device);
+        }
+    }
+
+    public void CountLosses(int updates) => LostCount += updates;
+}
