@@ -57,6 +57,11 @@ internal sealed partial record ColumnHeading(string Name, string Unit)
     /// </summary>
     public static string NormaliseSpaces(string cell) => Spaces().Replace(cell.Trim('\u200B', '\uFEFF'), " ").Trim();
 
+    /// <summary>Replaces the wide letters, digits and brackets of East Asian keyboards by those of ASCII.</summary>
+    public static string MakeNarrow(string cell) => cell.AsSpan().ContainsAnyInRange('！', '～')
+        ? string.Concat(cell.Select(wide => wide is >= '！' and <= '～' ? (char)(wide - '！' + '!') : wide))
+        : cell;
+
     /// <summary>
     /// Matches "name (unit)", "name [in unit]", "name in unit", "name_unit", "name/unit" or a bare unit.
     /// </summary>

@@ -15,6 +15,8 @@ internal sealed class NodeNames
     private const string Unaccented =
         "aaaaaaaaacccccdddeeeeeeeeegggghhiiiiiiiiiijkllllnnnnooooooooorrrssssstttuuuuuuuuuuwyyyzzz";
 
+    private const char Accent = '\u0301';
+
     private readonly BackboneGraph _graph;
     private readonly string[] _names;
     private readonly Lazy<ILookup<string, int>> _nodesByFoldedName;
@@ -58,25 +60,28 @@ internal sealed class NodeNames
     /// <summary>Returns a name in lower case, without accents, and with one blank between its words.</summary>
     public static string Fold(string name)
     {
-        var folded = new StringBuilder();
-        foreach (var character in name.ToLowerInvariant())
+        var characters = Standardise(name).Where(character => character != Accent)
+            .Select(character => char.IsWhiteSpace(character) || char.IsPunctuation(character) ? ' ' : character);
+        return JoinWords(string.Concat(characters).Replace("ß", "ss", StringComparison.Ordinal));
+    }
+
+    /// <summary>Returns a name in lower case and in narrow letters, with one sign after each accented letter.</summary>
+    public static string Standardise(string name)
+    {
+        var standard = new StringBuilder();
+        foreach (var character in ColumnHeading.MakeNarrow(name).ToLowerInvariant())
         {
-            var accent = Accented.IndexOf(character, StringComparison.Ordinal);
-            if (accent >= 0)
+            var accented = Accented.IndexOf(character, StringComparison.Ordinal);
+            if (accented >= 0)
             {
-                folded.Append(Unaccented[accent]);
+                standard.Append(Unaccented[accented]);
             }
-            else if (char.IsWhiteSpace(character) || char.IsPunctuation(character))
-            {
-                folded.Append(' ');
-            }
-            else if (character is < '\u0300' or > '\u036F') // The range of accents that follow their letter.
-            {
-                folded.Append(character);
-            }
+
+            var isCombiningAccent = character is >= '\u0300' and <= '\u036F';
+            standard.Append(accented >= 0 || isCombiningAccent ? Accent : character);
         }
 
-        return JoinWords(folded.Replace("ß", "ss").ToString());
+        return standard.ToString();
     }
 
     /// <summary>Returns the one node that <see cref="FindAll"/> finds; null if it finds none or several.</summary>

@@ -11,6 +11,10 @@ internal sealed partial record LinkColumns(EndColumns Source, EndColumns Target)
     private const string Nouns = "(?:site|node|endpoint|end|side|point|city|town|place|location|station|router|switch"
         + "|host|pop|vertex|standort|knoten|id|code|name|label){0,3}";
 
+    private const string Sources = "source|src|from|start|origin|von|a|u|1";
+    private const string Targets = "target|tgt|dst|dest|destination|to|end|nach|b|z|v|2";
+    private const string AnyEnd = $"{Nouns}(?:{Sources}|{Targets})?{Nouns}";
+
     /// <summary>True if the table has one position per row, as a list of sites has.</summary>
     public bool HasOnePosition { get; private init; }
 
@@ -24,7 +28,7 @@ internal sealed partial record LinkColumns(EndColumns Source, EndColumns Target)
             return null;
         }
 
-        var latitudes = words.Count(word => Latitude().IsMatch(word));
+        var latitudes = headings.SelectMany(PositionColumns.SplitWords).Count(word => word is "lat" or "latitude");
         return new LinkColumns(source, target) { HasOnePosition = latitudes == 1 && source.Latitude is null };
     }
 
@@ -58,18 +62,18 @@ internal sealed partial record LinkColumns(EndColumns Source, EndColumns Target)
     }
 
     private static string JoinWords(string heading) =>
-        string.Concat(InputFile.Quote(heading).Where(char.IsLetterOrDigit)).ToLowerInvariant();
+        string.Concat(ColumnHeading.MakeNarrow(InputFile.Quote(heading)).Where(char.IsLetterOrDigit)).ToLowerInvariant();
 
-    [GeneratedRegex($@"\A{Nouns}(?:source|src|from|start|origin|von|a|u|1){Nouns}\z")]
+    [GeneratedRegex($@"\A{Nouns}(?:{Sources}){Nouns}\z")]
     private static partial Regex SourceHeading();
 
     // In "end A" and "end 1", the word "end" is a noun.
-    [GeneratedRegex($@"\A{Nouns}(?:target|tgt|dst|dest|destination|to|end|nach|b|z|v|2){Nouns}\z")]
+    [GeneratedRegex($@"\A{Nouns}(?:{Targets}){Nouns}\z")]
     private static partial Regex TargetHeading();
 
-    [GeneratedRegex(@"\A(.*?)lat(?:itude|(?!ency))(.*?)(?:deg|degrees)?\z")]
+    [GeneratedRegex($@"\A({AnyEnd})(?:latitude|lat)({AnyEnd})(?:deg|degrees)?\z")]
     private static partial Regex Latitude();
 
-    [GeneratedRegex(@"\A(.*?)(?:longitude|long|lon|lng)(.*?)(?:deg|degrees)?\z")]
+    [GeneratedRegex($@"\A({AnyEnd})(?:longitude|long|lon|lng)({AnyEnd})(?:deg|degrees)?\z")]
     private static partial Regex Longitude();
 }

@@ -26,7 +26,7 @@ internal sealed partial class LinkTable
     {
         _fileName = fileName;
         _headingLine = headings.Line;
-        _headings = [.. headings.Cells];
+        _headings = Array.ConvertAll(headings.Cells, ColumnHeading.MakeNarrow);
         _columns = columns;
         _errors = new GraphMlErrors(fileName);
         _numbers = new CellNumbers(separator);
@@ -79,10 +79,21 @@ internal sealed partial class LinkTable
 
     private static string GetCell(Row row, int? column) => row.Cells.ElementAtOrDefault(column ?? -1) ?? "";
 
-    /// <summary>Returns the id of an end. pandas writes the id 3 as 3.0 if its column has an empty cell.</summary>
-    private static string GetId(Row row, EndColumns end) => WholeWithFraction().Replace(GetCell(row, end.Id), "$1");
+    /// <summary>Returns the id of an end. pandas and numpy may write the id 3 as 3.0 or 3.000e+00.</summary>
+    private static string GetId(Row row, EndColumns end)
+    {
+        var cell = GetCell(row, end.Id);
+        var number = FloatingId().IsMatch(cell) ? CellNumbers.ReadBelowThousand(cell) : null;
+        return number is { } whole && whole % 1 == 0 ? whole.ToString("0", CultureInfo.InvariantCulture) : cell;
+    }
 
-    private static bool IsName(string id) => id is not ("" or "-") && !SpreadsheetText.IsError(id);
+    /// <summary>Returns a text that is equal for the usual ways to type one name.</summary>
+    private static string Identify(string id) => NodeNames.Standardise(id).TrimEnd('.');
+
+    /// <remarks>NA is the code of several places.</remarks>
+    private static bool IsName(string id) => id == "NA" || !(LatencyCells.IsMissing(id) || SpreadsheetText.IsError(id));
+
+    private static string GetNumber(Row row, int? column) => ColumnHeading.MakeNarrow(GetCell(row, column));
 
     private void AddRows(IEnumerable<Row> rows)
     {
@@ -135,7 +146,7 @@ internal sealed partial class LinkTable
         }
         else if (IsName(source) && IsName(target))
         {
-            if (source.Equals(target, StringComparison.OrdinalIgnoreCase))
+            if (Identify(source) == Identify(target))
             {
                 _skippedLines.Add(row.Line);
             }
@@ -171,8 +182,8 @@ internal sealed partial class LinkTable
 
         // A row is one direction, so that a link which is listed in both counts once.
         var edges = _rows.ConvertAll(row => new GraphMlEdge(
-            nodeById[GetId(row, _columns.Source)].Id,
-            nodeById[GetId(row, _columns.Target)].Id,
+            nodeById[Identify(GetId(row, _columns.Source))].Id,
+            nodeById[Identify(GetId(row, _columns.Target))].Id,
             attributes.Where(column => !LatencyCells.IsMissing(GetCell(row, column))).ToDictionary(
                 column => keyIds[column],
                 column => quantities.Contains(column) ? ReadQuantity(row, column) : GetCell(row, column)),
@@ -212,7 +223,7 @@ internal sealed partial class LinkTable
         {
             foreach (var column in quantities)
             {
-                _numbers.Observe(CellNumbers.SplitUnit(GetCell(row, column)).Number, column);
+                _numbers.Observe(CellNumbers.SplitUnit(GetNumber(row, column)).Number, column);
             }
 
             foreach (var column in coordinates.OfType<int>())
@@ -225,7 +236,7 @@ internal sealed partial class LinkTable
     /// <summary>Returns a cell as a graph file would have it: with a decimal point, and with its unit.</summary>
     private string ReadQuantity(Row row, int column)
     {
-        var cell = GetCell(row, column);
+        var cell = GetNumber(row, column);
         var (number, unit) = CellNumbers.SplitUnit(cell);
         if (_numbers.IsAmbiguous(number))
         {
@@ -236,15 +247,15 @@ internal sealed partial class LinkTable
         return _numbers.Read(number) is null ? cell : $"{_numbers.ToPlain(number)} {unit}".TrimEnd();
     }
 
-    /// <summary>Returns the nodes by their ids. Ids that differ only in case are one site.</summary>
+    /// <summary>Returns the nodes, each under the text that <see cref="Identify"/> gives for its id.</summary>
     private Dictionary<string, GraphMlNode> CreateNodes(List<string> warnings)
     {
         var mentions =
             from row in _rows
             from end in new[] { _columns.Source, _columns.Target }
             select new Mention(GetId(row, end), row, end);
-        var nodeById = new Dictionary<string, GraphMlNode>(StringComparer.OrdinalIgnoreCase);
-        foreach (var site in mentions.GroupBy(mention => mention.Id, StringComparer.OrdinalIgnoreCase))
+        var nodeById = new Dictionary<string, GraphMlNode>();
+        foreach (var site in mentions.GroupBy(mention => Identify(mention.Id)))
         {
             // The order of the rows must not choose the spelling.
             var id = site.CountBy(mention => mention.Id)
@@ -255,7 +266,7 @@ internal sealed partial class LinkTable
             {
                 warnings.Add(
                     $"{_fileName}:{other.Row.Line}: read '{InputFile.Quote(other.Id)}' as '{InputFile.Quote(id)}'; "
-                    + "names that differ only in case are one site");
+                    + "if these are two sites, rename one");
             }
 
             var data = new Dictionary<string, string>
@@ -264,7 +275,7 @@ internal sealed partial class LinkTable
                 ["lat"] = FindCommonValue(site, "latitude", mention => ReadDegrees(mention, isLatitude: true)),
                 ["lon"] = FindCommonValue(site, "longitude", mention => ReadDegrees(mention, isLatitude: false)),
             };
-            nodeById.Add(id, new GraphMlNode(id, data, site.First().Row.Line));
+            nodeById.Add(site.Key, new GraphMlNode(id, data, site.First().Row.Line));
         }
 
         return nodeById;
@@ -284,11 +295,11 @@ internal sealed partial class LinkTable
         return given.Length > 0 ? read(given[0]) : "";
     }
 
-    /// <summary>Returns a coordinate as a graph file would have it. An invalid one stays, for the message.</summary>
-    private static string ReadDegrees(Mention mention, bool isLatitude)
+    /// <summary>Returns a coordinate as a graph file would have it; empty if it is not given.</summary>
+    private string ReadDegrees(Mention mention, bool isLatitude)
     {
-        var north = GetCell(mention.Row, mention.End.Latitude);
-        var east = GetCell(mention.Row, mention.End.Longitude);
+        var north = GetNumber(mention.Row, mention.End.Latitude);
+        var east = GetNumber(mention.Row, mention.End.Longitude);
         var cell = isLatitude ? north : east;
         if (LatencyCells.IsMissing(cell))
         {
@@ -298,16 +309,17 @@ internal sealed partial class LinkTable
         // Databases write 0,0 for an unknown position.
         var location = PositionTable.ParseLocation(north, east);
         var degrees = isLatitude ? location.LatitudeDegrees : location.LongitudeDegrees;
-        if (location == default)
+        if (double.IsNaN(degrees))
         {
-            return "";
+            throw _errors.ToException(
+                mention.Row.Line, $"found '{InputFile.Quote(cell)}'; expected decimal degrees, such as -48.2");
         }
 
-        return double.IsNaN(degrees) ? cell : degrees.ToString(CultureInfo.InvariantCulture);
+        return location == default ? "" : degrees.ToString(CultureInfo.InvariantCulture);
     }
 
-    [GeneratedRegex(@"\A([0-9]+)[.,]0\z")]
-    private static partial Regex WholeWithFraction();
+    [GeneratedRegex(@"\A(?:[0-9]{1,15}[.,]0|[0-9](?:[.,][0-9]+)?[eE]\+0[0-9])\z")]
+    private static partial Regex FloatingId();
 
     [GeneratedRegex(@"\A(?:(?:grand |sub)?totals?|sum|summe|average|mean)\b", RegexOptions.IgnoreCase)]
     private static partial Regex Total();

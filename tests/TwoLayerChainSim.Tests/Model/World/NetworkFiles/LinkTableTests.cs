@@ -35,6 +35,17 @@ public sealed class LinkTableTests : IDisposable
         Assert.Equal(["Graz", "Linz", "Wörgl"], NetworkFile.Read(_path).Graph!.Nodes.Select(node => node.Id));
     }
 
+    [Theory]
+    [InlineData("Cádiz", "ca\u0301diz.", 3)]
+    [InlineData("12", "1.2e+01", 3)]
+    [InlineData("Münster", "Munster", 4)]
+    public void Two_ways_to_type_a_name_are_one_site(string one, string other, int sites)
+    {
+        File.WriteAllText(_path, $"from,to\nA,{one}\n{other},B");
+
+        Assert.Equal(sites, NetworkFile.Read(_path).Graph!.Nodes.Length);
+    }
+
     [Fact]
     public void Rows_in_the_same_direction_are_parallel_links() => Assert.Equal(
         ["Graz-Linz 10 Mbit/s 1 ms", "Graz-Linz 1000 Mbit/s 2.5 ms", "Linz-Wels 50 Mbit/s 1 ms"],
