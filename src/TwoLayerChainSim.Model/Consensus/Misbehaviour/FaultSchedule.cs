@@ -80,6 +80,13 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
         return isInterrupted;
     }
 
+    /// <summary>Returns the next time at which one of some sites is up for an episode; null for never.</summary>
+    internal SimTime? FindReturn(IReadOnlyList<int> sites, int episode, SimTime now) => sites
+        .SelectMany(site => ListTimedOutages(site, now, FaultWindow.Never).Select(outage => outage.Window.End)
+            .Prepend(now)
+            .Where(time => time < FaultWindow.Never && !IsDown(site, episode, time)))
+        .Min(time => (SimTime?)time);
+
     /// <summary>Counts the faults <c>link-down</c> that were active in an episode that has ended.</summary>
     internal void CountCuts(int episode, SimTime start, SimTime end)
     {

@@ -80,20 +80,32 @@ internal static class EpisodeOutages
         world.Faults.CountEpisodeHits(FaultTarget.MecNodes, episode.Task.Cells, episode.Number, episode.StartedAt);
     }
 
-    /// <summary>Notes the cut links of an episode that ends now, and the sites that have missed its model.</summary>
-    public static void EndOutages(this Episode episode, bool hasNewModel)
+    /// <summary>Notes the sites that have missed an episode's model, and the links that were cut in it.</summary>
+    /// <remarks>
+    /// While all sites are down, the episode lasts until the first returns. Otherwise the remaining episodes would pass
+    /// in no time.
+    /// </remarks>
+    public static async Task EndOutages(this Episode episode, bool hasNewModel)
     {
-        var world = episode.World;
-        world.Faults.CountCuts(episode.Number, episode.StartedAt, world.Simulator.Now);
-        world.Outages.NoteSitesCutOff(episode.Task, episode.Number, episode.StartedAt);
-        if (!hasNewModel || !world.Outages.CatchUp.IsSimulated)
+        var (world, sites) = (episode.World, episode.Task.Cells);
+        var catchUp = world.Outages.CatchUp;
+        foreach (var site in catchUp.IsSimulated ? sites : [])
         {
-            return;
+            if (catchUp.HasMissed(site) || (hasNewModel && !episode.IsUp(site)))
+            {
+                catchUp.MissModel(site, episode.Task, episode.ModelBits);
+            }
         }
 
-        foreach (var site in episode.Task.Cells.Where(site => !episode.IsUp(site)))
+        var now = world.Simulator.Now;
+        if (world.Faults.HasTimedOutages && world.Faults.FindReturn(sites, episode.Number + 1, now) is { } back
+            && back > now && !sites.Any(episode.IsUp))
         {
-            world.Outages.CatchUp.MissModel(site, episode.Task, episode.ModelBits);
+            await world.Simulator.Delay(back - now, EpisodeCauses.NobodyConnected);
+            episode.Clock.Finish(Stage.SecondDownload);
         }
+
+        world.Faults.CountCuts(episode.Number, episode.StartedAt, world.Simulator.Now);
+        world.Outages.NoteSitesCutOff(episode.Task, episode.Number, episode.StartedAt);
     }
 }

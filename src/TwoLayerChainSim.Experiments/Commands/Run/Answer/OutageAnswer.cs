@@ -87,16 +87,24 @@ internal static class OutageAnswer
         }
 
         var site = Phrases.FindCommon(catchUps.Select(one => one.Site)) is { } name ? $"site {name}" : "a site";
-        var blocks = catchUps.Any(one => one.Blocks > 0)
-            ? $"{Phrases.Count(catchUps.Select(one => one.Blocks), "missed block")} and "
-            : string.Empty;
+        var fetched = new List<string>();
+        if (catchUps.Any(one => one.Blocks > 0))
+        {
+            fetched.Add(Phrases.Count(catchUps.Select(one => one.Blocks), "missed block"));
+        }
+
+        if (catchUps.Any(one => one.Models > 0))
+        {
+            fetched.Add(catchUps.Any(one => one.Models > 1) ? "the latest models" : "the latest model");
+        }
+
         var skipped = catchUps.Any(one => one.SkippedBits > 0)
             ? $", but not the {FormatSize(catchUps, one => one.SkippedBits)} of updates behind their digests"
             : string.Empty;
         return $"On its return, {site} catches up in {WithUnit(catchUps.Average(one => one.Seconds), "s", digits: 2)}. "
-            + $"It fetches {blocks}the model ({FormatSize(catchUps, one => one.FetchedBits)}){skipped}.";
+            + $"It fetches {Phrases.Join(fetched)} ({FormatSize(catchUps, one => one.FetchedBits)}){skipped}.";
     }
 
     private static string FormatSize(CatchUpReport[] catchUps, Func<CatchUpReport, long> getBits) =>
-        WithUnit(catchUps.Average(getBits) / 8, "B", digits: 2);
+        ReadableUnit.Format(catchUps.Average(getBits) / 8, "B", digits: 2)!;
 }

@@ -15,8 +15,11 @@ internal sealed class CatchUp(SimulatedWorld world)
 
     public CatchUpReport? Longest { get; private set; }
 
+    /// <summary>Returns true if a site lacks a block or a model that it has not begun to fetch.</summary>
+    public bool HasMissed(int site) => _missedBySite.ContainsKey(site);
+
     /// <summary>Returns true if a site lacks a block or a model, and so cannot vote.</summary>
-    public bool IsBehind(int site) => _missedBySite.ContainsKey(site) || FindTransfer(site) is not null;
+    public bool IsBehind(int site) => HasMissed(site) || FindTransfer(site) is not null;
 
     /// <summary>Returns the end of a site's transfer; null if it is not fetching anything.</summary>
     public Completion? FindTransfer(int site) =>
@@ -107,8 +110,9 @@ internal sealed class CatchUp(SimulatedWorld world)
         var seconds = (world.Simulator.Now - start).TotalSeconds;
         if (Longest is null || seconds > Longest.Seconds)
         {
+            var blocks = missed.Count(one => one.ModelOfTask is null);
             Longest = new CatchUpReport(
-                world.NameSite(site), seconds, missed.Count(one => one.ModelOfTask is null),
+                world.NameSite(site), seconds, blocks, Models: missed.Count - blocks,
                 missed.Sum(one => one.SizeBits), missed.Sum(one => one.SkippedBits));
         }
     }

@@ -16,6 +16,8 @@ internal sealed record OutageReport(
 /// <summary>The return of one site.</summary>
 /// <param name="Site">The name of the site.</param>
 /// <param name="Blocks">The number of blocks that it had missed.</param>
-/// <param name="FetchedBits">The size of those blocks and of the latest model.</param>
+/// <param name="Models">The number of tasks whose latest model it fetched.</param>
+/// <param name="FetchedBits">The size of those blocks and models.</param>
 /// <param name="SkippedBits">The size of the updates of which those blocks hold only digests.</param>
-internal sealed record CatchUpReport(string Site, double Seconds, int Blocks, long FetchedBits, long SkippedBits);
+internal sealed record CatchUpReport(
+    string Site, double Seconds, int Blocks, int Models, long FetchedBits, long SkippedBits);
