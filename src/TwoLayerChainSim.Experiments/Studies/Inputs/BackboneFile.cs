@@ -1,6 +1,8 @@
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Model;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Studies;
@@ -32,8 +34,36 @@ internal static class BackboneFile
             graph = BackboneGraph.FullMesh(world.MecNodes, world.Backbone);
         }
 
-        ValidateConsensusNodes(scenario, graph);
+        CreateNameCheck(scenario, graph).CheckOtherNames();
         return graph;
+    }
+
+    /// <summary>Returns the faults with the numbers that their named sites have in the first replication.</summary>
+    public static IEnumerable<FaultSpec> ListFaults(ResolvedScenario scenario)
+    {
+        var world = scenario.Settings.World;
+        if (world.Faults.Faults.All(fault => fault.Select.Names.IsEmpty))
+        {
+            return world.Faults.Faults;
+        }
+
+        var graph = Load(scenario);
+        var hosts = world.Sites.In(graph, world.MecNodes, new RandomStreams(scenario.Seed, 0));
+        return world.Faults.Faults.Select(fault => FaultTargets.Resolve(fault, graph, hosts));
+    }
+
+    /// <summary>Returns the names of the nodes in a network file; none if it cannot be read.</summary>
+    public static IEnumerable<string> ListNames(string path)
+    {
+        try
+        {
+            var nodes = NetworkFile.Read(path).ListNodes();
+            return nodes.Places.Select(node => nodes.Names[node]);
+        }
+        catch (Exception exception) when (PositionFiles.IsFileError(exception))
+        {
+            return [];
+        }
     }
 
     /// <summary>Returns the list of sites in <c>backbone.file</c>; null if that is a network or is not set.</summary>
@@ -43,7 +73,7 @@ internal static class BackboneFile
     /// <summary>Counts the nodes of <c>backbone.file</c> that can host a MEC node.</summary>
     /// <exception cref="InputException">The file is invalid.</exception>
     public static int CountSites(ResolvedScenario scenario) =>
-        (FindSiteList(scenario)?.Unlinked ?? Load(scenario)).Places.Count();
+        (FindSiteList(scenario)?.Unlinked ?? Import(scenario)?.Graph ?? Load(scenario)).Places.Count();
 
     /// <summary>Counts the links that the file gives no rate; null unless it is a network with links.</summary>
     /// <exception cref="InputException">The file is invalid.</exception>
@@ -112,37 +142,34 @@ internal static class BackboneFile
             return ReadDiagnostics.List(scenario, "backbone.round-trips", report, HeadingHint.RoundTrips);
         }
 
-        return Import(scenario) is { } import
-            ? ReadDiagnostics.List(
-                scenario, Key, import.Report, HeadingHint.ListForNetwork(import.Notes), KnownAttributes)
-            : [];
+        if (Import(scenario) is not { } import)
+        {
+            return [];
+        }
+
+        var ofNetwork = import.Report.AddWarning(WarnOfAssumedDelays(scenario, import));
+        return ReadDiagnostics.List(
+            scenario, Key, ofNetwork, HeadingHint.ListForNetwork(import.Notes), KnownAttributes);
     }
 
-    /// <summary>
-    /// Checks that the backbone has the nodes that the scenario names as consensus client and leader.
-    /// </summary>
-    private static void ValidateConsensusNodes(ResolvedScenario scenario, BackboneGraph graph)
+    /// <summary>Returns a warning if links of a table get a delay that the user did not choose; else null.</summary>
+    private static string? WarnOfAssumedDelays(ResolvedScenario scenario, BackboneImport import)
     {
-        var world = scenario.Settings.World;
-        var client = world.Chain.Client;
-        if (client.Length > 0 && graph.Find(client) is null)
+        var assumed = import.Notes.DefaultedDelays;
+        if (assumed == 0 || !Read(scenario)!.Graph!.IsTable || scenario.IsChosen("backbone.delay-mean"))
         {
-            throw CreateError(scenario, "consensus.client", $"found '{client}', but no backbone node has that name");
+            return null;
         }
 
-        if (world.Chain.LeaderNode is { } leader && !CanHostMecNode(leader))
-        {
-            throw CreateError(
-                scenario,
-                "consensus.leader",
-                $"found '{leader}'; allowed: turns, first, or a backbone node that has a MEC node");
-        }
-
-        // The site rule "first" takes the first places as hosts, so the named node must be among them. Under any other
-        // rule, the named node only has to exist.
-        bool CanHostMecNode(string name) => graph.Find(name) is { } node
-            && (world.Sites.Rule != SiteRule.First || graph.Places.Take(world.MecNodes).Contains(node));
+        var milliseconds = scenario["backbone.delay-mean"].Value.Number * 1000;
+        return FormattableString.Invariant(
+            $"{import.Report.Location}: {assumed} of {import.Graph.Links.Length} links have no delay, and get ")
+            + FormattableString.Invariant($"backbone.delay-mean, {milliseconds:0.###} ms; give them a column ")
+            + "'delay (ms)', or give all links a 'length (km)'";
     }
+
+    public static NamedNodes CreateNameCheck(ResolvedScenario scenario, BackboneGraph graph) =>
+        new(scenario, graph, () => Read(scenario)?.ListNodes() ?? graph);
 
     /// <summary>Checks the settings that select the sites, the backbone nodes that host MEC nodes.</summary>
     private static void ValidateSites(ResolvedScenario scenario, BackboneGraph graph)
@@ -157,13 +184,7 @@ internal static class BackboneFile
                 + $"network.mec-nodes must be at least {nodes}, found {world.MecNodes}");
         }
 
-        var unknown = world.Sites.Names.Where(name => graph.Find(name) is null).ToArray();
-        if (unknown.Length > 0)
-        {
-            throw new InputException(
-                $"{source}: backbone.site-names: '{string.Join("', '", unknown)}' "
-                + "is neither the id nor the label of one node");
-        }
+        CreateNameCheck(scenario, graph).CheckSiteNames();
     }
 
     /// <summary>Builds the backbone from the user's table of round-trip times, or from the built-in AWS one.</summary>

@@ -8,7 +8,7 @@ internal sealed record NetworkFile(GraphMlDocument? Graph, SiteList? Sites)
 {
     private const string KnownFormats =
         "GraphML, GML, node-link JSON, and a CSV list of sites whose first row names the columns latitude "
-            + "and longitude";
+            + "and longitude, or of links with the columns from and to";
 
     /// <summary>The number of characters at the beginning of a file from which its format is recognised.</summary>
     private const int BeginningLength = 1 << 16;
@@ -30,6 +30,19 @@ internal sealed record NetworkFile(GraphMlDocument? Graph, SiteList? Sites)
             line: 1, $"{DescribeUnknown(beginning, isBinary)}; the known formats are {KnownFormats}");
     }
 
+    /// <summary>Returns all nodes of the file with their ids and labels, without links.</summary>
+    public BackboneGraph ListNodes()
+    {
+        if (Graph is null)
+        {
+            return Sites!.Unlinked;
+        }
+
+        var attributes = new GraphMlAttributes(Graph, new GraphMlErrors(Graph.FileName));
+        var nodes = Graph.Nodes.Select(node => new BackboneNode(node.Id) { Label = attributes.ReadLabel(node) });
+        return new BackboneGraph([.. nodes], links: []);
+    }
+
     /// <summary>Reads JSON, GML or CSV; returns null if the file is none of them.</summary>
     private static NetworkFile? ReadTextFormat(string path, string beginning)
     {
@@ -43,7 +56,13 @@ internal sealed record NetworkFile(GraphMlDocument? Graph, SiteList? Sites)
             return FromGraph(GmlReader.Read(ReadGraphText(), path));
         }
 
-        var table = PositionTable.Read(InputFile.ReadText(path), path);
+        var text = InputFile.ReadText(path);
+        if (LinkTable.Read(text, path) is { } links)
+        {
+            return new NetworkFile(links, Sites: null);
+        }
+
+        var table = PositionTable.Read(text, path);
         return table is null ? null : new NetworkFile(Graph: null, SiteList.FromTable(table));
 
         string ReadGraphText() => InputFile.ReadText(path, maximumBytes: GraphMlXml.MaximumCharacters);
