@@ -86,6 +86,14 @@ public static class Metrics
         report => report.Effort.LedgerBits / 8.0)
     { HasMean = true };
 
+    /// <summary>Disk space of the fullest site. It is in no list here, because it follows all other metrics.</summary>
+    internal static Metric<EpisodeReport> Storage { get; } = new(
+        "storage", "B",
+        "Bytes that the fullest site must keep for an audit: its blocks, and the updates and models behind their "
+        + "digests.",
+        report => report.StorageBits / 8.0)
+    { HasMean = true };
+
     /// <summary>Income of the devices.</summary>
     public static Metric<EpisodeReport> Payment { get; } = new(
         "payment", "token", "Total payment to all devices.", report => report.Incentive.Payment.InTokens)

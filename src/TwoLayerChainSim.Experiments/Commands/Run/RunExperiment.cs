@@ -29,6 +29,7 @@ internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scen
 
     public override bool Run(StudyRunner runner, Preparation prepared)
     {
+        runner.RecordsLoads = true;
         if (!SavesModel || runner.Part.Count > 1)
         {
             return base.Run(runner, prepared);

@@ -20,7 +20,7 @@ internal static class TaskMetrics
     public static IEnumerable<Measurement> Collect(
         SchemeRun run, IReadOnlyList<EpisodeReport> reports, int warmUpEpisodes)
     {
-        var ofEpisodes = Measurement.Collect(reports, warmUpEpisodes);
+        var ofEpisodes = Measurement.Collect(reports, warmUpEpisodes).Concat(MeasureJointStorage(run));
         if (run.Load?.TimedEpisodes is not [_, ..] timed)
         {
             return ofEpisodes;
@@ -39,5 +39,13 @@ internal static class TaskMetrics
         var largest = $"{run.LargestTask.Index}";
         var times = all.Where(one => one is { Episode: null, Metric.Unit: "s" } && one.Task == largest);
         return [.. all, .. CountTimedEpisodes(run, timed), .. times.Select(one => one with { Task = "" })];
+    }
+
+    /// <summary>A site may keep the ledgers of several tasks, so the mean over the tasks would be too low.</summary>
+    private static IEnumerable<Measurement> MeasureJointStorage(SchemeRun run)
+    {
+        var isMeasured = run.World.Options.Tasks > 1 && MetricCatalog.EpisodeMetrics.Contains(Metrics.Storage);
+        var bytes = run.NetworkLoad.FullestSiteBytes;
+        return isMeasured && bytes > 0 ? [new Measurement(Metrics.Storage, bytes)] : [];
     }
 }

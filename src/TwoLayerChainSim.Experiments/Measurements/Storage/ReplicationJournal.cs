@@ -37,7 +37,7 @@ internal static class ReplicationJournal
                     measurement.Task, measurement.Episode, measurement.Metric.Name, measurement.Value)),
             ],
             result.Ledgers, result.Captured, result.Outcome.RemarkPrefix + result.Remark, result.Delays,
-            result.Activity, result.ReadDevices?.Invoke(), result.Printed));
+            result.Activity, result.ReadDevices?.Invoke(), result.Printed, result.Loads));
     }
 
     /// <summary>Reads the first line; returns null if it is missing or invalid.</summary>
@@ -142,6 +142,7 @@ internal static class ReplicationJournal
             Delays = line.Delays,
             Activity = line.Activity,
             Printed = line.Printed,
+            Loads = line.Loads,
             ReadDevices = line.Devices is { } devices ? () => devices : null,
         };
     }
@@ -163,7 +164,8 @@ internal sealed record JournalLine(
     IReadOnlyList<ChainVerdict> Ledgers, int Captured, string Remark, ImmutableArray<double> Delays,
     RunActivity? Activity = null,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] byte[]? Devices = null,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Printed = null);
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Printed = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] NetworkLoads? Loads = null);
 
 /// <summary>The stored form of a <c>Measurement</c>. The episode is null for a value of the whole run.</summary>
 internal readonly record struct JournalValue(string Task, int? Episode, string Metric, double? Value);

@@ -41,6 +41,9 @@ internal sealed record ReplicationResult
     /// <summary>The attacks and defences that acted; null if the run failed or an earlier release made it.</summary>
     public RunActivity? Activity { get; init; }
 
+    /// <summary>The loads of the links and sites; null if the run did not record them.</summary>
+    public NetworkLoads? Loads { get; init; }
+
     /// <summary>Reads the run's compressed rows of devices.csv; null if it has none.</summary>
     public Func<byte[]>? ReadDevices { get; init; }
 

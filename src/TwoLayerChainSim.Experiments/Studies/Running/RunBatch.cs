@@ -39,6 +39,9 @@ internal sealed class RunBatch
     /// <summary>Whether the runs record their rows of devices.csv.</summary>
     public bool RecordsDevices { get; init; }
 
+    /// <summary>Whether the runs record the loads of their links and sites.</summary>
+    public bool RecordsLoads { get; init; }
+
     /// <param name="store">Gets each result as soon as its run ends. Several threads call it concurrently.</param>
     /// <param name="threads">The maximum number of parallel runs, at least 1.</param>
     /// <exception cref="OperationCanceledException">The user stopped the study.</exception>
@@ -188,7 +191,11 @@ internal sealed class RunBatch
         {
             foreach (var planned in byLength[episodes])
             {
-                results[planned.Key] = Measure(planned, run, reports) with { Ledgers = [.. ledgers] };
+                results[planned.Key] = Measure(planned, run, reports) with
+                {
+                    Ledgers = [.. ledgers],
+                    Loads = RecordsLoads ? run.NetworkLoad.Measure() : null,
+                };
             }
         }
     }

@@ -41,6 +41,9 @@ internal sealed class StudyRunner(
     /// <inheritdoc cref="RunBatch.RecordsDevices"/>
     public bool RecordsDevices { get; set; }
 
+    /// <inheritdoc cref="RunBatch.RecordsLoads"/>
+    public bool RecordsLoads { get; set; }
+
     /// <summary>The runs of earlier studies, which are not repeated; null for none.</summary>
     public RunCache? Cache { get; init; }
 
@@ -168,8 +171,11 @@ internal sealed class StudyRunner(
         var factories = runs.All(run => _factories.ContainsKey(run.Scenario))
             ? _factories
             : Preparation.Create(scenario, runs, settings.Calendar, programs, earlier: _prepared).Factories;
-        new RunBatch(factories, runs, batchProgress, measure) { RecordsDevices = RecordsDevices }
-            .Execute(store, Threads, cancellation);
+        new RunBatch(factories, runs, batchProgress, measure)
+        {
+            RecordsDevices = RecordsDevices,
+            RecordsLoads = RecordsLoads,
+        }.Execute(store, Threads, cancellation);
     }
 
     private sealed class SilentProgress : IProgress<ExperimentProgress>

@@ -118,6 +118,7 @@ public sealed class BladeFlScheme : IScheme, ITracksExposure
         var isRecorded = await _chain.AppendMined(episode, block, blockBits, _chain.ListSubmitted(pool)) is not null;
         if (isRecorded)
         {
+            episode.Traffic.Storage.AddAtDevices(blockBits + pool.Sum(episode.SizeOf));
             Model = aggregate.Model;
             episode.Aggregated(aggregate.Used);
         }

@@ -169,6 +169,10 @@ public sealed class BlockFlBft : IScheme, ITracksExposure
             return null;
         }
 
+        var chain = _world.Options.Chain;
+        var entryBits = block.Transactions.Sum(entry => Transaction.RecordBits + entry.PayloadBits);
+        episode.Traffic.Storage.AddAtDevices(chain.BlockHeaderBits + chain.CertificateBits(block) + entryBits);
+
         // The colluders have won (captured the block) if it has only as many entries as they have updates.
         var isCaptured = malicious.Length < updates.Length && block.Transactions.Length == malicious.Length;
         episode.Counts = episode.Counts with { Captured = episode.Counts.Captured + (isCaptured ? 1 : 0) };

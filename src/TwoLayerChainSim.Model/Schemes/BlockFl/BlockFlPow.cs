@@ -81,6 +81,8 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
         var appended = await _chain.AppendMined(episode, block, blockBits, _chain.ListSubmitted(collected));
         if (appended is not null)
         {
+            var referencedBits = _world.Options.ProposesDigests ? collected.Sum(episode.SizeOf) : 0;
+            episode.Traffic.Storage.AddAtSites(blockBits + referencedBits, _task.Cells.AsSpan());
             var aggregate = await episode.AggregateAt(episode.MecNodesUp, Model, collected);
             Model = aggregate.Model;
             episode.Aggregated(aggregate.Used);

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Committees;
 using TwoLayerChainSim.Model.World;
 
@@ -75,6 +76,22 @@ internal static class ChainTransports
         {
             RateBitsPerSecond = backbone.RateBitsPerSecond,
         };
-        return new DelayTransport(links);
+        return new DelayTransport(
+            new CountedMeshLinks(links, world.Backbone.Traffic, [.. mecNodes.Select(world.BackboneNode)]));
+    }
+
+    /// <summary>Links of a full mesh that count each message whose delay they draw.</summary>
+    /// <param name="nodes">The backbone node of each replica, by replica index.</param>
+    private sealed class CountedMeshLinks(IMessageDelays links, BackboneTraffic traffic, int[] nodes) : IMessageDelays
+    {
+        public void Fill(
+            int from, ReadOnlySpan<int> receivers, MessageKind kind, long sizeBits, Span<SimDuration> delays)
+        {
+            links.Fill(from, receivers, kind, sizeBits, delays);
+            foreach (var receiver in receivers)
+            {
+                traffic.AddInMesh(nodes[from], nodes[receiver], sizeBits);
+            }
+        }
     }
 }

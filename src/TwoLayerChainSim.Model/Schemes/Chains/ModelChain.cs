@@ -195,6 +195,7 @@ internal sealed class ModelChain : Chain, ISharedChain
             foreach (var (part, entries) in SplitEntries(block, parts))
             {
                 part.ReadDecision(entries);
+                part.CountStorage(Nodes, block, isFirst: ReferenceEquals(part, parts[0]));
             }
 
             // The first part's episode has counted its own entries, the header and the certificate.

@@ -14,7 +14,11 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// </param>
 internal sealed record ModelBlock(
     ImmutableArray<Transaction> Entries, long SizeBits, ImmutableArray<RelayedEntry> Submitted,
-    Func<Block, string?>? FurtherCheck = null, bool IsRecomputed = true);
+    Func<Block, string?>? FurtherCheck = null, bool IsRecomputed = true)
+{
+    /// <summary>The size of the updates and the model that the block names only by their digests.</summary>
+    public long ReferencedBits { get; init; }
+}
 
 /// <summary>
 /// One task's request to a <see cref="ModelChain"/>. It is called a part because one block may combine the requests of
@@ -78,6 +82,15 @@ internal sealed record ModelPart(
     {
         _alternatives[model.Digest] = (model, isPoisoned);
         return model;
+    }
+
+    /// <summary>Counts what the members of the chain keep for this part of a decided block.</summary>
+    /// <param name="isFirst">True for the block's first part, which counts the header and the certificate.</param>
+    public void CountStorage(ImmutableArray<int> members, Block block, bool isFirst)
+    {
+        var chain = Episode.World.Options.Chain;
+        var blockBits = Content.SizeBits + (isFirst ? chain.CertificateBits(block) : -chain.BlockHeaderBits);
+        Episode.Traffic.Storage.AddAtSites(blockBits + Content.ReferencedBits, members.AsSpan());
     }
 
     /// <summary>

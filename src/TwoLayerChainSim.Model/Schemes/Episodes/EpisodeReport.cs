@@ -49,6 +49,9 @@ public sealed record EpisodeReport
     /// <summary>The episode's traffic and energy.</summary>
     public required Effort Effort { get; init; }
 
+    /// <summary>The bits that the fullest keeper of a ledger stores for the episode; null without a ledger.</summary>
+    internal long? StorageBits { get; init; }
+
     /// <summary>The episode's counts of devices, updates and consensus events.</summary>
     public required EpisodeCounts Counts { get; init; }
 

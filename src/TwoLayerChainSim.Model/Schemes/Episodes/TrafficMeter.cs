@@ -37,6 +37,9 @@ public sealed class TrafficMeter
     /// <summary>Bits that the episode added to the ledgers, for one copy of each ledger.</summary>
     internal long LedgerBits { get; set; }
 
+    /// <summary>What the keepers of the ledgers must store for the episode.</summary>
+    internal StorageMeter Storage { get; } = new();
+
     /// <summary>Consensus messages of local chains.</summary>
     public long LocalChainMessages { get; private set; }
 

@@ -192,7 +192,10 @@ public abstract class FlChainChannel : IScheme
         var content = new ModelBlock(
             Entries: [.. chain.CreateUpdateEntries(collected, episode), .. payments],
             SizeBits: World.Options.Chain.BlockHeaderBits + payloadBits,
-            Submitted: chain.ListSubmitted(collected));
+            Submitted: chain.ListSubmitted(collected))
+        {
+            ReferencedBits = (hasDigestsOnly ? updateBits : 0) + episode.ModelBits,
+        };
         if (await chain.Decide(episode, Model, aggregate.Model, content) is not { } model)
         {
             return null;

@@ -9,6 +9,9 @@ internal sealed record ContractTransaction(ContractCall Call, int SenderNode, Di
 /// <summary>The gas, blocks and transaction latencies of one episode, with the scheme's metrics.</summary>
 internal sealed class ChainUsage(Episode episode, SmartContractOptions options)
 {
+    /// <summary>The bits that each site has passed to the other nodes of the chain.</summary>
+    private readonly Dictionary<int, long> _spreadBits = [];
+    private readonly HashSet<Digest> _storedModels = [];
     private long _gas;
     private int _blocks;
     private long _lastBlock = -1;
@@ -44,17 +47,32 @@ internal sealed class ChainUsage(Episode episode, SmartContractOptions options)
     {
         call = call.ApplyGas(options);
         _gas += call.Gas;
-        episode.Traffic.LedgerBits += call.SizeBits;
-        episode.Traffic.BackboneBits += CountCopies() * call.SizeBits;
+        AddToLedger(senderNode, call.SizeBits);
+        if (options.Payload == ContractPayload.Hash)
+        {
+            CountOffChainStorage(call, digest);
+        }
+
         return new ContractTransaction(call, senderNode, digest, this);
     }
 
     /// <summary>Counts the header of a block that one of the episode's transactions opens.</summary>
-    public void AddHeader()
+    public void AddHeader() => AddToLedger(RequestorNode, episode.World.Options.Chain.BlockHeaderBits);
+
+    /// <summary>Counts the transactions and headers so far on the disks, and on the links that copy them.</summary>
+    /// <remarks>The copies take no simulated time, so they are counted once per sending site and episode.</remarks>
+    public void CountCopiesAtSites()
     {
-        var headerBits = episode.World.Options.Chain.BlockHeaderBits;
-        episode.Traffic.LedgerBits += headerBits;
-        episode.Traffic.BackboneBits += CountCopies() * headerBits;
+        var world = episode.World;
+        episode.Traffic.Storage.AddAtSites(_spreadBits.Values.Sum(), episode.Task.Cells.AsSpan());
+        foreach (var (site, bits) in _spreadBits)
+        {
+            foreach (var receiver in episode.MecNodesUp)
+            {
+                world.Backbone.Traffic.AddRoute(
+                    world.Backbone.Routes, world.BackboneNode(site), world.BackboneNode(receiver), bits);
+            }
+        }
     }
 
     public void AddInclusion(long block, SimDuration latency)
@@ -70,6 +88,32 @@ internal sealed class ChainUsage(Episode episode, SmartContractOptions options)
 
     private static Metric<EpisodeReport> Define(string name, string unit, string meaning, Func<Report, double> get) =>
         new(name, unit, meaning, report => report.Own is Report own ? get(own) : null) { HasMean = true };
+
+    /// <summary>The first running site, which has the off-chain store.</summary>
+    private int FirstSite => episode.MecNodesUp.IsEmpty ? episode.Task.Cells[0] : episode.MecNodesUp[0];
+
+    private void AddToLedger(int senderNode, long sizeBits)
+    {
+        episode.Traffic.LedgerBits += sizeBits;
+        episode.Traffic.BackboneBits += CountCopies() * sizeBits;
+        var device = senderNode - episode.World.Options.MecNodes;
+        var site = device < 0 ? senderNode : episode.World.CellOf(device);
+        var origin = episode.MecNodesUp.Contains(site) ? site : FirstSite;
+        _spreadBits[origin] = _spreadBits.GetValueOrDefault(origin) + sizeBits;
+    }
+
+    /// <summary>Counts the update or model behind a call's digest. Servers that agree submit the same model.</summary>
+    private void CountOffChainStorage(ContractCall call, Digest digest)
+    {
+        if (call.Kind == TransactionKind.LocalUpdate)
+        {
+            episode.Traffic.Storage.AddAtSites(episode.UpdateBits, FirstSite);
+        }
+        else if (call.Function == ContractCall.AggregateFunction && _storedModels.Add(digest))
+        {
+            episode.Traffic.Storage.AddAtSites(episode.ModelBits, FirstSite);
+        }
+    }
 
     /// <summary>Every running MEC node of the task is a node of the chain, and one of them has the original.</summary>
     private int CountCopies() => Math.Max(0, episode.MecNodesUp.Length - 1);

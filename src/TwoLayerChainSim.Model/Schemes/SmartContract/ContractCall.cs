@@ -7,6 +7,9 @@ namespace TwoLayerChainSim.Model.Schemes.SmartContract;
 /// <param name="NewWords">The 32-byte words that the call adds to the contract's storage.</param>
 internal readonly record struct ContractCall(string Function, TransactionKind Kind, long Tokens, long NewWords)
 {
+    /// <summary>The function by which a server submits its model.</summary>
+    public const string AggregateFunction = "aggregate";
+
     // Ethereum's prices since the Prague upgrade.
     private const long GasPerTransaction = 21_000;
     private const long GasPerToken = 4;
@@ -42,7 +45,8 @@ internal readonly record struct ContractCall(string Function, TransactionKind Ki
         new("score", TransactionKind.Reputation, Tokens: 80 + (38L * updates), NewWords: updates);
 
     public static ContractCall CreateAggregate(ContractPayload payload, long modelBits) =>
-        new ContractCall("aggregate", TransactionKind.Aggregate, Tokens: 250, NewWords: 1).Add(payload, modelBits);
+        new ContractCall(AggregateFunction, TransactionKind.Aggregate, Tokens: 250, NewWords: 1)
+            .Add(payload, modelBits);
 
     /// <summary>Returns this call with the gas that it takes in the user's contract.</summary>
     public ContractCall ApplyGas(SmartContractOptions options)

@@ -84,6 +84,7 @@ internal sealed class SmartContractScheme(SimulatedWorld world, FederatedTask ta
 
         // The verdicts are on the chain even if the servers did not agree on a model.
         episode.RateAndSelectByOwnRules(Model, isRecorded: _ => true);
+        usage.CountCopiesAtSites();
         episode.Own = usage.Summarise();
         episode.Counts = episode.Counts with
         {

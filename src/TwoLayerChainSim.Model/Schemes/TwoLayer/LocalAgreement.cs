@@ -23,8 +23,11 @@ internal sealed class LocalAgreement(SimulatedWorld world, int cell, TwoLayerOpt
         : ExpectedWork.OfMessages(world, options.LocalConsensus, CountMembers(selection));
 
     /// <summary>Wraps a block for the consensus. Members already hold the updates, so it carries digests.</summary>
-    public Proposal ToProposal(Block block) => block.ToProposal(
-        world.Options.Chain.BlockHeaderBits + ((long)block.Transactions.Length * Transaction.RecordBits));
+    public Proposal ToProposal(Block block) => block.ToProposal(GetSizeBits(block));
+
+    /// <summary>Returns the size of a block without its certificate.</summary>
+    public long GetSizeBits(Block block) =>
+        world.Options.Chain.BlockHeaderBits + ((long)block.Transactions.Length * Transaction.RecordBits);
 
     /// <summary>Runs the consensus and appends the decided block to the chain.</summary>
     /// <param name="proposal">The block that correct members propose.</param>

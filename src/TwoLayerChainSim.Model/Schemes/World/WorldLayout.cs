@@ -17,7 +17,7 @@ internal static class WorldLayout
         var tasksByCell = FederatedTask.TasksOfCells(options);
         var devicesPerCell =
             options.TableDevices ?? [.. tasksByCell.Select(tasks => tasks.Length * options.DevicesPerMec)];
-        var graph = options.BackboneGraph ?? GetFullMesh(options);
+        var graph = GetBackbone(options);
 
         if (!options.HasCellsAtSites)
         {
@@ -33,6 +33,9 @@ internal static class WorldLayout
         Cell[] cellsWithTasks = [.. cells.Where(cell => !tasksByCell[cell.Id].IsEmpty)];
         return new Topology(cells, list.AssignToNearestCells(graph, cellsWithTasks), graph);
     }
+
+    /// <summary>Returns the user's network, or else the full mesh.</summary>
+    public static BackboneGraph GetBackbone(WorldOptions options) => options.BackboneGraph ?? GetFullMesh(options);
 
     /// <summary>Returns the rules for drawing devices. Where cells interfere, a nearer site would jam one.</summary>
     public static PlacementOptions GetPlacement(WorldOptions options) =>

@@ -12,6 +12,9 @@ namespace TwoLayerChainSim.Experiments.Studies.Planning;
 /// <param name="Accuracy">The final accuracy, averaged over the tasks; NaN in a timing-only run.</param>
 internal sealed record PlanSample(ImmutableArray<double> Delays, double EpisodesPerSecond, double Accuracy)
 {
+    /// <summary>The replications that record their loads. A search may make thousands, which differ little.</summary>
+    private const int RunsWithLoads = 5;
+
     /// <summary>The mean episode. For unequal tasks, it is that of the largest.</summary>
     public double MeanSeconds => Stages.Sum(stage => stage.Seconds);
 
@@ -47,11 +50,20 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
     /// </summary>
     public double WaitSeconds { get; init; }
 
+    /// <summary>
+    /// The loads of the links and sites; null after the first replications, and for a run of an earlier release.
+    /// </summary>
+    public NetworkLoads? Loads { get; init; }
+
     /// <summary>The mean duration of each stage of an episode, in seconds.</summary>
     public ImmutableArray<(DelayStage Stage, double Seconds)> Stages { get; init; } = [];
 
     /// <summary>The mean time until the last device of an episode has finished training, in seconds.</summary>
     public double TrainingSeconds => Stages.FirstOrDefault(stage => stage.Stage == DelayStage.Training).Seconds;
+
+    /// <summary>Returns the mean loads of a candidate's runs; null if none has any.</summary>
+    public static NetworkLoads? AverageLoads(IEnumerable<PlanSample> samples) =>
+        NetworkLoads.Average(samples.OrderBy(sample => sample.Replication).Select(sample => sample.Loads));
 
     public PlanSample OfTask(int task) => TaskDelays.IsEmpty ? this : this with { Delays = TaskDelays[task] };
 
@@ -131,6 +143,7 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
         {
             Delays = [.. delays],
             Ledgers = [.. ledgers],
+            Loads = key.Replication < RunsWithLoads ? run.NetworkLoad.Measure() : null,
             Activity = RunActivity.Count(run, reports),
             Captured = reports.Sum(report => report.Counts.Captured),
         };
@@ -156,6 +169,7 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
             TaskDelays = [.. counts.Select(count => run.Delays[end..(end += Math.Max(1, count))])],
             IsEveryTaskTimed = !counts.Contains(0),
             Replication = run.Run.Replication,
+            Loads = run.Loads,
             Status = PointStatuses.Judge(run),
             IsModelRuined =
                 PointStatuses.Judge(run, scenario) is DesignStatus.LearnedNothing or DesignStatus.Backdoored,

@@ -1,0 +1,88 @@
+using TwoLayerChainSim.Model.World;
+
+namespace TwoLayerChainSim.Model.Schemes;
+
+/// <summary>The measurement of a run's <see cref="NetworkLoads"/>.</summary>
+/// <remarks>The amounts are those of all tasks together, per episode of the task that has finished fewest.</remarks>
+/// <param name="tasks">The number of concurrent tasks.</param>
+internal sealed class NetworkLoadMeter(SimulatedWorld world, int tasks, bool hasLedger)
+{
+    private readonly int[] _episodesByTask = new int[tasks];
+    private readonly long[] _storedBits = new long[world.Options.MecNodes];
+
+    /// <summary>The end of the latest episode. The clock runs on after it, until all timers have expired.</summary>
+    private double _seconds;
+
+    public bool HasLedger => hasLedger;
+
+    /// <summary>The bytes that the fullest site keeps per episode; 0 if no site keeps a ledger.</summary>
+    public double FullestSiteBytes => ToBytesPerEpisode(_storedBits.Max());
+
+    private BackboneGraph Graph => world.Topology.Backbone;
+
+    private BackboneTraffic Traffic => world.Backbone.Traffic;
+
+    private int Episodes { get; set; } = 1;
+
+    /// <summary>Counts an episode that has just ended.</summary>
+    public void Add(Episode episode)
+    {
+        _episodesByTask[episode.Task.Index]++;
+        Episodes = Math.Max(1, _episodesByTask.Min());
+        _seconds = (world.Simulator.Now - SimTime.Zero).TotalSeconds;
+        foreach (var (site, bits) in episode.Traffic.Storage.BitsBySite)
+        {
+            _storedBits[site] += bits;
+        }
+    }
+
+    public NetworkLoads Measure()
+    {
+        var links = new List<LinkLoad>();
+        var sendingSeconds = new double[Graph.Nodes.Length];
+        for (var index = 0; index < Graph.Links.Length; index++)
+        {
+            var link = Graph.Links[index];
+            var forward = Traffic.GetLinkBits(index, link.From);
+            var backward = Traffic.GetLinkBits(index, link.To);
+            if (forward + backward > 0)
+            {
+                sendingSeconds[link.From] += forward / link.RateBitsPerSecond;
+                sendingSeconds[link.To] += backward / link.RateBitsPerSecond;
+                var busy = ToShare(Math.Max(forward, backward) / link.RateBitsPerSecond);
+                links.Add(new LinkLoad(index, ToBytesPerEpisode(forward), ToBytesPerEpisode(backward), busy));
+            }
+        }
+
+        var omitsLinks = (Graph.IsFullMesh || Graph.IsMeshOfSites) && Graph.Links.Length > NetworkLoads.MaxMeshLinks;
+        var listed = NetworkLoads.Rank(links).Take(omitsLinks ? NetworkLoads.MaxMeshLinks : links.Count);
+        return new NetworkLoads(MeasureSites(sendingSeconds), [.. listed], ShardMembers.List(world), omitsLinks);
+    }
+
+    /// <param name="sendingSeconds">For each backbone node, the time for which its links have transmitted.</param>
+    private SiteLoad[] MeasureSites(double[] sendingSeconds)
+    {
+        var topology = world.Topology;
+        var sitesByNode = topology.Cells.CountBy(cell => cell.BackboneNode).ToDictionary();
+        var hasSharedPorts = world.Options.Backbone.Port == PortSharing.Shared;
+        return [.. topology.Cells.Select(MeasureSite)];
+
+        SiteLoad MeasureSite(Cell cell)
+        {
+            var node = cell.BackboneNode;
+            return new SiteLoad(
+                cell.Id,
+                node,
+                Devices: topology.DevicesOf(cell.Id).Count(device => topology.Devices[device].SybilOwner is null),
+                SentBytes: ToBytesPerEpisode(Traffic.GetSentBits(node)) / sitesByNode[node],
+                ReceivedBytes: ToBytesPerEpisode(Traffic.GetReceivedBits(node)) / sitesByNode[node],
+                StorageBytes: hasLedger ? ToBytesPerEpisode(_storedBits[cell.Id]) : null,
+                PortBusyShare: hasSharedPorts ? ToShare(sendingSeconds[node]) : null);
+        }
+    }
+
+    private double ToBytesPerEpisode(long bits) => bits / 8.0 / Episodes;
+
+    /// <summary>A message counts when it joins a queue, so an overloaded link has more work than time.</summary>
+    private double ToShare(double busySeconds) => _seconds > 0 ? Math.Min(1, busySeconds / _seconds) : 0;
+}
