@@ -81,8 +81,9 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
         var appended = await _chain.AppendMined(episode, block, blockBits, _chain.ListSubmitted(collected));
         if (appended is not null)
         {
-            var digestedBits = _world.Options.ProposesDigests ? collected.Sum(episode.SizeOf) : 0;
-            episode.NoteMissedBlock(_task.Cells, blockBits, digestedBits);
+            var referencedBits = _world.Options.ProposesDigests ? collected.Sum(episode.SizeOf) : 0;
+            episode.Traffic.Storage.AddAtSites(blockBits + referencedBits, _task.Cells.AsSpan());
+            episode.NoteMissedBlock(_task.Cells, blockBits, skippedBits: referencedBits);
             var aggregate = await episode.AggregateAt(episode.MecNodesUp, Model, collected);
             Model = aggregate.Model;
             episode.Aggregated(aggregate.Used);

@@ -195,10 +195,12 @@ internal sealed class ModelChain : Chain, ISharedChain
             foreach (var (part, entries) in SplitEntries(block, parts))
             {
                 part.ReadDecision(entries);
+                part.CountStorage(Nodes, block, isFirst: ReferenceEquals(part, parts[0]));
             }
 
             var sizeBits = cut.SizeBits + World.Options.Chain.CertificateBits(block);
-            episode.NoteMissedBlock(Nodes, sizeBits, parts.Sum(part => part.Content.DigestedBits));
+            var updateBits = parts.Sum(part => Math.Max(0, part.Content.ReferencedBits - part.Episode.ModelBits));
+            episode.NoteMissedBlock(Nodes, sizeBits, skippedBits: updateBits);
 
             // The first part's episode has counted its own entries, the header and the certificate.
             foreach (var request in cut.Requests.Where(request => request.Part is not null).Skip(1))

@@ -194,7 +194,7 @@ public abstract class FlChainChannel : IScheme
             SizeBits: World.Options.Chain.BlockHeaderBits + payloadBits,
             Submitted: chain.ListSubmitted(collected))
         {
-            DigestedBits = hasDigestsOnly ? updateBits : 0,
+            ReferencedBits = (hasDigestsOnly ? updateBits : 0) + episode.ModelBits,
         };
         if (await chain.Decide(episode, Model, aggregate.Model, content) is not { } model)
         {

@@ -280,8 +280,6 @@ public sealed class SimulatedWorld
     /// <summary>Returns the backbone node at which a cell's MEC node is located.</summary>
     public int BackboneNode(int cell) => Topology.Cells[cell].BackboneNode;
 
-    internal string NameSite(int cell) => Options.HasNetwork ? Topology.Backbone.Names[BackboneNode(cell)] : $"{cell}";
-
     /// <summary>Assigns device-to-device (D2D) channels to some of a cell's devices for one episode.</summary>
     public D2dNetwork ScheduleD2d(int cell, ImmutableArray<int> devices, int episode) =>
         CreateD2d(cell, AssignD2dChannels(cell, devices, episode), episode);

@@ -112,7 +112,7 @@ internal sealed class CatchUp(SimulatedWorld world)
         {
             var blocks = missed.Count(one => one.ModelOfTask is null);
             Longest = new CatchUpReport(
-                world.NameSite(site), seconds, blocks, Models: missed.Count - blocks,
+                world.Topology.NumberSite(site), seconds, blocks, Models: missed.Count - blocks,
                 missed.Sum(one => one.SizeBits), missed.Sum(one => one.SkippedBits));
         }
     }
