@@ -75,7 +75,6 @@ public sealed class SimulatedWorld
         MaliciousMecNodes = new MaliciousMecNodes(options.Attacks, options.MecNodes, streams);
         var listed = options.Faults.Faults.Select(fault => FaultTargets.Resolve(fault, Topology));
         var plan = new FaultPlan( // Votes() returns the fault that makes malicious validators collude, if any.
-        var listed = options.Faults.Faults.Select(fault => FaultTargets.Resolve(fault, Topology));
             [.. listed, .. options.Attacks.Votes(), .. MaliciousMecNodes.CreateVotingFaults()]);
         Faults = new(plan, options.MecNodes, [.. Topology.Devices.Select(device => device.StableId)], streams)
         {
