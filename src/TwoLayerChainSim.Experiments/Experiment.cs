@@ -166,6 +166,9 @@ internal sealed record StudyAnalysis(ContentBuilder BuildContent)
     /// <summary>Adds the command's own verdicts or title to the facts for the manifest and the page.</summary>
     public Func<ExperimentFacts, ExperimentFacts> AdjustFacts { get; init; } = facts => facts;
 
+    /// <summary>The loads of the deployment that the answer is about; null if it has none.</summary>
+    public DeploymentLoads? Loads { get; init; }
+
     /// <summary>True if the report shows an animation of an episode.</summary>
     public bool HasPlayer { get; init; }
 

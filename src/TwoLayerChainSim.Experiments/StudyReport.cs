@@ -88,10 +88,12 @@ internal sealed class StudyReport(
 
         // A search has many scenarios, so only its command can choose one for the map.
         var optional = new OptionalSections();
+        var loads = analysis.Loads?.Loads;
         var map = experiment.IsSearch
             ? null
-            : optional.TryBuild("the map of the scenario", () => WorldMap.Create(scenario), fallback: null);
+            : optional.TryBuild("the map of the scenario", () => WorldMap.Create(scenario, loads), fallback: null);
         var publication = new Publication(folder, facts, analysis.Means) { Vocabulary = Vocabulary };
+        publication.WriteTables(analysis.Loads?.Tables ?? []);
         var content = BuildContent(results, analysis, publication.Table, publication.SummaryRows);
         if (results.Statuses.Score != LearningScore.Plain)
         {

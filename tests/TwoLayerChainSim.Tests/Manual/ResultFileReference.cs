@@ -31,6 +31,8 @@ internal static class ResultFileReference
         ("summary.csv", "means and 95 % intervals, cut to what the metric can be"),
         ("verdicts.csv", "whether each ledger was safe and live; of `reproduce`, the verdict on each claim"),
         ("devices.csv", "[each device in each episode](../model/incentives.md#see-every-device)"),
+        ("site-loads.csv", "[each site's shard, traffic and storage](../guides/results.md#loads-of-sites-and-links)"),
+        ("link-loads.csv", "[each link's traffic](../guides/results.md#loads-of-sites-and-links), the busiest first"),
         ("rules.log", "[what your rules printed](../extending/device-rules.md#output-and-errors), if anything"),
         ("scores.csv", "each design's accuracy and time to a target accuracy, if runs train"),
         ("variants.csv", "the keys that each named variant sets, if there are variants"),

@@ -63,6 +63,7 @@ internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scen
 
         // The file's variants do not run, although one may have the id of the scheme.
         var legend = new Legend([]) { SoleDesign = Design };
+        var loads = DeploymentLoads.Create(Scenario, NetworkLoads.Average(results.Results.Select(run => run.Loads)));
         ReportContent Build(MetricTable table, IReadOnlyList<SummaryRow> summary)
         {
             var points = results.Observe(results.Runs, Legend);
@@ -70,7 +71,7 @@ internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scen
             var own = new DeploymentAnswer(points, results.Results, table, Legend);
             var probed = Scenario.Settings.World.Privacy.Probe ? new PointResult(results.Runs, [.. table.Rows]) : null;
             var opening = ReportContent.TryBuild("the verdict", () => LeakageAnswer.Lead(
-                own.Build(RunAnswer.Build(table, point, means, legend)), probed, summary, table.Score, legend));
+                own.Build(RunAnswer.Build(table, point, means, legend, loads)), probed, summary, table.Score, legend));
             var curves = ComparisonReport.BuildCurves(table, summary, legend, ComparisonFigures.GetLabels(table.Score));
             var unsettled =
                 UnsettledTraining.Find(new LearningCurves(results.Runs, summary, table.Score).Read(results.Runs));
@@ -82,6 +83,7 @@ internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scen
         return new StudyAnalysis(Build)
         {
             Means = means,
+            Loads = loads,
             HasPlayer = true,
             BuildTables = _ => BuildTables(means, results.Ledgers),
         };

@@ -7,6 +7,7 @@ namespace TwoLayerChainSim.Experiments.Reports;
 internal static class MapLegend
 {
     /// <param name="x">The left end, in points.</param>
+    /// <param name="barPoints">The length of the scale bar; 0 for a map without a scale.</param>
     public static void Draw(
         SvgCanvas canvas, double x, IEnumerable<PlotStyle> styles, double barPoints, FormattableString barLabel)
     {
@@ -17,6 +18,11 @@ internal static class MapLegend
             canvas.Marker(x, FigureText.Size, style);
             canvas.CentredText(x + 6, FigureText.Size, style.Label, TextAnchor.Start);
             x += 24 + FigureText.Width(style.Label);
+        }
+
+        if (barPoints == 0)
+        {
+            return;
         }
 
         canvas.Line(x, FigureText.Size, x + barPoints, FigureText.Size, SchemeStyle.Black);

@@ -19,7 +19,7 @@ internal sealed class Publication
     /// <exception cref="ResultFolderException">A file cannot be written, here or in a later step.</exception>
     public Publication(ResultFolder folder, ExperimentFacts facts, RunMeans? means = null)
     {
-        (_folder, _facts, _tables) = (folder, facts, WriteTables(folder, facts, means));
+        (_folder, _facts, _tables) = (folder, facts, WriteRunTables(folder, facts, means));
 
         // The content is built from the written files, so that it can be recomputed from them.
         Table = folder.Read("metrics.csv", MetricCsv.ReadLast);
@@ -33,11 +33,15 @@ internal sealed class Publication
     /// <summary>The words of the figures and the page.</summary>
     public Vocabulary Vocabulary { get; init; } = Vocabulary.Mobile;
 
+    /// <summary>Writes tables as CSV files. Those written before the figures are in the data dictionary.</summary>
+    public void WriteTables(IEnumerable<ResultTable> tables) =>
+        _tables.AddRange(tables.Select(table => table.WriteTo(_folder, $"{table.Name}.csv")));
+
     /// <summary>Writes the content's tables and figures. Returns it without the figures that failed.</summary>
     public ReportContent WriteFigures(ReportContent content)
     {
         var optional = new OptionalSections();
-        _tables.AddRange(content.Tables.Exact.Select(table => table.WriteTo(_folder, $"{table.Name}.csv")));
+        WriteTables(content.Tables.Exact);
         var figures = WriteFigures(content.Figures, optional);
         WriteFigures(content.FilesOnly, optional);
         var dataPackage = DataPackage.Write(_folder.Plan.Scenario, _tables, SummaryRows.Select(row => row.Metric));
@@ -86,7 +90,7 @@ internal sealed class Publication
 
     /// <summary>Writes metrics.csv, summary.csv, verdicts.csv and any devices.csv.</summary>
     /// <remarks>The first two take one pass over the runs, with only one point of the study in memory.</remarks>
-    private static List<TableDescription> WriteTables(ResultFolder folder, ExperimentFacts facts, RunMeans? means)
+    private static List<TableDescription> WriteRunTables(ResultFolder folder, ExperimentFacts facts, RunMeans? means)
     {
         var sweptKeys = folder.Plan.SweptKeys;
         var columns = MetricCsv.Columns(sweptKeys).AppendEmpty(folder.Plan.FormerSweptKeys);

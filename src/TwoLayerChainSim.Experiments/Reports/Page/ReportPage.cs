@@ -72,6 +72,9 @@ internal static class ReportPage
         AnswerSection.AddAll(
             html, [.. answer.Sections.Select(one => (one, Take(one.FigureId)))], content.Player is not null);
 
+        var isMapOpen = content.Map is { ShowsOwnNetwork: true };
+        AddFolded(html, "Map", isMapOpen, () => AddMap(html, content.Map!), isOpen: true);
+
         // Without sections, the figures are the rest of the answer.
         var areOpen = answer.Sections.Count == 0;
         AddFolded(html, "Figures", areOpen && figures.Count > 0, () => AddFigures(html, figures), isOpen: true);
@@ -84,7 +87,7 @@ internal static class ReportPage
         string[] details = [.. answer.Details, .. answer.Statistics];
         AddFolded(html, "Details and definitions", details.Length > 0, () => AddList(html, details));
         AddFolded(html, "Further figures", !areOpen && figures.Count > 0, () => AddFigures(html, figures));
-        AddFolded(html, "Map", content.Map is not null, () => AddMap(html, content.Map!));
+        AddFolded(html, "Map", content.Map is not null && !isMapOpen, () => AddMap(html, content.Map!));
         AddFolded(
             html, "Verdicts", facts.Verdicts.Count > 0, () => AddVerdicts(html, facts),
             isOpen: !facts.AnswersQuestion && facts.Verdicts.Any(verdict => verdict.IsAsExpected == false));

@@ -68,10 +68,11 @@ internal sealed class WorldMap : IReportMap
 
     /// <summary>Returns the map of a scenario; null if it would have too many elements to read.</summary>
     /// <remarks>
-    /// Three kinds of world get the coarser <see cref="SiteMap"/>: one with outages, one whose cells lie at real
-    /// geographic positions, and a large one whose backbone comes from a file.
+    /// Three kinds of world get the coarser <see cref="SiteMap"/>: one with outages, one with a user's network or
+    /// positions, and a large one whose backbone comes from a file.
     /// </remarks>
-    public static IReportMap? Create(ResolvedScenario scenario)
+    /// <param name="loads">The loads and shards that the scenario's runs have measured. Optional.</param>
+    public static IReportMap? Create(ResolvedScenario scenario, NetworkLoads? loads = null)
     {
         var options = scenario.Settings.World;
         var isLarge = options.DeviceCount > MaxElements;
@@ -84,9 +85,9 @@ internal sealed class WorldMap : IReportMap
         }
 
         var world = new RunFactory(scenario, data: null).CreateWorld(replication: 0);
-        if (isLarge || hasOutages || world.Options.HasCellsAtSites)
+        if (isLarge || hasOutages || world.Options.HasCellsAtSites || SiteMap.NeedsCircle(world.Options))
         {
-            return new SiteMap(world, scenario.Settings.Episodes);
+            return new SiteMap(world, scenario.Settings.Episodes, loads);
         }
 
         // The positions of devices on cables mean nothing.

@@ -18,6 +18,11 @@ internal abstract class PlanAnswer(PlanStudy study, PlanResult result)
     /// <summary>The machine-readable verdicts.</summary>
     public virtual IEnumerable<Verdict> Verdicts => [CreateTargetVerdict()];
 
+    /// <summary>The loads of the advice; null if there is none, or if its runs recorded no loads.</summary>
+    public DeploymentLoads? Loads => field ??= result.Chosen is { } advice
+        ? DeploymentLoads.Create(Study.ScenarioOf(advice), PlanSample.AverageLoads(advice.Samples))
+        : null;
+
     protected PlanStudy Study { get; } = study;
 
     protected PlanState State => result.State;
@@ -55,7 +60,9 @@ internal abstract class PlanAnswer(PlanStudy study, PlanResult result)
         var sections = new OptionalSections();
         var content = Build(() => sections.TryBuild("the figures", () => DrawCandidates(table), fallback: []));
         var map = sections.TryBuild("the map", DrawMap, fallback: null);
-        return content with { Answer = AddSharedParts(content.Answer), Map = map, LeftOut = sections.LeftOut };
+        var members = StudyFinding.From("shard-members", Importance.Setup, Loads?.DescribeShards() ?? string.Empty);
+        var answer = AddSharedParts(content.Answer.With(members));
+        return content with { Answer = answer, Map = map, LeftOut = sections.LeftOut };
     }
 
     /// <summary>Builds the verdict, the findings, the tables and the figures of the question.</summary>
@@ -76,8 +83,8 @@ internal abstract class PlanAnswer(PlanStudy study, PlanResult result)
 
     private IReportMap? DrawMap()
     {
-        var shown = Study.ScenarioOf(State.Best ?? State.Candidates[0]);
-        return WorldMap.Create(shown.With(MappedChanges).Scenario!);
+        var shown = Study.ScenarioOf(result.Chosen ?? State.Candidates[0]);
+        return WorldMap.Create(shown.With(MappedChanges).Scenario!, Loads?.Loads);
     }
 
     private StudyAnswer AddSharedParts(StudyAnswer answer)

@@ -10,7 +10,8 @@ namespace TwoLayerChainSim.Experiments.Reports;
 internal static class RunAnswer
 {
     /// <summary>Builds the verdict and the table of stages or faults; null if no run measured a delay.</summary>
-    public static StudyAnswer? Build(MetricTable table, ObservedPoint? point, RunMeans means, Legend legend)
+    public static StudyAnswer? Build(
+        MetricTable table, ObservedPoint? point, RunMeans means, Legend legend, DeploymentLoads? loads)
     {
         var delays = GetValues(table, Metrics.Delay);
         if (point is null || delays.Length == 0)
@@ -61,9 +62,10 @@ internal static class RunAnswer
         var timeline = FaultTimeline.Build(point, means);
         var stalls = timeline?.Stalls ?? string.Empty;
         var targets = SchemeScores.DescribeAsked(point.Run.Scenario, SchemeScores.Compute(table, legend));
+        var busiestLink = loads?.DescribeBusiestLink() ?? string.Empty;
         return new StudyAnswer(verdict, timeline?.Table ?? (stages.Length > 0 ? stageTable : null))
         {
-            Explanation = [.. targets.Append(stalls).Where(sentence => sentence.Length > 0)],
+            Explanation = [.. targets.Append(stalls).Append(busiestLink).Where(sentence => sentence.Length > 0)],
             Findings = [.. StudyFinding.From("collection", Importance.Caveat, DescribeCollection(table))],
         };
     }
