@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The sentences of <c>run</c> on what outages of sites and links did, and on the return of a site.</summary>
 internal static class OutageAnswer
 {
-    public static IEnumerable<string> Describe(ObservedPoint point)
+    public static string Describe(ObservedPoint point)
     {
         OutageReport[] runs = [.. point.Counts.Select(run => run.Outages).OfType<OutageReport>()];
         FaultSpec[] outages =
@@ -17,7 +17,7 @@ internal static class OutageAnswer
         ];
         if (runs.Length == 0 || outages.Length == 0)
         {
-            return [];
+            return string.Empty;
         }
 
         string[] sentences =
@@ -25,7 +25,7 @@ internal static class OutageAnswer
             DescribeSitesCutOff(runs, outages), DescribeLosses(runs), DescribeForwarding(point, outages),
             DescribeReturn(point, runs, outages),
         ];
-        return [string.Join(' ', sentences.Where(sentence => sentence.Length > 0))];
+        return string.Join(' ', sentences.Where(sentence => sentence.Length > 0));
     }
 
     private static string DescribeSitesCutOff(OutageReport[] runs, FaultSpec[] outages)
