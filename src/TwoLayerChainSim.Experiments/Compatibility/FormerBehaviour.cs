@@ -45,6 +45,8 @@ internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision
 
     public bool StressOmitsServer => ResumedRevision < 7;
 
+    public bool StressOmitsLyingSite => ResumedRevision < 7;
+
     /// <summary>A number of attackers becomes a share of the devices before those are rounded up.</summary>
     public bool PlanSharesUnroundedDevices => ResumedRevision < 6;
 
@@ -54,6 +56,9 @@ internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision
     public bool PlanSkipsSettling => ResumedRevision < 6;
 
     public bool PlanTriesFewLayouts => ResumedRevision < 6;
+
+    /// <summary>No remedy raises a rate that a network file gives.</summary>
+    public bool PlanKeepsRatesOfFile => ResumedRevision < 7;
 
     public bool TradeOffIgnoresReplications => ResumedRevision < 7;
 

@@ -148,6 +148,9 @@ internal sealed record ScenarioSettings
     /// <summary>True if the model is known to survive any one malicious site but that of its server.</summary>
     internal bool TrustsOnlyServer => !HasOwnCode && Trust?.NeedsOnlyServer(World) == true;
 
+    /// <summary>True if each site sends the mean of its devices' updates in place of the updates.</summary>
+    internal bool AveragesAtSites => World.Aggregation.AtEdge || Scheme == FlChainScheme.EdgeAveraging.Name;
+
     /// <summary>The update check that the scheme applies.</summary>
     internal QualityCheck Check => SchemeCatalog.Find(Scheme).Check(World, Schemes);
 

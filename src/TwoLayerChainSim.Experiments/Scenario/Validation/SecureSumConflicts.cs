@@ -4,7 +4,6 @@ using TwoLayerChainSim.Model.Incentives.Contracts;
 using TwoLayerChainSim.Model.Learning.Aggregation;
 using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.Schemes;
-using TwoLayerChainSim.Model.Schemes.FlChain;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
 
 namespace TwoLayerChainSim.Experiments.Scenario.Reading;
@@ -21,7 +20,7 @@ internal static class SecureSumConflicts
     /// <summary>Warns if the sites collect the groups, but a typical one has too few devices for any.</summary>
     public static (string Key, string Text)? FindWarning(ScenarioSettings settings)
     {
-        var isAtEdge = IsAtEdge(settings);
+        var isAtEdge = settings.AveragesAtSites;
         return settings.World.Privacy.Group > 0 && CountDevicesPerCollector(settings) < MaskingGroups.MinSize
             ? (Group, $"a {(isAtEdge ? "site" : "server")} with fewer than {MaskingGroups.MinSize} devices forms no "
                 + $"group and gets no update; use more devices{(isAtEdge ? ", or a central server" : "")}")
@@ -32,11 +31,8 @@ internal static class SecureSumConflicts
     public static int EstimateGroupSize(ScenarioSettings settings) =>
         Math.Min(settings.World.Privacy.Group, Rounding.Up(CountDevicesPerCollector(settings)));
 
-    private static bool IsAtEdge(ScenarioSettings settings) =>
-        settings.World.Aggregation.AtEdge || settings.Scheme == FlChainScheme.EdgeAveraging.Name;
-
     private static double CountDevicesPerCollector(ScenarioSettings settings) =>
-        UpdateCounts.CountDevicesPerCell(settings.World) * (IsAtEdge(settings) ? 1 : settings.World.CellsPerTask);
+        UpdateCounts.CountDevicesPerCell(settings.World) * (settings.AveragesAtSites ? 1 : settings.World.CellsPerTask);
 
     private static IEnumerable<SettingConflict?> List(ScenarioSettings settings)
     {

@@ -52,16 +52,24 @@ internal static class LimitAttacks
     private static readonly LimitAttack BadSite =
         Extend(Get("bad-site", "huge update"), "bad-site", "attacks.placement=with-sites");
 
+    /// <summary>A site that averages can pass the huge update on. A colluding one only reverses its mean.</summary>
+    private static readonly LimitAttack LyingSite =
+        Extend(BadSite with { Words = "lying site" }, "lying-site", "attacks.mec-attack=lie");
+
     private static readonly LimitAttack Sites = Get("mec-nodes", "false votes");
 
     /// <remarks>Sites that are together can stall the shard that would carry their poison.</remarks>
-    public static LimitAttack[] List(LimitKind kind) => kind switch
+    public static LimitAttack[] List(LimitKind kind, ResolvedScenario system) => kind switch
     {
         LimitKind.DevicesModel => OnModel,
         LimitKind.DevicesLedger => OnLocalLedger,
-        LimitKind.SitesModel => [BadSite, Place(BadSite, "spread", suffix: "spread")],
+        LimitKind.SitesModel => [BadSite, Place(BadSite, "spread", suffix: "spread"), .. ListLies(system)],
         _ => [Place(Sites, "together"), Place(Sites, "spread", suffix: "spread")],
     };
+
+    /// <remarks>Where the sites do not average, a colluding site lies too.</remarks>
+    private static LimitAttack[] ListLies(ResolvedScenario system) =>
+        system.Settings.AveragesAtSites && !system.Former.StressOmitsLyingSite ? [LyingSite] : [];
 
     private static LimitAttack Get(string name, string words) =>
         new(AttackSuite.Attacks.First(attack => attack.Name == name), words);

@@ -139,7 +139,8 @@ internal sealed class LimitPlan
         LimitQuestion Create(LimitKind kind, ResolvedScenario system, int[] counts) =>
             new(row.Key.Scheme, kind, system, Given)
             {
-                Attacks = [.. LimitAttacks.List(kind).Where(one => TriesBackdoors || !one.Definition.PlantsBackdoor)
+                Attacks = [.. LimitAttacks.List(kind, system)
+                    .Where(one => TriesBackdoors || !one.Definition.PlantsBackdoor)
                     .Where(one => triesMany || one != LimitAttacks.OneWithMany)],
                 Counts = counts,
                 IsAside = isAside,

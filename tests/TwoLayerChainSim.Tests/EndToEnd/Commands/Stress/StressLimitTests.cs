@@ -31,6 +31,23 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
             name => Assert.True(File.Exists(Path.Combine(folder, "figures", name)), name));
     }
 
+    [Fact]
+    public void One_lying_site_breaks_a_mean_of_the_sites_that_withstands_a_colluding_one()
+    {
+        var folder = study.NewFolder();
+
+        var text = Execute(
+        [
+            "stress", "--episodes", "6", .. Small[3..], "--sites", "7", "--devices", "21", "--output", folder,
+            "--set", "attacks.sybil-identities=1", "--variant", "Edge: scheme=flchain-robust, aggregation.rule=fedavg",
+        ]);
+
+        var limit = ResultFolderCheck.Rows(Path.Combine(folder, "limits.csv"))
+            .Single(row => (row["attackers"], row["target"]) == ("sites", "model"));
+        Assert.Equal(("1", "lying-site"), (limit["breaks_at"], limit["attack"]));
+        Assert.Contains("1: lying site", text);
+    }
+
     [Theory]
     [InlineData("local", "Sites alone")]
     [InlineData("vanilla-ideal", "Ideal server")]
