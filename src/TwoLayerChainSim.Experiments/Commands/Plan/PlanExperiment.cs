@@ -80,7 +80,7 @@ internal sealed class PlanExperiment(ResolvedScenario scenario, TimeProvider clo
         var advice = _result.Chosen;
         if (advice is { Samples.Count: > 0 })
         {
-            RecommendedScenario.Write(results.Folder, Study, _result.State, advice);
+            RecommendedScenario.Write(results.Folder, Study, _result.State, advice, _result.Bottleneck);
         }
 
         return new StudyAnalysis((table, _) => answer.BuildContent(table))

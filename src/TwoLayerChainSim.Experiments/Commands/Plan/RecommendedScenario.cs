@@ -10,7 +10,11 @@ internal static class RecommendedScenario
 {
     public const string FileName = "recommended.yaml";
 
-    public static void Write(ResultFolder folder, PlanStudy study, PlanState state, PlanCandidate advice)
+    /// <summary>The same scenario with the upgrade of the links that are its bottleneck.</summary>
+    public const string UpgradedFileName = "upgraded.yaml";
+
+    public static void Write(
+        ResultFolder folder, PlanStudy study, PlanState state, PlanCandidate advice, Bottleneck? bottleneck)
     {
         var planned = study.ScenarioOf(advice);
         var (world, design) = (planned.Settings.World, DesignNames.Identify(planned));
@@ -40,6 +44,12 @@ internal static class RecommendedScenario
         }
 
         PortableScenario.WriteDeployment(folder, FileName, headline, planned.Changed(changes));
+        if (bottleneck is { Links: not null, Upgrade: { } upgrade })
+        {
+            var upgraded = planned.Changed([.. changes, .. upgrade.Changes]);
+            headline += $"\n# The links that limit it have {upgrade.Words}.";
+            PortableScenario.WriteDeployment(folder, UpgradedFileName, headline, upgraded);
+        }
     }
 
     /// <summary>Returns the other chain in the same form, such as robust, since it inherits the file's keys.</summary>

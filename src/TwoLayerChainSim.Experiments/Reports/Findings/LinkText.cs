@@ -13,8 +13,10 @@ internal static class LinkText
         var world = scenario.Settings.World;
         var rate = Swept.FormatQuantity(world.Backbone.RateBitsPerSecond, "bit/s");
         var file = Path.GetFileName(world.BackboneFile);
+        var changes = world.Backbone.LinkChanges.Length;
         return BackboneFile.CountUnratedLinks(scenario) is { } unrated
             ? DescribeNetwork(scenario, file!, unrated)
+                + (changes > 0 ? $"; {Phrases.Count([changes], "change")} of links" : "")
                 + (RunFactory.LoadWorld(scenario).HasCellsAtSites ? "; cells at their sites" : "; cells on a grid")
             : $"{rate} per {(world.Backbone.Port == PortSharing.Pair ? "link" : "site")}"
                 + (file is null ? "" : $" of {file}");

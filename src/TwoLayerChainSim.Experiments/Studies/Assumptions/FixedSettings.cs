@@ -42,7 +42,7 @@ internal static class FixedSettings
         ]),
         ("describes the user's own network, devices, data or model",
         [
-            "backbone.file", "backbone.sites", "backbone.site-names", "backbone.cells-at-sites",
+            "backbone.file", "backbone.sites", "backbone.site-names", "backbone.cells-at-sites", LinkChanges.Key,
             "backbone.largest-component", "backbone.missing-position", "backbone.regions", "backbone.round-trips",
             "devices.cpu-shares", "movement.trace-file", "movement.trace-offset", "learning.data",
             "learning.program-directory",

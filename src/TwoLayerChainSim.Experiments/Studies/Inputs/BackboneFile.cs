@@ -33,7 +33,7 @@ internal static class BackboneFile
         }
 
         ValidateConsensusNodes(scenario, graph);
-        return graph;
+        return LinkChanges.Apply(scenario, graph);
     }
 
     /// <summary>Returns the list of sites in <c>backbone.file</c>; null if that is a network or is not set.</summary>

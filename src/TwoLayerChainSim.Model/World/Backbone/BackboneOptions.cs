@@ -49,6 +49,11 @@ public sealed record BackboneOptions
         "[P] usual wired backhaul", "1 kbit/s", "10000 Gbit/s")]
     public double RateBitsPerSecond { get; init; } = 1e9;
 
+    /// <summary>Rates and delays that replace those of some links of the network file.</summary>
+    [Setting("Other rates or delays for links of backbone.file, such as Graz-Linz=10 Gbit/s or Graz-Linz=2 ms",
+        "[P]", When = "backbone.file!=none", Before = "[]", SinceRevision = 7)]
+    public ImmutableArray<string> LinkChanges { get; init; } = [];
+
     /// <summary>The most data that one site sends to another per round trip; 0 for no limit.</summary>
     [Setting("Most data that one site sends to another per round trip; 0 B for no limit",
         "[P] tuned or parallel connections; Linux allows one connection 4 MiB", "0 B", "100 GB", Unit = "B",

@@ -9,7 +9,8 @@ namespace TwoLayerChainSim.Experiments.Studies.Planning;
 /// The levers of an operator's question: the changes that may meet a missed deadline (remedies), and the ways in which
 /// a system that meets its deadline may grow (headroom).
 /// </summary>
-internal sealed class LeverCatalog(ResolvedScenario scenario)
+/// <param name="listUsedLinks">Lists the used links of a network file; null if no lever needs them.</param>
+internal sealed class LeverCatalog(ResolvedScenario scenario, Func<UsedLink[]>? listUsedLinks = null)
 {
     public const string OtherChainName = "other-chain";
 
@@ -18,6 +19,9 @@ internal sealed class LeverCatalog(ResolvedScenario scenario)
 
     /// <summary>The minimum share of the updates that is worth keeping when late ones are ignored.</summary>
     private const double MinTimelyShare = 0.25;
+
+    /// <summary>The most links that the words of a step name.</summary>
+    private const int MaxNamedLinks = 3;
 
     /// <summary>The leading digits of round numbers. Neighbours differ by about 12 %.</summary>
     private static readonly decimal[] RoundDigits =
@@ -176,6 +180,13 @@ internal sealed class LeverCatalog(ResolvedScenario scenario)
     {
         // In a network file, backbone.rate applies only to the unrated links, which have no rate of their own.
         var unratedLinks = BackboneFile.CountUnratedLinks(scenario);
+        var hasOwnRates = unratedLinks is not null
+            && (unratedLinks < BackboneFile.Load(scenario).Links.Length || !_world.Backbone.LinkChanges.IsEmpty);
+        if (hasOwnRates && !scenario.Former.PlanKeepsRatesOfFile)
+        {
+            return CreateFasterLinks(listUsedLinks?.Invoke() ?? []);
+        }
+
         if (unratedLinks == 0)
         {
             return new PlanLever("backhaul", Steps: []);
@@ -186,6 +197,35 @@ internal sealed class LeverCatalog(ResolvedScenario scenario)
         var rates = ListRoundNumbers(start: megabits, end: 100 * megabits).Where(rate => rate > megabits);
         var steps = rates.Select(rate =>
             CreateStep("backbone.rate", rate, Invariant($"{links} of {rate:#,0.###} Mbit/s"), "Mbit/s"));
+        return new PlanLever("backhaul", [.. steps]) { AffectsLearning = false };
+    }
+
+    /// <summary>Creates the lever that relieves the busiest link, and every link that would then be busier.</summary>
+    private PlanLever CreateFasterLinks(UsedLink[] used)
+    {
+        var links = LinkResource.OfRates(used).Links;
+        PlanVariation Relieve(double factor)
+        {
+            var limit = links[0].SendingSeconds / factor;
+            (UsedLink Link, double Megabits)[] raised =
+            [
+                .. from link in links
+                   where link.SendingSeconds > limit
+                   select (link, RoundUp(link.RateBitsPerSecond / 1e6 * link.SendingSeconds / limit)),
+            ];
+            string[] rates = [.. raised.Select(one => Invariant($"{one.Link.Name} at {one.Megabits:#,0.###} Mbit/s"))];
+            var words = rates.Length <= MaxNamedLinks
+                ? string.Join(" and ", rates)
+                : $"{rates.Length} faster links, such as {rates[0]}";
+            var change = LinkChanges.Add(scenario, raised.Select(one => one.Link.SetRate(1e6 * one.Megabits)));
+            return new PlanVariation(Invariant($"links-{factor}"), words, change);
+        }
+
+        // The slack keeps a rounding error from raising a round number to the next one.
+        static double RoundUp(double number) => ListRoundNumbers(start: 0.999 * number, end: 2 * number).First();
+
+        var factors = links.Length == 0 ? [] : ListRoundNumbers(start: 1.1, end: 100);
+        var steps = factors.Select(Relieve).DistinctBy(step => step.Changes[0].Value);
         return new PlanLever("backhaul", [.. steps]) { AffectsLearning = false };
     }
 

@@ -152,8 +152,9 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs)
         study.Scenario, Deadline, chosen,
         (one, variation) => isRough ? runs.Approximate(one, variation, chosen) : runs.Enumerate(one, variation));
 
-    private PlanAdvisor CreateAdvisor(PlanCandidate chosen) =>
-        new(study.ScenarioOf(chosen), study.Targets, (variation, first) => runs.Enumerate(chosen, variation, first));
+    private PlanAdvisor CreateAdvisor(PlanCandidate chosen) => new(
+        study.ScenarioOf(chosen), study.Targets, (variation, first) => runs.Enumerate(chosen, variation, first),
+        () => runs.ListUsedLinks(chosen));
 
     /// <summary>Times the advice with all devices voting, in the replications that it has itself.</summary>
     /// <returns>Null if all vote anyway, or if the runs would take too long.</returns>

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Experiments.Studies.Planning;
 using static TwoLayerChainSim.Experiments.Reports.EstimateText;
 using static TwoLayerChainSim.Experiments.Reports.PlanWords;
@@ -19,13 +20,21 @@ internal static class BottleneckText
         var (stage, seconds) = candidate.LongestStage;
         var share = seconds / candidate.MeanSeconds;
         var longest = $"The longest stage is '{stage.Label}' ({Percent(share)} of {episode})";
-        var effect = $"{bottleneck.Name}; {bottleneck.Upgrade?.Words} saves {Percent(bottleneck.Saving)}";
+        var effect = $"{Name(bottleneck)}; {bottleneck.Upgrade?.Words} saves {Percent(bottleneck.Saving)}";
         yield return bottleneck.Upgrade is null ? $"{longest}."
             : bottleneck.IsMinor ? $"{longest}. Largest bottleneck found: {effect}."
             : $"Bottleneck: {effect} of {episode}.";
+        if (bottleneck.Links is { BestAlone: var (link, saving) })
+        {
+            yield return saving < Bottleneck.MinSaving
+                ? "One link alone saves next to nothing."
+                : $"{link.Name} alone saves {Percent(saving)}.";
+        }
+
         if (bottleneck.Unsharded is (var links, <= SurveyDecision.SimilarDelayRatio and var ratio))
         {
-            yield return $"With {links.Changes[0].Value} between sites, 1 shard takes only about "
+            var rate = links.Changes[0].Key == LinkChanges.Key ? links.Words : links.Changes[0].Value;
+            yield return $"With {rate} between sites, 1 shard takes only about "
                 + $"{WithUnit(ratio * candidate.MeanSeconds, "s", digits: 2)}.";
         }
     }
@@ -34,4 +43,20 @@ internal static class BottleneckText
     public static string DescribeCheck(Bottleneck? bottleneck) => bottleneck?.Upgrade is { } upgrade
         ? $"The runs without the bottleneck had {ListSettings(upgrade)}."
         : string.Empty;
+
+    /// <summary>Names the scenario with the upgraded links, if the plan has written one.</summary>
+    public static string DescribeScenario(PlanResult result) =>
+        result is { Chosen.Samples.Count: > 0, Bottleneck.Links: not null }
+            ? $"{RecommendedScenario.UpgradedFileName} has the upgrade."
+            : string.Empty;
+
+    private static string? Name(Bottleneck bottleneck)
+    {
+        if (bottleneck.Links is not { Links: var links })
+        {
+            return bottleneck.Resource?.Name;
+        }
+
+        return $"the {(links.Length == 1 ? "link" : "links")} {Phrases.JoinFirst(links.Select(link => link.Name))}";
+    }
 }

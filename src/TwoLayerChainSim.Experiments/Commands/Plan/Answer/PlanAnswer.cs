@@ -83,7 +83,8 @@ internal abstract class PlanAnswer(PlanStudy study, PlanResult result)
     private StudyAnswer AddSharedParts(StudyAnswer answer)
     {
         var check = BottleneckText.DescribeCheck(result.Bottleneck);
-        var explanation = answer.Explanation.Concat(BottleneckText.Describe(result.Bottleneck));
+        var explanation = answer.Explanation.Concat(BottleneckText.Describe(result.Bottleneck))
+            .Append(BottleneckText.DescribeScenario(result));
         answer = answer.With(StudyFinding.From("bottleneck", Importance.Detail, check)) with
         {
             Verdict = Scope + answer.Verdict,

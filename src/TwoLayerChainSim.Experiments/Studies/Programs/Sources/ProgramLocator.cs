@@ -76,7 +76,8 @@ internal static class ProgramLocator
         var folder = scenario.Settings.World.Learning.Program.Folder;
         var scenarioFile = scenario[ProgramRecord.ProgramKey].Origin.Source;
         return ResultMarkers.Any(name => File.Exists(Path.Combine(folder, name)))
-            && Path.GetFileName(scenarioFile) is ResultFolder.ConfigName or "recommended.yaml" or "calibrated.yaml";
+            && Path.GetFileName(scenarioFile)
+                is ResultFolder.ConfigName or "recommended.yaml" or "upgraded.yaml" or "calibrated.yaml";
     }
 
     private static int CountFiles(ProgramCommand command) => Inspect(command, files => files.Count);

@@ -1,0 +1,120 @@
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Scenario.Reading;
+using TwoLayerChainSim.Model.World;
+
+namespace TwoLayerChainSim.Experiments.Studies;
+
+/// <summary>The key that gives some links of a network file another rate or delay.</summary>
+/// <remarks>An item changes all links between its two nodes. A later item replaces an earlier one.</remarks>
+internal static class LinkChanges
+{
+    public const string Key = "backbone.link-changes";
+
+    /// <summary>The keys whose units and ranges the items have.</summary>
+    public const string RateKey = "backbone.rate", DelayKey = "backbone.delay-mean";
+
+    private const string Form = "two nodes and a rate or delay, such as Graz-Linz=10 Gbit/s or Graz-Linz=2 ms";
+
+    /// <summary>Returns the change that adds items to those of a scenario.</summary>
+    public static ScenarioOverride Add(
+        ResolvedScenario scenario, IEnumerable<(string From, string To, string Value)> items) =>
+        ScenarioOverride.OfList(
+            Key,
+            scenario.Settings.World.Backbone.LinkChanges.Concat(
+                items.Select(item => $"{item.From} - {item.To}={item.Value}")));
+
+    /// <exception cref="InputException">An item is invalid, or the file has no links.</exception>
+    public static BackboneGraph Apply(ResolvedScenario scenario, BackboneGraph graph)
+    {
+        var world = scenario.Settings.World;
+        if (world.Backbone.LinkChanges.IsEmpty || world.BackboneFile is null)
+        {
+            return graph;
+        }
+
+        if (graph.IsMeshOfSites)
+        {
+            throw CreateError(scenario, "backbone.file lists sites without links; set backbone.rate instead");
+        }
+
+        var links = graph.Links.ToBuilder();
+        foreach (var item in world.Backbone.LinkChanges)
+        {
+            var separator = item.LastIndexOf('=');
+            var change = separator < 0 ? null : ParseValue(scenario, item[(separator + 1)..].Trim());
+            if (change is null)
+            {
+                throw CreateError(scenario, $"found '{item}'", Form);
+            }
+
+            foreach (var index in FindLinks(scenario, graph, item[..separator]))
+            {
+                links[index] = change(links[index]);
+            }
+        }
+
+        return new BackboneGraph(graph.Nodes, links.ToImmutable()) { Routing = graph.Routing };
+    }
+
+    /// <returns>Null if the text is neither a valid rate nor a valid delay.</returns>
+    private static Func<BackboneLink, BackboneLink>? ParseValue(ResolvedScenario scenario, string text)
+    {
+        var parser = new ValueParser(new DiagnosticList())
+        {
+            TimeUnitSeconds = scenario.Settings.TimeUnit.TotalSeconds,
+        };
+        var node = new TextNode(text, IsPlain: true, scenario[Key].Origin);
+        double? ParseAs(string key) => parser.Parse(ScenarioKeys.Get(key), node, folder: null)?.Number;
+
+        if (ParseAs(RateKey) is { } rate)
+        {
+            return link => link with { RateBitsPerSecond = rate };
+        }
+
+        if (ParseAs(DelayKey) is { } seconds)
+        {
+            var delay = new DelayDistribution(new NormalDistribution(seconds, sigma: 0), SimDuration.FromSeconds(1));
+            return link => link with { Delay = delay };
+        }
+
+        return null;
+    }
+
+    /// <remarks>A name may contain a dash, so every dash is tried as the one between the names.</remarks>
+    private static int[] FindLinks(ResolvedScenario scenario, BackboneGraph graph, string ends)
+    {
+        (string From, string To)[] readings =
+        [
+            .. from index in Enumerable.Range(0, ends.Length)
+               where ends[index] is '-' or '–'
+               select (ends[..index].Trim(), ends[(index + 1)..].Trim()),
+        ];
+        int[][] found =
+            [.. readings.Select(one => ListLinks(graph, one.From, one.To)).Where(links => links.Length > 0)];
+        if (found.Length == 1)
+        {
+            return found[0];
+        }
+
+        if (found.Length > 1)
+        {
+            throw CreateError(scenario, $"'{ends}' names several links; use the ids of the nodes");
+        }
+
+        var known = graph.Links.SelectMany(link => new[]
+        {
+            $"{graph.Names[link.From]}-{graph.Names[link.To]}", $"{graph.Names[link.To]}-{graph.Names[link.From]}",
+        });
+        var nearest = known.MinBy(name => Suggestion.Distance(name, ends[..Math.Min(ends.Length, 100)]));
+        throw CreateError(scenario, $"backbone.file has no link '{ends.Trim()}'; the most similar is '{nearest}'");
+    }
+
+    private static int[] ListLinks(BackboneGraph graph, string from, string to) =>
+        graph.Names.Find(from) is { } one && graph.Names.Find(to) is { } other
+            ? [.. graph.Edges.AdjacentEdges(one).Select(edge => edge.Tag)
+                .Where(link => graph.Links[link].OtherEnd(one) == other)]
+            : [];
+
+    private static InputException CreateError(ResolvedScenario scenario, string problem, string? allowed = null) =>
+        new([new ScenarioDiagnostic(Severity.Error, scenario[Key].Origin, Key, problem, allowed)]);
+}
