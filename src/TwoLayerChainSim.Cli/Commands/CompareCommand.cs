@@ -11,7 +11,7 @@ internal sealed class CompareCommand(Terminal terminal, Interruption interruptio
         Description = "Try the plausible alternatives to every setting, and report those that change the winner",
     };
 
-    private readonly MetricOption _metric = new("Metrics that open the answer, such as energy; see list metrics");
+    private readonly MetricOption _metric = new(MetricOption.OpensAnswer);
 
     public override CommandTerms Terms => CommandTerms.Compare;
 
@@ -23,7 +23,7 @@ internal sealed class CompareCommand(Terminal terminal, Interruption interruptio
 
     protected override Experiment CreateExperiment(ResolvedScenario scenario, Question question, ParseResult parsed)
     {
-        if (_metric.GetNames(parsed) is [_, ..] metrics)
+        if (_metric.GetNames(parsed).Length > 0)
         {
             var hasFixedMetrics = parsed.GetValue(Assumptions) || scenario.Settings.World.Privacy.Probe
                 || scenario.Settings.Compare is { Incentives.Length: > 1 } or { TradeOff.IsEmpty: false };
@@ -32,9 +32,7 @@ internal sealed class CompareCommand(Terminal terminal, Interruption interruptio
                 throw new InputException("--metric: this comparison has fixed metrics; leave it out, or use sweep");
             }
 
-            // Beside a file's axes, the stored metrics would belong to its sweep.
-            var withoutAxes = scenario.Changed(ScenarioOverride.OfList(SweepStudy.AxesKey, [], _metric.Name));
-            scenario = SweepStudy.StoreMetrics(withoutAxes, metrics);
+            scenario = _metric.Store(scenario, parsed);
         }
 
         return parsed.GetValue(Assumptions)

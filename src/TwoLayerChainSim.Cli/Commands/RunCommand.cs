@@ -9,13 +9,15 @@ internal sealed class RunCommand(Terminal terminal, Interruption interruption, I
     private static readonly Option<bool> SaveModel =
         new("--save-model") { Description = $"Write the final model to {SavedModel.FileName}" };
 
+    private readonly MetricOption _metric = new(MetricOption.OpensAnswer);
+
     public override CommandTerms Terms => CommandTerms.Run;
 
     public override Command Create() => Create(
         name: "run",
         description: "Runs one design and shows each episode, with means over the replications",
         example: "run --designs flchain",
-        [.. QuestionOptions.All, SharedOptions.Scheme, SaveModel]);
+        [.. QuestionOptions.All, SharedOptions.Scheme, SaveModel, _metric]);
 
     protected override Experiment CreateExperiment(ResolvedScenario scenario, Question question, ParseResult parsed)
     {
@@ -25,6 +27,6 @@ internal sealed class RunCommand(Terminal terminal, Interruption interruption, I
             SavedModel.Validate(scenario);
         }
 
-        return new RunExperiment(scenario) { SavesModel = savesModel };
+        return new RunExperiment(_metric.Store(scenario, parsed)) { SavesModel = savesModel };
     }
 }

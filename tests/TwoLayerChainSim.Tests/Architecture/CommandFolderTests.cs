@@ -15,7 +15,6 @@ public class CommandFolderTests
         ("RunExperiment", "Compare"),
 
         // The listed studies of a comparison, and the figures of a plan's candidates, are sweeps.
-        ("ChosenMetrics", "Sweep"),
         ("ComparisonReport", "Sweep"),
         ("ComparisonTranslator", "Sweep"),
         ("PlanFigures", "Sweep"),

@@ -44,7 +44,7 @@ internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scena
         var metrics = Scenario.Settings.Sweep.Metrics.IsEmpty
             ? study.DrawnMetrics.Replace(LearningScore.Plain.Metric, table.Score.Metric)
             : study.DrawnMetrics;
-        return report.Build(metrics, metric => SweepStudy.GetReported(metric, table))
+        return report.Build(metrics, metric => AskedMetrics.GetReported(metric, table))
             .With(StudyFinding.From("design", Importance.Setup, design))
             .With(PaymentCaveats.CheckCurrencies(Runs, study.DrawnMetrics))
             .With(PaymentCaveats.CheckBudgets(Runs, table, axes));

@@ -9,7 +9,6 @@ namespace TwoLayerChainSim.Experiments.Studies;
 internal sealed class SweepStudy
 {
     public const string AxesKey = "sweep.axes";
-    public const string MetricsKey = "sweep.metrics";
 
     private const string AxisComment = "# Swept ";
     private const string MetricComment = "# Drawn: ";
@@ -22,15 +21,15 @@ internal sealed class SweepStudy
         if (scenario.Former is { HasAxesInComments: true, Stored: { } stored })
         {
             given = given.IsEmpty ? ReadCommentedAxes(scenario, stored) : given;
-            var usesStored = metrics.Length == 0 && IsFromFile(scenario, MetricsKey);
+            var usesStored = metrics.Length == 0 && IsFromFile(scenario, AskedMetrics.Key);
             metrics = usesStored ? [.. stored.FindComments(MetricComment).Take(1)] : metrics;
             scenario = DependentDefaults.RestoreInOldConfig(scenario);
         }
 
         var axes = given.IsEmpty ? Axis.FromSweep(scenario) : [.. given.Select(axis => axis.RequireVariable())];
         Axes = AddVariants(scenario, axes);
-        Scenario = StoreMetrics(StoreAxes(scenario, given), metrics);
-        DrawnMetrics = ResolveMetrics(Scenario);
+        Scenario = AskedMetrics.Store(StoreAxes(scenario, given), metrics);
+        DrawnMetrics = AskedMetrics.Resolve(Scenario);
 
         // Scripts may read the accuracies of any other scenario, whatever metric it draws.
         var study = new Study(Scenario, Axes, scenario.Settings.Replications);
@@ -73,37 +72,6 @@ internal sealed class SweepStudy
         var texts = axes.Select(axis => $"{axis.Key}={string.Join(',', ListPortableValues(axis))}{axis.Suffix}");
         return axes.IsEmpty ? scenario : scenario.Changed(ScenarioOverride.OfList(AxesKey, texts, "--axis"));
     }
-
-    public static ImmutableArray<Metric> ResolveMetrics(ResolvedScenario scenario)
-    {
-        var names = scenario.Settings.Sweep.Metrics;
-        string[] known = [.. MetricCatalog.RunMetrics.Select(metric => metric.Name)];
-        bool IsKnown(string name) =>
-            known.Contains(MetricCatalog.GetCurrentName(name))
-            || (ProgramMetrics.Find(name) ?? SiteMetrics.Find(name)) is not null;
-        if (names.FirstOrDefault(name => !IsKnown(name)) is { } unknown)
-        {
-            throw new InputException(
-                $"{scenario[MetricsKey].Origin}: {MetricsKey}: found '{unknown}'; allowed: {string.Join(", ", known)}");
-        }
-
-        return names.IsEmpty
-            ? [Metrics.Delay, Metrics.Accuracy, Metrics.BackdoorSuccess]
-            : [.. names.Select(MetricCatalog.Find)];
-    }
-
-    /// <summary>Returns the metric that answers for a chosen one. The metric energy omits the sites.</summary>
-    /// <remarks>Runs of earlier releases lack the total, and a resumed study may have both kinds.</remarks>
-    public static Metric GetReported(Metric metric, MetricTable table)
-    {
-        int CountRows(Metric counted) => table.Rows.Count(row => row.Measurement.Metric == counted);
-        var hasTotal = metric == Metrics.Energy && CountRows(Metrics.TotalEnergy) == CountRows(metric);
-        return hasTotal ? Metrics.TotalEnergy : metric;
-    }
-
-    /// <summary>Stores the names of <c>--metric</c>, so that the result's config.yaml repeats them.</summary>
-    public static ResolvedScenario StoreMetrics(ResolvedScenario scenario, string[] names) =>
-        names is [] ? scenario : scenario.Changed(ScenarioOverride.OfList(MetricsKey, names.Distinct(), "--metric"));
 
     /// <summary>Returns the axes that an old config.yaml got from <c>--axis</c>; empty if its key has them.</summary>
     private static ImmutableArray<Axis> ReadCommentedAxes(ResolvedScenario scenario, StoredConfig stored)

@@ -7,30 +7,38 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The sentences and columns of a comparison for the metrics of <c>--metric</c>.</summary>
 internal sealed class ChosenMetrics(ComparisonResult results, PointResult point)
 {
-    /// <remarks>The metrics of a scenario with axes belong to its sweep. Every comparison judges the delay.</remarks>
-    private IEnumerable<Metric> Chosen => results.Plan.Scenario.Settings.Sweep is { Axes: [], Metrics: [_, ..] }
-        ? SweepStudy.ResolveMetrics(results.Plan.Scenario).Except([Metrics.Delay])
-            .Select(metric => SweepStudy.GetReported(metric, results.Studies[0].Table)).Distinct()
-        : [];
+    public Metric[] Chosen { get; } = AskedMetrics.ListOpening(results.Plan.Scenario, results.Studies[0].Table);
 
     public IEnumerable<(string, Func<string, string?>)> ListColumns()
     {
         foreach (var metric in Chosen)
         {
             yield return (Phrases.Capitalise(PlainNames.NameMetric(metric)),
-                id => point.Baselines.Contains(id) && !LearningScore.IsScore(metric)
+                id => (point.Baselines.Contains(id) && !LearningScore.IsScore(metric)) || LacksLedger(id, metric)
                     ? null
                     : ReadableUnit.Format(point.FindMean(id, metric), metric.Unit));
         }
     }
 
-    public IEnumerable<string> Describe() => Chosen.Select(Describe);
+    public IEnumerable<string> Describe()
+    {
+        string[] unranked = [.. ListWorking().Where(id => Chosen.Any(metric => LacksLedger(id, metric)))];
+        string[] missing = unranked.Length == 0
+            ? []
+            : [AmountText.DescribeMissingLedger([.. unranked.Select(results.Legend.Label)])];
+        return [.. Chosen.Select(Describe), .. missing, .. AmountText.DescribeScope(Chosen)];
+    }
+
+    private IEnumerable<string> ListWorking() =>
+        point.Rank(Metrics.Delay).Contenders.Select(design => design.Id).Except(point.Baselines);
+
+    private bool LacksLedger(string id, Metric metric) =>
+        AskedMetrics.NeedsLedger(metric) && point.FindMean(id, Metrics.LedgerBytes) is null or 0;
 
     private string Describe(Metric metric)
     {
         var name = PlainNames.NameMetric(metric) + (PlainNames.IsPerEpisode(metric) ? " per episode" : "");
-        var working = point.Rank(Metrics.Delay).Contenders.Select(design => design.Id).Except(point.Baselines);
-        var ranking = point.Rank(metric, [.. working]);
+        var ranking = point.Rank(metric, [.. ListWorking().Where(id => !LacksLedger(id, metric))]);
         var values = ranking.Designs.Take(2)
             .Select(design => $"{ReadableUnit.Format(design.Mean, metric.Unit)} with {Label(design)}");
         var extreme = MetricRanking.GetScale(metric).IsLessBetter ? "lowest" : "highest";
@@ -45,6 +53,12 @@ internal sealed class ChosenMetrics(ComparisonResult results, PointResult point)
             _ when ranking.AreSame(ranking.Tiers[0]) => $"{statement}, which is about the same.",
             _ => $"{statement}; {Phrases.DescribeDoubt(ranking.Replications, $"the {extreme}")}.",
         };
+        if (AmountText.IsAmount(metric) && ranking.Designs.Any())
+        {
+            var totals = ranking.Designs.Take(2).Select(design => AmountText.FormatTotal(design.Mean, metric));
+            verdict += $" That is {Phrases.Join(totals.Distinct())} per {AmountText.Period}.";
+        }
+
         return metric == Metrics.TotalEnergy && ranking.Designs is [{ Mean: > 0 } lowest, ..]
             ? $"{verdict} {DescribeShareOfSites(lowest)}"
             : verdict;

@@ -3,6 +3,7 @@ using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Incentives;
+using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
@@ -33,9 +34,10 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
         accuracy = baselines is not null && learnAlike ? string.Empty : accuracy;
         var costs = $"{scope}{DescribeDelays(delays)} {baselines?.DescribeCosts()}".TrimEnd();
         string[] sentences = baselines is null ? [] : [baselines.Describe()];
-        var chosen = new ChosenMetrics(results, delays.Point).Describe();
-        sentences = [.. chosen, .. sentences, $"{costs} {accuracy}".TrimEnd()];
+        var chosen = new ChosenMetrics(results, delays.Point);
+        sentences = [.. chosen.Describe(), .. sentences, $"{costs} {accuracy}".TrimEnd()];
         var table = new ComparisonTable(results, delays).Build();
+        StudyFinding[] ledger = chosen.Chosen.Contains(Metrics.LedgerBytes) ? [] : [ComparisonTable.LedgerMeaning];
         return new StudyAnswer(sentences[0], table)
         {
             FigureId = figureId,
@@ -49,7 +51,7 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
                 .. TimingNotes.ListPortCaveats(delays.Point, delays.Ranking, results.Legend, delays.Place),
                 .. StudyFinding.From("incentive-baseline", Importance.Caveat, DescribeMissingBaseline()),
                 .. new TimingNotes(results, delays.Point).List(),
-                .. new[] { ComparisonTable.ConsensusMeaning, ComparisonTable.SeenByMeaning }
+                .. new[] { ComparisonTable.ConsensusMeaning, ComparisonTable.SeenByMeaning }.Concat(ledger)
                     .Where(meaning => table.Columns.Any(column => column.Name == meaning.Column)),
             ],
         };

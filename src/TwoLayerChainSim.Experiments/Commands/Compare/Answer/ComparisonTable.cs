@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 using static TwoLayerChainSim.Experiments.Reports.ReadableUnit;
 
@@ -10,6 +11,15 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
     public const string SeenBy = "Seen by";
 
     private const string Consensus = "Consensus";
+    private const string LedgerGrowth = "Ledger growth";
+
+    public static readonly StudyFinding LedgerMeaning = new(
+        "ledger-growth", Importance.Setup,
+        $"{AmountText.LedgerMeaning} Storage: what the fullest site must keep so that its ledger can be audited.")
+    {
+        Brief = $"{LedgerGrowth} counts digests; storage is per site, with the updates.",
+        Column = LedgerGrowth,
+    };
 
     public static readonly StudyFinding SeenByMeaning =
         new("seen-by", Importance.Setup, $"{SeenBy}: the other devices and sites that receive a device's raw update.")
@@ -177,7 +187,8 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
         if (!HasAccuracy)
         {
             yield return ("Traffic", id => FormatBytes(id, Metrics.BytesTotal));
-            yield return ("Ledger growth", id => FormatBytes(id, Metrics.LedgerBytes));
+            yield return (LedgerGrowth, id => FormatBytes(id, Metrics.LedgerBytes));
+            yield return ("Storage", id => results.Blockchains.Contains(id) ? FormatBytes(id, AskedMetrics.Storage) : null);
             yield break;
         }
 

@@ -296,7 +296,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
     private NamedStudy CreateListed(Variant entry)
     {
         var changed = ApplyDefence(Adapted.WithVariant(entry));
-        var metric = entry.Sets(SweepStudy.MetricsKey) ? SweepStudy.ResolveMetrics(changed)[0] : Metrics.Delay;
+        var metric = entry.Sets(AskedMetrics.Key) ? AskedMetrics.Resolve(changed)[0] : Metrics.Delay;
         ImmutableArray<Axis> axes = [ChooseDesigns(entry, changed)];
         if (entry.Sets(SweepStudy.AxesKey))
         {

@@ -41,7 +41,7 @@ internal static class TradeOffStudies
     public static IEnumerable<NamedStudy> Create(
         ResolvedScenario scenario, ComparisonTranslator translator, Variant entry)
     {
-        var metric = entry.Changes.FirstOrDefault(change => change.Key.Path == SweepStudy.MetricsKey);
+        var metric = entry.Changes.FirstOrDefault(change => change.Key.Path == AskedMetrics.Key);
         var trains = metric?.Value.Items is ["accuracy"];
         if (metric is { Value.Items: not ["accuracy" or "delay"] })
         {

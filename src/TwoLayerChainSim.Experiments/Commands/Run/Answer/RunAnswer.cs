@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Reports;
@@ -61,11 +62,49 @@ internal static class RunAnswer
         var timeline = FaultTimeline.Build(point, means);
         var stalls = timeline?.Stalls ?? string.Empty;
         var targets = SchemeScores.DescribeAsked(point.Run.Scenario, SchemeScores.Compute(table, legend));
-        return new StudyAnswer(verdict, timeline?.Table ?? (stages.Length > 0 ? stageTable : null))
+        string[] sentences = [.. DescribeAsked(point, table, label), verdict, .. targets, stalls];
+        return new StudyAnswer(sentences[0], timeline?.Table ?? (stages.Length > 0 ? stageTable : null))
         {
-            Explanation = [.. targets.Append(stalls).Where(sentence => sentence.Length > 0)],
+            Explanation = [.. sentences.Skip(1).Where(sentence => sentence.Length > 0)],
             Findings = [.. StudyFinding.From("collection", Importance.Caveat, DescribeCollection(table))],
         };
+    }
+
+    /// <summary>Gives the metrics of <c>--metric</c>, and the totals of those that add up.</summary>
+    private static IEnumerable<string> DescribeAsked(ObservedPoint point, MetricTable table, string label)
+    {
+        var asked = AskedMetrics.ListOpening(point.Run.Scenario, table);
+        var lacksLedger = asked.Any(AskedMetrics.NeedsLedger) && GetValues(table, Metrics.LedgerBytes).Sum() == 0;
+        Metric[] possible = [.. asked.Where(metric => !(lacksLedger && AskedMetrics.NeedsLedger(metric)))];
+        Metric[] measured = [.. possible.Where(metric => GetValues(table, metric).Length > 0)];
+        Metric[] amounts = [.. measured.Where(AmountText.IsAmount)];
+        double GetMean(Metric metric) => GetValues(table, metric).Average();
+        string Format(Metric metric) => ReadableUnit.Format(GetMean(metric), metric.Unit)!;
+
+        if (amounts.Length > 0)
+        {
+            var each = amounts.Select(metric => $"{Format(metric)} of {PlainNames.NameMetric(metric)}");
+            var totals = amounts.Select(metric => AmountText.FormatTotal(GetMean(metric), metric));
+            yield return $"{label} needs {Phrases.Join(each)} per episode. "
+                + $"That is {Phrases.Join(totals)} per {AmountText.Period}.";
+        }
+
+        foreach (var metric in possible.Except(amounts))
+        {
+            yield return measured.Contains(metric)
+                ? $"{Phrases.Capitalise(PlainNames.NameSummary(metric))}: {Format(metric)}."
+                : $"These runs did not measure {metric.Name}.";
+        }
+
+        if (lacksLedger)
+        {
+            yield return AmountText.DescribeMissingLedger([label]);
+        }
+
+        foreach (var sentence in AmountText.DescribeScope(amounts))
+        {
+            yield return sentence;
+        }
     }
 
     /// <summary>

@@ -75,7 +75,9 @@ internal sealed class SweepReport(
         var unreported = metrics.Except(measured.Select(item => item.Metric))
             .Where(metric => ProgramMetrics.Find(metric.Name) is not null)
             .Select(metric => $"No learning.program reported {metric.Name}; summary.csv lists the measured metrics.");
-        var answer = Summarise(opening, [.. leading.Select(item => item.Metric)])
+        Metric[] answered = [.. leading.Select(item => item.Metric)];
+        var summary = Summarise(opening, answered);
+        var answer = (summary with { Explanation = [.. summary.Explanation, .. DescribeAmounts(answered)] })
             .With(StudyFinding.From("unreported-metric", Importance.Warning, unreported))
             .With(leading.Where(item => LearningScore.IsScore(item.Metric)).Take(1)
                 .SelectMany(item => DescribeUnsettled(Decide(item.Metric, item.Curves))));
@@ -88,8 +90,41 @@ internal sealed class SweepReport(
         return ReportContent.Join([new(Figures: [], answer), .. sections]);
     }
 
-    private SweepDecision Decide(Metric metric, SweptRun[][] curves) =>
-        new(metric, [.. curves.SelectMany(curve => curve).Where(run => run.Value is not null)], axes, labels.Describe);
+    private SweepDecision Decide(Metric metric, SweptRun[][] curves)
+    {
+        SweptRun[] measured = [.. curves.SelectMany(curve => curve).Where(run => run.Value is not null)];
+        if (!AskedMetrics.NeedsLedger(metric))
+        {
+            return new(metric, measured, axes, labels.Describe);
+        }
+
+        var points = table.GetRows(Metrics.LedgerBytes).Where(row => row.Measurement.Value > 0)
+            .Select(row => row.Run.Point).ToHashSet();
+        SweptRun[] withLedger = [.. measured.Where(run => points.Contains(run.Key.Point))];
+        return new(metric, withLedger.Length > 0 ? withLedger : measured, axes, labels.Describe);
+    }
+
+    /// <summary>Gives the range of each total of storage, traffic or energy, and says what they cover.</summary>
+    private IEnumerable<string> DescribeAmounts(Metric[] metrics)
+    {
+        (Metric Metric, double[] Means)[] amounts =
+        [
+            .. from metric in AskedMetrics.AddStorage(metrics).Where(AmountText.IsAmount)
+               let curves = GroupIntoCurves(metric)
+               where curves.Length > 0
+               let decision = Decide(metric, curves)
+               let means = decision.Places.SelectMany(decision.ListValid, (_, rival) => rival.Mean).ToArray()
+               where means.Any(mean => mean > 0)
+               select (metric, means),
+        ];
+        var clauses =
+            from amount in amounts
+            let ends = new[] { amount.Means.Min(), amount.Means.Max() }
+            let totals = ends.Select(mean => AmountText.FormatTotal(mean, amount.Metric)).Distinct()
+            select $"{PlainNames.NameMetric(amount.Metric)} is {string.Join(" to ", totals)}";
+        var scope = AmountText.DescribeScope(amounts.Select(amount => amount.Metric));
+        return amounts.Length == 0 ? [] : [$"Per {AmountText.Period}, {Phrases.Join(clauses)}.", .. scope];
+    }
 
     private IEnumerable<StudyFinding> DescribeUnsettled(SweepDecision decision)
     {

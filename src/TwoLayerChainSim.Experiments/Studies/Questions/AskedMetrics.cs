@@ -1,0 +1,76 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Studies;
+
+/// <summary>The metrics that a user asks for with <c>--metric</c> or <c>sweep.metrics</c>.</summary>
+internal static class AskedMetrics
+{
+    public const string Key = "sweep.metrics";
+
+    /// <summary>Everyday words for metrics. A user's own metric of such a name takes precedence.</summary>
+    private static readonly Dictionary<string, string> Synonyms = new(StringComparer.OrdinalIgnoreCase)
+    {
+        ["disk"] = "storage",
+        ["traffic"] = Metrics.BytesTotal.Name,
+    };
+
+    public static Metric Storage => MetricCatalog.Find("storage");
+
+    /// <summary>Returns the current name of the metric that a word stands for.</summary>
+    public static string GetName(string word) => MetricCatalog.RunMetrics.Any(metric => metric.Name == word)
+        ? word
+        : Synonyms.GetValueOrDefault(word) ?? MetricCatalog.GetCurrentName(word);
+
+    /// <summary>Returns the metrics of a scenario, or the default ones of a sweep.</summary>
+    /// <exception cref="InputException">A metric is unknown.</exception>
+    public static ImmutableArray<Metric> Resolve(ResolvedScenario scenario)
+    {
+        var names = scenario.Settings.Sweep.Metrics;
+        string[] known = [.. MetricCatalog.RunMetrics.Select(metric => metric.Name)];
+        bool IsKnown(string name) =>
+            known.Contains(GetName(name)) || (ProgramMetrics.Find(name) ?? SiteMetrics.Find(name)) is not null;
+        if (names.FirstOrDefault(name => !IsKnown(name)) is { } unknown)
+        {
+            throw new InputException(
+                $"{scenario[Key].Origin}: {Key}: found '{unknown}'; allowed: {string.Join(", ", known)}");
+        }
+
+        return names.IsEmpty
+            ? [Metrics.Delay, Metrics.Accuracy, Metrics.BackdoorSuccess]
+            : [.. names.Select(GetName).Select(MetricCatalog.Find)];
+    }
+
+    /// <summary>Lists the metrics that open the answer of a comparison or a run. Both give the delay.</summary>
+    /// <remarks>The metrics of a scenario with axes belong to its sweep.</remarks>
+    public static Metric[] ListOpening(ResolvedScenario scenario, MetricTable table)
+    {
+        if (scenario.Settings.Sweep is not { Axes.IsEmpty: true, Metrics.IsEmpty: false })
+        {
+            return [];
+        }
+
+        return AddStorage(Resolve(scenario).Except([Metrics.Delay]).Select(metric => GetReported(metric, table)));
+    }
+
+    /// <summary>Puts the storage after the growth of the ledgers, which alone would pass for a disk's size.</summary>
+    public static Metric[] AddStorage(IEnumerable<Metric> metrics) =>
+        [.. metrics.SelectMany(one => one == Metrics.LedgerBytes ? [one, Storage] : new[] { one }).Distinct()];
+
+    /// <summary>Returns whether only designs with a ledger compete in a metric.</summary>
+    public static bool NeedsLedger(Metric metric) => metric == Metrics.LedgerBytes || metric == Storage;
+
+    /// <summary>Returns the metric that answers for a chosen one. The metric energy omits the sites.</summary>
+    /// <remarks>Runs of earlier releases lack the total, and a resumed study may have both kinds.</remarks>
+    public static Metric GetReported(Metric metric, MetricTable table)
+    {
+        int CountRows(Metric counted) => table.Rows.Count(row => row.Measurement.Metric == counted);
+        var hasTotal = metric == Metrics.Energy && CountRows(Metrics.TotalEnergy) == CountRows(metric);
+        return hasTotal ? Metrics.TotalEnergy : metric;
+    }
+
+    /// <summary>Stores the names of <c>--metric</c>, so that the result's config.yaml repeats them.</summary>
+    public static ResolvedScenario Store(ResolvedScenario scenario, string[] names) =>
+        names is [] ? scenario : scenario.Changed(ScenarioOverride.OfList(Key, names.Distinct(), "--metric"));
+}
