@@ -89,7 +89,7 @@ public static class Metrics
     /// <summary>Disk space of the fullest site. It is in no list here, because it follows all other metrics.</summary>
     internal static Metric<EpisodeReport> Storage { get; } = new(
         "storage", "B",
-        "Bytes that the fullest site must keep for an audit: its blocks, and the updates and models behind their "
+        "Disk space that the fullest site needs for an audit: its blocks, and the updates and models behind their "
         + "digests.",
         report => report.StorageBits / 8.0)
     { HasMean = true };

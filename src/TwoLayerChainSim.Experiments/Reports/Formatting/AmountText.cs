@@ -1,4 +1,3 @@
-using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Reports;
@@ -34,7 +33,7 @@ internal static class AmountText
     private static string? DescribeScope(Metric metric) => metric.Name switch
     {
         _ when metric == Metrics.LedgerBytes => LedgerMeaning,
-        _ when metric == AskedMetrics.Storage => "Storage is that of the fullest site, without indexes or backups.",
+        _ when metric == Metrics.Storage => "Storage is that of the fullest site, without indexes or backups.",
         "energy" or "energy_mec" or "energy_total" =>
             "Energy leaves out idle servers and devices, base stations and links.",
         var name when name.StartsWith("bytes_", StringComparison.Ordinal) =>

@@ -25,7 +25,6 @@ internal static class PlainNames
         ["bytes_total"] = "traffic",
         ["bytes_between_shards"] = "traffic between shards",
         ["ledger_bytes"] = "ledger growth",
-        ["storage"] = "storage per site",
         ["updates_lost_handover"] = "updates lost in handovers",
         ["transaction_throughput"] = "transaction throughput per chain",
         ["transactions_dropped"] = "dropped transactions per chain",

@@ -1,5 +1,4 @@
 using TwoLayerChainSim.Experiments.Measurements;
-using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 using static TwoLayerChainSim.Experiments.Reports.ReadableUnit;
 
@@ -188,7 +187,7 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
         {
             yield return ("Traffic", id => FormatBytes(id, Metrics.BytesTotal));
             yield return (LedgerGrowth, id => FormatBytes(id, Metrics.LedgerBytes));
-            yield return ("Storage", id => results.Blockchains.Contains(id) ? FormatBytes(id, AskedMetrics.Storage) : null);
+            yield return ("Storage", id => FormatBytes(id, Metrics.Storage));
             yield break;
         }
 

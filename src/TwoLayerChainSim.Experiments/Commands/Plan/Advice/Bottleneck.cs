@@ -41,7 +41,7 @@ internal sealed record Bottleneck(PlanCandidate Candidate)
             return null;
         }
 
-        var found = Screen(study.ScenarioOf(chosen), chosen, runs, isRough: true);
+        var found = Screen(study, chosen, runs, isRough: true);
         if (study.UsesBriefRuns && found.Upgrade is { } upgrade)
         {
             found = 1 - runs.MeasureRatio(chosen, upgrade, chosen) is > MinSaving and var saving
@@ -52,14 +52,14 @@ internal sealed record Bottleneck(PlanCandidate Candidate)
         // Brief runs are too rough to rank small savings.
         if (study.UsesBriefRuns && !study.IsQuick && found.IsMinor)
         {
-            found = Screen(study.ScenarioOf(chosen), chosen, runs, isRough: false);
+            found = Screen(study, chosen, runs, isRough: false);
         }
 
         found = found.NameLinks(study.ScenarioOf(chosen), runs);
         var single = worked.FirstOrDefault(one => one.Choices is [("gmuc.shards", "1"), ..]);
         var isSharded = study.Survey != SurveyKind.None && study.ScenarioOf(chosen).Settings.World.Shards > 1;
         return isSharded && single is { Work: <= OperatorAnalysis.MaxSideRunSeconds }
-            && LimitingResource.OfLinkRates(runs.ListUsedLinks(single)).CreateUpgrade(study.ScenarioOf(single))
+            && LimitingResource.OfLinkRates(UsedLink.List(study, single)).CreateUpgrade(study.ScenarioOf(single))
                 is { } links
             && runs.MeasureRatio(single, links, chosen) is { } ratio
                 ? found with { Unsharded = (links, ratio) }
@@ -67,10 +67,11 @@ internal sealed record Bottleneck(PlanCandidate Candidate)
     }
 
     /// <summary>Tries each resource whose stages are longer than the best saving so far.</summary>
-    private static Bottleneck Screen(ResolvedScenario scenario, PlanCandidate chosen, VariationRuns runs, bool isRough)
+    private static Bottleneck Screen(PlanStudy study, PlanCandidate chosen, VariationRuns runs, bool isRough)
     {
+        var scenario = study.ScenarioOf(chosen);
         var found = new Bottleneck(chosen) { Saving = MinSaving };
-        var resources = LimitingResource.List(runs.ListUsedLinks(chosen))
+        var resources = LimitingResource.List(UsedLink.List(study, chosen))
             .OrderByDescending(one => one.BoundSaving(chosen));
         foreach (var resource in resources.Append(LimitingResource.Signals))
         {

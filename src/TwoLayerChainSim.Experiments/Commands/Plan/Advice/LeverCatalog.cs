@@ -9,8 +9,8 @@ namespace TwoLayerChainSim.Experiments.Studies.Planning;
 /// The levers of an operator's question: the changes that may meet a missed deadline (remedies), and the ways in which
 /// a system that meets its deadline may grow (headroom).
 /// </summary>
-/// <param name="listUsedLinks">Lists the used links of a network file; null if no lever needs them.</param>
-internal sealed class LeverCatalog(ResolvedScenario scenario, Func<UsedLink[]>? listUsedLinks = null)
+/// <param name="usedLinks">The used links of a network file; null if no lever needs them.</param>
+internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLinks = null)
 {
     public const string OtherChainName = "other-chain";
 
@@ -184,7 +184,7 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, Func<UsedLink[]>? 
             && (unratedLinks < BackboneFile.Load(scenario).Links.Length || !_world.Backbone.LinkChanges.IsEmpty);
         if (hasOwnRates && !scenario.Former.PlanKeepsRatesOfFile)
         {
-            return CreateFasterLinks(listUsedLinks?.Invoke() ?? []);
+            return CreateFasterLinks(usedLinks ?? []);
         }
 
         if (unratedLinks == 0)

@@ -154,7 +154,7 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs)
 
     private PlanAdvisor CreateAdvisor(PlanCandidate chosen) => new(
         study.ScenarioOf(chosen), study.Targets, (variation, first) => runs.Enumerate(chosen, variation, first),
-        () => runs.ListUsedLinks(chosen));
+        UsedLink.List(study, chosen));
 
     /// <summary>Times the advice with all devices voting, in the replications that it has itself.</summary>
     /// <returns>Null if all vote anyway, or if the runs would take too long.</returns>

@@ -39,12 +39,12 @@ internal sealed record PlanAdvice
 /// <param name="scenario">The scenario of the candidate that the advice is about.</param>
 /// <param name="targets">The targets of the plan. The first one is the deadline.</param>
 /// <param name="runs">Enumerates the runs of that candidate with a change, from a given replication on.</param>
-/// <param name="listUsedLinks">Lists the links of a network file that the candidate uses.</param>
+/// <param name="usedLinks">The links of a network file that the candidate uses.</param>
 internal sealed class PlanAdvisor(
     ResolvedScenario scenario,
     ImmutableArray<PlanTarget> targets,
     Func<PlanVariation, int, IEnumerable<PlanSample>> runs,
-    Func<UsedLink[]> listUsedLinks)
+    UsedLink[] usedLinks)
 {
     /// <summary>The usual number of runs that the search for remedies takes.</summary>
     private const int TypicalRemedyRuns = 300;
@@ -69,7 +69,7 @@ internal sealed class PlanAdvisor(
     /// </summary>
     private const int RunsForAchievableDeadline = 59;
 
-    private readonly LeverCatalog _levers = new(scenario, listUsedLinks);
+    private readonly LeverCatalog _levers = new(scenario, usedLinks);
 
     private readonly bool _confirms = scenario.Settings.Plan.Confirm;
 

@@ -13,8 +13,6 @@ internal sealed class VariationRuns(PlanStudy study, PlanBudget budget, Action o
     /// <summary>The runs of each variation of a candidate; null if it cannot run.</summary>
     private readonly Dictionary<(RunKey Candidate, string Variation), PlanRuns?> _runs = [];
 
-    private readonly Dictionary<(RunKey Candidate, string? Size), UsedLink[]> _usedLinks = [];
-
     private int _unstoredRuns;
 
     /// <summary>Enumerates a changed candidate's runs from a replication on; none if the change is invalid.</summary>
@@ -72,35 +70,6 @@ internal sealed class VariationRuns(PlanStudy study, PlanBudget budget, Action o
             budget.IsCancelled = true;
             return null;
         }
-    }
-
-    /// <summary>Lists the links that a candidate uses, by name; empty unless a network file has links.</summary>
-    public UsedLink[] ListUsedLinks(PlanCandidate candidate)
-    {
-        var id = (candidate.Key, candidate.Size?.Name);
-        if (!_usedLinks.TryGetValue(id, out var links))
-        {
-            var hasLinks = BackboneFile.CountUnratedLinks(study.ScenarioOf(candidate)) is not null;
-            _usedLinks[id] = links = hasLinks ? MeasureLinks(candidate) : [];
-        }
-
-        return links;
-    }
-
-    private UsedLink[] MeasureLinks(PlanCandidate candidate)
-    {
-        UsedLink[] links = [];
-        var first = study.PlanVariationRun(candidate, new PlanVariation("links", "no change"));
-        study.Runner.Simulate(study.Scenario, [first], (key, factory, cancellation) =>
-        {
-            var run = factory.Create(key.Replication);
-            var result = PlanSample.Execute(key, run, [], cancellation);
-            var graph = run.World.Topology.Backbone;
-            var times = run.World.Backbone.SendingTimes().Chunk(2).Select(both => both.Max(one => one.TotalSeconds));
-            links = [.. graph.Links.Zip(times, (link, time) => new UsedLink(graph.Names[link.From], graph.Names[link.To], link.RateBitsPerSecond, link.Delay.MeanSeconds, time)).Where(link => link.SendingSeconds > 0)];
-            return result;
-        });
-        return links;
     }
 
     private PlanVariation Shorten(PlanVariation variation) =>

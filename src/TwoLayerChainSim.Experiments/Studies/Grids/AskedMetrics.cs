@@ -12,11 +12,9 @@ internal static class AskedMetrics
     /// <summary>Everyday words for metrics. A user's own metric of such a name takes precedence.</summary>
     private static readonly Dictionary<string, string> Synonyms = new(StringComparer.OrdinalIgnoreCase)
     {
-        ["disk"] = "storage",
+        ["disk"] = Metrics.Storage.Name,
         ["traffic"] = Metrics.BytesTotal.Name,
     };
-
-    public static Metric Storage => MetricCatalog.Find("storage");
 
     /// <summary>Returns the current name of the metric that a word stands for.</summary>
     public static string GetName(string word) => MetricCatalog.RunMetrics.Any(metric => metric.Name == word)
@@ -56,10 +54,12 @@ internal static class AskedMetrics
 
     /// <summary>Puts the storage after the growth of the ledgers, which alone would pass for a disk's size.</summary>
     public static Metric[] AddStorage(IEnumerable<Metric> metrics) =>
-        [.. metrics.SelectMany(one => one == Metrics.LedgerBytes ? [one, Storage] : new[] { one }).Distinct()];
+    [
+        .. metrics.SelectMany(one => one == Metrics.LedgerBytes ? [one, Metrics.Storage] : new[] { one }).Distinct(),
+    ];
 
     /// <summary>Returns whether only designs with a ledger compete in a metric.</summary>
-    public static bool NeedsLedger(Metric metric) => metric == Metrics.LedgerBytes || metric == Storage;
+    public static bool NeedsLedger(Metric metric) => metric == Metrics.LedgerBytes || metric == Metrics.Storage;
 
     /// <summary>Returns the metric that answers for a chosen one. The metric energy omits the sites.</summary>
     /// <remarks>Runs of earlier releases lack the total, and a resumed study may have both kinds.</remarks>
