@@ -12,6 +12,9 @@ internal static class RecommendedScenario
     public const string LinkFileName = "worst-link.yaml";
     public const string SiteFileName = "worst-site.yaml";
 
+    /// <summary>The same scenario with the upgrade of the links that are its bottleneck.</summary>
+    public const string UpgradedFileName = "upgraded.yaml";
+
     public static void Write(ResultFolder folder, PlanStudy study, PlanResult result, PlanCandidate advice)
     {
         var planned = study.ScenarioOf(advice);
@@ -43,20 +46,27 @@ internal static class RecommendedScenario
 
         var recommended = planned.Changed(changes);
         PortableScenario.WriteDeployment(folder, FileName, headline, recommended);
+        if (result.Bottleneck is { Links: not null, Upgrade: { } upgrade })
+        {
+            var upgradedHeadline = $"{headline}\n# The links that limit it have {upgrade.Words}.";
+            var upgraded = recommended.Changed(upgrade.Changes);
+            PortableScenario.WriteDeployment(folder, UpgradedFileName, upgradedHeadline, upgraded);
+        }
+
         if (result.Failures is { } failures)
         {
-            WriteFailure(folder, LinkFileName, recommended, failures.Link);
-            WriteFailure(folder, SiteFileName, recommended, failures.Site);
+            WriteFailure(folder, LinkFileName, "link", recommended, failures.Link);
+            WriteFailure(folder, SiteFileName, "site", recommended, failures.Site);
         }
     }
 
     private static void WriteFailure(
-        ResultFolder folder, string fileName, ResolvedScenario recommended, FailureEffect effect)
+        ResultFolder folder, string fileName, string part, ResolvedScenario recommended, FailureEffect effect)
     {
-        ScenarioOverride[] changes =
-            [new("name", Path.GetFileNameWithoutExtension(fileName)), new("replications", "1"), .. effect.Variation.Changes];
-        const string Headline = "The advice of plan, with the failure that hurts it most among those of its kind.";
-        PortableScenario.WriteDeployment(folder, fileName, Headline, recommended.Changed(changes));
+        var scenario = recommended.Changed(
+            [new("name", $"worst-{part}"), new("replications", "1"), .. effect.Variation.Changes]);
+        var headline = $"The advice of plan, without the {part} whose loss hurts it most.";
+        PortableScenario.WriteDeployment(folder, fileName, headline, scenario);
     }
 
     /// <summary>Returns the other chain in the same form, such as robust, since it inherits the file's keys.</summary>

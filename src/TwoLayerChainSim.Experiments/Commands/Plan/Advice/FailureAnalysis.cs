@@ -25,8 +25,9 @@ internal sealed record FailureEffect(NetworkFailure Failure, PlanVariation Varia
 }
 
 /// <summary>The link and the site of a network whose loss hurts most.</summary>
+/// <param name="BusiestLink">The loss of the busiest link, which may be the worst one too.</param>
 /// <param name="Tried">The number of failures that were simulated.</param>
-internal sealed record WorstFailures(FailureEffect Link, FailureEffect Site, int Tried);
+internal sealed record WorstFailures(FailureEffect Link, FailureEffect Site, FailureEffect BusiestLink, int Tried);
 
 /// <summary>The search for the <see cref="WorstFailures"/> of one candidate.</summary>
 internal sealed class FailureAnalysis(PlanStudy study, PlanCandidate candidate, VariationRuns runs)
@@ -36,9 +37,6 @@ internal sealed class FailureAnalysis(PlanStudy study, PlanCandidate candidate, 
 
     private readonly ResolvedScenario _scenario = study.ScenarioOf(candidate);
     private readonly Dictionary<int, ReplicationResult?> _intactByEpisodes = [];
-
-    public FailureScreen Screen =>
-        field ??= new(World, Scheme.Trust(World.Options, _scenario.Settings.Schemes)?.HasServer ?? false);
 
     private SimulatedWorld World => field ??= study.CreateWorld(candidate);
 
@@ -58,6 +56,13 @@ internal sealed class FailureAnalysis(PlanStudy study, PlanCandidate candidate, 
         var analysis = new FailureAnalysis(study, chosen, runs);
         var isAffordable = analysis.SecondsPerEpisode * ScreeningEpisodes <= OperatorAnalysis.MaxSideRunSeconds;
         return isAffordable && !analysis.Scheme.IgnoresAttacks ? analysis.FindWorstFailures() : null;
+    }
+
+    /// <returns>Null if the run without a failure is missing.</returns>
+    public FailureScreen? CreateScreen()
+    {
+        var hasServer = Scheme.Trust(World.Options, _scenario.Settings.Schemes)?.HasServer ?? false;
+        return RunIntact(ScreeningEpisodes)?.Loads is { } loads ? new FailureScreen(World, hasServer, loads) : null;
     }
 
     /// <summary>Simulates some failures briefly, and returns their effects, the worst first.</summary>
@@ -81,40 +86,55 @@ internal sealed class FailureAnalysis(PlanStudy study, PlanCandidate candidate, 
 
     private WorstFailures? FindWorstFailures()
     {
-        if (World.Topology.Backbone.Links.IsEmpty || World.Options.MecNodes < 2)
+        if (World.Topology.Backbone.Links.IsEmpty || World.Options.MecNodes < 2 || CreateScreen() is not { } screen)
         {
             return null;
         }
 
-        var links = Rank(Screen.Choose(Screen.AllLinks));
-        var sites = Rank(Screen.Choose(Screen.AllSites));
+        var links = Rank(screen.Choose(screen.AllLinks));
+        var sites = Rank(screen.Choose(screen.AllSites));
         if (links.Length == 0 || sites.Length == 0)
         {
             return null;
         }
 
         // In a full rotation, the timeout for a lost leader has its true weight in the mean.
-        FailureEffect[] worst = [links[0], sites[0]];
+        var busiest = screen.FindBusiest(screen.AllLinks).Name;
+        FailureEffect[] named = [links[0], sites[0], links.First(effect => effect.Failure.Name == busiest)];
         var rotation = World.Options.ChainSize;
         if (rotation > ScreeningEpisodes && !study.IsQuick && rotation * SecondsPerEpisode <= study.SpareSeconds)
         {
-            worst = Measure([links[0].Failure, sites[0].Failure], rotation);
+            var longer = Measure([.. named.Select(effect => effect.Failure).Distinct()], rotation);
+            named = [.. named.Join(longer, effect => effect.Failure, effect => effect.Failure, (_, effect) => effect)];
         }
 
-        return worst.Length == 0 ? null : new WorstFailures(worst[0], worst[1], links.Length + sites.Length);
+        return named.Length == 0 ? null : new WorstFailures(named[0], named[1], named[2], links.Length + sites.Length);
+    }
+
+    private static PlanVariation SetLength(int episodes) =>
+        new($"{episodes}-episodes", $"{episodes} episodes", Flag.Episodes.Set(episodes));
+
+    private ReplicationResult? RunIntact(int episodes)
+    {
+        if (!_intactByEpisodes.TryGetValue(episodes, out var intact))
+        {
+            intact = runs.Simulate(candidate, [(SetLength(episodes), 0)]).FirstOrDefault();
+            _intactByEpisodes[episodes] = intact;
+        }
+
+        return intact;
     }
 
     private FailureEffect[] Measure(NetworkFailure[] failures, int episodes)
     {
-        var length = new PlanVariation($"{episodes}-episodes", $"{episodes} episodes", Flag.Episodes.Set(episodes));
-        if (!_intactByEpisodes.TryGetValue(episodes, out var intact))
+        if (RunIntact(episodes) is not { } intact)
         {
-            _intactByEpisodes[episodes] = intact = runs.Simulate(candidate, [(length, 0)]).FirstOrDefault();
+            return [];
         }
 
-        PlanVariation[] variations = [.. failures.Select(failure => length.Add(Describe(failure)))];
-        var results = intact is null ? [] : runs.Simulate(candidate, [.. variations.Select(one => (one, 0))]);
-        return [.. results.Select((result, i) => Compare(failures[i], variations[i], result, intact!))];
+        PlanVariation[] variations = [.. failures.Select(failure => SetLength(episodes).Add(Describe(failure)))];
+        var results = runs.Simulate(candidate, [.. variations.Select(variation => (variation, 0))]);
+        return [.. results.Select((result, i) => Compare(failures[i], variations[i], result, intact))];
     }
 
     private PlanVariation Describe(NetworkFailure failure)

@@ -26,23 +26,22 @@ internal sealed class FailureScreen
 
     private readonly Topology _topology;
     private readonly int? _server;
+    private readonly Dictionary<int, LinkLoad> _loads;
 
     /// <summary>The pairs of sites that exchange updates.</summary>
     private readonly (int From, int To)[] _pairs;
 
     private readonly Estimate _intact;
 
-    /// <param name="world">A world with its chains.</param>
     /// <param name="hasServer">True if the first site collects the updates of all others.</param>
-    public FailureScreen(SimulatedWorld world, bool hasServer)
+    /// <param name="loads">The loads without any failure.</param>
+    public FailureScreen(SimulatedWorld world, bool hasServer, NetworkLoads loads)
     {
+        _loads = loads.Links.ToDictionary(load => load.Link);
         _topology = world.Topology;
         _server = hasServer ? 0 : null;
-        int[] sites = [.. _topology.Cells.Select(cell => cell.Id)];
-        IEnumerable<IReadOnlyList<int>> groups =
-            world.MecChains.Count > 0 ? world.MecChains.Select(chain => (IReadOnlyList<int>)chain.Nodes) : [sites];
         var pairs =
-            from members in groups
+            from members in loads.Shards
             from sender in members
             from receiver in members
             where sender != receiver && (!hasServer || receiver == _server)
@@ -69,7 +68,7 @@ internal sealed class FailureScreen
     {
         Estimate[] estimates =
         [
-            .. failures.OrderByDescending(failure => failure.Links.Sum(link => _intact.Updates[link]))
+            .. failures.OrderByDescending(failure => failure.Links.Sum(link => _loads.GetValueOrDefault(link).Bytes))
                 .ThenBy(failure => failure.Name, StringComparer.Ordinal)
                 .Take(Math.Max(MinScreened, MaxRouteTrees / _topology.Cells.Length))
                 .Select(EstimateHarm),
@@ -80,10 +79,16 @@ internal sealed class FailureScreen
         Estimate[] chosen =
         [
             .. TakeWorst(2, one => one.DevicesCutOff), .. TakeWorst(3, one => one.LongestQueue),
-            .. TakeWorst(1, one => one.LongestRoute), .. estimates.Take(1),
+            .. TakeWorst(1, one => one.LongestRoute),
         ];
-        return [.. chosen.Select(one => one.Failure).Distinct()];
+        return [.. chosen.Select(one => one.Failure).Append(FindBusiest(failures)).DistinctBy(one => one.Name)];
     }
+
+    /// <summary>Returns the failure whose links are busy for the largest share of the time.</summary>
+    public NetworkFailure FindBusiest(IEnumerable<NetworkFailure> failures) => failures
+        .OrderByDescending(failure => failure.Links.Sum(link => _loads.GetValueOrDefault(link).BusyShare))
+        .ThenBy(failure => failure.Name, StringComparer.Ordinal)
+        .First();
 
     private Estimate EstimateHarm(NetworkFailure failure)
     {
@@ -113,12 +118,10 @@ internal sealed class FailureScreen
         }
 
         var longestQueue = updates.Select((count, link) => count / Graph.Links[link].RateBitsPerSecond).Max();
-        return new(failure, cutOff.Sum(site => _topology.DevicesOf(site).Length), longestQueue, longestRoute, updates);
+        return new(failure, cutOff.Sum(site => _topology.DevicesOf(site).Length), longestQueue, longestRoute);
     }
 
     /// <param name="LongestQueue">The seconds per bit of an update that the busiest link needs.</param>
     /// <param name="LongestRoute">The longest propagation delay between two sites, in seconds.</param>
-    /// <param name="Updates">The number of updates that cross each link.</param>
-    private sealed record Estimate(
-        NetworkFailure Failure, int DevicesCutOff, double LongestQueue, double LongestRoute, double[] Updates);
+    private sealed record Estimate(NetworkFailure Failure, int DevicesCutOff, double LongestQueue, double LongestRoute);
 }

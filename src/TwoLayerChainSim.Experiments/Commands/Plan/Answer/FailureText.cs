@@ -11,7 +11,7 @@ internal static class FailureText
 
     public static string Describe(WorstFailures? failures)
     {
-        if (failures is not var (link, site, _))
+        if (failures is not var (link, site, busiest, _))
         {
             return string.Empty;
         }
@@ -19,6 +19,11 @@ internal static class FailureText
         var ofLink = link.IsHarmless
             ? "No single cut link slows an episode or cuts a device off"
             : $"Worst link to lose: {link.Failure.Name}, which {DescribeEffect(link)}";
+        if (!link.IsHarmless && busiest.Failure.Name != link.Failure.Name)
+        {
+            ofLink += $". Losing the busiest, {busiest.Failure.Name}, {DescribeEffect(busiest)}";
+        }
+
         var ofSite = site.IsHarmless
             ? "No single lost site slows an episode or cuts a device off, even if it forwards no traffic"
             : $"Worst site, if it forwards no traffic either: {site.Failure.Name}, which {DescribeEffect(site)}";
@@ -32,6 +37,11 @@ internal static class FailureText
 
     private static string DescribeEffect(FailureEffect effect)
     {
+        if (effect.IsHarmless)
+        {
+            return "costs no time";
+        }
+
         var devices = $"cuts off {Phrases.Count([effect.DevicesCutOff], "device")}";
         var hasCutOff = effect.DevicesCutOff > 0;
         if (effect.Stalls)

@@ -91,8 +91,10 @@ internal abstract class PlanAnswer(PlanStudy study, PlanResult result)
     {
         var check = BottleneckText.DescribeCheck(result.Bottleneck);
         var explanation = answer.Explanation.Concat(BottleneckText.Describe(result.Bottleneck))
+            .Append(BottleneckText.DescribeScenario(result))
             .Append(FailureText.Describe(result.Failures));
-        answer = answer.With(StudyFinding.From("failures", Importance.Detail, FailureText.DescribeMethod(result.Failures)));
+        var method = FailureText.DescribeMethod(result.Failures);
+        answer = answer.With(StudyFinding.From("failures", Importance.Detail, method));
         answer = answer.With(StudyFinding.From("bottleneck", Importance.Detail, check)) with
         {
             Verdict = Scope + answer.Verdict,

@@ -17,10 +17,11 @@ public sealed class FailureAnalysisTests : IDisposable
     public void The_screen_finds_the_failures_that_trying_every_one_finds(int seed, string design)
     {
         var analysis = Analyse(WriteRandomNetwork(seed, sites: 12, extraLinks: 5), devices: 48, design);
+        var screen = analysis.CreateScreen()!;
 
-        foreach (var all in new[] { analysis.Screen.AllLinks, analysis.Screen.AllSites })
+        foreach (var all in new[] { screen.AllLinks, screen.AllSites })
         {
-            var chosen = analysis.Screen.Choose(all);
+            var chosen = screen.Choose(all);
             var (found, worst) = (analysis.Rank(chosen)[0], analysis.Rank(all)[0]);
 
             Assert.True(chosen.Length < all.Count());
@@ -49,9 +50,10 @@ public sealed class FailureAnalysisTests : IDisposable
         foreach (var one in cases)
         {
             var analysis = Analyse(one.Path, one.Devices, one.Design, one.Shards);
-            foreach (var all in new[] { analysis.Screen.AllLinks, analysis.Screen.AllSites })
+            var screen = analysis.CreateScreen()!;
+            foreach (var all in new[] { screen.AllLinks, screen.AllSites })
             {
-                var chosen = analysis.Screen.Choose(all);
+                var chosen = screen.Choose(all);
                 var ranked = analysis.Rank(all);
                 var (found, worst) = (analysis.Rank(chosen)[0], ranked[0]);
                 lines.Add($"{one.Name} {one.Design} {one.Shards}: {chosen.Length}/{all.Count()} found {found.Failure.Name} {found.Stalls} {found.Harm:0.000}; all " + string.Join(" | ", ranked.Take(3).Select(w => $"{w.Failure.Name} {w.Stalls} {w.Harm:0.000} {w.DevicesCutOff}")));
