@@ -35,7 +35,7 @@ internal static class BackboneFile
         }
 
         CreateNameCheck(scenario, graph).CheckOtherNames();
-        return graph;
+        return LinkChanges.Apply(scenario, graph);
     }
 
     /// <summary>Returns the faults with the numbers that their named sites have in the first replication.</summary>

@@ -18,7 +18,8 @@ public class GivenInputTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("run", "mec-down, nodes: [3], start: 1 h, stop: 25 h", "it begins after the last episode has ended")]
     [InlineData("why", "mec-down, nodes: [3], start: 1 h", "it begins after the last episode has ended")]
     [InlineData("run", "mec-down, count: 1, from-episode: 5", "it begins in episode 5, after the last one")]
-    [InlineData("run", "mec-down, count: 1, start: 1 s, stop: 2 s", "it lasts whole episodes, and none of a victim")]
+    [InlineData("run", "mec-down, count: 1, start: 1 s, stop: 2 s", "in its period, its sites hold no update")]
+    [InlineData("run", "slow-device, count: 1, factor: 9, start: 1 s, stop: 2 s", "it lasts whole episodes, and none")]
     [InlineData("run", "slow-device, fraction: 0.01, factor: 9", "its fraction rounds to no victim")]
     [InlineData("run", "crash, count: 1, start: 1 s, stop: 2 s", "it acts on votes, and met no voter")]
     [InlineData("compare", "loss, fraction: 1, probability: 1e-9", "it acts on votes, and met no voter or message")]
@@ -31,7 +32,7 @@ public class GivenInputTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.DoesNotMatch("No episode stalls|Faults:", text);
     }
 
-    /// <summary>An episode takes about 85 s, so only the third begins between 100 and 200 s.</summary>
+    /// <summary>An episode takes about 85 s, so the outage begins in the second and ends in the third.</summary>
     [Fact]
     public void The_table_of_episodes_has_a_fault_only_where_it_hit()
     {
@@ -39,7 +40,7 @@ public class GivenInputTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         var text = Ask($"run {Timed} --designs flchain --set movement.churn=0 {outage}").Text;
 
-        Assert.Matches(@"No episode stalls under the faults\..* 1 to 2 none .* 3 mec-down .* 4 none ", text);
+        Assert.Matches(@"No episode stalls under the faults\..* 1 none .* 2 to 3 mec-down .* 4 none ", text);
         Assert.DoesNotContain("never acted", text);
     }
 

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Reports;
@@ -10,7 +11,8 @@ namespace TwoLayerChainSim.Experiments.Reports;
 internal static class RunAnswer
 {
     /// <summary>Builds the verdict and the table of stages or faults; null if no run measured a delay.</summary>
-    public static StudyAnswer? Build(MetricTable table, ObservedPoint? point, RunMeans means, Legend legend)
+    public static StudyAnswer? Build(
+        MetricTable table, ObservedPoint? point, RunMeans means, Legend legend, DeploymentLoads? loads)
     {
         var delays = GetValues(table, Metrics.Delay);
         if (point is null || delays.Length == 0)
@@ -61,11 +63,53 @@ internal static class RunAnswer
         var timeline = FaultTimeline.Build(point, means);
         var stalls = timeline?.Stalls ?? string.Empty;
         var targets = SchemeScores.DescribeAsked(point.Run.Scenario, SchemeScores.Compute(table, legend));
-        return new StudyAnswer(verdict, timeline?.Table ?? (stages.Length > 0 ? stageTable : null))
+        string[] sentences =
+        [
+            .. DescribeAsked(point, table, label), verdict, .. targets, stalls, OutageAnswer.Describe(point),
+            loads?.DescribeBusiestLink() ?? string.Empty,
+        ];
+        return new StudyAnswer(sentences[0], timeline?.Table ?? (stages.Length > 0 ? stageTable : null))
         {
-            Explanation = [.. targets.Append(stalls).Where(text => text.Length > 0), .. OutageAnswer.Describe(point)],
+            Explanation = [.. sentences.Skip(1).Where(sentence => sentence.Length > 0)],
             Findings = [.. StudyFinding.From("collection", Importance.Caveat, DescribeCollection(table))],
         };
+    }
+
+    /// <summary>Gives the metrics of <c>--metric</c>, and the totals of those that add up.</summary>
+    private static IEnumerable<string> DescribeAsked(ObservedPoint point, MetricTable table, string label)
+    {
+        var asked = AskedMetrics.ListOpening(point.Run.Scenario, table);
+        var lacksLedger = asked.Any(AskedMetrics.NeedsLedger) && GetValues(table, Metrics.LedgerBytes).Sum() == 0;
+        Metric[] possible = [.. asked.Where(metric => !(lacksLedger && AskedMetrics.NeedsLedger(metric)))];
+        Metric[] measured = [.. possible.Where(metric => GetValues(table, metric).Length > 0)];
+        Metric[] amounts = [.. measured.Where(AmountText.IsAmount)];
+        double GetMean(Metric metric) => GetValues(table, metric).Average();
+        string Format(Metric metric) => ReadableUnit.Format(GetMean(metric), metric.Unit)!;
+
+        if (amounts.Length > 0)
+        {
+            var each = amounts.Select(metric => $"{Format(metric)} of {PlainNames.NameMetric(metric)}");
+            var totals = amounts.Select(metric => AmountText.FormatTotal(GetMean(metric), metric));
+            yield return $"{label} needs {Phrases.Join(each)} per episode. "
+                + $"That is {Phrases.Join(totals)} per {AmountText.Period}.";
+        }
+
+        foreach (var metric in possible.Except(amounts))
+        {
+            yield return measured.Contains(metric)
+                ? $"{Phrases.Capitalise(PlainNames.NameSummary(metric))}: {Format(metric)}."
+                : $"These runs did not measure {metric.Name}.";
+        }
+
+        if (lacksLedger)
+        {
+            yield return AmountText.DescribeMissingLedger([label]);
+        }
+
+        foreach (var sentence in AmountText.DescribeScope(amounts))
+        {
+            yield return sentence;
+        }
     }
 
     /// <summary>

@@ -16,7 +16,9 @@ internal sealed class SiteOutages(SimulatedWorld world)
 
     /// <summary>The report of a run that has ended; null if it had no outages.</summary>
     public OutageReport? Report => world.Faults.HasOutages
-        ? new(_mostMoved, _mostCutOff, Updates.LostCount, [.. _sitesCutOff.Select(world.NameSite)], CatchUp.Longest)
+        ? new(
+            _mostMoved, _mostCutOff, Updates.LostCount, [.. _sitesCutOff.Select(world.Topology.NumberSite)],
+            CatchUp.Longest)
         {
             IsSiteBehind = Enumerable.Range(0, world.Options.MecNodes).Any(CatchUp.IsBehind),
         }
