@@ -151,6 +151,8 @@ internal sealed class FailureAnalysis(PlanStudy study, PlanCandidate candidate, 
             faults.Insert(0, $"{{kind: mec-down, nodes: [{Quote(node)}]}}");
         }
 
-        return PlanVariation.AddFaults(_scenario, $"without-{failure.Name}", $"the loss of {failure.Name}", faults);
+        // A run's label may not contain the users' names.
+        var label = $"{(failure.Ends.Length == 1 ? "site" : "link")}-{string.Join('-', failure.Links)}";
+        return PlanVariation.AddFaults(_scenario, label, $"the loss of {failure.Name}", faults);
     }
 }
