@@ -33,11 +33,9 @@ internal static class AmountText
     private static string? DescribeScope(Metric metric) => metric.Name switch
     {
         _ when metric == Metrics.LedgerBytes => LedgerMeaning,
-        _ when metric == Metrics.Storage => "Storage is that of the fullest site, without indexes or backups.",
-        "energy" or "energy_mec" or "energy_total" =>
-            "Energy leaves out idle servers and devices, base stations and links.",
-        var name when name.StartsWith("bytes_", StringComparison.Ordinal) =>
-            "Traffic leaves out packet headers, and counts a message between sites once, not per link.",
+        _ when metric == Metrics.Storage => "Storage is the fullest site's, without backups.",
+        "energy" or "energy_mec" or "energy_total" => "Energy omits idle servers and devices, and base stations.",
+        var name when name.StartsWith("bytes_", StringComparison.Ordinal) => "Traffic omits headers and further hops.",
         _ => null,
     };
 }

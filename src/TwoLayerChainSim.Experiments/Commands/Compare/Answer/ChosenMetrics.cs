@@ -39,8 +39,11 @@ internal sealed class ChosenMetrics(ComparisonResult results, PointResult point)
     {
         var name = PlainNames.NameMetric(metric) + (PlainNames.IsPerEpisode(metric) ? " per episode" : "");
         var ranking = point.Rank(metric, [.. ListWorking().Where(id => !LacksLedger(id, metric))]);
-        var values = ranking.Designs.Take(2)
-            .Select(design => $"{ReadableUnit.Format(design.Mean, metric.Unit)} with {Label(design)}");
+        string Format(DesignResult design) => ReadableUnit.Format(design.Mean, metric.Unit)
+            + (AmountText.IsAmount(metric) && design == ranking.Designs[0]
+                ? $" ({AmountText.FormatTotal(design.Mean, metric)} per {AmountText.Period})"
+                : "");
+        var values = ranking.Designs.Take(2).Select(design => $"{Format(design)} with {Label(design)}");
         var extreme = MetricRanking.GetScale(metric).IsLessBetter ? "lowest" : "highest";
         var statement = $"{Phrases.Capitalise(name)}: {Phrases.Join(values)}";
         var verdict = ranking.Designs switch
@@ -48,18 +51,13 @@ internal sealed class ChosenMetrics(ComparisonResult results, PointResult point)
             [] => $"No working design measured the {name}.",
             [_] => $"{statement}.",
             [var best, var next, ..] when ranking.Winner is not null =>
-                $"{Label(best)} has the {extreme} {name}: {ReadableUnit.Format(best.Mean, metric.Unit)}, "
-                    + $"against {ReadableUnit.Format(next.Mean, metric.Unit)} for {Label(next)}.",
+                $"{Label(best)} has the {extreme} {name}: {Format(best)}, against {Format(next)} for {Label(next)}.",
             _ when ranking.AreSame(ranking.Tiers[0]) => $"{statement}, which is about the same.",
             _ => $"{statement}; {Phrases.DescribeDoubt(ranking.Replications, $"the {extreme}")}.",
         };
-        if (AmountText.IsAmount(metric) && ranking.Designs.Any())
-        {
-            var totals = ranking.Designs.Take(2).Select(design => AmountText.FormatTotal(design.Mean, metric));
-            verdict += $" That is {Phrases.Join(totals.Distinct())} per {AmountText.Period}.";
-        }
 
-        return metric == Metrics.TotalEnergy && ranking.Designs is [{ Mean: > 0 } lowest, ..]
+        // Several metrics leave no room in the short answer.
+        return Chosen.Length == 1 && metric == Metrics.TotalEnergy && ranking.Designs is [{ Mean: > 0 } lowest, ..]
             ? $"{verdict} {DescribeShareOfSites(lowest)}"
             : verdict;
     }

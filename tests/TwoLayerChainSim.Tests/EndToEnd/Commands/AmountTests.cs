@@ -1,0 +1,66 @@
+using System.Text.RegularExpressions;
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Tests.Cli;
+
+namespace TwoLayerChainSim.Tests.EndToEnd;
+
+/// <summary>The answers on storage, traffic and energy.</summary>
+[Trait("Category", "EndToEnd")]
+public class AmountTests(TinyStudy scratch) : IClassFixture<TinyStudy>
+{
+    private const string Small =
+        "--sites 4 --devices 20 --model-size 5MB --episodes 2 --replications 2 --set learning.mode=timing-only";
+
+    [Fact]
+    public void A_run_gives_a_thousand_times_the_mean_episode()
+    {
+        var (text, folder) = Ask("run --designs flchain --metric disk,traffic,energy");
+
+        var totals = Regex.Match(text, @"That is ([\d.]+) GB, ([\d.]+) GB and ([\d.]+) kJ per 1,000 episodes");
+        Assert.True(totals.Success, text);
+        Assert.Equal(1, 1e6 * Read(1) / GetMean(folder, "storage"), tolerance: 0.005);
+        Assert.Equal(1, 1e6 * Read(2) / GetMean(folder, "bytes_total"), tolerance: 0.005);
+        Assert.Equal(1, Read(3) / (GetMean(folder, "energy") + GetMean(folder, "energy_mec")), tolerance: 0.005);
+        Assert.Contains("omits idle servers", text);
+
+        double Read(int group) => CsvNumbers.TryParse(totals.Groups[group].Value)!.Value;
+    }
+
+    [Theory]
+    [InlineData("run --designs central --metric disk", "^Central server has no ledger. An episode")]
+    [InlineData("run --metric ledger_bytes", "kB of ledger growth and .* MB of storage .* counts digests")]
+    [InlineData("run --metric accuracy,forks", "^These runs did not measure accuracy. Forks per episode: 0")]
+    [InlineData("compare --designs central,two-layer,flchain --metric disk",
+        @"^Two-layer has the lowest storage .* GB per 1,000 episodes\), against .* FLchain. Central server has no")]
+    [InlineData("compare --designs central,flchain --metric ledger_bytes",
+        "^Ledger growth per episode: .* with FLchain. Storage per episode: .* counts digests")]
+    [InlineData("compare --metric disk,traffic,energy", "omits idle servers.* fastest")]
+    [InlineData("sweep --axis scheme=central,two-layer,flchain --metric disk",
+        "^Storage per episode is best with Two-layer.* Per 1,000 episodes, storage is [1-9][^ ]* GB to")]
+    [InlineData("sweep --axis scheme=central,two-layer,flchain --metric ledger_bytes",
+        "^Ledger growth per episode is best with (Two-layer|FLchain).* and storage is .* counts digests")]
+    public void An_answer_says_what_an_amount_covers(string command, string pattern) =>
+        Assert.Matches(pattern, Ask(command).Text);
+
+    [Fact]
+    public void The_stored_run_repeats_its_metrics()
+    {
+        var folder = Ask("run --metric disk").Folder;
+
+        var again = InProcessCli.RunAsTyped(["run", $"{folder}/config.yaml", "--output", scratch.NewFolder()]);
+
+        Assert.Matches(@"^Two-layer needs \S+ MB of storage", again.Out);
+    }
+
+    private static double GetMean(string folder, string metric) => ResultFolderCheck.Rows($"{folder}/metrics.csv")
+        .Where(row => row["metric"] == metric && row["episode"] != "")
+        .Average(row => CsvNumbers.TryParse(row["value"])!.Value);
+
+    private (string Text, string Folder) Ask(string command)
+    {
+        var folder = scratch.NewFolder();
+        var result = InProcessCli.RunAsTyped([.. $"{command} {Small}".Split(' '), "--output", folder]);
+        Assert.True(result.ExitCode == 0, result.Error);
+        return (Regex.Replace(result.Out, @"\s+", " "), folder);
+    }
+}
