@@ -93,15 +93,18 @@ public sealed class OutageTests : IDisposable
     }
 
     [Theory]
-    [InlineData("flchain")]
-    [InlineData("two-layer")]
-    public void Messages_take_the_next_best_route_while_a_link_is_cut(string design)
+    [InlineData("flchain", 4)]
+    [InlineData("two-layer", 1)]
+    public void Messages_take_the_next_best_route_while_a_link_is_cut(string design, int updatesPerSite)
     {
-        var run = Run(design, "{kind: link-down, between: [A, B], from-episode: 2, to-episode: 3}", UseLinks(Ring));
+        const string Cut = "{kind: link-down, between: [A, B], from-episode: 2, to-episode: 3}";
 
-        // B and C send their 8 updates to D and to A over the link of 10 Mbit/s.
+        var run = Run(design, Cut, UseLinks(Ring), "consensus.early-broadcast=true");
+
+        // B and C send their updates, or their mean, to D and to A over the link of 10 Mbit/s.
+        var expected = 2 * 2 * updatesPerSite * ModelBits / 10e6;
         double[] seconds = [.. run.Reports.Select(report => report.Delay.CrossChain.TotalSeconds)];
-        Assert.All(seconds[1..3], cut => Assert.InRange(cut / (16 * ModelBits / 10e6), 0.95, 1.05));
+        Assert.All(seconds[1..3], cut => Assert.InRange(cut / expected, 0.95, 1.05));
         Assert.All([seconds[0], seconds[3]], intact => Assert.InRange(intact, 0, 1));
         Assert.Equal([16, 16, 16, 16], CountUpdates(run));
     }
@@ -126,8 +129,8 @@ public sealed class OutageTests : IDisposable
         var run = Run(design, "{kind: link-down, between: [A, B], from-episode: 2}", line);
 
         Assert.Equal(cutOff, run.Run.World.Outages.Report!.SitesCutOff);
-        Assert.Equal(4 * cutOff.Length, run.Run.World.Outages.Report.DevicesMoved);
-        Assert.All(run.Reports, report => Assert.Equal(0, report.Counts.Lost));
+        Assert.Equal(4 * cutOff.Length, run.Run.World.Outages.Report.DevicesCutOff);
+        Assert.Equal(16 - (4 * cutOff.Length), run.Last.Counts.Aggregated);
     }
 
     [Fact]
@@ -139,7 +142,7 @@ public sealed class OutageTests : IDisposable
         var cut = Run("flchain", $"{{kind: link-down, between: [C, D], start: {start}}}", line);
         var down = Run("flchain", $"{{kind: mec-down, nodes: [D], start: {start}}}", line);
 
-        Assert.Equal([16, 12, 16, 16], CountUpdates(cut));
+        Assert.Equal([16, 12, 12, 12], CountUpdates(cut));
         Assert.Equal(down.Reports.Select(one => one.Counts.ViewChanges), cut.Reports.Select(one => one.Counts.ViewChanges));
     }
 
@@ -157,8 +160,11 @@ public sealed class OutageTests : IDisposable
         var blockBits = run.Reports[1].Effort.LedgerBits + run.Reports[2].Effort.LedgerBits;
         Assert.Equal(("3 (D)", 2, 1), (catchUp.Site, catchUp.Blocks, catchUp.Models));
         Assert.Equal(blockBits + ModelBits, catchUp.FetchedBits);
-        Assert.Equal(hasDigests ? 32 : 0, catchUp.SkippedBits / ModelBits, tolerance: 0.01);
-        Assert.InRange(catchUp.Seconds / (catchUp.FetchedBits / 100e6), 1, 1.5);
+        Assert.Equal(hasDigests ? 24 : 0, catchUp.SkippedBits / ModelBits, tolerance: 0.01);
+
+        // Full blocks take so long that the model queues behind the next episode's block and model.
+        var queuedBits = hasDigests ? 0 : 2 * 17 * ModelBits;
+        Assert.InRange(catchUp.Seconds, catchUp.FetchedBits / 100e6, ((catchUp.FetchedBits + queuedBits) / 100e6) + 0.01);
     }
 
     [Theory]
@@ -183,8 +189,8 @@ public sealed class OutageTests : IDisposable
 
         var run = Run("flchain", Faults, UseLinks("A,B,1000,1\nB,C,1000,1\nC,D,50,1"), "episodes=7");
 
-        Assert.Equal((0, 16), (run.Last.Counts.Lost, run.Last.Counts.Aggregated));
-        Assert.True(run.Last.Delay.Total.TotalSeconds > 6 * 16 * ModelBits / 50e6);
+        Assert.Equal((0, 12), (run.Last.Counts.Lost, run.Last.Counts.Aggregated));
+        Assert.True(run.Last.Delay.Total.TotalSeconds > 6 * 12 * ModelBits / 50e6);
     }
 
     private static SimDuration Blink => SimDuration.FromSeconds(0.001);

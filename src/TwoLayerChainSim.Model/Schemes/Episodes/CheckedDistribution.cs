@@ -66,7 +66,10 @@ internal static class CheckedDistribution
 
         // After a short outage, the devices' own site is the nearest one again.
         var cause = isInterrupted ? EpisodeCauses.WentDown(cell) : EpisodeCauses.NotVerified(cell);
-        var sites = isInterrupted ? world.Neighbours(cell).Prepend(cell) : world.Neighbours(cell);
+        var sites = isInterrupted
+            ? world.Neighbours(cell).Where(site => download.Devices.All(device => world.CanServe(site, device)))
+                .Prepend(cell)
+            : world.Neighbours(cell);
         foreach (var site in sites.Where(episode.IsUp))
         {
             start = world.Simulator.Now;

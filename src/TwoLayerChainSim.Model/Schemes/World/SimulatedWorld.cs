@@ -18,6 +18,7 @@ public sealed class SimulatedWorld
 {
     private readonly LinkBudget _linkBudget;
     private readonly double _reachMetres;
+    private readonly bool _hasUnknownNeighbours;
     private readonly double[] _frequencyHz;
     private readonly ImmutableArray<ImmutableArray<int>> _tasksByCell;
     private readonly ImmutableArray<int> _taskByDevice;
@@ -43,6 +44,8 @@ public sealed class SimulatedWorld
         _reachMetres = options.HasCellsAtSites
             ? options.Sites.ReachRadii * options.Placement.CellRadiusMetres // ReachRadii is the reach in cell radii.
             : double.PositiveInfinity;
+        _hasUnknownNeighbours = options is { BackboneFile: not null, Sites.CellsAtSites: true, HasMap: false }
+            && options is { Movement.Moves: false, OutageModel: OutageModel.Detailed };
         _taskByDevice = WorldLayout.AssignTasks(Topology, _tasksByCell);
         var areas = WorldLayout.CreateMovementAreas(options, Topology, _taskByDevice, AreInReach);
         DevicePositions = new DevicePositions(
@@ -253,7 +256,7 @@ public sealed class SimulatedWorld
     /// </summary>
     public int BestCellInReach(int device, IEnumerable<int> cells)
     {
-        int[] reachable = [.. cells.Where(cell => Reaches(device, cell))];
+        int[] reachable = [.. cells.Where(cell => CanServe(cell, device))];
         return reachable.Length > 0 ? Cellular.BestCell(device, reachable) : CellularNetwork.Nowhere;
     }
 
@@ -374,6 +377,11 @@ public sealed class SimulatedWorld
     internal bool Reaches(int device, int cell) => Options.IsWired
         ? cell == Topology.Devices[device].Cell
         : double.IsInfinity(_reachMetres) || DevicePositions.ToStation(device, cell) <= _reachMetres;
+
+    /// <summary>Checks whether a device can attach to a cell in place of its own.</summary>
+    /// <remarks>If a network file has no positions, sites that are neighbours on the grid may be far apart.</remarks>
+    internal bool CanServe(int cell, int device) => Reaches(device, cell)
+        && (!_hasUnknownNeighbours || BackboneNode(cell) == BackboneNode(Topology.Devices[device].Cell));
 
     private bool AreInReach(int cell, int other) => !Options.IsWired
         && Topology.Cells[cell].BaseStation.DistanceMetres(Topology.Cells[other].BaseStation) <= _reachMetres;

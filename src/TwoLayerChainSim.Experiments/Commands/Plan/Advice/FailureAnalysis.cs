@@ -151,8 +151,8 @@ internal sealed class FailureAnalysis(PlanStudy study, PlanCandidate candidate, 
             faults.Insert(0, $"{{kind: mec-down, nodes: [{Quote(node)}]}}");
         }
 
-        // A run's label may not contain the users' names.
-        var label = $"{(failure.Ends.Length == 1 ? "site" : "link")}-{string.Join('-', failure.Links)}";
+        // The label of a run has only letters and digits, so it takes the numbers of the nodes.
+        var label = $"without-{string.Join('-', failure.Ends.Select(graph.Names.Find))}";
         return PlanVariation.AddFaults(_scenario, label, $"the loss of {failure.Name}", faults);
     }
 }

@@ -14,8 +14,8 @@ internal sealed record NetworkFailure(ImmutableArray<string> Ends, ImmutableArra
 
 /// <summary>The choice of the few failures that are worth a simulation, from the routes that they leave.</summary>
 /// <remarks>
-/// A failure hurts if it cuts sites off, as the loss of a bridge or a cut vertex does, or if it moves traffic to slow
-/// links or long routes. The screen takes the first few failures by each of these measures.
+/// A failure hurts if it cuts sites off, as the loss of a bridge or a cut vertex does. It also hurts if it moves
+/// traffic to slow links or long routes, or devices to distant sites. The screen takes the worst by each measure.
 /// </remarks>
 internal sealed class FailureScreen
 {
@@ -24,6 +24,7 @@ internal sealed class FailureScreen
 
     private const int MinScreened = 4;
 
+    private readonly SimulatedWorld _world;
     private readonly Topology _topology;
     private readonly int? _server;
     private readonly Dictionary<int, LinkLoad> _loads;
@@ -38,6 +39,7 @@ internal sealed class FailureScreen
     public FailureScreen(SimulatedWorld world, bool hasServer, NetworkLoads loads)
     {
         _loads = loads.Links.ToDictionary(load => load.Link);
+        _world = world;
         _topology = world.Topology;
         _server = hasServer ? 0 : null;
         var pairs =
@@ -79,7 +81,7 @@ internal sealed class FailureScreen
         Estimate[] chosen =
         [
             .. TakeWorst(2, one => one.DevicesCutOff), .. TakeWorst(3, one => one.LongestQueue),
-            .. TakeWorst(1, one => one.LongestRoute),
+            .. TakeWorst(1, one => one.LongestRoute), .. TakeWorst(2, one => one.LongestMove),
         ];
         return [.. chosen.Select(one => one.Failure).Append(FindBusiest(failures)).DistinctBy(one => one.Name)];
     }
@@ -118,10 +120,27 @@ internal sealed class FailureScreen
         }
 
         var longestQueue = updates.Select((count, link) => count / Graph.Links[link].RateBitsPerSecond).Max();
-        return new(failure, cutOff.Sum(site => _topology.DevicesOf(site).Length), longestQueue, longestRoute);
+        var (devicesCutOff, longestMove) = MoveDevices(cutOff);
+        return new(failure, devicesCutOff, longestQueue, longestRoute, longestMove);
+    }
+
+    /// <summary>Counts the devices of some sites that reach no other, and finds the farthest move of the rest.</summary>
+    private (int CutOff, double LongestMetres) MoveDevices(HashSet<int> sitesDown)
+    {
+        int[] sitesUp = [.. _topology.Cells.Select(cell => cell.Id).Except(sitesDown)];
+        double?[] moves =
+        [
+            .. from site in sitesDown
+               from device in _topology.DevicesOf(site)
+               let hosts = sitesUp.Where(host => _world.CanServe(host, device))
+               select hosts.Min(host => (double?)_world.DevicePositions.ToStation(device, host)),
+        ];
+        return (moves.Count(metres => metres is null), moves.Max() ?? 0);
     }
 
     /// <param name="LongestQueue">The seconds per bit of an update that the busiest link needs.</param>
     /// <param name="LongestRoute">The longest propagation delay between two sites, in seconds.</param>
-    private sealed record Estimate(NetworkFailure Failure, int DevicesCutOff, double LongestQueue, double LongestRoute);
+    /// <param name="LongestMove">The longest distance from a displaced device to its new site, in metres.</param>
+    private sealed record Estimate(
+        NetworkFailure Failure, int DevicesCutOff, double LongestQueue, double LongestRoute, double LongestMove);
 }

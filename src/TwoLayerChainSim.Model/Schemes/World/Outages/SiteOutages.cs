@@ -33,7 +33,7 @@ internal sealed class SiteOutages(SimulatedWorld world)
             .. world.DevicesOf(task).Where(device =>
                 world.Topology.Devices[device] is { SybilOwner: null, Cell: var home } && !isUp.Contains(home)),
         ];
-        var cutOff = displaced.Count(device => !sitesUp.Any(site => world.Reaches(device, site)));
+        var cutOff = displaced.Count(device => !sitesUp.Any(site => world.CanServe(site, device)));
         _displacedByTask[task.Index] = (displaced.Length - cutOff, cutOff);
         _mostMoved = Math.Max(_mostMoved, _displacedByTask.Values.Sum(one => one.Moved));
         _mostCutOff = Math.Max(_mostCutOff, _displacedByTask.Values.Sum(one => one.CutOff));

@@ -65,7 +65,7 @@ public sealed class FailureAnalysisTests : IDisposable
     private static FailureAnalysis Analyse(string network, int devices, string design, int shards = 1)
     {
         var read = ScenarioReader.ReadText(
-            $"plan: {{devices: {devices}, model-size: 3 MB}}", "question.yaml",
+            $"plan: {{devices: {devices}, model-size: 3 MB, deadline: 1 h}}", "question.yaml",
             [new("backbone.file", network), new("scheme", design)]);
         var study = new PlanStudy(OperatorQuestion.Expand(read).Scenario!);
         var candidate = study.Candidates().First(one => one.Shards == shards);
