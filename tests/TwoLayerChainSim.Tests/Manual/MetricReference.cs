@@ -13,7 +13,7 @@ internal static class MetricReference
     {
         (string Heading, IEnumerable<Metric> Metrics)[] groups =
         [
-            ("Each episode", Metrics.Shown.Concat(Metrics.Others)),
+            ("Each episode", Metrics.Shown.Concat(Metrics.Others).Append(Metrics.Storage)),
             ("Energy, payments and incentives in each episode", Metrics.ShownOfIncentives),
             ("Reputation, exclusion and utility in each episode", DeviceMetrics.All),
             ("Privacy in each episode", PrivacyMetrics.All),

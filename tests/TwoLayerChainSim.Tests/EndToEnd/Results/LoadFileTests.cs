@@ -13,7 +13,8 @@ public class LoadFileTests(TinyStudy scratch) : IClassFixture<TinyStudy>
                    {"source": "b", "target": "c", "bandwidth": "10 Mbit/s", "delay": "2 ms"}]}
         """;
 
-    private const string Timed = "--devices 12 --model-size 1MB --episodes 2 --set learning.mode=timing-only";
+    private const string Timed =
+        "--devices 12 --model-size 1MB --episodes 2 --set learning.mode=timing-only --set movement.churn=0";
 
     [Fact]
     public void The_links_of_a_line_carry_the_bytes_that_are_counted_by_hand()
@@ -68,9 +69,9 @@ public class LoadFileTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Fact]
     public void A_small_plan_names_its_sites_and_writes_the_loads_of_its_advice()
     {
-        var (result, folder) = Execute("plan --devices 12 --model-size 1MB --deadline 1h");
+        var (result, folder) = Execute("plan --sites 4 --devices 12 --model-size 1MB --deadline 1h");
 
-        Assert.Contains("Sites: Graz, Linz, =Wels<b>.", result.Out.ReplaceLineEndings(" "));
+        Assert.Contains("Sites: Graz (2 sites), Linz, =Wels<b>.", result.Out.ReplaceLineEndings(" "));
         Assert.All(Read(folder, "site-loads.csv"), site => Assert.True(Parse(site["storage_bytes"]) > 1e6));
         Assert.Equal(["Linz '=Wels<b>", "Graz Linz"], ReadEnds(folder));
     }

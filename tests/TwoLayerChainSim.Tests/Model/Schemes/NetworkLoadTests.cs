@@ -43,12 +43,24 @@ public class NetworkLoadTests
     [InlineData("updates", 0)]
     public void A_site_of_two_layer_keeps_both_blocks_and_each_update_once(string content, double digestBytes)
     {
-        var run = SchemeRuns.Run("two-layer", "consensus.early-broadcast=true", $"gmuc.block-content={content}");
+        var run = SchemeRuns.Run(
+            "two-layer", "two-layer.cross-chain=updates", "consensus.early-broadcast=true",
+            $"gmuc.block-content={content}");
 
         var localBlock = Header + (4 * Digest) + CountCertificateBytes(run, "lmuc");
         var opinions = 12 * Digest;
         var globalBlock = Header + digestBytes + opinions + CountCertificateBytes(run, "gmuc");
         Assert.Equal(localBlock + globalBlock + (12 * Update) + Model, Metrics.Storage.Of(run.Last));
+    }
+
+    [Fact]
+    public void If_cells_send_means_a_site_keeps_its_own_updates_and_the_mean_of_each_cell()
+    {
+        var run = SchemeRuns.Run("two-layer", "consensus.early-broadcast=true");
+
+        var localBlock = Header + ((4 + 1) * Digest) + CountCertificateBytes(run, "lmuc");
+        var globalBlock = Header + ((3 + 12) * Digest) + CountCertificateBytes(run, "gmuc");
+        Assert.Equal(localBlock + globalBlock + ((4 + 3) * Update) + Model, Metrics.Storage.Of(run.Last));
     }
 
     [Theory]

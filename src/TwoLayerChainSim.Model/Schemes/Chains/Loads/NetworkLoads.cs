@@ -5,7 +5,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <param name="ForwardBytes">The bytes from the link's end <c>From</c> to its end <c>To</c>.</param>
 /// <param name="BackwardBytes">The bytes in the other direction.</param>
 /// <param name="BusyShare">The share of the time in which the busier direction transmits.</param>
-internal readonly record struct LinkLoad(int Link, double ForwardBytes, double BackwardBytes, double BusyShare)
+internal sealed record LinkLoad(int Link, double ForwardBytes, double BackwardBytes, double BusyShare)
 {
     public double Bytes => ForwardBytes + BackwardBytes;
 }
@@ -16,7 +16,7 @@ internal readonly record struct LinkLoad(int Link, double ForwardBytes, double B
 /// <param name="SentBytes">The bytes that it sends to other sites, without those that it only forwards.</param>
 /// <param name="StorageBytes">What it keeps for the ledgers of all tasks; null in a design without a ledger.</param>
 /// <param name="PortBusyShare">The share of the time in which its port transmits; null without shared ports.</param>
-internal readonly record struct SiteLoad(
+internal sealed record SiteLoad(
     int Site, int Node, int Devices, double SentBytes, double ReceivedBytes, double? StorageBytes,
     double? PortBusyShare)
 {

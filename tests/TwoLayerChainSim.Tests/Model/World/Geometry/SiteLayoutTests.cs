@@ -50,7 +50,7 @@ public class SiteLayoutTests
             SchemeRuns.Run("two-layer", settings).Reports, report => Assert.Equal(16 - cutOff, report.Counts.Selected));
         Assert.Contains(
             $"down: {4 - cutOff} devices taken over, {cutOff} cut off", map.ToSvg(), StringComparison.Ordinal);
-        Assert.Contains($",1,4,{4 - cutOff},{cutOff}\n", map.ToCsv(), StringComparison.Ordinal);
+        Assert.Contains($",1,4,{4 - cutOff},{cutOff},", map.ToCsv(), StringComparison.Ordinal);
     }
 
     [Theory]
