@@ -62,7 +62,7 @@ internal sealed partial record LinkColumns(EndColumns Source, EndColumns Target)
     }
 
     private static string JoinWords(string heading) =>
-        string.Concat(ColumnHeading.MakeNarrow(InputFile.Quote(heading)).Where(char.IsLetterOrDigit)).ToLowerInvariant();
+        string.Concat(NodeNames.Fold(InputFile.Quote(heading)).Where(char.IsLetterOrDigit));
 
     [GeneratedRegex($@"\A{Nouns}(?:{Sources}){Nouns}\z")]
     private static partial Regex SourceHeading();

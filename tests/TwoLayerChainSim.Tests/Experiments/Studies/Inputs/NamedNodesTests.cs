@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
