@@ -52,6 +52,8 @@ internal static class ResultFileReference
         ("calibrated.yaml", "the scenario with the fitted constants"),
         ("recommended.yaml", "the advice of `plan` as a short scenario"),
         ("upgraded.yaml", "the same with an upgrade of the links that are its bottleneck"),
+        ("worst-link.yaml", "the same without the link whose loss hurts most"),
+        ("worst-site.yaml", "the same without the site whose loss hurts most"),
         ("inputs/", "copies of the input files that these scenarios name"),
         ("points.csv", "the points of all reproduced figures, with their means and 95 % intervals"),
         ("verdicts.md", "the verdicts in the form of [the record of claims](../reproduce.md)"),

@@ -15,6 +15,9 @@ internal sealed class DeploymentLoads(WorldOptions world, NetworkLoads loads)
     /// <summary>The most characters, three lines, in which a short answer lists the members of the shards.</summary>
     private const int MaxMembersLength = 235;
 
+    /// <summary>The same for a single shard, whose members tell the user less.</summary>
+    private const int MaxSitesLength = 120;
+
     private readonly BackboneGraph _graph = WorldLayout.GetBackbone(world);
 
     public NetworkLoads Loads => loads;
@@ -35,7 +38,8 @@ internal sealed class DeploymentLoads(WorldOptions world, NetworkLoads loads)
         var link = graph.Links[index];
         var hasTwins = graph.Edges.AdjacentEdges(link.From)
             .Any(edge => edge.Tag != index && graph.Links[edge.Tag].OtherEnd(link.From) == link.To);
-        return $"{graph.Names[link.From]} - {graph.Names[link.To]}" + (hasTwins ? $" (no. {link.Parallel})" : "");
+        var (first, second) = graph.Names.GetEnds(link);
+        return $"{first}{NodeNames.LinkSeparator}{second}" + (hasTwins ? $" (no. {link.Parallel})" : "");
     }
 
     /// <summary>Formats a share of time. Fast links are busy for much less than a per cent.</summary>
@@ -56,9 +60,12 @@ internal sealed class DeploymentLoads(WorldOptions world, NetworkLoads loads)
             return string.Empty;
         }
 
+        var isUnsharded = loads.Shards.Count == 1;
         var members = string.Join(' ', loads.Shards.Select((sites, shard) =>
-            $"{(loads.Shards.Count == 1 ? "Sites" : $"Shard {shard}")}: {ListNames(sites)}."));
-        return members.Length <= MaxMembersLength ? members : $"{SiteFile}.csv lists the sites with their shards.";
+            $"{(isUnsharded ? "Sites" : $"Shard {shard}")}: {ListNames(sites)}."));
+        return members.Length <= (isUnsharded ? MaxSitesLength : MaxMembersLength)
+            ? members
+            : $"{SiteFile}.csv lists the sites with their shards.";
     }
 
     private string ListNames(int[] sites) => string.Join(", ", sites

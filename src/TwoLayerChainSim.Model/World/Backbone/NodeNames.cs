@@ -8,6 +8,9 @@ namespace TwoLayerChainSim.Model.World;
 /// </remarks>
 internal sealed class NodeNames
 {
+    /// <summary>The dash between the ends in the name of a link.</summary>
+    public const char LinkSeparator = '–';
+
     // Without culture data, .NET does not decompose letters. These are the accented ones of European alphabets.
     private const string Accented =
         "àáâãäåāăąçćĉċčďđðèéêëēĕėęěĝğġģĥħìíîïĩīĭįıİĵķĺļľłñńņňòóôõöøōŏőŕŗřśŝşšșţťțùúûüũūŭůűųŵýÿŷźżž";
@@ -96,6 +99,12 @@ internal sealed class NodeNames
         var node = _graph.Find(name) ?? Array.IndexOf(_names, name);
         return node >= 0 ? [node] : [.. _nodesByFoldedName.Value[Fold(name)]];
     }
+
+    /// <summary>Returns the names of a link's ends in an order that does not depend on the file.</summary>
+    public (string First, string Second) GetEnds(BackboneLink link) =>
+        string.CompareOrdinal(_names[link.From], _names[link.To]) < 0
+            ? (_names[link.From], _names[link.To])
+            : (_names[link.To], _names[link.From]);
 
     /// <summary>Returns the texts by which a user may know a node.</summary>
     public IEnumerable<string> ListSpellings(int node)

@@ -140,15 +140,15 @@ internal sealed class FailureAnalysis(PlanStudy study, PlanCandidate candidate, 
     private PlanVariation Describe(NetworkFailure failure)
     {
         var graph = World.Topology.Backbone;
-        string Quote(int node) => ScenarioWriter.Quote(graph.Names[node]);
+        static string Quote(string name) => ScenarioWriter.Quote(name);
         var faults = failure.Links
-            .Select(link => new[] { Quote(graph.Links[link].From), Quote(graph.Links[link].To) })
-            .Select(ends => $"{{kind: link-down, between: [{string.Join(", ", ends.Order(StringComparer.Ordinal))}]}}")
+            .Select(link => graph.Names.GetEnds(graph.Links[link]))
+            .Select(ends => $"{{kind: link-down, between: [{Quote(ends.First)}, {Quote(ends.Second)}]}}")
             .Distinct().Order(StringComparer.Ordinal).ToList();
         if (failure.Ends is [var name] && graph.Names.Find(name) is { } node
             && World.Topology.Cells.Any(cell => cell.BackboneNode == node))
         {
-            faults.Insert(0, $"{{kind: mec-down, nodes: [{Quote(node)}]}}");
+            faults.Insert(0, $"{{kind: mec-down, nodes: [{Quote(name)}]}}");
         }
 
         // The label of a run has only letters and digits, so it takes the numbers of the nodes.

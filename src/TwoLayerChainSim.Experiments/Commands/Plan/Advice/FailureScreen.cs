@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Experiments.Studies.Planning;
 /// <param name="Links">The indices of the links that are lost.</param>
 internal sealed record NetworkFailure(ImmutableArray<string> Ends, ImmutableArray<int> Links)
 {
-    public string Name => string.Join('–', Ends);
+    public string Name => string.Join(NodeNames.LinkSeparator, Ends);
 }
 
 /// <summary>The choice of the few failures that are worth a simulation, from the routes that they leave.</summary>
@@ -55,9 +55,8 @@ internal sealed class FailureScreen
     /// <summary>The loss of each link. Parallel links count as one, because a fault cuts them together.</summary>
     public IEnumerable<NetworkFailure> AllLinks =>
         from entry in Graph.Links.Index()
-        let ends = new[] { Graph.Names[entry.Item.From], Graph.Names[entry.Item.To] }.Order(StringComparer.Ordinal)
-        group entry.Index by (ends.First(), ends.Last()) into links
-        select new NetworkFailure([links.Key.Item1, links.Key.Item2], [.. links]);
+        group entry.Index by Graph.Names.GetEnds(entry.Item) into links
+        select new NetworkFailure([links.Key.First, links.Key.Second], [.. links]);
 
     /// <summary>The loss of each place, whether it has a MEC node or only a router.</summary>
     public IEnumerable<NetworkFailure> AllSites => Graph.Places.Select(
@@ -70,7 +69,7 @@ internal sealed class FailureScreen
     {
         Estimate[] estimates =
         [
-            .. failures.OrderByDescending(failure => failure.Links.Sum(link => _loads.GetValueOrDefault(link).Bytes))
+            .. failures.OrderByDescending(failure => SumLoads(failure, load => load.Bytes))
                 .ThenBy(failure => failure.Name, StringComparer.Ordinal)
                 .Take(Math.Max(MinScreened, MaxRouteTrees / _topology.Cells.Length))
                 .Select(EstimateHarm),
@@ -88,9 +87,12 @@ internal sealed class FailureScreen
 
     /// <summary>Returns the failure whose links are busy for the largest share of the time.</summary>
     public NetworkFailure FindBusiest(IEnumerable<NetworkFailure> failures) => failures
-        .OrderByDescending(failure => failure.Links.Sum(link => _loads.GetValueOrDefault(link).BusyShare))
+        .OrderByDescending(failure => SumLoads(failure, load => load.BusyShare))
         .ThenBy(failure => failure.Name, StringComparer.Ordinal)
         .First();
+
+    private double SumLoads(NetworkFailure failure, Func<LinkLoad, double> measure) =>
+        failure.Links.Sum(link => _loads.TryGetValue(link, out var load) ? measure(load) : 0);
 
     private Estimate EstimateHarm(NetworkFailure failure)
     {

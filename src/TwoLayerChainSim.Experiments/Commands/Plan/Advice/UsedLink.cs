@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies.Assumptions;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
@@ -9,7 +10,7 @@ namespace TwoLayerChainSim.Experiments.Studies.Planning;
 internal sealed record UsedLink(
     string From, string To, double RateBitsPerSecond, double DelaySeconds, double SendingSeconds)
 {
-    public string Name => $"{From}–{To}";
+    public string Name => $"{From}{NodeNames.LinkSeparator}{To}";
 
     private static double MaxBitsPerSecond =>
         SettingText.Parse(LinkChanges.RateKey, ScenarioKeys.Get(LinkChanges.RateKey).Maximum);
@@ -19,7 +20,7 @@ internal sealed record UsedLink(
     public static UsedLink[] List(PlanStudy study, PlanCandidate candidate)
     {
         var scenario = study.ScenarioOf(candidate);
-        if (BackboneFile.CountUnratedLinks(scenario) is null)
+        if (!scenario.HasNetworkOfLinks)
         {
             return [];
         }
@@ -31,9 +32,9 @@ internal sealed record UsedLink(
             from load in runs.SelectMany(run => run.Links)
             group 8 * Math.Max(load.ForwardBytes, load.BackwardBytes) by load.Link into bits
             let link = graph.Links[bits.Key]
-            let ends = new[] { graph.Names[link.From], graph.Names[link.To] }.Order(StringComparer.Ordinal).ToArray()
+            let ends = graph.Names.GetEnds(link)
             let seconds = bits.Sum() / runs.Length / link.RateBitsPerSecond
-            select new UsedLink(ends[0], ends[1], link.RateBitsPerSecond, link.Delay.MeanSeconds, seconds);
+            select new UsedLink(ends.First, ends.Second, link.RateBitsPerSecond, link.Delay.MeanSeconds, seconds);
         return [.. used.OrderBy(link => link.Name, StringComparer.Ordinal)];
     }
 

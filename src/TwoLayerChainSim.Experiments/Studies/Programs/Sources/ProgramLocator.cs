@@ -77,7 +77,8 @@ internal static class ProgramLocator
         var scenarioFile = scenario[ProgramRecord.ProgramKey].Origin.Source;
         return ResultMarkers.Any(name => File.Exists(Path.Combine(folder, name)))
             && Path.GetFileName(scenarioFile)
-                is ResultFolder.ConfigName or "recommended.yaml" or "upgraded.yaml" or "calibrated.yaml";
+                is ResultFolder.ConfigName or "recommended.yaml" or "upgraded.yaml" or "worst-link.yaml"
+                    or "worst-site.yaml" or "calibrated.yaml";
     }
 
     private static int CountFiles(ProgramCommand command) => Inspect(command, files => files.Count);

@@ -31,44 +31,13 @@ public sealed class FailureAnalysisTests : IDisposable
         }
     }
 
-    [Fact]
-    public void Scratch()
-    {
-        var lines = new List<string>();
-        var cases = new List<(string Name, string Path, int Devices, string Design, int Shards)>();
-        foreach (var design in new[] { "two-layer", "flchain", "vanilla-plain" })
-        {
-            cases.Add(("rediris", "/work/shared/topologies/Rediris.graphml", 400, design, 1));
-        }
-
-        cases.Add(("rediris", "/work/shared/topologies/Rediris.graphml", 400, "two-layer", 3));
-        for (var seed = 1; seed <= 6; seed++)
-        {
-            cases.Add(($"random{seed}", WriteRandomNetwork(seed, 20, 6 + (2 * seed)), 100, seed % 2 == 0 ? "flchain" : "two-layer", seed == 5 ? 2 : 1));
-        }
-
-        foreach (var one in cases)
-        {
-            var analysis = Analyse(one.Path, one.Devices, one.Design, one.Shards);
-            var screen = analysis.CreateScreen()!;
-            foreach (var all in new[] { screen.AllLinks, screen.AllSites })
-            {
-                var chosen = screen.Choose(all);
-                var ranked = analysis.Rank(all);
-                var (found, worst) = (analysis.Rank(chosen)[0], ranked[0]);
-                lines.Add($"{one.Name} {one.Design} {one.Shards}: {chosen.Length}/{all.Count()} found {found.Failure.Name} {found.Stalls} {found.Harm:0.000}; all " + string.Join(" | ", ranked.Take(3).Select(w => $"{w.Failure.Name} {w.Stalls} {w.Harm:0.000} {w.DevicesCutOff}")));
-                File.WriteAllLines("/tmp/w/brute.txt", lines);
-            }
-        }
-    }
-
-    private static FailureAnalysis Analyse(string network, int devices, string design, int shards = 1)
+    private static FailureAnalysis Analyse(string network, int devices, string design)
     {
         var read = ScenarioReader.ReadText(
             $"plan: {{devices: {devices}, model-size: 3 MB, deadline: 1 h}}", "question.yaml",
             [new("backbone.file", network), new("scheme", design)]);
         var study = new PlanStudy(OperatorQuestion.Expand(read).Scenario!);
-        var candidate = study.Candidates().First(one => one.Shards == shards);
+        var candidate = study.Candidates()[0];
         return new FailureAnalysis(study, candidate, new VariationRuns(study, new PlanBudget(1000), () => { }));
     }
 
