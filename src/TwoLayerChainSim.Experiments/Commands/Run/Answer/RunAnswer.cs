@@ -11,7 +11,8 @@ namespace TwoLayerChainSim.Experiments.Reports;
 internal static class RunAnswer
 {
     /// <summary>Builds the verdict and the table of stages or faults; null if no run measured a delay.</summary>
-    public static StudyAnswer? Build(MetricTable table, ObservedPoint? point, RunMeans means, Legend legend)
+    public static StudyAnswer? Build(
+        MetricTable table, ObservedPoint? point, RunMeans means, Legend legend, DeploymentLoads? loads)
     {
         var delays = GetValues(table, Metrics.Delay);
         if (point is null || delays.Length == 0)
@@ -62,7 +63,8 @@ internal static class RunAnswer
         var timeline = FaultTimeline.Build(point, means);
         var stalls = timeline?.Stalls ?? string.Empty;
         var targets = SchemeScores.DescribeAsked(point.Run.Scenario, SchemeScores.Compute(table, legend));
-        string[] sentences = [.. DescribeAsked(point, table, label), verdict, .. targets, stalls];
+        var busiestLink = loads?.DescribeBusiestLink() ?? string.Empty;
+        string[] sentences = [.. DescribeAsked(point, table, label), verdict, .. targets, stalls, busiestLink];
         return new StudyAnswer(sentences[0], timeline?.Table ?? (stages.Length > 0 ? stageTable : null))
         {
             Explanation = [.. sentences.Skip(1).Where(sentence => sentence.Length > 0)],
