@@ -20,7 +20,7 @@ public class LimitingLinksTests
         var found = new LimitingLinks(Links, Saving: 0.5).Narrow(Measure);
 
         Assert.Equal(needed, string.Concat(found.Links.Select(link => link.From)));
-        Assert.Equal(needed.Length == 1 ? null : 0, found.BestAlone?.Saving);
+        Assert.Equal(needed.Length == 1 ? null : (double?)0, found.BestAlone?.Saving);
     }
 
     [Fact]
@@ -29,6 +29,7 @@ public class LimitingLinksTests
         var found = new LimitingLinks(Links, Saving: 0.5).Narrow(_ => null);
 
         Assert.Equal(Links, found.Links);
-        Assert.Equal((0.5, null), (found.Saving, found.BestAlone));
+        Assert.Equal(0.5, found.Saving);
+        Assert.Null(found.BestAlone);
     }
 }
