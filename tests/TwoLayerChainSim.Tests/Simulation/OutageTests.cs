@@ -143,7 +143,8 @@ public sealed class OutageTests : IDisposable
         var down = Run("flchain", $"{{kind: mec-down, nodes: [D], start: {start}}}", line);
 
         Assert.Equal([16, 12, 12, 12], CountUpdates(cut));
-        Assert.Equal(down.Reports.Select(one => one.Counts.ViewChanges), cut.Reports.Select(one => one.Counts.ViewChanges));
+        Assert.Equal(
+            down.Reports.Select(one => one.Counts.ViewChanges), cut.Reports.Select(one => one.Counts.ViewChanges));
     }
 
     [Theory]
@@ -164,7 +165,8 @@ public sealed class OutageTests : IDisposable
 
         // Full blocks take so long that the model queues behind the next episode's block and model.
         var queuedBits = hasDigests ? 0 : 2 * 17 * ModelBits;
-        Assert.InRange(catchUp.Seconds, catchUp.FetchedBits / 100e6, ((catchUp.FetchedBits + queuedBits) / 100e6) + 0.01);
+        var seconds = catchUp.FetchedBits / 100e6;
+        Assert.InRange(catchUp.Seconds, seconds, seconds + (queuedBits / 100e6) + 0.01);
     }
 
     [Theory]
@@ -198,7 +200,8 @@ public sealed class OutageTests : IDisposable
     private static IEnumerable<int> CountUpdates(FinishedRun run) =>
         run.Reports.Select(report => report.Counts.Aggregated);
 
-    private static string Format(SimTime time) => FormattableString.Invariant($"{time.Nanoseconds / 1e9:0.#########} s");
+    private static string Format(SimTime time) =>
+        FormattableString.Invariant($"{time.Nanoseconds / 1e9:0.#########} s");
 
     private static string Down(string sites, SimTime start, SimTime stop) =>
         $"{{kind: mec-down, nodes: [{sites}], start: {Format(start)}, stop: {Format(stop)}}}";

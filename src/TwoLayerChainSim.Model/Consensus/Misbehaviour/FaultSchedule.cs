@@ -162,15 +162,15 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
     {
         foreach (var (replica, member) in wiring.Members.Index())
         {
-            var isSite = member.Node < mecNodes;
-            if (isSite
-                && (IsDownWithoutOwnFault(member.Node, scene.Episode, scene.EpisodeStart) || scene.IsBehind(member.Node)))
+            var node = member.Node;
+            if (node < mecNodes
+                && (IsDownWithoutOwnFault(node, scene.Episode, scene.EpisodeStart) || scene.IsBehind(node)))
             {
                 yield return (replica, new FaultSpec { Kind = MecOutage.Entry, On = FaultTarget.MecNodes }, null);
                 continue;
             }
 
-            var site = scene.GetSite(member.Node);
+            var site = scene.GetSite(node);
             if (!HasTimedOutages || site < 0 || site >= mecNodes)
             {
                 continue;

@@ -49,7 +49,8 @@ internal static class OutageAnswer
         string Count(Func<OutageReport, int> count, string noun, string one, string several)
         {
             var most = runs.Max(count);
-            return most == 0 ? string.Empty : $"{Phrases.Count(runs.Select(count), noun)} {(most == 1 ? one : several)}";
+            var verb = most == 1 ? one : several;
+            return most == 0 ? string.Empty : $"{Phrases.Count(runs.Select(count), noun)} {verb}";
         }
 
         string[] clauses =
@@ -82,8 +83,9 @@ internal static class OutageAnswer
         CatchUpReport[] catchUps = [.. runs.Select(run => run.CatchUp).OfType<CatchUpReport>()];
         if (catchUps.Length == 0)
         {
-            var isUnfinished = runs.Any(run => run.IsSiteBehind) && outages.Any(fault => fault.Ends);
-            return isUnfinished ? "The run ends before a site returns; add episodes to time its catch-up." : string.Empty;
+            return runs.Any(run => run.IsSiteBehind) && outages.Any(fault => fault.Ends)
+                ? "The run ends before a site returns; add episodes to time its catch-up."
+                : string.Empty;
         }
 
         var site = Phrases.FindCommon(catchUps.Select(one => one.Site)) is { } name ? $"site {name}" : "a site";
