@@ -21,7 +21,7 @@ internal sealed partial record LinkColumns(EndColumns Source, EndColumns Target)
     /// <summary>Finds the columns in a row of headings; returns null if the row does not name both ends.</summary>
     public static LinkColumns? Find(string[] headings)
     {
-        string[] words = [.. headings.Select(JoinWords)];
+        string[] words = [.. headings.Select(JoinWords).Select(word => NodeNames.IsNumber(word) ? "" : word)];
         if (FindEnd(words, SourceHeading(), order: 0) is not { } source
             || FindEnd(words, TargetHeading(), order: 1) is not { } target)
         {

@@ -38,19 +38,22 @@ internal sealed partial class LinkTable
     {
         foreach (var (separator, index, row) in SpreadsheetText.ListPossibleHeadings(text))
         {
-            if (row.Cells.Length > MaximumColumns || LinkColumns.Find(row.Cells) is not { } columns)
-            {
-                continue;
-            }
+            var columns = row.Cells.Length > MaximumColumns ? null : LinkColumns.Find(row.Cells);
 
             // Split at its blanks, a title such as "Sites from 2019 to 2024" would name two ends.
-            var isTitle = separator == ' ' && (columns.Source.Id, columns.Target.Id) != (0, 1);
+            var isTitle = separator == ' ' && (columns?.Source.Id, columns?.Target.Id) != (0, 1);
             var rows = SpreadsheetText.ReadRows(text, separator).Skip(index + 1);
-            if (!isTitle && !IsListOfSites(row.Cells, columns, rows))
+            if (columns is not null && !isTitle && !IsListOfSites(row.Cells, columns, rows))
             {
                 var table = new LinkTable(fileName, row, columns, separator);
                 table.AddRows(rows.Where(other => !other.Cells.SequenceEqual(row.Cells)));
                 return table.CreateDocument();
+            }
+
+            // Below the headings of a list of sites, cells such as "A" and "B" are data.
+            if (PositionColumns.Find(row.Cells, $"{fileName}:{row.Line}") is not null)
+            {
+                return null;
             }
         }
 
@@ -82,7 +85,8 @@ internal sealed partial class LinkTable
     /// <summary>Returns the id of an end. pandas and numpy may write the id 3 as 3.0 or 3.000e+00.</summary>
     private static string GetId(Row row, EndColumns end)
     {
-        var cell = GetCell(row, end.Id);
+        var narrow = GetNumber(row, end.Id);
+        var cell = NodeNames.IsNumber(narrow) ? narrow : GetCell(row, end.Id);
         var number = FloatingId().IsMatch(cell) ? CellNumbers.ReadBelowThousand(cell) : null;
         return number is { } whole && whole % 1 == 0 ? whole.ToString("0", CultureInfo.InvariantCulture) : cell;
     }
@@ -260,6 +264,7 @@ internal sealed partial class LinkTable
             // The order of the rows must not choose the spelling.
             var id = site.CountBy(mention => mention.Id)
                 .OrderByDescending(spelling => spelling.Value)
+                .ThenBy(spelling => spelling.Key.Length)
                 .ThenBy(spelling => spelling.Key, StringComparer.Ordinal)
                 .First().Key;
             if (warnings.Count == 0 && site.FirstOrDefault(mention => mention.Id != id) is { } other)

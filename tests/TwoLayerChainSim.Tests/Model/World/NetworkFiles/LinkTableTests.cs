@@ -78,6 +78,7 @@ public sealed class LinkTableTests : IDisposable
 
     [Theory]
     [InlineData("name,lat,lon,from,to\nRoof,48.2,16.3,2019,2021\nMast,48.3,16.4,2021,2024")]
+    [InlineData("lat,lon,zone,grade\n1,2,A,B\n48.3,16.4,B,A")]
     [InlineData("Sites from 2019 to 2024\nlat,lon\n48.2,16.3\n48.3,16.4")]
     public void A_list_of_sites_is_no_table_of_links(string text)
     {

@@ -126,7 +126,7 @@ public sealed class NetworkFileFormatTests : IDisposable
     [Theory]
     [InlineData("")]
     [InlineData("graph G { a -- b }")]
-    [InlineData("source,target\n0,1")]
+    [InlineData("town,people\nGraz,300000")]
     [InlineData("<gexf><graph/></gexf>")]
     [InlineData("{\"nodes\": [{\"id\": 0, \"lat\": 1, \"lon\": 2}], \"adjacency\": [[]]}")]
     [InlineData("PK\u0003\u0004\0")]
