@@ -16,7 +16,6 @@ public class CommandFolderTests
 
         // The listed studies of a comparison, and the figures of a plan's candidates, are sweeps.
         ("ComparisonReport", "Sweep"),
-        ("ComparisonTranslator", "Sweep"),
         ("PlanFigures", "Sweep"),
 
         // Stress counts the sites that break a chain as plan does.

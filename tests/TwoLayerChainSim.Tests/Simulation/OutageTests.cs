@@ -1,5 +1,4 @@
 using TwoLayerChainSim.Engine;
-using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Simulation;
@@ -65,6 +64,17 @@ public sealed class OutageTests : IDisposable
         var run = Run("flchain", $"{{kind: mec-down, nodes: [0, 1], start: {Format(voteStart + Blink)}}}");
 
         Assert.Equal([0, 1, 1, 1], run.Reports.Select(report => report.Counts.Lost));
+    }
+
+    [Fact]
+    public void A_stall_ends_soon_after_the_outage_that_caused_it()
+    {
+        var stop = SimTime.Zero + SimDuration.FromSeconds(100);
+
+        var run = Run("flchain", Down("0, 1", SimTime.Zero, stop), "consensus.patience=0");
+
+        Assert.Equal([1, 0, 0, 0], run.Reports.Select(report => report.Counts.Lost));
+        Assert.InRange((run.First.EndedAt - stop).TotalSeconds, 0, run.Last.Delay.Total.TotalSeconds);
     }
 
     [Fact]

@@ -101,7 +101,9 @@ internal sealed record RunActivity(
             HasRuleScored = counters.Any(counter => counter.HasRuleScored),
             HasAddedNoise = counters.Any(counter => counter.HasAddedNoise),
             HonestRejections = RejectionTally.Summarise(counters.Select(counter => counter.Rejections), lastEpisode),
-            Faults = hasFaults ? [.. FaultTargets.ListHits(run.World)] : null,
+            Faults = hasFaults
+                ? [.. FaultTargets.ListHits(run.World.Options.Faults, run.World.Faults, run.World.Topology)]
+                : null,
             Outages = run.World.Outages.Report,
             EndSeconds = hasFaults ? reports.Max(report => (report.EndedAt - SimTime.Zero).TotalSeconds) : null,
             Samples = Enumerable.Range(0, run.World.Topology.PhysicalDeviceCount)

@@ -75,6 +75,11 @@ internal static class BackboneFile
     public static int CountSites(ResolvedScenario scenario) =>
         (FindSiteList(scenario)?.Unlinked ?? Import(scenario)?.Graph ?? Load(scenario)).Places.Count();
 
+    /// <summary>Returns true if <c>backbone.file</c> is a network of links whose nodes lack positions.</summary>
+    /// <exception cref="InputException">The file is invalid.</exception>
+    public static bool LacksPositions(ResolvedScenario scenario) =>
+        Import(scenario) is { } import && !SiteLayout.HasPositions(import.Graph);
+
     /// <summary>Counts the links that the file gives no rate; null unless it is a network with links.</summary>
     /// <exception cref="InputException">The file is invalid.</exception>
     public static int? CountUnratedLinks(ResolvedScenario scenario) => Import(scenario)?.Notes.DefaultedRates;

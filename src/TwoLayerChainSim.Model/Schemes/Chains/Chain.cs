@@ -122,9 +122,11 @@ internal class Chain(SimulatedWorld world, string name, IReadOnlyList<int>? mecN
         }
 
         var members = world.Options.Chain.WithStakes(request.Members);
-        if (world.Outages.CatchUp.IsSimulated && request is { Layer: ChainLayers.Global, Pipeline: null })
+        if (world.Outages.CatchUp.IsSimulated && mecNodes is not null)
         {
-            await episode.WaitForQuorum(mecNodes ?? [], request.Options.Protocol);
+            // A pipeline needs its next block at once.
+            await episode.WaitForQuorum(request.Pipeline is null ? mecNodes : [], request.Options.Protocol);
+            request = request with { Options = episode.LimitWait(mecNodes, request.Options) };
         }
 
         var faults = new List<FaultScene>();

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Model.Consensus;
+using TwoLayerChainSim.Model.Consensus.Committees;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Ledger;
 
@@ -55,6 +56,23 @@ internal static class EpisodeOutages
         int GetQuorum() => ConsensusCatalog.FindCommittee(protocol).Quorum(members.Count);
     }
 
+    /// <summary>Ends a decision that has no quorum in this episode as soon as a missing site returns.</summary>
+    /// <remarks>That site can only vote in the next episode, so a longer wait would outlast the outage.</remarks>
+    public static CommitteeOptions LimitWait(this Episode episode, IReadOnlyList<int> members, CommitteeOptions options)
+    {
+        var (faults, now) = (episode.World.Faults, episode.World.Simulator.Now);
+        int[] missing = faults.HasTimedOutages ? [.. members.Where(episode.IsMissedBy)] : [];
+        if (missing.Length == 0
+            || members.Count - missing.Length >= ConsensusCatalog.FindCommittee(options.Protocol).Quorum(members.Count)
+            || faults.FindReturn(missing, episode.Number, now) is not { } back)
+        {
+            return options;
+        }
+
+        var wait = SimDuration.Max(back - now, options.BaseTimeout);
+        return options with { Patience = SimDuration.Min(wait, options.LongestWait) };
+    }
+
     /// <summary>Notes a new block of a ledger for those of its sites that are down.</summary>
     /// <param name="skippedBits">The size of the updates of which the block holds only digests.</param>
     public static void NoteMissedBlock(
@@ -73,7 +91,7 @@ internal static class EpisodeOutages
         var world = episode.World;
         if (world.Faults.HasOutages)
         {
-            world.Outages.CountDisplacedDevices(episode.Task, episode.MecNodesUp);
+            CountDisplacedDevices(episode);
             episode.Traffic.BackboneBits += world.Outages.CatchUp.Begin(episode.IsUp);
         }
 
@@ -106,6 +124,18 @@ internal static class EpisodeOutages
         }
 
         world.Faults.CountCuts(episode.Number, episode.StartedAt, world.Simulator.Now);
-        world.Outages.NoteSitesCutOff(episode.Task, episode.Number, episode.StartedAt);
+        world.Outages.NoteSitesCutOff(sites, episode.Number, episode.StartedAt);
+    }
+
+    private static void CountDisplacedDevices(Episode episode)
+    {
+        var (world, sitesUp) = (episode.World, episode.MecNodesUp.ToHashSet());
+        int[] displaced =
+        [
+            .. world.DevicesOf(episode.Task).Where(device =>
+                world.Topology.Devices[device] is { SybilOwner: null, Cell: var home } && !sitesUp.Contains(home)),
+        ];
+        var cutOff = displaced.Count(device => !sitesUp.Any(site => world.CanServe(site, device)));
+        world.Outages.NoteDisplacedDevices(episode.Task.Index, moved: displaced.Length - cutOff, cutOff);
     }
 }

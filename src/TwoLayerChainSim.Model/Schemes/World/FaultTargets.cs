@@ -89,22 +89,20 @@ internal static class FaultTargets
     }
 
     /// <summary>Returns what each fault of a run has hit, with the names of its sites or of its link's ends.</summary>
-    public static IEnumerable<FaultHits> ListHits(SimulatedWorld world)
-    {
-        var faults = world.Options.Faults.Faults;
-        return world.Faults.Hits.Select(
-            (hits, index) => index < faults.Length ? hits with { Places = NamePlaces(world, index) } : hits);
-    }
+    /// <param name="plan">The faults of the scenario, which come first in the schedule.</param>
+    public static IEnumerable<FaultHits> ListHits(FaultPlan plan, FaultSchedule schedule, Topology topology) =>
+        schedule.Hits.Select((hits, index) => index < plan.Faults.Length
+            ? hits with { Places = NamePlaces(plan.Faults[index], topology, schedule, index) }
+            : hits);
 
-    private static string[]? NamePlaces(SimulatedWorld world, int index)
+    private static string[]? NamePlaces(FaultSpec fault, Topology topology, FaultSchedule schedule, int index)
     {
-        var fault = world.Options.Faults.Faults[index];
-        var graph = world.Topology.Backbone;
-        var hosts = GetHosts(world.Topology);
+        var graph = topology.Backbone;
+        var hosts = GetHosts(topology);
         if (!fault.Between.IsEmpty)
         {
             var ends = fault.Between.SelectMany(end => FindNodes(end, graph, hosts).Take(1));
-            return [.. ends.Select(node => graph.IsFullMesh ? world.Topology.NameSite(node) : graph.Names[node])];
+            return [.. ends.Select(node => graph.IsFullMesh ? topology.NameSite(node) : graph.Names[node])];
         }
 
         if (fault.On != FaultTarget.MecNodes || graph.IsFullMesh)
@@ -113,13 +111,13 @@ internal static class FaultTargets
         }
 
         // The name of a place stands for all of its MEC nodes, so a part of them keeps the numbers.
-        var victims = world.Faults.ListVictims(index).ToHashSet();
+        var victims = schedule.ListVictims(index).ToHashSet();
         var sitesByPlace = Enumerable.Range(0, hosts.Length).ToLookup(site => GetPlace(graph, hosts[site]));
         return
         [
             .. sitesByPlace.SelectMany(place => victims.IsSupersetOf(place)
                 ? [place.Key]
-                : place.Where(victims.Contains).Select(world.Topology.NameSite)),
+                : place.Where(victims.Contains).Select(topology.NameSite)),
         ];
     }
 

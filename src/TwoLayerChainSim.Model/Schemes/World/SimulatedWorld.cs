@@ -85,7 +85,7 @@ public sealed class SimulatedWorld
             OutageModel = options.OutageModel,
         };
         Backbone.FindRoutes = Faults.Cuts is { } cuts ? () => cuts.FindRoutes(simulator.Now) : null;
-        Outages = new SiteOutages(this);
+        Outages = new SiteOutages(simulator, Topology, Backbone, Faults);
         _frequencyHz = ParallelLoop.Array(
             Topology.Devices.Length,
             device => options.Devices.DrawFrequency(Topology.GetPhysicalDevice(device), streams));

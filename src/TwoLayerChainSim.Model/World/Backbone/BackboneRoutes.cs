@@ -39,7 +39,7 @@ public sealed class BackboneRoutes(BackboneGraph graph, RouteMetric metric = Rou
     private long? _minimumCost;
 
     /// <summary>The indices of the links that no route may use.</summary>
-    internal IReadOnlySet<int> CutLinks { get; init; } = ImmutableHashSet<int>.Empty;
+    internal IReadOnlySet<int> CutLinks { get; init; } = new HashSet<int>();
 
     private IUndirectedGraph<int, TaggedEdge<int, int>> Edges =>
         field ??= CutLinks.Count == 0 ? graph.Edges : RemoveCutLinks();

@@ -25,6 +25,9 @@ public enum SiteRule
     // geographically close.
     [Choice("Spread evenly over the network and numbered region by region, so that a shard is a region", "[P]")]
     Spread,
+
+    [Choice("Like spread, but the regions follow the fastest and shortest links, which needs no positions", "[P]")]
+    ByLinks,
 }
 
 /// <summary>
@@ -77,14 +80,17 @@ public sealed record MecSites(
             case SiteRule.Spread when SiteLayout.HasPositions(graph):
                 nodes = SiteLayout.OrderByRegion(graph);
                 break;
+            case SiteRule.ByLinks:
+                nodes = LinkRegions.Order(graph);
+                break;
             case SiteRule.Random:
                 streams.Stream("mec-sites").Shuffle<int>(nodes);
                 break;
         }
 
-        // With Spread, or with more MEC nodes than candidates, the MEC nodes are distributed evenly over the
+        // With regions, or with more MEC nodes than candidates, the MEC nodes are distributed evenly over the
         // candidates. Otherwise, they take the first candidates.
-        return Rule == SiteRule.Spread || mecNodes > nodes.Length
+        return Rule is SiteRule.Spread or SiteRule.ByLinks || mecNodes > nodes.Length
             ? [.. Enumerable.Range(0, mecNodes).Select(mecNode => nodes[(long)mecNode * nodes.Length / mecNodes])]
             : [.. nodes.Take(mecNodes)];
     }

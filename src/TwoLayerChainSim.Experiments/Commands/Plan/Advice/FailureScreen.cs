@@ -64,7 +64,7 @@ internal sealed class FailureScreen
 
     private BackboneGraph Graph => _topology.Backbone;
 
-    /// <summary>Returns the failures that may be the worst. Their names break ties, not their order in a file.</summary>
+    /// <summary>Returns the failures that may be the worst. Names break ties, not the order in a file.</summary>
     public NetworkFailure[] Choose(IEnumerable<NetworkFailure> failures)
     {
         Estimate[] estimates =
@@ -126,7 +126,7 @@ internal sealed class FailureScreen
         return new(failure, devicesCutOff, longestQueue, longestRoute, longestMove);
     }
 
-    /// <summary>Counts the devices of some sites that reach no other, and finds the farthest move of the rest.</summary>
+    /// <summary>Counts the displaced devices that reach no site, and finds the farthest move of the rest.</summary>
     private (int CutOff, double LongestMetres) MoveDevices(HashSet<int> sitesDown)
     {
         int[] sitesUp = [.. _topology.Cells.Select(cell => cell.Id).Except(sitesDown)];

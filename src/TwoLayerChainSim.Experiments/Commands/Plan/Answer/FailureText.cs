@@ -30,6 +30,12 @@ internal static class FailureText
         return $"{ofLink}. {ofSite}. Run {RecommendedScenario.LinkFileName} or {RecommendedScenario.SiteFileName}.";
     }
 
+    /// <summary>Warns of a stall that the division into shards may have made possible.</summary>
+    public static string DescribeStall(PlanResult result) =>
+        result is { Chosen.Shards: > 1, Failures: { } failures } && (failures.Link.Stalls || failures.Site.Stalls)
+            ? "One failure stalls this plan. Fewer shards tolerate more failed sites; try them with --shards."
+            : string.Empty;
+
     public static string DescribeMethod(WorstFailures? failures) => failures is null
         ? string.Empty
         : $"Loads, bridges and cut vertices gave {failures.Tried} failures to simulate, each in one replication. "
@@ -39,7 +45,9 @@ internal static class FailureText
     {
         if (effect.IsHarmless)
         {
-            return "costs no time";
+            return effect.Slowdown * FailureEffect.MinSlowdown < 1
+                ? $"makes episodes {Percent(1 - effect.Slowdown)} shorter, because routes ignore rates"
+                : "costs no time";
         }
 
         var devices = $"cuts off {Phrases.Count([effect.DevicesCutOff], "device")}";

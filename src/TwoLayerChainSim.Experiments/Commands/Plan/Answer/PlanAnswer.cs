@@ -94,7 +94,8 @@ internal abstract class PlanAnswer(PlanStudy study, PlanResult result)
             .Append(BottleneckText.DescribeScenario(result))
             .Append(FailureText.Describe(result.Failures));
         var method = FailureText.DescribeMethod(result.Failures);
-        answer = answer.With(StudyFinding.From("failures", Importance.Detail, method));
+        answer = answer.With(StudyFinding.From("failures", Importance.Detail, method))
+            .With(StudyFinding.From("failures", Importance.Caveat, FailureText.DescribeStall(result)));
         answer = answer.With(StudyFinding.From("bottleneck", Importance.Detail, check)) with
         {
             Verdict = Scope + answer.Verdict,

@@ -186,6 +186,7 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
         if (!isAsItIs || question.Has(Flag.Network))
         {
             _flags.AssumeNetwork(Origin);
+            PlanAssumptions.AssumeRegions(layers);
         }
 
         var sites = CountSites(isAsItIs);

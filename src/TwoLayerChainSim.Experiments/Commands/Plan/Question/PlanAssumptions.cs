@@ -57,6 +57,20 @@ internal static class PlanAssumptions
         }
     }
 
+    /// <summary>Lets the links form the shards of a network without positions, instead of the names.</summary>
+    /// <remarks>That renumbers the sites, so it is left out if a fault or a stored study relies on numbers.</remarks>
+    public static void AssumeRegions(ScenarioLayers layers)
+    {
+        const string Key = "backbone.sites";
+        var draft = layers.Draft;
+        var keepsNumbers = draft.Stored is not null || draft.Former.IsResumed
+            || draft.Settings.Faults.Any(fault => !fault.Spec.Select.Nodes.IsEmpty);
+        if (draft[Key].SetBy == Setter.Assumption && !keepsNumbers && BackboneFile.LacksPositions(draft))
+        {
+            layers.Set(new ScenarioOverride(Key, "by-links", Origin) { SetBy = Setter.Assumption });
+        }
+    }
+
     /// <summary>Lists the words of the assumptions with which <c>run</c> would not answer the same question.</summary>
     /// <param name="isBrief">True to omit the method, and what the answer says in other places.</param>
     public static IEnumerable<string> ListDifferences(ResolvedScenario scenario, bool isBrief)

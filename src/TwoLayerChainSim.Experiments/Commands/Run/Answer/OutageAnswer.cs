@@ -70,7 +70,7 @@ internal static class OutageAnswer
     /// <summary>Only a network of links has routes through other sites.</summary>
     private static string DescribeForwarding(ObservedPoint point, FaultSpec[] outages) =>
         point.Run.Scenario.HasNetworkOfLinks && outages.All(fault => fault.Kind == MecOutage.Entry)
-            ? "A site that is down still forwards traffic."
+            ? "A site that is down still forwards traffic, unless link-down cuts its links too."
             : string.Empty;
 
     private static string DescribeReturn(ObservedPoint point, OutageReport[] runs, FaultSpec[] outages)

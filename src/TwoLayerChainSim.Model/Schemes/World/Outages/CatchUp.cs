@@ -1,9 +1,10 @@
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>The blocks and models that sites miss while they are down, and fetch when they return.</summary>
-internal sealed class CatchUp(SimulatedWorld world)
+internal sealed class CatchUp(Simulator simulator, Topology topology, BackboneNetwork backbone, FaultSchedule faults)
 {
     private readonly SortedDictionary<int, List<Missed>> _missedBySite = [];
 
@@ -11,7 +12,7 @@ internal sealed class CatchUp(SimulatedWorld world)
     private readonly Dictionary<int, Completion> _transfers = [];
 
     /// <summary>True if sites may have to catch up.</summary>
-    public bool IsSimulated => world.Faults is { HasOutages: true, OutageModel: OutageModel.Detailed };
+    public bool IsSimulated => faults is { HasOutages: true, OutageModel: OutageModel.Detailed };
 
     public CatchUpReport? Longest { get; private set; }
 
@@ -52,7 +53,7 @@ internal sealed class CatchUp(SimulatedWorld world)
             }
 
             _missedBySite.Remove(site);
-            _transfers[site] = world.Simulator.Spawn(() => Fetch(site, missed, one => sources[one.Holders]!.Value));
+            _transfers[site] = simulator.Spawn(() => Fetch(site, missed, one => sources[one.Holders]!.Value));
             totalBits += missed.Sum(one => one.SizeBits);
         }
 
@@ -88,31 +89,32 @@ internal sealed class CatchUp(SimulatedWorld world)
     /// <summary>Returns the holder with the fastest route, preferably one that is up to date.</summary>
     private int? ChooseSource(int site, IEnumerable<int> holders)
     {
-        var (routes, node) = (world.Backbone.Routes, world.BackboneNode(site));
+        var (routes, node) = (backbone.Routes, GetNode(site));
         return holders
-            .Where(holder => holder != site && routes.AreConnected(world.BackboneNode(holder), node))
+            .Where(holder => holder != site && routes.AreConnected(GetNode(holder), node))
             .OrderBy(IsBehind)
-            .ThenByDescending(holder => routes.Route(world.BackboneNode(holder), node)
-                .Select(link => world.Topology.Backbone.Links[link].RateBitsPerSecond)
+            .ThenByDescending(holder => routes.Route(GetNode(holder), node)
+                .Select(link => topology.Backbone.Links[link].RateBitsPerSecond)
                 .Append(double.PositiveInfinity).Min())
-            .ThenBy(holder => routes.Cost(world.BackboneNode(holder), node))
+            .ThenBy(holder => routes.Cost(GetNode(holder), node))
             .Cast<int?>()
             .FirstOrDefault();
     }
 
     private async Task Fetch(int site, List<Missed> missed, Func<Missed, int> getSource)
     {
-        var start = world.Simulator.Now;
+        var start = simulator.Now;
         var largestBits = missed.Max(one => one.SizeBits);
-        await world.ForEach(
-            missed.GroupBy(getSource), items => FetchFrom(items.Key, site, Pack(items, largestBits)));
+        var transfers = missed.GroupBy(getSource)
+            .Select(items => simulator.Spawn(() => FetchFrom(items.Key, site, Pack(items, largestBits))));
+        await Simulator.WhenAll([.. transfers]);
 
-        var seconds = (world.Simulator.Now - start).TotalSeconds;
+        var seconds = (simulator.Now - start).TotalSeconds;
         if (Longest is null || seconds > Longest.Seconds)
         {
             var blocks = missed.Count(one => one.ModelOfTask is null);
             Longest = new CatchUpReport(
-                world.Topology.NumberSite(site), seconds, blocks, Models: missed.Count - blocks,
+                topology.NumberSite(site), seconds, blocks, Models: missed.Count - blocks,
                 missed.Sum(one => one.SizeBits), missed.Sum(one => one.SkippedBits));
         }
     }
@@ -124,23 +126,27 @@ internal sealed class CatchUp(SimulatedWorld world)
     /// </remarks>
     private async Task FetchFrom(int source, int site, Queue<long> messages)
     {
-        var (from, to) = (world.BackboneNode(source), world.BackboneNode(site));
-        var routes = world.Backbone.Routes;
+        var (from, to) = (GetNode(source), GetNode(site));
+        var routes = backbone.Routes;
         var inFlight = 1 + (routes.AreConnected(from, to) ? routes.Route(from, to).Count() : 0);
         await Send(to, from, sizeBits: 0);
-        await world.ForEach(Enumerable.Range(0, inFlight), async _ =>
+        await Simulator.WhenAll([.. Enumerable.Range(0, inFlight).Select(_ => simulator.Spawn(SendInTurn))]);
+
+        async Task SendInTurn()
         {
             while (messages.TryDequeue(out var sizeBits))
             {
                 await Send(from, to, sizeBits);
             }
-        });
+        }
     }
+
+    private int GetNode(int site) => topology.Cells[site].BackboneNode;
 
     private Completion Send(int from, int to, long sizeBits)
     {
-        var arrived = new Completion(world.Simulator);
-        world.Backbone.Send(from, to, sizeBits, new CallbackHandler(arrived.Complete), token: 0);
+        var arrived = new Completion(simulator);
+        backbone.Send(from, to, sizeBits, new CallbackHandler(arrived.Complete), token: 0);
         return arrived;
     }
 

@@ -1,8 +1,10 @@
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>The updates that a timed outage can destroy, by device.</summary>
 /// <remarks>An update is at risk from the start of its upload until its site has passed it on.</remarks>
-internal sealed class HeldUpdates(SimulatedWorld world)
+internal sealed class HeldUpdates(Simulator simulator, FaultSchedule faults)
 {
     private readonly Dictionary<int, SimTime> _sentAt = [];
     private readonly HashSet<int> _lost = [];
@@ -13,7 +15,7 @@ internal sealed class HeldUpdates(SimulatedWorld world)
     /// <summary>Notes the time at which a device starts to send a new update.</summary>
     public void Add(int device, SimTime sentAt)
     {
-        if (world.Faults.HasTimedOutages)
+        if (faults.HasTimedOutages)
         {
             _sentAt[device] = sentAt;
             _lost.Remove(device);
@@ -24,7 +26,7 @@ internal sealed class HeldUpdates(SimulatedWorld world)
     public bool IsLost(int device, int site, int episode)
     {
         if (_sentAt.TryGetValue(device, out var sentAt)
-            && world.Faults.Interrupts(site, episode, sentAt, world.Simulator.Now))
+            && faults.Interrupts(site, episode, sentAt, simulator.Now))
         {
             _sentAt.Remove(device);
             _lost.Add(device);

@@ -1,7 +1,11 @@
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.World;
+
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>The consequences of a run's outages: lost updates, displaced devices and sites that catch up.</summary>
-internal sealed class SiteOutages(SimulatedWorld world)
+internal sealed class SiteOutages(
+    Simulator simulator, Topology topology, BackboneNetwork backbone, FaultSchedule faults)
 {
     private readonly SortedSet<int> _sitesCutOff = [];
 
@@ -10,45 +14,38 @@ internal sealed class SiteOutages(SimulatedWorld world)
     private int _mostMoved;
     private int _mostCutOff;
 
-    public HeldUpdates Updates { get; } = new(world);
+    public HeldUpdates Updates { get; } = new(simulator, faults);
 
-    public CatchUp CatchUp { get; } = new(world);
+    public CatchUp CatchUp { get; } = new(simulator, topology, backbone, faults);
 
     /// <summary>The report of a run that has ended; null if it had no outages.</summary>
-    public OutageReport? Report => world.Faults.HasOutages
+    public OutageReport? Report => faults.HasOutages
         ? new(
-            _mostMoved, _mostCutOff, Updates.LostCount, [.. _sitesCutOff.Select(world.Topology.NumberSite)],
+            _mostMoved, _mostCutOff, Updates.LostCount, [.. _sitesCutOff.Select(topology.NumberSite)],
             CatchUp.Longest)
         {
-            IsSiteBehind = Enumerable.Range(0, world.Options.MecNodes).Any(CatchUp.IsBehind),
+            IsSiteBehind = Enumerable.Range(0, topology.Cells.Length).Any(CatchUp.IsBehind),
         }
         : null;
 
-    /// <summary>Counts the devices of the sites that are down in an episode that begins now.</summary>
-    public void CountDisplacedDevices(FederatedTask task, ImmutableArray<int> sitesUp)
+    /// <summary>Notes the devices whose sites are down in the episode that a task begins now.</summary>
+    public void NoteDisplacedDevices(int task, int moved, int cutOff)
     {
-        var isUp = sitesUp.ToHashSet();
-        int[] displaced =
-        [
-            .. world.DevicesOf(task).Where(device =>
-                world.Topology.Devices[device] is { SybilOwner: null, Cell: var home } && !isUp.Contains(home)),
-        ];
-        var cutOff = displaced.Count(device => !sitesUp.Any(site => world.CanServe(site, device)));
-        _displacedByTask[task.Index] = (displaced.Length - cutOff, cutOff);
+        _displacedByTask[task] = (moved, cutOff);
         _mostMoved = Math.Max(_mostMoved, _displacedByTask.Values.Sum(one => one.Moved));
         _mostCutOff = Math.Max(_mostCutOff, _displacedByTask.Values.Sum(one => one.CutOff));
     }
 
     /// <summary>Notes the sites that a cut link has isolated in an episode that ends now.</summary>
-    public void NoteSitesCutOff(FederatedTask task, int episode, SimTime start)
+    public void NoteSitesCutOff(ImmutableArray<int> sites, int episode, SimTime start)
     {
-        if (world.Faults.Cuts is not { } cuts)
+        if (faults.Cuts is not { } cuts)
         {
             return;
         }
 
-        bool IsCutOffLater(int site) => world.Faults.HasTimedOutages
-            && cuts.ListOutages(site).Any(outage => outage.Start <= world.Simulator.Now && outage.End > start);
-        _sitesCutOff.UnionWith(task.Cells.Where(site => cuts.IsCutOff(site, episode, start) || IsCutOffLater(site)));
+        bool IsCutOffLater(int site) => faults.HasTimedOutages
+            && cuts.ListOutages(site).Any(outage => outage.Start <= simulator.Now && outage.End > start);
+        _sitesCutOff.UnionWith(sites.Where(site => cuts.IsCutOff(site, episode, start) || IsCutOffLater(site)));
     }
 }
