@@ -60,6 +60,15 @@ internal static class ResultFileReference
         ("results.csv", "the outcome of the game; the columns depend on its kind"),
     ];
 
+    /// <summary>The writers of the files that no sample has, because the samples need no Python or network.</summary>
+    private static readonly Dictionary<string, string> Unsampled = new()
+    {
+        ["rules.log"] = "studies with rules in Python",
+        ["upgraded.yaml"] = "`plan` on a network of links",
+        ["worst-link.yaml"] = "`plan` on a network of links",
+        ["worst-site.yaml"] = "`plan` on a network of links",
+    };
+
     /// <summary>Columns whose names depend on the study, found by the text "name: description".</summary>
     private static readonly (string Text, string Name, string Meaning)[] Families =
     [
@@ -83,7 +92,7 @@ internal static class ResultFileReference
         var names = Files.Select(file => file.Name).ToArray();
         var undescribed = writers.Select(file => file.Key).Except(names).ToArray();
         Assert.True(undescribed.Length == 0, $"describe in ResultFileReference: {string.Join(", ", undescribed)}");
-        Assert.Equal(["rules.log"], names.Except(writers.Select(file => file.Key))); // The samples need no Python.
+        Assert.Equal(Unsampled.Keys.Order(), names.Except(writers.Select(file => file.Key)).Order());
 
         var tables = folders.SelectMany(ReadTables).Where(table => names.Contains(table.File))
             .GroupBy(table => (table.File, table.Kind)).OrderBy(kind => Array.IndexOf(names, kind.Key.File))
@@ -96,8 +105,8 @@ internal static class ResultFileReference
             file.Content,
 
             // Only one sample has variants, but every command that measures runs writes their file.
-            file.Name == "rules.log" ? "studies with rules in Python"
-                : FormatCommands(writers[file.Name == "variants.csv" ? "metrics.csv" : file.Name], commands),
+            Unsampled.GetValueOrDefault(file.Name)
+                ?? FormatCommands(writers[file.Name == "variants.csv" ? "metrics.csv" : file.Name], commands),
         })));
         var firstFiles = new Dictionary<Column, string>();
         foreach (var file in tables)

@@ -149,6 +149,7 @@ public class FaultRelationTests
         Kind = kind,
         Name = kind.Name,
         On = kind.Targets[0],
+        Between = kind == LinkOutage.Entry ? ["0", "1"] : [],
         Select =
             kind.Name is "crash" or "mec-down" or "partition" ? new FaultSelection { Count = 1 } : FaultSelection.All,
         Probability = 0.5,

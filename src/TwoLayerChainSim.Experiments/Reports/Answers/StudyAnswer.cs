@@ -37,7 +37,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
         UnsettledId, // A length that decides the result.
         DpSgdText.UncoveredId, // The limits of a guarantee.
         "overload", "program", "leaked-state", UnusedMechanisms.FindingId, "diverged", // Runs not as configured.
-        BackdoorId, MaskingCaveats.LeakId, "bad-site", LocalChainsId, "tolerance", "capture", // Safety.
+        BackdoorId, MaskingCaveats.LeakId, "bad-site", LocalChainsId, "tolerance", "capture", "failures", // Safety.
         ProtocolText.TimeoutId, // What the time of a protocol leaves out.
         "unequal-checks", "unequal-trust", "less-work", "too-costly", PaymentCaveats.CurrencyId, // Unequal terms.
         ReferenceDataCaveat.FindingId, NetworkCaveats.PortId, // Our own choices.
