@@ -17,9 +17,9 @@ public class FaultRelationTests
     /// <summary>Ways to ask for nothing.</summary>
     private static readonly ImmutableArray<Func<FaultSpec, FaultSpec>> Nothings =
     [
-        fault => fault with { Select = new FaultSelection { Count = 0 } },
-        fault => fault with { Select = new FaultSelection { Fraction = 0 } },
-        fault => fault with { Select = new FaultSelection { Nodes = [] } },
+        fault => fault with { Select = new FaultSelection { Count = 0 }, Between = [] },
+        fault => fault with { Select = new FaultSelection { Fraction = 0 }, Between = [] },
+        fault => fault with { Select = new FaultSelection { Nodes = [] }, Between = [] },
         fault => fault with { Window = AfterTheEnd },
         fault => fault with { Window = new(SimTime.Zero, SimTime.Zero) },
         fault => fault with { FirstEpisode = 1000 },
@@ -30,6 +30,7 @@ public class FaultRelationTests
             Factor = 1,
             Strength = 0,
             Select = HasStrength(fault),
+            Between = [],
         },
     ];
 

@@ -55,10 +55,13 @@ public class LinkBottleneckTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     public void A_remedy_raises_only_the_slow_links_and_meets_the_deadline()
     {
         var (answer, folder) = Ask($"{Plan} --deadline 15s --quick", "--network", WriteStar(Slow, Slow, Fast));
-        var remedy = ResultFolderCheck.Rows($"{folder}/changes.csv").Single(row => row["lever"] == "backhaul");
+
+        // The settings contain commas and quotes, so their cell is quoted.
+        var cell = Regex.Match(File.ReadAllText($"{folder}/changes.csv"), "\"(backbone.link-changes=.*?\\])\"");
+        var settings = cell.Groups[1].Value.Replace("\"\"", "\"");
 
         Assert.Matches(@"\(1\) Graz–Hub at \d\d Mbit/s and Hub–Linz at \d\d Mbit/s;", answer);
-        Assert.InRange(Time($"{folder}/recommended.yaml", remedy["settings"]), 10, 15);
+        Assert.InRange(Time($"{folder}/recommended.yaml", settings), 10, 15);
     }
 
     [Fact]

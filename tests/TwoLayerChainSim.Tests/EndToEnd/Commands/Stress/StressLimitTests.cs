@@ -38,7 +38,7 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
 
         var text = Execute(
         [
-            "stress", "--episodes", "6", .. Small[3..], "--sites", "7", "--devices", "21", "--output", folder,
+            "stress", "--episodes", "8", .. Small[3..], "--sites", "7", "--devices", "70", "--output", folder,
             "--set", "attacks.sybil-identities=1", "--variant", "Edge: scheme=flchain-robust, aggregation.rule=fedavg",
         ]);
 
