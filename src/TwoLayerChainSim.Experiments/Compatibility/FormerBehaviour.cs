@@ -62,6 +62,9 @@ internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision
 
     public bool TradeOffIgnoresReplications => ResumedRevision < 7;
 
+    /// <summary>See <see cref="FormerOutages"/>.</summary>
+    public bool OutagesLastWholeEpisodes => OldestRevision < 7;
+
     public bool BaselinesKeepUsualLength => ResumedRevision < 7;
 
     private int StoredRevision => Stored?.Revision ?? ModelRevision.Current;

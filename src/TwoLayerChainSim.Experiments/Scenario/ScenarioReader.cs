@@ -96,6 +96,11 @@ internal static class ScenarioReader
         }
 
         binder.BindOverrides(overrides);
+        if (former.OutagesLastWholeEpisodes)
+        {
+            binder.BindFormerOutages(file);
+        }
+
         binder.BindName(file);
         return new ScenarioLayers(binder, diagnostics, former);
     }

@@ -86,6 +86,18 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
         }
     }
 
+    /// <summary>Binds the value of <see cref="FormerOutages"/> if faults are written, and no other value is.</summary>
+    public void BindFormerOutages(string file)
+    {
+        var index = table.IndexOf(FormerOutages.Key);
+        var hasFaults = _written[table.IndexOf(FormerOutages.FaultsKey)]?.Node is ListNode { Items.IsEmpty: false };
+        if (hasFaults && _written[index] is null)
+        {
+            var node = YamlTree.ParseValue(FormerOutages.Value, file, diagnostics, FormerOutages.Key)!;
+            _written[index] = new WrittenValue(node, new ValueOrigin(file), Folder: null);
+        }
+    }
+
     /// <summary>Binds all keys of a YAML document.</summary>
     /// <param name="folder">The folder to which paths in the document are relative.</param>
     public void BindDocument(SectionNode root, string folder)

@@ -69,7 +69,7 @@ public sealed record WorldOptions
 
     [Section("network")]
     [Setting("How the outages of the faults mec-down and link-down are simulated", "[P]", When = "faults!=none",
-        Before = "whole-episodes", SinceRevision = 7, Name = "outages")]
+        Name = "outages")]
     public OutageModel OutageModel { get; init; }
 
     /// <summary>Whether the first task's server is at a malicious MEC node; null without any, or if drawn.</summary>

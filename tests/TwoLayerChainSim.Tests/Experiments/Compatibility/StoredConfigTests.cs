@@ -22,6 +22,7 @@ public class StoredConfigTests
         ["learning.program"] = "[]",
         ["learning.program-sha256"] = "\"any\"",
         ["learning.program-timeout"] = "600 s",
+        ["network.outages"] = "detailed", // Only a study with faults gets the former value.
 
         // The stored environment presets these.
         ["network.overheads"] = "false",
@@ -55,6 +56,16 @@ public class StoredConfigTests
             $"Give the setting Before = \"its former value, as config.yaml writes it\" and SinceRevision = "
                 + $"{ModelRevision.Current}: "
                 + string.Join("; ", forgotten));
+    }
+
+    [Theory]
+    [MemberData(nameof(ReleasedRevisions))]
+    public void A_released_study_with_faults_keeps_outages_of_whole_episodes(int revision)
+    {
+        var read = ScenarioReader.ReadText(
+            ReadReleasedConfig(revision), "config.yaml", [new("faults", "[{kind: mec-down, count: 1}]")]);
+
+        Assert.Equal("whole-episodes", read.Scenario!["network.outages"].Value.Yaml);
     }
 
     [Theory]
