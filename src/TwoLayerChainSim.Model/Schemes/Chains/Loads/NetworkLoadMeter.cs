@@ -7,7 +7,8 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <param name="tasks">The number of concurrent tasks.</param>
 internal sealed class NetworkLoadMeter(SimulatedWorld world, int tasks, bool hasLedger)
 {
-    private readonly int[] _episodesByTask = new int[tasks];
+    /// <summary>A program may run only some of a world's tasks, so their indices need not start at 0.</summary>
+    private readonly Dictionary<int, int> _episodesByTask = [];
     private readonly long[] _storedBits = new long[world.Options.MecNodes];
 
     /// <summary>The end of the latest episode. The clock runs on after it, until all timers have expired.</summary>
@@ -27,8 +28,8 @@ internal sealed class NetworkLoadMeter(SimulatedWorld world, int tasks, bool has
     /// <summary>Counts an episode that has just ended.</summary>
     public void Add(Episode episode)
     {
-        _episodesByTask[episode.Task.Index]++;
-        Episodes = Math.Max(1, _episodesByTask.Min());
+        _episodesByTask[episode.Task.Index] = _episodesByTask.GetValueOrDefault(episode.Task.Index) + 1;
+        Episodes = _episodesByTask.Count < tasks ? 1 : _episodesByTask.Values.Min();
         _seconds = (world.Simulator.Now - SimTime.Zero).TotalSeconds;
         foreach (var (site, bits) in episode.Traffic.Storage.BitsBySite)
         {
