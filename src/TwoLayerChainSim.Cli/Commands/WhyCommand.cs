@@ -33,7 +33,7 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
 
     private static readonly Option<string[]> TraceNodes = new("--trace-node")
     {
-        Description = "Trace only this node, such as Graz, \"site 2\" or \"device 3\"; repeatable",
+        Description = "Trace only this node, such as Graz or \"device 3\"; repeatable",
         HelpName = "node",
         DefaultValueFactory = _ => [],
     };
