@@ -43,7 +43,7 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
         new("non-iid", "learning.partition", "", "Devices have unequal shares of the classes (Dirichlet)");
 
     public static Flag Network { get; } =
-        new("network", "backbone.file", "file", "CSV of sites or links, or network in GraphML, GML or JSON");
+        new("network", "backbone.file", "file", "CSV of sites or links, or GraphML, GML or JSON");
 
     public static Flag Backhaul { get; } = new(
         "backhaul", "backbone.rate", "rate", "Rate between sites, such as 100Mbit/s. Plan also finds the 'least'");
