@@ -181,8 +181,8 @@ public sealed class Episode
         Log.Model = model;
         reputation ??= Task.Book.ReputationRule is null ? null : device => Task.Book[device].Reputation;
         devices = [.. Sample.Filter(devices).Where(device => World.CellOf(device) != CellularNetwork.Nowhere
-            && (Groups is null
-                || (Groups.Find(device) is { } group && !World.Faults.IsDown(group.Collector, Number, StartedAt))))];
+            && (Groups is null || (Groups.Find(device) is { } group
+                && (Groups.HasServer || !World.Faults.IsDown(group.Collector, Number, StartedAt)))))];
         var participants = Participation.Agree(devices, consensusCycles ?? (_ => 0), reputation);
 
         // In a timing-only run, devices strike only if the scenario gives a rate at which attacks are detected.

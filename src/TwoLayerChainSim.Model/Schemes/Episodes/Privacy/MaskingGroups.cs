@@ -17,6 +17,7 @@ internal sealed class MaskingGroups
     /// <param name="server">The MEC node that collects all groups; null if each collects those of its cell.</param>
     public MaskingGroups(SimulatedWorld world, FederatedTask task, int? server)
     {
+        HasServer = server is not null;
         All = [.. world.DevicesOf(task)
             .GroupBy(device => server ?? world.Topology.Devices[device].Cell)
             .SelectMany(devices => Draw(devices.Key, [.. devices]))];
@@ -38,6 +39,9 @@ internal sealed class MaskingGroups
     }
 
     public ImmutableArray<MaskingGroup> All { get; }
+
+    /// <summary>True if a central server collects all groups. It keeps running while its site is down.</summary>
+    public bool HasServer { get; }
 
     /// <summary>The bits of a parameter after rounding.</summary>
     public int ValueBits { get; }

@@ -108,4 +108,12 @@ public class SecureSumTests
 
         Assert.Equal((1, 8), (last.Masking!.GroupsLost, last.Counts.Aggregated));
     }
+
+    [Fact]
+    public void A_central_server_keeps_its_groups_while_its_site_is_down()
+    {
+        var last = SchemeRuns.Run("vanilla-plain", "privacy.group=4", "faults=[{kind: mec-down, nodes: [0]}]").Last;
+
+        Assert.Equal((0, 12), (last.Masking!.GroupsLost, last.Counts.Aggregated));
+    }
 }
