@@ -64,7 +64,8 @@ internal static class PlanAssumptions
         const string Key = "backbone.sites";
         var draft = layers.Draft;
         var keepsNumbers = draft.Stored is not null || draft.Former.IsResumed
-            || draft.Settings.Faults.Any(fault => !fault.Spec.Select.Nodes.IsEmpty);
+            || draft.Settings.Faults.Any(
+                fault => !fault.Spec.Select.Nodes.IsEmpty || fault.Spec.Between.Any(NodeNames.IsNumber));
         if (draft[Key].SetBy == Setter.Assumption && !keepsNumbers && BackboneFile.LacksPositions(draft))
         {
             layers.Set(new ScenarioOverride(Key, "by-links", Origin) { SetBy = Setter.Assumption });

@@ -133,6 +133,20 @@ public sealed class NamedNodesTests : IDisposable
         Assert.DoesNotContain("Cell <b>", page, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("run")]
+    [InlineData("plan")]
+    public void The_numbered_ends_of_a_link_are_the_same_sites_in_each_command(string command)
+    {
+        File.WriteAllText(Network, "from,to,delay (ms)\nA,C,1\nC,B,1\nB,D,1");
+
+        var result = InProcessCli.RunAsTyped(
+            command, "--network", Network, "--devices", "8", "--dry-run",
+            "--set", "faults=[{kind: link-down, between: [0, 1]}]");
+
+        Assert.Contains("site 0 ('A') and site 1 ('B')", result.Error.Replace('\n', ' '), StringComparison.Ordinal);
+    }
+
     [Fact]
     public void Why_traces_a_site_by_its_name()
     {
