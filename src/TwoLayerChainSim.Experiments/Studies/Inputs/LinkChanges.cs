@@ -111,8 +111,7 @@ internal static class LinkChanges
 
     private static int[] ListLinks(BackboneGraph graph, string from, string to) =>
         graph.Names.Find(from) is { } one && graph.Names.Find(to) is { } other
-            ? [.. graph.Edges.AdjacentEdges(one).Select(edge => edge.Tag)
-                .Where(link => graph.Links[link].OtherEnd(one) == other)]
+            ? [.. graph.FindLinks([one], [other])]
             : [];
 
     private static InputException CreateError(ResolvedScenario scenario, string problem, string? allowed = null) =>

@@ -27,8 +27,8 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
 
     private readonly bool _slowsDevices = plan.Faults.Any(fault => fault.Kind == SlowDevice.Entry);
     private readonly bool _hasOutages = plan.Faults.Any(fault => fault.Kind == MecOutage.Entry);
-    private readonly bool _hasTimedOutages = plan.Faults.Any(fault =>
-        (fault.Kind == MecOutage.Entry || fault.Kind == LinkOutage.Entry) && fault.Window != FaultWindow.Always);
+    private readonly bool _hasTimedOutages =
+        plan.Faults.Any(fault => fault.IsOutage && fault.Window != FaultWindow.Always);
 
     /// <summary>The outages of MEC nodes that a user's simulated process causes, in addition to the plan.</summary>
     internal UnplannedOutages UnplannedOutages { get; } = new();

@@ -79,6 +79,9 @@ public sealed record FaultSpec
         (Select.IsEmpty && Between.IsEmpty)
         || FirstEpisode > LastEpisode || Window.Start >= Window.End || Kind.Strength(this) == 0;
 
+    /// <summary>True if the fault takes a site or a link down.</summary>
+    internal bool IsOutage => Kind == MecOutage.Entry || Kind == LinkOutage.Entry;
+
     /// <summary>True if the scenario gives the fault a last episode or a time at which it stops.</summary>
     internal bool Ends => LastEpisode < MaxEpisode || Window.End < FaultWindow.Never;
 

@@ -51,23 +51,10 @@ internal static class FaultTargets
         FindLinks(fault, topology.Backbone, GetHosts(topology));
 
     /// <inheritdoc cref="FindLinks(FaultSpec, Topology)"/>
-    public static ImmutableArray<int> FindLinks(FaultSpec fault, BackboneGraph graph, ImmutableArray<int> hosts)
-    {
-        if (fault.Between is not [var one, var other])
-        {
-            return [];
-        }
-
-        var otherEnd = FindNodes(other, graph, hosts);
-        return
-        [
-            .. from node in FindNodes(one, graph, hosts)
-               from edge in graph.Edges.AdjacentEdges(node)
-               where otherEnd.Contains(graph.Links[edge.Tag].OtherEnd(node))
-               orderby edge.Tag
-               select edge.Tag,
-        ];
-    }
+    public static ImmutableArray<int> FindLinks(FaultSpec fault, BackboneGraph graph, ImmutableArray<int> hosts) =>
+        fault.Between is [var one, var other]
+            ? graph.FindLinks(FindNodes(one, graph, hosts), FindNodes(other, graph, hosts))
+            : [];
 
     /// <summary>Returns the backbone node of the MEC node with a number, or the nodes at a named place.</summary>
     public static ImmutableArray<int> FindNodes(string text, BackboneGraph graph, ImmutableArray<int> hosts)

@@ -179,6 +179,16 @@ public sealed class BackboneGraph
         ];
     }
 
+    /// <summary>Returns the indices of all links between two groups of nodes, in ascending order.</summary>
+    internal ImmutableArray<int> FindLinks(ImmutableArray<int> oneEnd, ImmutableArray<int> otherEnd) =>
+    [
+        .. from node in oneEnd
+           from edge in Edges.AdjacentEdges(node)
+           where otherEnd.Contains(Links[edge.Tag].OtherEnd(node))
+           orderby edge.Tag
+           select edge.Tag,
+    ];
+
     private static ImmutableArray<BackboneLink> LinkAllPairs(int nodes, BackboneOptions options) =>
     [
         .. from a in Enumerable.Range(0, nodes)

@@ -32,8 +32,8 @@ internal sealed record Bottleneck(PlanCandidate Candidate)
 
     public static Bottleneck? Find(PlanStudy study, PlanResult result, VariationRuns runs)
     {
-        static bool HasWorked(PlanCandidate one) => one is { Verdict: not PlanVerdict.LeftOut, Samples.Count: > 0 }
-            && !PointStatuses.Combine(one.Samples.Select(run => run.Status)).HasFailed();
+        static bool HasWorked(PlanCandidate one) =>
+            one is { Verdict: not PlanVerdict.LeftOut, Samples.Count: > 0 } && !one.Status.HasFailed();
         PlanCandidate[] worked = [.. result.State.Candidates.Where(HasWorked)];
         var chosen = result.Limited ?? worked.MinBy(one => one.MeanSeconds);
         if (chosen is null || !HasWorked(chosen))

@@ -2,6 +2,7 @@ using MathNet.Numerics.Statistics;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Schemes;
+using static TwoLayerChainSim.Experiments.Scenario.ScenarioWriter;
 
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
@@ -48,7 +49,7 @@ internal sealed class FailureAnalysis(PlanStudy study, PlanCandidate candidate, 
     public static WorstFailures? Find(PlanStudy study, PlanResult result, VariationRuns runs)
     {
         if (result.Chosen is not { Samples.Count: > 0 } chosen || !study.ScenarioOf(chosen).HasNetworkOfLinks
-            || PointStatuses.Combine(chosen.Samples.Select(run => run.Status)).HasFailed())
+            || chosen.Status.HasFailed())
         {
             return null;
         }
@@ -98,9 +99,10 @@ internal sealed class FailureAnalysis(PlanStudy study, PlanCandidate candidate, 
             return null;
         }
 
-        // In a full rotation, the timeout for a lost leader has its true weight in the mean.
         var busiest = screen.FindBusiest(screen.AllLinks).Name;
         FailureEffect[] named = [links[0], sites[0], links.First(effect => effect.Failure.Name == busiest)];
+
+        // In a full rotation, the timeout for a lost leader has its true weight in the mean.
         var rotation = World.Options.ChainSize;
         if (rotation > ScreeningEpisodes && !study.IsQuick && rotation * SecondsPerEpisode <= study.SpareSeconds)
         {
@@ -140,7 +142,6 @@ internal sealed class FailureAnalysis(PlanStudy study, PlanCandidate candidate, 
     private PlanVariation Describe(NetworkFailure failure)
     {
         var graph = World.Topology.Backbone;
-        static string Quote(string name) => ScenarioWriter.Quote(name);
         var faults = failure.Links
             .Select(link => graph.Names.GetEnds(graph.Links[link]))
             .Select(ends => $"{{kind: link-down, between: [{Quote(ends.First)}, {Quote(ends.Second)}]}}")

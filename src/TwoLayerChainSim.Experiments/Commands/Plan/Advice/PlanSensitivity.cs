@@ -80,7 +80,7 @@ internal sealed class PlanSensitivity(
     public ImmutableArray<AssumptionEffect> Assumptions(IReadOnlyList<PlanCandidate> candidates)
     {
         // Episodes without work are short, so every estimate from them would seem to meet the deadline.
-        if (PointStatuses.Combine(chosen.Samples.Select(run => run.Status)).HasFailed())
+        if (chosen.Status.HasFailed())
         {
             return [];
         }

@@ -103,6 +103,8 @@ internal sealed record PlanCandidate(RunKey Key, double Price, double Asked)
         }
     }
 
+    public DesignStatus Status => PointStatuses.Combine(Samples.Select(run => run.Status));
+
     public double MeanSeconds => Samples.Average(run => run.MeanSeconds);
 
     public double EpisodesPerSecond => Samples.Average(run => run.EpisodesPerSecond);

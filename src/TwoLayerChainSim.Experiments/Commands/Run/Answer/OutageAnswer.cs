@@ -10,11 +10,7 @@ internal static class OutageAnswer
     public static string Describe(ObservedPoint point)
     {
         OutageReport[] runs = [.. point.Counts.Select(run => run.Outages).OfType<OutageReport>()];
-        FaultSpec[] outages =
-        [
-            .. point.Faults.Where(fault =>
-                (fault.Kind == MecOutage.Entry || fault.Kind == LinkOutage.Entry) && !point.IsMissedBy(fault)),
-        ];
+        FaultSpec[] outages = [.. point.Faults.Where(fault => fault.IsOutage && !point.IsMissedBy(fault))];
         if (runs.Length == 0 || outages.Length == 0)
         {
             return string.Empty;

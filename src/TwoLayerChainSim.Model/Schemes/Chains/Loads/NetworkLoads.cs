@@ -63,9 +63,6 @@ internal sealed record NetworkLoads(
     public static IEnumerable<LinkLoad> Rank(IEnumerable<LinkLoad> links) => links
         .OrderByDescending(link => link.BusyShare).ThenByDescending(link => link.Bytes).ThenBy(link => link.Link);
 
-    /// <summary>Returns the sites by their traffic, the busiest first.</summary>
-    public IEnumerable<SiteLoad> RankSites() => Sites.OrderByDescending(site => site.Bytes);
-
     private static SiteLoad AverageSite(SiteLoad[] runs) => runs[0] with
     {
         SentBytes = runs.Average(site => site.SentBytes),
