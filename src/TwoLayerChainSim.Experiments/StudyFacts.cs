@@ -67,7 +67,7 @@ internal static class StudyFacts
 
     private static IEnumerable<string> ListLimitations(ResolvedScenario[] points)
     {
-        var isIsolated = points.Where(point => !point.Settings.World.IsWired)
+        var isIsolated = points.Where(point => point.Settings.World is { IsWired: false, MeasuredRates: null })
             .ToLookup(point => point.HasDefault("radio.neighbour-load"));
         string[] radio = !isIsolated.Contains(true) ? []
             : isIsolated.Contains(false) ? ["Cells interfere only in the runs with radio.neighbour-load."]

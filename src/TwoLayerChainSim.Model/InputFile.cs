@@ -8,6 +8,8 @@ namespace TwoLayerChainSim.Model;
 /// </summary>
 internal static class InputFile
 {
+    public const string ArchiveProblem = "it is a workbook or an archive, not a text; save the table as CSV";
+
     private const int Megabyte = 1_000_000;
 
     /// <summary>The maximum content of a gzip file, in bytes. A small gzip file can expand a thousand times.</summary>
@@ -20,6 +22,9 @@ internal static class InputFile
     private const long MaximumLineBytes = 64 * Megabyte;
 
     private const int MaximumQuoteLength = 60;
+
+    private static readonly UTF8Encoding StrictUtf8 =
+        new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
     /// <summary>Returns a text from a file for a message: shortened, and with "?" for each control character.</summary>
     public static string Quote(string text)
@@ -68,20 +73,57 @@ internal static class InputFile
         var hasZipSignature = bytes is [(byte)'P', (byte)'K', 3, 4, ..]; // Excel workbooks are ZIP archives too.
         if (hasZipSignature)
         {
-            throw new IOException("it is a workbook or an archive, not a text; save the table as CSV");
+            throw new IOException(ArchiveProblem);
         }
 
         try
         {
-            using var text = new StreamReader(
-                new MemoryStream(bytes),
-                new UTF8Encoding(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true));
+            using var text = new StreamReader(new MemoryStream(bytes), StrictUtf8);
             return text.ReadToEnd();
         }
         catch (DecoderFallbackException)
         {
             return Encoding.Latin1.GetString(bytes);
         }
+    });
+
+    /// <summary>Reads a file in the encoding that <see cref="ReadText(string)"/> would take, but as a stream.</summary>
+    /// <param name="read">It is called a second time if the file turns out not to be UTF-8.</param>
+    /// <exception cref="IOException">The file cannot be read, is damaged, or is too large.</exception>
+    public static T ReadAsText<T>(string path, Func<TextReader, T> read)
+    {
+        T ReadIn(Encoding encoding) => Read(path, content =>
+        {
+            using var text = new StreamReader(content, encoding, bufferSize: 1 << 16);
+            return read(text);
+        });
+
+        try
+        {
+            return ReadIn(StrictUtf8);
+        }
+        catch (DecoderFallbackException)
+        {
+            return ReadIn(Encoding.Latin1);
+        }
+    }
+
+    /// <summary>Counts line breaks without storing the content, and stops as soon as they exceed a number.</summary>
+    /// <exception cref="IOException">The file cannot be read or is damaged.</exception>
+    public static bool HasMoreLinesThan(string path, long maximum) => Read(path, maximumBytes: null, content =>
+    {
+        var buffer = new byte[1 << 16];
+        long feeds = 0, returns = 0, totalBytes = 0;
+        int count;
+        while (Math.Max(feeds, returns) <= maximum && totalBytes <= MaximumDecompressedBytes
+            && (count = content.Read(buffer)) > 0)
+        {
+            feeds += buffer.AsSpan(0, count).Count((byte)'\n');
+            returns += buffer.AsSpan(0, count).Count((byte)'\r');
+            totalBytes += content is GZipStream ? count : 0;
+        }
+
+        return Math.Max(feeds, returns) > maximum;
     });
 
     private static T Read<T>(string path, long? maximumBytes, Func<Stream, T> read)

@@ -21,6 +21,7 @@ internal sealed class NewCommand(Terminal terminal) : ICliCommand
         ["my-table"] = ("sensors.csv", "compare"),
         ["my-clocks"] = ("my_clocks.py", "compare"),
         ["my-backhaul"] = ("links.csv", "plan"),
+        ["my-phones"] = ("phones.csv", "compare"),
         ["road"] = ("sites.csv", "sweep"),
     };
 
@@ -32,8 +33,8 @@ internal sealed class NewCommand(Terminal terminal) : ICliCommand
 
     private static readonly Option<string?> From = SharedOptions.CreateTextOption(
         "--from",
-        "Copies a scenario (see list scenarios), or the example my-table, my-backhaul, my-rules, my-controller, "
-            + "my-clocks or road",
+        "Copies a scenario (see list scenarios), or the example my-table, my-backhaul, my-phones, my-rules, "
+            + "my-controller, my-clocks or road",
         placeholder: "scenario");
 
     public Command Create()

@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.Json.Nodes;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Model;
 
 namespace TwoLayerChainSim.Cli.Commands;
 
@@ -57,6 +58,7 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
 
     private int Run(string? file, ParseResult parsed)
     {
+        RefuseToOverwriteInput(parsed.GetValue(Trace));
         var question = QuestionOptions.Read(file, parsed);
         var read = QuestionResolver.Resolve(question, CommandTerms.Why);
         var hasFaults = read.Scenario?.Settings.World.Faults.Faults.Any() ?? false;
@@ -144,6 +146,32 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
             .. variants.Concat(question.Designs.Select(CreateNamed)).DefaultIfEmpty(Create(scenario)),
             .. parsed.GetValue(SharedOptions.Beside)!.Distinct().Select(CreateNamed),
         ];
+    }
+
+    /// <summary>Protects a file that was meant for <c>--traces</c>. An earlier trace is JSON, and may be replaced.</summary>
+    private static void RefuseToOverwriteInput(string? path)
+    {
+        if (path is not null && HasOtherContentThanJson(path))
+        {
+            throw new InputException(
+                $"--trace would overwrite {path}, which is not a trace of an episode; to replay the devices' "
+                + "measurements, write --traces, or else give a new file name");
+        }
+    }
+
+    private static bool HasOtherContentThanJson(string path)
+    {
+        try
+        {
+            // Devices and pipes, such as /dev/stdout, have no length, and reading them could block.
+            var target = File.Exists(path) ? new FileInfo(path).ResolveLinkTarget(returnFinalTarget: true) : null;
+            return (target as FileInfo ?? new FileInfo(path)) is { Exists: true, Length: > 0 }
+                && InputFile.ReadBeginning(path, length: 4096).TrimStart() is not ("" or ['{', ..] or ['[', ..]);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            throw new InputException($"--trace: {e.Message}");
+        }
     }
 
     /// <summary>Returns the path of the page that <c>--play</c> requests, or null without that option.</summary>

@@ -107,6 +107,7 @@ internal static class ModelRevision
         new(7, "the update check and the attack within-bounds under privacy noise",
             "privacy.noise!=none and learning.mode=real"),
         new(7, "the probe of leakage", "privacy.probe=true"),
+        new(7, "the rates in lists of devices", "devices.trace-file=rates"),
     ];
 
     /// <summary>

@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Text.RegularExpressions;
 
 namespace TwoLayerChainSim.Model.World;
@@ -14,6 +15,8 @@ internal sealed partial class CellNumbers(char separator, string suffix = "")
 {
     private const char TypographicMinus = '\u2212';
 
+    private static readonly SearchValues<char> PlainCharacters = SearchValues.Create("0123456789.");
+
     private readonly HashSet<char> _decimalSigns = [];
     private readonly HashSet<char> _doubtfulSigns = [];
     private readonly HashSet<int> _doubtfulColumns = [];
@@ -26,7 +29,8 @@ internal sealed partial class CellNumbers(char separator, string suffix = "")
     public bool ShowsDecimalSign => _decimalSigns.Count == 1;
 
     /// <summary>Returns true for a number whose only point or comma may separate decimals or thousands.</summary>
-    public static bool HasTwoReadings(string number) => TwoReadings().IsMatch(number);
+    public static bool HasTwoReadings(string number) =>
+        number is [.., '.' or ',', _, _, _] && TwoReadings().IsMatch(number);
 
     /// <summary>Parses a number that cannot reach a thousand, such as a latitude; null for any other text.</summary>
     public static double? ReadBelowThousand(string number) => Parse(number.Replace(',', '.'));
@@ -81,7 +85,12 @@ internal sealed partial class CellNumbers(char separator, string suffix = "")
     }
 
     /// <summary>Parses a number; returns null for any other text. An ambiguous number gets its decimals.</summary>
-    public double? Read(string cell) => Parse(ToPlain(cell));
+    public double? Read(string cell)
+    {
+        // Most cells are plain, and a table may have millions. Only a number with two readings needs the table.
+        var isPlain = !cell.AsSpan().ContainsAnyExcept(PlainCharacters) && !HasTwoReadings(cell);
+        return (isPlain ? Parse(cell) : null) ?? Parse(ToPlain(cell));
+    }
 
     /// <summary>Rewrites a number with a decimal point and without thousands separators.</summary>
     public string ToPlain(string cell)

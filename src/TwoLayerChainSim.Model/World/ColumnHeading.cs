@@ -55,7 +55,9 @@ internal sealed partial record ColumnHeading(string Name, string Unit)
     /// Replaces each run of whitespace, including non-breaking spaces, by one space. It also trims zero-width spaces
     /// and byte order marks, which occur in text pasted from a web page.
     /// </summary>
-    public static string NormaliseSpaces(string cell) => Spaces().Replace(cell.Trim('\u200B', '\uFEFF'), " ").Trim();
+    public static string NormaliseSpaces(string cell) => cell.AsSpan().ContainsAnyExceptInRange('!', '~')
+        ? Spaces().Replace(cell.Trim('\u200B', '\uFEFF'), " ").Trim()
+        : cell;
 
     /// <summary>Replaces the wide letters, digits and brackets of East Asian keyboards by those of ASCII.</summary>
     public static string MakeNarrow(string cell) => cell.AsSpan().ContainsAnyInRange('！', '～')

@@ -22,9 +22,14 @@ internal sealed partial class SpreadsheetText(TextReader text) : TextReader
         select (separator, row.Index, row.Item);
 
     /// <summary>Returns the rows that are neither empty nor comments.</summary>
-    public static IEnumerable<(int Line, string[] Cells)> ReadRows(string text, char separator)
+    public static IEnumerable<(int Line, string[] Cells)> ReadRows(string text, char separator) =>
+        ReadRows(() => new StringReader(text), separator);
+
+    /// <inheritdoc cref="ReadRows(string, char)"/>
+    /// <param name="open">Returns the text for each enumeration.</param>
+    public static IEnumerable<(int Line, string[] Cells)> ReadRows(Func<TextReader> open, char separator)
     {
-        using var table = new SpreadsheetText(new StringReader(text));
+        using var table = new SpreadsheetText(open());
         using var csv = CsvReader.Create(table, new CsvReaderOptions
         {
             CommentPrefix = '#',
@@ -43,6 +48,13 @@ internal sealed partial class SpreadsheetText(TextReader text) : TextReader
             }
         }
     }
+
+    /// <summary>Returns the problem of a row that has more cells than headings; null if it has not.</summary>
+    public static string? DescribeExtraCells(string[] cells, int headings) =>
+        cells.Length > headings && cells.Skip(headings).Any(cell => cell.Length > 0)
+            ? $"found {cells.Length} cells below {headings} headings; "
+                + "put quotation marks around a cell that contains the separator"
+            : null;
 
     /// <summary>Returns true for a spreadsheet's error value.</summary>
     public static bool IsError(string cell) => LeadingError().IsMatch($"{cell} ");

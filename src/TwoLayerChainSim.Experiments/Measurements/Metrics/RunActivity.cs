@@ -56,6 +56,10 @@ internal sealed record RunActivity(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public OutageReport? Outages { get; init; }
 
+    /// <summary>The waits that measured devices caused; null without measurements.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public TraceWaits? TraceWaits { get; init; }
+
     /// <summary>The simulated time at which a run with <see cref="Faults"/> ended.</summary>
     public double? EndSeconds { get; init; }
 
@@ -105,6 +109,7 @@ internal sealed record RunActivity(
                 ? [.. FaultTargets.ListHits(run.World.Options.Faults, run.World.Faults, run.World.Topology)]
                 : null,
             Outages = run.World.Outages.Report,
+            TraceWaits = run.World.Measured?.Waits.Report,
             EndSeconds = hasFaults ? reports.Max(report => (report.EndedAt - SimTime.Zero).TotalSeconds) : null,
             Samples = Enumerable.Range(0, run.World.Topology.PhysicalDeviceCount)
                 .Sum(device => (long)run.LargestTask.Learning.SamplesOf(device)),

@@ -34,6 +34,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
         "interrupted", FailedRuns.FindingId, "ledgers", // The causes of an exit code.
         RejectionCaveat.FindingId, // A check that decides the result.
         NominalEpsilon.FindingId, MaskingCaveats.ClippingId, DataText.WarningId, // Numbers that mislead.
+        TraceText.WaitId, // One device that decides the result.
         UnsettledId, // A length that decides the result.
         DpSgdText.UncoveredId, // The limits of a guarantee.
         "overload", "program", "leaked-state", UnusedMechanisms.FindingId, "diverged", // Runs not as configured.
@@ -170,6 +171,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
             .. StudyFinding.From("bad-site", Importance.Caveat, ToleranceText.DescribeBadSite(points)),
             .. StudyFinding.From("less-work", Importance.Caveat, StatusText.DescribeUntrained(points)),
             .. ReferenceDataCaveat.List(points.Where(point => point.HasAttackingDevices)),
+            .. TraceText.List(points),
             .. StudyFinding.From("added", Importance.Setup, SetupText.DescribeAdditions(points)),
             .. StudyFinding.From("faults", Importance.Setup, FaultTimeline.Describe(points)),
             .. StudyFinding.From("attacks", Importance.Detail, AttackText.Describe(points)),

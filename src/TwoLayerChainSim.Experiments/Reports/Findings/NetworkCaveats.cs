@@ -60,7 +60,7 @@ internal static class NetworkCaveats
 
     private static string DescribeShannonBound(ResolvedScenario scenario, WorldOptions world)
     {
-        return world is { IsWired: false, Radio.RateModel: RateModel.Shannon }
+        return world is { IsWired: false, MeasuredRates: null, Radio.RateModel: RateModel.Shannon }
             && (scenario.IsChosen("radio.uplink-bandwidth") || scenario.IsChosen("radio.downlink-bandwidth"))
             ? "Shannon's formula is an upper bound: LTE cells of your bandwidth are 3 to 10 times slower. "
                 + "Set radio.rate-model=practical and radio.neighbour-load."
@@ -69,7 +69,7 @@ internal static class NetworkCaveats
 
     private static string DescribeCloseSites(ResolvedScenario scenario, WorldOptions world)
     {
-        if (world is not { IsWired: false, Radio.NeighbourLoad: > 0, HasCellsAtSites: true })
+        if (world is not { IsWired: false, MeasuredRates: null, Radio.NeighbourLoad: > 0, HasCellsAtSites: true })
         {
             return string.Empty;
         }

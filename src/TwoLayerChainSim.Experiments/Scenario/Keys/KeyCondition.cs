@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Scenario.Reading;
+using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
 
@@ -60,10 +61,13 @@ internal sealed class KeyClause(string text)
 /// <param name="Values">
 /// The values in the syntax of a scenario file. Both <c>0</c> and <c>none</c> match the number 0, the word
 /// <c>none</c>, an empty text and an empty list. The word <c>site-list</c> matches a value of <c>backbone.file</c>
-/// whose file lists the positions of base stations (sites).
+/// whose file lists the positions of base stations (sites). For <c>devices.trace-file</c>, the words <c>rates</c>,
+/// <c>speeds</c> and <c>online-times</c> match if measurements give these for all devices.
 /// </param>
 internal sealed record KeyTerm(string Key, bool IsNot, ImmutableArray<string> Values)
 {
+    public bool IsAboutTraces => Key == Flag.Traces.Key && Values[0] is "rates" or "speeds" or "online-times";
+
     public static KeyTerm Parse(string text)
     {
         var equalsSign = text.IndexOf('=', StringComparison.Ordinal);
@@ -77,12 +81,22 @@ internal sealed record KeyTerm(string Key, bool IsNot, ImmutableArray<string> Va
 
     public bool HoldsIn(ResolvedScenario scenario)
     {
-        var hasListedValue = Values.Any(value => Matches(scenario[Key], value));
+        var hasListedValue = Values.Any(
+            value => IsAboutTraces ? IsMeasured(scenario.Settings.World, value) : Matches(scenario[Key], value));
         return IsNot ? !hasListedValue : hasListedValue;
     }
 
     /// <inheritdoc/>
-    public override string ToString() => $"{Key} is {(IsNot ? "not " : "")}{string.Join(" or ", Values)}";
+    public override string ToString() => IsAboutTraces
+        ? $"the devices have {(IsNot ? "no " : "")}measured {Values[0].Replace('-', ' ')}"
+        : $"{Key} is {(IsNot ? "not " : "")}{string.Join(" or ", Values)}";
+
+    private static bool IsMeasured(WorldOptions world, string quantity) => quantity switch
+    {
+        "rates" => world.MeasuredRates is not null,
+        "speeds" => world.DeviceTraces is { HasAllSpeeds: true },
+        _ => world.DeviceTraces is { HasOnlineTimes: true },
+    };
 
     private static bool Matches(ResolvedValue resolved, string word)
     {

@@ -48,6 +48,9 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
     public static Flag Backhaul { get; } = new(
         "backhaul", "backbone.rate", "rate", "Rate between sites, such as 100Mbit/s. Plan also finds the 'least'");
 
+    public static Flag Traces { get; } =
+        new("traces", "devices.trace-file", "file", "CSV of devices' rates, speeds and online times");
+
     public static Flag Episodes { get; } = new("episodes", "episodes", "n", "Episodes per run");
 
     public static Flag Designs { get; } = new(
@@ -59,11 +62,11 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
     public static ImmutableArray<Flag> All { get; } =
     [
         Sites, Devices, Environment, ModelSize, Parameters, Shards, Voters, Tasks, Attackers, Compromised, NonIid,
-        Network, Backhaul, Episodes, Designs, AsPublished,
+        Network, Backhaul, Traces, Episodes, Designs, AsPublished,
     ];
 
     /// <summary>The flags whose text is the value of their key.</summary>
-    public static ImmutableArray<Flag> Literal { get; } = [Environment, Voters, Network, Backhaul, Episodes];
+    public static ImmutableArray<Flag> Literal { get; } = [Environment, Voters, Network, Backhaul, Traces, Episodes];
 
     public string Option => $"--{Name}";
 

@@ -5,8 +5,8 @@ using TwoLayerChainSim.Model.World;
 namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 
 /// <summary>
-/// The cached content of the files that place a scenario's sites and devices: <c>backbone.file</c> and
-/// <c>network.device-file</c>.
+/// The cached content of the files that describe a scenario's sites and devices: <c>backbone.file</c>,
+/// <c>network.device-file</c> and <c>devices.trace-file</c>.
 /// </summary>
 /// <remarks>
 /// All scenarios that a study derives from one scenario share the value object of a file key. The caches are keyed by
@@ -25,6 +25,7 @@ internal static class PositionFiles
 
     private static readonly ConditionalWeakTable<ScenarioValue, Lazy<NetworkFile>> Networks = [];
     private static readonly ConditionalWeakTable<ScenarioValue, Lazy<DeviceList>> DeviceLists = [];
+    private static readonly ConditionalWeakTable<ScenarioValue, Lazy<DeviceTraces>> Traces = [];
 
     /// <summary>Returns the content of the file that a value of <c>backbone.file</c> names.</summary>
     /// <exception cref="Exception">An exception for which <see cref="IsFileError"/> is true.</exception>
@@ -35,6 +36,11 @@ internal static class PositionFiles
     /// <exception cref="Exception">An exception for which <see cref="IsFileError"/> is true.</exception>
     public static DeviceList ReadDevices(ScenarioValue file) =>
         DeviceLists.GetValue(file, _ => new Lazy<DeviceList>(() => DeviceList.ReadFile(file.Text))).Value;
+
+    /// <summary>Returns the content of the file that a value of <c>devices.trace-file</c> names.</summary>
+    /// <exception cref="Exception">An exception for which <see cref="IsFileError"/> is true.</exception>
+    public static DeviceTraces ReadTraces(ScenarioValue file) =>
+        Traces.GetValue(file, _ => new Lazy<DeviceTraces>(() => DeviceTraceTable.ReadFile(file.Text))).Value;
 
     /// <summary>Returns true for the exceptions that an invalid or unreadable file causes.</summary>
     public static bool IsFileError(Exception exception) =>
@@ -55,6 +61,20 @@ internal static class PositionFiles
         // Count at least one cell, to avoid a division by zero.
         var cells = Math.Max(1, world.Tasks * world.CellsPerTask);
         return world with { DeviceList = list, DevicesPerMec = (int)Math.Ceiling((double)list.Devices.Length / cells) };
+    }
+
+    /// <summary>Returns the world with its devices' traces. Call it after <see cref="AddDeviceList"/>.</summary>
+    /// <param name="file">The value of <c>devices.trace-file</c>.</param>
+    public static WorldOptions AddTraces(WorldOptions world, ScenarioValue file, CountedDelays delays)
+    {
+        var traces = TryRead(file, ReadTraces);
+        var rates = traces is { HasRates: true } ? traces : world.DeviceList?.Rates;
+        return world with
+        {
+            DeviceTraces = traces,
+            MeasuredRates = world.IsWired || delays == CountedDelays.Stated ? null : rates,
+            Movement = traces is { HasOnlineTimes: true } ? world.Movement with { Churn = 0 } : world.Movement,
+        };
     }
 
     /// <summary>Returns a file's content; null if the value names no file or the file is invalid.</summary>

@@ -225,6 +225,7 @@ internal sealed record ScenarioSettings
         world = WiredAccess.Apply(world);
         ResolvedValue GetValue(string key) => values[ScenarioKeys.IndexOf(key)];
         world = PositionFiles.AddDeviceList(world, GetValue(PositionFiles.DeviceKey).Value);
+        world = PositionFiles.AddTraces(world, GetValue(Flag.Traces.Key).Value, settings.Delays);
 
         // The reported facts are stale if the scenario names another program now.
         var programFacts = program?.Command == world.Learning.Program ? program : null;

@@ -47,7 +47,7 @@ internal static class FixedSettings
             "devices.cpu-shares", "movement.trace-file", "movement.trace-offset", "learning.data",
             "learning.program-directory",
             "learning.data-directory", "learning.split", "learning.program", "learning.model", "learning.hidden-units",
-            "network.device-file", "device-rules", "learning.validation-source",
+            "network.device-file", "devices.trace-file", "device-rules", "learning.validation-source",
             DataFiles.LabelKey, DataFiles.DeviceKey, DataFiles.SiteKey, DataFiles.IgnoreKey,
         ]),
         ("changes the work that an episode does, so that delays would not be comparable",

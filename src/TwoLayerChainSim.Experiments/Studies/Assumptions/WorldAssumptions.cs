@@ -76,6 +76,10 @@ internal static class WorldAssumptions
             .InWorlds("uplink bandwidth"),
         Scale("radio.downlink-bandwidth", 0.25, 4, "from a shared low band to a mid band").AsCapacity()
             .InWorlds("downlink bandwidth"),
+        Scale("devices.uplink-factor", 0.5, 2, "rates vary with the day and the operator").AsCapacity()
+            .InWorlds("factor on measured uplinks"),
+        Scale("devices.downlink-factor", 0.5, 2, "rates vary with the day and the operator").AsCapacity()
+            .InWorlds("factor on measured downlinks"),
         Shift("radio.bs-power", 6, "base stations differ in power and antenna gain"),
         Shift("radio.device-power", 3, "the adjacent power classes of devices"),
         Shift("radio.noise-density", 6, "interference from other cells acts like noise"),

@@ -131,6 +131,9 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
                 $"lists an unknown key, which has no effect; write whole keys, such as {Flag.Voters.Key}"),
             (DataFiles.SamplesKey, settings.World.Learning.Table?.DeviceCount > 0,
                 "has no effect: each device has its own rows of the table"),
+            (Flag.Traces.Key, settings.World.DeviceTraces is { HasRates: true } && !settings.World.IsWired
+                    && points.All(point => point.Settings.World.MeasuredRates is null),
+                "its rates have no effect, because delays is stated; set delays=all"),
             ("incentive", paysCrowdsensing,
                 "has no effect on crowdsensing, where devices do not learn and are paid for data"),
             ("gmuc.shards", keepsOneQueue, "has no effect on asynchronous FLchain, whose task has a single queue"),

@@ -122,7 +122,7 @@ internal static class DeviceFile
             yield break;
         }
 
-        const string KnownColumns = "devices may have 'cpu (GHz)' and 'speed (m/s)'";
+        const string KnownColumns = "devices may have 'cpu (GHz)', 'bandwidth (Mbit/s)' and 'speed (m/s)'";
         foreach (var message in ReadDiagnostics.List(scenario, Key, list.Report, HeadingHint.Devices, KnownColumns))
         {
             yield return message;
@@ -144,6 +144,12 @@ internal static class DeviceFile
             yield return CreateWarning(
                 $"shard {shard} gets no device, so its episodes are empty and lower the mean delay; use fewer "
                 + "gmuc.shards");
+        }
+
+        if (list.Rates is not null && world.IsWired)
+        {
+            yield return CreateWarning(
+                "ignored the list's rates, because the devices have cables; set network.wired-rate to 0 bit/s");
         }
 
         if (!world.Movement.Moves && list.Devices.Any(device => device.MetresPerSecond > 0))

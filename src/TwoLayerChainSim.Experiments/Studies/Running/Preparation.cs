@@ -101,8 +101,8 @@ internal sealed record Preparation(
         return sharing.Length > 1 ? [.. sharing.Select(run => run.Scenario)] : [];
     }
 
-    private static (string?, string?, string?, string?) GetFiles(WorldOptions world) => (
-        world.BackboneFile, world.Backbone.RoundTripsFile, world.DeviceFile,
+    private static (string?, string?, string?, string?, string?) GetFiles(WorldOptions world) => (
+        world.BackboneFile, world.Backbone.RoundTripsFile, world.DeviceFile, world.Devices.TraceFile,
         world.Movement.Model == MovementModel.Trace ? world.Movement.TraceFile : null);
 
     /// <summary>Checks that the devices fit into their cells in every replication.</summary>

@@ -38,7 +38,8 @@ internal sealed class RunFactory(
     /// <summary>The warnings and notes about the input files.</summary>
     internal IEnumerable<ScenarioDiagnostic> FileWarnings => TraceFile.Warnings(scenario, _world)
         .Concat(BackboneFile.Warnings(scenario))
-        .Concat(DeviceFile.Warnings(scenario, _world));
+        .Concat(DeviceFile.Warnings(scenario, _world))
+        .Concat(DeviceTraceFile.Warnings(scenario));
 
     /// <summary>The warnings about the input files, the scheme and heavily loaded links.</summary>
     internal IEnumerable<ScenarioDiagnostic> Warnings
@@ -239,6 +240,7 @@ internal sealed class RunFactory(
     /// <summary>Returns a scenario's world with its files loaded.</summary>
     internal static WorldOptions LoadWorld(ResolvedScenario scenario)
     {
+        DeviceTraceFile.Validate(scenario);
         var world = scenario.Settings.World with { BackboneGraph = BackboneFile.Load(scenario) };
         return DeviceFile.Validate(scenario, world with { Trace = TraceFile.Load(scenario, world) });
     }

@@ -45,22 +45,22 @@ internal sealed class PeerGraph
 
     /// <summary>
     /// Draws the time that a block takes from its miner to each client, along paths with the fewest hops. A hop costs
-    /// the backbone delay plus the airtime of upload and download. The airtime assumes a spectral efficiency of
-    /// 1 bit/s/Hz, so a link's rate in bit/s equals its bandwidth in Hz.
+    /// the backbone delay plus the airtime of upload and download. The airtime follows from estimated
+    /// rates.
     /// </summary>
     /// <param name="finder">The client that mined the block.</param>
     public IReadOnlyDictionary<int, SimDuration> SampleBlockDelays(int finder, long sizeBits)
     {
         var times = new Dictionary<int, SimDuration> { [finder] = SimDuration.Zero };
-        var radio = _world.Options.Radio;
-        var airtime =
-            SimDuration.FromSeconds((sizeBits / radio.UplinkBandwidthHz) + (sizeBits / radio.DownlinkBandwidthHz));
+        var cellular = _world.Cellular;
         var stream = _world.Streams.Stream("block-to-peers", GetStableId(finder), _episode);
         var holders = new Queue<int>([finder]);
         while (holders.TryDequeue(out var from))
         {
             foreach (var to in _peers[from].Where(peer => !times.ContainsKey(peer)))
             {
+                var airtime = SimDuration.FromSeconds(
+                    (sizeBits / cellular.EstimateUplinkRate(from)) + (sizeBits / cellular.EstimateDownlinkRate(to)));
                 times[to] = times[from] + airtime
                     + _world.Backbone.SampleTime(GetBackboneNode(from), GetBackboneNode(to), sizeBits, stream);
                 holders.Enqueue(to);

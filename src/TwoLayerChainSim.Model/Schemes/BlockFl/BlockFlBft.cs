@@ -187,7 +187,7 @@ public sealed class BlockFlBft : IScheme, ITracksExposure
 
     /// <summary>
     /// Chooses the first leader, the seed and the timeouts. The timeouts allow for the worst case, in which one MEC
-    /// node relays everything over a radio link of 1 bit/s/Hz.
+    /// node relays everything at the estimated rate of the slowest link.
     /// </summary>
     private CommitteeOptions CreateCommitteeOptions(int leader, int members, long proposalBits)
     {
@@ -201,7 +201,8 @@ public sealed class BlockFlBft : IScheme, ITracksExposure
         var load = new DecisionLoad(
             Messages: sendsCopyPerReceiver ? protocol.Messages(members) : protocol.MaxMessagesReceived(members),
             ProposalBits: (members - 1) * proposalBits,
-            RateBitsPerSecond: Math.Min(radio.UplinkBandwidthHz, radio.DownlinkBandwidthHz));
+            RateBitsPerSecond: _world.DevicesOf(_task).Min(device =>
+                Math.Min(_world.Cellular.EstimateUplinkRate(device), _world.Cellular.EstimateDownlinkRate(device))));
         return _world.Options.Chain.Committee(_consensus, _world.Options.TimeUnit, load) with
         {
             FirstLeader = leader,

@@ -66,7 +66,7 @@ internal sealed class CellUploads(SimulatedWorld world, int cell, ImmutableArray
         }
         else if (step == Transmitted && world.Options.Radio.Access is not null)
         {
-            _simulator!.After(world.Cellular.DrawAccessDelay(device.Device), this, nextStepToken);
+            _simulator!.After(world.Cellular.Access.Draw(device.Device), this, nextStepToken);
         }
         else
         {

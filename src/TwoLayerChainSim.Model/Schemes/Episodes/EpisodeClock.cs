@@ -59,6 +59,9 @@ public sealed class EpisodeClock(Simulator simulator)
     /// <summary>The time at which the last update left an uplink; null if no updates are copied to voters.</summary>
     private SimTime? _uplinksEnd;
 
+    /// <summary>Counts a wait before the episode's start as part of its training.</summary>
+    internal void AddWaitSince(SimTime since) => _counted[(int)Stage.Train] += _start - since;
+
     /// <summary>Records that a device or node has finished <paramref name="stage"/> now.</summary>
     public void Finish(Stage stage) => Finish(stage, simulator.Now);
 

@@ -79,6 +79,13 @@ public static class EpisodeTransfers
         await episode.Processing.WaitFor([cell]);
         var copies = episode.World.Options.Radio.Downlink == DownlinkMode.Multicast ? 1 : devices.Count;
         episode.Traffic.DownlinkBits += copies * sizeBits;
+        if (episode.World.Measured is { CutsOffDownloads: true })
+        {
+            var unsentBits = await DownloadWindow.Distribute(episode.World, episode.Number, cell, devices, sizeBits);
+            episode.Traffic.DownlinkBits -= unsentBits;
+            return;
+        }
+
         var done = new Completion(episode.World.Simulator);
         episode.World.Cellular.DistributeToAll(cell, devices, sizeBits, new CallbackHandler(done.Complete), token: 0);
         await done;

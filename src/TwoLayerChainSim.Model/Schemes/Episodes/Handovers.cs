@@ -101,8 +101,9 @@ internal sealed class Handovers
         }
     }
 
-    /// <summary>True if devices move or go offline (churn).</summary>
-    private bool HasMobility => _world.Options.Movement.Moves || _world.Options.Movement.Churn != 0;
+    /// <summary>True if devices move or go offline.</summary>
+    private bool HasMobility => _world.Options.Movement is { Moves: true } or { Churn: not 0 }
+        || _world.Measured is { HasAbsences: true };
 
     /// <summary>Returns the handovers of the task's devices since the start of the run.</summary>
     private int CountHandovers() => _world.DevicesOf(_task).Sum(_world.Cellular.Handovers);

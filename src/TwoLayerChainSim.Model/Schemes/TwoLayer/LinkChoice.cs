@@ -46,13 +46,14 @@ internal sealed class LinkChoice
         _turnSetFreeAt = new double[schedule.Group.Members.Length];
 
         var channel = radio.Channel(radio.UplinkBandwidthHz, radio.Contention);
-        double GetSecondsPerBit(RadioPath path, double bandwidthHz) => 1 / channel.ComputeMeanRate(path, bandwidthHz);
+        var uplink = channel.UseRates(world.Measured?.Rates?.Uplinks);
+        var downlink = channel.UseRates(world.Measured?.Rates?.Downlinks);
         double GetDownlinkSecondsPerBit(IReadOnlyList<int> devices) =>
-            GetSecondsPerBit(world.Cellular.MulticastPath(cell, devices), radio.DownlinkBandwidthHz);
+            1 / downlink.ComputeMeanRate(world.Cellular.MulticastPath(cell, devices), radio.DownlinkBandwidthHz);
 
         _uplinkSecondsPerBitByDevice = selection.Selected.ToDictionary(
             device => device,
-            device => GetSecondsPerBit(world.Cellular.UplinkPath(device, cell), radio.UplinkBandwidthHz));
+            device => 1 / uplink.ComputeMeanRate(world.Cellular.UplinkPath(device, cell), radio.UplinkBandwidthHz));
         _downlinkSecondsPerBit = radio.Downlink == DownlinkMode.Multicast
             ? GetDownlinkSecondsPerBit(voters)
             : voters.Sum(voter => GetDownlinkSecondsPerBit([voter]));
@@ -71,8 +72,8 @@ internal sealed class LinkChoice
             if (schedule.BroadcastPaths[sender] is { } path && (outOfRange.Length == 0 || canRelay))
             {
                 var hops = outOfRange.Length == 0 ? 1 : 2;
-                _d2dLinkByDevice[device] =
-                    new D2dLink(schedule.Turns[sender], hops * GetSecondsPerBit(path, d2d.ChannelBandwidthHz));
+                var secondsPerBit = 1 / channel.ComputeMeanRate(path, d2d.ChannelBandwidthHz);
+                _d2dLinkByDevice[device] = new D2dLink(schedule.Turns[sender], hops * secondsPerBit);
             }
         }
     }

@@ -24,9 +24,11 @@ public sealed record CollectionOptions
         SinceRevision = 2)]
     public double Share { get; init; } = 1;
 
-    [Setting("Stop waiting for updates this long after training began; 0 s for no limit",
-        "Bonawitz 2019: the reporting window", "0 s", "1000 h", When = IsSynchronous, Before = "0 s",
-        SinceRevision = 2)]
+    [Setting(
+        "Stop waiting for updates this long after training began; 0 s for no limit. With measured rates, a download "
+            + "also ends after this time",
+        "Bonawitz 2019: the reporting window", "0 s", "1000 h", When = IsSynchronous + " or devices.trace-file=rates",
+        Before = "0 s", SinceRevision = 2)]
     public SimDuration Deadline { get; init; }
 
     [Setting("Abandon an episode in which less than this share of the selected updates has arrived",

@@ -18,16 +18,33 @@ public enum PowerModel
 /// <summary>The settings for the devices' computing power and energy use.</summary>
 public sealed record DeviceOptions
 {
-    [Setting("Slowest device processor; speeds are drawn uniformly", "Kim 2020, Sec. IV (1 GHz)", "1 kHz", "1000 GHz")]
+    private const string WhenDrawn = "devices.trace-file!=speeds";
+    private const string WhenMeasured = "devices.trace-file=rates";
+
+    [Setting(
+        "CSV table of each device's measured uplink, downlink, processor speed and online times, constant or over time",
+        "[P]", Form = TextForm.File, Before = "none", SinceRevision = 7)]
+    public string? TraceFile { get; internal init; }
+
+    [Setting("Factor on the devices' measured uplink rates", "[P] as measured", 0.001, 1000, When = WhenMeasured,
+        Before = "1", SinceRevision = 7)]
+    public double UplinkFactor { get; internal init; } = 1;
+
+    [Setting("Factor on the devices' measured downlink rates", "[P] as measured", 0.001, 1000, When = WhenMeasured,
+        Before = "1", SinceRevision = 7)]
+    public double DownlinkFactor { get; internal init; } = 1;
+
+    [Setting("Slowest device processor; speeds are drawn uniformly", "Kim 2020, Sec. IV (1 GHz)", "1 kHz", "1000 GHz",
+        When = WhenDrawn)]
     public double CpuMinHz { get; init; } = 1e9;
 
-    [Setting("Fastest device processor", "[P] usual phone", "1 kHz", "1000 GHz")]
+    [Setting("Fastest device processor", "[P] usual phone", "1 kHz", "1000 GHz", When = WhenDrawn)]
     public double CpuMaxHz { get; init; } = 3e9;
 
     // The shares are relative weights. In the example, a device gets 0.63 GHz with a probability of 53 %.
     [SpeedShareSetting(
         "Processor speeds and their shares, such as [0.63 GHz=53, 1.76 GHz=47]; [] draws speeds uniformly", "[P]",
-        Form = TextForm.Line, Before = "[]")]
+        Form = TextForm.Line, Before = "[]", When = WhenDrawn)]
     public ImmutableArray<string> CpuShares
     {
         get;
@@ -44,7 +61,7 @@ public sealed record DeviceOptions
 
     [Setting(
         "Relative spread around each speed in devices.cpu-shares; 0.2 is uniform within 20 %", "[P]", 0, 0.9,
-        Before = "0")]
+        Before = "0", When = WhenDrawn)]
     public double CpuSpread { get; init; }
 
     /// <summary>The fastest processor that a device can have, in Hz.</summary>

@@ -56,7 +56,8 @@ public sealed class SimulatedWorld
 
         // In one queue, a small model would wait for the whole of a large one, which no base station demands.
         var downlinkQueues = options.Load.Tasks > 1 ? _taskByDevice : [];
-        Cellular = new CellularNetwork(simulator, Topology, options.Radio, streams, DevicePositions, downlinkQueues)
+        Measured = MeasuredDevices.Create(options, Topology, streams);
+        Cellular = new(simulator, Topology, options.Radio, streams, DevicePositions, downlinkQueues, Measured?.Rates)
         {
             Receptions = options.Devices.Power == PowerModel.Measured
                 ? new ReceptionTimes(simulator, Topology.Devices.Length)
@@ -86,9 +87,8 @@ public sealed class SimulatedWorld
         };
         Backbone.FindRoutes = Faults.Cuts is { } cuts ? () => cuts.FindRoutes(simulator.Now) : null;
         Outages = new SiteOutages(simulator, Topology, Backbone, Faults);
-        _frequencyHz = ParallelLoop.Array(
-            Topology.Devices.Length,
-            device => options.Devices.DrawFrequency(Topology.GetPhysicalDevice(device), streams));
+        _frequencyHz = ParallelLoop.Array(Topology.Devices.Length, device =>
+            Measured?.FindCpuHz(device) ?? options.Devices.DrawFrequency(Topology.GetPhysicalDevice(device), streams));
     }
 
     /// <summary>The settings from which the world was drawn.</summary>
@@ -160,6 +160,9 @@ public sealed class SimulatedWorld
     public FaultSchedule Faults { get; }
 
     internal SiteOutages Outages { get; }
+
+    /// <summary>The user's measurements of the devices; null for none.</summary>
+    internal MeasuredDevices? Measured { get; }
 
     /// <summary>Takes a MEC node down until the result is disposed of.</summary>
     /// <remarks>
@@ -240,7 +243,7 @@ public sealed class SimulatedWorld
 
         int ChooseCell(int device)
         {
-            if (runningCells.IsEmpty || IsOffline(device, episode))
+            if (runningCells.IsEmpty || IsAbsent(device, episode))
             {
                 return CellularNetwork.Nowhere;
             }
@@ -389,8 +392,6 @@ public sealed class SimulatedWorld
     /// <summary>Checks whether a device in a task's cells belongs to it. Only shared cells have other tasks.</summary>
     private bool BelongsTo(int device, FederatedTask task) => Shared is null || _taskByDevice[device] == task.Index;
 
-    /// <summary>Draws whether a device is offline for an episode (churn).</summary>
-    private bool IsOffline(int device, int episode) => Options.Movement.Churn > 0
-        && Streams.Stream("churn", Topology.GetPhysicalDevice(device).StableId, episode).NextDouble()
-            < Options.Movement.Churn;
+    private bool IsAbsent(int device, int episode) => Measured?.IsAbsent(device, episode, Simulator.Now) == true
+        || Options.Movement.DrawAbsence(Topology.GetPhysicalDevice(device), episode, Streams);
 }

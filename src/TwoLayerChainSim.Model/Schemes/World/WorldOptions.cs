@@ -27,8 +27,8 @@ public sealed record WorldOptions
 
     [Section("network")]
     [Setting(
-        "CSV list of devices with latitude, longitude and optional speeds; each joins its nearest site of "
-            + "backbone.file",
+        "CSV list of devices with latitude, longitude and optional speeds and rates; each joins its nearest "
+            + "site of backbone.file",
         "[P]", Form = TextForm.File, Before = "none", SinceRevision = 2)]
     public string? DeviceFile { get; init; }
 
@@ -37,6 +37,12 @@ public sealed record WorldOptions
     /// <see cref="DevicesPerMec"/> is only their mean size, rounded up.
     /// </summary>
     internal DeviceList? DeviceList { get; init; }
+
+    /// <summary>The content of <see cref="DeviceOptions.TraceFile"/>; null without one.</summary>
+    internal DeviceTraces? DeviceTraces { get; init; }
+
+    /// <summary>The traces whose rates replace the radio model, from either file; null for none.</summary>
+    internal DeviceTraces? MeasuredRates { get; init; }
 
     /// <summary>Number of devices of all tasks together.</summary>
     internal int DeviceCount =>

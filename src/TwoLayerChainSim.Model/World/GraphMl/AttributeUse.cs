@@ -43,11 +43,11 @@ internal sealed class AttributeUse
     }
 
     /// <summary>Returns the attributes that name a quantity, with or without a unit.</summary>
-    public IEnumerable<GraphMlKey> FindKeys(LinkQuantity quantity) =>
+    public IEnumerable<GraphMlKey> FindKeys(NamedQuantity quantity) =>
         _samples.Keys.Where(key => !_usedNames.Contains(key.Name) && quantity.IsNamedBy(key.Name));
 
     /// <summary>Returns true if the name or the values of an attribute give a known unit of a quantity.</summary>
-    public bool HasUnit(GraphMlKey key, LinkQuantity quantity) =>
+    public bool HasUnit(GraphMlKey key, NamedQuantity quantity) =>
         _samples[key].Exists(value => quantity.FindFactor(key.Name, value) is not null);
 
     public void MarkUsed(string name) => _usedNames.Add(name);

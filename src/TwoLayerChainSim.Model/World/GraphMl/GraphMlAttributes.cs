@@ -87,15 +87,15 @@ internal sealed class GraphMlAttributes
         _keys = NetworkAttribute.All.ToDictionary(attribute => attribute, attribute => attribute.FindKeys(document));
         _nodes = new AttributeUse(document, "node");
         Links = new AttributeUse(document, "edge");
-        _delayKeys = FindKeysWithUnit(LinkQuantity.Delay);
-        _rateKeys = FindKeysWithUnit(LinkQuantity.Rate);
-        var lengthKeys = FindKeysWithUnit(LinkQuantity.Length);
+        _delayKeys = FindKeysWithUnit(NamedQuantity.Delay);
+        _rateKeys = FindKeysWithUnit(NamedQuantity.Rate);
+        var lengthKeys = FindKeysWithUnit(NamedQuantity.Length);
         HasLengthUnit = lengthKeys.Length > 0;
-        lengthKeys = HasLengthUnit ? lengthKeys : [.. Links.FindKeys(LinkQuantity.Length).Take(MaximumKeys)];
+        lengthKeys = HasLengthUnit ? lengthKeys : [.. Links.FindKeys(NamedQuantity.Length).Take(MaximumKeys)];
         LengthName = lengthKeys.FirstOrDefault()?.Name;
         _lengthKeys = Array.FindAll(lengthKeys, key => key.Name == LengthName);
 
-        GraphMlKey[] FindKeysWithUnit(LinkQuantity quantity) =>
+        GraphMlKey[] FindKeysWithUnit(NamedQuantity quantity) =>
             [.. Links.FindKeys(quantity).Where(key => Links.HasUnit(key, quantity)).Take(MaximumKeys)];
     }
 
@@ -145,11 +145,11 @@ internal sealed class GraphMlAttributes
 
         if (ReadNumber(NetworkAttribute.Speed, edge.Data, edge.Line, MinimumSpeed, MaximumSpeed) is not { } number)
         {
-            return ReadQuantity(LinkQuantity.Rate, _rateKeys, edge, MinimumSpeed, MaximumSpeed);
+            return ReadQuantity(NamedQuantity.Rate, _rateKeys, edge, MinimumSpeed, MaximumSpeed);
         }
 
         var unit = Value(NetworkAttribute.SpeedUnit, edge.Data)?.Trim() ?? "";
-        if (LinkQuantity.ParseRateUnit(unit, needsEnding: false) is not { } factor)
+        if (NamedQuantity.ParseRateUnit(unit, needsEnding: false) is not { } factor)
         {
             var found = unit.Length == 0 ? "has no LinkSpeedUnits" : $"is in '{unit}', which is not a known unit";
             _errors.Add(
@@ -164,14 +164,14 @@ internal sealed class GraphMlAttributes
     /// <summary>Returns an edge's propagation delay in seconds; null if not given.</summary>
     public double? ReadLatency(GraphMlEdge edge) =>
         ReadNumber(NetworkAttribute.Latency, edge.Data, edge.Line, minimum: 0, MaximumSeconds)
-            ?? ReadQuantity(LinkQuantity.Delay, _delayKeys, edge, minimum: 0, MaximumSeconds);
+            ?? ReadQuantity(NamedQuantity.Delay, _delayKeys, edge, minimum: 0, MaximumSeconds);
 
     /// <summary>Returns an edge's length, in metres if <see cref="HasLengthUnit"/>; null if not given.</summary>
     public double? ReadLength(GraphMlEdge edge) => FindValue(_lengthKeys, edge) switch
     {
         null => null,
         var (name, text) when HasLengthUnit =>
-            Convert(LinkQuantity.Length, name, text, edge.Line, minimum: 0, MaximumMetres),
+            Convert(NamedQuantity.Length, name, text, edge.Line, minimum: 0, MaximumMetres),
         var (_, text) => CellNumbers.ReadWithPoint(text),
     };
 
@@ -194,7 +194,7 @@ internal sealed class GraphMlAttributes
     }
 
     private double? ReadQuantity(
-        LinkQuantity quantity, GraphMlKey[] keys, GraphMlEdge edge, double minimum, double maximum)
+        NamedQuantity quantity, GraphMlKey[] keys, GraphMlEdge edge, double minimum, double maximum)
     {
         if (FindValue(keys, edge) is not var (name, text))
         {
@@ -205,7 +205,7 @@ internal sealed class GraphMlAttributes
         return Convert(quantity, name, text, edge.Line, minimum, maximum);
     }
 
-    private double? Convert(LinkQuantity quantity, string name, string text, int line, double minimum, double maximum)
+    private double? Convert(NamedQuantity quantity, string name, string text, int line, double minimum, double maximum)
     {
         if (quantity.FindFactor(name, text) is not { } factor)
         {

@@ -67,9 +67,14 @@ public sealed record MovementOptions
         When = "movement.model!=none")]
     public HandoverPolicy Handover { get; init; }
 
-    [Setting("Probability that a device is away for an episode, redrawn each episode", "[P]", 0, 0.95)]
+    [Setting("Probability that a device is away for an episode, redrawn each episode", "[P]", 0, 0.95,
+        When = "devices.trace-file!=online-times")]
     public double Churn { get; init; }
 
     /// <summary>True if devices change position.</summary>
     public bool Moves => Model == MovementModel.Trace || (Model != MovementModel.None && SpeedMetresPerSecond > 0);
+
+    /// <summary>Draws whether a physical device is offline for an episode.</summary>
+    internal bool DrawAbsence(Device device, int episode, RandomStreams streams) =>
+        Churn > 0 && streams.Stream("churn", device.StableId, episode).NextDouble() < Churn;
 }

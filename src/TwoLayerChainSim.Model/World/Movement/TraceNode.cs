@@ -103,7 +103,7 @@ internal sealed class TraceNode
     /// Parses [days:]hours:minutes:seconds to seconds, as the traffic simulator SUMO writes times with
     /// --human-readable-time. Returns null for other text.
     /// </summary>
-    private static double? ParseClockTime(string? text)
+    public static double? ParseClockTime(string? text)
     {
         var parts = text?.Split(':') ?? [];
         if (parts.Length != 3 && parts.Length != 4)

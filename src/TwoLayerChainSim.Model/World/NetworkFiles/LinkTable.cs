@@ -75,8 +75,8 @@ internal sealed partial class LinkTable
     }
 
     private static bool IsQuantity(string heading) =>
-        LinkQuantity.Delay.IsNamedBy(heading) || LinkQuantity.Rate.IsNamedBy(heading)
-        || LinkQuantity.Length.IsNamedBy(heading)
+        NamedQuantity.Delay.IsNamedBy(heading) || NamedQuantity.Rate.IsNamedBy(heading)
+        || NamedQuantity.Length.IsNamedBy(heading)
         || NetworkAttribute.All.Any(
             known => known.Domain == "edge" && known.Names.Contains(heading, StringComparer.OrdinalIgnoreCase));
 

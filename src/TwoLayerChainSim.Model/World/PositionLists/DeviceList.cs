@@ -4,14 +4,21 @@ namespace TwoLayerChainSim.Model.World;
 /// <param name="Line">The device's line in the file.</param>
 /// <param name="CpuHz">The speed of its processor; null if the scenario's distribution applies.</param>
 /// <param name="MetresPerSecond">The speed at which it moves; null if the scenario's speed applies.</param>
-internal sealed record ListedDevice(int Line, GeoLocation Location, double? CpuHz, double? MetresPerSecond);
+internal sealed record ListedDevice(int Line, GeoLocation Location, double? CpuHz, double? MetresPerSecond)
+{
+    /// <summary>The id by which the device finds its trace; null if it has none.</summary>
+    public string? Id { get; init; }
+}
 
-/// <summary>The devices of a scenario, read from a CSV table of their positions and, optionally, speeds.</summary>
+/// <summary>The devices of a scenario, read from a table of their positions and, optionally, speeds and rates.</summary>
 /// <param name="Devices">At least one device, in the order of the file.</param>
 internal sealed record DeviceList(ImmutableArray<ListedDevice> Devices, ReadReport Report)
 {
     /// <summary>A slower processor is allowed, but more likely has a wrong unit or a thousands separator.</summary>
     private const double PlausibleHz = 1e7;
+
+    /// <summary>The devices' constant rates; null if the list has none.</summary>
+    public DeviceTraces? Rates { get; init; }
 
     /// <summary>Reads a plain or gzipped file.</summary>
     /// <exception cref="FormatException">The table is invalid. The message names the file and the line.</exception>
@@ -22,12 +29,19 @@ internal sealed record DeviceList(ImmutableArray<ListedDevice> Devices, ReadRepo
             $"{path}:1: expected a CSV table whose first row names the columns latitude and longitude");
         var speeds = new SpeedColumns(table);
         var idColumn = table.FindColumn("deviceid", "userid", "id", "device", "user");
+        var traceIdColumn = idColumn ?? table.FindColumn(DeviceTraceColumns.IdNames);
+        PositionRow[] rows = [.. RemoveRepeatedRows(table, idColumn)];
         ImmutableArray<ListedDevice> devices =
         [
-            .. RemoveRepeatedRows(table, idColumn).Select(row =>
-                new ListedDevice(row.Line, row.Location, speeds.ReadCpuHz(row), speeds.ReadMetresPerSecond(row))),
+            .. rows.Select(row =>
+                new ListedDevice(row.Line, row.Location, speeds.ReadCpuHz(row), speeds.ReadMetresPerSecond(row))
+                {
+                    Id = row.GetCell(traceIdColumn),
+                }),
         ];
-        var report = table.CreateReport([idColumn, .. speeds.Indices.Cast<int?>()]);
+        var rates = new ListedRates(table, rows, traceIdColumn);
+        var report = table.CreateReport([traceIdColumn, .. speeds.Indices.Concat(rates.Columns).Cast<int?>()])
+            .AddWarning(rates.Warning);
         if (PositionLog.FindSecondPosition(table) is var (line, problem))
         {
             // Without times, the repeated name may be the owner or the type of several devices.
@@ -45,7 +59,7 @@ internal sealed record DeviceList(ImmutableArray<ListedDevice> Devices, ReadRepo
                 + "thousands separators");
         }
 
-        return new DeviceList(devices, report);
+        return new DeviceList(devices, report) { Rates = rates.Traces };
     }
 
     /// <summary>Assigns each device to its nearest cell. Of equally near cells, the first is taken.</summary>

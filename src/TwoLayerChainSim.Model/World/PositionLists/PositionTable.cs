@@ -22,7 +22,6 @@ internal sealed class PositionTable
     private readonly PositionColumns _columns;
     private readonly List<PositionRow> _rows = [];
     private readonly SkippedRows _skipped = new();
-    private readonly int _headingLine;
     private readonly char _separator;
 
     private PositionTable(string fileName, string[] headings, PositionColumns columns, int headingLine, char separator)
@@ -30,13 +29,15 @@ internal sealed class PositionTable
         FileName = fileName;
         Headings = headings;
         _columns = columns;
-        _headingLine = headingLine;
+        HeadingLine = headingLine;
         _separator = separator;
     }
 
     public string FileName { get; }
 
     public IReadOnlyList<string> Headings { get; }
+
+    public int HeadingLine { get; }
 
     /// <summary>The rows that have a position, at least one, in the order of the file.</summary>
     public IReadOnlyList<PositionRow> Rows => _rows;
@@ -106,7 +107,7 @@ internal sealed class PositionTable
         HashSet<int?> used = [_columns.Latitude, _columns.Longitude, .. usedColumns];
         var ignored =
             IgnoredField.ListColumns(Headings, column => used.Contains(column), _rows.Select(row => row.Cells));
-        return new ReadReport(Locate(_headingLine)) { Ignored = [.. ignored] }.AddWarning(_skipped.Warning);
+        return new ReadReport(Locate(HeadingLine)) { Ignored = [.. ignored] }.AddWarning(_skipped.Warning);
     }
 
     private void AddRows(IEnumerable<(int Line, string[] Cells)> rows)
@@ -131,19 +132,16 @@ internal sealed class PositionTable
 
         if (_rows.Count == 0)
         {
-            throw CreateError(_headingLine, "no row below these headings has a position");
+            throw CreateError(HeadingLine, "no row below these headings has a position");
         }
     }
 
     /// <summary>Returns a row's position; null if it is empty or 0,0, which databases write for "unknown".</summary>
     private GeoLocation? ReadLocation(int line, string[] cells)
     {
-        if (cells.Skip(Headings.Count).Any(cell => cell.Length > 0))
+        if (SpreadsheetText.DescribeExtraCells(cells, Headings.Count) is { } problem)
         {
-            throw CreateError(
-                line,
-                $"found {cells.Length} cells below {Headings.Count} headings; "
-                + "put quotation marks around a cell that contains the separator");
+            throw CreateError(line, problem);
         }
 
         var (latitude, longitude) = _columns.GetTexts(cells);

@@ -30,8 +30,8 @@ public sealed class CellularNetwork
 
     private readonly SimDuration[] _airtimes;
     private readonly ImmutableArray<int>[] _attached;
-    private readonly Func<int, RandomStream> _createAccessStream;
-    private readonly RandomStream?[] _accessStreams;
+    private readonly CellularRates? _rates;
+    private int _multicastCount;
 
     /// <summary>Creates idle cells. Each device is attached to the cell that the topology gives it.</summary>
     /// <param name="whereabouts">The device positions over time; null for the fixed positions of the topology.</param>
@@ -45,11 +45,13 @@ public sealed class CellularNetwork
     /// <param name="downlinkQueues">
     /// For each device, its queue at a base station. Busy queues share the downlink equally. Empty for one queue.
     /// </param>
+    /// <param name="rates">The measured rates that replace the radio model; null for none.</param>
     internal CellularNetwork(
         Simulator simulator, Topology topology, RadioOptions options, RandomStreams streams,
-        DevicePositions? whereabouts, ImmutableArray<int> downlinkQueues)
+        DevicePositions? whereabouts, ImmutableArray<int> downlinkQueues, CellularRates? rates = null)
     {
         _downlinkQueues = options.IsWired ? [] : downlinkQueues;
+        _rates = rates;
         _simulator = simulator;
         _options = options;
         _topology = topology;
@@ -64,7 +66,8 @@ public sealed class CellularNetwork
             }
         }
 
-        var downlinkOptions = options.CreateDownlink(hasSeveralQueues: !_downlinkQueues.IsEmpty);
+        var downlinkOptions = options.CreateDownlink(hasSeveralQueues: !_downlinkQueues.IsEmpty || rates is not null)
+            .UseRates(rates?.Downlinks);
         _uplinkUse = [.. topology.Cells.Select(_ => new Occupancy(simulator))];
         _uplinks =
         [
@@ -87,8 +90,7 @@ public sealed class CellularNetwork
         _uplinkPaths = new RadioPath?[_cellOfDevice.Length];
         _downlinkPaths = new RadioPath?[_cellOfDevice.Length];
         _attached = [.. topology.Cells.Select(cell => topology.DevicesOf(cell.Id))];
-        _createAccessStream = device => streams.Stream("cellular-access", topology.Devices[device].StableId);
-        _accessStreams = new RandomStream?[topology.Devices.Length];
+        Access = new AccessDelays(simulator, options.Access, topology, streams);
     }
 
     /// <summary>Keeps programs running that were compiled against the first release.</summary>
@@ -108,6 +110,8 @@ public sealed class CellularNetwork
     public const int Nowhere = -1;
 
     internal ServingCells Serving { get; }
+
+    internal AccessDelays Access { get; }
 
     /// <summary>The handovers of moving devices; null if no device moves.</summary>
     internal Roaming? Roaming { get; }
@@ -171,6 +175,16 @@ public sealed class CellularNetwork
     /// <summary>The record of the time that devices spend receiving; null, the default, to keep none.</summary>
     internal ReceptionTimes? Receptions { get; init; }
 
+    /// <summary>
+    /// Returns a device's mean measured uplink in bit/s. Without measurements it assumes 1 bit/s/Hz, which suffices for
+    /// timeouts and similar estimates.
+    /// </summary>
+    internal double EstimateUplinkRate(int device) => _rates?.Uplinks.GetMeanRate(device) ?? _options.UplinkBandwidthHz;
+
+    /// <summary>Returns the same as <see cref="EstimateUplinkRate"/> for the downlink.</summary>
+    internal double EstimateDownlinkRate(int device) =>
+        _rates?.Downlinks.GetMeanRate(device) ?? _options.DownlinkBandwidthHz;
+
     /// <summary>Returns the busy time of each cell's uplink so far.</summary>
     public IEnumerable<SimDuration> UplinkTimes() => _uplinkUse.Select(use => use.BusyTime);
 
@@ -215,7 +229,7 @@ public sealed class CellularNetwork
     /// <param name="token">Passed to <paramref name="done"/>.</param>
     public void Upload(int device, long sizeBits, IEventHandler done, long token) =>
         _uplinks[_cellOfDevice[device]].Start(
-            device, UplinkPath(device), sizeBits, WithAccessDelay(device, done), token);
+            device, UplinkPath(device), sizeBits, Access.Delay(device, done), token);
 
     /// <summary>Sends from its base station to a device.</summary>
     /// <param name="sizeBits">Size in bit.</param>
@@ -223,14 +237,14 @@ public sealed class CellularNetwork
     /// <param name="token">Passed to <paramref name="done"/>.</param>
     public void Download(int device, long sizeBits, IEventHandler done, long token) =>
         _downlinks[_cellOfDevice[device]].Start(
-            GetDownlinkSender(device), DownlinkPath(device), sizeBits, WithAccessDelay(device, done), token);
+            GetDownlinkSender(device), DownlinkPath(device), sizeBits, Access.Delay(device, done), token);
 
     /// <summary>Transfers data from a device to its base station; the task completes on arrival.</summary>
     /// <param name="sizeBits">Size in bit.</param>
     public async Task Upload(int device, long sizeBits)
     {
         await _uplinks[_cellOfDevice[device]].Transfer(device, UplinkPath(device), sizeBits);
-        await WaitForAccess(device);
+        await Access.Wait(device);
     }
 
     /// <summary>Transfers data from a device to any base station; the task completes on arrival.</summary>
@@ -238,7 +252,7 @@ public sealed class CellularNetwork
     public async Task Upload(int device, int cell, long sizeBits)
     {
         await _uplinks[cell].Transfer(device, UplinkPath(device, cell), sizeBits);
-        await WaitForAccess(device);
+        await Access.Wait(device);
     }
 
     /// <summary>Transfers data to a device from its base station; the task completes on arrival.</summary>
@@ -246,7 +260,7 @@ public sealed class CellularNetwork
     public async Task Download(int device, long sizeBits)
     {
         await _downlinks[_cellOfDevice[device]].Transfer(GetDownlinkSender(device), DownlinkPath(device), sizeBits);
-        await WaitForAccess(device);
+        await Access.Wait(device);
     }
 
     /// <summary>
@@ -261,8 +275,8 @@ public sealed class CellularNetwork
         if (_options.Downlink == DownlinkMode.Multicast)
         {
             _downlinks[cell].Start(
-                GetQueue(devices[0]), MulticastPath(cell, devices), sizeBits,
-                new Arrival(this, devices, receiver), token);
+                GetMulticastSender(devices), MulticastPath(cell, devices), sizeBits,
+                new DownlinkArrival(Access, devices, receiver), token);
             return;
         }
 
@@ -272,7 +286,7 @@ public sealed class CellularNetwork
             var path =
                 _cellOfDevice[device] == cell ? DownlinkPath(device) : new RadioPath(_budget.Downlink(cell, device));
             _downlinks[cell].Start(
-                GetDownlinkSender(device), path, sizeBits, new Arrival(this, [device], receiver), token);
+                GetDownlinkSender(device), path, sizeBits, new DownlinkArrival(Access, [device], receiver), token);
         }
     }
 
@@ -280,11 +294,11 @@ public sealed class CellularNetwork
     /// <param name="done">Called when all devices have the content.</param>
     public void DistributeToAll(int cell, IReadOnlyList<int> devices, long sizeBits, IEventHandler done, long token)
     {
-        if (_options.Downlink == DownlinkMode.Multicast && Roaming is null)
+        if (_options.Downlink == DownlinkMode.Multicast && Roaming is null && _rates is null)
         {
             _downlinks[cell].Start(
-                GetQueue(devices[0]), MulticastPath(cell, devices), sizeBits,
-                new LastArrival(this, devices, done), token);
+                GetMulticastSender(devices), MulticastPath(cell, devices), sizeBits,
+                Access.DelayUntilLast(devices, done), token);
         }
         else
         {
@@ -306,94 +320,36 @@ public sealed class CellularNetwork
     /// </summary>
     /// <returns>The bits that were not sent.</returns>
     internal long AbortDistribution(int cell, IReadOnlySet<IReceiver> receivers) =>
-        Abort(_downlinks, cell, transfer => transfer.Done is Arrival arrival && receivers.Contains(arrival.Receiver));
+        Abort(_downlinks, cell, transfer => transfer.Done is DownlinkArrival arrival && receivers.Contains(arrival.Receiver));
 
     /// <summary>Aborts the transfers of a cell. Those of moving devices may be in any cell by now.</summary>
     private long Abort(ImmutableArray<RadioChannel> channels, int cell, Predicate<Transfer> matches) =>
         Roaming is null ? channels[cell].Abort(matches) : channels.Sum(channel => channel.Abort(matches));
 
+    /// <remarks>Measured rates contain the effects of movement, so their transfers stay in one cell.</remarks>
     private TransmissionUpdate? CreateFollower(int cell) =>
-        Roaming is null ? null : (ref transmission) => Roaming.Follow(cell, ref transmission);
+        Roaming is null || _rates is not null ? null : (ref transmission) => Roaming.Follow(cell, ref transmission);
 
-    /// <summary>Returns the sender number of a download. Each cable needs one for a queue of its own.</summary>
-    private int GetDownlinkSender(int device) => _options.IsWired ? device : GetQueue(device);
+    /// <summary>Returns the sender number of a download, which selects its queue.</summary>
+    /// <remarks>Each cable has its own queue. So has each measured link, or its outage would block the cell.</remarks>
+    private int GetDownlinkSender(int device)
+    {
+        if (_options.IsWired || _rates is not null)
+        {
+            return device;
+        }
 
-    private int GetQueue(int device) => _downlinkQueues.IsEmpty ? BaseStation : _downlinkQueues[device];
+        return _downlinkQueues.IsEmpty ? BaseStation : _downlinkQueues[device];
+    }
+
+    /// <summary>With measured rates, each multicast counts as one further receiver, and gets a negative number.</summary>
+    private int GetMulticastSender(IReadOnlyList<int> devices) =>
+        _rates is not null && devices.Count > 1 ? ~_multicastCount++ : GetDownlinkSender(devices[0]);
 
     private void AddAirtime(int device, SimDuration airtime) => _airtimes[device] += airtime;
 
     private void AddReception(RadioPath path, SimDuration airtime) => Receptions?.Add(path, airtime);
 
-    private DelayAwaitable WaitForAccess(int device) =>
-        _simulator.Delay(DrawAccessDelay(device), DescribeAccess(device));
-
-    /// <summary>Returns the label of an access delay for reports.</summary>
-    private static Cause DescribeAccess(int device) =>
-        new("a message passed the access network of device {0}", device, With: "the access network of device {0}");
-
-    /// <summary>Draws the access delay of a device's next message; zero if none is configured.</summary>
-    internal SimDuration DrawAccessDelay(int device) =>
-        _options.Access is { } delay
-            ? delay.Sample(_accessStreams[device] ??= _createAccessStream(device))
-            : SimDuration.Zero;
-
-    /// <summary>Wraps a handler so that it runs after the device's access delay.</summary>
-    private IEventHandler WithAccessDelay(int device, IEventHandler done) =>
-        _options.Access is null ? done : new AccessDelayHandler(this, device, done);
-
-    private ChannelOptions CreateUplinkOptions(int cell) => _options.CreateUplink(_topology.DevicesOf(cell).Length);
-
-    /// <summary>A handler that waits for the access delay after a transmission, then calls the next handler.</summary>
-    private sealed class AccessDelayHandler(CellularNetwork network, int device, IEventHandler done) : IEventHandler
-    {
-        public void Handle(long token) =>
-            network._simulator.After(network.DrawAccessDelay(device), DescribeAccess(device), done, token);
-    }
-
-    /// <summary>A handler that notifies the receiver for each device, after that device's access delay.</summary>
-    internal sealed class Arrival(CellularNetwork network, IReadOnlyList<int> devices, IReceiver receiver)
-        : IEventHandler
-    {
-        public IReceiver Receiver => receiver;
-
-        public void Handle(long token)
-        {
-            var arrived = new ReceiverAdapter(receiver, token);
-            for (var i = 0; i < devices.Count; i++)
-            {
-                var device = devices[i];
-                if (network._options.Access is null)
-                {
-                    arrived.Handle(device);
-                }
-                else
-                {
-                    network._simulator.After(network.DrawAccessDelay(device), DescribeAccess(device), arrived, device);
-                }
-            }
-        }
-    }
-
-    /// <summary>A handler that waits for the longest access delay among the devices of a multicast.</summary>
-    private sealed class LastArrival(CellularNetwork network, IReadOnlyList<int> devices, IEventHandler done)
-        : IEventHandler
-    {
-        public void Handle(long token)
-        {
-            var latest = SimDuration.Zero;
-
-            var causes = network._simulator.Causes;
-            foreach (var device in devices)
-            {
-                var delay = network.DrawAccessDelay(device);
-
-                delay = causes?.Changed(DescribeAccess(device), delay) ?? delay;
-
-                causes?.Expect(causes.Current, causes.Now + delay, DescribeAccess(device));
-                latest = SimDuration.Max(latest, delay);
-            }
-
-            network._simulator.After(latest, done, token);
-        }
-    }
+    private ChannelOptions CreateUplinkOptions(int cell) =>
+        _options.CreateUplink(_topology.DevicesOf(cell).Length).UseRates(_rates?.Uplinks);
 }

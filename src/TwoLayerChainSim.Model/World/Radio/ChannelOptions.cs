@@ -44,6 +44,9 @@ public sealed record ChannelOptions
     /// <summary>True if the channel consists of cables, which carry 1 bit/s/Hz on every path.</summary>
     internal bool IsWired { get; init; }
 
+    /// <summary>The measured rates that replace the radio model; null for none.</summary>
+    internal MeasuredLinks? Measured { get; init; }
+
     /// <summary>The formula for the rate without fading.</summary>
     internal RateModel RateModel { get; init; }
 
@@ -68,10 +71,15 @@ public sealed record ChannelOptions
     internal double ComputeMeanRate(RadioPath path, double shareHz) => Fading switch
     {
         _ when IsWired => shareHz,
+        _ when Measured is { } links => links.ToShare(shareHz) * path.Links.Min(link => links.GetMeanRate(link.Device)),
         FadingMode.None =>
             LinkRate.Compute(RateModel, shareHz, path.WorstMeanSnr(GetNoiseHz(shareHz)), path.IsUplink),
         _ => ShannonRate.RayleighMeanBitsPerSecond(shareHz, path.MeanWorstSnr(GetNoiseHz(shareHz))),
     };
+
+    /// <summary>Returns a copy with measured rates, which already contain any fading.</summary>
+    internal ChannelOptions UseRates(MeasuredLinks? measured) =>
+        measured is null ? this : this with { Measured = measured, Fading = FadingMode.None };
 
     /// <summary>Returns the bits sent during consecutive whole coherence blocks under block fading.</summary>
     /// <param name="shareHz">The sender's share of the bandwidth in Hz.</param>

@@ -5,7 +5,7 @@ namespace TwoLayerChainSim.Model.World;
 /// <summary>
 /// A radio band shared by several senders. Each sender transmits its transfers first in, first out, and the active
 /// senders divide the bandwidth (see <see cref="Contention"/>). A sender's rate follows from its current
-/// share of the bandwidth and its current fading gain.
+/// share of the bandwidth and its current fading gain, or its measured rate.
 /// </summary>
 /// <remarks>
 /// Rates are recomputed whenever the set of active senders changes and, with block fading, when a coherence block ends.
@@ -184,6 +184,12 @@ public sealed class RadioChannel(
         var causeBeforeCallbacks = causes?.Current;
         foreach (ref var transmission in CollectionsMarshal.AsSpan(_active))
         {
+            if (transmission.Measured is not null && transmission.EventAt <= now)
+            {
+                NotifyArrivedLinks(ref transmission);
+                continue;
+            }
+
             if (!transmission.HasEnded(now))
             {
                 continue;
@@ -196,18 +202,47 @@ public sealed class RadioChannel(
             // Record the end of the transfer as the cause of whatever its callback does.
             transmission.CausedBy =
                 causes?.Ended(transmission.CausedBy!, transfer.Path.Name, transmission.GetContentionDelay(now));
-            if (transfer.Done is IEventHandler handler)
-            {
-                handler.Handle(transfer.Token);
-            }
-            else
-            {
-                var resumeAwait = (Action)transfer.Done;
-                simulator.After(SimDuration.Zero, resumeAwait);
-            }
+            CallBack(transfer);
         }
 
         causes?.Return(causeBeforeCallbacks!);
+    }
+
+    /// <summary>Runs the callbacks of a transfer at measured rates, whose links end at different times.</summary>
+    private void NotifyArrivedLinks(ref Transmission transmission)
+    {
+        var (transfer, progress, now) = (transmission.Transfer, transmission.Measured!, simulator.Now);
+        var airtime = now - transmission.StartedAt;
+        CausalStep? end = null;
+        while (progress.TakeArrived(now) is { } link)
+        {
+            Received?.Invoke(transfer.Path.Links.Length == 1 ? transfer.Path : new RadioPath(link), airtime);
+            end = simulator.Causes?.Ended(transmission.CausedBy!, link.Name, progress.GetContentionDelay(now));
+            (transfer.Done as DownlinkArrival)?.HandleOne(link.Device, transfer.Token);
+        }
+
+        if (progress.IsComplete)
+        {
+            sent?.Invoke(transfer.Sender, airtime);
+            transmission.CausedBy = end;
+            if (transfer.Done is not DownlinkArrival)
+            {
+                CallBack(transfer);
+            }
+        }
+    }
+
+    private void CallBack(in Transfer transfer)
+    {
+        if (transfer.Done is IEventHandler handler)
+        {
+            handler.Handle(transfer.Token);
+        }
+        else
+        {
+            var resumeAwait = (Action)transfer.Done;
+            simulator.After(SimDuration.Zero, resumeAwait);
+        }
     }
 
     /// <summary>
@@ -269,10 +304,8 @@ public sealed class RadioChannel(
     private Transmission Begin(int queue, CausalStep? previousEnd = null)
     {
         var transfer = _waiting.Dequeue(queue);
-
-        var slowness = simulator.Causes?.Slowness(transfer.Path.Name) ?? 1;
         var hadToWait = previousEnd is not null && transfer.RequestedBy!.At < simulator.Now;
-        return new Transmission(queue, transfer, options, simulator.Now, slowness)
+        return new Transmission(queue, transfer, options, simulator.Now, simulator.Causes)
         {
             CausedBy = hadToWait ? previousEnd : transfer.RequestedBy,
         };
@@ -310,6 +343,13 @@ public sealed class RadioChannel(
         _nextChange = next;
         if (_active.Count > 0)
         {
+            if (next == SimTime.MaxValue && _active[0].Measured?.NextTrace is { } trace)
+            {
+                throw new SimulationException(
+                    $"trace {InputFile.Quote(trace.Id)} (line {trace.Line}) needs over three years for one transfer; "
+                    + "check its rates and their unit");
+            }
+
             // A transmission that would take more than about three years has no event time.
             Require.That(next < SimTime.MaxValue, "no link of a busy channel can carry its transfer in three years");
 

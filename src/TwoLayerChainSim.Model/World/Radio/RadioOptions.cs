@@ -33,52 +33,60 @@ public sealed record RadioOptions
     /// <summary>The condition of a setting that has no effect on devices with cables.</summary>
     internal const string WhenRadio = "network.wired-rate=0";
 
+    private const string NotMeasured = "devices.trace-file!=rates";
+
+    /// <summary>The condition of a setting that only gives the rates between devices and base stations.</summary>
+    private const string WhenModelled = $"{WhenRadio} and {NotMeasured}";
+
+    /// <summary>The condition of a setting that gives these rates and those of D2D.</summary>
+    private const string WhenAnyModelled = $"{WhenModelled} or d2d.enabled=true";
+
     private const string Feng = "Feng 2022, Simulation setting";
 
     [Setting("Uplink spectrum of a cell, also used by D2D", "[P] one LTE carrier, the same for every scheme", "1 kHz",
-        "100 GHz", When = WhenRadio)]
+        "100 GHz", When = WhenAnyModelled)]
     public double UplinkBandwidthHz { get; init; } = 20e6;
 
     [Setting("Downlink spectrum of a cell", "[P] one LTE carrier, the same for every scheme", "1 kHz", "100 GHz",
-        When = WhenRadio)]
+        When = WhenModelled)]
     public double DownlinkBandwidthHz { get; init; } = 20e6;
 
     /// <summary>The formula for the rate of cellular and D2D links.</summary>
     [Setting("Rate of a radio link; with practical, a bandwidth is spectrum x share of time x MIMO layers", Feng,
-        When = WhenRadio, Before = "shannon", SinceRevision = 4)]
+        When = WhenAnyModelled, Before = "shannon", SinceRevision = 4)]
     public RateModel RateModel { get; init; }
 
     /// <summary>The share of time in which the neighbouring cells interfere.</summary>
     [Setting("Share of time in which the six nearest cells send on the same carrier", "[P] Feng 2022 mentions none",
-        0, 1, When = WhenRadio, Before = "0", SinceRevision = 4)]
+        0, 1, When = WhenModelled, Before = "0", SinceRevision = 4)]
     public double NeighbourLoad { get; init; }
 
-    [Setting("Transmit power of a base station", Feng, "-50 dBm", "80 dBm", When = WhenRadio)]
+    [Setting("Transmit power of a base station", Feng, "-50 dBm", "80 dBm", When = WhenModelled)]
     public double BsPowerDbm { get; init; } = 43;
 
     [Setting("Transmit power of a device, cellular and D2D", Feng, "-50 dBm", "60 dBm", When = WhenRadio)]
     public double DevicePowerDbm { get; init; } = 23;
 
     [Setting("Spectral density of the thermal noise", "Physics: kT at 290 K", "-250 dBm/Hz", "0 dBm/Hz",
-        When = WhenRadio)]
+        When = WhenAnyModelled)]
     public double NoiseDensityDbmPerHertz { get; init; } = -174;
 
-    [Setting("Noise figure of a base station", "[P] usual receiver", "0 dB", "60 dB", When = WhenRadio)]
+    [Setting("Noise figure of a base station", "[P] usual receiver", "0 dB", "60 dB", When = WhenModelled)]
     public double BsNoiseFigureDb { get; init; } = 5;
 
-    [Setting("Noise figure of a device", "[P] usual receiver", "0 dB", "60 dB", When = WhenRadio)]
+    [Setting("Noise figure of a device", "[P] usual receiver", "0 dB", "60 dB", When = WhenAnyModelled)]
     public double DeviceNoiseFigureDb { get; init; } = 9;
 
     [Setting("Path loss between device and base station", "[P] path loss by distance not given by Feng 2022",
-        When = WhenRadio)]
+        When = WhenModelled)]
     public CellularPathLoss PathLoss { get; init; } = CellularPathLoss.Macro;
 
     [Setting("Standard deviation of log-normal shadowing, drawn once per link and replication",
-        "[P] Feng 2022 mentions none", "0 dB", "30 dB", When = WhenRadio)]
+        "[P] Feng 2022 mentions none", "0 dB", "30 dB", When = WhenAnyModelled)]
     public double ShadowingDb { get; init; }
 
     [Setting("Small-scale fading: exponential power gain (Rayleigh)", Feng + ": exponential channel gain",
-        When = WhenRadio)]
+        When = WhenAnyModelled)]
     public FadingMode Fading { get; init; } = FadingMode.Block;
 
     [Setting("Time until the gain is redrawn; also the wait after an outage", "[P] pedestrian at 2 GHz",

@@ -1,5 +1,3 @@
-using Arrival = TwoLayerChainSim.Model.World.CellularNetwork.Arrival;
-
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>The base station that serves each moving device, which may change during a transfer.</summary>
@@ -52,7 +50,7 @@ internal sealed class Roaming(
         }
 
         // A multicast with another callback cannot be divided.
-        if (links.Count == 1 ? links.Contains(cell) : transfer.Done is not Arrival)
+        if (links.Count == 1 ? links.Contains(cell) : transfer.Done is not DownlinkArrival)
         {
             var path = new RadioPath([.. links.SelectMany(part => part)]) { IsPinned = transfer.Path.IsPinned };
             transmission.ChangePath(path, simulator.Now);
@@ -70,8 +68,8 @@ internal sealed class Roaming(
         {
             // The sender has counted one copy. A further one is booked to one of its devices, and so to their task.
             _states[links.First().Device].CopiedBits += index > 0 ? rest.SizeBits : 0;
-            var done = rest.Done is Arrival whole
-                ? new Arrival(network, [.. links.Select(one => one.Device)], whole.Receiver)
+            var done = rest.Done is DownlinkArrival whole
+                ? new DownlinkArrival(network.Access, [.. links.Select(one => one.Device)], whole.Receiver)
                 : rest.Done;
             var channel = rest.Path.IsUplink ? network.Uplink(links.Key) : network.Downlink(links.Key);
             channel.Enqueue(rest with { Path = new RadioPath([.. links]), Done = done });

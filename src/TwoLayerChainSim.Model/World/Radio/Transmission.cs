@@ -11,7 +11,7 @@ namespace TwoLayerChainSim.Model.World;
 internal struct Transmission
 {
     /// <summary>A transfer that needs longer than this, about three years, is treated as never ending.</summary>
-    private const double LongestTransferSeconds = 1e8;
+    public const double LongestTransferSeconds = 1e8;
 
     private readonly ChannelOptions _options;
     private readonly double _slowness;
@@ -37,16 +37,15 @@ internal struct Transmission
 
     /// <summary>Starts a transfer that was taken from one of the channel's queues.</summary>
     /// <param name="queue">The number of that queue. Each sender has its own, unless all share queue 0.</param>
-    /// <param name="slowness">
-    /// A factor on the transfer's size. It is 1 unless the run tests the effect of a faster or slower link.
-    /// </param>
-    public Transmission(int queue, in Transfer transfer, ChannelOptions options, SimTime now, double slowness)
+    /// <param name="causes">The source of a factor on the size, if the run tests a faster or slower link.</param>
+    public Transmission(int queue, in Transfer transfer, ChannelOptions options, SimTime now, CauseRecorder? causes)
     {
         Queue = queue;
         Transfer = transfer;
         _options = options;
-        _slowness = slowness;
-        _remainingBits = transfer.SizeBits * slowness;
+        _slowness = causes?.Slowness(transfer.Path.Name) ?? 1;
+        _remainingBits = transfer.SizeBits * _slowness;
+        Measured = options.Measured is { } links ? new MeasuredProgress(links, transfer, now, causes) : null;
         TryStart(now);
     }
 
@@ -57,6 +56,9 @@ internal struct Transmission
     public CausalStep? CausedBy { get; set; }
 
     public int Queue { get; }
+
+    /// <summary>The progress at measured rates; null if the radio model gives the rate.</summary>
+    public MeasuredProgress? Measured { get; }
 
     public Transfer Transfer { get; private set; }
 
@@ -76,7 +78,7 @@ internal struct Transmission
         _options.Fading == FadingMode.Block ? _options.BlockStart(_gainBlock + 1) : SimTime.MaxValue;
 
     /// <summary>Returns true if the transfer is complete.</summary>
-    public readonly bool HasEnded(SimTime now) => _endsAtEvent && EventAt <= now;
+    public readonly bool HasEnded(SimTime now) => Measured?.IsComplete ?? (_endsAtEvent && EventAt <= now);
 
     /// <summary>
     /// Starts transmitting with the current block's gain or, if that is too low, waits one coherence time.
@@ -96,8 +98,7 @@ internal struct Transmission
     /// <returns>The bits of the transfer that were not sent, without the factor for a faster or slower link.</returns>
     public long Abort(SimTime now)
     {
-        var scaledBits = InOutage ? _remainingBits : _remainingBits - SentBits(now, _shareHz);
-        var unsentBits = _slowness == 0 ? Transfer.SizeBits : scaledBits / _slowness;
+        var unsentBits = Measured?.Abort(now) ?? CountUnsentBits(now);
         var wholeUnsentBits = Math.Clamp((long)unsentBits, 0, Transfer.SizeBits);
         Transfer = Transfer.AsAborted();
         StartedAt = InOutage ? now : StartedAt;
@@ -133,6 +134,13 @@ internal struct Transmission
     /// <summary>Accounts for the bits sent so far, then continues with a new share and the current gain.</summary>
     public void Reschedule(double shareHz, SimTime now)
     {
+        if (Measured is not null)
+        {
+            Measured.SetShare(shareHz, now);
+            EventAt = Measured.NextEnd;
+            return;
+        }
+
         if (CausedBy is not null)
         {
             _secondsAlone += SecondsAlone(now);
@@ -188,6 +196,12 @@ internal struct Transmission
     private readonly double SecondsAlone(SimTime now) => now == _updatedAt || _bitsPerSecond == 0
         ? 0
         : (now - _updatedAt).TotalSeconds * SentBits(now, _shareHz) / SentBits(now, _options.BandwidthHz);
+
+    private readonly double CountUnsentBits(SimTime now)
+    {
+        var scaledBits = InOutage ? _remainingBits : _remainingBits - SentBits(now, _shareHz);
+        return _slowness == 0 ? Transfer.SizeBits : scaledBits / _slowness;
+    }
 
     /// <summary>Returns the bits that a given share carries between the last update and now.</summary>
     private readonly double SentBits(SimTime now, double shareHz)

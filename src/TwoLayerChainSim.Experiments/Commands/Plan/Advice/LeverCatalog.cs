@@ -229,18 +229,25 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLi
         return new PlanLever("backhaul", [.. steps]) { AffectsLearning = false };
     }
 
-    /// <summary>Creates the lever that widens a radio band. Updates use the downlink too, to reach voters.</summary>
+    /// <summary>Creates the lever that widens a radio band, or raises measured rates.</summary>
+    /// <remarks>Updates use the downlink too, to reach voters.</remarks>
     /// <param name="link">"uplink" or "downlink"; null for both.</param>
     private PlanLever CreateMoreSpectrum(string? link = null)
     {
         var name = link is null ? "spectrum" : $"{link}-spectrum";
         string[] links = link is null ? ["uplink", "downlink"] : [link];
-        ScenarioOverride Widen(string key, double factor) =>
-            new(key, Invariant($"{factor * scenario[key].Value.Number / 1e6:0.######} MHz"));
+        var isMeasured = _world.MeasuredRates is not null;
+        ScenarioOverride Widen(string one, double factor)
+        {
+            var key = isMeasured ? $"devices.{one}-factor" : $"radio.{one}-bandwidth";
+            var value = factor * scenario[key].Value.Number;
+            return new(key, isMeasured ? Invariant($"{value:0.######}") : Invariant($"{value / 1e6:0.######} MHz"));
+        }
+
         var steps = ListRoundNumbers(start: 1.1, end: 16).Select(factor => new PlanVariation(
             Invariant($"{name}-{factor}"),
-            Invariant($"{factor} times the {link ?? "radio"} spectrum"),
-            [.. links.Select(one => Widen($"radio.{one}-bandwidth", factor))]));
+            Invariant($"{factor} times the {link ?? "radio"} {(isMeasured ? "rates" : "spectrum")}"),
+            [.. links.Select(one => Widen(one, factor))]));
         return new PlanLever(name, [.. steps]) { AffectsLearning = false };
     }
 

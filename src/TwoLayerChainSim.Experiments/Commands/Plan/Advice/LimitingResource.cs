@@ -22,6 +22,8 @@ internal record LimitingResource(string Name, string Quantity, string[] Stages, 
     [
         new("the downlink", "spectrum", Radio, "radio.downlink-bandwidth"),
         new("the uplink", "spectrum", Radio, "radio.uplink-bandwidth"),
+        new("the devices' downlinks", "rate", Radio, "devices.downlink-factor"),
+        new("the devices' uplinks", "rate", Radio, "devices.uplink-factor"),
         new("the local cables", "rate", Radio, "network.wired-rate"),
         new("training and checking", Speed, ["delay_train", "delay_lmuc"], "devices.cycles-per-operation"),
         new("the processing of votes", Speed, [.. Chain, "delay_lmuc"], "consensus.processing"),
@@ -65,6 +67,12 @@ internal record LimitingResource(string Name, string Quantity, string[] Stages, 
     /// <returns>Null if the scenario does not use the resource.</returns>
     public virtual PlanVariation? CreateUpgrade(ResolvedScenario scenario)
     {
+        // With measured rates, spectrum and power only concern D2D.
+        if (Quantity is "spectrum" or "power" && scenario.Settings.World.MeasuredRates is not null)
+        {
+            return null;
+        }
+
         ScenarioOverride[] changes =
         [
             .. from key in Keys

@@ -115,6 +115,8 @@ internal sealed record PlanVariation(string Name, string Words, params Immutable
             "backbone.rate" => ("link-rate", $"{links} of {Compare(1e6, "Mbit/s")}"),
             "radio.uplink-bandwidth" => ("uplink", $"an uplink of {Compare(1e6, "MHz")}"),
             "radio.downlink-bandwidth" => ("downlink", $"a downlink of {Compare(1e6, "MHz")}"),
+            "devices.uplink-factor" => ("uplink", Invariant($"{factor:0.###} times the uplink rates")),
+            "devices.downlink-factor" => ("downlink", Invariant($"{factor:0.###} times the downlink rates")),
             "consensus.processing" => ("processing", $"votes processed in {Compare(1e-3, "ms")}"),
             "devices.cycles-per-operation" => ("training", Invariant($"{factor:0.###} times the training work")),
             var key => (key, $"{alternative} instead of {alternative.Assumption.FormatCurrent(scenario)}"),

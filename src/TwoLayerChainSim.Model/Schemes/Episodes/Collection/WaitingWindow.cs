@@ -25,12 +25,15 @@ internal class WaitingWindow
     /// <summary>Opens a window now.</summary>
     /// <param name="devices">The devices whose contributions are awaited.</param>
     /// <param name="abortTransfers">Aborts the transfers of the given late devices after an early close.</param>
-    public WaitingWindow(SimulatedWorld world, IReadOnlyList<int> devices, Action<IReadOnlySet<int>> abortTransfers)
+    /// <param name="options">The rules for an early close; null for those of the world.</param>
+    public WaitingWindow(
+        SimulatedWorld world, IReadOnlyList<int> devices, Action<IReadOnlySet<int>> abortTransfers,
+        CollectionOptions? options = null)
     {
         _simulator = world.Simulator;
         _abortTransfers = abortTransfers;
         _countdown = new Countdown(_simulator, devices.Count);
-        var options = world.Options.Collection;
+        options ??= world.Options.Collection;
         if (!options.CanCloseEarly)
         {
             return;

@@ -3,28 +3,42 @@ using System.Text.RegularExpressions;
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
-/// A quantity of links that files name freely, with its unit in the name or after each value: <c>latency_ms</c>,
+/// A quantity that files name freely, with its unit in the name or after each value: <c>latency_ms</c>,
 /// <c>Bandwidth (Gbit/s)</c>, <c>delay "5 ms"</c>.
 /// </summary>
-internal sealed partial class LinkQuantity
+internal sealed partial class NamedQuantity
 {
+    private const string RateNouns = "(?:bandwidth|bw|bitrate|rate|speed|throughput|tput)";
+
     private readonly Regex _names;
     private readonly Func<string, double?> _parseUnit;
 
-    private LinkQuantity(Regex names, Func<string, double?> parseUnit)
+    private NamedQuantity(Regex names, Func<string, double?> parseUnit)
     {
         _names = names;
         _parseUnit = parseUnit;
     }
 
     /// <summary>The one-way delay in seconds.</summary>
-    public static LinkQuantity Delay { get; } = new(DelayNames(), ParseTimeUnit);
+    public static NamedQuantity Delay { get; } = new(DelayNames(), ParseTimeUnit);
 
     /// <summary>The rate in bit/s.</summary>
-    public static LinkQuantity Rate { get; } = new(RateNames(), unit => ParseRateUnit(unit, needsEnding: true));
+    public static NamedQuantity Rate { get; } = new(RateNames(), unit => ParseRateUnit(unit, needsEnding: true));
+
+    /// <summary>The rate from a device to its site in bit/s.</summary>
+    public static NamedQuantity Uplink { get; } = new(UplinkNames(), ParseRateOfDevice);
+
+    /// <summary>The rate from a site to a device in bit/s.</summary>
+    public static NamedQuantity Downlink { get; } = new(DownlinkNames(), ParseRateOfDevice);
+
+    /// <summary>The rate of a device in both directions in bit/s.</summary>
+    public static NamedQuantity Bandwidth { get; } = new(RateNames(), ParseRateOfDevice);
+
+    /// <summary>The speed of a processor in Hz.</summary>
+    public static NamedQuantity Frequency { get; } = new(FrequencyNames(), ParseFrequencyUnit);
 
     /// <summary>The length in metres.</summary>
-    public static LinkQuantity Length { get; } = new(LengthNames(), ParseLengthUnit);
+    public static NamedQuantity Length { get; } = new(LengthNames(), ParseLengthUnit);
 
     /// <summary>Returns the bit/s of a unit such as "G" or "Mbps"; null for others, also for bytes ("MB/s").</summary>
     /// <param name="needsEnding">True if a bare prefix such as "G" is no unit.</param>
@@ -42,6 +56,10 @@ internal sealed partial class LinkQuantity
     public bool IsNamedBy(string name) =>
         FindUnitInName(name) is { } unit && (unit.Length == 0 || _parseUnit(unit) is not null);
 
+    /// <summary>Returns true if a heading is only this quantity's name and a text in brackets.</summary>
+    public bool IsNamedWithBrackets(string name) =>
+        _names.Match(name) is { Success: true } match && name[match.Length..].TrimStart() is ['(' or '[', ..];
+
     /// <summary>Returns the factor that converts a value's number to this quantity; null for an unknown unit.</summary>
     public double? FindFactor(string name, string value)
     {
@@ -56,6 +74,14 @@ internal sealed partial class LinkQuantity
 
     private static double? ParseTimeUnit(string unit) =>
         new ColumnHeading(Name: "", unit.ToLowerInvariant()).Seconds is <= 1 and var seconds ? seconds : null;
+
+    /// <summary>Also accepts bytes, such as "kB/s", in which apps often log their rates.</summary>
+    private static double? ParseRateOfDevice(string unit) => ByteUnit().Match(unit) is { Success: true } bytes
+        ? 8 * ParseRateUnit($"{bytes.Groups["prefix"]}bit/s", needsEnding: true)
+        : ParseRateUnit(unit, needsEnding: true);
+
+    private static double? ParseFrequencyUnit(string unit) =>
+        unit.ToUpperInvariant() switch { "HZ" => 1, "KHZ" => 1e3, "MHZ" => 1e6, "GHZ" => 1e9, _ => null };
 
     private static double? ParseLengthUnit(string unit) => new ColumnHeading(Name: "", unit.ToLowerInvariant()).Metres;
 
@@ -79,6 +105,24 @@ internal sealed partial class LinkQuantity
         @"\A(?:(?:link|cable|fiber|fibre)[ _-]?)?(?:distance|dist|length|len)",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex LengthNames();
+
+    [GeneratedRegex(
+        $@"\A(?:{RateNouns}[ _-]?)?(?:uplink|upload|upstream|up|ul|tx)(?:[ _-]?{RateNouns})?",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex UplinkNames();
+
+    [GeneratedRegex(
+        $@"\A(?:{RateNouns}[ _-]?)?(?:downlink|download|downstream|down|dl|rx)(?:[ _-]?{RateNouns})?",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex DownlinkNames();
+
+    [GeneratedRegex(
+        @"\A(?:(?:cpu|processor|core|clock|frequency|freq|speed)[ _-]?){1,3}",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex FrequencyNames();
+
+    [GeneratedRegex(@"\A(?<prefix>[kKMG]?)(?:B[/_]s|Bps|(?i:bytes?[/_]s(?:ec)?))\z")]
+    private static partial Regex ByteUnit();
 
     [GeneratedRegex(@"\A(?<prefix>[kKmMgGtT]?) ?(?<ending>(?i:bits?[/_]s(?:ec)?)|b[/_]s|(?:bit|b)ps|(?i:bits?))?\z")]
     private static partial Regex RateUnit();

@@ -1,0 +1,110 @@
+using TwoLayerChainSim.Model;
+using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.World;
+using static TwoLayerChainSim.Experiments.Reports.EstimateText;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The sentences on a user's measurements of devices, and on the waits that they caused.</summary>
+internal static class TraceText
+{
+    public const string WaitId = "slow-device";
+
+    private const string SharingRule = "Each of n active devices in a cell gets 1/n of its rate, which is pessimistic.";
+
+    /// <summary>The factor by which a suggested deadline exceeds the time that the ordinary devices needed.</summary>
+    private const double DeadlineMargin = 1.1;
+
+    /// <summary>Describes the files and the waits; returns nothing without measurements.</summary>
+    public static IEnumerable<StudyFinding> List(ImmutableArray<ObservedPoint> points) => ListCaveats(points).Concat(
+        StudyFinding.From("traces", Importance.Setup, DescribeFiles([.. points.Select(one => one.Settings.World)])));
+
+    private static string DescribeFiles(WorldOptions[] worlds)
+    {
+        var files =
+            from world in worlds.DistinctBy(world => (world.MeasuredRates, world.DeviceTraces))
+            from traces in new[] { world.MeasuredRates, world.DeviceTraces }.OfType<DeviceTraces>()
+            group world by traces into uses
+            select DescribeFile(uses.Key, [.. uses]);
+        var hasRates = worlds.Any(world => world.MeasuredRates is not null);
+        return string.Join(' ', hasRates ? files.Distinct().Append(SharingRule) : files.Distinct());
+    }
+
+    /// <summary>Names the slowest device for which an episode waited, and the longest time without any device.</summary>
+    private static IEnumerable<StudyFinding> ListCaveats(IEnumerable<ObservedPoint> points)
+    {
+        (WorldOptions World, TraceWaits Waits)[] runs =
+        [
+            .. from point in points
+               from run in point.Counts
+               where run.TraceWaits is not null
+               select (point.Settings.World, run.TraceWaits),
+        ];
+        var slowest = runs.DefaultIfEmpty().MaxBy(run => run.Waits?.Slowest?.Seconds);
+        if (slowest.Waits?.Slowest is { } transfer)
+        {
+            var deadline = RoundUp(DeadlineMargin * runs.Max(run => run.Waits.OrdinarySeconds));
+            yield return new(WaitId, Importance.Caveat, DescribeWait(transfer, slowest.World, deadline));
+        }
+
+        if (runs.Max(run => (double?)run.Waits.OfflineSeconds) is > 0 and var offline)
+        {
+            yield return new(
+                WaitId, Importance.Caveat,
+                $"An episode waited up to {Format(offline, "s")} until any device was online; that counts as training.");
+        }
+    }
+
+    private static string DescribeFile(DeviceTraces traces, WorldOptions[] worlds)
+    {
+        List<string> facts = [];
+        if (worlds.FirstOrDefault(world => world.MeasuredRates == traces) is { Devices: var devices })
+        {
+            var rates = traces.Downlinks;
+            facts.Add($"median downlink {FormatRate(rates.Median)}, slowest {FormatRate(rates.Slowest)}");
+            if (devices is not { UplinkFactor: 1, DownlinkFactor: 1 })
+            {
+                facts.Add($"uplinks × {devices.UplinkFactor} and downlinks × {devices.DownlinkFactor}");
+            }
+        }
+
+        if (!traces.SpeedsHz.IsEmpty)
+        {
+            facts.Add($"{Phrases.FormatRange(traces.SpeedsHz.Select(hertz => hertz / 1e9), "0.###")} GHz");
+        }
+
+        if (traces.HasOnlineTimes)
+        {
+            facts.Add($"online {Percent(traces.OnlineShare)} of the time");
+        }
+
+        var source = traces.BelongTo(worlds[0].DeviceList)
+            ? $"Each device replays its own trace of {traces.FileName}"
+            : $"Devices draw from the {Phrases.Count([traces.All.Length], "trace")} of {traces.FileName}";
+        return facts.Count == 0 ? $"{source}." : $"{source}: {string.Join("; ", facts)}.";
+    }
+
+    private static string DescribeWait(SlowTransfer transfer, WorldOptions world, double deadlineSeconds)
+    {
+        var link = transfer.IsUplink ? "uplink" : "downlink";
+        var cause = transfer.OutageSeconds > transfer.Seconds / 2
+            ? $"was at rate 0 for {Format(transfer.OutageSeconds, "s")}"
+            : "had under a tenth of the median rate";
+        var wait = $"An episode waited {Format(transfer.Seconds, "s")} for device {InputFile.Quote(transfer.Trace)} "
+            + $"({world.MeasuredRates?.FileName}:{transfer.Line}), whose {link} {cause}.";
+        var deadline = world.Collection.Deadline.TotalSeconds;
+        var helps = deadlineSeconds < transfer.Seconds && (deadline == 0 || deadline > transfer.Seconds);
+        return helps ? $"{wait} --set collection.deadline={deadlineSeconds}s would cut it off." : wait;
+    }
+
+    /// <summary>Rounds up to whole seconds and two significant digits.</summary>
+    private static double RoundUp(double seconds)
+    {
+        var step = Math.Pow(10, Math.Max(0, Math.Floor(Math.Log10(Math.Max(1, seconds))) - 1));
+        return step * Math.Ceiling(Math.Max(1, seconds) / step);
+    }
+
+    private static string Format(double value, string unit) => WithUnit(value, unit, digits: 2);
+
+    private static string FormatRate(double bitsPerSecond) => $"{Significant(bitsPerSecond / 1e6, digits: 2)} Mbit/s";
+}

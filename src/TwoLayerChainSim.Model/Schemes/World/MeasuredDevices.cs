@@ -1,0 +1,70 @@
+using TwoLayerChainSim.Model.World;
+
+namespace TwoLayerChainSim.Model.Schemes;
+
+/// <summary>The measured rates, processor speeds and online times of one replication's devices.</summary>
+internal sealed class MeasuredDevices
+{
+    /// <summary>Each device's trace of <c>devices.trace-file</c>; empty without that file.</summary>
+    private readonly ImmutableArray<TraceReplay> _replays = [];
+
+    /// <summary>For each device that the deadline cut off from a download, the episode that it misses.</summary>
+    private readonly Dictionary<int, int> _missedEpisodes = [];
+
+    private readonly bool _hasOnlineTimes;
+
+    private MeasuredDevices(WorldOptions options, Topology topology, RandomStreams streams)
+    {
+        ImmutableArray<TraceReplay> Assign(DeviceTraces traces) =>
+            TraceReplay.Assign(traces, topology, options.DeviceList, streams);
+        if (options.DeviceTraces is { } traces)
+        {
+            _replays = Assign(traces);
+            _hasOnlineTimes = traces.HasOnlineTimes;
+        }
+
+        if (options.MeasuredRates is { } rates)
+        {
+            var replays = rates == options.DeviceTraces ? _replays : Assign(rates);
+            var (devices, radio) = (options.Devices, options.Radio);
+            Rates = new CellularRates(
+                new MeasuredLinks(rates, replays, isUplink: true, devices.UplinkFactor, radio.UplinkBandwidthHz),
+                new MeasuredLinks(rates, replays, isUplink: false, devices.DownlinkFactor, radio.DownlinkBandwidthHz));
+            CutsOffDownloads = options.Collection.Deadline > SimDuration.Zero;
+        }
+
+        Waits = new TraceWaitMeter(Rates);
+    }
+
+    /// <summary>The links between devices and sites; null if the radio model gives their rates.</summary>
+    public CellularRates? Rates { get; }
+
+    public TraceWaitMeter Waits { get; }
+
+    /// <summary>True if <c>collection.deadline</c> also ends downloads, which an outage could prolong for hours.</summary>
+    public bool CutsOffDownloads { get; }
+
+    /// <summary>True if a device can be absent from an episode.</summary>
+    public bool HasAbsences => _hasOnlineTimes || CutsOffDownloads;
+
+    /// <returns>Null if the scenario has no measurements.</returns>
+    public static MeasuredDevices? Create(WorldOptions options, Topology topology, RandomStreams streams) =>
+        options is { DeviceTraces: null, MeasuredRates: null } ? null : new(options, topology, streams);
+
+    /// <summary>Returns the speed of a device's processor; null if its trace has none.</summary>
+    public double? FindCpuHz(int device) => _replays.IsEmpty ? null : _replays[device].Trace.CpuHz;
+
+    /// <summary>Returns true if a device is offline, or lacks the model of an episode.</summary>
+    public bool IsAbsent(int device, int episode, SimTime now) =>
+        (_hasOnlineTimes && FindWait(device, now) != 0) || _missedEpisodes.GetValueOrDefault(device, -1) == episode;
+
+    /// <summary>Keeps a device out of an episode.</summary>
+    public void Exclude(int device, int episode) => _missedEpisodes[device] = episode;
+
+    /// <summary>Returns the time until one of some devices is online; zero if none ever is.</summary>
+    public SimDuration FindWaitForAny(IEnumerable<int> devices, SimTime now) =>
+        new(_hasOnlineTimes ? devices.Min(device => FindWait(device, now)) ?? 0 : 0);
+
+    private long? FindWait(int device, SimTime now) =>
+        _replays[device].Trace.Online!.FindWaitUntilPositive(_replays[device].ToTraceTime(now));
+}

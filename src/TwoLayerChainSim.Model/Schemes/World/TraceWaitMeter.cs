@@ -1,0 +1,49 @@
+using TwoLayerChainSim.Model.World;
+
+namespace TwoLayerChainSim.Model.Schemes;
+
+/// <summary>A transfer that prolonged an episode, because its device had less than a tenth of the usual rate.</summary>
+/// <param name="Trace">The id of the device's trace.</param>
+/// <param name="Line">The first line of that trace in its file.</param>
+/// <param name="OutageSeconds">The part of <paramref name="Seconds"/> in which the rate was zero.</param>
+internal sealed record SlowTransfer(string Trace, int Line, bool IsUplink, double Seconds, double OutageSeconds);
+
+/// <summary>The waits that measured devices caused in one run.</summary>
+/// <param name="Slowest">The longest transfer that prolonged an episode; null if none did.</param>
+/// <param name="OrdinarySeconds">The longest time that other devices needed to train and to send an update.</param>
+/// <param name="OfflineSeconds">The longest time for which an episode waited because no device was online.</param>
+internal sealed record TraceWaits(SlowTransfer? Slowest, double OrdinarySeconds, double OfflineSeconds);
+
+/// <summary>The meter of a run's <see cref="TraceWaits"/>.</summary>
+internal sealed class TraceWaitMeter(CellularRates? rates)
+{
+    /// <summary>The share of its episode from which a slow transfer is reported.</summary>
+    private const double NotableShare = 1 / 3.0;
+
+    public TraceWaits Report { get; private set; } = new(Slowest: null, OrdinarySeconds: 0, OfflineSeconds: 0);
+
+    public void AddOffline(SimDuration wait) =>
+        Report = Report with { OfflineSeconds = Math.Max(Report.OfflineSeconds, wait.TotalSeconds) };
+
+    /// <summary>Evaluates the transfers of an episode that ends now.</summary>
+    /// <param name="training">The longest training time of a device.</param>
+    public void AddEpisode(
+        ImmutableArray<int> devices, SimTime start, SimTime now, SimDuration training, long updateBits)
+    {
+        var ordinarySeconds = training.TotalSeconds;
+        foreach (var links in rates is null ? [] : new[] { rates.Uplinks, rates.Downlinks })
+        {
+            var (slow, ordinary) = links.TakeLongest(devices, since: start);
+            ordinarySeconds += Math.Max(ordinary.TotalSeconds, updateBits / links.TypicalRate);
+            var seconds = slow.Duration.TotalSeconds;
+            if (seconds > NotableShare * (now - start).TotalSeconds && seconds > (Report.Slowest?.Seconds ?? 0))
+            {
+                var trace = links.GetTrace(slow.Device);
+                var outageSeconds = links.MeasureOutage(slow).TotalSeconds;
+                Report = Report with { Slowest = new(trace.Id, trace.Line, links.IsUplink, seconds, outageSeconds) };
+            }
+        }
+
+        Report = Report with { OrdinarySeconds = Math.Max(Report.OrdinarySeconds, ordinarySeconds) };
+    }
+}

@@ -1,0 +1,81 @@
+using MathNet.Numerics.Statistics;
+
+namespace TwoLayerChainSim.Model.World;
+
+/// <summary>The measurements of one device. A quantity is null if the file does not give it.</summary>
+/// <param name="Line">The line of its first row in the file.</param>
+/// <param name="PeriodNanoseconds">The time after which the trace repeats.</param>
+internal sealed record DeviceTrace(string Id, int Line, long PeriodNanoseconds)
+{
+    /// <summary>The period of a trace with one row. Any other would give the same results.</summary>
+    public const long ConstantPeriod = 1_000_000_000;
+
+    /// <summary>The rate in bit/s that the device gets while it is the only sender of its cell.</summary>
+    public StepCurve? Uplink { get; init; }
+
+    /// <summary>The rate in bit/s that the device gets while it is the only receiver of its cell.</summary>
+    public StepCurve? Downlink { get; init; }
+
+    /// <summary>1 while the device is online, and otherwise 0.</summary>
+    public StepCurve? Online { get; init; }
+
+    public double? CpuHz { get; init; }
+}
+
+/// <summary>The traces of one file. Either all of them have rates or none, and the same holds for online times.</summary>
+/// <param name="fileName">The file's name without its folder.</param>
+/// <param name="traces">At least one trace.</param>
+internal sealed class DeviceTraces(string fileName, ImmutableArray<DeviceTrace> traces)
+{
+    public string FileName => fileName;
+
+    public ImmutableArray<DeviceTrace> All => traces;
+
+    public ReadReport Report { get; init; } = new(fileName);
+
+    /// <summary>True if the first rows of the traces have different times.</summary>
+    public bool StartsDiffer { get; init; }
+
+    /// <summary>The traces by their lines if they stand in the list of devices, which needs no ids; else null.</summary>
+    public IReadOnlyDictionary<int, DeviceTrace>? ByLine { get; init; }
+
+    public bool HasRates => traces[0].Uplink is not null;
+
+    public bool HasOnlineTimes => traces[0].Online is not null;
+
+    /// <summary>The processor speeds of the traces that have one, in ascending order.</summary>
+    public ImmutableArray<double> SpeedsHz { get; } = [.. traces.Select(trace => trace.CpuHz).OfType<double>().Order()];
+
+    public bool HasAllSpeeds => SpeedsHz.Length == traces.Length;
+
+    public RateSummary Uplinks => field ??= Summarise(trace => trace.Uplink!);
+
+    public RateSummary Downlinks => field ??= Summarise(trace => trace.Downlink!);
+
+    /// <summary>The mean share of the time in which a device is online.</summary>
+    public double OnlineShare => traces.Average(trace => trace.Online?.Mean ?? 1);
+
+    private Dictionary<string, DeviceTrace> ById => field ??= traces.ToDictionary(trace => trace.Id);
+
+    /// <summary>Returns the first listed device whose id has no trace; null if each has its own.</summary>
+    public ListedDevice? FindDeviceWithoutTrace(DeviceList list) =>
+        list.Devices.FirstOrDefault(device => Find(device) is null);
+
+    /// <summary>Returns true if there is a list of devices, and each of them has its own trace.</summary>
+    public bool BelongTo(DeviceList? list) => list is not null && FindDeviceWithoutTrace(list) is null;
+
+    public DeviceTrace? Find(ListedDevice device) => ByLine?[device.Line] ?? ById.GetValueOrDefault(device.Id ?? "");
+
+    private RateSummary Summarise(Func<DeviceTrace, StepCurve> getCurve)
+    {
+        StepCurve[] curves = [.. traces.Select(getCurve)];
+        return new RateSummary(
+            Median: curves.Select(curve => curve.Mean).Median(),
+            Slowest: curves.Min(curve => curve.Mean),
+            Typical: curves.Select(curve => curve.MeanWhilePositive).Median());
+    }
+}
+
+/// <summary>Statistics of the traces' mean rates in one direction, in bit/s.</summary>
+/// <param name="Typical">The median if the times at rate zero are left out.</param>
+internal sealed record RateSummary(double Median, double Slowest, double Typical);

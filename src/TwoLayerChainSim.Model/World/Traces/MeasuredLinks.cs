@@ -1,0 +1,98 @@
+namespace TwoLayerChainSim.Model.World;
+
+/// <summary>A transfer at a measured rate, from its request to its arrival.</summary>
+internal readonly record struct TimedTransfer(int Device, SimTime RequestedAt, SimTime EndedAt)
+{
+    public SimDuration Duration => EndedAt - RequestedAt;
+}
+
+/// <summary>The measured links between all devices and their sites.</summary>
+internal sealed record CellularRates(MeasuredLinks Uplinks, MeasuredLinks Downlinks);
+
+/// <summary>The measured uplinks or downlinks of all devices, and each device's longest transfers over them.</summary>
+/// <remarks>Cells may be simulated in parallel, so all state is kept by device.</remarks>
+/// <param name="replays">The trace of each device.</param>
+/// <param name="factor">The factor on all rates.</param>
+/// <param name="bandHz">The bandwidth of a cell. A sender with a part of it gets that part of its rate.</param>
+internal sealed class MeasuredLinks(
+    DeviceTraces traces, ImmutableArray<TraceReplay> replays, bool isUplink, double factor, double bandHz)
+{
+    /// <summary>A transfer is slow if its link had less than this share of the typical rate.</summary>
+    private const double SlowShare = 0.1;
+
+    private const double NeverNanoseconds = 1e9 * Transmission.LongestTransferSeconds;
+
+    private readonly double _typicalRate = (isUplink ? traces.Uplinks : traces.Downlinks).Typical;
+    private readonly TimedTransfer[] _longestSlow = new TimedTransfer[replays.Length];
+    private readonly SimDuration[] _longestOrdinary = new SimDuration[replays.Length];
+
+    public bool IsUplink => isUplink;
+
+    /// <summary>The rate of a typical device that is alone in its cell, in bit/s.</summary>
+    public double TypicalRate => factor * _typicalRate;
+
+    public DeviceTrace GetTrace(int device) => replays[device].Trace;
+
+    /// <summary>Returns the mean rate of a device that is alone in its cell, in bit/s.</summary>
+    public double GetMeanRate(int device) => factor * GetCurve(device).Mean;
+
+    /// <summary>Returns the part of its rate that a sender gets with a share of the bandwidth.</summary>
+    public double ToShare(double shareHz) => shareHz / bandHz;
+
+    /// <summary>Returns the bits that a device's whole rate carries between two times.</summary>
+    public double CountBits(int device, SimTime from, SimTime to) =>
+        factor * GetCurve(device).Integrate(replays[device].ToTraceTime(from), replays[device].ToTraceTime(to));
+
+    /// <summary>Returns the time at which a device's whole rate has carried some bits.</summary>
+    /// <returns><see cref="SimTime.MaxValue"/> if that takes years.</returns>
+    public SimTime FindEnd(int device, SimTime from, double bits)
+    {
+        var nanoseconds = GetCurve(device).FindDuration(replays[device].ToTraceTime(from), bits / factor);
+        return nanoseconds < NeverNanoseconds ? from + new SimDuration((long)Math.Round(nanoseconds)) : SimTime.MaxValue;
+    }
+
+    /// <summary>Returns the part of a transfer's duration in which its device had the rate zero.</summary>
+    public SimDuration MeasureOutage(TimedTransfer transfer)
+    {
+        var replay = replays[transfer.Device];
+        return new SimDuration(GetCurve(transfer.Device)
+            .MeasureZeroTime(replay.ToTraceTime(transfer.RequestedAt), replay.ToTraceTime(transfer.EndedAt)));
+    }
+
+    /// <summary>Records a transfer that has arrived.</summary>
+    public void Record(TimedTransfer transfer)
+    {
+        var (device, duration) = (transfer.Device, transfer.Duration);
+        if (duration <= _longestOrdinary[device] && duration <= _longestSlow[device].Duration)
+        {
+            return;
+        }
+
+        if (CountBits(device, transfer.RequestedAt, transfer.EndedAt) >= SlowShare * TypicalRate * duration.TotalSeconds)
+        {
+            _longestOrdinary[device] = SimDuration.Max(_longestOrdinary[device], duration);
+        }
+        else if (duration > _longestSlow[device].Duration)
+        {
+            _longestSlow[device] = transfer;
+        }
+    }
+
+    /// <summary>Returns the longest slow and the longest other transfer of some devices, and forgets both.</summary>
+    /// <param name="since">The time before which no slow transfer counts, because its episode did not wait.</param>
+    public (TimedTransfer Slow, SimDuration Ordinary) TakeLongest(IEnumerable<int> devices, SimTime since)
+    {
+        (TimedTransfer Slow, SimDuration Ordinary) longest = default;
+        foreach (var device in devices)
+        {
+            var slow = _longestSlow[device];
+            longest.Slow = slow.RequestedAt >= since && slow.Duration > longest.Slow.Duration ? slow : longest.Slow;
+            longest.Ordinary = SimDuration.Max(longest.Ordinary, _longestOrdinary[device]);
+            (_longestSlow[device], _longestOrdinary[device]) = (default, default);
+        }
+
+        return longest;
+    }
+
+    private StepCurve GetCurve(int device) => (isUplink ? GetTrace(device).Uplink : GetTrace(device).Downlink)!;
+}
