@@ -148,7 +148,7 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
         ];
     }
 
-    /// <summary>Protects a file that was meant for <c>--traces</c>. An earlier trace is JSON, and may be replaced.</summary>
+    /// <summary>Protects a file that was meant for <c>--traces</c>. An earlier trace, in JSON, is replaced.</summary>
     private static void RefuseToOverwriteInput(string? path)
     {
         if (path is not null && HasOtherContentThanJson(path))

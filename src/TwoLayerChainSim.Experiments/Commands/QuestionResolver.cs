@@ -70,7 +70,9 @@ internal sealed class QuestionResolver
 
     private static ScenarioLayers Open(Question question, string text, DiagnosticList diagnostics)
     {
-        var (name, folder) = question.File is { } file ? (file, ScenarioReader.GetFolder(file)) : ("built-in", ".");
+        var (name, folder) = question.File is { } file
+            ? (file, ScenarioReader.GetFolder(file))
+            : (ValueOrigin.BuiltInQuestion, ".");
         return ScenarioReader.OpenText(text, name, folder, question.LiteralKeys, diagnostics, question.Revision);
     }
 

@@ -76,7 +76,7 @@ internal static class InputFiles
         }
     }
 
-    private static string HashFile(string path)
+    public static string HashFile(string path)
     {
         using var file = new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
         return Convert.ToHexStringLower(SHA256.HashData(file));

@@ -6,6 +6,9 @@ namespace TwoLayerChainSim.Experiments.Scenario;
 /// <param name="Column">The column in the file, counted from 1; 0 if the source is not a file.</param>
 public readonly record struct ValueOrigin(string Source, int Line = 0, int Column = 0)
 {
+    /// <summary>The source of the scenario that a question without a file starts from.</summary>
+    internal const string BuiltInQuestion = "built-in";
+
     /// <summary>The origin of a value that the user did not set.</summary>
     public static ValueOrigin Default { get; } = new("default");
 

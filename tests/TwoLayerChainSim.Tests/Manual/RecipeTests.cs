@@ -30,6 +30,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
     [InlineData("How many shards do I need", "Sites to break one .* An episode of Two-layer takes .* It would take")]
     [InlineData("How much disk", "of storage, .* of traffic and .* per 1,000 episodes.* idle servers.* episodes 2")]
     [InlineData("Which sites of my backhaul", @"Worst link to lose: .* site \d \(Graz\) catches up in")]
+    [InlineData("How long do the designs take with my phones", "Time to an accuracy of 0.8.* traces of phones.csv")]
     [InlineData("How do I get curves", "Two-layer, FLchain and BlockFL .* non-IID data from")]
     [InlineData("Is federated learning worth it", "if each site learns alone, .* J more than Central server")]
     [InlineData("How do I keep free riders", "Paying only for fresh work")]
@@ -47,7 +48,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
     public void The_other_examples_are_valid()
     {
         using var cli = new CliRunner();
-        Assert.Equal(16, Recipes.Length);
+        Assert.Equal(17, Recipes.Length);
         foreach (var command in ListCommands("Other questions"))
         {
             var result = command[0] is "compare" or "plan" or "sweep" or "map"

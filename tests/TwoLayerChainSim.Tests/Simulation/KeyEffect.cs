@@ -125,6 +125,7 @@ internal static class KeyEffect
             KeyKind.Variants => ["{Slow: {backbone.rate: 1 Mbit/s}}"],
             KeyKind.FaultList => ["[{kind: slow-device, count: 1, factor: 10}]"],
             KeyKind.File when key.Path == "movement.trace-file" => [SensitivityContexts.Trace("12-others.movements")],
+            KeyKind.File when key.Path == "devices.trace-file" => [SensitivityContexts.Trace("phones.csv")],
             KeyKind.File when key.Path == "network.device-file" => [SensitivityContexts.TownDevices],
             KeyKind.File => [SensitivityContexts.GraphMl("traps.graphml")],
             KeyKind.Name when key.Path == "consensus.leader" => ["first", "mec2"],

@@ -1,5 +1,7 @@
+using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.Crowdsensing;
 using TwoLayerChainSim.Model.World;
 using static TwoLayerChainSim.Experiments.Reports.EstimateText;
 
@@ -30,28 +32,27 @@ internal static class TraceText
         return string.Join(' ', hasRates ? files.Distinct().Append(SharingRule) : files.Distinct());
     }
 
-    /// <summary>Names the slowest device for which an episode waited, and the longest time without any device.</summary>
+    /// <summary>Names the slowest device that an episode waited for, and the longest time without devices.</summary>
     private static IEnumerable<StudyFinding> ListCaveats(IEnumerable<ObservedPoint> points)
     {
-        (WorldOptions World, TraceWaits Waits)[] runs =
+        (ScenarioSettings Settings, TraceWaits Waits)[] runs =
         [
             .. from point in points
                from run in point.Counts
                where run.TraceWaits is not null
-               select (point.Settings.World, run.TraceWaits),
+               select (point.Settings, run.TraceWaits),
         ];
         var slowest = runs.DefaultIfEmpty().MaxBy(run => run.Waits?.Slowest?.Seconds);
         if (slowest.Waits?.Slowest is { } transfer)
         {
             var deadline = RoundUp(DeadlineMargin * runs.Max(run => run.Waits.OrdinarySeconds));
-            yield return new(WaitId, Importance.Caveat, DescribeWait(transfer, slowest.World, deadline));
+            yield return new(WaitId, Importance.Caveat, DescribeWait(transfer, slowest.Settings, deadline));
         }
 
         if (runs.Max(run => (double?)run.Waits.OfflineSeconds) is > 0 and var offline)
         {
-            yield return new(
-                WaitId, Importance.Caveat,
-                $"An episode waited up to {Format(offline, "s")} until any device was online; that counts as training.");
+            var wait = $"An episode waited {Format(offline, "s")} until a device was online; that counts as training.";
+            yield return new(WaitId, Importance.Caveat, wait);
         }
     }
 
@@ -84,8 +85,9 @@ internal static class TraceText
         return facts.Count == 0 ? $"{source}." : $"{source}: {string.Join("; ", facts)}.";
     }
 
-    private static string DescribeWait(SlowTransfer transfer, WorldOptions world, double deadlineSeconds)
+    private static string DescribeWait(SlowTransfer transfer, ScenarioSettings settings, double deadlineSeconds)
     {
+        var world = settings.World;
         var link = transfer.IsUplink ? "uplink" : "downlink";
         var cause = transfer.OutageSeconds > transfer.Seconds / 2
             ? $"was at rate 0 for {Format(transfer.OutageSeconds, "s")}"
@@ -93,7 +95,10 @@ internal static class TraceText
         var wait = $"An episode waited {Format(transfer.Seconds, "s")} for device {InputFile.Quote(transfer.Trace)} "
             + $"({world.MeasuredRates?.FileName}:{transfer.Line}), whose {link} {cause}.";
         var deadline = world.Collection.Deadline.TotalSeconds;
-        var helps = deadlineSeconds < transfer.Seconds && (deadline == 0 || deadline > transfer.Seconds);
+
+        // In crowdsensing, devices send data and not updates, and no deadline ends that.
+        var helps = deadlineSeconds < transfer.Seconds && (deadline == 0 || deadline > transfer.Seconds)
+            && settings.Scheme != CrowdsensingFl.Entry.Name;
         return helps ? $"{wait} --set collection.deadline={deadlineSeconds}s would cut it off." : wait;
     }
 

@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.World;
 
@@ -9,9 +8,7 @@ namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 /// <c>network.device-file</c> and <c>devices.trace-file</c>.
 /// </summary>
 /// <remarks>
-/// All scenarios that a study derives from one scenario share the value object of a file key. The caches are keyed by
-/// that object, so a study reads each file once. While a scenario is being read, an invalid file is ignored; its error
-/// is reported when the runs are prepared.
+/// While a scenario is being read, an invalid file is ignored; its error is reported when the runs are prepared.
 /// </remarks>
 internal static class PositionFiles
 {
@@ -23,24 +20,21 @@ internal static class PositionFiles
 
     public const string DeviceKey = "network.device-file";
 
-    private static readonly ConditionalWeakTable<ScenarioValue, Lazy<NetworkFile>> Networks = [];
-    private static readonly ConditionalWeakTable<ScenarioValue, Lazy<DeviceList>> DeviceLists = [];
-    private static readonly ConditionalWeakTable<ScenarioValue, Lazy<DeviceTraces>> Traces = [];
+    private static readonly FileCache<NetworkFile> Networks = new(path => NetworkFile.Read(path));
+    private static readonly FileCache<DeviceList> DeviceLists = new(DeviceList.ReadFile);
+    private static readonly FileCache<DeviceTraces> Traces = new(DeviceTraceTable.ReadFile);
 
     /// <summary>Returns the content of the file that a value of <c>backbone.file</c> names.</summary>
     /// <exception cref="Exception">An exception for which <see cref="IsFileError"/> is true.</exception>
-    public static NetworkFile ReadNetwork(ScenarioValue file) =>
-        Networks.GetValue(file, _ => new Lazy<NetworkFile>(() => NetworkFile.Read(file.Text))).Value;
+    public static NetworkFile ReadNetwork(ScenarioValue file) => Networks.Read(file);
 
     /// <summary>Returns the content of the file that a value of <c>network.device-file</c> names.</summary>
     /// <exception cref="Exception">An exception for which <see cref="IsFileError"/> is true.</exception>
-    public static DeviceList ReadDevices(ScenarioValue file) =>
-        DeviceLists.GetValue(file, _ => new Lazy<DeviceList>(() => DeviceList.ReadFile(file.Text))).Value;
+    public static DeviceList ReadDevices(ScenarioValue file) => DeviceLists.Read(file);
 
     /// <summary>Returns the content of the file that a value of <c>devices.trace-file</c> names.</summary>
     /// <exception cref="Exception">An exception for which <see cref="IsFileError"/> is true.</exception>
-    public static DeviceTraces ReadTraces(ScenarioValue file) =>
-        Traces.GetValue(file, _ => new Lazy<DeviceTraces>(() => DeviceTraceTable.ReadFile(file.Text))).Value;
+    public static DeviceTraces ReadTraces(ScenarioValue file) => Traces.Read(file);
 
     /// <summary>Returns true for the exceptions that an invalid or unreadable file causes.</summary>
     public static bool IsFileError(Exception exception) =>

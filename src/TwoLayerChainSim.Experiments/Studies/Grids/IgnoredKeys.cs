@@ -60,7 +60,8 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
         select (Value: (value.Key.Path, value.Origin), Point: point)).ToLookup(use => use.Value, use => use.Point);
 
     /// <summary>Warns of each key that none of its schemes reads, or whose value the study cannot use.</summary>
-    public IEnumerable<ScenarioDiagnostic> ListUnread() => ListForeign().Concat(ListUnusable());
+    public IEnumerable<ScenarioDiagnostic> ListUnread() =>
+        ListForeign().Concat(ListUnusable()).Where(warning => !IsBuiltIn(warning.Origin));
 
     /// <summary>Warns of each key of other schemes, and names the key that would act.</summary>
     private IEnumerable<ScenarioDiagnostic> ListForeign() =>
@@ -87,6 +88,7 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
 
         // Keys of the section compare shape the study, so their conditions are about the scenario as it was given.
         where !(use.Key.Key.StartsWith("compare.", StringComparison.Ordinal) && condition.HoldsIn(scenario))
+        where !IsBuiltIn(use.Key.Origin)
         where readers.Any() && !readers.Any(point => condition.Clauses.All(clause => Holds(clause, point)))
 
         // If each clause holds somewhere, but never all at once, the first is named.
@@ -146,6 +148,10 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
         return rules.Where(rule => rule.IsUnusable && scenario.IsNewlyChosen(scenario[rule.Key]))
             .Select(rule => CreateWarning(scenario, rule.Key, rule.Problem));
     }
+
+    /// <summary>Returns whether a value is from a built-in scenario, which the user has not written.</summary>
+    private static bool IsBuiltIn(ValueOrigin origin) => !File.Exists(origin.Source)
+        && (origin.Source == ValueOrigin.BuiltInQuestion || ShippedScenario.All.Any(one => one.Name == origin.Source));
 
     private static ScenarioDiagnostic CreateWarning(ResolvedScenario scenario, string key, string problem) =>
         new(Severity.Warning, scenario[key].Origin, key, problem);

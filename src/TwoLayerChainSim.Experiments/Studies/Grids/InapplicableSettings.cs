@@ -35,13 +35,10 @@ internal static class InapplicableSettings
             .. ModelRevision.WarnOfCorrections(read.Scenario!, points),
             .. FaultWarnings.Collect(read.Scenario!, schemes),
             .. UpdateCountWarnings.Collect(runs.Where(run => run.Trains).Select(run => run.Scenario).Distinct()),
-            .. ignored.ListUnread().Concat(ignored.ListInactive()).Where(warning => !IsBuiltIn(warning.Origin)),
+            .. ignored.ListUnread(),
+            .. ignored.ListInactive(),
         ];
     }
-
-    /// <summary>Returns whether a value is from a built-in scenario, which the user has not written.</summary>
-    private static bool IsBuiltIn(ValueOrigin origin) =>
-        !File.Exists(origin.Source) && ShippedScenario.All.Any(shipped => shipped.Name == origin.Source);
 
     /// <summary>Returns whether any run has a committee, to which the bound of Byzantine agreement applies.</summary>
     public static bool HaveCommittees(IEnumerable<PlannedRun> runs) => runs.Any(run =>

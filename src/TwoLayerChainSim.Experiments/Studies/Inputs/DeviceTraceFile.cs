@@ -57,8 +57,8 @@ internal static class DeviceTraceFile
         if (traces is { HasAllSpeeds: false, SpeedsHz.IsEmpty: false })
         {
             var first = traces.All.First(trace => trace.CpuHz is null);
-            yield return $"{traces.All.Length - traces.SpeedsHz.Length} traces have no cpu, such as that of line "
-                + $"{first.Line}, so the scenario sets their speeds";
+            yield return $"the cpu is missing in {traces.All.Length - traces.SpeedsHz.Length} of {traces.All.Length} "
+                + $"traces, first in line {first.Line}; the scenario sets the speeds of those devices";
         }
 
         if (list is null)

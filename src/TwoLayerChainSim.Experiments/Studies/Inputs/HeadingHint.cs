@@ -19,7 +19,8 @@ internal sealed record HeadingHint(string Kind, string Words, string Advice)
     private const string Position = "latitude longitude lat lon lng pos position coordinates coords location x y";
     private const string Online = "available availability online offline active inactive status state";
     private const string AccessAdvice = "radio.access-mean sets the delay of all devices";
-    private const string RateAdvice = "rates need 'uplink (Mbit/s)' and 'downlink (Mbit/s)', or only 'bandwidth (Mbit/s)'";
+    private const string RateAdvice =
+        "rates need 'uplink (Mbit/s)' and 'downlink (Mbit/s)', or only 'bandwidth (Mbit/s)'";
 
     public static ImmutableArray<HeadingHint> Sites { get; } =
     [

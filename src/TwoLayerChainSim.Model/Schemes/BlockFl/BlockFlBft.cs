@@ -201,8 +201,7 @@ public sealed class BlockFlBft : IScheme, ITracksExposure
         var load = new DecisionLoad(
             Messages: sendsCopyPerReceiver ? protocol.Messages(members) : protocol.MaxMessagesReceived(members),
             ProposalBits: (members - 1) * proposalBits,
-            RateBitsPerSecond: _world.DevicesOf(_task).Min(device =>
-                Math.Min(_world.Cellular.EstimateUplinkRate(device), _world.Cellular.EstimateDownlinkRate(device))));
+            RateBitsPerSecond: _world.Cellular.EstimateSlowestRate(_world.DevicesOf(_task)));
         return _world.Options.Chain.Committee(_consensus, _world.Options.TimeUnit, load) with
         {
             FirstLeader = leader,

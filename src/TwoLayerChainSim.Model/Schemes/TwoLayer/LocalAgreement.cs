@@ -78,13 +78,22 @@ internal sealed class LocalAgreement(SimulatedWorld world, int cell, TwoLayerOpt
 
         // A device that needs k times as long per message as a MEC node is treated as receiving k times the messages.
         var slowdown = Math.Max(1, round.FullDevices.Max(round.Episode.Participation.ProcessingFactor));
-        var load = new DecisionLoad(messages * slowdown, proposalBits, world.GetD2dOptions(cell).ChannelBandwidthHz);
+        var load = new DecisionLoad(messages * slowdown, proposalBits, EstimateRate(round.FullDevices));
         var chainOptions = options.ApplyLocalTimeout(world.Options.Chain, world.DevicePositions.AreFixed);
         return chainOptions.Committee(options.LocalConsensus, world.Options.TimeUnit, load) with
         {
             FirstLeader = leader,
             Seed = world.Streams.Key("lmuc-consensus", cell, round.Episode.Number),
         };
+    }
+
+    /// <summary>Returns the rate of a D2D channel at 1 bit/s/Hz, or the slowest voter's share of its trace.</summary>
+    private double EstimateRate(ImmutableArray<int> voters)
+    {
+        var d2dRate = world.GetD2dOptions(cell).ChannelBandwidthHz;
+        return world.Measured?.Rates is null
+            ? d2dRate
+            : Math.Min(d2dRate, world.Cellular.EstimateSlowestRate(voters) / voters.Length);
     }
 
     /// <summary>Lists the committee: the full devices in order, then the MEC node if it votes.</summary>

@@ -50,6 +50,14 @@ internal sealed class ReferenceUpdate(SimulatedWorld world, int cell, TwoLayerOp
                 return;
             }
 
+            if (world.Measured is { CutsOffDownloads: true })
+            {
+                await DownloadWindow.Limit(
+                    world, round.Radio.Deliver(LocalRadio.Mec, round.FullDevices, round.Episode.ModelBits));
+                ready.Complete();
+                return;
+            }
+
             round.Radio.SendToAll(LocalRadio.Mec, round.FullDevices, round.Episode.ModelBits, ready);
         });
         return ready;

@@ -32,7 +32,7 @@ internal sealed class VoterSubstitution(SimulatedWorld world, int cell, TwoLayer
             round.Radio.EstimateLinks(round.Selection);
             await world.Simulator.Because(
                 new Cause("because voters in the cell of MEC node {0} were replaced", cell),
-                CatchUp(round, substitutes, arrived, referenceProvider));
+                DownloadWindow.Limit(world, CatchUp(round, substitutes, arrived, referenceProvider)));
         }
 
         return substitutes;

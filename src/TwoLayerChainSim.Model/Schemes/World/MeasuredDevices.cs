@@ -41,7 +41,7 @@ internal sealed class MeasuredDevices
 
     public TraceWaitMeter Waits { get; }
 
-    /// <summary>True if <c>collection.deadline</c> also ends downloads, which an outage could prolong for hours.</summary>
+    /// <summary>True if <c>collection.deadline</c> also ends downloads, which an outage prolongs.</summary>
     public bool CutsOffDownloads { get; }
 
     /// <summary>True if a device can be absent from an episode.</summary>

@@ -10,7 +10,7 @@ internal sealed record ListedDevice(int Line, GeoLocation Location, double? CpuH
     public string? Id { get; init; }
 }
 
-/// <summary>The devices of a scenario, read from a table of their positions and, optionally, speeds and rates.</summary>
+/// <summary>The devices of a scenario, read from a table of their positions, speeds and rates.</summary>
 /// <param name="Devices">At least one device, in the order of the file.</param>
 internal sealed record DeviceList(ImmutableArray<ListedDevice> Devices, ReadReport Report)
 {

@@ -68,7 +68,8 @@ internal sealed class AccessDelays(
 }
 
 /// <summary>A handler that notifies the receiver for each device, after that device's access delay.</summary>
-internal sealed class DownlinkArrival(AccessDelays delays, IReadOnlyList<int> devices, IReceiver receiver) : IEventHandler
+internal sealed class DownlinkArrival(AccessDelays delays, IReadOnlyList<int> devices, IReceiver receiver)
+    : IEventHandler
 {
     public IReceiver Receiver => receiver;
 
@@ -81,7 +82,7 @@ internal sealed class DownlinkArrival(AccessDelays delays, IReadOnlyList<int> de
         }
     }
 
-    /// <summary>Notifies the receiver for one of the devices, which has the message before or after the others.</summary>
+    /// <summary>Notifies the receiver for one of the devices, if they get the message at different times.</summary>
     public void HandleOne(int device, long token) =>
         delays.Deliver(device, new ReceiverAdapter(receiver, token), device);
 }

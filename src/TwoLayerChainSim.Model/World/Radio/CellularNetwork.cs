@@ -185,6 +185,10 @@ public sealed class CellularNetwork
     internal double EstimateDownlinkRate(int device) =>
         _rates?.Downlinks.GetMeanRate(device) ?? _options.DownlinkBandwidthHz;
 
+    /// <summary>Returns the lowest estimated rate of at least one device, in either direction.</summary>
+    internal double EstimateSlowestRate(IEnumerable<int> devices) =>
+        devices.Min(device => Math.Min(EstimateUplinkRate(device), EstimateDownlinkRate(device)));
+
     /// <summary>Returns the busy time of each cell's uplink so far.</summary>
     public IEnumerable<SimDuration> UplinkTimes() => _uplinkUse.Select(use => use.BusyTime);
 
@@ -319,8 +323,13 @@ public sealed class CellularNetwork
     /// Aborts a cell's unfinished <see cref="Distribute"/> transfers that would notify one of these callbacks.
     /// </summary>
     /// <returns>The bits that were not sent.</returns>
-    internal long AbortDistribution(int cell, IReadOnlySet<IReceiver> receivers) =>
-        Abort(_downlinks, cell, transfer => transfer.Done is DownlinkArrival arrival && receivers.Contains(arrival.Receiver));
+    internal long AbortDistribution(int cell, IReadOnlySet<IReceiver> receivers) => Abort(
+        _downlinks, cell, transfer => transfer.Done is DownlinkArrival arrival && receivers.Contains(arrival.Receiver));
+
+    /// <summary>Aborts all of a cell's unfinished downloads to some devices, including multicasts.</summary>
+    /// <returns>The bits that were not sent.</returns>
+    internal long AbortDownloads(int cell, IReadOnlySet<int> devices) =>
+        _downlinks[cell].Abort(transfer => transfer.Path.Links.Any(link => devices.Contains(link.To)));
 
     /// <summary>Aborts the transfers of a cell. Those of moving devices may be in any cell by now.</summary>
     private long Abort(ImmutableArray<RadioChannel> channels, int cell, Predicate<Transfer> matches) =>
@@ -342,7 +351,7 @@ public sealed class CellularNetwork
         return _downlinkQueues.IsEmpty ? BaseStation : _downlinkQueues[device];
     }
 
-    /// <summary>With measured rates, each multicast counts as one further receiver, and gets a negative number.</summary>
+    /// <summary>With measured rates, each multicast counts as one receiver, and gets a negative number.</summary>
     private int GetMulticastSender(IReadOnlyList<int> devices) =>
         _rates is not null && devices.Count > 1 ? ~_multicastCount++ : GetDownlinkSender(devices[0]);
 

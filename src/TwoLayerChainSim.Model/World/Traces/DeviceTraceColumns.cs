@@ -7,7 +7,8 @@ internal sealed class DeviceTraceColumns
     /// <summary>Seconds since 1970 stay below this until the year 5138, and milliseconds passed it in 1973.</summary>
     private const double MaximumPlainSeconds = 1e11;
 
-    private static readonly string[] Owners = ["device", "phone", "client", "user", "ue", "node", "trace", "participant"];
+    private static readonly string[] Owners =
+        ["device", "phone", "client", "user", "ue", "node", "trace", "participant"];
 
     private static readonly string[] OnlineNames =
         ["available", "availability", "online", "active", "isavailable", "isonline", "isactive", "connected"];
@@ -88,7 +89,7 @@ internal sealed class DeviceTraceColumns
     {
         Rates?.Observe(cells, numbers);
         Cpu?.Observe(cells, numbers);
-        numbers.Observe(GetCell(cells, _time), _time ?? -1);
+        numbers.Observe(CellNumbers.SplitUnit(GetCell(cells, _time)).Number, _time ?? -1);
     }
 
     public string ReadId(string[] cells) => GetCell(cells, _id) is { Length: > 0 } id
@@ -103,14 +104,15 @@ internal sealed class DeviceTraceColumns
             return 0;
         }
 
-        var cell = GetCell(cells, column);
-        if (numbers.Read(cell) is not { } number)
+        var (cell, unit) = CellNumbers.SplitUnit(GetCell(cells, column));
+        var factor = unit.Length == 0 ? _timeUnit ?? 1 : new ColumnHeading(Name: "", unit.ToLowerInvariant()).Seconds;
+        if (factor is null || numbers.Read(cell) is not { } number)
         {
-            return TraceNode.ParseClockTime(cell) ?? TraceNode.ParseDate(cell)
+            return TraceNode.ParseClockTime(GetCell(cells, column)) ?? TraceNode.ParseDate(GetCell(cells, column))
                 ?? throw CreateError(cells, column, "; expected a number, 07:30:00 or 2024-01-31 07:30:00");
         }
 
-        var seconds = number * (_timeUnit ?? 1);
+        var seconds = number * factor.Value;
         return seconds switch
         {
             _ when numbers.IsAmbiguous(cell) =>
@@ -140,7 +142,7 @@ internal sealed class DeviceTraceColumns
     }
 
     private static string JoinWords(string heading) =>
-        string.Concat(PositionColumns.SplitWords(InputFile.Quote(heading)));
+        string.Concat(PositionColumns.SplitWords(ColumnHeading.MakeNarrow(InputFile.Quote(heading))));
 
     private static string GetCell(string[] cells, int? column) => column < cells.Length ? cells[column.Value] : "";
 

@@ -58,6 +58,7 @@ internal static class DeviceTraceTable
         using var enumerator = rows.GetEnumerator();
         enumerator.MoveNext();
         var headings = enumerator.Current;
+        var names = Array.ConvertAll(headings.Cells, ColumnHeading.MakeNarrow);
         var line = headings.Line;
         try
         {
@@ -70,9 +71,9 @@ internal static class DeviceTraceTable
             {
                 if (columns is null)
                 {
-                    columns = new DeviceTraceColumns(headings.Cells, chunk[0].Cells);
+                    columns = new DeviceTraceColumns(names, chunk[0].Cells);
                     var sample = chunk.Select(row => row.Cells);
-                    ignored = [.. IgnoredField.ListColumns(headings.Cells, columns.IsUsed, sample)];
+                    ignored = [.. IgnoredField.ListColumns(names, columns.IsUsed, sample)];
                 }
 
                 for (var i = 0; i < chunk.Length && !numbers.ShowsDecimalSign; i++)
@@ -121,16 +122,27 @@ internal static class DeviceTraceTable
 
         IEnumerable<(int Line, string[] Cells)> ListValues()
         {
-            while (enumerator.MoveNext())
+            for (var isFirst = true; enumerator.MoveNext(); isFirst = false)
             {
-                // Skip repeated headings, which occur where several files were concatenated.
-                if (!enumerator.Current.Cells.SequenceEqual(headings.Cells))
+                var (rowLine, cells) = enumerator.Current;
+                if (isFirst && IsRowOfUnits(names, cells))
                 {
-                    yield return enumerator.Current;
+                    names = [.. names.Select((name, i) => AddUnit(name, cells.ElementAtOrDefault(i) ?? ""))];
+                }
+                else if (!cells.SequenceEqual(headings.Cells)) // Headings repeat where files were concatenated.
+                {
+                    yield return (rowLine, cells);
                 }
             }
         }
     }
+
+    private static bool IsRowOfUnits(string[] headings, string[] cells) =>
+        cells.ElementAtOrDefault(DeviceTraceColumns.FindId(headings)!.Value) is null or ""
+        && !cells.Any(cell => cell.Any(char.IsDigit));
+
+    private static string AddUnit(string heading, string unit) =>
+        unit.Length == 0 || heading.EndsWith(')') ? heading : $"{heading} ({unit.Trim('(', ')', '[', ']')})";
 
     private static ImmutableArray<DeviceTrace> Validate(ImmutableArray<DeviceTrace> traces)
     {

@@ -22,7 +22,7 @@ internal sealed record DeviceTrace(string Id, int Line, long PeriodNanoseconds)
     public double? CpuHz { get; init; }
 }
 
-/// <summary>The traces of one file. Either all of them have rates or none, and the same holds for online times.</summary>
+/// <summary>The traces of one file. All or none of them have rates, and all or none have online times.</summary>
 /// <param name="fileName">The file's name without its folder.</param>
 /// <param name="traces">At least one trace.</param>
 internal sealed class DeviceTraces(string fileName, ImmutableArray<DeviceTrace> traces)
@@ -36,7 +36,7 @@ internal sealed class DeviceTraces(string fileName, ImmutableArray<DeviceTrace> 
     /// <summary>True if the first rows of the traces have different times.</summary>
     public bool StartsDiffer { get; init; }
 
-    /// <summary>The traces by their lines if they stand in the list of devices, which needs no ids; else null.</summary>
+    /// <summary>The traces by their lines if they stand in the list of devices, which needs no ids.</summary>
     public IReadOnlyDictionary<int, DeviceTrace>? ByLine { get; init; }
 
     public bool HasRates => traces[0].Uplink is not null;

@@ -96,7 +96,7 @@ internal sealed record RateColumns(MeasuredColumn Uplink, MeasuredColumn Downlin
     public bool AreOne => Uplink == Downlink;
 
     /// <summary>Finds the columns; returns null if the table has no rates.</summary>
-    /// <exception cref="FormatException">The columns are incomplete. The message lacks the file and the line.</exception>
+    /// <exception cref="FormatException">A column is missing. The message lacks the file and the line.</exception>
     public static RateColumns? Find(IReadOnlyList<string> headings, string[] firstRow)
     {
         var uplink = MeasuredColumn.Find(NamedQuantity.Uplink, headings, firstRow);

@@ -9,7 +9,7 @@ internal readonly record struct TimedTransfer(int Device, SimTime RequestedAt, S
 /// <summary>The measured links between all devices and their sites.</summary>
 internal sealed record CellularRates(MeasuredLinks Uplinks, MeasuredLinks Downlinks);
 
-/// <summary>The measured uplinks or downlinks of all devices, and each device's longest transfers over them.</summary>
+/// <summary>The measured uplinks or downlinks of all devices, and the time that each has spent on them.</summary>
 /// <remarks>Cells may be simulated in parallel, so all state is kept by device.</remarks>
 /// <param name="replays">The trace of each device.</param>
 /// <param name="factor">The factor on all rates.</param>
@@ -23,8 +23,7 @@ internal sealed class MeasuredLinks(
     private const double NeverNanoseconds = 1e9 * Transmission.LongestTransferSeconds;
 
     private readonly double _typicalRate = (isUplink ? traces.Uplinks : traces.Downlinks).Typical;
-    private readonly TimedTransfer[] _longestSlow = new TimedTransfer[replays.Length];
-    private readonly SimDuration[] _longestOrdinary = new SimDuration[replays.Length];
+    private readonly LinkUse[] _uses = new LinkUse[replays.Length];
 
     public bool IsUplink => isUplink;
 
@@ -48,7 +47,9 @@ internal sealed class MeasuredLinks(
     public SimTime FindEnd(int device, SimTime from, double bits)
     {
         var nanoseconds = GetCurve(device).FindDuration(replays[device].ToTraceTime(from), bits / factor);
-        return nanoseconds < NeverNanoseconds ? from + new SimDuration((long)Math.Round(nanoseconds)) : SimTime.MaxValue;
+        return nanoseconds < NeverNanoseconds
+            ? from + new SimDuration((long)Math.Round(nanoseconds))
+            : SimTime.MaxValue;
     }
 
     /// <summary>Returns the part of a transfer's duration in which its device had the rate zero.</summary>
@@ -62,37 +63,41 @@ internal sealed class MeasuredLinks(
     /// <summary>Records a transfer that has arrived.</summary>
     public void Record(TimedTransfer transfer)
     {
-        var (device, duration) = (transfer.Device, transfer.Duration);
-        if (duration <= _longestOrdinary[device] && duration <= _longestSlow[device].Duration)
+        ref var use = ref _uses[transfer.Device];
+        var capacityBits = CountBits(transfer.Device, transfer.RequestedAt, transfer.EndedAt);
+        if (capacityBits >= SlowShare * TypicalRate * transfer.Duration.TotalSeconds)
         {
-            return;
+            // Simultaneous transfers count once.
+            use.OrdinaryTime += transfer.EndedAt - SimTime.Max(transfer.RequestedAt, use.LastEnd);
+        }
+        else if (transfer.Duration > use.LongestSlow.Duration)
+        {
+            use.LongestSlow = transfer;
         }
 
-        if (CountBits(device, transfer.RequestedAt, transfer.EndedAt) >= SlowShare * TypicalRate * duration.TotalSeconds)
-        {
-            _longestOrdinary[device] = SimDuration.Max(_longestOrdinary[device], duration);
-        }
-        else if (duration > _longestSlow[device].Duration)
-        {
-            _longestSlow[device] = transfer;
-        }
+        use.LastEnd = transfer.EndedAt;
     }
 
-    /// <summary>Returns the longest slow and the longest other transfer of some devices, and forgets both.</summary>
+    /// <summary>
+    /// Returns the longest slow transfer of some devices, and the longest time that one of them spent on other
+    /// transfers. The record of these devices then starts again.
+    /// </summary>
     /// <param name="since">The time before which no slow transfer counts, because its episode did not wait.</param>
     public (TimedTransfer Slow, SimDuration Ordinary) TakeLongest(IEnumerable<int> devices, SimTime since)
     {
         (TimedTransfer Slow, SimDuration Ordinary) longest = default;
         foreach (var device in devices)
         {
-            var slow = _longestSlow[device];
+            var (slow, ordinary, _) = _uses[device];
             longest.Slow = slow.RequestedAt >= since && slow.Duration > longest.Slow.Duration ? slow : longest.Slow;
-            longest.Ordinary = SimDuration.Max(longest.Ordinary, _longestOrdinary[device]);
-            (_longestSlow[device], _longestOrdinary[device]) = (default, default);
+            longest.Ordinary = SimDuration.Max(longest.Ordinary, ordinary);
+            _uses[device] = default;
         }
 
         return longest;
     }
 
     private StepCurve GetCurve(int device) => (isUplink ? GetTrace(device).Uplink : GetTrace(device).Downlink)!;
+
+    private record struct LinkUse(TimedTransfer LongestSlow, SimDuration OrdinaryTime, SimTime LastEnd);
 }

@@ -2,7 +2,7 @@ using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>A download to devices with measured rates, which ends at <c>collection.deadline</c> at the latest.</summary>
+/// <summary>A download at measured rates, which ends at <c>collection.deadline</c> at the latest.</summary>
 /// <remarks>A device that lacks the content by then misses the next episode.</remarks>
 internal sealed class DownloadWindow : WaitingWindow, IReceiver
 {
@@ -11,7 +11,7 @@ internal sealed class DownloadWindow : WaitingWindow, IReceiver
 
     private DownloadWindow(
         SimulatedWorld world, int episode, IReadOnlyList<int> devices, Action<IReadOnlySet<int>> abortTransfers)
-        : base(world, devices, abortTransfers, world.Options.Collection with { Share = 1 })
+        : base(world, devices, abortTransfers, GetOptions(world))
     {
         _measured = world.Measured!;
         _nextEpisode = episode + 1;
@@ -23,13 +23,32 @@ internal sealed class DownloadWindow : WaitingWindow, IReceiver
         SimulatedWorld world, int episode, int cell, IReadOnlyList<int> devices, long sizeBits)
     {
         var unsentBits = 0L;
-        HashSet<IReceiver> receivers = [];
         var window = new DownloadWindow(
-            world, episode, devices, _ => unsentBits = world.Cellular.AbortDistribution(cell, receivers));
-        receivers.Add(window);
+            world, episode, devices, late => unsentBits = world.Cellular.AbortDownloads(cell, late));
         world.Cellular.Distribute(cell, devices, sizeBits, window, token: 0);
         await window.WaitUntilClosed();
         return unsentBits;
+    }
+
+    /// <summary>Waits for other transfers, but not beyond the deadline if that ends downloads.</summary>
+    public static Task Limit(SimulatedWorld world, Task transfers)
+    {
+        if (world.Measured is not { CutsOffDownloads: true })
+        {
+            return transfers;
+        }
+
+        // The transfers count as one contribution. What is left of them ends with the download of the next model.
+        var window = new WaitingWindow(world, devices: [0], abortTransfers: _ => { }, GetOptions(world));
+        world.Simulator.Spawn(async () =>
+        {
+            await transfers;
+            if (!window.HasClosedEarly)
+            {
+                window.Resolve(device: 0, hasArrived: true);
+            }
+        });
+        return window.WaitUntilClosed();
     }
 
     public void Received(int receiver, long token)
@@ -48,4 +67,6 @@ internal sealed class DownloadWindow : WaitingWindow, IReceiver
             _measured.Exclude(device, _nextEpisode);
         }
     }
+
+    private static CollectionOptions GetOptions(SimulatedWorld world) => world.Options.Collection with { Share = 1 };
 }

@@ -1,5 +1,6 @@
 using System.Numerics.Tensors;
 using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
@@ -62,7 +63,9 @@ internal sealed class SecureSum(Episode episode, MaskingGroups groups)
     private Task RunRound(
         MaskingGroup group, IReadOnlyList<int> devices, (long DownBits, long UpBits) sizes, double cycles = 0)
     {
-        return _world.ForEach(devices, async device =>
+        return DownloadWindow.Limit(_world, _world.ForEach(devices, Exchange));
+
+        async Task Exchange(int device)
         {
             var cell = _world.CellOf(device);
             if (sizes.DownBits > 0)
@@ -77,12 +80,13 @@ internal sealed class SecureSum(Episode episode, MaskingGroups groups)
                 await _world.Simulator.Delay(time, EpisodeCauses.PreparedMasks(device));
             }
 
-            if (sizes.UpBits > 0)
+            // A device that the deadline has cut off may be offline by now.
+            if (sizes.UpBits > 0 && _world.CellOf(device) != CellularNetwork.Nowhere)
             {
                 await episode.Upload(device, sizes.UpBits);
                 await episode.SendBetweenMecNodes(cell, group.Collector, sizes.UpBits);
             }
-        });
+        }
     }
 
     /// <summary>Returns a group's weighted mean. No rule can leave a member out, even for non-finite values.</summary>

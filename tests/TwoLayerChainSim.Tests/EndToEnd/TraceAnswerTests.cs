@@ -1,0 +1,84 @@
+using System.Text.RegularExpressions;
+using TwoLayerChainSim.Tests.Cli;
+using TwoLayerChainSim.Tests.Model.World.Traces;
+
+namespace TwoLayerChainSim.Tests.EndToEnd;
+
+/// <summary>The answers of the commands with <c>--traces</c>.</summary>
+[Trait("Category", "EndToEnd")]
+public sealed class TraceAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>, IDisposable
+{
+    private const string Timed = "--episodes 2 --replications 1 --model-size 2MB --set learning.mode=timing-only";
+    private const string Constant = "id,uplink (Mbit/s),downlink (Mbit/s)\na,10,20\nb,30,50\nc,40,90";
+
+    private readonly TraceFiles _files = new();
+
+    public void Dispose() => _files.Dispose();
+
+    [Theory]
+    [InlineData($"run {Timed}")]
+    [InlineData($"compare {Timed} --designs flchain,central")]
+    [InlineData($"sweep {Timed} --designs flchain --axis sites=4,5")]
+    [InlineData("plan --sites 4 --devices 16 --model-size 2MB --quick")]
+    [InlineData($"why {Timed}")]
+    public void An_answer_names_the_file_its_rates_and_the_assumption(string command) => Assert.Matches(
+        "3 traces of traces.csv: median downlink 50 Mbit/s, slowest 20 Mbit/s. .* gets 1/n of its rate",
+        Ask(command, Constant));
+
+    [Theory]
+    [InlineData("central")]
+    [InlineData("two-layer")]
+    [InlineData("blade-fl")]
+    public void The_deadline_that_an_answer_names_cuts_off_only_the_device_at_rate_zero(string design)
+    {
+        var traces = TraceFiles.StallOne(12, uplink: 0, downlink: 0);
+        string[] list = [.. _files.ListDevices(12, perSite: 4).SelectMany(setting => new[] { "--set", setting })];
+        var command = $"run --designs {design} {Timed} --set movement.churn=0 --metric updates_aggregated";
+
+        var advice = Regex.Match(
+            Ask(command, traces, list),
+            @"waited 100 h for device d1 \(traces.csv:2\), whose \w+ was at rate 0 for 100 h. --set (\S+) would cut");
+        Assert.True(advice.Success);
+        var folder = scratch.NewFolder();
+        Assert.DoesNotContain("waited", Ask(command, traces, [.. list, "--set", advice.Groups[1].Value], folder));
+        Assert.Contains(",2,updates_aggregated,1,11", File.ReadAllText(Path.Combine(folder, "metrics.csv")));
+    }
+
+    [Theory]
+    [InlineData("a,1,500", "uplinks")]
+    [InlineData("a,500,1", "downlinks")]
+    public void Plan_names_the_slow_direction_as_the_bottleneck(string row, string links) => Assert.Contains(
+        $"Bottleneck: the devices' {links}; ten times the rate",
+        Ask("plan --sites 4 --devices 16 --model-size 2MB --quick", $"id,up (Mbit/s),down (Mbit/s)\n{row}"));
+
+    [Theory]
+    [InlineData("--set radio.downlink-bandwidth=5MHz", "no measured rates")]
+    [InlineData("--set radio.uplink-bandwidth=5MHz", "no measured rates")]
+    [InlineData("--set radio.shadowing=8dB", "no measured rates")]
+    [InlineData("--set devices.cpu-max=4GHz", "no measured speeds")]
+    [InlineData("--set movement.churn=0.3", "no measured online times")]
+    [InlineData("--set delays=stated", "its rates have no effect")]
+    public void A_key_that_loses_its_effect_gets_a_warning(string option, string warning) => Assert.Contains(
+        warning, Ask($"run --designs flchain {Timed} {option}", "id,bw_mbps,cpu_ghz,available\na,10,1,1"));
+
+    [Fact]
+    public void Why_replaces_its_own_trace_but_not_a_table()
+    {
+        var (table, trace) = (_files.Write("phones.csv", Constant), _files.Write("episode.json", "{}"));
+
+        var refusal = InProcessCli.RunAsTyped([.. $"why {Timed} --trace".Split(' '), table]);
+        Assert.Equal((2, Constant), (refusal.ExitCode, File.ReadAllText(table)));
+        Assert.Contains("write --traces", refusal.Error);
+        Assert.Equal(0, InProcessCli.RunAsTyped([.. $"why {Timed} --trace".Split(' '), trace]).ExitCode);
+        Assert.Contains("traceEvents", File.ReadAllText(trace));
+    }
+
+    private string Ask(string command, string traces, string[]? more = null, string? folder = null)
+    {
+        string[] output = command.StartsWith("why") ? [] : ["--output", folder ?? scratch.NewFolder()];
+        var result = InProcessCli.RunAsTyped(
+            [.. command.Split(' '), "--traces", _files.Write("traces.csv", traces), .. more ?? [], .. output]);
+        Assert.True(result.ExitCode is 0 or 3, result.Out + result.Error);
+        return Regex.Replace(result.Out + result.Error, @"\s+", " ");
+    }
+}
