@@ -92,12 +92,13 @@ internal static class TraceText
         var cause = transfer.OutageSeconds > transfer.Seconds / 2
             ? $"was at rate 0 for {Format(transfer.OutageSeconds, "s")}"
             : "had under a tenth of the median rate";
-        var wait = $"An episode waited {Format(transfer.Seconds, "s")} for device {InputFile.Quote(transfer.Trace)} "
+        var device = world.MeasuredRates?.BelongTo(world.DeviceList) == true ? "device" : "a device with trace";
+        var wait = $"An episode waited {Format(transfer.Seconds, "s")} for {device} {InputFile.Quote(transfer.Trace)} "
             + $"({world.MeasuredRates?.FileName}:{transfer.Line}), whose {link} {cause}.";
         var deadline = world.Collection.Deadline.TotalSeconds;
 
         // In crowdsensing, devices send data and not updates, and no deadline ends that.
-        var helps = deadlineSeconds < transfer.Seconds && (deadline == 0 || deadline > transfer.Seconds)
+        var helps = deadlineSeconds < transfer.Seconds / 2 && (deadline == 0 || deadline > transfer.Seconds)
             && settings.Scheme != CrowdsensingFl.Entry.Name;
         return helps ? $"{wait} --set collection.deadline={deadlineSeconds}s would cut it off." : wait;
     }
