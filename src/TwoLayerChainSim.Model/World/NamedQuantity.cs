@@ -34,7 +34,7 @@ internal sealed partial class NamedQuantity
     /// <summary>The rate of a device in both directions in bit/s.</summary>
     public static NamedQuantity Bandwidth { get; } = new(RateNames(), ParseRateOfDevice);
 
-    /// <summary>The speed of a processor in Hz.</summary>
+    /// <summary>The speed of a processor in Hz. In a log of rates, a bare "frequency" may be the radio's.</summary>
     public static NamedQuantity Frequency { get; } = new(FrequencyNames(), ParseFrequencyUnit);
 
     /// <summary>The length in metres.</summary>
@@ -117,7 +117,7 @@ internal sealed partial class NamedQuantity
     private static partial Regex DownlinkNames();
 
     [GeneratedRegex(
-        @"\A(?:(?:cpu|processor|core|clock|frequency|freq|speed)[ _-]?){1,3}",
+        @"\A(?:cpu|processor|core|clock|speed)(?:[ _-]?(?:clock|frequency|freq|speed|rate)){0,2}",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex FrequencyNames();
 

@@ -37,12 +37,31 @@ public sealed class TraceAnswerTests(TinyStudy scratch) : IClassFixture<TinyStud
 
         var advice = Regex.Match(
             Ask(command, traces, list),
-            @"waited 100 h for device d1 \(traces.csv:2\), whose \w+ was at rate 0 for 100 h. --set (\S+) would cut");
+            @"waited 100 h for device d1, whose \w+ was at rate 0. --set (\S+) would cut");
         Assert.True(advice.Success);
         var folder = scratch.NewFolder();
         Assert.DoesNotContain("waited", Ask(command, traces, [.. list, "--set", advice.Groups[1].Value], folder));
         Assert.Contains(",2,updates_aggregated,1,11", File.ReadAllText(Path.Combine(folder, "metrics.csv")));
     }
+
+    [Fact]
+    public void A_rare_outage_is_named_and_does_not_make_every_remedy_look_useless()
+    {
+        // One run in about 40 starts in the outage of 10 h.
+        const string Traces = "id,time (h),bandwidth (Mbit/s)\na,0,0\na,10,10\na,1600,10";
+        var answer = Ask("plan --sites 4 --devices 8 --model-size 5MB --deadline 15s --verbose", Traces);
+
+        Assert.Matches(@"waited [\d.]+ h for a device with trace a", answer);
+        Assert.DoesNotMatch(@"\(about [\d,]{5,} s\)", answer);
+    }
+
+    [Fact]
+    public void The_median_time_to_an_accuracy_does_not_hide_a_run_with_an_outage() => Assert.Matches(
+        @"\(median\): .* But one run of .* takes [\d.]+ h",
+        Ask(
+            "compare --sites 2 --devices 4 --designs flchain,central --episodes 2 --replications 15 "
+                + "--set compare.target-accuracy=0.2",
+            "id,time (h),bandwidth (Mbit/s)\na,0,0\na,10,10\na,120,10"));
 
     [Theory]
     [InlineData("a,1,500", "uplinks")]
@@ -78,7 +97,7 @@ public sealed class TraceAnswerTests(TinyStudy scratch) : IClassFixture<TinyStud
         string[] output = command.StartsWith("why") ? [] : ["--output", folder ?? scratch.NewFolder()];
         var result = InProcessCli.RunAsTyped(
             [.. command.Split(' '), "--traces", _files.Write("traces.csv", traces), .. more ?? [], .. output]);
-        Assert.True(result.ExitCode is 0 or 3, result.Out + result.Error);
+        Assert.True(result.ExitCode is 0 or 3 or 4, result.Out + result.Error);
         return Regex.Replace(result.Out + result.Error, @"\s+", " ");
     }
 }

@@ -74,6 +74,21 @@ internal sealed class PlanExperiment(ResolvedScenario scenario, TimeProvider clo
         return !_result.State.IsInterrupted;
     }
 
+    /// <summary>Adds the waits in the further runs that decide which deadline can be met without a change.</summary>
+    private ReportContent AddRareWaits(ReportContent content, StudyResults results)
+    {
+        if (_result?.Chosen is not { } chosen)
+        {
+            return content;
+        }
+
+        var runs =
+            from result in results.Folder.Results()
+            where result.Run.Swept.Any(swept => swept.Value == PlanVariation.Unchanged.Name)
+            select (Study.ScenarioOf(chosen).Settings, result.Activity?.TraceWaits);
+        return content with { Answer = content.Answer.With(TraceText.ListCaveats(runs)) };
+    }
+
     public override StudyAnalysis Analyse(StudyResults results)
     {
         var answer = PlanAnswer.Create(Study, _result ?? throw new InvalidOperationException("the search has not run"));
@@ -83,7 +98,7 @@ internal sealed class PlanExperiment(ResolvedScenario scenario, TimeProvider clo
             RecommendedScenario.Write(results.Folder, Study, _result, advice);
         }
 
-        return new StudyAnalysis((table, _) => answer.BuildContent(table))
+        return new StudyAnalysis((table, _) => AddRareWaits(answer.BuildContent(table), results))
         {
             IsDescribed = run => advice is null || run.Key == advice.Key,
             FoundRun = advice?.Size is { } size ? Study.PlanVariationRun(advice with { Size = null }, size) : null,

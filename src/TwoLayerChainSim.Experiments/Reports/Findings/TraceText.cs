@@ -12,36 +12,26 @@ internal static class TraceText
 {
     public const string WaitId = "slow-device";
 
-    private const string SharingRule = "Each of n active devices in a cell gets 1/n of its rate, which is pessimistic.";
+    private const string SharingRule = "Each of a cell's n active devices gets 1/n of its rate (pessimistic).";
 
     /// <summary>The factor by which a suggested deadline exceeds the time that the ordinary devices needed.</summary>
     private const double DeadlineMargin = 1.1;
 
     /// <summary>Describes the files and the waits; returns nothing without measurements.</summary>
-    public static IEnumerable<StudyFinding> List(ImmutableArray<ObservedPoint> points) => ListCaveats(points).Concat(
-        StudyFinding.From("traces", Importance.Setup, DescribeFiles([.. points.Select(one => one.Settings.World)])));
-
-    private static string DescribeFiles(WorldOptions[] worlds)
+    public static IEnumerable<StudyFinding> List(ImmutableArray<ObservedPoint> points)
     {
-        var files =
-            from world in worlds.DistinctBy(world => (world.MeasuredRates, world.DeviceTraces))
-            from traces in new[] { world.MeasuredRates, world.DeviceTraces }.OfType<DeviceTraces>()
-            group world by traces into uses
-            select DescribeFile(uses.Key, [.. uses]);
-        var hasRates = worlds.Any(world => world.MeasuredRates is not null);
-        return string.Join(' ', hasRates ? files.Distinct().Append(SharingRule) : files.Distinct());
+        WorldOptions[] worlds = [.. points.Select(point => point.Settings.World)];
+        var setup = StudyFinding.From("traces", Importance.Setup, DescribeFiles(worlds, isBrief: false))
+            .Select(finding => finding with { Brief = DescribeFiles(worlds, isBrief: true) });
+        var runs = points.SelectMany(point => point.Counts, (point, run) => (point.Settings, run.TraceWaits));
+        return ListCaveats(runs).Concat(setup);
     }
 
     /// <summary>Names the slowest device that an episode waited for, and the longest time without devices.</summary>
-    private static IEnumerable<StudyFinding> ListCaveats(IEnumerable<ObservedPoint> points)
+    public static IEnumerable<StudyFinding> ListCaveats(IEnumerable<(ScenarioSettings Settings, TraceWaits? Waits)> all)
     {
         (ScenarioSettings Settings, TraceWaits Waits)[] runs =
-        [
-            .. from point in points
-               from run in point.Counts
-               where run.TraceWaits is not null
-               select (point.Settings, run.TraceWaits),
-        ];
+            [.. all.Where(run => run.Waits is not null).Select(run => (run.Settings, run.Waits!))];
         var slowest = runs.DefaultIfEmpty().MaxBy(run => run.Waits?.Slowest?.Seconds);
         if (slowest.Waits?.Slowest is { } transfer)
         {
@@ -56,32 +46,46 @@ internal static class TraceText
         }
     }
 
-    private static string DescribeFile(DeviceTraces traces, WorldOptions[] worlds)
+    private static string DescribeFiles(WorldOptions[] worlds, bool isBrief)
+    {
+        var files =
+            from world in worlds.DistinctBy(world => (world.MeasuredRates, world.DeviceTraces))
+            from traces in new[] { world.MeasuredRates, world.DeviceTraces }.OfType<DeviceTraces>()
+            group world by traces into uses
+            select DescribeFile(uses.Key, [.. uses], isBrief);
+        var hasRates = worlds.Any(world => world.MeasuredRates is not null);
+        return string.Join(' ', hasRates ? files.Distinct().Append(SharingRule) : files.Distinct());
+    }
+
+    private static string DescribeFile(DeviceTraces traces, WorldOptions[] worlds, bool isBrief)
     {
         List<string> facts = [];
         if (worlds.FirstOrDefault(world => world.MeasuredRates == traces) is { Devices: var devices })
         {
-            var rates = traces.Downlinks;
-            facts.Add($"median downlink {FormatRate(rates.Median)}, slowest {FormatRate(rates.Slowest)}");
+            var (down, up) = (traces.Downlinks, traces.Uplinks);
+            var uplink = isBrief ? "" : $" (uplink: {FormatRate(up.Median)} and {FormatRate(up.Slowest)})";
+            facts.Add(
+                $"median downlink {FormatRate(down.Median)} Mbit/s, slowest {FormatRate(down.Slowest)} Mbit/s{uplink}");
             if (devices is not { UplinkFactor: 1, DownlinkFactor: 1 })
             {
                 facts.Add($"uplinks × {devices.UplinkFactor} and downlinks × {devices.DownlinkFactor}");
             }
         }
 
-        if (!traces.SpeedsHz.IsEmpty)
+        var showsAll = !isBrief || facts.Count == 0;
+        if (showsAll && !traces.SpeedsHz.IsEmpty)
         {
             facts.Add($"{Phrases.FormatRange(traces.SpeedsHz.Select(hertz => hertz / 1e9), "0.###")} GHz");
         }
 
-        if (traces.HasOnlineTimes)
+        if (showsAll && traces.HasOnlineTimes)
         {
             facts.Add($"online {Percent(traces.OnlineShare)} of the time");
         }
 
         var source = traces.BelongTo(worlds[0].DeviceList)
             ? $"Each device replays its own trace of {traces.FileName}"
-            : $"Devices draw from the {Phrases.Count([traces.All.Length], "trace")} of {traces.FileName}";
+            : $"Devices draw at random from the {Phrases.Count([traces.All.Length], "trace")} of {traces.FileName}";
         return facts.Count == 0 ? $"{source}." : $"{source}: {string.Join("; ", facts)}.";
     }
 
@@ -89,12 +93,15 @@ internal static class TraceText
     {
         var world = settings.World;
         var link = transfer.IsUplink ? "uplink" : "downlink";
-        var cause = transfer.OutageSeconds > transfer.Seconds / 2
-            ? $"was at rate 0 for {Format(transfer.OutageSeconds, "s")}"
-            : "had under a tenth of the median rate";
+        var cause = transfer switch
+        {
+            { IsInOutage: false } => $"whose {link} had under a tenth of the usual rate",
+            { WentOffline: true } => "which was offline at rate 0",
+            _ => $"whose {link} was at rate 0",
+        };
         var device = world.MeasuredRates?.BelongTo(world.DeviceList) == true ? "device" : "a device with trace";
-        var wait = $"An episode waited {Format(transfer.Seconds, "s")} for {device} {InputFile.Quote(transfer.Trace)} "
-            + $"({world.MeasuredRates?.FileName}:{transfer.Line}), whose {link} {cause}.";
+        var wait = $"An episode waited {Format(transfer.Seconds, "s")} for {device} {InputFile.Quote(transfer.Trace)}, "
+            + $"{cause}.";
         var deadline = world.Collection.Deadline.TotalSeconds;
 
         // In crowdsensing, devices send data and not updates, and no deadline ends that.
@@ -112,5 +119,5 @@ internal static class TraceText
 
     private static string Format(double value, string unit) => WithUnit(value, unit, digits: 2);
 
-    private static string FormatRate(double bitsPerSecond) => $"{Significant(bitsPerSecond / 1e6, digits: 2)} Mbit/s";
+    private static string FormatRate(double bitsPerSecond) => Significant(bitsPerSecond / 1e6, digits: 2);
 }

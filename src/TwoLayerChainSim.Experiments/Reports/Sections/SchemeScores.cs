@@ -211,10 +211,22 @@ internal static class SchemeScores
         ];
         var target = $"{scores[0].Kind.WithArticle} of {CsvNumbers.Text(scores[0].Target)}";
         var exceptions = unreached.Length > 0 ? $" Too few runs reach it with {string.Join(", ", unreached)}." : "";
+        exceptions += DescribeLongestRun(scores);
         var best = scores.MaxBy(score => score.Times.Reached.Length)!;
         return reached.Length == 0
             ? $"No design reaches {target} in most runs; at best, {best.Reached} do."
             : $"Time to {target} (median{scope}): {string.Join(", then ", reached)}.{exceptions}";
+    }
+
+    /// <summary>Names the longest run if the median hides it; otherwise returns an empty text.</summary>
+    private static string DescribeLongestRun(SchemeScore[] scores)
+    {
+        const double HiddenFactor = 5;
+        var hiding = scores.Where(score => score.Times.Median is { } median
+            && score.Times.Reached[^1] > HiddenFactor * median);
+        return hiding.MaxBy(score => score.Times.Reached[^1]) is { } worst
+            ? $" But one run of {worst.Label} takes {EstimateText.WithUnit(worst.Times.Reached[^1], "s", digits: 2)}."
+            : string.Empty;
     }
 
     /// <summary>

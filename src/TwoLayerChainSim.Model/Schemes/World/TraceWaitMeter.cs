@@ -4,9 +4,9 @@ namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>A transfer that prolonged an episode, because its device had less than a tenth of the usual rate.</summary>
 /// <param name="Trace">The id of the device's trace.</param>
-/// <param name="Line">The first line of that trace in its file.</param>
-/// <param name="OutageSeconds">The part of <paramref name="Seconds"/> in which the rate was zero.</param>
-internal sealed record SlowTransfer(string Trace, int Line, bool IsUplink, double Seconds, double OutageSeconds);
+/// <param name="IsInOutage">True if the rate was zero for most of the transfer.</param>
+/// <param name="WentOffline">True if the trace says that the device was offline for most of the transfer.</param>
+internal sealed record SlowTransfer(string Trace, bool IsUplink, double Seconds, bool IsInOutage, bool WentOffline);
 
 /// <summary>The waits that measured devices caused in one run.</summary>
 /// <param name="Slowest">The longest transfer that prolonged an episode; null if none did.</param>
@@ -38,9 +38,11 @@ internal sealed class TraceWaitMeter(CellularRates? rates)
             var seconds = slow.Duration.TotalSeconds;
             if (seconds > NotableShare * (now - start).TotalSeconds && seconds > (Report.Slowest?.Seconds ?? 0))
             {
-                var trace = links.GetTrace(slow.Device);
-                var outageSeconds = links.MeasureOutage(slow).TotalSeconds;
-                Report = Report with { Slowest = new(trace.Id, trace.Line, links.IsUplink, seconds, outageSeconds) };
+                var (outage, offline) = links.MeasureOutage(slow);
+                var transfer = new SlowTransfer(
+                    links.GetTrace(slow.Device).Id, links.IsUplink, seconds,
+                    IsInOutage: outage.TotalSeconds > seconds / 2, WentOffline: offline.TotalSeconds > seconds / 2);
+                Report = Report with { Slowest = transfer };
             }
         }
 

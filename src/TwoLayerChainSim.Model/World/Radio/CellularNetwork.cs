@@ -176,14 +176,15 @@ public sealed class CellularNetwork
     internal ReceptionTimes? Receptions { get; init; }
 
     /// <summary>
-    /// Returns a device's mean measured uplink in bit/s. Without measurements it assumes 1 bit/s/Hz, which suffices for
-    /// timeouts and similar estimates.
+    /// Returns a device's mean measured uplink between outages, in bit/s. Without measurements it assumes 1 bit/s/Hz,
+    /// which suffices for timeouts and similar estimates.
     /// </summary>
-    internal double EstimateUplinkRate(int device) => _rates?.Uplinks.GetMeanRate(device) ?? _options.UplinkBandwidthHz;
+    internal double EstimateUplinkRate(int device) =>
+        _rates?.Uplinks.GetWorkingRate(device) ?? _options.UplinkBandwidthHz;
 
     /// <summary>Returns the same as <see cref="EstimateUplinkRate"/> for the downlink.</summary>
     internal double EstimateDownlinkRate(int device) =>
-        _rates?.Downlinks.GetMeanRate(device) ?? _options.DownlinkBandwidthHz;
+        _rates?.Downlinks.GetWorkingRate(device) ?? _options.DownlinkBandwidthHz;
 
     /// <summary>Returns the lowest estimated rate of at least one device, in either direction.</summary>
     internal double EstimateSlowestRate(IEnumerable<int> devices) =>

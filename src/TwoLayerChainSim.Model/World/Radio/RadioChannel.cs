@@ -346,8 +346,8 @@ public sealed class RadioChannel(
             if (next == SimTime.MaxValue && _active[0].Measured?.NextTrace is { } trace)
             {
                 throw new SimulationException(
-                    $"trace {InputFile.Quote(trace.Id)} (line {trace.Line}) needs over three years for one transfer; "
-                    + "check its rates and their unit");
+                    $"the run would wait for centuries for trace {InputFile.Quote(trace.Id)} (line {trace.Line}); "
+                    + "correct its rates and times, or delete its rows");
             }
 
             // A transmission that would take more than about three years has no event time.

@@ -11,7 +11,7 @@ namespace TwoLayerChainSim.Model.World;
 internal struct Transmission
 {
     /// <summary>A transfer that needs longer than this, about three years, is treated as never ending.</summary>
-    public const double LongestTransferSeconds = 1e8;
+    private const double LongestTransferSeconds = 1e8;
 
     private readonly ChannelOptions _options;
     private readonly double _slowness;

@@ -68,14 +68,15 @@ internal sealed class DeviceTraces(string fileName, ImmutableArray<DeviceTrace> 
 
     private RateSummary Summarise(Func<DeviceTrace, StepCurve> getCurve)
     {
-        StepCurve[] curves = [.. traces.Select(getCurve)];
-        return new RateSummary(
-            Median: curves.Select(curve => curve.Mean).Median(),
-            Slowest: curves.Min(curve => curve.Mean),
-            Typical: curves.Select(curve => curve.MeanWhilePositive).Median());
+        double? ComputeMean(DeviceTrace trace) =>
+            trace.Online is null ? getCurve(trace).Mean : getCurve(trace).ComputeMeanWhile(trace.Online);
+
+        double[] means = [.. traces.Select(ComputeMean).OfType<double>()];
+        var typical = traces.Select(trace => getCurve(trace).MeanWhilePositive).Median();
+        return new RateSummary(means.Median(), Slowest: means.Min(), typical);
     }
 }
 
-/// <summary>Statistics of the traces' mean rates in one direction, in bit/s.</summary>
+/// <summary>Statistics of the traces' mean rates in one direction while they are online, in bit/s.</summary>
 /// <param name="Typical">The median if the times at rate zero are left out.</param>
 internal sealed record RateSummary(double Median, double Slowest, double Typical);

@@ -20,7 +20,8 @@ internal sealed class MeasuredLinks(
     /// <summary>A transfer is slow if its link had less than this share of the typical rate.</summary>
     private const double SlowShare = 0.1;
 
-    private const double NeverNanoseconds = 1e9 * Transmission.LongestTransferSeconds;
+    /// <summary>About 190 years, which leaves room for a trace's offset before the clock overflows.</summary>
+    private const double NeverNanoseconds = 6e18;
 
     private readonly double _typicalRate = (isUplink ? traces.Uplinks : traces.Downlinks).Typical;
     private readonly LinkUse[] _uses = new LinkUse[replays.Length];
@@ -35,6 +36,9 @@ internal sealed class MeasuredLinks(
     /// <summary>Returns the mean rate of a device that is alone in its cell, in bit/s.</summary>
     public double GetMeanRate(int device) => factor * GetCurve(device).Mean;
 
+    /// <summary>Returns the same without the device's outages.</summary>
+    public double GetWorkingRate(int device) => factor * GetCurve(device).MeanWhilePositive;
+
     /// <summary>Returns the part of its rate that a sender gets with a share of the bandwidth.</summary>
     public double ToShare(double shareHz) => shareHz / bandHz;
 
@@ -43,21 +47,23 @@ internal sealed class MeasuredLinks(
         factor * GetCurve(device).Integrate(replays[device].ToTraceTime(from), replays[device].ToTraceTime(to));
 
     /// <summary>Returns the time at which a device's whole rate has carried some bits.</summary>
-    /// <returns><see cref="SimTime.MaxValue"/> if that takes years.</returns>
+    /// <returns><see cref="SimTime.MaxValue"/> if the clock cannot reach it.</returns>
     public SimTime FindEnd(int device, SimTime from, double bits)
     {
         var nanoseconds = GetCurve(device).FindDuration(replays[device].ToTraceTime(from), bits / factor);
-        return nanoseconds < NeverNanoseconds
+        return from.Nanoseconds + nanoseconds < NeverNanoseconds
             ? from + new SimDuration((long)Math.Round(nanoseconds))
             : SimTime.MaxValue;
     }
 
-    /// <summary>Returns the part of a transfer's duration in which its device had the rate zero.</summary>
-    public SimDuration MeasureOutage(TimedTransfer transfer)
+    /// <summary>Returns the parts of a transfer in which its device had the rate zero, and was offline.</summary>
+    public (SimDuration Outage, SimDuration Offline) MeasureOutage(TimedTransfer transfer)
     {
         var replay = replays[transfer.Device];
-        return new SimDuration(GetCurve(transfer.Device)
-            .MeasureZeroTime(replay.ToTraceTime(transfer.RequestedAt), replay.ToTraceTime(transfer.EndedAt)));
+        var (from, to) = (replay.ToTraceTime(transfer.RequestedAt), replay.ToTraceTime(transfer.EndedAt));
+        return (
+            new(GetCurve(transfer.Device).MeasureZeroTime(from, to)),
+            new(replay.Trace.Online?.MeasureZeroTime(from, to) ?? 0));
     }
 
     /// <summary>Records a transfer that has arrived.</summary>

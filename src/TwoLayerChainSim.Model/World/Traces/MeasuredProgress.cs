@@ -28,6 +28,9 @@ internal sealed class MeasuredProgress
         _sizeBits = transfer.SizeBits;
         _requestedAt = transfer.PathAt;
         _startedAt = _updatedAt = now;
+
+        // A transfer that was aborted in its queue has no size.
+        _isAborted = _sizeBits == 0;
         _lanes = new Lane[_path.Links.Length];
         for (var i = 0; i < _lanes.Length; i++)
         {

@@ -24,25 +24,38 @@ internal sealed class StepCurve
     {
         _starts = starts;
         _integrals = new double[starts.Length];
-        var positiveNanoseconds = 0L;
         for (var row = 0; row < values.Length; row++)
         {
             var duration = starts[row + 1] - starts[row];
             _integrals[row + 1] = _integrals[row] + (values[row] * (duration / NanosecondsPerSecond));
-            positiveNanoseconds += values[row] > 0 ? duration : 0;
         }
-
-        MeanWhilePositive = positiveNanoseconds == 0 ? 0 : Total / (positiveNanoseconds / NanosecondsPerSecond);
     }
 
     public double Mean => Total / (Period / NanosecondsPerSecond);
 
-    /// <summary>The mean over the rows whose value is not zero.</summary>
-    public double MeanWhilePositive { get; }
+    /// <summary>The mean without the rows whose value is zero.</summary>
+    public double MeanWhilePositive => field > 0 ? field : field = ComputeMeanWhile(this) ?? 0;
 
     private long Period => _starts[^1];
 
     private double Total => _integrals[^1];
+
+    /// <summary>Returns the mean over the rows in which another curve with the same rows is not zero.</summary>
+    /// <returns>Null if that curve is always zero.</returns>
+    public double? ComputeMeanWhile(StepCurve other)
+    {
+        var (integral, nanoseconds) = (0.0, 0L);
+        for (var row = 0; row + 1 < _starts.Length; row++)
+        {
+            if (!other.IsZeroIn(row))
+            {
+                integral += _integrals[row + 1] - _integrals[row];
+                nanoseconds += _starts[row + 1] - _starts[row];
+            }
+        }
+
+        return nanoseconds == 0 ? null : integral / (nanoseconds / NanosecondsPerSecond);
+    }
 
     /// <summary>Returns the integral between two times, in the value's unit times seconds.</summary>
     public double Integrate(long from, long to) =>

@@ -28,6 +28,9 @@ internal sealed class LeverSearch(
     /// <summary>The further room that an estimate leaves, in standard deviations of its runs.</summary>
     private const double SpreadMargin = 1.5;
 
+    /// <summary>The factor above the 95th percentile from which a run is an outlier.</summary>
+    private const double OutlierFactor = 3;
+
     private const int MaxConfirmationRuns = 150;
 
     /// <summary>The stake with which a test of a 95th percentile takes 78 runs, and survives two late ones.</summary>
@@ -39,11 +42,13 @@ internal sealed class LeverSearch(
     /// </summary>
     private static readonly (int ExtraSteps, double Error)[] Attempts = [(0, 0.04), (2, 0.008), (4, 0.002)];
 
-    private readonly int[] _slowestReplications =
-    [
-        .. baseline.OrderByDescending(run => PlanTarget.ComputeShareOfLimit(targets, run)).Take(ScreeningRuns)
-            .Select(run => run.Replication),
-    ];
+    /// <summary>
+    /// True if a device's outage can make a rare run arbitrarily slow. A 95th percentile tolerates such a run, but
+    /// screening with it would reject every step.
+    /// </summary>
+    public bool SkipsOutliers { get; init; }
+
+    private int[] SlowestReplications => field ??= ChooseScreeningReplications();
 
     /// <summary>Estimates the first step that meets the deadline; null if the lever could not be simulated.</summary>
     public LeverResult? Estimate(PlanLever lever)
@@ -73,7 +78,7 @@ internal sealed class LeverSearch(
         var index = Math.Min(found, last);
         ImmutableArray<PlanSample> samples = [.. Screen(lever.Steps[index])];
         var status = found <= last && IsUseful(lever, samples) ? LeverStatus.Estimated : LeverStatus.Insufficient;
-        return samples.Length == _slowestReplications.Length ? new LeverResult(lever, index, status, samples) : null;
+        return samples.Length == SlowestReplications.Length ? new LeverResult(lever, index, status, samples) : null;
     }
 
     /// <summary>Confirms an estimated step, or a slightly faster one if the estimate was too optimistic.</summary>
@@ -176,11 +181,19 @@ internal sealed class LeverSearch(
         }
 
         var status = IsUseful(lever, [.. samples]) ? LeverStatus.Estimated : LeverStatus.Insufficient;
-        return samples.Count == _slowestReplications.Length ? new(lever, StepIndex: 0, status, [.. samples]) : null;
+        return samples.Count == SlowestReplications.Length ? new(lever, StepIndex: 0, status, [.. samples]) : null;
+    }
+
+    private int[] ChooseScreeningReplications()
+    {
+        PlanSample[] slowestFirst = [.. baseline.OrderByDescending(ComputeShare)];
+        bool IsOutlier(PlanSample run) =>
+            SkipsOutliers && ComputeShare(run) > OutlierFactor * ComputeShare(slowestFirst[slowestFirst.Length / 20]);
+        return [.. slowestFirst.SkipWhile(IsOutlier).Take(ScreeningRuns).Select(run => run.Replication)];
     }
 
     private IEnumerable<PlanSample> Screen(PlanVariation step) =>
-        _slowestReplications.SelectMany(replication => runs(step, replication).Take(1));
+        SlowestReplications.SelectMany(replication => runs(step, replication).Take(1));
 
     private double ComputeShare(PlanSample run) => PlanTarget.ComputeShareOfLimit(targets, run);
 
@@ -190,7 +203,7 @@ internal sealed class LeverSearch(
     private bool HasRoom(PlanVariation step)
     {
         double[] shares = [.. Screen(step).TakeWhile(IsInTime).Select(ComputeShare)];
-        if (shares.Length < _slowestReplications.Length)
+        if (shares.Length < SlowestReplications.Length)
         {
             return false;
         }

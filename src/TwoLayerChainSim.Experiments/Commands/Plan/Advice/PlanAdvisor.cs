@@ -83,7 +83,7 @@ internal sealed class PlanAdvisor(
     public PlanAdvice AdviseOnMissedDeadline(IReadOnlyCollection<PlanSample> searched)
     {
         var firstNewReplication = searched.Max(run => run.Replication) + 1;
-        var noChange = new PlanVariation("unchanged", Words: "no change");
+        var noChange = PlanVariation.Unchanged;
         var count = _confirms ? RunsForAchievableDeadline : PlanSearch.LikelyRuns;
         ImmutableArray<PlanSample> unchanged = [.. RunWithOutage(noChange, firstNewReplication).Take(count)];
         if (unchanged.Length < count)
@@ -102,7 +102,7 @@ internal sealed class PlanAdvisor(
     /// <param name="baseline">Runs without any change, with the question's sites down.</param>
     public PlanAdvice FindRemedies(IReadOnlyCollection<PlanSample> baseline)
     {
-        var search = new LeverSearch(targets, baseline, RunWithOutage);
+        var search = CreateSearch(baseline);
         var results = new List<LeverResult>();
         var sought = _confirms ? LeverStatus.Confirmed : LeverStatus.Estimated;
         int CountFound() => results.Count(result => result.Status == sought);
@@ -145,7 +145,7 @@ internal sealed class PlanAdvisor(
     /// <param name="refines">True to try milder steps than the estimate, which leaves room.</param>
     public PlanAdvice FindFirstChanges(IReadOnlyCollection<PlanSample> baseline, bool refines)
     {
-        var search = new LeverSearch(targets, baseline, RunWithOutage);
+        var search = CreateSearch(baseline);
         var results = new List<LeverResult>();
         Func<LeverResult, LeverResult> confirm = refines ? search.ConfirmMildest : search.Confirm;
         foreach (var levers in new[] { _levers.ListUpgrades(), _levers.ListSoftwareChanges() })
@@ -171,7 +171,7 @@ internal sealed class PlanAdvisor(
     /// <param name="confirmsModel">False to leave the largest model an estimate.</param>
     public PlanAdvice FindHeadroom(IReadOnlyCollection<PlanSample> baseline, bool confirmsModel)
     {
-        var search = new LeverSearch(targets, baseline, RunWithOutage);
+        var search = CreateSearch(baseline);
 
         // Some of the delay does not depend on the model, so the model can grow by a larger factor than the delay. The
         // search therefore tries up to 4 times the allowed slowdown, but at most 1000 times the model's size.
@@ -189,4 +189,7 @@ internal sealed class PlanAdvisor(
 
     private IEnumerable<PlanSample> RunWithOutage(PlanVariation change, int firstReplication) =>
         runs(change.AddOutage(scenario), firstReplication);
+
+    private LeverSearch CreateSearch(IReadOnlyCollection<PlanSample> baseline) =>
+        new(targets, baseline, RunWithOutage) { SkipsOutliers = scenario.Settings.World.MeasuredRates is not null };
 }

@@ -67,6 +67,8 @@ internal sealed record PlanVariation(string Name, string Words, params Immutable
         }
     }
 
+    public static PlanVariation Unchanged { get; } = new("unchanged", "no change");
+
     public static PlanVariation AllVoting { get; } = new("all-voters", "all devices voting", Flag.Voters.Set("all"));
 
     /// <summary>Returns the change that leaves only one task with the smallest model.</summary>

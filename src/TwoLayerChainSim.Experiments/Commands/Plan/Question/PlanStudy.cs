@@ -157,7 +157,7 @@ internal sealed class PlanStudy
     /// <summary>Builds the world of a candidate's first run with its chains, without executing the run.</summary>
     public SimulatedWorld CreateWorld(PlanCandidate candidate)
     {
-        var run = PlanVariationRun(candidate, new PlanVariation("unchanged", "no change"));
+        var run = PlanVariationRun(candidate, PlanVariation.Unchanged);
         return Runner.Prepare(Scenario, [run]).Factories[run.Scenario].Create(replication: 0).World;
     }
 

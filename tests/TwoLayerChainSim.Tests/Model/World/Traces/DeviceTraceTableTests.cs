@@ -49,6 +49,15 @@ public sealed class DeviceTraceTableTests : IDisposable
     }
 
     [Fact]
+    public void The_summary_leaves_out_offline_times_and_the_frequency_of_the_radio()
+    {
+        var traces = Read("id,time,bw_mbps,online,frequency (MHz)\na,0,8,1,700\na,1,0,0,3500\nb,0,1,0,700");
+
+        Assert.Equal((8e6, 8e6), (traces.Downlinks.Median, traces.Downlinks.Slowest));
+        Assert.Empty(traces.SpeedsHz);
+    }
+
+    [Fact]
     public void A_gzipped_file_of_windows_keeps_ids_that_differ_in_an_accent()
     {
         var path = _files.Write("traces.gz", "");

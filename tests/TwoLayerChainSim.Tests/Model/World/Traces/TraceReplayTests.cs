@@ -1,6 +1,5 @@
 using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Experiments.Studies;
-using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Model.World.Traces;
@@ -141,9 +140,10 @@ public sealed class TraceReplayTests : IDisposable
         var waits = waiting.Run.World.Measured!.Waits.Report;
         var cut = SchemeRuns.Run(scheme, [.. settings, "collection.deadline=60 s"]);
 
-        Assert.Equal(("d1", 2), (waits.Slowest!.Trace, waits.Slowest.Line));
-        Assert.InRange(waits.Slowest.OutageSeconds, 359_900, 360_000);
+        Assert.Equal(("d1", true), (waits.Slowest!.Trace, waits.Slowest.IsInOutage));
+        Assert.InRange(waits.Slowest.Seconds, 359_900, 360_100);
         Assert.InRange(waits.OrdinarySeconds, 0.01, 60);
+        Assert.Null(cut.Run.World.Measured!.Waits.Report.Slowest);
         Assert.InRange(cut.Last.EndedAt.TotalSeconds, 60, 900);
         Assert.InRange(cut.Last.Counts.Aggregated, 6, 11);
     }
@@ -157,6 +157,21 @@ public sealed class TraceReplayTests : IDisposable
             scheme, _files.Set("id,bandwidth (kbit/s)\na,5"), "d2d.enabled=false", "radio.downlink=unicast");
 
         Assert.Equal([12, 12], run.Reports.Select(report => report.Counts.Aggregated));
+    }
+
+    [Theory]
+    [InlineData("two-layer")]
+    [InlineData("blockfl-bft")]
+    [InlineData("blade-fl")]
+    public void A_device_that_stays_at_rate_zero_for_years_does_not_lengthen_the_timeouts(string scheme)
+    {
+        var traces = TraceFiles.StallOne(12, uplink: 20, downlink: 80)
+            .Replace("d1,360000,20,80", "d1,0.5,0,0\nd1,5e8,0,0");
+        string[] settings = [_files.Set(traces), .. _files.ListDevices(12, perSite: 4), "d2d.enabled=false"];
+
+        Assert.InRange(SchemeRuns.Run(scheme, settings).Last.EndedAt.TotalSeconds, 1e9 - 1, 5e9);
+        Assert.InRange(
+            SchemeRuns.Run(scheme, [.. settings, "collection.deadline=60 s"]).Last.EndedAt.TotalSeconds, 60, 600);
     }
 
     [Fact]
@@ -197,10 +212,11 @@ public sealed class TraceReplayTests : IDisposable
     [Fact]
     public void Scenarios_share_the_content_of_a_file_until_it_changes()
     {
-        var first = SchemeRuns.Scenario(_files.Set("id,cpu (GHz)\na,1"));
+        var setting = _files.Set("id,cpu (GHz)\na,1");
+        var first = SchemeRuns.Scenario(setting);
         var traces = first.Settings.World.DeviceTraces;
 
-        Assert.Same(traces, SchemeRuns.Scenario(_files.Set("id,cpu (GHz)\na,1")).Settings.World.DeviceTraces);
+        Assert.Same(traces, SchemeRuns.Scenario(setting).Settings.World.DeviceTraces);
         Assert.Equal(2e9, SchemeRuns.World(_files.Set("id,cpu (GHz)\na,2")).FrequencyHz(device: 0));
         GC.KeepAlive(first);
     }
