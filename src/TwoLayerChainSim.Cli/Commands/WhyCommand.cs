@@ -43,7 +43,7 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
     {
         var file = SharedOptions.CreateScenarioArgument();
         var command = new CommandWithExample(
-            "why", "Explains the delay of an episode: what it waited for, and what would have made it shorter",
+            "why", "Explains what an episode waited for, and what would have made it shorter",
             example: "why topologies/feng2022.yaml --episode 3",
             file,
             [

@@ -30,12 +30,26 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
     [InlineData("How many shards do I need", "Sites to break one .* An episode of Two-layer takes .* It would take")]
     [InlineData("How much disk", "of storage, .* of traffic and .* per 1,000 episodes.* idle servers.* episodes 2")]
     [InlineData("Which sites of my backhaul", @"Worst link to lose: .* site \d \(Graz\) catches up in")]
-    [InlineData("How long do the designs take with my phones", "Time to an accuracy of 0.8.* traces of phones.csv")]
     [InlineData("How do I get curves", "Two-layer, FLchain and BlockFL .* non-IID data from")]
     [InlineData("Is federated learning worth it", "if each site learns alone, .* J more than Central server")]
     [InlineData("How do I keep free riders", "Paying only for fresh work")]
     [InlineData("How does the delay depend", "130 km/h")]
     public void A_recipe_answers_its_question(string heading, string expected) => AssertAnswers(heading, expected);
+
+    /// <summary>It runs at its full size, because a smaller study would not reach the target.</summary>
+    [Fact]
+    public void The_recipe_with_traces_gives_each_design_a_time_to_the_target()
+    {
+        using var cli = new CliRunner();
+
+        var answer = ListCommands("How long do the designs take with my phones")
+            .Select(command => CommandPage.RunInFolder(cli, command)).ToArray()[^1];
+
+        Assert.Equal(0, answer.ExitCode);
+        Assert.Matches(
+            @"Time to an accuracy of 0.8 \(median\): .* s, then .* s, then Two-layer \d+ s.* traces of phones.csv",
+            Regex.Replace(answer.Out, @"\s+", " "));
+    }
 
     [PythonTheory]
     [InlineData("Does my rule for the phones", "Mine .* Stackelberg game in energy .* time per episode")]

@@ -14,7 +14,8 @@ internal sealed class ListedRates
         string? location = null;
         try
         {
-            if (RateColumns.Find(table.Headings, rows[0].Cells) is not { } columns)
+            string[] headings = [.. table.Headings.Select(ColumnHeading.MakeNarrow)];
+            if (RateColumns.Find(headings, rows[0].Cells) is not { } columns)
             {
                 return;
             }
