@@ -20,9 +20,13 @@ internal sealed class FileCache<T>(Func<string, T> read)
 
     private Entry FindOrCreate(ScenarioValue file)
     {
-        var info = new FileInfo(file.Text);
-        var hash = info.Length < SmallBytes ? InputFiles.HashFile(file.Text) : "";
-        var version = new Version(file.Text, info.Length, info.LastWriteTimeUtc, hash);
+        var link = new FileInfo(file.Text);
+        var info = link.LinkTarget is null ? link : (FileInfo)link.ResolveLinkTarget(returnFinalTarget: true)!;
+
+        // A device or a pipe has no length, and may never end.
+        var bytes = info.Exists ? info.Length : 0;
+        var hash = bytes is > 0 and < SmallBytes ? InputFiles.HashFile(file.Text) : "";
+        var version = new Version(file.Text, bytes, info.LastWriteTimeUtc, hash);
         lock (_lock)
         {
             var known = _entries.Select(pair => pair.Value).FirstOrDefault(entry => entry.Version == version);
