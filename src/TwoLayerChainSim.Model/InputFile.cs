@@ -34,6 +34,15 @@ internal static class InputFile
         return string.Concat(shown) + (characters.Length > MaximumQuoteLength ? "..." : "");
     }
 
+    /// <summary>Returns the regular file with content at a path or behind its links; otherwise null.</summary>
+    /// <remarks>A device or a pipe has no length, and reading it may block or never end.</remarks>
+    public static FileInfo? FindFileWithContent(string path)
+    {
+        var file = new FileInfo(path);
+        var target = file.LinkTarget is null ? file : file.ResolveLinkTarget(returnFinalTarget: true);
+        return target is FileInfo { Exists: true, Length: > 0 } found ? found : null;
+    }
+
     /// <summary>Opens a file and decompresses it if it starts with the gzip signature 1F 8B.</summary>
     /// <remarks>The extension is not reliable, because browsers may decompress a download and keep its name.</remarks>
     public static Stream Open(string path)

@@ -163,9 +163,7 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
     {
         try
         {
-            // Devices and pipes, such as /dev/stdout, have no length, and reading them could block.
-            var target = File.Exists(path) ? new FileInfo(path).ResolveLinkTarget(returnFinalTarget: true) : null;
-            return (target as FileInfo ?? new FileInfo(path)) is { Exists: true, Length: > 0 }
+            return InputFile.FindFileWithContent(path) is not null
                 && InputFile.ReadBeginning(path, length: 4096).TrimStart() is not ("" or ['{', ..] or ['[', ..]);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)

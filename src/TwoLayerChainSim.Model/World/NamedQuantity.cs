@@ -81,7 +81,7 @@ internal sealed partial class NamedQuantity
         : ParseRateUnit(unit, needsEnding: true);
 
     private static double? ParseFrequencyUnit(string unit) =>
-        unit.ToUpperInvariant() switch { "HZ" => 1, "KHZ" => 1e3, "MHZ" => 1e6, "GHZ" => 1e9, _ => null };
+        SpeedColumns.HertzPerUnit.TryGetValue(unit.ToLowerInvariant(), out var hertz) ? hertz : null;
 
     private static double? ParseLengthUnit(string unit) => new ColumnHeading(Name: "", unit.ToLowerInvariant()).Metres;
 

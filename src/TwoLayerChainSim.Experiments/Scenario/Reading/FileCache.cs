@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using TwoLayerChainSim.Model;
 
 namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 
@@ -20,13 +21,9 @@ internal sealed class FileCache<T>(Func<string, T> read)
 
     private Entry FindOrCreate(ScenarioValue file)
     {
-        var link = new FileInfo(file.Text);
-        var info = link.LinkTarget is null ? link : (FileInfo)link.ResolveLinkTarget(returnFinalTarget: true)!;
-
-        // A device or a pipe has no length, and may never end.
-        var bytes = info.Exists ? info.Length : 0;
-        var hash = bytes is > 0 and < SmallBytes ? InputFiles.HashFile(file.Text) : "";
-        var version = new Version(file.Text, bytes, info.LastWriteTimeUtc, hash);
+        var info = InputFile.FindFileWithContent(file.Text);
+        var hash = info?.Length < SmallBytes ? InputFiles.HashFile(file.Text) : "";
+        var version = new Version(file.Text, info?.Length, info?.LastWriteTimeUtc, hash);
         lock (_lock)
         {
             var known = _entries.Select(pair => pair.Value).FirstOrDefault(entry => entry.Version == version);
@@ -34,7 +31,7 @@ internal sealed class FileCache<T>(Func<string, T> read)
         }
     }
 
-    private sealed record Version(string Path, long Bytes, DateTime WrittenAt, string Hash);
+    private sealed record Version(string Path, long? Bytes, DateTime? WrittenAt, string Hash);
 
     private sealed record Entry(Version Version, Lazy<T> Content);
 }

@@ -18,9 +18,17 @@ internal sealed record HeadingHint(string Kind, string Words, string Advice)
     private const string Processor = "cpu processor clock frequency freq compute flops gflops mips hz mhz ghz";
     private const string Position = "latitude longitude lat lon lng pos position coordinates coords location x y";
     private const string Online = "available availability online offline active inactive status state";
-    private const string AccessAdvice = "radio.access-mean sets the delay of all devices";
     private const string RateAdvice =
         "rates need 'uplink (Mbit/s)' and 'downlink (Mbit/s)', or only 'bandwidth (Mbit/s)'";
+
+    private static readonly HeadingHint ProcessorHint =
+        new(IgnoredField.Column, Processor, "for the processor's speed, did you mean 'cpu (GHz)' or 'cpu (MHz)'?");
+
+    private static readonly HeadingHint DateHint =
+        new(IgnoredField.Column, "date day", "a log of several days needs date and time together in the column 'time'");
+
+    private static readonly HeadingHint AccessHint =
+        new(IgnoredField.Column, Delay, "radio.access-mean sets the delay of all devices");
 
     public static ImmutableArray<HeadingHint> Sites { get; } =
     [
@@ -31,8 +39,8 @@ internal sealed record HeadingHint(string Kind, string Words, string Advice)
 
     public static ImmutableArray<HeadingHint> Devices { get; } =
     [
-        new(IgnoredField.Column, Processor, "for the processor's speed, did you mean 'cpu (GHz)' or 'cpu (MHz)'?"),
-        new(IgnoredField.Column, Delay, AccessAdvice),
+        ProcessorHint,
+        AccessHint,
         new(IgnoredField.Column, Rate, RateAdvice),
         new(IgnoredField.Column, Online, "give online times with --traces"),
         new(IgnoredField.Column, "speed velocity kmh kph mph", "did you mean 'speed (m/s)' or 'speed (km/h)'?"),
@@ -41,20 +49,20 @@ internal sealed record HeadingHint(string Kind, string Words, string Advice)
 
     public static ImmutableArray<HeadingHint> Traces { get; } =
     [
-        new(IgnoredField.Column, "date day", "a log of several days needs date and time together in the column 'time'"),
+        DateHint,
         new(IgnoredField.Column, "cpu processor", "a trace gives only positions; the scenario sets the processors"),
-        new(IgnoredField.Column, Delay, AccessAdvice),
+        AccessHint,
         new(IgnoredField.Column, Rate, "give measured rates with --traces"),
     ];
 
     public static ImmutableArray<HeadingHint> DeviceTraces { get; } =
     [
-        new(IgnoredField.Column, Processor, "for the processor's speed, did you mean 'cpu (GHz)' or 'cpu (MHz)'?"),
-        new(IgnoredField.Column, Delay, AccessAdvice),
+        ProcessorHint,
+        AccessHint,
         new(IgnoredField.Column, $"{Rate} upload download", RateAdvice),
         new(IgnoredField.Column, Online, "for online times, call the column 'available' and write 1 or 0"),
         new(IgnoredField.Column, "latitude longitude lat lon lng", "give positions in network.device-file"),
-        new(IgnoredField.Column, "date day", "a log of several days needs date and time together in the column 'time'"),
+        DateHint,
     ];
 
     public static ImmutableArray<HeadingHint> RoundTrips { get; } =

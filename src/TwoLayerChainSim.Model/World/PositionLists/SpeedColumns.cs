@@ -18,7 +18,7 @@ internal sealed partial class SpeedColumns
         ["cpu", "cpuspeed", "cpufrequency", "cpufreq", "processor", "processorspeed", "speed", "velocity"];
 
     // Before a unit is looked up, it is reduced to its letters in lower case. For example, "m/s" becomes "ms".
-    private static readonly Dictionary<string, double> HertzPerUnit =
+    public static readonly Dictionary<string, double> HertzPerUnit =
         new() { ["hz"] = 1, ["khz"] = 1e3, ["mhz"] = 1e6, ["ghz"] = 1e9 };
 
     private static readonly Dictionary<string, double> MetresPerSecondPerUnit =

@@ -14,7 +14,6 @@ public sealed class CellularNetwork
     /// <summary>The sender number of the base station on its downlink.</summary>
     private const int BaseStation = 0;
 
-    private readonly Simulator _simulator;
     private readonly RadioOptions _options;
     private readonly Topology _topology;
     private readonly LinkBudget _budget;
@@ -52,7 +51,6 @@ public sealed class CellularNetwork
     {
         _downlinkQueues = options.IsWired ? [] : downlinkQueues;
         _rates = rates;
-        _simulator = simulator;
         _options = options;
         _topology = topology;
         _budget = new LinkBudget(topology, options, streams, whereabouts: whereabouts);

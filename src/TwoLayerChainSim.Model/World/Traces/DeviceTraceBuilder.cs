@@ -18,8 +18,6 @@ internal sealed class DeviceTraceBuilder(string id, int firstLine, DeviceTraceCo
     private int _cpuLine;
     private int _lastLine;
 
-    public string Id => id;
-
     public int FirstLine => firstLine;
 
     public double FirstSeconds { get; private set; }

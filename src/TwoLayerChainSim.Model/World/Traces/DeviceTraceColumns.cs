@@ -30,8 +30,8 @@ internal sealed class DeviceTraceColumns
     private readonly int? _time;
     private readonly int? _online;
 
-    /// <summary>The seconds per unit of the times; null if their heading has no unit.</summary>
-    private readonly double? _timeUnit;
+    /// <summary>The seconds per unit of the times.</summary>
+    private readonly double _timeUnit = 1;
 
     /// <param name="headings">A row for which <see cref="FindId"/> finds a column.</param>
     /// <param name="firstRow">The first row of values.</param>
@@ -105,7 +105,7 @@ internal sealed class DeviceTraceColumns
         }
 
         var (cell, unit) = CellNumbers.SplitUnit(GetCell(cells, column));
-        var factor = unit.Length == 0 ? _timeUnit ?? 1 : new ColumnHeading(Name: "", unit.ToLowerInvariant()).Seconds;
+        var factor = unit.Length == 0 ? _timeUnit : new ColumnHeading(Name: "", unit.ToLowerInvariant()).Seconds;
         if (factor is null || numbers.Read(cell) is not { } number)
         {
             return TraceNode.ParseClockTime(GetCell(cells, column)) ?? TraceNode.ParseDate(GetCell(cells, column))
