@@ -45,6 +45,11 @@ public sealed class TraceAnswerTests(TinyStudy scratch) : IClassFixture<TinyStud
     }
 
     [Fact]
+    public void A_sweep_of_a_factor_names_its_range() => Assert.Contains(
+        "uplinks × 2 to 4 and downlinks × 1",
+        Ask($"sweep {Timed} --designs flchain --axis devices.uplink-factor=2,4", Constant));
+
+    [Fact]
     public void A_rare_outage_is_named_and_does_not_make_every_remedy_look_useless()
     {
         // One run in about 40 starts in the outage of 10 h.

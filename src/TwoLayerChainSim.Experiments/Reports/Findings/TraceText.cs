@@ -49,7 +49,7 @@ internal static class TraceText
     private static string DescribeFiles(WorldOptions[] worlds, bool isBrief)
     {
         var files =
-            from world in worlds.DistinctBy(world => (world.MeasuredRates, world.DeviceTraces))
+            from world in worlds
             from traces in new[] { world.MeasuredRates, world.DeviceTraces }.OfType<DeviceTraces>()
             group world by traces into uses
             select DescribeFile(uses.Key, [.. uses], isBrief);
@@ -60,15 +60,18 @@ internal static class TraceText
     private static string DescribeFile(DeviceTraces traces, WorldOptions[] worlds, bool isBrief)
     {
         List<string> facts = [];
-        if (worlds.FirstOrDefault(world => world.MeasuredRates == traces) is { Devices: var devices })
+        DeviceOptions[] scaled = [.. worlds.Where(one => one.MeasuredRates == traces).Select(one => one.Devices)];
+        if (scaled.Length > 0)
         {
             var (down, up) = (traces.Downlinks, traces.Uplinks);
             var uplink = isBrief ? "" : $" (uplink: {FormatRate(up.Median)} and {FormatRate(up.Slowest)})";
             facts.Add(
                 $"median downlink {FormatRate(down.Median)} Mbit/s, slowest {FormatRate(down.Slowest)} Mbit/s{uplink}");
-            if (devices is not { UplinkFactor: 1, DownlinkFactor: 1 })
+            if (scaled.Any(devices => devices is not { UplinkFactor: 1, DownlinkFactor: 1 }))
             {
-                facts.Add($"uplinks × {devices.UplinkFactor} and downlinks × {devices.DownlinkFactor}");
+                var upFactors = Phrases.FormatRange(scaled.Select(devices => devices.UplinkFactor), "0.###");
+                var downFactors = Phrases.FormatRange(scaled.Select(devices => devices.DownlinkFactor), "0.###");
+                facts.Add($"uplinks × {upFactors} and downlinks × {downFactors}");
             }
         }
 

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Experiments.Studies.Planning;
 using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Model.World.Traces;
@@ -172,6 +173,33 @@ public sealed class TraceReplayTests : IDisposable
         Assert.InRange(SchemeRuns.Run(scheme, settings).Last.EndedAt.TotalSeconds, 1e9 - 1, 5e9);
         Assert.InRange(
             SchemeRuns.Run(scheme, [.. settings, "collection.deadline=60 s"]).Last.EndedAt.TotalSeconds, 60, 600);
+    }
+
+    [Fact]
+    public void The_deadline_also_ends_the_wait_for_a_substitute_voter_with_a_dead_downlink()
+    {
+        // Seats are drawn by lot. In some replications, d2 is a late voter and d1 its substitute.
+        var traces = TraceFiles.StallOne(4, uplink: 20, downlink: 0).Replace("d2,0,20,80", "d2,0,0,80\nd2,3600,20,80");
+        string[] settings =
+        [
+            _files.Set(traces), .. _files.ListDevices(4, perSite: 4), "d2d.enabled=false", "episodes=1",
+            "two-layer.lmuc-committee=2", "collection.deadline=60 s",
+        ];
+
+        Assert.All(Enumerable.Range(0, 20), replication => Assert.InRange(
+            SchemeRuns.Execute(SchemeRuns.Create("two-layer", replication, settings)).Last.EndedAt.TotalSeconds,
+            60, 300));
+    }
+
+    [Fact]
+    public void Plan_tells_changes_of_measured_rates_from_those_of_the_spectrum_for_D2D()
+    {
+        var scenario = SchemeRuns.Scenario(_files.Set(ManyPhones), "d2d.enabled=true");
+
+        PlanVariation[] variations = [.. PlanVariation.OfAssumptions(scenario, areWorse: true)];
+
+        Assert.Equal(2, variations.Count(variation => variation.Name.StartsWith("uplink")));
+        Assert.Distinct(variations.Select(variation => variation.Name));
     }
 
     [Fact]
