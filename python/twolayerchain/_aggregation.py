@@ -6,53 +6,50 @@ import struct
 import zlib
 from collections.abc import Sequence, Set
 from contextlib import suppress
-from typing import Any, Callable
+from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
 
-from . import _calls, _pipe, _startup
-from ._rules import Rules
+from . import _calls, _pipe
 from ._task import task
 
-FLAG = 1
-"""The flag in the answer to the `H` frame that announces a rule."""
-
-Aggregate = Callable[[NDArray[Any], NDArray[Any], NDArray[Any]], Any]
+# The flags in the answer to the `H` frame that announce a rule, and that it can be called at a site.
+_FLAGS = 1 | 1 << 17
 
 
 class Aggregator:
-    """Applies the user's rule. A rule that is a class gets one instance for each task of a run."""
+    """Applies the user's rule. A class gets one instance for each task of a run, and one for each of its sites."""
 
     def __init__(self, rule: Any, statistics: Sequence[slice] = ()) -> None:
-        self._rule = rule
+        self._rule = _calls.Instances(rule)
         self._statistics = statistics
-        self._run = -1
-        self._rule_of_task: dict[int, Aggregate] = {}
+        self.flags = 0 if rule is None else _FLAGS
 
     def answer(self, pipe: _pipe.Pipe, parameters: NDArray[Any], body: bytearray) -> None:
         """Answers an `A` frame with the model that follows `parameters`."""
-        title = "aggregate, task {}, episode {}".format(*struct.unpack_from("<2i", body, offset=4))
-        _calls.answer(pipe, "A", title, lambda: self._apply(parameters, body))
+        task_number, episode, count = struct.unpack_from("<3i", body, offset=4)
+        trailer = np.frombuffer(body, np.float32)[4 + count * (2 + parameters.size) :]
+        site = int(trailer[0]) if trailer.size else None
+        title = f"aggregate{'' if site is None else f' at site {site}'}, task {task_number}, episode {episode}"
+        _calls.answer(pipe, "A", title, lambda: self._apply(parameters, body, site))
 
-    def _apply(self, parameters: NDArray[Any], body: bytearray) -> tuple[NDArray[Any], bytes]:
+    def _apply(self, parameters: NDArray[Any], body: bytearray, site: int | None) -> tuple[NDArray[Any], bytes]:
         # The seed leaves out the number of the run, which depends on the order in which threads start.
         _pipe.seed(zlib.crc32(memoryview(body)[4:]), on_cpu=True)
         run, task_number, task.episode, count = struct.unpack_from("<4i", body)
         senders = np.frombuffer(body, np.int32, 2 * count, offset=16).reshape(count, 2)  # Device and samples.
-        updates = np.frombuffer(body, np.float32, offset=16 + senders.nbytes).reshape(count, -1)
+        updates = np.frombuffer(body, np.float32, count * parameters.size, offset=16 + senders.nbytes)
         task.devices = senders[:, 0].copy()
+        task.site = site
+        task.call = "at-site" if site is not None else "over-sites" if senders[0, 0] < 0 else "over-devices"
         task.dropped = None
         task.trainable = np.ones(parameters.size, bool)
         for place in self._statistics:
             task.trainable[place] = False
-        if run != self._run:
-            self._run = run
-            self._rule_of_task = {}
-        if task_number not in self._rule_of_task:
-            self._rule_of_task[task_number] = self._rule() if isinstance(self._rule, type) else self._rule
         # The rule gets a copy: it may change its argument, and later requests may start from the same model.
-        result = self._rule_of_task[task_number](parameters.copy(), updates, senders[:, 1])
+        rule = self._rule.get(run, (task_number, site))
+        result = rule(parameters.copy(), updates.reshape(count, -1), senders[:, 1])
         return _to_model(result, parameters.size), _encode_dropped(task.dropped, senders[:, 0])
 
 
@@ -81,22 +78,3 @@ def _encode_dropped(dropped: Any, ids: NDArray[Any]) -> bytes:
             f"set it to a boolean for each of the {ids.size} updates, or to some ids of task.devices"
         )
     return flags.tobytes()
-
-
-def serve_rules(pipe: _pipe.Pipe, aggregate: Any, rules: Rules) -> None:
-    """Answers for a program that has only rules, which it says by reporting a model of 0 parameters."""
-    aggregator = Aggregator(aggregate)
-    flags = (0 if aggregate is None else FLAG) | rules.flags | _startup.FLAG
-    parameters = np.empty(0, np.float32)
-    while True:
-        kind, body = pipe.request()
-        if kind == "H":
-            pipe.answer("H", struct.pack("<iidiii", _pipe.VERSION, 0, 0, flags, 0, 0))
-        elif kind == "P":
-            _startup.answer(pipe)
-        elif kind == "M":
-            parameters = np.frombuffer(body, np.float32)
-        elif kind == "R":
-            rules.answer(pipe, body)
-        elif kind == "A":
-            aggregator.answer(pipe, parameters, body)

@@ -6,7 +6,7 @@ import os
 import sys
 import traceback
 import warnings
-from collections.abc import Iterator, Sequence
+from collections.abc import Hashable, Iterator, Sequence
 from contextlib import contextmanager
 from functools import partial
 from typing import Any, Callable
@@ -19,6 +19,23 @@ from ._task import task
 # At up to 4 bytes per character, a frame stays below the simulator's limit.
 _CHARACTERS_PER_FRAME = 100_000
 _PACKAGE = os.path.dirname(__file__)
+
+
+class Instances:
+    """The instances of a rule that is a class, which last for one run. A function stands for itself."""
+
+    def __init__(self, rule: Any) -> None:
+        self._rule = rule
+        self._run = -1
+        self._instances: dict[Hashable, Any] = {}
+
+    def get(self, run: int, place: Hashable) -> Any:
+        """Returns the rule for one place of a run, such as a learning task."""
+        if run != self._run:
+            self._run, self._instances = run, {}
+        if place not in self._instances:
+            self._instances[place] = self._rule() if isinstance(self._rule, type) else self._rule
+        return self._instances[place]
 
 
 def answer(pipe: _pipe.Pipe, kind: str, title: str, call: Callable[[], Sequence[_pipe.Buffer]]) -> None:

@@ -16,7 +16,9 @@ from typing import Any, Callable
 import numpy as np
 from numpy.typing import NDArray
 
-from . import _aggregation, _pipe, _startup
+from . import _pipe, _startup
+from ._aggregation import Aggregator
+from ._attack import Attacker
 from ._data import DataSet, SampleFormat, Split, number_classes, number_owners, read_images
 from ._models import Model
 from ._operations import count_operations
@@ -58,10 +60,11 @@ def serve(
     select: Any = None,
     reward: Any = None,
     allocate: Any = None,
+    attack: Any = None,
 ) -> None:
     """Lets the simulator train and score a model, or apply your rules. Raises SystemExit when the study ends.
 
-    With only rules, the simulator's built-in model trains and scores.
+    With only rules or an attack, the simulator's built-in model trains and scores.
 
     net: a PyTorch module, a numpy array of floats, or a list, dictionary or object that holds such values.
     train(net, samples, labels): trains one device for one episode. It either changes `net` or returns the new model.
@@ -80,7 +83,8 @@ def serve(
     aggregate(model, updates, samples): returns the next global model as a vector. It gets numpy arrays: the current
         model, one row per device's update, and each device's number of samples. The rows are in the order of the
         ids, which `task.devices` holds. Set `task.dropped` to the updates that it leaves out, or all are paid.
-        `task.score(model)` scores any model.
+        `task.score(model)` scores any model. In the robust designs, the rule is called at each site and then over
+        the sites; `task.call` says which.
         To keep state between episodes, pass a class with such a `__call__` method; each run gets its own instance.
     operations: arithmetic operations of training per sample and episode, which determine the training time.
         By default they are measured if `train` uses PyTorch, and otherwise assumed to be 6 per parameter.
@@ -89,24 +93,48 @@ def serve(
     reward(devices): returns the tokens that a block pays to each of the devices; a negative amount is a fine.
     allocate(devices): returns each device's training frequency in Hz, or a pair of those and the ones for consensus.
         These four rules may also return a dictionary by id or a pandas Series, whose index is followed.
+    attack(honest): returns one update for all malicious devices, or one row for each. It gets one row per honest
+        update that they know. `task` has the global `model`, their `own_updates`, the `episode` and `score`.
+        It replaces the default label flips. A class keeps state, as for `aggregate`.
 
-    The rules run in another process than `train` and `score`, and share no variables with them.
+    The rules and the attack run in another process than `train` and `score`, and share no variables with them.
     """
     if _pipe.is_worker():
         return  # A spawned worker imports the script only for its definitions.
     omitted = [name for name, value in (("net", net), ("train", train), ("score", score)) if value is _OMITTED]
     rules = Rules(reputation=reputation, select=select, reward=reward, allocate=allocate)
+    attacker = Attacker(attack)
     if not omitted:
-        _Server(_pipe.Pipe(), Model(net), train, score, data, owners, aggregate, operations).run(rules)
-    elif len(omitted) < 3 or (aggregate is None and not rules.flags):
+        _Server(_pipe.Pipe(), Model(net), train, score, data, owners, aggregate, operations).run(rules, attacker)
+    elif len(omitted) < 3 or (aggregate is None and attack is None and not rules.flags):
         raise SystemExit(
             f"serve lacks {', '.join(omitted)}: call serve(net, train, score) for a model of your own, "
-            "or serve(aggregate=rule) for a rule with the built-in model"
+            "or serve(aggregate=rule) or serve(attack=function) with the built-in model"
         )
     elif data is not None or owners is not None or operations:
         raise SystemExit("serve: data, owners and operations need a model; remove them, or add net, train and score")
     else:
-        _aggregation.serve_rules(_pipe.Pipe(), aggregate, rules)
+        _serve_rules(_pipe.Pipe(), Aggregator(aggregate), rules, attacker)
+
+
+def _serve_rules(pipe: _pipe.Pipe, aggregator: Aggregator, rules: Rules, attacker: Attacker) -> None:
+    """Answers for a program that has only rules, which it says by reporting a model of 0 parameters."""
+    flags = aggregator.flags | rules.flags | attacker.flags | _startup.FLAG
+    parameters = np.empty(0, np.float32)
+    while True:
+        kind, body = pipe.request()
+        if kind == "H":
+            pipe.answer("H", struct.pack("<iidiii", _pipe.VERSION, 0, 0, flags, 0, 0))
+        elif kind == "P":
+            _startup.answer(pipe)
+        elif kind == "M":
+            parameters = np.frombuffer(body, np.float32)
+        elif kind == "R":
+            rules.answer(pipe, body)
+        elif kind == "A":
+            aggregator.answer(pipe, parameters, body)
+        elif kind == "K":
+            attacker.answer(pipe, body)
 
 
 class _Server:
@@ -125,7 +153,7 @@ class _Server:
         self._model = model
         self._train = train
         self._score = score
-        self._aggregator = None if aggregate is None else _aggregation.Aggregator(aggregate, model.statistics)
+        self._aggregator = Aggregator(aggregate, model.statistics)
         self._operations = operations
         self._measured: float | None = None  # Operations per sample; None before the first `I` frame.
         self._has_own_data = data is not None
@@ -144,16 +172,17 @@ class _Server:
             self._owners = number_owners(owners, len(self._data.train.labels)).tobytes()
         self._parameters = model.read()  # The model that the next request starts from.
 
-    def run(self, rules: Rules) -> None:
+    def run(self, rules: Rules, attacker: Attacker) -> None:
         handlers: dict[str, Callable[[bytearray], None]] = {
-            "H": lambda _: self._answer_hello(rules.flags),
+            "H": lambda _: self._answer_hello(self._aggregator.flags | rules.flags | attacker.flags),
             "R": lambda body: rules.answer(self._pipe, body),
             "P": self._answer_startup,
             "D": self._receive_images,
             "M": self._receive_model,
             "T": self._answer_training,
             "S": self._answer_scoring,
-            "A": self._answer_aggregation,
+            "A": lambda body: self._aggregator.answer(self._pipe, self._parameters, body),
+            "K": lambda body: attacker.answer(self._pipe, body),
             "I": self._answer_inspection,
             "F": self._answer_frozen_checksum,
         }
@@ -168,7 +197,6 @@ class _Server:
     def _answer_hello(self, rule_flags: int) -> None:
         self._model.check_round_trip()
         flags = _INSPECTS | _SCORES_TEST_SAMPLES | READS_MALICIOUS_FLAG | HAS_STATISTICS | _startup.FLAG | rule_flags
-        flags |= _aggregation.FLAG if self._aggregator is not None else 0
         train_labels = test_labels = b""
         if self._has_own_data:
             flags |= _HAS_DATA | (_HAS_OWNERS if self._owners else 0)
@@ -263,10 +291,6 @@ class _Server:
             return float(first), float(second), extras
         except (TypeError, ValueError):
             raise TypeError(f"score returned {result!r:.80}; return two numbers: accuracy, mean loss") from None
-
-    def _answer_aggregation(self, body: bytearray) -> None:
-        assert self._aggregator is not None
-        self._aggregator.answer(self._pipe, self._parameters, body)
 
     def _answer_inspection(self, body: bytearray) -> None:
         """Sends the measured operations per sample (0 if unknown) and lines for the user to read."""

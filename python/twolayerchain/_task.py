@@ -8,7 +8,7 @@ import numpy as np
 
 
 class Task:
-    """The request that `train`, `score` or `aggregate` is serving."""
+    """The request that `train`, `score`, `aggregate` or `attack` is serving."""
 
     episode: int = 0
     """Number of the episode, from 1."""
@@ -25,7 +25,20 @@ class Task:
     classes: tuple[Any, ...] = ()
     """The original label of each class if the labels of `data` had to be numbered; otherwise empty."""
     devices: Any = None
-    """In `aggregate`, the id of each row of `updates`, in ascending order. All rules see the same ids."""
+    """The ascending ids of the rows of `updates` in `aggregate`, and of `own_updates` in `attack`.
+
+    All rules see the same ids. The result of site n has the id -1 - n.
+    """
+    call: str = ""
+    """In `aggregate`, which call this is: "at-site", "over-sites" or, where sites do not combine, "over-devices"."""
+    site: int | None = None
+    """The number of the site in a call at a site, and in an attack that knows only its cell; otherwise None."""
+    model: Any = None
+    """In `attack`, the global model from which the updates start."""
+    own_updates: Any = None
+    """In `attack`, the update that each of the attackers has trained, one per row."""
+    strength: float = 1
+    """In `attack`, the value of `attacks.update-strength`."""
     dropped: Any = None
     """`aggregate` may set this to the updates that it leaves out: a boolean for each row, or their ids."""
     trainable: Any = None

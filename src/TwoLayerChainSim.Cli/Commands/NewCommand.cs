@@ -17,6 +17,7 @@ internal sealed class NewCommand(Terminal terminal) : ICliCommand
     private static readonly Dictionary<string, (string File, string Command)> Examples = new()
     {
         ["my-rules"] = ("my_rules.py", "compare"),
+        ["my-attack"] = ("my_attack.py", "stress"),
         ["my-controller"] = ("my_controller.py", "compare"),
         ["my-table"] = ("sensors.csv", "compare"),
         ["my-clocks"] = ("my_clocks.py", "compare"),
@@ -34,7 +35,7 @@ internal sealed class NewCommand(Terminal terminal) : ICliCommand
     private static readonly Option<string?> From = SharedOptions.CreateTextOption(
         "--from",
         "Copies a scenario (see list scenarios), or the example my-table, my-backhaul, my-phones, my-rules, "
-            + "my-controller, my-clocks or road",
+            + "my-attack, my-controller, my-clocks or road",
         placeholder: "scenario");
 
     public Command Create()

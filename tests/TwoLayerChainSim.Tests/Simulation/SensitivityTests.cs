@@ -55,6 +55,7 @@ public class SensitivityTests
         // And programs, in the folder Programs:
         "learning.data", "learning.data-directory", "learning.data-sha256", "learning.split",
         "learning.program", "learning.program-sha256", "learning.program-timeout", "learning.program-directory",
+        "aggregation.program-rule",
     ];
 
     public static TheoryData<string> Keys => [.. Tried.Select(key => key.Path)];

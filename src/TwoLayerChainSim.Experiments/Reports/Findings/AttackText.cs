@@ -35,6 +35,7 @@ internal static class AttackText
         var updates = attacks.UpdateStrength == 0 ? null : attacks.UpdateAttack switch
         {
             "none" => null,
+            _ when attacks.AsksProgram => "your attack",
             "sign-reversal" => $"updates times −{attacks.UpdateStrength:0.###}",
             "free-rider-noise" => "faint noise",
             "free-rider-delta" => "resending the global change",

@@ -55,7 +55,8 @@ internal static class AttackerClauses
         var names = points.Where(point => point.HasUpdateAttack).Select(point => AttackText.Name(point.Attacks));
         if (scopes.Length > 0)
         {
-            clause += $" that know {string.Join(" or ", scopes)}";
+            var isOwn = points.All(point => !point.HasUpdateAttack || point.Attacks.AsksProgram);
+            clause += $"{(isOwn ? " (your attack)" : "")} that know {string.Join(" or ", scopes)}";
         }
         else if (FindCommon(names) is { } name)
         {

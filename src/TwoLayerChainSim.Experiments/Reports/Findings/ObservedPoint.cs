@@ -48,6 +48,10 @@ internal sealed record ObservedPoint(string Label, PlannedRun Run, ImmutableArra
         ? (HasMalfunction ? Attacks.MalfunctioningMecNodes : 0)
         : Counts.Max(run => run.MalfunctioningNodes);
 
+    /// <summary>True if the last aggregation gets one result per site, and not the devices' updates.</summary>
+    public bool CombinesAtSites => Run.Scenario.Uses("aggregation.cell-rule")
+        && (!Scheme.Reads("two-layer.cross-chain") || Settings.Schemes.TwoLayer.SendsMeans(Settings.World));
+
     /// <summary>True if the user's training program ignores the simulator's samples and labels.</summary>
     public bool ProgramLoadsOwnData => Settings.World.Learning.ProgramFacts is { LoadsOwnData: true };
 

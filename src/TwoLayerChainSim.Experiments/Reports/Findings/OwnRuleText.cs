@@ -1,4 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Learning.Quality;
@@ -17,7 +19,8 @@ internal static class OwnRuleText
         ImmutableArray<ObservedPoint> points, IEnumerable<ReplicationResult> results)
     {
         var trainsAndRules = points.Any(point => point.Run.Trains && GetProgram(point)
-            is { HasOnlyRules: false, KeepsState: false } and ({ Aggregates: true } or { Rules: not RuleKinds.None }));
+            is { HasOnlyRules: false, KeepsState: false }
+            and ({ Aggregates: true } or { Attacks: true } or { Rules: not RuleKinds.None }));
         var processes = "Your training and your rules run in separate processes and share no variables"
             + (points.Any(point => point.Settings.HasOwnRules) ? "; read losses from devices.last_loss." : ".");
         var scoresInAggregate = points.Any(point =>
@@ -26,6 +29,8 @@ internal static class OwnRuleText
         return
         [
             .. StudyFinding.From("all-used", Importance.Caveat, DescribeUnnamedDrops(points).Distinct()),
+            .. StudyFinding.From(UnusedMechanisms.FindingId, Importance.Warning, DescribeIdleAttack(points)),
+            .. StudyFinding.From(Id, Importance.Setup, DescribeAggregation(points)),
             .. StudyFinding.From(Id, Importance.Setup, Describe(points)),
             .. StudyFinding.From(Id, Importance.Setup, trainsAndRules ? processes : ""),
             .. StudyFinding.From(Id, Importance.Setup, scoresInAggregate ? FreeScoring : ""),
@@ -45,10 +50,58 @@ internal static class OwnRuleText
 
     private static ProgramFacts? GetProgram(ObservedPoint point) => point.Settings.World.Learning.ProgramFacts;
 
+    /// <summary>Says why the attack of a program acts in no point; empty if it acts, or if there is none.</summary>
+    private static string DescribeIdleAttack(ImmutableArray<ObservedPoint> points)
+    {
+        ObservedPoint[] able = [.. points.Where(point => GetProgram(point) is { Attacks: true })];
+        if (able.Length == 0 || able.Any(point => point.Run.Trains && point.Attacks.AsksProgram))
+        {
+            return string.Empty;
+        }
+
+        var point = able.MaxBy(one => (one.Run.Trains, one.Attacks.MaliciousFraction))!;
+        var (stress, own) = (point.Settings.Stress, InformedAttacks.OfProgram.Name);
+        var isOfStress = point.Run.Scenario[Flag.Attackers.Key].Origin.Source == AttackSuite.Key;
+        var cause = point switch
+        {
+            { Run.Trains: false } => "no model is trained; set learning.mode=real",
+            _ when isOfStress && stress.Suite != SuiteVersion.None && !stress.Attacks.Contains(own) =>
+                $"the suite has its own attacks; add --set 'stress.attacks=[{own}]'",
+
+            // The points of stress may be only those without attackers.
+            _ when isOfStress => null,
+            { Attacks.MaliciousFraction: 0 } => "no device is malicious; add --attackers 20%",
+            { Attacks.UpdateStrength: 0 } => "attacks.update-strength is 0",
+            _ => $"{AttackSuite.UpdateKey} is {point.Attacks.UpdateAttack}; set it to {own}",
+        };
+        return cause is null ? string.Empty : $"Your attack did not act, because {cause}.";
+    }
+
+    /// <summary>Says where a program's rule acts in the designs whose sites combine their updates.</summary>
+    private static IEnumerable<string> DescribeAggregation(IEnumerable<ObservedPoint> points) =>
+        from point in points.Where(point => point.Run.Trains).DistinctBy(point => point.Label)
+        let world = point.Settings.World
+        where point.CombinesAtSites && (world.HasOwnGlobalRule || world.HasOwnSiteRule)
+        group point.Label by DescribePlaces(world) into designs
+        select $"{Phrases.JoinFirst(designs)}: your rule {designs.Key}.";
+
+    private static string DescribePlaces(WorldOptions world)
+    {
+        var options = world.Aggregation;
+        static string Name(string rule) => rule == UpdateProcessing.AveragingRule ? "mean" : rule;
+        return (world.HasOwnSiteRule, world.HasOwnGlobalRule) switch
+        {
+            (true, true) when options.HasTwoMedians => "replaces both medians",
+            (true, true) => "acts at each site and over the sites",
+            (true, false) => $"acts at each site, and the {Name(options.Rule)} over the sites",
+            _ => $"gets only the {Name(options.CellRuleName)} of each site",
+        };
+    }
+
     /// <summary>Warns if payments or a selection rest on the assumption that an own rule uses every update.</summary>
     private static IEnumerable<string> DescribeUnnamedDrops(IEnumerable<ObservedPoint> points) =>
         from point in points
-        where point.Run.Trains && GetProgram(point) is { Aggregates: true }
+        where point.Run.Trains && point.Settings.World is { HasOwnGlobalRule: true } or { HasOwnSiteRule: true }
         where !point.Counts.Any(run => run.NamesDropped)
         let isPaid = IncentiveCatalog.Pays(point.Settings.Incentive)
         where isPaid || point.Settings.HasOwnJudgement
@@ -76,8 +129,10 @@ internal static class OwnRuleText
             (HasReputations(point) && !own.HasFlag(RuleKinds.Reputation), "reputations"),
             (FindThreshold(point) is not null, "the reputation threshold"),
             (isRated && hasContract && GetText("contract.reputation-min") != "0", "the contract's minimum reputation"),
-            (!point.Run.Scenario.HasDefault("aggregation.rule"), GetText("aggregation.rule")),
-            (settings.World.Aggregation.CellRuleName != UpdateProcessing.AveragingRule, "the cells' robust rule"),
+            (!point.Run.Scenario.HasDefault("aggregation.rule") && !settings.World.HasOwnGlobalRule,
+                GetText("aggregation.rule")),
+            (settings.World.Aggregation.CellRuleName != UpdateProcessing.AveragingRule
+                && !settings.World.HasOwnSiteRule, "the cells' robust rule"),
         ];
         var rules = Enum.GetValues<RuleKinds>().Where(kind => (own & kind) != 0)
             .Select(one => KeyChoice.Word($"{one}"));

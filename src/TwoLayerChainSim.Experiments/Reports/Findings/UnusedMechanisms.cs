@@ -170,10 +170,20 @@ internal static class UnusedMechanisms
             yield return new($"update check ({KeyChoice.Word(check.ToString())})", $"no update was validated{hint}");
         }
 
-        var rule = point.Settings.World.Aggregation.Rule;
-        if (point.Run.Trains && rule != DefaultRule && point.Counts.All(run => run.Aggregations == 0))
+        var world = point.Settings.World;
+        if (!point.Run.Trains || world.HasOwnGlobalRule)
         {
-            yield return new Inactive($"aggregation rule ({rule})", "no update was aggregated");
+            yield break;
+        }
+
+        if (world.Aggregation.Rule != DefaultRule && point.Counts.All(run => run.Aggregations == 0))
+        {
+            yield return new Inactive($"aggregation rule ({world.Aggregation.Rule})", "no update was aggregated");
+        }
+
+        if (world.HasOwnSiteRule && !point.CombinesAtSites)
+        {
+            yield return new Inactive("aggregation rule of your program", "the sites do not combine their updates");
         }
     }
 

@@ -29,6 +29,32 @@ internal static class TargetedClasses
         return world with { Attacks = attacks with { TargetFrom = from, TargetTo = to } };
     }
 
+    /// <summary>Returns the settings that relabel the rarest class as the commonest, unless the user chose.</summary>
+    /// <remarks>The rarest class has the fewest samples to outweigh. Generated digits keep the defaults.</remarks>
+    public static string[] AimAtRarest(ResolvedScenario scenario)
+    {
+        var world = scenario.Settings.World;
+        var classes = world.Learning.Profile.ClassesByRarity;
+        var (from, to) = (world.Attacks.TargetFrom, world.Attacks.TargetTo);
+        if (classes.Length > 1 && !scenario.IsChosen(FromKey))
+        {
+            from = classes.First(label => !scenario.IsChosen(ToKey) || label != to);
+        }
+
+        if (classes.Length > 1 && !scenario.IsChosen(ToKey))
+        {
+            to = classes.Last(label => label != from);
+        }
+
+        // A target that was chosen for the backdoor may be the default source.
+        if (from == to)
+        {
+            from = world.Learning.Profile.Classes.FirstOrDefault(label => label != to, defaultValue: to + 1);
+        }
+
+        return [$"{FromKey}={from}", $"{ToKey}={to}"];
+    }
+
     /// <summary>Returns an error for each chosen class beyond those that the model can answer.</summary>
     public static ScenarioDiagnostic[] FindInvalid(ResolvedScenario scenario, int classCount) =>
     [

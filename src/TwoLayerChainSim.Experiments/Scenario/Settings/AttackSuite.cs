@@ -92,10 +92,13 @@ internal static class AttackSuite
     public const string PlantBackdoor = "attacks.label-attack=backdoor";
     public const string IdentitiesKey = "attacks.sybil-identities";
     public const string Sybils = $"{IdentitiesKey}=3";
+    public const string LabelKey = "attacks.label-attack";
+    public const string UpdateKey = "attacks.update-attack";
+    public const string PlacementKey = "attacks.placement";
 
-    private const string FlipLabels = "attacks.label-attack=flip";
-    private const string KeepLabels = "attacks.label-attack=none";
-    private const string KeepUpdate = "attacks.update-attack=none";
+    private const string FlipLabels = $"{LabelKey}=flip";
+    private const string KeepLabels = $"{LabelKey}=none";
+    private const string KeepUpdate = $"{UpdateKey}=none";
     private const string InnerProduct = "attacks.update-attack=ipm";
     private const string StayInBounds = "attacks.update-attack=within-bounds";
     private const string Collude = "attacks.mec-attack=collude";
@@ -175,6 +178,8 @@ internal static class AttackSuite
             UsesMecNodes = true,
             HasOneDevice = true,
         },
+        new("program", "Your attack", "Devices send what the attack of learning.program returns",
+            KeepLabels, $"{UpdateKey}=program"),
     ];
 
     /// <summary>The values that version 2 gives to the keys that the user has not set.</summary>

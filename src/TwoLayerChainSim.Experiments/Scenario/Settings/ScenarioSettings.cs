@@ -143,10 +143,10 @@ internal sealed record ScenarioSettings
     internal Trust? Trust => SchemeCatalog.Find(Scheme).Trust(World, Schemes);
 
     /// <summary>Whether the model survives one malicious site; null if unknown, as with the user's own rules.</summary>
-    internal bool? SurvivesBadSite => HasOwnCode ? null : Trust?.SurvivesBadSite(World);
+    internal bool? SurvivesBadSite => MayHaveOwnDefence ? null : Trust?.SurvivesBadSite(World);
 
     /// <summary>True if the model is known to survive any one malicious site but that of its server.</summary>
-    internal bool TrustsOnlyServer => !HasOwnCode && Trust?.NeedsOnlyServer(World) == true;
+    internal bool TrustsOnlyServer => !MayHaveOwnDefence && Trust?.NeedsOnlyServer(World) == true;
 
     /// <summary>True if each site sends the mean of its devices' updates in place of the updates.</summary>
     internal bool AveragesAtSites => World.Aggregation.AtEdge || Scheme == FlChainScheme.EdgeAveraging.Name;
@@ -187,6 +187,10 @@ internal sealed record ScenarioSettings
     /// <summary>True if no program or C# extension takes part, so that the settings alone determine a run.</summary>
     internal bool IsBuiltIn => !HasOwnCode && OwnEntries.Added.IsEmpty;
 
+    /// <summary>True if the built-in model trains, and no code in this process can change its updates.</summary>
+    internal bool TrainsAsBuiltIn => IsBuiltIn || (World.Learning.ProgramFacts is { HasOnlyRules: true }
+        && DeviceRules == DeviceRulesEntry.BuiltIn && OwnEntries.Added.IsEmpty);
+
     /// <summary>True if the scheme can divide a task by area.</summary>
     internal bool HasAreaShards => SchemeCatalog.Find(Scheme).Reads("gmuc.chains")
         && !(Scheme == FlChainScheme.Entry.Name && Schemes.FlChain.Mode == FlChainMode.Asynchronous);
@@ -203,6 +207,10 @@ internal sealed record ScenarioSettings
         || World.Attacks is not { MaliciousFraction: 0, MalfunctioningMecNodes: 0, MaliciousMecNodes: 0 }
         || Check != QualityCheck.None
         || SchemeCatalog.Find(Scheme) is { Keys.IsDefault: true } or { Metrics: not null };
+
+    /// <summary>True unless the user's code, if there is any, is known to only attack.</summary>
+    private bool MayHaveOwnDefence => HasOwnCode && (HasOwnRules || World.HasOwnGlobalRule || World.HasOwnSiteRule
+        || World.Learning.ProgramFacts is not { HasOnlyRules: true });
 
     internal static ImmutableArray<Setting> All { get; } = Setting.Discover(new ScenarioSettings());
 

@@ -33,7 +33,7 @@ internal static class UpdateCountWarnings
         var scheme = SchemeCatalog.Find(settings.Scheme);
         var world = scheme.IgnoresAttacks ? settings.World with { Attacks = AttackOptions.None } : settings.World;
         var updates = scheme.CountUpdates(world, settings.Schemes);
-        if (updates.Aggregated > 0 && world.Learning.ProgramFacts is not { Aggregates: true })
+        if (updates.Aggregated > 0 && !world.HasOwnGlobalRule)
         {
             var received = $"{updates.Aggregated} {(updates.Aggregated == 1 ? "update" : "updates")} in {scheme.Name}";
             yield return (RuleKey, FindRuleProblem(world.Aggregation, updates.Aggregated, received));

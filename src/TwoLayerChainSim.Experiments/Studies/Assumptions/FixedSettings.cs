@@ -76,7 +76,7 @@ internal static class FixedSettings
         ("defends against a specific attack",
         [
             "reputation.max-gain", "reputation.rejection-weight", "two-layer.newcomer-probation",
-            "aggregation.cell-rule",
+            "aggregation.cell-rule", "aggregation.program-rule",
         ]),
         ("scales together with its mean",
         [

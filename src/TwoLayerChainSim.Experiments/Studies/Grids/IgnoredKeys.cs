@@ -36,7 +36,10 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
 
     /// <summary>The keys that act through a user's rules in any scheme and without an incentive.</summary>
     private static readonly string[] KeysOfOwnRules =
-        ["attacks.whitewashing", "attacks.whitewashing-wait", "attacks.strike-reputation", "stackelberg.rho"];
+    [
+        "attacks.whitewashing", "attacks.whitewashing-wait", "attacks.strike-reputation", "attacks.knowledge",
+        "attacks.update-strength", "stackelberg.rho",
+    ];
 
     /// <summary>The points that run consensus trials, which use two-layer's committees whatever the scheme.</summary>
     public IReadOnlySet<ResolvedScenario> TrialPoints { get; init; } = ImmutableHashSet<ResolvedScenario>.Empty;

@@ -1,4 +1,5 @@
 using System.Numerics.Tensors;
+using TwoLayerChainSim.Model.Learning.Privacy;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
@@ -13,6 +14,17 @@ internal static class Divergence
     /// absolute parameter. An initial size below 1 counts as 1.
     /// </summary>
     private const float GrowthFactor = 1e6f;
+
+    /// <summary>
+    /// Returns whether attacks, faults or privacy noise can corrupt the model. A model that diverges is then a result
+    /// of the run, not an error of the program.
+    /// </summary>
+    public static bool IsPossible(WorldOptions world) =>
+        (world.Attacks.MaliciousFraction > 0 && world.Attacks.SpoilsUpdates)
+        || world.Attacks.MalfunctioningMecNodes > 0
+        || world.Attacks.MaliciousMecNodes > 0
+        || !world.Faults.Faults.IsEmpty
+        || world.Privacy.Noise != PrivacyNoise.None;
 
     /// <summary>Returns whether a model or an update has grown beyond any plausible size.</summary>
     public static bool IsReached(ReadOnlySpan<float> parameters, ReadOnlySpan<float> initialModel)

@@ -1,7 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Learning;
-using TwoLayerChainSim.Model.Learning.Privacy;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
@@ -14,9 +13,6 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 internal sealed class LearningPrograms : IDisposable
 {
     private const string ProgramKey = "learning.program";
-    private const string RuleKey = "aggregation.rule";
-    private const string DataKey = "learning.data";
-    private const string PartitionKey = "learning.partition";
 
     private readonly Dictionary<(ProgramCommand Command, ulong Seed), Entry> _programs = [];
     private readonly Dictionary<ResolvedScenario, ResolvedScenario> _introduced = [];
@@ -63,8 +59,8 @@ internal sealed class LearningPrograms : IDisposable
 
         var hashed = _hashes.VerifyAndRecord(scenario);
         var facts = GetOrStart(hashed).Facts;
-        ValidateFit(scenario, facts);
-        var fitted = facts.Data is null ? hashed : FitDefaultsToData(hashed, facts.Data);
+        ProgramFit.Validate(scenario, facts);
+        var fitted = ProgramFit.AdaptDefaults(hashed, facts);
         var introduced = fitted.WithProgramFacts(AddMismatches(fitted, facts));
         WarnOfIgnoredKeys(introduced);
 
@@ -98,18 +94,9 @@ internal sealed class LearningPrograms : IDisposable
         }
 
         var repeatsFirstRequest = world.Streams.Replication == 0 && !facts.GaveDifferentUpdates;
-        return new ProgramTrainer(program, facts, data, threads, repeatsFirstRequest, CanCorruptModel(world.Options));
+        return new ProgramTrainer(
+            program, facts, data, threads, repeatsFirstRequest, Divergence.IsPossible(world.Options));
     }
-
-    /// <summary>
-    /// Creates the program's own aggregation for one run. Returns null if a built-in rule aggregates, or if the program
-    /// keeps state, in which case the process from <see cref="CreateSession"/> aggregates.
-    /// </summary>
-    /// <param name="world">The run's options, without attacks if its scheme ignores them.</param>
-    public static ProgramAggregation? CreateAggregation(ReservedProcess process, WorldOptions world, DigitData data) =>
-        world.Learning.ProgramFacts is { Aggregates: true, KeepsState: false } facts
-            ? new ProgramAggregation(process, new ProgramRequests(facts, data), CanCorruptModel(world))
-            : null;
 
     /// <summary>Returns the process for the rules of one run; null without a program.</summary>
     public ReservedProcess? Reserve(ResolvedScenario scenario, RuleLog? log) =>
@@ -121,7 +108,7 @@ internal sealed class LearningPrograms : IDisposable
         var (program, facts) = _programs[GetKey(scenario)];
         return facts.KeepsState
             ? new ProgramSession(
-                program, facts, data, world.Topology.PhysicalDeviceCount, CanCorruptModel(world.Options))
+                program, facts, data, world.Topology.PhysicalDeviceCount, Divergence.IsPossible(world.Options))
             : null;
     }
 
@@ -151,72 +138,6 @@ internal sealed class LearningPrograms : IDisposable
 
     private static (ProgramCommand Command, ulong Seed) GetKey(ResolvedScenario scenario) =>
         (scenario.Settings.World.Learning.Program, scenario.Seed);
-
-    /// <summary>Adapts the keys that the user left unset to a program's own data.</summary>
-    private static ResolvedScenario FitDefaultsToData(ResolvedScenario scenario, DigitData data) =>
-        !data.Owners.IsEmpty && !scenario.IsWritten(PartitionKey)
-            ? scenario.With(new ScenarioOverride(PartitionKey, "natural")).Scenario!
-            : scenario;
-
-    /// <summary>
-    /// Returns whether attacks, faults or privacy noise can corrupt the model. A model that diverges is then a result
-    /// of the run, not an error of the program.
-    /// </summary>
-    private static bool CanCorruptModel(WorldOptions world) =>
-        (world.Attacks.MaliciousFraction > 0 && world.Attacks.SpoilsUpdates)
-        || world.Attacks.MalfunctioningMecNodes > 0
-        || world.Attacks.MaliciousMecNodes > 0
-        || !world.Faults.Faults.IsEmpty
-        || world.Privacy.Noise != PrivacyNoise.None;
-
-    /// <summary>
-    /// Checks that the scenario agrees with the program on the source of the data and on aggregation.
-    /// </summary>
-    private static void ValidateFit(ResolvedScenario scenario, ProgramFacts facts)
-    {
-        var rule = scenario[RuleKey];
-        if (facts.Aggregates && rule.Value.Text != rule.Key.Default)
-        {
-            throw CreateError(
-                scenario,
-                RuleKey,
-                problem: $"found {rule.Value.Yaml}, but {ProgramKey} aggregates too",
-                allowed: $"{rule.Key.Default}, or a program without aggregate");
-        }
-
-        if (scenario.Settings.World.Learning.Table is not null && !facts.HasOnlyRules)
-        {
-            throw CreateError(
-                scenario, DataFiles.LabelKey, $"only the built-in model learns a table, not '{facts.Command}'",
-                allowed: $"none; {ImageLimits.ProgramAdvice}");
-        }
-
-        if (scenario.Settings.IsBaseline && facts.KeepsState)
-        {
-            throw CreateError(
-                scenario, DesignNames.Key, $"'{facts.Command}' keeps one federation, so it has no baselines",
-                allowed: "a design other than local and pooled");
-        }
-
-        var expectsOwnData = scenario.Settings.World.Learning.Data == ImageOrigin.Program;
-        if (expectsOwnData && facts.Data is null)
-        {
-            var problem = $"found program, but '{facts.Command}' has no data of its own";
-            throw CreateError(scenario, DataKey, problem, allowed: "generated, idx");
-        }
-
-        if (!expectsOwnData && facts.Data is not null)
-        {
-            throw CreateError(scenario, DataKey, $"'{facts.Command}' has data of its own", allowed: "program");
-        }
-    }
-
-    /// <summary>Creates an error about a key. If the key was not written, the error points to the program.</summary>
-    private static InputException CreateError(ResolvedScenario scenario, string key, string problem, string allowed)
-    {
-        var origin = scenario.FindOrigin([key, ProgramKey]);
-        return new InputException([new ScenarioDiagnostic(Severity.Error, origin, key, problem, allowed)]);
-    }
 
     /// <summary>Adds a warning for each setting that does not fit the program, and reports each one once.</summary>
     private ProgramFacts AddMismatches(ResolvedScenario scenario, ProgramFacts facts)

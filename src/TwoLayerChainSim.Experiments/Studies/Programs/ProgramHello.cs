@@ -42,11 +42,16 @@ internal sealed record ProgramHello(
     private const int MakesCopiesFlag = 512;
     private const int HasStatisticsFlag = 1024;
     private const int ReportsStartupFlag = 2048;
+    private const int AttacksFlag = 1 << 16;
+    private const int AggregatesAtSitesFlag = 1 << 17;
     private const int ScoresTestSamplesFlag = 1 << 20;
 
     /// <summary>The position of the four bits of <see cref="RuleKinds"/> among the flags.</summary>
     private const int RulesShift = 12;
     private const int RuleFlags = 15 << RulesShift;
+
+    /// <summary>The flags of the functions that need no model of the program's own.</summary>
+    private const int FunctionFlags = AggregatesFlag | RuleFlags | AttacksFlag;
 
     /// <summary>Whether the process has no model and answers only the request <c>C</c>.</summary>
     public bool IsTemplate { get; private init; }
@@ -81,8 +86,8 @@ internal sealed record ProgramHello(
         var flags = ReadInt(FlagsOffset);
         var ownerBytes = (flags & HasOwnersFlag) != 0 ? (long)trainCount * sizeof(int) : 0;
         var expectedBytes = HeaderBytes + ((long)parameterCount * sizeof(float)) + trainCount + testCount + ownerBytes;
-        var hasOnlyRules = parameterCount == 0 && (flags & (AggregatesFlag | RuleFlags)) != 0
-            && (flags & ~(MakesCopiesFlag | ReportsStartupFlag | AggregatesFlag | RuleFlags)) == 0;
+        var hasOnlyRules = parameterCount == 0 && (flags & FunctionFlags) != 0
+            && (flags & ~(MakesCopiesFlag | ReportsStartupFlag | AggregatesAtSitesFlag | FunctionFlags)) == 0;
         var isTemplate = parameterCount == 0 && flags == MakesCopiesFlag;
         var hasValidCounts = (parameterCount > 0 || hasOnlyRules || isTemplate) && trainCount >= 0 && testCount >= 0;
         var extraBytes = answer.Length - expectedBytes;
@@ -115,6 +120,8 @@ internal sealed record ProgramHello(
                 : null,
             ReadsMaliciousFlag = (flags & ReadsMaliciousFlag) != 0,
             Rules = (RuleKinds)((flags & RuleFlags) >> RulesShift),
+            Attacks = (flags & (AttacksFlag | KeepsStateFlag)) == AttacksFlag,
+            AggregatesAtSites = (flags & (AggregatesAtSitesFlag | KeepsStateFlag)) == AggregatesAtSitesFlag,
             KeepsState = (flags & KeepsStateFlag) != 0,
             Trainable = ReadStatistics(process, answer.AsSpan((int)expectedBytes), parameterCount),
         };

@@ -24,7 +24,12 @@ internal static class ProgramIntroduction
         var name = $"'{facts.Command}'";
         if (facts.HasOnlyRules)
         {
-            var role = facts.Rules == RuleKinds.None ? "only aggregates" : "has only rules";
+            var role = facts switch
+            {
+                { Attacks: true, Aggregates: false, Rules: RuleKinds.None } => "only attacks",
+                { Attacks: false, Rules: RuleKinds.None } => "only aggregates",
+                _ => "has only rules",
+            };
             return facts with { Notes = [$"{name} {role}; the model is the built-in one"] };
         }
 

@@ -77,13 +77,15 @@ internal sealed class ProgramRequests(ProgramFacts facts, DigitData data)
     /// <summary>Returns the global model that the program's own aggregation rule computes.</summary>
     /// <param name="round">The numbers of the run, of the learning task within the run, and of the episode.</param>
     /// <param name="answerQuestion">Answers a question of the rule; null if it may ask none.</param>
+    /// <param name="site">The site whose updates the rule combines; null for the global model.</param>
     /// <exception cref="RuleException">The rule has failed.</exception>
     public OwnAggregate Aggregate(
         ProgramProcess process,
         (int Run, int Task, int Episode) round,
         float[] model,
         IReadOnlyList<ModelUpdate> updates,
-        Action<byte[]>? answerQuestion = null)
+        Action<byte[]>? answerQuestion = null,
+        int? site = null)
     {
         var activity = $"aggregation of episode {round.Episode}";
         SendDataAndModel(process, model, activity);
@@ -91,7 +93,8 @@ internal sealed class ProgramRequests(ProgramFacts facts, DigitData data)
         // Each update is announced by its device and its weight, which is its number of samples.
         var senders = updates.SelectMany(update => new[] { update.Device, (int)update.Weight });
         var header = Encode([round.Run, round.Task, round.Episode, updates.Count, .. senders]);
-        process.Send('A', activity, header, [.. updates.Select(update => update.Delta)]);
+        float[] trailer = site is { } number ? [number] : [];
+        process.Send('A', activity, header, [.. updates.Select(update => update.Delta), trailer]);
         var answer = process.ReceiveAnswer('A', activity, answerQuestion);
         var size = model.Length * sizeof(float);
         if (answer.Length != size && answer.Length != size + updates.Count)

@@ -24,8 +24,14 @@ internal static class PortableScenario
                 || (isNamedByVoters && one.Key.Path == CompareSettings.OverridesKey))
             .Where(one => hasVoters || one.Key.Path != Flag.Voters.Key)
             .Select(one => one with { Origin = new ValueOrigin(name) });
-        var reduced = ChosenKeys.Reduce(
-            [.. wanted], key => AlwaysWritten.Contains(key) || (isNamedByVoters && key == Flag.Voters.Key));
+
+        // A program's attack would replace the defaults of these keys.
+        string[] attackKeys = point.Settings.World.Learning.ProgramFacts is { Attacks: true }
+            ? [AttackSuite.LabelKey, AttackSuite.UpdateKey]
+            : [];
+        bool IsKept(string key) =>
+            AlwaysWritten.Contains(key) || attackKeys.Contains(key) || (isNamedByVoters && key == Flag.Voters.Key);
+        var reduced = ChosenKeys.Reduce([.. wanted], IsKept);
         Write(folder, name, headline, reduced.Values, ScenarioTemplate.GetComment);
     }
 

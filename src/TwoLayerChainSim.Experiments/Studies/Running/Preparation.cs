@@ -95,7 +95,7 @@ internal sealed record Preparation(
     private static HashSet<ResolvedScenario> SelectPointsThatShareTraining(IEnumerable<PlannedRun> runs)
     {
         var byCode = runs.Where(run => run.Trains).DistinctBy(run => run.Scenario)
-            .ToLookup(run => run.Scenario.Settings.IsBuiltIn);
+            .ToLookup(run => run.Scenario.Settings.TrainsAsBuiltIn);
         var own = byCode[false].Where(run => SchemeCatalog.Find(run.Scenario.Settings.Scheme).TrainsAll);
         PlannedRun[] sharing = [.. byCode[true], .. own.DistinctBy(run => run.Key.Scheme).Count() > 1 ? own : []];
         return sharing.Length > 1 ? [.. sharing.Select(run => run.Scenario)] : [];
@@ -125,6 +125,8 @@ internal sealed record Preparation(
     /// </summary>
     private static void CheckFirstRun(ResolvedScenario point, RunFactory factory)
     {
+        ProgramFit.ValidateAttack(point);
+
         // A point that trains is built unchanged. A timing-only point is reduced to 0 episodes and one device per cell,
         // which reveals the same errors and is faster to build.
         var change = point.Trains ? null : new RunChange(Episodes: 0, world => world with { DevicesPerMec = 1 });

@@ -140,9 +140,6 @@ internal sealed class RunFactory(
         var material = trains ? CreateMaterial(world, threads) : null;
 
         var reserved = isSetUpOnly ? null : programs?.Reserve(scenario, log);
-        var aggregation = material is null || reserved is null
-            ? null
-            : LearningPrograms.CreateAggregation(reserved, options, material.Data);
         var counts = trains || isSetUpOnly
             ? (null, _world.Learning.ValidationSamples)
             : new SampleDivision(scenario.Settings, world).Count();
@@ -162,17 +159,15 @@ internal sealed class RunFactory(
                 return CreateRealLearning(sessionMaterial, world, task, threads);
             }
 
-            if (aggregation is null)
+            if (material is null || reserved is null || !ProgramLearningRules.AreCalled(options))
             {
                 return sharedLearning ?? CreateBuiltIn(task);
             }
 
-            // A program's own aggregation must be told which task it serves.
-            var taskMaterial = material! with
-            {
-                OwnAggregation = (model, updates) => aggregation.Aggregate(task, model, updates, book.Scorer!),
-            };
-            return CreateRealLearning(taskMaterial, world, task, threads);
+            // A program's own rules must be told which task they serve.
+            var requests = new ProgramRequests(options.Learning.ProgramFacts!, material.Data);
+            var rules = new ProgramLearningRules(reserved, requests, options, task, book);
+            return CreateRealLearning(rules.AddTo(material), world, task, threads);
         }
 
         FederatedTask CreateTask(ImmutableArray<int> cells, int index, FederatedTask? earlier)

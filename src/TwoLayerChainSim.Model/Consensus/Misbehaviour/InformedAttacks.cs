@@ -87,6 +87,22 @@ internal static class InformedAttacks
         },
     };
 
+    /// <summary>The attack that the user has written in a learning program.</summary>
+    public static LearningAttack OfProgram { get; } = new(
+        "program", "Sends what the attack of learning.program returns", "[P]")
+    {
+        InformedUpdate = attacker => attacker.AskProgram!(),
+    };
+
+    /// <summary>Returns a vector that all accomplices send, plus one attacker's own noise.</summary>
+    internal static float[] Disguise(double[] agreed, RandomStream stream)
+    {
+        var noise = DisguiseNoise * Math.Sqrt(Dot(agreed, agreed) / agreed.Length);
+        return Array.ConvertAll(agreed, parameter => (float)(parameter + (noise * stream.NextNormal())));
+    }
+
+    internal static double[] Widen(float[] vector) => Array.ConvertAll(vector, value => (double)value);
+
     /// <summary>Returns μ - zσ.</summary>
     /// <param name="z">The number of standard deviations; 0 to take it from <see cref="ComputeAlieZ"/>.</param>
     internal static double[] CraftAlie(AttackerKnowledge knowledge, double z)
@@ -213,13 +229,8 @@ internal static class InformedAttacks
         return (honestSamples + attackerSamples) / attackerSamples;
     }
 
-    /// <summary>Returns the vector that all accomplices send, plus this attacker's own noise.</summary>
-    private static float[] Collude(InformedAttacker attacker, Func<AttackerKnowledge, double[]> craft)
-    {
-        var agreed = attacker.Knowledge.AgreedUpdate ??= craft(attacker.Knowledge);
-        var noise = DisguiseNoise * Math.Sqrt(Dot(agreed, agreed) / agreed.Length);
-        return Array.ConvertAll(agreed, parameter => (float)(parameter + (noise * attacker.Stream.NextNormal())));
-    }
+    private static float[] Collude(InformedAttacker attacker, Func<AttackerKnowledge, double[]> craft) =>
+        Disguise(attacker.Knowledge.AgreedUpdate ??= craft(attacker.Knowledge), attacker.Stream);
 
     /// <summary>Returns the largest squared distance between two updates.</summary>
     private static double ComputeSquaredDiameter(IReadOnlyList<KnownUpdate> updates)
@@ -237,8 +248,6 @@ internal static class InformedAttacks
 
         return largest;
     }
-
-    private static double[] Widen(float[] vector) => Array.ConvertAll(vector, value => (double)value);
 
     /// <summary>Returns start + factor × direction.</summary>
     private static double[] AddScaled(double[] start, double factor, double[] direction)

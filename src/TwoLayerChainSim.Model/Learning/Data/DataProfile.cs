@@ -24,6 +24,9 @@ internal sealed record DataProfile
 
     public bool HasUnequalClasses { get; private init; }
 
+    /// <summary>The labels that are both trained and tested, from the rarest; empty for generated data.</summary>
+    public ImmutableArray<int> ClassesByRarity { get; private init; } = [];
+
     public int TrainCount { get; private init; }
 
     public int TestCount { get; init; }
@@ -49,6 +52,11 @@ internal sealed record DataProfile
             CommonestShare = (double)tested[commonest] / data.Test.Count,
             HasUnequalClasses = tested.Count(count => count > 0) > 1
                 && most >= UnequalRatio * fewest && most - fewest > ChanceDeviations * Math.Sqrt(most + fewest),
+            ClassesByRarity =
+            [
+                .. Enumerable.Range(0, counts.Length).Where(label => counts[label] > 0 && tested[label] > 0)
+                    .OrderBy(label => counts[label]),
+            ],
             TrainCount = data.Train.Count,
             TestCount = data.Test.Count,
             TestCountsByClass = [.. tested.Where(count => count > 0)],

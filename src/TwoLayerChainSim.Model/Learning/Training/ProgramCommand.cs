@@ -63,9 +63,15 @@ public sealed record ProgramFacts(
     public double OperationCount => OperationsPerSample / OperationsPerMultiplyAdd;
 
     /// <summary>True if the program has no model, so that the built-in model trains.</summary>
-    internal bool HasOnlyRules => (Aggregates || Rules != RuleKinds.None) && ParameterCount == 0;
+    internal bool HasOnlyRules => (Aggregates || Attacks || Rules != RuleKinds.None) && ParameterCount == 0;
 
     internal RuleKinds Rules { get; init; }
+
+    /// <summary>True if the program's aggregation rule can also combine the updates of one site.</summary>
+    internal bool AggregatesAtSites { get; init; }
+
+    /// <summary>True if the program computes the updates of malicious devices.</summary>
+    internal bool Attacks { get; init; }
 
     /// <summary>True if the program expects each training request to say whether the device is malicious.</summary>
     internal bool ReadsMaliciousFlag { get; init; }

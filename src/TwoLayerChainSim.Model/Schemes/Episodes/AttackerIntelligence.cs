@@ -28,6 +28,12 @@ internal sealed class AttackerIntelligence(
     private readonly Dictionary<int, AttackerKnowledge> _knowledgeByCell = [];
     private readonly Dictionary<int, float[]?> _referenceByCell = [];
 
+    /// <summary>The answers of the user's attack by the attackers' ids.</summary>
+    private readonly Dictionary<int, (float[] Update, bool IsShared)> _answers = [];
+
+    /// <summary>The check that the attackers' updates must pass.</summary>
+    public QualityCheck Check { get; init; }
+
     /// <summary>Returns the input of an informed attack.</summary>
     /// <param name="own">The update that the attacker has trained.</param>
     /// <param name="validatingCell">The cell whose clean samples will validate the attacker's update.</param>
@@ -40,6 +46,7 @@ internal sealed class AttackerIntelligence(
         {
             ReadSamples = () => (learning as RealLearning)?.ReadSamples(own.Device) ?? [],
             GetReference = () => GetReference(validatingCell),
+            AskProgram = () => AskProgram((RealLearning)learning, own.Device, stream),
             MinimumCosine = quality.ReferenceThreshold,
             MaximumNormRatio = quality.NormBound * ComputeWidening(own.Samples),
         };
@@ -79,12 +86,42 @@ internal sealed class AttackerIntelligence(
         return GetAllowance(claimedSamples) / GetAllowance(claimedSamples / world.Options.Attacks.OverstatedSamples);
     }
 
+    /// <summary>Returns one attacker's update. The program is called once for all who share their knowledge.</summary>
+    private float[] AskProgram(RealLearning task, int attacker, RandomStream stream)
+    {
+        if (!_answers.ContainsKey(task.Ids[attacker]))
+        {
+            KnownUpdate[] Rename(IEnumerable<KnownUpdate> known) =>
+                [.. known.Select(one => one with { Device = task.Ids[one.Device] }).OrderBy(one => one.Device)];
+
+            var (knowledge, cell) = (GetKnowledge(attacker), GetScope(attacker));
+            var accomplices = Rename(knowledge.Accomplices);
+            var rows = task.OwnAttack!(new OwnAttackInput(
+                new AttackerKnowledge(knowledge.GlobalModel, Rename(knowledge.Honest), accomplices), episode,
+                Site: cell == WholeTask ? null : cell, model, world.Streams.Stream("program-attack", attacker, episode)));
+            var isCommon = rows.Length < accomplices.Length;
+            foreach (var (index, accomplice) in accomplices.Index())
+            {
+                _answers[accomplice.Device] = (rows[isCommon ? 0 : index], isCommon);
+            }
+        }
+
+        // The reference check would reject all but one of equal updates, so these get the built-in attacks' disguise.
+        var (update, isShared) = _answers[task.Ids[attacker]];
+        return isShared && Check == QualityCheck.Reference
+            ? InformedAttacks.Disguise(InformedAttacks.Widen(update), stream)
+            : [.. update];
+    }
+
+    private int GetScope(int attacker) =>
+        world.Options.Attacks.Knowledge == AttackerScope.Cell ? world.CellOf(attacker) : WholeTask;
+
     private KnownUpdate ToKnownUpdate(LocalUpdate update) =>
         new(update.Device, update.Samples, _trainable.Select(update.Delta!));
 
     private AttackerKnowledge GetKnowledge(int attacker)
     {
-        var cell = world.Options.Attacks.Knowledge == AttackerScope.Cell ? world.CellOf(attacker) : WholeTask;
+        var cell = GetScope(attacker);
         if (!_knowledgeByCell.TryGetValue(cell, out var knowledge))
         {
             var known = updates.Where(update => cell == WholeTask || world.CellOf(update.Device) == cell);

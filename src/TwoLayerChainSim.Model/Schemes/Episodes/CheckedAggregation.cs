@@ -91,7 +91,15 @@ public static class CheckedAggregation
         episode.Processing.Aggregate([cell], updates, episode.World.Options.Aggregation.CellRuleName);
         episode.TestFreshnessAt([cell], accepted);
         await episode.Processing.WaitFor([cell]);
-        return accepted.Count == 0 ? [] : [episode.Task.Learning.Mean(cell, [.. accepted])];
+        return accepted.Count == 0 ? [] : [episode.CombineAtSite(cell, accepted)];
+    }
+
+    /// <summary>Combines a cell's updates by the user's rule if it acts there, and otherwise by the cell rule.</summary>
+    internal static LocalUpdate CombineAtSite(this Episode episode, int cell, IReadOnlyList<LocalUpdate> updates)
+    {
+        var learning = episode.Task.Learning;
+        return (learning as RealLearning)?.OwnRule.CombineAtSite(cell, episode.Log.Model!, updates)
+            ?? learning.Mean(cell, updates);
     }
 
     /// <summary>Aggregates the cells' means without a check, and waits until the MEC nodes have done so.</summary>

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Schemes;
@@ -73,11 +74,13 @@ internal sealed class DeviceAttacks(
     /// <param name="updates">The honestly computed updates.</param>
     /// <param name="trainingTime">Returns the duration of a device's training.</param>
     /// <param name="model">The global model from which the updates start.</param>
+    /// <param name="check">The check that the updates must pass.</param>
     public IReadOnlyList<LocalUpdate> Tamper(
         IReadOnlyList<LocalUpdate> updates,
         Func<int, SimDuration> trainingTime,
         ILearningTask learning,
-        GlobalModel model)
+        GlobalModel model,
+        QualityCheck check)
     {
         if (_options.OverstatedSamples > 1 && model.Parameters is not null)
         {
@@ -91,7 +94,10 @@ internal sealed class DeviceAttacks(
         }
 
         var attack = MisbehaviourCatalog.FindAttack(_options.UpdateAttack);
-        var attackerKnowledge = new AttackerIntelligence(world, learning, model, episode, updates, Strikes);
+        var attackerKnowledge = new AttackerIntelligence(world, learning, model, episode, updates, Strikes)
+        {
+            Check = check,
+        };
         return [.. updates.Select(update => Strikes(update.Device) ? Falsify(update) : update).OfType<LocalUpdate>()];
 
         // Returns the update that an attacker sends instead of its own, or null if it sends none.

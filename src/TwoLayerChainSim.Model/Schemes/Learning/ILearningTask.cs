@@ -116,8 +116,9 @@ public readonly record struct AggregatedModel(GlobalModel Model, IReadOnlyList<i
     internal long CountSamples(IEnumerable<LocalUpdate> updates)
     {
         var used = Used.ToHashSet();
-        return updates.Where(update => used.Contains(update.MeanOf.IsDefaultOrEmpty ? update.Device : update.MeanOf[0]))
-            .Sum(update => (long)update.Samples);
+        bool IsUsed(LocalUpdate update) =>
+            update.MeanOf.IsDefaultOrEmpty ? used.Contains(update.Device) : update.MeanOf.Any(used.Contains);
+        return updates.Where(IsUsed).Sum(update => (long)update.Samples);
     }
 
     /// <summary>
@@ -134,10 +135,9 @@ public readonly record struct AggregatedModel(GlobalModel Model, IReadOnlyList<i
         }
 
         var senders = Used.ToHashSet();
-        return this with
-        {
-            Used = LocalUpdate.GetContributors(updates.Where(update => senders.Contains(update.Device))),
-        };
+        var contributors = LocalUpdate.GetContributors(updates.Where(update => senders.Contains(update.Device)));
+        var dropped = updates.SelectMany(update => update.Dropped).ToHashSet();
+        return this with { Used = contributors.RemoveAll(dropped.Contains) };
     }
 }
 

@@ -10,6 +10,13 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <param name="Dropped">True for each update that the rule left out; null if the rule does not say.</param>
 internal sealed record OwnAggregate(float[] Parameters, bool[]? Dropped);
 
+/// <summary>The input of a user's attack in one episode.</summary>
+/// <param name="Knowledge">The updates that the attackers know, by ascending id and under their senders' ids.</param>
+/// <param name="Site">The site whose attackers ask; null if all attackers share their knowledge.</param>
+/// <param name="Model">The global model, with the statistics that <paramref name="Knowledge"/> lacks.</param>
+internal sealed record OwnAttackInput(
+    AttackerKnowledge Knowledge, int Episode, int? Site, GlobalModel Model, RandomStream Random);
+
 /// <summary>The model, data and rules that <see cref="RealLearning"/> works with.</summary>
 /// <param name="Model">The built-in model; null if <see cref="Trainer"/> has its own.</param>
 /// <param name="Shards">Each device's samples and labels. Those of malicious devices are already tampered with.</param>
@@ -38,6 +45,12 @@ public sealed record LearningMaterial(
         get => field ?? (Aggregation is { } plain ? (model, updates) => new(plain(model, updates), null) : null);
         init;
     }
+
+    /// <summary>A custom function that replaces <see cref="CellRule"/>, and gets the cell first; or null.</summary>
+    internal Func<int, GlobalModel, IReadOnlyList<ModelUpdate>, OwnAggregate>? OwnSiteAggregation { get; init; }
+
+    /// <summary>A program's attack, which returns one update for all attackers or one for each; or null.</summary>
+    internal Func<OwnAttackInput, float[][]>? OwnAttack { get; init; }
 
     /// <summary>
     /// The data of a backdoor attack; null for none. <see cref="Data"/> then includes copies of images that are marked

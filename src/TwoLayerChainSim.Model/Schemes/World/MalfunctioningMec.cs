@@ -78,7 +78,7 @@ public sealed class MalfunctioningForwarding(
         var corrupted = update.Delta is null
             ? LocalUpdate.StandIn(update.Device, update.Samples, episode, variant: mec + 1)
             : LocalUpdate.Of(update.Device, update.Samples, delta);
-        return corrupted with { MeanOf = update.MeanOf, IsCorrupted = true };
+        return corrupted with { MeanOf = update.MeanOf, Dropped = update.Dropped, IsCorrupted = true };
     }
 
     /// <inheritdoc/>

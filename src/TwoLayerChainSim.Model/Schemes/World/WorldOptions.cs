@@ -221,6 +221,15 @@ public sealed record WorldOptions
     /// <summary>True if a block names by digest the updates that were broadcast ahead of it.</summary>
     internal bool ProposesDigests => Chain.EarlyBroadcast && Gmuc.BlockContent == BlockContent.Digests;
 
+    /// <summary>True if the rule of the user's program computes the global model.</summary>
+    internal bool HasOwnGlobalRule => Learning.ProgramFacts is { Aggregates: true }
+        && Aggregation.ProgramRule is not (ProgramRulePlace.AtSites or ProgramRulePlace.None);
+
+    /// <summary>True if that rule combines the updates of each site, in the designs that have this step.</summary>
+    internal bool HasOwnSiteRule => Learning.ProgramFacts is { Aggregates: true, AggregatesAtSites: true }
+        && Aggregation is { ProgramRule: ProgramRulePlace.AtSites or ProgramRulePlace.Both }
+            or { ProgramRule: ProgramRulePlace.Auto, HasTwoMedians: true };
+
     /// <summary>Returns the transmitted size of one update in bits, including its signature.</summary>
     public long UpdateBits(int parameterCount) => Compression.SizeBits(parameterCount) + Chain.SignatureSizeBits;
 

@@ -20,18 +20,23 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
         var tables = new LimitTables(decision, legend);
         var attacks = decision.Rows.SelectMany(design => design.Limits).SelectMany(limit => limit.Samples)
             .Select(sample => sample.Attack.Definition).DistinctBy(attack => attack.Name).ToArray();
+        var backdoor = attacks.Any(attack => attack.PlantsBackdoor)
+            ? $", or if a backdoor then succeeds above {_stress.MaxBackdoorSuccess}"
+            : string.Empty;
         var meaning = $"A model is broken if it loses over {_stress.MaxAccuracyLoss} of {_plan.Score.Name} in its last "
-            + $"{RunHealth.LastEpisodes} episodes, or if a backdoor then succeeds above {_stress.MaxBackdoorSuccess}. "
+            + $"{RunHealth.LastEpisodes} episodes{backdoor}. "
             + "A ledger is broken if it splits or takes a forged block, or if over "
             + $"{EstimateText.Percent(_stress.MaxUndecided)} of its episodes stall or are censored. For devices, a "
             + "local chain counts. Each site that attacks the model has a malicious device of its own.";
-        var definitions = new StudyAnswer(meaning, tables.Exact) { Question = "What counts as broken?" }.With(
-            StudyFinding.From("attacks", Importance.Detail, attacks.Select(one => $"{one.Name}: {one.Meaning}.")));
+        var meanings = attacks.Select(one => $"{one.Name}: {one.Meaning}.")
+            .Concat(HasModels ? LimitAttacks.Excluded.Select(one => $"{one.Name} was not tried: {one.Reason}.") : []);
+        var definitions = new StudyAnswer(meaning, tables.Exact) { Question = "What counts as broken?" }
+            .With(StudyFinding.From("attacks", Importance.Detail, meanings));
         var answer = new StudyAnswer(string.Join(' ', ListVerdicts()), tables.Rounded)
         {
             Explanation = [.. ListExplanations()],
             FigureId = LimitTables.Id,
-            ScenarioFile = decision.FirstBreak is { } first ? AttackScenario.GetPath(first) : null,
+            ScenarioFile = decision.ShownBreak is { } first ? AttackScenario.GetPath(first) : null,
             Points = trained.IsEmpty ? timed : trained,
             Findings =
             [
@@ -43,6 +48,7 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
             ],
             Sections = [definitions],
         };
+        answer = new OwnAttackAnswer(decision, legend).Lead(answer, tables.OfOwnAttack);
         return new ReportContent(Figures: [], answer) { Tables = new([tables.Exact], []) };
     }
 
@@ -97,6 +103,9 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
     private string Recommend(DesignLimits choice)
     {
         var reason = _plan.IsSearch ? $": it holds against {ListAttackers([choice], limit => limit.Held, "or")}" : "";
+        var isDisputed = choice.Find(ofSites: false) is { IsUncertain: true }
+            || choice.Find(ofSites: true) is { IsUncertain: true };
+        reason += isDisputed ? ", though runs disagree" : "";
         var name = legend.Label(choice.Id);
         static string? FormatDelay(DesignLimits design) => ReadableUnit.Format(design.DelaySeconds, "s");
         return decision.Rival switch

@@ -13,26 +13,36 @@ internal sealed class LimitFigures(LimitDecision decision, Legend legend)
 
     private static readonly FigureAxis Harm = new("harm", "Harm", "1") { Includes = [0, 1], TargetName = "limit" };
 
+    private static readonly FigureAxis Devices = new("devices", "Malicious devices", "1", IsLogarithmic: true);
+
     private readonly StressSettings _stress = decision.Plan.Settings;
 
     private LearningScore Score => decision.Plan.Score;
 
-    private string Description => $"Harm is the {Score.Name} that an attack costs, or the success of its backdoor if "
-        + "that is larger. A point shows the worst attack that ran with that many or fewer, often once.";
-
     private readonly Limit[] _models =
     [
         .. decision.Rows.Where(design => design.Status != DesignStatus.Unattacked).SelectMany(design => design.Limits)
-            .Where(limit => limit.Question.IsOfModel && ListHarms(limit).Any()),
+            .Where(limit => limit.Question.IsOfModel && HasHarms(limit)),
     ];
 
     public ReportContent Build(ResultFolder folder)
     {
         var shown = DrawHarm([.. _models.Where(limit => !limit.Question.IsAside)]);
         Figure[] harm = DrawHarm(_models) is { } all ? [shown?.WithTableOf(all) ?? all] : [];
-        var first = decision.FirstBreak is { } limit ? BuildBreak(limit, folder) : ReportContent.Empty;
-        return ReportContent.Join(new(harm, StudyAnswer.None), first.AsSection("What does the first break look like?"));
+        Limit[] ofUser =
+            [.. decision.Designs.Eligible.Select(one => one.OwnAttack?.Own).OfType<Limit>().Where(HasHarms)];
+        Figure[] own = ofUser.Length == 0
+            ? []
+            : [DrawPanel(OwnAttackAnswer.Id, "Harm of your attack to the model", Devices, ofUser)];
+        var first = decision.ShownBreak is { } limit ? BuildBreak(limit, folder) : ReportContent.Empty;
+        return ReportContent.Join(
+            new([.. own, .. harm], StudyAnswer.None), first.AsSection("What does the first break look like?"));
     }
+
+    private static bool HasHarms(Limit limit) => ListHarms(limit).Any();
+
+    private static bool HasBackdoor(Limit[] limits) =>
+        limits.SelectMany(limit => limit.Samples).Any(sample => sample.Attack.Definition.PlantsBackdoor);
 
     /// <summary>Lists the mean harm of the worst attack with up to each number of attackers.</summary>
     private static IEnumerable<(double Count, double Harm)> ListHarms(Limit limit)
@@ -52,23 +62,12 @@ internal sealed class LimitFigures(LimitDecision decision, Legend legend)
 
     private Figure DrawCurves(Limit[] limits)
     {
-        Figure Draw(LimitKind kind, string title, FigureAxis x, FigureAxis y, double threshold) => CurveChart.Create(
-            LimitTables.Id, title, Description, x, y,
-            from limit in limits
-            where limit.Question.Kind == kind
-            let curve = CurveChart.Curve(limit.Question.Design, 0, CurveLine.Solid, ListHarms(limit))
-            select curve with { Style = legend.Style(limit.Question.Design) }) with
-        {
-            Targets = [threshold],
-            HasSummaryTable = false,
-        };
-        var devices = Draw(
-            LimitKind.DevicesModel, $"(a) Lost {Score.Name}, or a backdoor's success",
-            new("devices", "Malicious devices", "1", IsLogarithmic: true), Harm with { TargetName = "backdoor limit" },
-            _stress.MaxBackdoorSuccess);
-        var sites = Draw(
-            LimitKind.SitesModel, $"(b) Lost {Score.Name}", new("sites", "Compromised sites", "1"), Harm,
-            _stress.MaxAccuracyLoss);
+        var byKind = limits.ToLookup(limit => limit.Question.Kind);
+        var subject = HasBackdoor(limits) ? $"{Score.Name}, or a backdoor's success" : Score.Name;
+        var devices = DrawPanel(LimitTables.Id, $"(a) Lost {subject}", Devices, [.. byKind[LimitKind.DevicesModel]]);
+        var sites = DrawPanel(
+            LimitTables.Id, $"(b) Lost {Score.Name}", new("sites", "Compromised sites", "1"),
+            [.. byKind[LimitKind.SitesModel]]);
         return devices with
         {
             Title = Title,
@@ -77,20 +76,39 @@ internal sealed class LimitFigures(LimitDecision decision, Legend legend)
         };
     }
 
+    private Figure DrawPanel(string id, string title, FigureAxis x, Limit[] limits)
+    {
+        var curves =
+            from limit in limits
+            let curve = CurveChart.Curve(limit.Question.Design, 0, CurveLine.Solid, ListHarms(limit))
+            select curve with { Style = legend.Style(limit.Question.Design) };
+        return AddThresholds(CurveChart.Create(id, title, Describe(limits), x, Harm, curves), limits);
+    }
+
     private Figure DrawBars(Limit[] limits)
     {
         var rows = limits.GroupBy(limit => limit.Question.Design, limit => ListHarms(limit).Max(one => one.Harm));
         var x = legend.CreateAxis("design", [.. rows.Select(row => row.Key)]);
         var bars = CurveChart.Curve("Harm", 0, CurveLine.Solid, rows.Select((row, i) => (i + 1.0, row.Max())))
-            .WithLabel(
-                $"Lost {Score.Name} (limit {_stress.MaxAccuracyLoss}) or backdoor ({_stress.MaxBackdoorSuccess})");
-        return CurveChart.WithBars(CurveChart.Create(LimitTables.Id, Title, Description, x, Harm, bars)) with
+            .WithLabel(HasBackdoor(limits) ? $"Lost {Score.Name}, or a backdoor's success" : $"Lost {Score.Name}");
+        var figure = CurveChart.WithBars(CurveChart.Create(LimitTables.Id, Title, Describe(limits), x, Harm, bars));
+        return AddThresholds(figure, limits) with { BarColors = [.. rows.Select(row => legend.Style(row.Key).Color)] };
+    }
+
+    /// <summary>Marks the thresholds of the attacks that were tried. Every attack may cost accuracy.</summary>
+    private Figure AddThresholds(Figure figure, Limit[] limits)
+    {
+        figure = figure with { Targets = [_stress.MaxAccuracyLoss], HasSummaryTable = false };
+        return !HasBackdoor(limits) ? figure : figure with
         {
-            BarColors = [.. rows.Select(row => legend.Style(row.Key).Color)],
-            Targets = [_stress.MaxAccuracyLoss, _stress.MaxBackdoorSuccess],
-            HasSummaryTable = false,
+            Targets = [.. figure.Targets.Union([_stress.MaxBackdoorSuccess])],
+            Y = figure.Y with { OtherTarget = (_stress.MaxBackdoorSuccess, "backdoor limit") },
         };
     }
+
+    private string Describe(Limit[] limits) => $"Harm is the {Score.Name} that an attack costs"
+        + (HasBackdoor(limits) ? ", or the success of its backdoor if that is larger" : "")
+        + ". A point shows the worst attack that ran with that many or fewer, often once.";
 
     /// <summary>Draws one broken run over its episodes, beside the same run without attackers.</summary>
     private ReportContent BuildBreak(Limit limit, ResultFolder folder)

@@ -24,6 +24,15 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
         ],
         decision.Designs.EligibleFirst);
 
+    public ResultTable OfOwnAttack => ResultTable.Of<DesignLimits>(
+        "answer", "Fewest malicious devices that break the model in most runs; ? if runs disagree",
+        [
+            new("Design", design => legend.Label(design.Id)),
+            new("Your attack", design => Format(design, design.OwnAttack?.Own, namesAttack: false)),
+            new("Built-in attacks", design => Format(design, design.OwnAttack?.BuiltIn)),
+        ],
+        decision.Designs.EligibleFirst);
+
     public ResultTable Exact => ResultTable.Of(
         Id, "The fewest attackers that break each design",
         [
@@ -40,6 +49,12 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
                 one => one.IsConfirmed && FindHeld(one) is not null ? 1 : 0),
             new("scenario", "string", "the file with which run repeats the attack",
                 one => decision.Breaks.Contains(one) ? AttackScenario.GetPath(one) : null),
+            new("own_breaks_at", "integer", "breaks_at of your own attack alone, for devices and the model",
+                one => FindParts(one)?.Own.Count),
+            new("own_holds_up_to", "integer", "its holds_up_to; empty without an attack of your own",
+                one => FindParts(one) is { } parts ? FindHeld(parts.Own) : null),
+            new("built_in_breaks_at", "integer", "beside your own attack, breaks_at of the built-in ones alone",
+                one => FindParts(one)?.BuiltIn.Count),
         ],
         decision.Rows.SelectMany(design => design.Limits)) with
     {
@@ -68,14 +83,19 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
         _ => "forged",
     };
 
+    private DesignLimits GetDesign(Limit limit) => decision.Rows.First(row => row.Id == limit.Question.Design);
+
+    private OwnAttackLimits? FindParts(Limit limit) =>
+        limit.Question.Kind == LimitKind.DevicesModel ? GetDesign(limit).OwnAttack : null;
+
     private int? FindHeld(Limit limit)
     {
-        var design = decision.Rows.First(row => row.Id == limit.Question.Design);
+        var design = GetDesign(limit);
         var hasNoModel = limit.Question.IsOfModel && design.Status.HasFailed();
         return limit.IsUnknown || hasNoModel || design.Status == DesignStatus.Unattacked ? null : limit.Held;
     }
 
-    private string Format(DesignLimits design, Limit? limit)
+    private string Format(DesignLimits design, Limit? limit, bool namesAttack = true)
     {
         var mark = limit is { IsUncertain: true } ? SuiteWords.UncertainMark : "";
         return limit switch
@@ -85,6 +105,7 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
             { IsUnknown: true } => "failed runs",
             { Count: null } when decision.Plan.IsSearch => $"over {limit.MostTried}{mark}",
             { Count: null } => $"holds{mark}",
+            _ when !namesAttack => $"{limit.Count}{mark}",
             _ => $"{limit.Count}{mark}: {NameAttack(limit)}",
         };
     }

@@ -6,8 +6,12 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// <summary>The scenario with which <c>run</c> repeats the attack that broke a design.</summary>
 internal static class AttackScenario
 {
-    public static string GetPath(Limit limit) =>
-        $"attacks/{limit.Question.Design}-{KeyChoice.Word($"{limit.Question.Kind}")}.yaml";
+    public static string GetPath(Limit limit)
+    {
+        var question = limit.Question;
+        var kind = question.Attacks.All(attack => attack.IsOwn) ? "own-attack" : KeyChoice.Word($"{question.Kind}");
+        return $"attacks/{question.Design}-{kind}.yaml";
+    }
 
     public static void Write(ResultFolder folder, Limit limit)
     {

@@ -14,6 +14,9 @@ internal sealed record JudgedRun(RunKey Key, AttackOutcome Outcome, double Harm)
     public bool HasStopped { get; init; }
 
     public bool IsBrokenUnattacked { get; init; }
+
+    /// <summary>The share of the attackers' updates that did not get into the model; null if it is unknown.</summary>
+    public double? KeptOut { get; init; }
 }
 
 /// <summary>The stored runs of a trial, in the order of their replications.</summary>
@@ -45,6 +48,8 @@ internal sealed record Limit(LimitQuestion Question, TrialSample[] Samples)
     public int? Count => Break is { Typical.IsBrokenUnattacked: true }
         ? 0
         : new[] { Break?.Trial.Count, Question.Bound }.Where(count => count <= MostTried).Min();
+
+    public bool IsShownByAttack => Break is not null && Count > 0;
 
     public int MostTried => Question.Counts[^1];
 

@@ -1,8 +1,9 @@
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
-/// <summary>An attack of the suite, or a stronger form of one, as the search for limits uses it.</summary>
+/// <summary>An attack as the search for limits uses it, with its identities and placement.</summary>
 /// <param name="Words">The attack in a cell of the answer's table.</param>
 internal sealed record LimitAttack(SuiteAttack Definition, string Words)
 {
@@ -13,6 +14,9 @@ internal sealed record LimitAttack(SuiteAttack Definition, string Words)
 
     /// <summary>The most attackers with which it is tried.</summary>
     public int MaxCount { get; init; } = int.MaxValue;
+
+    /// <summary>True for an attack that the user wrote, in a program or in C#.</summary>
+    public bool IsOwn { get; init; }
 }
 
 /// <summary>The attacks of each kind, the most dangerous first, so that the later ones need few runs.</summary>
@@ -20,11 +24,24 @@ internal static class LimitAttacks
 {
     public const int ManyIdentities = 100;
 
+    private const string None = "none";
+    private const string InBounds = "within-bounds";
+
     public static LimitAttack OneWithMany { get; } = Extend(
         Get("bounded-backdoor", $"{ManyIdentities} identities") with { IsTriedAlone = true, MaxCount = 1 },
         "many-identities", $"{AttackSuite.IdentitiesKey}={ManyIdentities}");
 
-    private static readonly LimitAttack[] OnModel =
+    /// <summary>The attacks of the catalogue that no search tries, each with the reason.</summary>
+    public static ImmutableArray<(string Name, string Reason)> Excluded { get; } =
+    [
+        ("random", "random labels cancel each other, while flipped ones all pull the same way"),
+        ("absolute", "it is gaussian with a scale that does not follow the model"),
+        ("noise", "it is gaussian without the bias that makes it add up"),
+        ("copy", "it sends an honest update, as a free rider does"),
+        ("stale", "it sends an honest update, one episode late"),
+    ];
+
+    private static readonly LimitAttack[] OfSuiteOnModel =
     [
         Get("sybil-backdoor", "hidden backdoor") with { IsTriedAlone = true },
         Get("replacement", "scaled backdoor") with { IsTriedAlone = true },
@@ -61,21 +78,70 @@ internal static class LimitAttacks
     /// <remarks>Sites that are together can stall the shard that would carry their poison.</remarks>
     public static LimitAttack[] List(LimitKind kind, ResolvedScenario system) => kind switch
     {
-        LimitKind.DevicesModel => OnModel,
+        LimitKind.DevicesModel when system.Former.StressTriesFewerAttacks => OfSuiteOnModel,
+        LimitKind.DevicesModel => [.. ListOwn(system), .. OfSuiteOnModel, .. ListBeyondSuite(system)],
         LimitKind.DevicesLedger => OnLocalLedger,
         LimitKind.SitesModel => [BadSite, Place(BadSite, "spread", suffix: "spread"), .. ListLies(system)],
         _ => [Place(Sites, "together"), Place(Sites, "spread", suffix: "spread")],
     };
 
+    private static LimitAttack[] ListBeyondSuite(ResolvedScenario system)
+    {
+        var aim = TargetedClasses.AimAtRarest(system);
+        var hidden = AddSybils(Define(
+            "bounded-targeted", "hidden relabelling", "Devices relabel one class and just pass the check",
+            TargetedLabels.Entry.Name, InBounds, aim));
+        return
+        [
+            hidden,
+            Place(hidden, "half-cells"),
+            AddSybils(Define(
+                "targeted", "relabelled class", "Devices relabel one class", TargetedLabels.Entry.Name, None, aim)),
+            AddSybils(Define("gaussian", "noisy updates", "Devices add noise to their updates", None, "gaussian")),
+            AddSybils(Define("drop", "withheld updates", "Devices send no update", None, "drop")),
+            AddSybils(Define("free-rider-noise", "free riders", "Devices send faint noise", None, "free-rider-noise")),
+            AddSybils(Define(
+                "free-rider-delta", "free riders", "Devices resend the global change", None, "free-rider-delta")),
+        ];
+    }
+
+    /// <summary>Lists the user's attacks, with the identities and placement that help the built-in ones.</summary>
+    private static IEnumerable<LimitAttack> ListOwn(ResolvedScenario system)
+    {
+        var attacks = OwnEntries.Added.OfType<LearningAttack>().ToList();
+        if (system.Settings.World.Learning.ProgramFacts is { Attacks: true })
+        {
+            attacks.Add(InformedAttacks.OfProgram);
+        }
+
+        foreach (var attack in attacks)
+        {
+            var labels = attack.Label is null ? None : attack.Name;
+            var update = attack is { Update: null, InformedUpdate: null } ? None : attack.Name;
+            var name = Variant.CreateId($"own-{attack.Name}", earlier: []);
+            var plain = Define(name, "your attack", attack.Meaning, labels, update) with { IsOwn = true };
+            yield return AddSybils(plain);
+            yield return Place(AddSybils(plain), "half-cells");
+            yield return plain;
+        }
+    }
+
     /// <remarks>Where the sites do not average, a colluding site lies too.</remarks>
     private static LimitAttack[] ListLies(ResolvedScenario system) =>
-        system.Settings.AveragesAtSites && !system.Former.StressOmitsLyingSite ? [LyingSite] : [];
+        system.Settings.AveragesAtSites && !system.Former.StressTriesFewerAttacks ? [LyingSite] : [];
 
     private static LimitAttack Get(string name, string words) =>
         new(AttackSuite.Attacks.First(attack => attack.Name == name), words);
 
+    private static LimitAttack Define(
+        string name, string words, string meaning, string labels, string update, params string[] settings) => new(
+            new SuiteAttack(
+                name, Label: words, settings.Length == 0 ? meaning : $"{meaning} ({string.Join(", ", settings)})",
+                [$"{AttackSuite.LabelKey}={labels}", $"{AttackSuite.UpdateKey}={update}", .. settings]),
+            words);
+
     private static LimitAttack Place(LimitAttack attack, string placement, string suffix = "placed") =>
-        Extend(attack, $"{attack.Name}-{suffix}", $"attacks.placement={placement}");
+        Extend(attack, $"{attack.Name}-{suffix}", $"{AttackSuite.PlacementKey}={placement}");
 
     private static LimitAttack AddSybils(LimitAttack attack) =>
         Extend(attack, $"sybil-{attack.Name}", AttackSuite.Sybils);

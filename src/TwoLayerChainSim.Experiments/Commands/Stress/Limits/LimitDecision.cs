@@ -4,6 +4,14 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
+/// <summary>The devices that the user's attacks need to poison a model, and those that built-in ones need.</summary>
+internal sealed record OwnAttackLimits(Limit Own, Limit BuiltIn)
+{
+    public bool NeedsMoreThanBuiltIn => (Own.Count ?? int.MaxValue) > BuiltIn.Count;
+
+    public bool NeedsFewerThanBuiltIn => Own.Count < (BuiltIn.Count ?? int.MaxValue);
+}
+
 /// <summary>The limits of one design, with its status, accuracy and delay without attackers.</summary>
 internal sealed record DesignLimits(
     string Id, DesignStatus Status, Limit[] Limits, double? Accuracy, double? DelaySeconds) : IOption
@@ -11,6 +19,9 @@ internal sealed record DesignLimits(
     public ScenarioSettings Settings => Limits[0].Question.System.Settings;
 
     public string Scheme => Settings.Scheme;
+
+    /// <summary>The two parts of the devices' limit on the model; null unless the user has an attack.</summary>
+    public OwnAttackLimits? OwnAttack { get; init; }
 
     /// <summary>Returns the lowest of the limits of some kinds; null if none was asked.</summary>
     public Limit? Find(Func<LimitQuestion, bool> isWanted) => Limits.Where(limit => isWanted(limit.Question))
@@ -37,20 +48,28 @@ internal sealed class LimitDecision
         double? Measure(IEnumerable<PlannedRun> points, Metric metric) => points
             .SelectMany(point => results[point.Key.Point])
             .Average(result => Measurement.GetFinal(result.Measurements, metric));
+        Limit Conclude(LimitQuestion question) => new LimitJudge(question, folder.Find).Conclude();
+        OwnAttackLimits? Compare(LimitQuestion question) =>
+            question.Parts is [var own, var builtIn] ? new(Conclude(own), Conclude(builtIn)) : null;
         Plan = plan;
         Rows =
         [
             .. from question in plan.Questions
-               group new LimitJudge(question, folder.Find).Conclude() by question.Design into design
+               group Conclude(question) by question.Design into design
                let baselines = plan.ListBaselines(design.Key)
                select new DesignLimits(
                    design.Key, baselines.Max(run => StressStatus.Judge(run, statuses[run.Key])), [.. design],
                    Measure(baselines.Where(run => run.Trains), plan.Score.Metric),
-                   Measure(baselines.Where(run => !run.Trains), Metrics.Delay)),
+                   Measure(baselines.Where(run => !run.Trains), Metrics.Delay))
+               {
+                   OwnAttack = design.Select(one => Compare(one.Question)).OfType<OwnAttackLimits>().SingleOrDefault(),
+               },
         ];
         Designs = new(Rows.Where(design => !design.Limits[0].Question.IsAside));
         Breaks = [.. new Contest<DesignLimits>(Rows).Eligible.SelectMany(design => design.Limits)
-            .Where(limit => limit is { Break: not null, Count: > 0 })];
+            .Where(limit => limit.IsShownByAttack)];
+        OwnBreaks = [.. Designs.Eligible.Select(design => design.OwnAttack?.Own).OfType<Limit>()
+            .Where(limit => limit.IsShownByAttack)];
 
         // In a search, a design survives unless a single attacker breaks it.
         var survives = Designs.Eligible
@@ -83,9 +102,14 @@ internal sealed class LimitDecision
     /// <summary>The limits that an attack shows, in the order of the designs.</summary>
     public Limit[] Breaks { get; }
 
-    /// <summary>The break of the first design that falls, by the fewest attackers; null if none falls.</summary>
-    public Limit? FirstBreak => Breaks.Where(limit => !limit.Question.IsAside).GroupBy(limit => limit.Question.Design)
-        .FirstOrDefault()?.MinBy(limit => (limit.Count, !limit.Question.IsOfModel));
+    /// <summary>The same for the user's attacks alone.</summary>
+    public Limit[] OwnBreaks { get; }
+
+    /// <summary>The break that the answer shows; null if no design falls.</summary>
+    /// <remarks>It is the user's attack on the strongest design that it breaks, or else the first design's.</remarks>
+    public Limit? ShownBreak => OwnBreaks.MaxBy(limit => limit.Count)
+        ?? Breaks.Where(limit => !limit.Question.IsAside).GroupBy(limit => limit.Question.Design)
+            .FirstOrDefault()?.MinBy(limit => (limit.Count, !limit.Question.IsOfModel));
 
     /// <summary>Lists the robust designs whose model one site breaks, if a blockchain is among them.</summary>
     /// <remarks>A median may only just miss the threshold, while a server loses everything.</remarks>

@@ -34,7 +34,7 @@ internal sealed class LimitExperiment : Experiment
     {
         if (!_plan.IsModelSmall && Scenario.Trains)
         {
-            // Only a started program tells whether it has more than rules.
+            // Only a started program tells whether it has a model, a rule or an attack.
             (_plan, _trials) = Plan(runner.Introduce);
         }
 
@@ -55,7 +55,8 @@ internal sealed class LimitExperiment : Experiment
         var part = runner.Part;
         var own = _plan.Questions.GroupBy(question => question.Design)
             .Where((_, index) => index % part.Count == part.Number - 1).SelectMany(design => design).ToArray();
-        var searches = own.ToLookup(one => one.IsAside, one => new LimitSearch(one, runner.Folder.Find));
+        var searches = own.SelectMany(question => question.Parts)
+            .ToLookup(one => one.IsAside, one => new LimitSearch(one, runner.Folder.Find));
         var baselines =
             from question in own.DistinctBy(one => one.Design)
             from run in _plan.ListBaselines(question.Design)
@@ -84,7 +85,7 @@ internal sealed class LimitExperiment : Experiment
     public override StudyAnalysis Analyse(StudyResults results)
     {
         var decision = new LimitDecision(_plan, results.Folder, results.Statuses);
-        foreach (var limit in decision.Breaks)
+        foreach (var limit in decision.Breaks.Concat(decision.OwnBreaks))
         {
             AttackScenario.Write(results.Folder, limit);
         }

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
@@ -7,6 +8,8 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// <param name="find">Returns the result of a run; null if the run has not been executed.</param>
 internal sealed class LimitJudge(LimitQuestion question, Func<RunKey, ReplicationResult?> find)
 {
+    private static readonly Metric KeptOut = MetricCatalog.Find("malicious_kept_out");
+
     private readonly StressSettings _thresholds = question.System.Settings.Stress;
 
     /// <summary>A cache, because a result may have to read its measurements from the disk.</summary>
@@ -49,6 +52,8 @@ internal sealed class LimitJudge(LimitQuestion question, Func<RunKey, Replicatio
         {
             IsFarFromBreak = question.IsOfModel
                 && 2 * loss < _thresholds.MaxAccuracyLoss && 2 * success < _thresholds.MaxBackdoorSuccess,
+            KeptOut = run.Measurements.Where(one => one.Metric == KeptOut && one.Episode is not null)
+                .Average(one => one.Value),
             HasStopped = PointStatuses.Judge(run) == DesignStatus.Stopped,
             IsBrokenUnattacked = baseline.Classify(baseline, _thresholds) != AttackOutcome.Holds,
         };

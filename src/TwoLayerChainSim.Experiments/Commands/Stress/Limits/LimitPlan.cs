@@ -3,6 +3,7 @@ using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies.Planning;
 using TwoLayerChainSim.Experiments.Studies.Programs;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Learning.Aggregation;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.BlockFl;
 using TwoLayerChainSim.Model.Schemes.FlChain;
@@ -105,10 +106,16 @@ internal sealed class LimitPlan
         return few.Append(1).Union(counts);
     }
 
-    /// <remarks>A protected design has its own rule, which would conflict with a program's.</remarks>
+    /// <remarks>
+    /// A rule that was written for an earlier release may fail on the results of sites. It gets into the robust designs
+    /// only on request, unless its program has an attack and so must be newer.
+    /// </remarks>
     private ImmutableArray<string> ListDefaultDesigns(ResolvedScenario scenario) => _introduce(scenario) switch
     {
-        { Settings.World.Learning.ProgramFacts.Aggregates: true } => [.. Published],
+        { Settings.World: { HasOwnGlobalRule: true, Aggregation.ProgramRule: ProgramRulePlace.Auto } world } =>
+            world.Learning.ProgramFacts is { Attacks: true, AggregatesAtSites: true }
+                ? [.. Published, .. BuiltInVariants.RobustChains, BuiltInVariants.CentralRobustId]
+                : [.. Published],
         { Former.StressAddsNoRuns: true } => [.. Published, .. BuiltInVariants.Hardened],
         { Former.StressOmitsServer: true } => [.. Blockchains],
         _ => [.. Blockchains, BuiltInVariants.CentralRobustId],
@@ -121,7 +128,7 @@ internal sealed class LimitPlan
     private IEnumerable<LimitQuestion> Ask(PlannedRun row, bool isAside)
     {
         var (own, settings) = (row.Scenario, row.Scenario.Settings);
-        var trained = IsModelSmall ? SmallModel.Apply(_introduce(own)) : own;
+        var trained = IsModelSmall ? SmallModel.Apply(_introduce(own)) : _introduce(own);
         var timed = own.Changed(new ScenarioOverride("learning.mode", "timing-only", AttackSuite.Key));
 
         // A miner censors the episodes that it wins, so its share of them is its share of the miners.
@@ -137,7 +144,7 @@ internal sealed class LimitPlan
         var triesMany = !own.IsChosen(AttackSuite.IdentitiesKey);
         var replications = isAside ? AsideReplications : Settings.Replications;
         LimitQuestion Create(LimitKind kind, ResolvedScenario system, int[] counts) =>
-            new(row.Key.Scheme, kind, system, Given)
+            new LimitQuestion(row.Key.Scheme, kind, system, Given)
             {
                 Attacks = [.. LimitAttacks.List(kind, system)
                     .Where(one => TriesBackdoors || !one.Definition.PlantsBackdoor)
@@ -145,7 +152,7 @@ internal sealed class LimitPlan
                 Counts = counts,
                 IsAside = isAside,
                 Replications = replications,
-            };
+            }.DropRepeatedAttacks();
 
         var haveDevicesVotes = SchemeCatalog.Find(settings.Scheme).Committees
             .Any(committee => committee.Members.Contains(FaultTarget.Devices));

@@ -60,6 +60,26 @@ internal sealed record LimitQuestion(
     /// <summary>The trial that stands for the whole search before it starts.</summary>
     public AttackTrial FirstTrial => new(Attacks[0], Count: 1);
 
+    /// <summary>The same question about only the user's attacks; null if there are none.</summary>
+    public LimitQuestion? OwnPart => Attacks.Any(attack => attack.IsOwn)
+        ? this with { Attacks = [.. Attacks.Where(attack => attack.IsOwn)] }
+        : null;
+
+    public LimitQuestion BuiltInPart => this with { Attacks = [.. Attacks.Where(attack => !attack.IsOwn)] };
+
+    /// <summary>The questions that get a search each. Their runs together answer this one.</summary>
+    public LimitQuestion[] Parts => OwnPart is { } own && !IsAside ? [own, BuiltInPart] : [this];
+
+    /// <summary>True if the user has placed the malicious devices, which rules out other placements.</summary>
+    /// <remarks>Compromised sites bring a placement of their own.</remarks>
+    private bool KeepsPlacement => !IsOfSites && Given.Sites == 0
+        && System.IsChosen(AttackSuite.PlacementKey) && !System.Former.StressTriesFewerAttacks;
+
+    /// <summary>Returns the question without the attacks that the user's settings make equal to earlier ones.</summary>
+    public LimitQuestion DropRepeatedAttacks() => System.Former.StressTriesFewerAttacks
+        ? this
+        : this with { Attacks = [.. Attacks.DistinctBy(attack => string.Join(' ', ListSettings(attack.Definition)))] };
+
     public PlannedRun PlanBaseline() => Plan(new(Attack: null, Count: 0));
 
     /// <summary>Returns the key of a trial's first run.</summary>
@@ -81,11 +101,12 @@ internal sealed record LimitQuestion(
     {
         var (share, sites) = CountAttackers(trial);
         var episodes = System.Settings.Episodes * (trial.IsLong ? AttackTrial.LongFactor : 1);
+        var placement = KeepsPlacement ? System[AttackSuite.PlacementKey].Value.Yaml : "random";
 
         // The first two undo the attack that --compromised brings. A later setting replaces an earlier one.
         string[] settings =
         [
-            "attacks.placement=random", "attacks.update-strength=1", $"episodes={episodes}",
+            $"{AttackSuite.PlacementKey}={placement}", "attacks.update-strength=1", $"episodes={episodes}",
             $"{Flag.Attackers.Key}={share}", $"{Flag.Compromised.Key}={sites}",
             .. trial.Attack is null ? [] : ListSettings(trial.Attack.Definition),
         ];
@@ -102,12 +123,14 @@ internal sealed record LimitQuestion(
     private string[] ListSettings(SuiteAttack attack)
     {
         var faults = System.Settings.Faults.Select(one => one.Yaml).Append(attack.Fault).OfType<string>();
-        var hasOwnIdentities = System.IsChosen(AttackSuite.IdentitiesKey);
+        bool IsRuledOut(string setting) => setting == AttackSuite.Sybils
+            ? System.IsChosen(AttackSuite.IdentitiesKey)
+            : KeepsPlacement && ScenarioOverride.Parse(setting).Key == AttackSuite.PlacementKey;
         var votesHonestly = System.Trains && SchemeCatalog.Find(System.Settings.Scheme).Reads(VotesKey);
         return
         [
             $"{VotesKey}={(votesHonestly ? "false" : "true")}", $"faults=[{string.Join(", ", faults)}]",
-            .. attack.Settings.Where(setting => setting != AttackSuite.Sybils || !hasOwnIdentities),
+            .. attack.Settings.Where(setting => !IsRuledOut(setting)),
         ];
     }
 

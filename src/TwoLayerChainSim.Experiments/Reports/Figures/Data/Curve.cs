@@ -118,6 +118,9 @@ public sealed record FigureAxis(string Column, string Title, string Unit, bool I
     /// <summary>The word in the label of a horizontal line.</summary>
     internal string TargetName { get; init; } = "target";
 
+    /// <summary>A target whose label has another name than <see cref="TargetName"/>; null for none.</summary>
+    internal (double Value, string Name)? OtherTarget { get; init; }
+
     /// <summary>The values that a vertical axis reaches, so that small differences look small.</summary>
     internal ImmutableArray<double> Includes { get; init; } = [];
 

@@ -44,8 +44,11 @@ internal static class FigureText
     }
 
     /// <summary>Returns the label of a line that marks a target value.</summary>
-    public static string FormatTarget(double value, FigureAxis axis) =>
-        $"{axis.TargetName} {FormatTick(value)}" + (axis.Unit == "1" ? "" : $" {axis.Unit}");
+    public static string FormatTarget(double value, FigureAxis axis)
+    {
+        var name = axis.OtherTarget is { } other && other.Value == value ? other.Name : axis.TargetName;
+        return $"{name} {FormatTick(value)}" + (axis.Unit == "1" ? "" : $" {axis.Unit}");
+    }
 
     /// <summary>Returns an upper estimate of the width of a text in common fonts, in points.</summary>
     public static double Width(string text) =>

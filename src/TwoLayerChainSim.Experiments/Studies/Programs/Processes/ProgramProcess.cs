@@ -320,7 +320,7 @@ internal sealed class ProgramProcess : IDisposable
         _timeoutTimer.Change(CurrentTimeout, Timeout.InfiniteTimeSpan);
         try
         {
-            var length = FrameHeader.Read(_pipes, header, isFromRule: kind is 'R' or 'A', Log);
+            var length = FrameHeader.Read(_pipes, header, isFromRule: kind is 'R' or 'A' or 'K', Log);
             if ((header[0] != kind && header[0] != otherKind) || length > Array.MaxLength)
             {
                 // The header is not the expected one, most likely because the program printed text. The Python package

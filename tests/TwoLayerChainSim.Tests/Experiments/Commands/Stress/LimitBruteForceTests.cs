@@ -2,6 +2,8 @@ using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Tests.Architecture;
 using Xunit.Abstractions;
 
 namespace TwoLayerChainSim.Tests.Experiments.Studies;
@@ -28,12 +30,12 @@ public class LimitBruteForceTests(ITestOutputHelper output)
         Assert.All(plan.Questions, question =>
         {
             var limit = Search(question);
-            var found = TryEverything(question, most: limit.Count ?? limit.MostTried);
+            var found = TryEverything(question, limit).ToArray();
 
             var line = $"{text} {question.Kind}: holds {limit.Held}, breaks {limit.Count} "
-                + $"({limit.Break?.Attack.Name}); brute force {found?.Count} ({found?.Attack!.Name})";
+                + $"({limit.Break?.Attack.Name}); missed: {string.Join(", ", found)}";
             output.WriteLine(line);
-            Assert.False(limit.IsUnknown || found?.Count <= limit.Held, line);
+            Assert.False(limit.IsUnknown || found.Length > 0, line);
         });
     }
 
@@ -47,23 +49,61 @@ public class LimitBruteForceTests(ITestOutputHelper output)
         var (design, sites) = (designs[seed % designs.Length], Pick(4, 5, 7, 8, 8));
         var question = new Question()
             .With(Flag.Designs, design).With(Flag.Sites, $"{sites}").With(Flag.Devices, $"{sites * Pick(3, 4, 5)}")
-            .With(Flag.Shards, sites == 8 ? "2" : "1").With(Flag.Episodes, "8").With(new("seed", $"{seed}"))
-            .With(new("learning.test-samples", "500")).With(new("learning.train-samples", "15000"));
-        var scenario = QuestionResolver.Resolve(question, CommandTerms.Stress).Scenario!;
-        return (scenario, $"seed {seed}, {design}, {sites} x {scenario.Settings.World.DevicesPerMec},");
+            .With(Flag.Shards, sites == 8 ? "2" : "1").With(Flag.Episodes, "8").With(new("seed", $"{seed}"));
+        var images = question.With(new("learning.test-samples", "500")).With(new("learning.train-samples", "15000"));
+        var (data, asked) = (seed % 3) switch
+        {
+            0 => ("IID images", images),
+            1 => ("a table", question.With(new("learning.data", "idx")).With(new(DataFiles.LabelKey, "fault"))
+                .With(new(DataFiles.PathKey, Path.Combine(SourceTree.Root, "examples", "sensors", "sensors.csv")))
+                .With(new(DataFiles.IgnoreKey, "[machine, plant]"))),
+            _ => ("non-IID images", images.With(Flag.NonIid, "true")),
+        };
+        var scenario = QuestionResolver.Resolve(asked, CommandTerms.Stress).Scenario!;
+        scenario = SampleShares.Fit(scenario, [scenario]);
+        return (scenario, $"seed {seed}, {design}, {sites} x {scenario.Settings.World.DevicesPerMec}, {data},");
     }
 
-    private static IEnumerable<LimitAttack> ListAttacks(LimitQuestion question)
+    private static IEnumerable<SuiteAttack> ListOfSuite(LimitQuestion question) => AttackSuite.Attacks
+        .Where(attack => attack is { IsPlaced: false, Precondition: null, Name: not "program" })
+        .Where(attack => attack.UsesMecNodes == question.IsOfSites)
+        .Where(attack => question.IsOfSites || question.IsOfModel == (attack.Question == SuiteQuestion.Poisoning));
+
+    /// <summary>Combines each attack on labels with each on updates that keeps something of the attacker's own.</summary>
+    private static IEnumerable<SuiteAttack> ListOfCatalogue(LimitQuestion question)
+    {
+        string[] replacing = ["alie", "ipm", "min-max", "fang", "drop", "free-rider-noise"];
+        string[][] aims = question.System.Settings.World.Learning.Table is null
+            ? [["attacks.target-from=1", "attacks.target-to=7"]]
+            : [["attacks.target-from=1", "attacks.target-to=0"], ["attacks.target-from=0", "attacks.target-to=1"]];
+        return
+            from labels in MisbehaviourCatalog.Attacks
+            where labels.Label is not null
+            from update in MisbehaviourCatalog.Attacks
+            where update is not { Update: null, InformedUpdate: null } && update != InformedAttacks.OfProgram
+            where labels == LearningAttack.None || !replacing.Contains(update.Name)
+            from aim in labels == TargetedLabels.Entry ? aims.Index() : [(0, [])]
+            select new SuiteAttack(
+                $"{labels.Name}-{aim.Index}-{update.Name}", Label: "", Meaning: "",
+                [
+                    $"{AttackSuite.LabelKey}={labels.Name}", $"{AttackSuite.UpdateKey}={update.Name}",
+                    AttackSuite.Sybils, .. aim.Item,
+                ]);
+    }
+
+    private static IEnumerable<AttackTrial> ListTrials(LimitQuestion question, int held)
     {
         string[] placements = question.IsOfSites ? ["with-sites", "spread"] : ["random", "together", "half-cells"];
-        var ofSuite = AttackSuite.Attacks.Where(attack => attack is { IsPlaced: false, Precondition: null })
-            .Where(attack => attack.UsesMecNodes == question.IsOfSites)
-            .Where(attack => question.IsOfSites || question.IsOfModel == (attack.Question == SuiteQuestion.Poisoning));
+        var ofCatalogue = question.Kind == LimitKind.DevicesModel && held > 0 ? ListOfCatalogue(question) : [];
+        var tried = Enumerable.Range(1, held).SelectMany(_ => ListOfSuite(question), (count, attack) => (attack, count))
+            .Concat(ofCatalogue.Select(attack => (attack, count: held)));
         return
-            from attack in ofSuite
+            from one in tried
+            where !one.attack.PlantsBackdoor || question.System.Settings.World.Learning.Table is null
             from placement in placements
-            let settings = attack.Settings.Add($"attacks.placement={placement}")
-            select new LimitAttack(attack with { Name = $"{attack.Name}-at-{placement}", Settings = settings }, "");
+            let settings = one.attack.Settings.Add($"attacks.placement={placement}")
+            let placed = one.attack with { Name = $"{one.attack.Name}-at-{placement}", Settings = settings }
+            select new AttackTrial(new LimitAttack(placed, ""), one.count);
     }
 
     private Limit Search(LimitQuestion question)
@@ -77,24 +117,23 @@ public class LimitBruteForceTests(ITestOutputHelper output)
         return new LimitJudge(question, _results.GetValueOrDefault).Conclude();
     }
 
-    /// <summary>Returns the trial with the fewest attackers that breaks most runs; null for none.</summary>
-    private AttackTrial? TryEverything(LimitQuestion question, int most)
+    /// <summary>Names the attacks that break most runs with no more attackers than the design is said to hold.</summary>
+    private IEnumerable<string> TryEverything(LimitQuestion question, Limit limit)
     {
         var judge = new LimitJudge(question, _results.GetValueOrDefault);
-        var replications = Enumerable.Range(0, question.Replications);
-        bool Breaks(AttackTrial trial)
+        AttackTrial[] trials = [.. ListTrials(question, limit.Held)];
+        for (var replication = 0; replication < question.Replications; replication++)
         {
-            PlannedRun[] runs = [.. replications.Select(question.Plan(trial).WithReplication)];
-            Execute(runs[..((runs.Length / 2) + 1)]);
-            Execute(judge.Read(trial).IsDisputed ? runs : []);
-            return judge.Read(trial).BreaksMostRuns;
+            var open = trials.Where(trial => NeedsRun(judge.Read(trial), question.Replications)).Select(question.Plan);
+            Execute([.. open.Append(question.PlanBaseline()).Select(run => run.WithReplication(replication))]);
         }
 
-        Execute([.. replications.Select(question.PlanBaseline().WithReplication)]);
-        return Enumerable.Range(1, most)
-            .SelectMany(count => ListAttacks(question).Select(attack => new AttackTrial(attack, count)))
-            .FirstOrDefault(Breaks);
+        return trials.Select(judge.Read).Where(sample => sample.BreaksMostRuns || sample.IsUnknown)
+            .Select(sample => $"{sample.Trial.Count} x {sample.Attack.Name} ({sample.Harm:0.000})");
     }
+
+    private static bool NeedsRun(TrialSample sample, int replications) =>
+        2 * sample.Broken.Length <= replications && 2 * (sample.Runs.Length - sample.Broken.Length) < replications;
 
     private void Execute(PlannedRun[] runs)
     {

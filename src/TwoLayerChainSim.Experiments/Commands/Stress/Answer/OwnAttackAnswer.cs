@@ -1,0 +1,116 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Studies;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The opening of the answer of <c>stress</c> if the user has an attack: how many devices it needs.</summary>
+internal sealed class OwnAttackAnswer(LimitDecision decision, Legend legend)
+{
+    public const string Id = "own-attack";
+
+    /// <summary>The share of rejected updates from which an attack amounts to sending none.</summary>
+    private const double NearlyAll = 0.99;
+
+    private readonly DesignLimits[] _designs =
+        [.. decision.Designs.Eligible.Where(design => design.OwnAttack is { Own.IsUnknown: false })];
+
+    /// <summary>Puts the user's attack first. The answer about all attacks becomes a section.</summary>
+    public StudyAnswer Lead(StudyAnswer general, ResultTable table)
+    {
+        if (decision.Designs.All.All(design => design.OwnAttack is null))
+        {
+            return general;
+        }
+
+        var section = new StudyAnswer(general.Verdict, general.Table)
+        {
+            Question = "Which design takes the most attackers of any kind?",
+            Explanation = general.Explanation,
+            FigureId = general.FigureId,
+        };
+        return general with
+        {
+            Verdict = _designs.Length == 0
+                ? "The effect of your attack is not known, because runs failed."
+                : string.Join(' ', ListLimits().Concat(ListComparisons())),
+            Table = table,
+            Explanation = [.. ListRejections(), .. ListWeakerPoints()],
+            FigureId = _designs.Length == 0 ? general.FigureId : Id,
+            Sections = [section, .. general.Sections],
+        };
+    }
+
+    /// <summary>Returns the range in which a limit lies, because the search tries the counts in steps.</summary>
+    private static string FormatCount(Limit limit) =>
+        limit.Held + 1 < limit.Count ? $"{limit.Held + 1} to {limit.Count}" : $"{limit.Count}";
+
+    private string Name(IEnumerable<DesignLimits> designs, string conjunction = "and") =>
+        Phrases.Join(designs.Select(design => legend.Label(design.Id)), conjunction);
+
+    private IEnumerable<string> ListLimits()
+    {
+        var broken = _designs.Where(design => design.OwnAttack!.Own.Count is not null)
+            .OrderBy(design => design.OwnAttack!.Own.Count)
+            .GroupBy(design => FormatCount(design.OwnAttack!.Own))
+            .Select((same, index) => index > 0
+                ? $"{same.Key} to break {Name(same)}"
+                : $"{same.Key} malicious device{(same.Key == "1" ? "" : "s")} to break {Name(same)}")
+            .ToArray();
+        if (broken.Length > 0)
+        {
+            yield return $"Your attack needs {string.Join("; ", broken)}.";
+        }
+
+        DesignLimits[] held = [.. _designs.Where(design => design.OwnAttack!.Own.Count is null)];
+        if (held.Length > 0)
+        {
+            var most = LimitAnswer.CountAttackers(held.Select(one => one.OwnAttack!.Own.MostTried), areSites: false);
+            yield return $"{(broken.Length > 0 ? "It" : "Your attack")} does not break {Name(held, "or")} "
+                + $"with up to {most}.";
+        }
+    }
+
+    private IEnumerable<string> ListComparisons()
+    {
+        DesignLimits[] known = [.. _designs.Where(design => !design.OwnAttack!.BuiltIn.IsUnknown)];
+        DesignLimits[] weaker = [.. known.Where(design => design.OwnAttack!.NeedsMoreThanBuiltIn)];
+        DesignLimits[] stronger = [.. known.Where(design => design.OwnAttack!.NeedsFewerThanBuiltIn)];
+        string Locate(DesignLimits[] some) => some.Length == _designs.Length ? "" : $" against {Name(some)}";
+        if (weaker.Length > 0)
+        {
+            yield return $"A built-in attack needs fewer{Locate(weaker)}.";
+        }
+
+        if (stronger.Length > 0)
+        {
+            yield return $"Every built-in attack needs more{Locate(stronger)}.";
+        }
+
+        if (weaker.Length == 0 && stronger.Length < known.Length)
+        {
+            yield return "No built-in attack needs fewer.";
+        }
+    }
+
+    /// <summary>Names the designs that reject the attack, so that it could be mistaken for a working one.</summary>
+    private IEnumerable<string> ListRejections()
+    {
+        static bool IsRejected(Limit limit) => limit.Samples.Where(sample => !(sample.Trial.Count > limit.Count))
+            .All(sample => sample.Runs.Average(run => run.KeptOut) >= NearlyAll);
+        DesignLimits[] rejecting = [.. _designs.Where(design => IsRejected(design.OwnAttack!.Own))];
+        if (rejecting.Length > 0)
+        {
+            yield return $"In {Name(rejecting)}, nearly all of its updates are rejected, "
+                + "so the model only lacks the attackers' data.";
+        }
+    }
+
+    /// <summary>Names the designs whose ledger falls to fewer devices than the table shows.</summary>
+    private IEnumerable<string> ListWeakerPoints() =>
+        from design in _designs
+        let weakest = design.Find(ofSites: false)
+        where weakest is { Question.IsOfModel: false, Count: not null, IsUnknown: false }
+        select $"A local chain of {legend.Label(design.Id)} breaks earlier, at "
+            + $"{LimitAnswer.CountAttackers([weakest.Count!.Value], areSites: false)}.";
+}

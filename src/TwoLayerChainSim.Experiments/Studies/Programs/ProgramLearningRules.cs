@@ -1,0 +1,98 @@
+using System.Numerics.Tensors;
+using System.Runtime.InteropServices;
+using TwoLayerChainSim.Model.Learning.Aggregation;
+using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Studies.Programs;
+
+/// <summary>A program's aggregation rule and attack in one learning task of a run.</summary>
+/// <param name="task">Index of the learning task within the run.</param>
+/// <param name="world">The run's options, without attacks if its scheme ignores them.</param>
+internal sealed class ProgramLearningRules(
+    ReservedProcess reserved, ProgramRequests requests, WorldOptions world, int task, DeviceBook book)
+{
+    private float[]? _initialModel;
+
+    /// <summary>Returns whether a run calls any of these rules.</summary>
+    public static bool AreCalled(WorldOptions world) => world.HasOwnGlobalRule || world.HasOwnSiteRule
+        || (world.Attacks.AsksProgram && world.Learning.ProgramFacts is { Attacks: true });
+
+    public LearningMaterial AddTo(LearningMaterial material) => material with
+    {
+        OwnAggregation = world.HasOwnGlobalRule ? (model, updates) => Aggregate(site: null, model, updates) : null,
+        OwnSiteAggregation = world.HasOwnSiteRule ? (site, model, updates) => Aggregate(site, model, updates) : null,
+        OwnAttack = Attack,
+    };
+
+    private static Action<byte[]> AnswerWith(IModelScorer scorer, ProgramProcess process) => question =>
+    {
+        if (!ScoringQuestions.TryAnswer(process, question, scorer))
+        {
+            throw new RuleException("it can only ask for scores; read updates and losses in the other rules");
+        }
+    };
+
+    private OwnAggregate Aggregate(int? site, GlobalModel model, IReadOnlyList<ModelUpdate> updates)
+    {
+        var (episode, place) = (model.Version + 1, site is null ? "" : $" at site {site}");
+        var scorer = site is { } cell ? book.Scorer!.MoveTo(cell) : book.Scorer!;
+        return Call($"aggregate{place}", episode, model, process =>
+        {
+            var result = requests.Aggregate(
+                process, (reserved.Run, task, episode), model.Parameters!, updates, AnswerWith(scorer, process), site);
+            var next = result.Parameters;
+            return TensorPrimitives.IsFiniteAll<float>(next) || HasDiverged(model, updates.Select(one => one.Delta))
+                ? result
+                : throw process.CreateFailure(
+                    $"aggregation of episode {episode}{place}", ProgramTrainer.DescribeNonFinite(next));
+        });
+    }
+
+    private float[][] Attack(OwnAttackInput input) => Call("attack", input.Episode, input.Model, process =>
+    {
+        var activity = $"attack in episode {input.Episode}";
+        var (model, honest, own) = (input.Knowledge.GlobalModel, input.Knowledge.Observed, input.Knowledge.Accomplices);
+        ReadOnlyMemory<float>[] updates = [.. honest.Concat(own).Select(update => update.Parameters)];
+        int[] numbers =
+        [
+            reserved.Run, task, input.Episode, input.Site ?? -1, input.Random.NextInt(int.MaxValue), honest.Count,
+            own.Count, .. own.Select(update => update.Device),
+        ];
+        byte[] header = [.. BitConverter.GetBytes(world.Attacks.UpdateStrength), .. ProgramRequests.Encode(numbers)];
+        process.Send('K', activity, header, [model, .. updates]);
+
+        var scorer = book.Scorer!.CompleteWith(input.Model.Parameters!);
+        var answer = process.ReceiveAnswer('K', activity, AnswerWith(scorer, process));
+        var rowBytes = (long)model.Length * sizeof(float);
+        if (answer.Length != rowBytes && answer.Length != rowBytes * own.Count)
+        {
+            throw process.CreateFailure(
+                activity, $"it answered {answer.Length} bytes; {rowBytes} are right for all attackers, or for each");
+        }
+
+        float[][] rows = [.. MemoryMarshal.Cast<byte, float>(answer).ToArray().Chunk(model.Length)];
+        var invalid = rows.FirstOrDefault(row => !TensorPrimitives.IsFiniteAll<float>(row));
+        return invalid is null || HasDiverged(input.Model, updates)
+            ? rows
+            : throw new RuleException(ProgramTrainer.DescribeNonFinite(invalid));
+    });
+
+    private T Call<T>(string name, int episode, GlobalModel model, Func<ProgramProcess, T> request)
+    {
+        _initialModel ??= model.Parameters;
+        try
+        {
+            return reserved.Request(request);
+        }
+        catch (Exception failure) when (failure is RuleException or ArgumentException)
+        {
+            throw RuleCalls.Fail(name, episode, failure.Message);
+        }
+    }
+
+    /// <summary>Returns whether a rule's input has diverged under attack, so that any result is acceptable.</summary>
+    private bool HasDiverged(GlobalModel model, IEnumerable<ReadOnlyMemory<float>> updates) =>
+        Divergence.IsPossible(world)
+        && updates.Prepend(model.Parameters).Any(vector => Divergence.IsReached(vector.Span, _initialModel));
+}

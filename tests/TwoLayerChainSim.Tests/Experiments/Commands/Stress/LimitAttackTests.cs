@@ -1,0 +1,78 @@
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Tests.Architecture;
+
+namespace TwoLayerChainSim.Tests.Experiments.Studies;
+
+/// <summary>The attacks that the search of <c>stress</c> plans.</summary>
+public class LimitAttackTests
+{
+    private static readonly string[] Table =
+    [
+        "learning.data=idx", "learning.label=fault", "learning.ignore=[machine, plant]",
+        $"{DataFiles.PathKey}={Path.Combine(SourceTree.Root, "examples", "sensors", "sensors.csv")}",
+    ];
+
+    [Fact]
+    public void Each_attack_of_the_catalogue_is_searched_or_excluded_with_a_reason()
+    {
+        var searched = ListAttacks(Plan(["learning.program=[attacker]"]))
+            .SelectMany(attack => new[] { attack.LabelAttack, attack.UpdateAttack }).ToHashSet();
+        var excluded = LimitAttacks.Excluded.Where(one => one.Reason.Length > 0).Select(one => one.Name);
+
+        Assert.Equal(
+            MisbehaviourCatalog.Attacks.Select(attack => attack.Name).Order(), searched.Concat(excluded).Order());
+    }
+
+    [Theory]
+    [InlineData(1, 0)]
+    [InlineData(0, 1, "attacks.target-from=0")]
+    [InlineData(0, 1, "attacks.target-to=1")]
+    public void Targeted_labels_hide_the_rarest_class_unless_the_user_aims_them(int from, int to, params string[] own)
+    {
+        AttackOptions[] targeted =
+            [.. ListAttacks(Plan([.. Table, .. own])).Where(attack => attack.LabelAttack == "targeted")];
+
+        Assert.Equal([(from, to)], targeted.Select(attack => (attack.TargetFrom, attack.TargetTo)).Distinct());
+        Assert.Equal(["none", "within-bounds"], targeted.Select(attack => attack.UpdateAttack).Distinct().Order());
+    }
+
+    [Fact]
+    public void A_target_for_the_backdoor_does_not_invalidate_the_targeted_labels() => Assert.All(
+        ListAttacks(Plan(["attacks.target-to=1"])).Where(attack => attack.LabelAttack == "targeted"),
+        attack => Assert.Equal((0, 1), (attack.TargetFrom, attack.TargetTo)));
+
+    [Fact]
+    public void Chosen_identities_and_placement_hold_for_all_attacks_of_devices_and_none_runs_twice()
+    {
+        var plan = Plan(["learning.program=[attacker]", "attacks.sybil-identities=2", "attacks.placement=together"]);
+        var question = plan.Questions.Single(one => one.Kind == LimitKind.DevicesModel);
+
+        AttackOptions[] attacks = [.. ListAttacks(question)];
+
+        Assert.All(attacks, one => Assert.Equal((2, AttackerPlacement.Together), (one.SybilIdentities, one.Placement)));
+        Assert.Distinct(attacks);
+        Assert.Single(question.OwnPart!.Attacks);
+    }
+
+    private static LimitPlan Plan(string[] settings)
+    {
+        var question = settings.Select(ScenarioOverride.Parse).Aggregate(
+            new Question().With(Flag.Designs, "flchain-robust").With(Flag.Sites, "4").With(Flag.Devices, "12"),
+            (asked, setting) => asked.With(setting));
+        return new LimitPlan(QuestionResolver.Resolve(question, CommandTerms.Stress).Scenario!, Introduce);
+    }
+
+    private static ResolvedScenario Introduce(ResolvedScenario design) => design.WithProgramFacts(
+        new ProgramFacts(design.Settings.World.Learning.Program, 0, 0, Aggregates: false)
+        {
+            Attacks = !design.Settings.World.Learning.Program.IsNone,
+        });
+
+    private static IEnumerable<AttackOptions> ListAttacks(LimitPlan plan) => plan.Questions.SelectMany(ListAttacks);
+
+    private static IEnumerable<AttackOptions> ListAttacks(LimitQuestion question) =>
+        question.Attacks.Select(attack => question.Plan(new(attack, Count: 1)).Scenario.Settings.World.Attacks);
+}
