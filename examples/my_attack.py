@@ -18,9 +18,9 @@ def attack(honest: NDArray[Any]) -> Any:
 
 
 def aggregate(model: NDArray[Any], updates: NDArray[Any], samples: NDArray[Any]) -> Any:
-    """Takes the median of the better half of the updates. It is called at each site, and then over the sites."""
-    losses = np.array([task.score(model + update)[1] for update in updates])
-    kept = losses <= np.median(losses)
+    """Drops very short updates, and takes the median of the others: at each site, and then over the sites."""
+    lengths = np.linalg.norm(updates, axis=1)
+    kept = lengths >= 0.2 * lengths.max()
     task.dropped = ~kept
     return model + np.median(updates[kept], axis=0)
 

@@ -14,8 +14,10 @@ from numpy.typing import NDArray
 from . import _calls, _pipe
 from ._task import task
 
-# The flags in the answer to the `H` frame that announce a rule, and that it can be called at a site.
-_FLAGS = 1 | 1 << 17
+FLAG = 1
+"""The flag in the answer to the `H` frame that announces a rule."""
+
+_AT_SITES_FLAG = 1 << 17
 
 
 class Aggregator:
@@ -24,7 +26,7 @@ class Aggregator:
     def __init__(self, rule: Any, statistics: Sequence[slice] = ()) -> None:
         self._rule = _calls.Instances(rule)
         self._statistics = statistics
-        self.flags = 0 if rule is None else _FLAGS
+        self.flags = 0 if rule is None else FLAG | _AT_SITES_FLAG
 
     def answer(self, pipe: _pipe.Pipe, parameters: NDArray[Any], body: bytearray) -> None:
         """Answers an `A` frame with the model that follows `parameters`."""

@@ -9,6 +9,8 @@ from __future__ import annotations
 import importlib.util
 import os
 import sys
+from importlib.machinery import FileFinder, SourceFileLoader
+from types import CodeType
 from typing import Any
 
 _FOLDER = os.path.dirname(__file__)
@@ -33,8 +35,21 @@ def _load(name: str) -> Any:
     return module
 
 
+def _compile_package() -> None:
+    """Compiles the package once for all copies. Where Python cannot cache bytecode, that halves their start."""
+    paths = [os.path.join(_FOLDER, name) for name in os.listdir(_FOLDER) if name.endswith(".py")]
+    compiled = {path: SourceFileLoader("", path).get_code("") for path in paths if "flower" not in path[len(_FOLDER) :]}
+
+    class Loader(SourceFileLoader):
+        def get_code(self, fullname: str) -> CodeType | None:
+            return compiled.get(self.path) or super().get_code(fullname)
+
+    sys.path_importer_cache[_FOLDER] = FileFinder(_FOLDER, (Loader, [".py"]))
+
+
 if __name__ == "sitecustomize":
     _import_hidden_module()
+    _compile_package()
     _libraries, _watcher = _load("_libraries").libraries, _load("_files").watcher
     _load("_copies").serve_copies(_libraries)
     if _libraries.is_copy:

@@ -53,6 +53,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
 
     [PythonTheory]
     [InlineData("Does my rule for the phones", "Mine .* Stackelberg game in energy .* time per episode")]
+    [InlineData("How many devices does my own attack", "Your attack .* FLchain with my rule")]
     [InlineData("Is my reputation formula", "Mine .*Built-in.* Report: .* Mine")]
     public void A_recipe_with_own_rules_answers_its_question(string heading, string expected) =>
         AssertAnswers(heading, expected);
@@ -62,7 +63,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
     public void The_other_examples_are_valid()
     {
         using var cli = new CliRunner();
-        Assert.Equal(17, Recipes.Length);
+        Assert.Equal(18, Recipes.Length);
         foreach (var command in ListCommands("Other questions"))
         {
             var result = command[0] is "compare" or "plan" or "sweep" or "map"

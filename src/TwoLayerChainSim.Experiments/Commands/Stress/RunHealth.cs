@@ -43,28 +43,34 @@ internal sealed record RunHealth(
     /// <summary>The lowest accuracy, for the CSV columns of that name.</summary>
     public double PlainAccuracy { get; private init; }
 
+    /// <summary>The score after the last episode, or the lowest such score of several tasks.</summary>
+    public double FinalAccuracy { get; private init; }
+
     /// <summary>Measures a finished run. With several learning tasks, the episodes of all tasks count.</summary>
     public static RunHealth Measure(ReplicationResult result)
     {
         var byMetric =
             result.Measurements.Where(number => number.Episode is not null).ToLookup(number => number.Metric);
-        IEnumerable<double?> GetLastValues(Metric metric) => byMetric[metric]
+        IEnumerable<double?> GetLastValues(Metric metric, int episodes = LastEpisodes) => byMetric[metric]
             .GroupBy(number => number.Task)
-            .SelectMany(task => task.OrderBy(number => number.Episode).TakeLast(LastEpisodes))
+            .SelectMany(task => task.OrderBy(number => number.Episode).TakeLast(episodes))
             .Select(number => number.Value);
 
         // An undefined accuracy means that the model's parameters overflowed, so it counts as 0.
-        double GetLowest(Metric score) => GetLastValues(score).DefaultIfEmpty().Min(accuracy => accuracy ?? 0);
+        double GetLowest(Metric score, int episodes = LastEpisodes) =>
+            GetLastValues(score, episodes).DefaultIfEmpty().Min(accuracy => accuracy ?? 0);
+        var judged = result.Activity?.Score.Metric ?? Metrics.Accuracy;
         var updatesByEpisode = byMetric[Metrics.Aggregated].ToArray();
         var undecidedEpisodes = updatesByEpisode.Count(updates => updates.Value == 0);
         return new RunHealth(
-            Accuracy: GetLowest(result.Activity?.Score.Metric ?? Metrics.Accuracy),
+            Accuracy: GetLowest(judged),
             BackdoorSuccess: GetLastValues(Metrics.BackdoorSuccess).Max(),
             UndecidedShare: (double)undecidedEpisodes / Math.Max(1, updatesByEpisode.Length),
             DelaySeconds: byMetric[Metrics.Delay].Average(delay => delay.Value) ?? 0,
             IsUnsafe: result.Captured > 0 || result.Ledgers.Any(ledger => ledger.Kind == VerdictKind.Diverged))
         {
             PlainAccuracy = GetLowest(Metrics.Accuracy),
+            FinalAccuracy = GetLowest(judged, episodes: 1),
         };
     }
 

@@ -77,21 +77,22 @@ internal static class OwnRuleText
         return cause is null ? string.Empty : $"Your attack did not act, because {cause}.";
     }
 
-    /// <summary>Says where a program's rule acts in the designs whose sites combine their updates.</summary>
+    /// <summary>Says where a program's aggregation rule acts.</summary>
     private static IEnumerable<string> DescribeAggregation(IEnumerable<ObservedPoint> points) =>
         from point in points.Where(point => point.Run.Trains).DistinctBy(point => point.Label)
         let world = point.Settings.World
-        where point.CombinesAtSites && (world.HasOwnGlobalRule || world.HasOwnSiteRule)
-        group point.Label by DescribePlaces(world) into designs
+        where world.HasOwnGlobalRule || (world.HasOwnSiteRule && point.CombinesAtSites)
+        group point.Label by DescribePlaces(world, point.CombinesAtSites) into designs
         select $"{Phrases.JoinFirst(designs)}: your rule {designs.Key}.";
 
-    private static string DescribePlaces(WorldOptions world)
+    private static string DescribePlaces(WorldOptions world, bool combinesAtSites)
     {
         var options = world.Aggregation;
         static string Name(string rule) => rule == UpdateProcessing.AveragingRule ? "mean" : rule;
         return (world.HasOwnSiteRule, world.HasOwnGlobalRule) switch
         {
-            (true, true) when options.HasTwoMedians => "replaces both medians",
+            _ when !combinesAtSites => $"replaces the {Name(options.Rule)}",
+            (true, true) when options.HasTwoMedians => "replaces both medians (off with aggregation.program-rule=none)",
             (true, true) => "acts at each site and over the sites",
             (true, false) => $"acts at each site, and the {Name(options.Rule)} over the sites",
             _ => $"gets only the {Name(options.CellRuleName)} of each site",

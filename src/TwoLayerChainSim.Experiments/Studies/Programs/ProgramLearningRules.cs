@@ -14,6 +14,8 @@ internal sealed class ProgramLearningRules(
 {
     private float[]? _initialModel;
 
+    private ModelScorer Scorer => (ModelScorer)book.Scorer!;
+
     /// <summary>Returns whether a run calls any of these rules.</summary>
     public static bool AreCalled(WorldOptions world) => world.HasOwnGlobalRule || world.HasOwnSiteRule
         || (world.Attacks.AsksProgram && world.Learning.ProgramFacts is { Attacks: true });
@@ -36,7 +38,7 @@ internal sealed class ProgramLearningRules(
     private OwnAggregate Aggregate(int? site, GlobalModel model, IReadOnlyList<ModelUpdate> updates)
     {
         var (episode, place) = (model.Version + 1, site is null ? "" : $" at site {site}");
-        var scorer = site is { } cell ? book.Scorer!.MoveTo(cell) : book.Scorer!;
+        var scorer = site is { } cell ? Scorer.MoveTo(cell) : Scorer;
         return Call($"aggregate{place}", episode, model, process =>
         {
             var result = requests.Aggregate(
@@ -62,7 +64,7 @@ internal sealed class ProgramLearningRules(
         byte[] header = [.. BitConverter.GetBytes(world.Attacks.UpdateStrength), .. ProgramRequests.Encode(numbers)];
         process.Send('K', activity, header, [model, .. updates]);
 
-        var scorer = book.Scorer!.CompleteWith(input.Model.Parameters!);
+        var scorer = Scorer.CompleteWith(input.Model.Parameters!);
         var answer = process.ReceiveAnswer('K', activity, AnswerWith(scorer, process));
         var rowBytes = (long)model.Length * sizeof(float);
         if (answer.Length != rowBytes && answer.Length != rowBytes * own.Count)

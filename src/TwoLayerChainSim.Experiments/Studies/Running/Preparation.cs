@@ -125,8 +125,6 @@ internal sealed record Preparation(
     /// </summary>
     private static void CheckFirstRun(ResolvedScenario point, RunFactory factory)
     {
-        ProgramFit.ValidateAttack(point);
-
         // A point that trains is built unchanged. A timing-only point is reduced to 0 episodes and one device per cell,
         // which reveals the same errors and is faster to build.
         var change = point.Trains ? null : new RunChange(Episodes: 0, world => world with { DevicesPerMec = 1 });

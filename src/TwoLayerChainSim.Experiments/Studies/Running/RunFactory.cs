@@ -294,6 +294,7 @@ internal sealed class RunFactory(
     private LearningMaterial CreateMaterial(SimulatedWorld world, int threads)
     {
         Require.That(data is not null, "a run that trains needs images");
+        ProgramFit.ValidateAttack(scenario);
         if (TargetedClasses.FindInvalid(scenario, data.Train.ClassCount) is [_, ..] errors)
         {
             throw new InputException(errors);

@@ -96,9 +96,9 @@ internal sealed class AttackerIntelligence(
 
             var (knowledge, cell) = (GetKnowledge(attacker), GetScope(attacker));
             var accomplices = Rename(knowledge.Accomplices);
-            var rows = task.OwnAttack!(new OwnAttackInput(
-                new AttackerKnowledge(knowledge.GlobalModel, Rename(knowledge.Honest), accomplices), episode,
-                Site: cell == WholeTask ? null : cell, model, world.Streams.Stream("program-attack", attacker, episode)));
+            var renamed = new AttackerKnowledge(knowledge.GlobalModel, Rename(knowledge.Honest), accomplices);
+            var random = world.Streams.Stream("program-attack", attacker, episode);
+            var rows = task.OwnAttack!(new(renamed, episode, Site: cell == WholeTask ? null : cell, model, random));
             var isCommon = rows.Length < accomplices.Length;
             foreach (var (index, accomplice) in accomplices.Index())
             {

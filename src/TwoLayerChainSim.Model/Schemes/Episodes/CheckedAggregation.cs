@@ -94,7 +94,7 @@ public static class CheckedAggregation
         return accepted.Count == 0 ? [] : [episode.CombineAtSite(cell, accepted)];
     }
 
-    /// <summary>Combines a cell's updates by the user's rule if it acts there, and otherwise by the cell rule.</summary>
+    /// <summary>Combines a cell's updates by the user's rule if it acts there, or else by the cell rule.</summary>
     internal static LocalUpdate CombineAtSite(this Episode episode, int cell, IReadOnlyList<LocalUpdate> updates)
     {
         var learning = episode.Task.Learning;

@@ -48,7 +48,7 @@ internal sealed class DeviceBook(DeviceRules own)
     public SelectedDevices? Selected { get; set; }
 
     /// <summary>The scorer of the running episode; null before the first.</summary>
-    public ModelScorer? Scorer { get; set; }
+    public IModelScorer? Scorer { get; set; }
 
     public DeviceRecord this[int device] => _records.TryGetValue(device, out var record)
         ? record

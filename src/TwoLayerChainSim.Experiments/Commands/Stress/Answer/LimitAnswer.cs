@@ -41,6 +41,7 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
             Findings =
             [
                 .. UnattackedText.List(decision.Designs, design => design.Id, legend),
+                .. StudyFinding.From(StudyAnswer.UnsettledId, Importance.Caveat, DescribeSlowerLearning()),
                 .. ReferenceDataCaveat.List(trained),
                 .. StudyFinding.From(LimitTables.Id, Importance.Caveat, ListCaveats(attacks.Length)),
                 .. StudyFinding.From(StudyAnswer.SetupId, Importance.Setup, ListSetup(trained)),
@@ -154,6 +155,20 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
         {
             yield return "In the column 'Devices', the sites help them.";
         }
+    }
+
+    /// <summary>Names the designs whose limit on devices rests on the length of the runs; empty for none.</summary>
+    private string DescribeSlowerLearning()
+    {
+        static Limit?[] ListShown(DesignLimits design) =>
+            design.OwnAttack is { } parts ? [parts.Own, parts.BuiltIn] : [design.Find(ofSites: false)];
+        DesignLimits[] slowed =
+            [.. decision.Designs.Eligible.Where(design => ListShown(design).Any(one => one is { IsOnlySlower: true }))];
+        var names = Phrases.JoinFirst(slowed.Select(design => legend.Label(design.Id)));
+        return slowed.Length == 0
+            ? string.Empty
+            : $"At these counts, attackers only slow the learning of {names}. Longer runs may need more: "
+                + $"try --episodes {AttackTrial.LongFactor * slowed[0].Settings.Episodes}.";
     }
 
     private IEnumerable<string> ListCaveats(int attacks)

@@ -11,7 +11,8 @@ internal sealed class LimitFigures(LimitDecision decision, Legend legend)
 {
     private const string Title = "Harm to the model";
 
-    private static readonly FigureAxis Harm = new("harm", "Harm", "1") { Includes = [0, 1], TargetName = "limit" };
+    private static readonly FigureAxis Harm =
+        new("harm", "Harm", "1") { Includes = [0, 1], TargetName = "accuracy limit" };
 
     private static readonly FigureAxis Devices = new("devices", "Malicious devices", "1", IsLogarithmic: true);
 

@@ -33,7 +33,7 @@ internal sealed class OwnAttackAnswer(LimitDecision decision, Legend legend)
         {
             Verdict = _designs.Length == 0
                 ? "The effect of your attack is not known, because runs failed."
-                : string.Join(' ', ListLimits().Concat(ListComparisons())),
+                : string.Join(' ', [.. ListLimits(), .. ListIdentities(), .. ListComparisons()]),
             Table = table,
             Explanation = [.. ListRejections(), .. ListWeakerPoints()],
             FigureId = _designs.Length == 0 ? general.FigureId : Id,
@@ -69,6 +69,14 @@ internal sealed class OwnAttackAnswer(LimitDecision decision, Legend legend)
             yield return $"{(broken.Length > 0 ? "It" : "Your attack")} does not break {Name(held, "or")} "
                 + $"with up to {most}.";
         }
+    }
+
+    /// <summary>Says that the counts are of devices with several identities, if they are.</summary>
+    private IEnumerable<string> ListIdentities()
+    {
+        var question = _designs[0].OwnAttack!.Own.Question;
+        var identities = question.Plan(question.FirstTrial).Scenario.Settings.World.Attacks.SybilIdentities;
+        return identities > 1 ? [$"An attacker has up to {identities} identities."] : [];
     }
 
     private IEnumerable<string> ListComparisons()

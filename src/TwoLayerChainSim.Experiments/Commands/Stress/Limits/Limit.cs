@@ -15,6 +15,9 @@ internal sealed record JudgedRun(RunKey Key, AttackOutcome Outcome, double Harm)
 
     public bool IsBrokenUnattacked { get; init; }
 
+    /// <summary>True if the attack cost too much accuracy in a judged episode, but no longer in the last.</summary>
+    public bool HasCaughtUp { get; init; }
+
     /// <summary>The share of the attackers' updates that did not get into the model; null if it is unknown.</summary>
     public double? KeptOut { get; init; }
 }
@@ -50,6 +53,10 @@ internal sealed record Limit(LimitQuestion Question, TrialSample[] Samples)
         : new[] { Break?.Trial.Count, Question.Bound }.Where(count => count <= MostTried).Min();
 
     public bool IsShownByAttack => Break is not null && Count > 0;
+
+    /// <summary>True if the attack that broke the model only delayed its learning, in most broken runs.</summary>
+    public bool IsOnlySlower =>
+        IsShownByAttack && 2 * Break!.Broken.Count(run => run.HasCaughtUp) > Break.Broken.Length;
 
     public int MostTried => Question.Counts[^1];
 

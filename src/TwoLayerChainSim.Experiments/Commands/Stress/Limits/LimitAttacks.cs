@@ -119,7 +119,8 @@ internal static class LimitAttacks
             var labels = attack.Label is null ? None : attack.Name;
             var update = attack is { Update: null, InformedUpdate: null } ? None : attack.Name;
             var name = Variant.CreateId($"own-{attack.Name}", earlier: []);
-            var plain = Define(name, "your attack", attack.Meaning, labels, update) with { IsOwn = true };
+            var meaning = $"Your attack: {attack.Meaning}";
+            var plain = Define(name, "your attack", meaning, labels, update) with { IsOwn = true };
             yield return AddSybils(plain);
             yield return Place(AddSybils(plain), "half-cells");
             yield return plain;

@@ -8,6 +8,12 @@ namespace TwoLayerChainSim.Experiments;
 /// <summary>The command <c>stress</c> for a plain scenario: the limits of each design, beside the trials.</summary>
 internal sealed class LimitExperiment : Experiment
 {
+    private static readonly string[] TrialKeys =
+    [
+        "stress.trials", TrialPoint.MisbehavioursKey, StressPlan.ByzantineMecNodes, StressPlan.MaliciousDevices,
+        StressPlan.Targets, StressPlan.Taken,
+    ];
+
     private readonly ResolvedScenario _published;
     private LimitPlan _plan;
     private IReadOnlyList<PlannedRun> _trials;
@@ -97,12 +103,18 @@ internal sealed class LimitExperiment : Experiment
             var limits = new LimitAnswer(decision, Legend).Build(
                 trained: results.Observe(baselines.Where(run => run.Trains), Legend),
                 timed: results.Observe(baselines.Where(run => !run.Trains), Legend));
+            var content = ReportContent.Join(limits, new LimitFigures(decision, Legend).Build(results.Folder));
+            if (_trials.Count == 0)
+            {
+                return content;
+            }
+
             var searched = _plan.Baselines.Select(run => run.Key.Scheme).ToHashSet();
             var trials = StressAnswer.BuildReport(
                 [.. summary.Where(row => !searched.Contains(row.Scheme))], _trials, Legend, Scenario.Settings);
             var note = ReportContent.FromDetails(
                 "stress", "The further figures try one attack and single committees, under compare.defence.");
-            return ReportContent.Join(limits, new LimitFigures(decision, Legend).Build(results.Folder), note, trials);
+            return ReportContent.Join(content, note, trials);
         })
         {
             CoversBackdoors = true,
@@ -122,6 +134,15 @@ internal sealed class LimitExperiment : Experiment
     private (LimitPlan, IReadOnlyList<PlannedRun>) Plan(Func<ResolvedScenario, ResolvedScenario> introduce)
     {
         var plan = new LimitPlan(_published, introduce);
+
+        // The answer does not use the trials. Scripts expect their rows, but none is older than a program's attack.
+        var hasProgramAttack =
+            plan.Questions.Any(one => one.System.Settings.World.Learning.ProgramFacts is { Attacks: true });
+        if (hasProgramAttack && !TrialKeys.Any(Scenario.IsChosen))
+        {
+            return (plan, []);
+        }
+
         var trials = new StressPlan(Scenario).Runs.Where(run => run.Key.Replication < plan.AsideReplications);
         return (plan, [.. plan.IsModelSmall ? SmallModel.Apply(trials, introduce) : trials]);
     }

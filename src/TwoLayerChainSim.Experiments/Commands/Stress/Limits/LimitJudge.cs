@@ -48,8 +48,11 @@ internal sealed class LimitJudge(LimitQuestion question, Func<RunKey, Replicatio
 
         var (health, baseline) = (Measure(run, trial.Count), Measure(unattacked, attackers: 0));
         var (loss, success) = (baseline.Accuracy - health.Accuracy, health.BackdoorSuccess ?? 0);
-        return _judged[key] = new(key, health.Classify(baseline, _thresholds), Math.Max(loss, success))
+        var outcome = health.Classify(baseline, _thresholds);
+        return _judged[key] = new(key, outcome, Math.Max(loss, success))
         {
+            HasCaughtUp = outcome == AttackOutcome.Inaccurate && !trial.IsLong
+                && baseline.FinalAccuracy - health.FinalAccuracy <= _thresholds.MaxAccuracyLoss,
             IsFarFromBreak = question.IsOfModel
                 && 2 * loss < _thresholds.MaxAccuracyLoss && 2 * success < _thresholds.MaxBackdoorSuccess,
             KeptOut = run.Measurements.Where(one => one.Metric == KeptOut && one.Episode is not null)

@@ -106,20 +106,30 @@ internal sealed class LimitPlan
         return few.Append(1).Union(counts);
     }
 
-    /// <remarks>
-    /// A rule that was written for an earlier release may fail on the results of sites. It gets into the robust designs
-    /// only on request, unless its program has an attack and so must be newer.
-    /// </remarks>
-    private ImmutableArray<string> ListDefaultDesigns(ResolvedScenario scenario) => _introduce(scenario) switch
+    private ImmutableArray<string> ListDefaultDesigns(ResolvedScenario scenario)
     {
-        { Settings.World: { HasOwnGlobalRule: true, Aggregation.ProgramRule: ProgramRulePlace.Auto } world } =>
-            world.Learning.ProgramFacts is { Attacks: true, AggregatesAtSites: true }
-                ? [.. Published, .. BuiltInVariants.RobustChains, BuiltInVariants.CentralRobustId]
-                : [.. Published],
-        { Former.StressAddsNoRuns: true } => [.. Published, .. BuiltInVariants.Hardened],
-        { Former.StressOmitsServer: true } => [.. Blockchains],
-        _ => [.. Blockchains, BuiltInVariants.CentralRobustId],
-    };
+        var world = _introduce(scenario).Settings.World;
+        var program = world.Learning.ProgramFacts;
+        string[] robust = [.. BuiltInVariants.RobustChains, BuiltInVariants.CentralRobustId];
+        if (program is { Attacks: true, Aggregates: false } or { Attacks: true, AggregatesAtSites: true })
+        {
+            // With the user's rule, the published designs would not be as published.
+            return world.HasOwnGlobalRule ? [.. robust] : [.. Published, .. robust];
+        }
+
+        // A rule from an earlier release may fail on the results of sites, so robust designs get it only on request.
+        if (world is { HasOwnGlobalRule: true, Aggregation.ProgramRule: ProgramRulePlace.Auto })
+        {
+            return [.. Published];
+        }
+
+        return scenario.Former switch
+        {
+            { StressAddsNoRuns: true } => [.. Published, .. BuiltInVariants.Hardened],
+            { StressOmitsServer: true } => [.. Blockchains],
+            _ => [.. Blockchains, BuiltInVariants.CentralRobustId],
+        };
+    }
 
     private bool MayHaveOwnModel(ResolvedScenario design) => _introduce(design).Settings.World.Learning
         is { Program.IsNone: false, ProgramFacts: not { HasOnlyRules: true } };

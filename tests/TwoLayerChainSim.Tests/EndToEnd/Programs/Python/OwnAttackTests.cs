@@ -9,8 +9,6 @@ public sealed class OwnAttackTests : IDisposable
 {
     private const string Reverse = "serve(attack=lambda honest: -10 * honest.mean(axis=0))";
     private const string Undefended = "run --designs central --as-published";
-    private const string Stress =
-        "stress --set stress.trials=1 --set stress.malicious-devices=[0] --set stress.byzantine-mec-nodes=[0]";
 
     private readonly RuleStudy _study = new();
 
@@ -134,7 +132,7 @@ public sealed class OwnAttackTests : IDisposable
     [PythonFact]
     public void Stress_leads_with_the_devices_that_it_needs_and_both_kinds_of_break_can_be_repeated()
     {
-        var text = _study.Run("own", Reverse, $"{Stress} --designs flchain,flchain-robust");
+        var text = _study.Run("own", Reverse, "stress --designs flchain,flchain-robust");
 
         Assert.StartsWith("Your attack needs 1 malicious device to break FLchain", text);
         Assert.Contains("A built-in attack needs fewer against FLchain robust.", text);
@@ -168,7 +166,7 @@ public sealed class OwnAttackTests : IDisposable
 
         var text = _study.Run(
             "own", Program,
-            $"{Stress} --designs flchain-robust --attackers 1 --set attacks.sybil-identities=1 "
+            "stress --designs flchain-robust --attackers 1 --set attacks.sybil-identities=1 "
                 + "--set stress.max-backdoor-success=1 --set stress.max-accuracy-loss=0.2");
 
         var limit = Assert.Single(ResultFolderCheck.Rows(_study.PathOf("own/limits.csv")));

@@ -49,9 +49,10 @@ public sealed class SiteRuleTests : IDisposable
     [InlineData("--designs two-layer --set aggregation.program-rule=at-sites", AtSites)]
     public void Other_designs_keep_one_call_unless_the_key_asks_for_the_sites(string design, string calls)
     {
-        _study.Run("own", Median, $"run {design}");
+        var text = _study.Run("own", Median, $"run {design}");
 
         Assert.Equal(calls.Split('|'), ListCalls());
+        Assert.Contains(": your rule ", text);
     }
 
     [PythonFact]

@@ -69,7 +69,7 @@ public class LimitBruteForceTests(ITestOutputHelper output)
         .Where(attack => attack.UsesMecNodes == question.IsOfSites)
         .Where(attack => question.IsOfSites || question.IsOfModel == (attack.Question == SuiteQuestion.Poisoning));
 
-    /// <summary>Combines each attack on labels with each on updates that keeps something of the attacker's own.</summary>
+    /// <summary>Combines each attack on labels with each attack on updates that labels can affect.</summary>
     private static IEnumerable<SuiteAttack> ListOfCatalogue(LimitQuestion question)
     {
         string[] replacing = ["alie", "ipm", "min-max", "fang", "drop", "free-rider-noise"];
@@ -117,7 +117,7 @@ public class LimitBruteForceTests(ITestOutputHelper output)
         return new LimitJudge(question, _results.GetValueOrDefault).Conclude();
     }
 
-    /// <summary>Names the attacks that break most runs with no more attackers than the design is said to hold.</summary>
+    /// <summary>Names the attacks that break most runs with attackers that the design is said to hold.</summary>
     private IEnumerable<string> TryEverything(LimitQuestion question, Limit limit)
     {
         var judge = new LimitJudge(question, _results.GetValueOrDefault);

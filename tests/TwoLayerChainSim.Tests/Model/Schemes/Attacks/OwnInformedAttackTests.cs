@@ -1,6 +1,8 @@
 using System.Reflection;
 using System.Runtime.Loader;
 using TwoLayerChainSim.Engine;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes;
@@ -11,12 +13,32 @@ public class OwnInformedAttackTests
     [Theory]
     [InlineData("reversed-mean")]
     [InlineData("fang")] // A program for release 0.3.0 may use this name, which is now built in.
-    public void The_example_of_the_manual_reverses_the_honest_mean(string name)
+    public void The_example_of_the_manual_reverses_the_honest_mean(string name) =>
+        CallInFreshSimulator(nameof(RegisterAndRun), name);
+
+    [Theory]
+    [InlineData("reversed-mean")]
+    [InlineData("program")]
+    public void Stress_gives_it_a_search_of_its_own(string name) => CallInFreshSimulator(nameof(RegisterAndPlan), name);
+
+    private static void RegisterAndPlan(string name)
+    {
+        OwnEntries.Add(new LearningAttack(name, "Sends nothing", "docs") { InformedUpdate = _ => null });
+        var scenario = QuestionResolver.Resolve(new Question().With(Flag.Designs, "flchain"), CommandTerms.Stress);
+
+        var plan = new LimitPlan(scenario.Scenario!, design => design);
+
+        var own = Assert.Single(plan.Questions, question => question.Parts.Length == 2).OwnPart!;
+        var attacks = own.Plan(own.FirstTrial).Scenario.Settings.World.Attacks;
+        Assert.Equal(("none", name, false), (attacks.LabelAttack, attacks.UpdateAttack, attacks.AsksProgram));
+    }
+
+    private void CallInFreshSimulator(string methodName, string name)
     {
         // Entries must be registered before a catalogue is first read, so the test needs its own copy of the simulator.
         var assembly = new FreshSimulator().LoadFromAssemblyName(GetType().Assembly.GetName());
         var method = assembly.GetType(GetType().FullName!)!
-            .GetMethod(nameof(RegisterAndRun), BindingFlags.NonPublic | BindingFlags.Static)!;
+            .GetMethod(methodName, BindingFlags.NonPublic | BindingFlags.Static)!;
 
         method.CreateDelegate<Action<string>>().Invoke(name);
     }

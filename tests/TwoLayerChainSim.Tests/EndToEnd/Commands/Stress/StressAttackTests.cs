@@ -1,0 +1,46 @@
+using TwoLayerChainSim.Tests.Architecture;
+using TwoLayerChainSim.Tests.Cli;
+
+namespace TwoLayerChainSim.Tests.EndToEnd;
+
+/// <summary>The attacks that a plain <c>stress</c> tries beyond those of the suite.</summary>
+[Trait("Category", "EndToEnd")]
+public class StressAttackTests(TinyStudy study) : IClassFixture<TinyStudy>
+{
+    [Fact]
+    public void Hiding_a_rare_class_breaks_a_robust_design_and_no_figure_has_the_threshold_of_a_backdoor()
+    {
+        var table = Path.Combine(SourceTree.Root, "examples", "sensors", "sensors.csv");
+
+        var (text, folder) = Stress(
+            "--data", table, "--label", "fault", "--ignore", "machine,plant", "--sites", "7", "--devices", "35");
+
+        Assert.Matches("FLchain robust +[1-7]\\??: hidden relabelling", text);
+        var figure = File.ReadAllText(Path.Combine(folder, "figures", "limits.svg"));
+        Assert.Contains("accuracy limit 0.05", figure);
+        Assert.DoesNotContain("backdoor", figure);
+    }
+
+    [Fact]
+    public void Free_riders_slow_a_median_down_and_the_answer_says_that_this_is_all()
+    {
+        var (text, folder) = Stress("--sites", "5", "--devices", "30", "--attackers", "3");
+
+        Assert.Contains("3?: free riders", text);
+        Assert.Contains("attackers only slow the learning of FLchain robust", text);
+        var figure = File.ReadAllText(Path.Combine(folder, "figures", "limits.svg"));
+        Assert.All(["accuracy limit 0.05", "backdoor limit 0.2"], label => Assert.Contains(label, figure));
+    }
+
+    private (string Text, string Folder) Stress(params string[] options)
+    {
+        var folder = study.NewFolder();
+        var result = InProcessCli.RunAsTyped(
+        [
+            "stress", "--designs", "flchain-robust", "--set", "stress.trials=1", "--set",
+            "stress.malicious-devices=[0]", "--set", "stress.byzantine-mec-nodes=[0]", "--output", folder, .. options,
+        ]);
+        Assert.True(result.ExitCode == 0, result.Error);
+        return (result.Out.ReplaceLineEndings(" "), folder);
+    }
+}
