@@ -28,6 +28,7 @@ internal static class ProgramIntroduction
             {
                 { Attacks: true, Aggregates: false, Rules: RuleKinds.None } => "only attacks",
                 { Attacks: false, Rules: RuleKinds.None } => "only aggregates",
+                { Attacks: true } => "has an attack and rules",
                 _ => "has only rules",
             };
             return facts with { Notes = [$"{name} {role}; the model is the built-in one"] };

@@ -167,8 +167,8 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
         var names = Phrases.JoinFirst(slowed.Select(design => legend.Label(design.Id)));
         return slowed.Length == 0
             ? string.Empty
-            : $"At these counts, attackers only slow the learning of {names}. Longer runs may need more: "
-                + $"try --episodes {AttackTrial.LongFactor * slowed[0].Settings.Episodes}.";
+            : $"At these counts, attackers only slow the learning of {names}. To test for lasting harm, "
+                + $"add --episodes {AttackTrial.LongFactor * slowed[0].Settings.Episodes}.";
     }
 
     private IEnumerable<string> ListCaveats(int attacks)

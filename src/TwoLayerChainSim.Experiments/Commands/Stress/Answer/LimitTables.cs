@@ -25,11 +25,14 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
         decision.Designs.EligibleFirst);
 
     public ResultTable OfOwnAttack => ResultTable.Of<DesignLimits>(
-        "answer", "Fewest malicious devices that break the model in most runs; ? if runs disagree",
+        "answer",
+        $"Fewest devices that break most runs, and the lost {decision.Plan.Score.Name}; ? if runs disagree",
         [
             new("Design", design => legend.Label(design.Id)),
-            new("Your attack", design => Format(design, design.OwnAttack?.Own, namesAttack: false)),
-            new("Built-in attacks", design => Format(design, design.OwnAttack?.BuiltIn)),
+            new("Your attack", design => FormatOwn(design)),
+            new("Built-in attacks", design => Format(
+                design, design.OwnAttack?.BuiltIn ?? design.Find(one => one.Kind == LimitKind.DevicesModel),
+                limit => $"{FormatRange(limit)}{GetMark(limit)}: {NameAttack(limit)}")),
         ],
         decision.Designs.EligibleFirst);
 
@@ -72,6 +75,12 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
         _ => limit.Break.Attack.Words,
     };
 
+    /// <summary>Returns the range in which a limit lies, because the search tries the counts in steps.</summary>
+    public static string FormatRange(Limit limit) =>
+        limit.Held + 1 < limit.Count ? $"{limit.Held + 1} to {limit.Count}" : $"{limit.Count}";
+
+    private static string GetMark(Limit limit) => limit.IsUncertain ? SuiteWords.UncertainMark : "";
+
     private static string? NameHarm(Limit limit) => limit.Break switch
     {
         _ when limit.Count is null => null,
@@ -95,18 +104,26 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
         return limit.IsUnknown || hasNoModel || design.Status == DesignStatus.Unattacked ? null : limit.Held;
     }
 
-    private string Format(DesignLimits design, Limit? limit, bool namesAttack = true)
+    private string Format(DesignLimits design, Limit? limit) =>
+        Format(design, limit, one => $"{one.Count}{GetMark(one)}: {NameAttack(one)}");
+
+    /// <remarks>The loss shows whether the threshold alone separates a design that holds from one that falls.</remarks>
+    private string FormatOwn(DesignLimits design)
     {
-        var mark = limit is { IsUncertain: true } ? SuiteWords.UncertainMark : "";
-        return limit switch
-        {
-            null => CurveTable.Missing,
-            _ when !design.Status.IsEligible() => design.Status.ToWords(),
-            { IsUnknown: true } => "failed runs",
-            { Count: null } when decision.Plan.IsSearch => $"over {limit.MostTried}{mark}",
-            { Count: null } => $"holds{mark}",
-            _ when !namesAttack => $"{limit.Count}{mark}",
-            _ => $"{limit.Count}{mark}: {NameAttack(limit)}",
-        };
+        var limit = design.OwnAttack?.Own;
+        var count = Format(design, limit, one => $"{FormatRange(one)}{GetMark(one)}");
+        return design.Status.IsEligible() && limit is { IsUnknown: false, Decisive: { } sample }
+            ? $"{count}: loses {Math.Max(0, sample.Harm):0.00}"
+            : count;
     }
+
+    private string Format(DesignLimits design, Limit? limit, Func<Limit, string> describeBreak) => limit switch
+    {
+        null => CurveTable.Missing,
+        _ when !design.Status.IsEligible() => design.Status.ToWords(),
+        { IsUnknown: true } => "failed runs",
+        { Count: null } when decision.Plan.IsSearch => $"over {limit.MostTried}{GetMark(limit)}",
+        { Count: null } => $"holds{GetMark(limit)}",
+        _ => describeBreak(limit),
+    };
 }

@@ -9,8 +9,8 @@ internal sealed class OwnAttackAnswer(LimitDecision decision, Legend legend)
 {
     public const string Id = "own-attack";
 
-    /// <summary>The share of rejected updates from which an attack amounts to sending none.</summary>
-    private const double NearlyAll = 0.99;
+    /// <summary>The share of rejected updates from which an attack does little more than send none.</summary>
+    private const double NearlyAll = 0.9;
 
     private readonly DesignLimits[] _designs =
         [.. decision.Designs.Eligible.Where(design => design.OwnAttack is { Own.IsUnknown: false })];
@@ -32,7 +32,7 @@ internal sealed class OwnAttackAnswer(LimitDecision decision, Legend legend)
         return general with
         {
             Verdict = _designs.Length == 0
-                ? "The effect of your attack is not known, because runs failed."
+                ? "The effect of your attack could not be measured."
                 : string.Join(' ', [.. ListLimits(), .. ListIdentities(), .. ListComparisons()]),
             Table = table,
             Explanation = [.. ListRejections(), .. ListWeakerPoints()],
@@ -41,10 +41,6 @@ internal sealed class OwnAttackAnswer(LimitDecision decision, Legend legend)
         };
     }
 
-    /// <summary>Returns the range in which a limit lies, because the search tries the counts in steps.</summary>
-    private static string FormatCount(Limit limit) =>
-        limit.Held + 1 < limit.Count ? $"{limit.Held + 1} to {limit.Count}" : $"{limit.Count}";
-
     private string Name(IEnumerable<DesignLimits> designs, string conjunction = "and") =>
         Phrases.Join(designs.Select(design => legend.Label(design.Id)), conjunction);
 
@@ -52,7 +48,7 @@ internal sealed class OwnAttackAnswer(LimitDecision decision, Legend legend)
     {
         var broken = _designs.Where(design => design.OwnAttack!.Own.Count is not null)
             .OrderBy(design => design.OwnAttack!.Own.Count)
-            .GroupBy(design => FormatCount(design.OwnAttack!.Own))
+            .GroupBy(design => LimitTables.FormatRange(design.OwnAttack!.Own))
             .Select((same, index) => index > 0
                 ? $"{same.Key} to break {Name(same)}"
                 : $"{same.Key} malicious device{(same.Key == "1" ? "" : "s")} to break {Name(same)}")
@@ -101,16 +97,17 @@ internal sealed class OwnAttackAnswer(LimitDecision decision, Legend legend)
         }
     }
 
-    /// <summary>Names the designs that reject the attack, so that it could be mistaken for a working one.</summary>
+    /// <summary>Names the designs that reject the attack, where its harm comes from the missing data.</summary>
     private IEnumerable<string> ListRejections()
     {
-        static bool IsRejected(Limit limit) => limit.Samples.Where(sample => !(sample.Trial.Count > limit.Count))
-            .All(sample => sample.Runs.Average(run => run.KeptOut) >= NearlyAll);
-        DesignLimits[] rejecting = [.. _designs.Where(design => IsRejected(design.OwnAttack!.Own))];
+        static double GetKeptOut(DesignLimits design) =>
+            design.OwnAttack!.Own.Decisive?.Runs.Average(run => run.KeptOut) ?? 0;
+        DesignLimits[] rejecting = [.. _designs.Where(design => GetKeptOut(design) >= NearlyAll)];
         if (rejecting.Length > 0)
         {
-            yield return $"In {Name(rejecting)}, nearly all of its updates are rejected, "
-                + "so the model only lacks the attackers' data.";
+            var percent = Phrases.FormatRange(rejecting.Select(design => 100 * GetKeptOut(design)), format: "0");
+            yield return $"In {Name(rejecting)}, {percent} % of its updates are rejected, "
+                + "so the model mainly lacks the attackers' data.";
         }
     }
 
@@ -119,6 +116,6 @@ internal sealed class OwnAttackAnswer(LimitDecision decision, Legend legend)
         from design in _designs
         let weakest = design.Find(ofSites: false)
         where weakest is { Question.IsOfModel: false, Count: not null, IsUnknown: false }
-        select $"A local chain of {legend.Label(design.Id)} breaks earlier, at "
-            + $"{LimitAnswer.CountAttackers([weakest.Count!.Value], areSites: false)}.";
+        select $"With {LimitTables.NameAttack(weakest)}, {Phrases.Count([weakest.Count!.Value], "device")} can break "
+            + $"a local chain of {legend.Label(design.Id)}.";
 }

@@ -58,6 +58,9 @@ internal sealed record Limit(LimitQuestion Question, TrialSample[] Samples)
     public bool IsOnlySlower =>
         IsShownByAttack && 2 * Break!.Broken.Count(run => run.HasCaughtUp) > Break.Broken.Length;
 
+    /// <summary>The trial that broke the design, or else the most harmful one; null if none has run.</summary>
+    public TrialSample? Decisive => Break ?? Samples.Where(sample => !sample.IsUnknown).MaxBy(sample => sample.Harm);
+
     public int MostTried => Question.Counts[^1];
 
     /// <summary>The most attackers that the design withstood.</summary>

@@ -136,7 +136,8 @@ public sealed class OwnAttackTests : IDisposable
 
         Assert.StartsWith("Your attack needs 1 malicious device to break FLchain", text);
         Assert.Contains("A built-in attack needs fewer against FLchain robust.", text);
-        Assert.Contains("In FLchain robust, nearly all of its updates are rejected", text);
+        Assert.Matches("In FLchain robust, (9.|100) % of its updates are rejected", text);
+        Assert.Matches(@"FLchain 1: loses 0\.[1-9]", text);
         Assert.DoesNotContain("did not act", text);
         Assert.Empty(ResultFolderCheck.Problems(_study.PathOf("own")));
         var limits = ResultFolderCheck.Rows(_study.PathOf("own/limits.csv"))

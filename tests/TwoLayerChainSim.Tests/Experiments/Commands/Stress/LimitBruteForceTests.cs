@@ -17,7 +17,7 @@ public class LimitBruteForceTests(ITestOutputHelper output)
 
     /// <summary>TLC_DEPLOYMENTS=20 checks more than the soak tests do.</summary>
     public static TheoryData<int> Seeds =>
-        [.. Enumerable.Range(1, int.Parse(Environment.GetEnvironmentVariable("TLC_DEPLOYMENTS") ?? "2"))];
+        [.. Enumerable.Range(1, int.Parse(Environment.GetEnvironmentVariable("TLC_DEPLOYMENTS") ?? "3"))];
 
     [Theory]
     [MemberData(nameof(Seeds))]
