@@ -108,7 +108,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.Matches(expected, Regex.Replace(answers, @"\s+", " "));
         var figures = Directory.GetFiles(cli.Folder, "*.png", SearchOption.AllDirectories).Select(Path.GetFileName);
         Assert.All(
-            Regex.Matches(Recipes.Single(text => text.StartsWith(heading)), @"figures/([\w.]+)"),
+            Regex.Matches(Recipes.Single(text => text.StartsWith(heading)), @"figures/([\w.-]+)"),
             figure => Assert.Contains(figure.Groups[1].Value, figures));
     }
 

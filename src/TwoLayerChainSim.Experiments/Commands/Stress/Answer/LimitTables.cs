@@ -112,9 +112,13 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
     {
         var limit = design.OwnAttack?.Own;
         var count = Format(design, limit, one => $"{FormatRange(one)}{GetMark(one)}");
-        return design.Status.IsEligible() && limit is { IsUnknown: false, Decisive: { } sample }
-            ? $"{count}: loses {Math.Max(0, sample.Harm):0.00}"
-            : count;
+        if (!design.Status.IsEligible() || limit is not { IsUnknown: false, Decisive: { } sample })
+        {
+            return count;
+        }
+
+        var loss = sample.BreaksMostRuns ? sample.Broken.Average(run => run.Harm) : sample.Harm;
+        return $"{count}: loses {Math.Max(0, loss):0.00}";
     }
 
     private string Format(DesignLimits design, Limit? limit, Func<Limit, string> describeBreak) => limit switch

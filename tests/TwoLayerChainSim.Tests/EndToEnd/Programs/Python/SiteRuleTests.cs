@@ -1,5 +1,3 @@
-using TwoLayerChainSim.Tests.EndToEnd;
-
 namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
 
 /// <summary>An aggregation rule in Python in the designs whose sites combine their updates.</summary>
