@@ -45,7 +45,7 @@ internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision
 
     public bool StressOmitsServer => ResumedRevision < 7;
 
-    /// <summary>Only attacks of the suite are searched, each in its own placement.</summary>
+    /// <summary>Only attacks of the suite are searched, each in its own placement and with fewer runs.</summary>
     public bool StressTriesFewerAttacks => ResumedRevision < 7;
 
     /// <summary>A number of attackers becomes a share of the devices before those are rounded up.</summary>

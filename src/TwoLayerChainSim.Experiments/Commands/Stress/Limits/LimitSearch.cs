@@ -84,8 +84,17 @@ internal sealed class LimitSearch(LimitQuestion question, Func<RunKey, Replicati
         let trial = new AttackTrial(attack, Math.Min(limit.Held, attack.MaxCount), isLong)
         let withMore = limit.Samples.Where(one => one.Attack == attack && one.Trial.IsLong == isLong)
             .Where(one => one.Trial.Count > trial.Count)
-        where question.IsOfSites || !withMore.Any(one => one.Broken is [] && Settle(one).Runs <= one.Runs.Length)
-        select attack == limit.Break?.Attack ? RequireMajority(_judge.Read(trial)) : Settle(_judge.Read(trial));
+        let isClose = withMore.Any(IsNearBreak)
+        where question.IsOfSites || isClose || !withMore.Any(HasHeld)
+        let sample = _judge.Read(trial)
+        select isClose || attack == limit.Break?.Attack ? RequireMajority(sample) : Settle(sample);
+
+    private bool HasHeld(TrialSample sample) => sample.Broken is [] && Settle(sample).Runs <= sample.Runs.Length;
+
+    /// <summary>Returns whether a model only just held, so that by chance fewer devices may break it.</summary>
+    private bool IsNearBreak(TrialSample sample) =>
+        question is { Kind: LimitKind.DevicesModel, System.Former.StressTriesFewerAttacks: false }
+        && !sample.BreaksMostRuns && !sample.Runs.All(run => run.IsFarFromBreak);
 
     private IEnumerable<LimitAttack> SelectForConfirmation(Limit limit)
     {

@@ -16,8 +16,10 @@ public class LimitBruteForceTests(ITestOutputHelper output)
     private readonly StudyRunner _runner = new(threads: 2);
 
     /// <summary>TLC_DEPLOYMENTS=20 checks more than the soak tests do.</summary>
+    /// <remarks>With seed 28, an attack just fails with 4 devices, and just succeeds with 2.</remarks>
     public static TheoryData<int> Seeds =>
-        [.. Enumerable.Range(1, int.Parse(Environment.GetEnvironmentVariable("TLC_DEPLOYMENTS") ?? "3"))];
+        [.. Enumerable.Range(1, int.Parse(Environment.GetEnvironmentVariable("TLC_DEPLOYMENTS") ?? "3"))
+            .Union([28])];
 
     [Theory]
     [MemberData(nameof(Seeds))]
