@@ -36,7 +36,7 @@ def _load(name: str) -> Any:
 
 
 def _compile_package() -> None:
-    """Compiles the package once for all copies. Where Python cannot cache bytecode, that halves their start."""
+    """Compiles the package once for all copies. Where Python cannot cache bytecode, that shortens their start."""
     paths = [os.path.join(_FOLDER, name) for name in os.listdir(_FOLDER) if name.endswith(".py")]
     compiled = {path: SourceFileLoader("", path).get_code("") for path in paths if "flower" not in path[len(_FOLDER) :]}
 

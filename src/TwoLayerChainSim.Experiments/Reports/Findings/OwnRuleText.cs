@@ -102,7 +102,7 @@ internal static class OwnRuleText
     /// <summary>Warns if payments or a selection rest on the assumption that an own rule uses every update.</summary>
     private static IEnumerable<string> DescribeUnnamedDrops(IEnumerable<ObservedPoint> points) =>
         from point in points
-        where point.Run.Trains && point.Settings.World is { HasOwnGlobalRule: true } or { HasOwnSiteRule: true }
+        where point.Run.Trains && point.Settings.World.HasOwnAggregation
         where !point.Counts.Any(run => run.NamesDropped)
         let isPaid = IncentiveCatalog.Pays(point.Settings.Incentive)
         where isPaid || point.Settings.HasOwnJudgement

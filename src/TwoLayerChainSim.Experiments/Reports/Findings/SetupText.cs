@@ -225,7 +225,7 @@ internal static class SetupText
         {
             var id when BuiltInVariants.RobustFormOfTuned.ContainsKey(id) =>
                 BuiltInVariants.DescribeTuned(HasThreeVoters(points, BuiltInVariants.TwoLayerTunedId)),
-            var id when BuiltInVariants.IsRobust(id) && points.All(HasReplacedMedian) =>
+            var id when BuiltInVariants.IsRobust(id) && points.All(one => one.Settings.World.HasOwnAggregation) =>
                 DescribeLostProtections(point) ?? "Robust: an update check and 8-bit updates.",
             var id when BuiltInVariants.IsRobust(id) => DescribeLostProtections(point)
                 ?? BuiltInVariants.DescribeRobust(HasThreeVoters(points, BuiltInVariants.TwoLayerRobustId)),
@@ -250,9 +250,6 @@ internal static class SetupText
 
         return lost.Count == 0 ? null : $"{point.Label} runs without {Phrases.Join(lost)}.";
     }
-
-    private static bool HasReplacedMedian(ObservedPoint point) =>
-        point.Settings.World is { HasOwnGlobalRule: true } or { HasOwnSiteRule: true };
 
     private static bool HasThreeVoters(ImmutableArray<ObservedPoint> points, string design) => points
         .Select(point => point.Run.Scenario)

@@ -209,8 +209,8 @@ internal sealed record ScenarioSettings
         || SchemeCatalog.Find(Scheme) is { Keys.IsDefault: true } or { Metrics: not null };
 
     /// <summary>True unless the user's code, if there is any, is known to only attack.</summary>
-    private bool MayHaveOwnDefence => HasOwnCode && (HasOwnRules || World.HasOwnGlobalRule || World.HasOwnSiteRule
-        || World.Learning.ProgramFacts is not { HasOnlyRules: true });
+    private bool MayHaveOwnDefence => HasOwnCode
+        && (HasOwnRules || World.HasOwnAggregation || World.Learning.ProgramFacts is not { HasOnlyRules: true });
 
     internal static ImmutableArray<Setting> All { get; } = Setting.Discover(new ScenarioSettings());
 

@@ -17,8 +17,8 @@ internal sealed class ProgramLearningRules(
     private ModelScorer Scorer => (ModelScorer)book.Scorer!;
 
     /// <summary>Returns whether a run calls any of these rules.</summary>
-    public static bool AreCalled(WorldOptions world) => world.HasOwnGlobalRule || world.HasOwnSiteRule
-        || (world.Attacks.AsksProgram && world.Learning.ProgramFacts is { Attacks: true });
+    public static bool AreCalled(WorldOptions world) =>
+        world.HasOwnAggregation || (world.Attacks.AsksProgram && world.Learning.ProgramFacts is { Attacks: true });
 
     public LearningMaterial AddTo(LearningMaterial material) => material with
     {

@@ -230,6 +230,8 @@ public sealed record WorldOptions
         && Aggregation is { ProgramRule: ProgramRulePlace.AtSites or ProgramRulePlace.Both }
             or { ProgramRule: ProgramRulePlace.Auto, HasTwoMedians: true };
 
+    internal bool HasOwnAggregation => HasOwnGlobalRule || HasOwnSiteRule;
+
     /// <summary>Returns the transmitted size of one update in bits, including its signature.</summary>
     public long UpdateBits(int parameterCount) => Compression.SizeBits(parameterCount) + Chain.SignatureSizeBits;
 

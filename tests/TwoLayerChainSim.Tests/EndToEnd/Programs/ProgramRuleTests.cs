@@ -116,15 +116,5 @@ public sealed class ProgramRuleTests : IDisposable
 
     private string PathOf(string name) => Path.Combine(_files.Folder, name);
 
-    private double[] Read(string output, string metric)
-    {
-        double[] values =
-        [
-            .. ResultFolderCheck.Rows(PathOf($"{output}/metrics.csv"))
-                .Where(row => row["metric"] == metric && row["episode"].Length > 0)
-                .Select(row => double.Parse(row["value"])),
-        ];
-        Assert.NotEmpty(values);
-        return values;
-    }
+    private double[] Read(string output, string metric) => RuleStudy.ReadEpisodes(PathOf(output), metric);
 }

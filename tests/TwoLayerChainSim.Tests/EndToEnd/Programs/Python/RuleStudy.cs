@@ -37,11 +37,13 @@ internal sealed class RuleStudy : IDisposable
 
     public string PathOf(string name) => Path.Combine(_files.Folder, name);
 
-    public double[] Read(string output, string metric)
+    public double[] Read(string output, string metric) => ReadEpisodes(PathOf(output), metric);
+
+    public static double[] ReadEpisodes(string folder, string metric)
     {
         double[] values =
         [
-            .. ResultFolderCheck.Rows(PathOf($"{output}/metrics.csv"))
+            .. ResultFolderCheck.Rows(Path.Combine(folder, "metrics.csv"))
                 .Where(row => row["metric"] == metric && row["episode"].Length > 0)
                 .Select(row => double.Parse(row["value"])),
         ];
