@@ -5,7 +5,7 @@ namespace TwoLayerChainSim.Cli;
 /// <summary>The reading of a command's scenario, and the printing of its warnings and errors.</summary>
 internal static class ScenarioSource
 {
-    public static ScenarioReadResult Read(string file, ParseResult parsed) =>
+    public static ScenarioReadResult Read(string? file, ParseResult parsed) =>
         QuestionResolver.Resolve(QuestionOptions.Read(file, parsed), CommandTerms.Common);
 
     /// <summary>Reads the scenario and prints its warnings and errors. Returns null if there are errors.</summary>

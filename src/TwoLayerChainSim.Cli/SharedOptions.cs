@@ -18,12 +18,13 @@ internal static class SharedOptions
 
     public static Option<string?> Data { get; } =
         CreateTextOption(
-            "--data", "A CSV table, image files, mnist or fashion-mnist. A named set is downloaded once",
+            "--data", "A CSV table, image files, mnist or fashion-mnist. A folder may have one table per site. A named "
+                + "set is downloaded once",
             "name|dir");
 
     private static ImmutableArray<(Option<string?> Option, string Key)> ColumnOptions { get; } =
     [
-        (CreateTextOption("--label", "Column of the table to predict", "name"), DataFiles.LabelKey),
+        (CreateTextOption("--label", "Column to predict, by heading or position", "name"), DataFiles.LabelKey),
         (CreateTextOption("--device-column", "Column that names the devices", "name"), DataFiles.DeviceKey),
         (CreateTextOption("--site-column", "Column that names the sites", "name"), DataFiles.SiteKey),
     ];
@@ -193,8 +194,10 @@ internal static class SharedOptions
         {
             // A list from Python has brackets, but a heading may also end with one, as in "Torque [Nm]".
             var names = lists.SelectMany(list => list.Split(',', StringSplitOptions.RemoveEmptyEntries));
-            yield return lists is [['[', .., ']'] bracketed]
-                ? new ScenarioOverride(DataFiles.IgnoreKey, bracketed, Ignore.Name)
+            var isList = lists is [['[', .. var items, ']']]
+                && (items.AsSpan().ContainsAny('"', '\'') || !items.Contains(']'));
+            yield return isList
+                ? new ScenarioOverride(DataFiles.IgnoreKey, lists[0], Ignore.Name)
                 : ScenarioOverride.OfList(DataFiles.IgnoreKey, names, Ignore.Name);
         }
 

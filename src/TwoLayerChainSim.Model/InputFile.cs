@@ -10,13 +10,13 @@ internal static class InputFile
 {
     public const string ArchiveProblem = "it is a workbook or an archive, not a text; save the table as CSV";
 
+    /// <summary>The maximum content of a file that is held in memory as one text, in bytes.</summary>
+    public const long MaximumTextBytes = 250 * Megabyte;
+
     private const int Megabyte = 1_000_000;
 
     /// <summary>The maximum content of a gzip file, in bytes. A small gzip file can expand a thousand times.</summary>
     private const long MaximumDecompressedBytes = 1000 * Megabyte;
-
-    /// <summary>The maximum content of a file that is held in memory as one text, in bytes.</summary>
-    private const long MaximumTextBytes = 250 * Megabyte;
 
     /// <summary>The maximum length of a line, in bytes. Readers hold at least one line in memory.</summary>
     private const long MaximumLineBytes = 64 * Megabyte;
@@ -27,11 +27,17 @@ internal static class InputFile
         new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
     /// <summary>Returns a text from a file for a message: shortened, and with "?" for each control character.</summary>
-    public static string Quote(string text)
+    public static string Quote(string text) => QuoteUpTo(text, MaximumQuoteLength);
+
+    /// <inheritdoc cref="Quote(string)"/>
+    public static string QuoteUpTo(string text, int length) =>
+        string.Concat(Shorten(text, length).EnumerateRunes().Select(rune => Rune.IsControl(rune) ? "?" : $"{rune}"));
+
+    /// <summary>Returns the first characters of a text, followed by "..." if it has more.</summary>
+    public static string Shorten(string text, int length)
     {
-        var characters = text.EnumerateRunes().Take(MaximumQuoteLength + 1).ToArray();
-        var shown = characters.Take(MaximumQuoteLength).Select(rune => Rune.IsControl(rune) ? "?" : rune.ToString());
-        return string.Concat(shown) + (characters.Length > MaximumQuoteLength ? "..." : "");
+        var end = text.EnumerateRunes().Take(length).Sum(rune => rune.Utf16SequenceLength);
+        return end < text.Length ? $"{text[..end]}..." : text;
     }
 
     /// <summary>Returns the regular file with content at a path or behind its links; otherwise null.</summary>

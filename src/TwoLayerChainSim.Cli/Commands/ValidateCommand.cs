@@ -1,28 +1,33 @@
 using System.Text.Json.Nodes;
 using TwoLayerChainSim.Experiments.Studies.Programs;
+using TwoLayerChainSim.Model;
+using TwoLayerChainSim.Model.Learning;
 
 namespace TwoLayerChainSim.Cli.Commands;
 
 /// <summary>
-/// The command <c>validate FILE</c>, which lists a scenario's errors and warnings. It also names the user's training
-/// programs that running the scenario would start.
+/// The command <c>validate FILE</c>, which lists a scenario's errors and warnings. It also says how each column of a
+/// table is used, and names the user's training programs that running the scenario would start.
 /// </summary>
 internal sealed class ValidateCommand(Terminal terminal) : ICliCommand
 {
     public Command Create()
     {
-        var file = SharedOptions.CreateFileArgument("Scenario file or built-in name", isRequired: true);
+        var file = SharedOptions.CreateFileArgument(
+            "Scenario file or built-in name; a table in --data needs none", isRequired: false);
         var command = new CommandWithExample(
-            "validate", "Checks a scenario and lists everything that is wrong with it",
+            "validate", "Checks a scenario or a table, and lists what is wrong with it",
             example: "validate topologies/feng2022.yaml",
             file, [SharedOptions.Scheme, .. SharedOptions.ScenarioOptions]);
-        command.SetAction(parsed => Validate(parsed.GetRequiredValue(file)!, parsed));
+        command.SetAction(parsed => Validate(parsed.GetValue(file), parsed));
         return command;
     }
 
-    private int Validate(string file, ParseResult parsed)
+    private int Validate(string? scenarioFile, ParseResult parsed)
     {
-        var read = ScenarioSource.Read(file, parsed);
+        var file = scenarioFile ?? parsed.GetValue(SharedOptions.Data)
+            ?? throw new InputException("validate needs a scenario file, or a table with --data and --label");
+        var read = ScenarioSource.Read(scenarioFile, parsed);
 
         var result = DryRun.Check(read);
         var table = CreateDiagnosticsTable(result);
@@ -33,11 +38,22 @@ internal sealed class ValidateCommand(Terminal terminal) : ICliCommand
             ["config_hash"] = result.Scenario?.ConfigHash,
             ["diagnostics"] = TableWriter.ToJson(table),
         };
+        var data = read.Scenario?.Settings.World.Learning.Table;
+        if (data is not null)
+        {
+            document["columns"] = TableWriter.ToJson(CreateColumnTable(data));
+        }
+
         terminal.Write(
             parsed.GetValue(SharedOptions.Format)!, document, csvTable: table,
-            writeText: () => PrintSummary(file, result));
+            writeText: () => PrintSummary(scenarioFile, file, result, data));
 
-        // These notes go to standard error whatever the output format is, as they do when a study runs.
+        // These lines go to standard error whatever the output format is, as they do when a study runs.
+        foreach (var warning in data?.AllWarnings ?? [])
+        {
+            Log.Warning(warning);
+        }
+
         if (read.Scenario is { } scenario)
         {
             // Variants, what-ifs and axes may name other programs than the scenario itself does.
@@ -51,16 +67,44 @@ internal sealed class ValidateCommand(Terminal terminal) : ICliCommand
         return result.Scenario is null ? ExitCodes.BadInput : ExitCodes.Done;
     }
 
-    private void PrintSummary(string file, ScenarioReadResult result)
+    private void PrintSummary(string? scenarioFile, string file, ScenarioReadResult result, EncodedTable? data)
     {
+        if (data is not null)
+        {
+            PrintTable(data);
+        }
+
         ScenarioSource.PrintDiagnostics(result.Diagnostics);
         if (result.Scenario is { } scenario)
         {
             var written = scenario.Values.Count(value => value.IsWritten);
             var defaults = scenario.Values.Length - written;
-            terminal.Out.WriteLine($"{file}: valid, {written} keys written, {defaults} defaults");
+            var keys = scenarioFile is null ? "" : $", {written} keys written, {defaults} defaults";
+            terminal.Out.WriteLine($"{file}: valid{keys}");
         }
     }
+
+    private void PrintTable(EncodedTable data)
+    {
+        terminal.WriteAsText([CreateColumnTable(data)]);
+        terminal.WriteSentence($"{data.Data.Train.Count:N0} rows train, and {data.Data.Test.Count:N0} test.");
+        terminal.WriteSentence(ClassList.Describe(data, limit: int.MaxValue));
+        if (data.HasFileSites)
+        {
+            terminal.WriteSentence($"Sites: {TableText.Quote(data.Sites.Select(site => site.Name), int.MaxValue)}.");
+        }
+    }
+
+    private static ResultTable CreateColumnTable(EncodedTable data) => ResultTable.Of(
+        "columns",
+        title: "",
+        [
+            new("position", column => column.Index + 1),
+            new("column", column => InputFile.Quote(column.Item.Heading)),
+            new("use", column => column.Item.Use),
+            new("why", column => column.Item.Reason),
+        ],
+        data.Columns.Index());
 
     private static ResultTable CreateDiagnosticsTable(ScenarioReadResult result) => ResultTable.Of(
         "diagnostics",

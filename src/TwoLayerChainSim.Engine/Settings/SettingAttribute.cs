@@ -97,6 +97,9 @@ public enum TextForm
 
     /// <summary>A folder path, or null.</summary>
     Folder,
+
+    /// <summary>The heading of a column in a user's table, which may be any printable text.</summary>
+    Heading,
 }
 
 /// <summary>Assigns a setting, or all settings of a nested record, to a section of the scenario.</summary>

@@ -63,8 +63,7 @@ internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision
 
     public bool TradeOffIgnoresReplications => ResumedRevision < 7;
 
-    /// <summary>See <see cref="FormerOutages"/>.</summary>
-    public bool OutagesLastWholeEpisodes => OldestRevision < 7;
+    public IEnumerable<FormerValue> Values => FormerValue.All.Where(value => OldestRevision < value.Revision);
 
     public bool BaselinesKeepUsualLength => ResumedRevision < 7;
 

@@ -96,9 +96,9 @@ internal static class ScenarioReader
         }
 
         binder.BindOverrides(overrides);
-        if (former.OutagesLastWholeEpisodes)
+        foreach (var value in former.Values)
         {
-            binder.BindFormerOutages(file);
+            binder.BindFormerValue(value, file);
         }
 
         binder.BindName(file);

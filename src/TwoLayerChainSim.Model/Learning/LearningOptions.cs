@@ -79,8 +79,8 @@ public sealed record LearningOptions
         When = "learning.mode=real or learning.label!=none or learning.program!=none")]
     public ImageOrigin Data { get; init; } = ImageOrigin.Generated;
 
-    [Setting("Folder or file with the images, or a CSV table; --data sets it", "LeCun 1998", Form = TextForm.Folder,
-        When = "learning.data=idx")]
+    [Setting("Folder or file with the images, a CSV table, or a folder of tables; --data sets it", "LeCun 1998",
+        Form = TextForm.Folder, When = "learning.data=idx")]
     public string? DataDirectory { get; init; }
 
     /// <summary>The columns of a table.</summary>

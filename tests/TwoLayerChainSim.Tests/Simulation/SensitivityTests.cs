@@ -50,7 +50,7 @@ public class SensitivityTests
     private static readonly string[] OfFiles =
     [
         // See TableReaderTests and UnequalDataTests:
-        "learning.label", "learning.device-column", "learning.site-column", "learning.ignore",
+        "learning.label", "learning.device-column", "learning.site-column", "learning.ignore", "learning.table-rules",
 
         // And programs, in the folder Programs:
         "learning.data", "learning.data-directory", "learning.data-sha256", "learning.split",

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.Baselines;
@@ -9,6 +10,12 @@ namespace TwoLayerChainSim.Experiments.Studies;
 internal static class SavedModel
 {
     public const string FileName = "model.npz";
+
+    /// <summary>The characters of a text that are always saved.</summary>
+    private const int WholeTextLength = 200;
+
+    /// <summary>The characters that an array may have before longer texts are cut. Each takes 4 bytes.</summary>
+    private const int ArrayCharacters = 250_000;
 
     /// <exception cref="InputException">The runs will have no model to save.</exception>
     public static void Validate(ResolvedScenario scenario)
@@ -49,11 +56,23 @@ internal static class SavedModel
 
     private static void AddEncoding(NpzWriter archive, EncodedTable table)
     {
-        archive.Add("classes", table.ClassNames.ToArray());
-        archive.Add("columns", table.Features.Select(feature => feature.Column).ToArray());
-        archive.Add("categories", table.Features.Select(feature => feature.Category).ToArray());
+        archive.Add("classes", Shorten(table.ClassNames));
+        archive.Add("columns", Shorten(table.Features.Select(feature => feature.Column)));
+        archive.Add("categories", Shorten(table.Features.Select(feature => feature.Category)));
         archive.Add("means", table.Features.Select(feature => feature.Mean).ToArray());
         archive.Add("scales", table.Features.Select(feature => feature.Scale).ToArray());
         archive.Add("test_lines", table.TestLines.ToArray());
+        if (!table.TestPaths.IsEmpty)
+        {
+            archive.Add("test_files", table.TestPaths.Select(TableFiles.GetName).ToArray());
+        }
+    }
+
+    /// <summary>Cuts very long texts, because NumPy pads all texts of an array to the longest.</summary>
+    private static string[] Shorten(IEnumerable<string> texts)
+    {
+        string[] all = [.. texts];
+        var length = Math.Max(WholeTextLength, ArrayCharacters / all.Length);
+        return Array.ConvertAll(all, text => InputFile.Shorten(text, length));
     }
 }

@@ -7,8 +7,8 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 
 /// <summary>The file devices.csv. Each run keeps its rows compressed in the journal, from which they stream.</summary>
 /// <remarks>
-/// The stored rows are copied to the file as they are, so their words must need no quotes. Released journals hold such
-/// rows too, which lack the last columns.
+/// The stored rows are copied to the file as they are, and only their last cells, the user's names, may need quotes.
+/// Released journals hold such rows too, which lack the last columns.
 /// </remarks>
 internal sealed class DeviceCsv : IDisposable
 {
@@ -21,6 +21,8 @@ internal sealed class DeviceCsv : IDisposable
     private const int MaxCellBytes = 32;
 
     private const int BufferBytes = 64 * 1024;
+
+    private static readonly byte[] NoNames = [.. ",\n"u8];
 
     private static readonly Column<Row>[] Columns =
     [
@@ -53,14 +55,27 @@ internal sealed class DeviceCsv : IDisposable
             row => row.Outcomes.FindEpsilon(row.Device)),
     ];
 
+    private static readonly Column[] NameColumns =
+    [
+        new("device_name", "string", "its name in the table; empty without one"),
+        new("site_name", "string", "name of its cell in the table or the network file; empty without one"),
+    ];
+
     private readonly MemoryStream _buffer = new();
     private readonly BufferedStream _lines;
     private readonly int[] _cells;
+    private readonly string[] _deviceNames;
+
+    /// <summary>The end of the rows of each device in each cell, which is encoded once.</summary>
+    private readonly Dictionary<(int Device, int Cell), byte[]> _names = [];
+
     private bool _hasRows;
 
     /// <summary>Starts to record a run.</summary>
-    public DeviceCsv(SchemeRun run)
+    /// <param name="deviceNames">The user's name of each device; empty for none.</param>
+    public DeviceCsv(SchemeRun run, string[] deviceNames)
     {
+        _deviceNames = deviceNames;
         _cells = new int[run.World.IsMalicious.Length];
         _lines = new BufferedStream(new DeflateStream(_buffer, CompressionLevel.Fastest), BufferBytes);
         run.EpisodeStarted += Begin;
@@ -82,7 +97,7 @@ internal sealed class DeviceCsv : IDisposable
             .. RunColumns.Point<RunKey>(folder.Plan.SweptKeys, run => run.Scheme, (run, key) => run.GetSweptValue(key)),
             RunColumns.Replication<RunKey>(run => run),
         ];
-        Column[] columns = [.. ofRun, .. Columns];
+        Column[] columns = [.. ofRun, .. Columns, .. NameColumns];
         var file = folder.Write(FileName, text =>
         {
             text.Write(Csv.EncodeLine(columns.Select(column => (ResultCell)column.Name)));
@@ -136,12 +151,12 @@ internal sealed class DeviceCsv : IDisposable
         using var stored = new DeflateStream(new MemoryStream(result.ReadDevices!()), CompressionMode.Decompress);
         foreach (var (_, line) in FileLines.Read(stored))
         {
-            var missing = Columns.Length - 1 - line.Span.Count((byte)',');
+            var missing = Columns.Length + NameColumns.Length - 1 - line.Span.Count((byte)',');
             yield return missing <= 0 ? line : (byte[])[.. line.Span, .. Enumerable.Repeat((byte)',', missing)];
         }
     }
 
-    /// <summary>Writes a row and its line feed as UTF-8, and returns the number of bytes.</summary>
+    /// <summary>Writes the cells before the names as UTF-8, and returns the number of bytes.</summary>
     private static int Encode(Row row, Span<byte> line)
     {
         var length = 0;
@@ -156,7 +171,6 @@ internal sealed class DeviceCsv : IDisposable
             line[length++] = (byte)',';
         }
 
-        line[length - 1] = (byte)'\n';
         return length;
     }
 
@@ -179,8 +193,37 @@ internal sealed class DeviceCsv : IDisposable
         {
             var row = new Row(episode, outcomes, device, _cells[device]);
             _lines.Write(line, 0, Encode(row, line));
+            _lines.Write(EncodeNames(episode.World, device));
             _hasRows = true;
         }
+    }
+
+    private byte[] EncodeNames(SimulatedWorld world, int device)
+    {
+        var cell = _cells[device];
+        var (deviceName, siteName) = (_deviceNames.ElementAtOrDefault(device) ?? "", FindSiteName(world, cell));
+        if (deviceName.Length == 0 && siteName.Length == 0)
+        {
+            return NoNames;
+        }
+
+        if (!_names.TryGetValue((device, cell), out var names))
+        {
+            _names[(device, cell)] = names = Csv.EncodeLine([deviceName, siteName]);
+        }
+
+        return names;
+    }
+
+    private static string FindSiteName(SimulatedWorld world, int cell)
+    {
+        var network = world.Topology.Backbone;
+        if (cell >= 0 && world.Options.HasSitesOfTable)
+        {
+            return world.Options.Learning.Table!.Sites[cell].Name;
+        }
+
+        return cell < 0 || network.IsFullMesh ? "" : network.Names[world.Topology.Cells[cell].BackboneNode];
     }
 
     private readonly record struct Row(Episode Episode, DeviceOutcomes Outcomes, int Device, int Cell)

@@ -64,7 +64,8 @@ internal static class ExplanationAnswer
             {
                 Status = explanation.Status,
             }).ToImmutableArray();
-        return new StudyAnswer(verdict, table).With([caveat, .. UnusedMechanisms.ListWarnings(points)])
+        return new StudyAnswer(verdict, table)
+            .With([caveat, .. UnusedMechanisms.ListWarnings(points), .. DataText.List(points, results: [], notes: [])])
             .Complete(points, tables: []);
     }
 

@@ -11,6 +11,8 @@ internal static class DataText
 
     private const int MaxListed = 4;
 
+    private const int MaxNamedClasses = 10;
+
     /// <param name="notes">The choices that the readers of the data made.</param>
     public static IEnumerable<StudyFinding> List(
         ImmutableArray<ObservedPoint> points, IEnumerable<ReplicationResult> results, IEnumerable<string> notes)
@@ -19,10 +21,14 @@ internal static class DataText
         var score = LearningScore.Choose(trained.Select(point => point.Run.Scenario));
         var byData = trained.Where(point => !point.ProgramLoadsOwnData && GetLearning(point).OwnProfile is not null)
             .ToLookup(point => GetLearning(point).Profile);
-        var classes = byData.Where(data => data.Key.HasUnequalClasses).Select(data => DescribeClasses(data.Key, score));
+        var classes = byData.Where(data => data.Key.HasUnequalClasses)
+            .Select(data => DescribeClasses(GetLearning(data.First()), score));
+        EncodedTable[] tables = [.. points.Select(point => GetLearning(point).Table).OfType<EncodedTable>().Distinct()];
+        var shares = tables.Select(table => ClassList.Describe(table, MaxNamedClasses));
         var isMisleading = score == LearningScore.Plain;
-        string[] sentences = [.. byData.Select(DescribeSamples), .. isMisleading ? [] : classes, .. notes];
-        var warnings = trained.SelectMany(point => GetLearning(point).Table?.Warnings ?? []);
+        string[] sentences = [.. byData.Select(DescribeSamples), .. shares, .. isMisleading ? [] : classes, .. notes];
+        var warnings = trained.SelectMany(point => GetLearning(point).Table?.AllWarnings ?? [])
+            .Concat(tables.SelectMany(table => table.Warnings));
         return
         [
             .. StudyFinding.From(WarningId, Importance.Caveat, string.Join(' ', warnings.Distinct())),
@@ -50,10 +56,19 @@ internal static class DataText
             : $"Trained on {Phrases.FormatRange(used, "N0")} of your {data.TrainCount:N0} {noun}{key}.";
     }
 
-    private static string DescribeClasses(DataProfile data, LearningScore score) => score == LearningScore.Plain
-        ? $"The classes are unequal: always answering the commonest has an accuracy of {data.CommonestShare:0.###}."
-        : $"One class has {100 * data.CommonestShare:0.#} %, so balanced accuracy judges "
-            + $"({data.ChanceLevel:0.##} by guessing).";
+    private static string DescribeClasses(LearningOptions learning, LearningScore score)
+    {
+        var data = learning.Profile;
+        if (score == LearningScore.Plain)
+        {
+            return "The classes are unequal: always answering the commonest has an accuracy of "
+                + $"{data.CommonestShare:0.###}.";
+        }
+
+        // The sentence before has the shares of a table's classes.
+        var cause = learning.Table is null ? $"One class has {100 * data.CommonestShare:0.#} %" : "They are unequal";
+        return $"{cause}, so balanced accuracy judges ({data.ChanceLevel:0.##} by guessing).";
+    }
 
     /// <summary>Gives the final value of each score by design, or its range over many points.</summary>
     private static string DescribeOwnScores(IEnumerable<ObservedPoint> points, IEnumerable<ReplicationResult> results)

@@ -107,7 +107,8 @@ internal sealed record Vocabulary(string Device, string Node)
                 .Concat(point.Compare.TradeOff)
             .Select(variant => variant.Name)
             .Concat(point.World.Learning.Table?.Sites.Select(site => site.Name) ?? [])
-            .Concat(point.World.Learning.Table?.Warnings.Add(point.World.Learning.Table.Data.Note) ?? [])
+            .Concat(point.World.Learning.Table?.ClassNames.Select(name => TableText.Quote([name])) ?? [])
+            .Concat(point.World.Learning.Table?.AllWarnings.Add(point.World.Learning.Table.Data.Note) ?? [])
             .Concat([point.Description, $"Scenario {point.Name}"]);
 
     /// <summary>Returns the names of sites that contain a term, such as "Cell Tower 5".</summary>

@@ -14,6 +14,7 @@ internal sealed class DataFiles
     public const string DeviceKey = "learning.device-column";
     public const string SiteKey = "learning.site-column";
     public const string IgnoreKey = "learning.ignore";
+    public const string RulesKey = "learning.table-rules";
     public const string SamplesKey = "learning.samples-per-device";
 
     /// <summary>The readings of each path. The scenarios of a study share the object of its value.</summary>
@@ -65,7 +66,7 @@ internal sealed class DataFiles
             UsesAllSamples = usesAll,
             SamplesPerDevice = usesAll ? Rounding.Up((double)profile.TrainCount / devices) : learning.SamplesPerDevice,
             Partition = namesDevices ? PartitionKind.Natural : learning.Partition,
-            Training = learning.Training with { BalancesClasses = profile.HasUnequalClasses },
+            Training = learning.Training with { Balance = ChooseBalance(profile, learning.Columns.Rules) },
 
             // A table has no pixels to convolve. DataRules reports that, after other rules have sized the model.
             Model = learning.Model == ModelKind.Cnn ? ModelKind.Mlp : learning.Model,
@@ -88,9 +89,17 @@ internal sealed class DataFiles
             return null;
         }
 
-        string[] reading = [learning.Split, columns.Label, columns.DeviceColumn, columns.SiteColumn, .. columns.Ignore];
+        string[] reading =
+        [
+            learning.Split, $"{columns.Rules}", columns.Label, columns.DeviceColumn, columns.SiteColumn,
+            .. columns.Ignore,
+        ];
         return Known.GetOrCreateValue(path).GetOrAdd(string.Join('\n', reading), _ => new DataFiles(learning));
     }
+
+    private static ClassBalance ChooseBalance(DataProfile profile, TableRules rules) => rules == TableRules.V1
+        ? new ClassBalance(Strength: profile.HasUnequalClasses ? 1 : 0, DrawsEqually: true)
+        : new ClassBalance(profile.Inequality);
 
     private DigitData LoadImages(string path)
     {
@@ -105,7 +114,8 @@ internal sealed class DataFiles
                     $"{path}: neither the headings nor the values look like pixels; {TableReader.PixelAdvice}")
                 : images;
         }
-        catch (DataFormatException) when (ImageCsvFiles.HasExtension(path) && TableReader.AskForLabel(path) is { } text)
+        catch (DataFormatException)
+            when (TableFiles.HasTextExtension(path) && TableReader.AskForLabel(path) is { } text)
         {
             throw new DataFormatException(text);
         }

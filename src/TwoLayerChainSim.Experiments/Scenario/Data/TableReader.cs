@@ -1,80 +1,88 @@
 using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Model.Learning;
-using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
 
-/// <summary>The conversion of a user's CSV table into samples for the built-in model.</summary>
+/// <summary>The conversion of a user's table into samples for the built-in model.</summary>
 internal static class TableReader
 {
     public const string PixelAdvice = "for images, name the columns pixel0, pixel1, ...";
 
-    /// <summary>The most rows times inputs, which take 4 bytes each.</summary>
-    private const long MaximumValues = 100_000_000;
+    /// <summary>The fewest columns without headings that are taken for pixels if they form a square.</summary>
+    private const int MinimumPixels = 64;
 
-    /// <summary>The rows from which the decimal sign is found.</summary>
-    private const int SampledRows = 1000;
+    /// <summary>The most characters of the name of a site or device, which results repeat in many rows.</summary>
+    private const int MaximumNameLength = 200;
 
     /// <exception cref="DataFormatException">The table cannot be used.</exception>
     public static EncodedTable Read(string path, TableOptions options)
     {
-        var text = Open(path);
-        int[] ignored = [.. options.Ignore.Select(name => text.FindColumn(name, "--ignore"))];
+        var text = Open(path, options);
+        var ignored = text.FindColumns(options.Ignore, "--ignore");
         var rows = new TableRows(text, options);
-        var byReason = ReadColumns(text, rows, ignored).ToLookup(column => column.FindReasonToDrop());
-        InputColumn[] columns = [.. byReason[null]];
-        var note = DescribeChanges(byReason);
+        var columns = ReadColumns(text, rows, ignored, options.Rules);
+        var report = new TableReport(text, rows, columns);
+        InputColumn[] inputs = [.. columns.Values.Where(one => one.Omission is null).Select(one => one.Column)];
 
         var (train, test) = rows.Split();
-        TableFeature[] features = [.. columns.SelectMany(column => column.ListFeatures(train))];
-        if (features is [] || (long)features.Length * rows.Indices.Length > MaximumValues)
+        TableFeature[] features = [.. inputs.SelectMany(column => column.ListFeatures(train))];
+        var problem = features.Length == 0
+            ? $"no column is left to learn from; add measurements or categories. {report.DescribeChanges()}".Trim()
+            : TableLimits.CheckInputs(rows.Indices.Length, features.Length);
+        if (problem is not null)
         {
-            throw text.CreateError(features is []
-                ? $"no column is left to learn from; add measurements or categories. {note}".Trim()
-                : $"{rows.Indices.Length} rows of {features.Length} inputs exceed {MaximumValues} values; keep fewer "
-                    + "rows, or drop columns with many categories with --ignore");
+            throw text.CreateError(problem);
         }
 
         LabelledImages Select(int[] some) => new(
-            Encode(columns, features, some), Array.ConvertAll(some, row => rows.Labels[row]), features.Length,
-            rows.ClassNames.Length);
+            Encode(inputs, features, some), Array.ConvertAll(some, row => rows.Labels[row]), features.Length,
+            rows.Classes.Categories.Length);
 
         var data = new DigitData(Select(train), Select(test))
         {
-            Owners = options.DeviceColumn == TableOptions.NoColumn ? [] : [.. train.Select(row => rows.Owners[row])],
-            Note = note,
+            Owners = rows.DeviceColumn is null ? [] : [.. train.Select(row => rows.Owners[row])],
+            Note = report.DescribeChanges(),
         };
-        var samplesBySite = Enumerable.Range(0, train.Length).ToLookup(sample => rows.Sites[train[sample]]);
-        var testBySite = test.ToLookup(row => rows.Sites[row]);
-        var sites = rows.SiteNames.Select((name, site) => new TableSite(
-            name, DeviceCount: samplesBySite[site].DistinctBy(sample => rows.Owners[train[sample]]).Count(),
+        var samplesBySite = Enumerable.Range(0, train.Length).ToLookup(sample => rows.Sites.Values[train[sample]]);
+        var testBySite = test.ToLookup(row => rows.Sites.Values[row]);
+        var sites = rows.Sites.Categories.Select((name, site) => new TableSite(
+            InputFile.QuoteUpTo(name, MaximumNameLength),
+            DeviceCount: samplesBySite[site].DistinctBy(sample => rows.Owners[train[sample]]).Count(),
             [.. samplesBySite[site]], Select([.. testBySite[site]])));
-        return new EncodedTable(data, [.. rows.ClassNames], [.. features])
+        var testRows = Array.ConvertAll(test, row => rows.Indices[row]);
+        return new EncodedTable(data, [.. rows.Classes.Categories], [.. features])
         {
             Sites = [.. sites],
-            TestLines = [.. test.Select(row => text.Lines[rows.Indices[row]])],
-            Warnings = [.. WarnOfLeaks(columns, rows), .. rows.Warnings],
+            HasFileSites = rows.SiteColumn is null && text.Files.Paths.Length > 1,
+            DeviceNames = [.. rows.DeviceNames.Select(name => InputFile.QuoteUpTo(name, MaximumNameLength))],
+            TestLines = [.. testRows.Select(text.GetLine)],
+            TestPaths = text.Files.Paths.Length > 1 ? [.. testRows.Select(row => text.GetPart(row).Path)] : [],
+            Columns = [.. Enumerable.Range(0, text.Headings.Count).Select(report.DescribeUse)],
+            Warnings = [.. report.ListWarnings()],
+            LeakWarning = report.WarnOfLeaks(),
         };
     }
 
-    /// <summary>Asks for the label of a CSV file that holds no images; null if it is no table either.</summary>
+    /// <summary>Asks for the label of a file or folder that holds no images; null if it is no table either.</summary>
     public static string? AskForLabel(string path)
     {
         try
         {
-            var text = Open(path);
-            var likely =
-                from column in Enumerable.Range(0, text.Headings.Length)
-                let cells = Enumerable.Range(0, text.Lines.Count).Select(row => text.GetCell(row, column))
-                let classes = cells.Where(cell => !InputColumn.IsGap(cell)).Distinct()
-                    .Take(InputColumn.MaximumCategories).Count()
-                where classes is > 1 and < InputColumn.MaximumCategories
-                orderby ImageCsvReader.IsLabelHeading(text.Headings[column]) descending, classes
-                select text.Headings[column];
-            var hasPixels = text.Headings.Count(ImageCsvReader.IsPixelHeading) > text.Headings.Length / 2;
-            return hasPixels ? null : $"{path}: this is a table, not images; name the column to predict with --label. "
-                + $"Likely columns: {TableText.Quote(likely.DefaultIfEmpty(text.Headings[^1]), limit: 8)}"
-                + (ImageCsvReader.IsSquare(text.Headings.Length - 1) ? $"; {PixelAdvice}" : "");
+            var text = Open(path, new TableOptions());
+            var width = text.Headings.Count;
+            var hasPixels = text.HasHeadings
+                ? text.Headings.Count(ImageCsvReader.IsPixelHeading) > width / 2
+                : width >= MinimumPixels && (ImageCsvReader.IsSquare(width - 1) || ImageCsvReader.IsSquare(width));
+            if (hasPixels)
+            {
+                return null;
+            }
+
+            var request = text.HasHeadings
+                ? "this is a table, not images; name the column to predict with --label"
+                : $"this is a table without headings; give --label the position of the column to predict, 1 to {width}";
+            return $"{path}: {request}. Likely columns: {TableText.Quote(ListLikelyLabels(text), limit: 8)}"
+                + (ImageCsvReader.IsSquare(width - 1) ? $"; {PixelAdvice}" : "");
         }
         catch (DataFormatException)
         {
@@ -82,13 +90,24 @@ internal static class TableReader
         }
     }
 
-    private static TableText Open(string path)
+    private static IEnumerable<string> ListLikelyLabels(TableText text)
+    {
+        var likely =
+            from column in Enumerable.Range(0, text.Headings.Count)
+            let cells = Enumerable.Range(0, text.RowCount).Select(row => text.GetCell(row, column))
+            let classes = cells.Where(cell => !CellValues.IsGap(cell)).Distinct()
+                .Take(InputColumn.MaximumCategories).Count()
+            where classes is > 1 and < InputColumn.MaximumCategories
+            orderby ImageCsvReader.IsLabelHeading(text.Headings[column]) descending, classes
+            select text.Headings[column];
+        return likely.DefaultIfEmpty(text.Headings[^1]);
+    }
+
+    private static TableText Open(string path, TableOptions options)
     {
         try
         {
-            return Directory.Exists(path)
-                ? throw new DataFormatException($"{path}: --label needs a CSV file, not a folder")
-                : new TableText(path, InputFile.ReadText(path));
+            return new TableText(new TableFiles(path), options);
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
@@ -96,22 +115,22 @@ internal static class TableReader
         }
     }
 
-    private static IEnumerable<InputColumn> ReadColumns(TableText text, TableRows rows, int[] ignored)
+    private static SortedDictionary<int, (InputColumn Column, Omission? Omission)> ReadColumns(
+        TableText text, TableRows rows, int[] ignored, TableRules rules)
     {
-        var columns = Enumerable.Range(0, text.Headings.Length).Except(rows.Columns).Except(ignored).ToList();
-        var numbers = new CellNumbers(text.Separator);
-        foreach (var sample in rows.Indices.Chunk(1 + (rows.Indices.Length / SampledRows)))
-        {
-            columns.ForEach(column => numbers.Observe(text.GetCell(sample[0], column), column));
-        }
+        int[] positions = [.. Enumerable.Range(0, text.Headings.Count).Except(rows.Columns).Except(ignored)];
+        var reader = new ColumnReader(text, rows, positions, rules);
+        var columns = new SortedDictionary<int, (InputColumn, Omission?)>();
 
         // A column without a heading has row numbers or remarks.
-        return
-            from column in columns
-            let heading = text.Headings[column]
-            where heading.Length > 0
-            select InputColumn.Read(heading, rows.ReadCells(column), numbers, (problem, index) =>
-                text.CreateError($"column {TableText.Quote([heading])}: {problem}", rows.Indices[index]));
+        foreach (var position in positions.Where(position => text.Headings[position].Length > 0))
+        {
+            var column = reader.Read(position);
+            var omission = UselessColumns.FindOmission(column, rules);
+            columns[position] = (omission is null ? column : new InputColumn(column.Heading, [], []), omission);
+        }
+
+        return columns;
     }
 
     /// <summary>Returns the inputs of some rows. A gap leaves zeros: the mean, or none of the categories.</summary>
@@ -133,21 +152,5 @@ internal static class TableReader
         }
 
         return inputs;
-    }
-
-    private static string DescribeChanges(ILookup<string?, InputColumn> byReason)
-    {
-        var dropped = string.Join("; ", byReason.Where(columns => columns.Key is not null)
-            .Select(columns => $"{TableText.Quote(columns.Select(column => column.Heading))} ({columns.Key})"));
-        var gaps = byReason[null].Sum(column => column.Values.Count(double.IsNaN));
-        return ((dropped is "" ? "" : $"Left out: {dropped}.") + (gaps == 0 ? "" : $" Gaps filled: {gaps:N0}.")).Trim();
-    }
-
-    private static string[] WarnOfLeaks(InputColumn[] columns, TableRows rows)
-    {
-        var leaks = columns.Where(column => LabelLeaks.IsLeak(column, rows.Labels, rows.ClassNames.Length));
-        return TableText.Quote(leaks.Select(column => column.Heading)) is [_, ..] names
-            ? [$"{names} may give the label away. Drop with --ignore what is not known before the label."]
-            : [];
     }
 }

@@ -1,5 +1,4 @@
 using TwoLayerChainSim.Model.Learning;
-using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
 
@@ -15,45 +14,57 @@ internal sealed class TableRows
     private const int MaximumNumberedClasses = 30;
 
     private readonly TableText _text;
+    private readonly TableRules _rules;
 
     /// <exception cref="DataFormatException">The columns do not exist, or the label has no classes.</exception>
     public TableRows(TableText text, TableOptions options)
     {
-        int? Find(string name, string option) => name == TableOptions.NoColumn ? null : text.FindColumn(name, option);
+        (_text, _rules) = (text, options.Rules);
+        int? FindOptional(string name, string option) =>
+            name == TableOptions.NoColumn ? null : FindColumn(name, option);
 
-        _text = text;
-        var label = text.FindColumn(options.Label, "--label");
-        var (device, site) = (Find(options.DeviceColumn, "--device-column"), Find(options.SiteColumn, "--site-column"));
-        if (label == device || label == site)
+        LabelColumn = FindColumn(options.Label, "--label");
+        DeviceColumn = FindOptional(options.DeviceColumn, "--device-column");
+        SiteColumn = FindOptional(options.SiteColumn, "--site-column");
+        if (LabelColumn == DeviceColumn || LabelColumn == SiteColumn)
         {
             throw text.CreateError("the column of --label cannot also name the devices or the sites; choose another");
         }
 
-        Columns = [.. new[] { label, device, site }.OfType<int>()];
-        Indices = [.. Enumerable.Range(0, text.Lines.Count)];
-        Drop("without a label", row => InputColumn.IsGap(text.GetCell(row, label)));
+        Columns = [.. new[] { LabelColumn, DeviceColumn, SiteColumn }.OfType<int>()];
+        Indices = [.. Enumerable.Range(0, text.RowCount)];
+        Drop("without a label", row => IsMissingLabel(text.GetCell(row, LabelColumn)));
         Drop("without a device or site", row => Columns.Any(column => text.GetCell(row, column) is ""));
 
         // Such a class cannot be both learned and tested. It is often a total or a typing error.
-        var classes = ReadClasses(label);
+        var classes = ReadClasses();
         var counts = classes.Values.CountBy(code => code).ToDictionary();
         var singles = Indices.Where((_, index) => counts[classes.Values[index]] == 1).ToHashSet();
         Drop("with a label that occurs only once", singles.Contains);
-        classes = singles.Count > 0 ? ReadClasses(label) : classes;
-        (ClassNames, Labels) = (classes.Categories, Array.ConvertAll(classes.Values, code => (byte)code));
+        Classes = singles.Count > 0 ? ReadClasses() : classes;
+        Labels = Array.ConvertAll(Classes.Values, code => (byte)code);
 
         // Each site may have a "machine 1" of its own.
-        var sites = ReadNames(site);
-        var places = sites.Values.Zip(ReadNames(device).Values).ToArray();
+        Devices = ReadNames(DeviceColumn);
+        Sites = SiteColumn is null && text.Files.Paths.Length > 1 ? ReadFileNames() : ReadNames(SiteColumn);
+        var places = Sites.Values.Zip(Devices.Values).ToArray();
         var numbers = places.Distinct().Order().Index().ToDictionary(place => place.Item, place => place.Index);
-        (SiteNames, Sites) = (sites.Categories, Array.ConvertAll(sites.Values, code => (int)code));
         Owners = Array.ConvertAll(places, place => numbers[place]);
+        DeviceNames = DeviceColumn is null
+            ? []
+            : [.. numbers.OrderBy(place => place.Value).Select(place => Devices.Categories[(int)place.Key.Second])];
         if (Owners.CountBy(owner => owner).FirstOrDefault(owner => owner.Value == 1) is (var lone, 1))
         {
-            var line = text.Lines[Indices[Array.IndexOf(Owners, lone)]];
-            Warnings.Add($"Line {line} is the only row of its device or site; check the spelling.");
+            var line = text.Locate(Indices[Array.IndexOf(Owners, lone)]);
+            Warnings.Add($"A device or site has only one row, in {line}; check the spelling.");
         }
     }
+
+    public int LabelColumn { get; }
+
+    public int? DeviceColumn { get; }
+
+    public int? SiteColumn { get; }
 
     /// <summary>The columns of the label, the devices and the sites.</summary>
     public int[] Columns { get; }
@@ -61,16 +72,21 @@ internal sealed class TableRows
     /// <summary>The rows of the text that are kept. All other arrays are in this order.</summary>
     public int[] Indices { get; private set; }
 
-    public string[] ClassNames { get; }
+    public InputColumn Classes { get; }
+
+    /// <summary>The names of the devices; all 0 if the table has none.</summary>
+    public InputColumn Devices { get; }
+
+    /// <summary>The names of the sites, from their column or their files; all 0 if the table has none.</summary>
+    public InputColumn Sites { get; }
 
     public byte[] Labels { get; }
 
-    public string[] SiteNames { get; }
-
-    public int[] Sites { get; }
-
     /// <summary>The device of each row; its site if the table names no devices.</summary>
     public int[] Owners { get; }
+
+    /// <summary>The name of each owner; empty if the table names no devices.</summary>
+    public string[] DeviceNames { get; }
 
     public List<string> Warnings { get; } = [];
 
@@ -97,11 +113,29 @@ internal sealed class TableRows
             "each device or site has a single row, so none is left for testing; choose a column that groups the rows");
     }
 
+    /// <summary>Returns the column that an option names, which every part of the table must have.</summary>
+    private int FindColumn(string name, string option)
+    {
+        var column = _text.FindColumn(name, option);
+        if (_text.Parts.FirstOrDefault(part => part.FindCell(column) < 0) is { } lacking)
+        {
+            throw new DataFormatException(
+                $"{lacking.Path}:{lacking.Line}: {option}: found no column {TableText.Quote([_text.Headings[column]])} "
+                + $"among {TableText.Quote(lacking.Headings)}; add or rename it, or remove this table");
+        }
+
+        return column;
+    }
+
+    private bool IsMissingLabel(string cell) =>
+        CellValues.IsGap(cell) || (_rules != TableRules.V1 && CellValues.IsGap(cell.TrimEnd('.')));
+
     private void Drop(string kind, Predicate<int> isDropped)
     {
-        if (Array.FindAll(Indices, isDropped) is [var first, ..] dropped)
+        var dropped = Array.FindAll(Indices, isDropped);
+        if (dropped.Length > 0)
         {
-            Warnings.Add($"Rows {kind} are left out: {dropped.Length:N0}, the first in line {_text.Lines[first]}.");
+            Warnings.Add($"Rows {kind} are left out: {dropped.Length:N0}, the first in {_text.Locate(dropped[0])}.");
             Indices = Array.FindAll(Indices, row => !isDropped(row));
         }
     }
@@ -116,14 +150,29 @@ internal sealed class TableRows
         // A program that met a gap writes 1.0 for 1.
         static string Normalise(string cell) => cell is [.. var whole, '.' or ',', '0'] ? whole : cell;
         var cells = Array.ConvertAll(ReadCells(index), Normalise);
-        return InputColumn.ReadCategories(_text.Headings[index], cells, isGap: _ => false);
+        return InputColumn.FromTexts(_text.Headings[index], cells, isGap: _ => false, _rules);
     }
 
-    private InputColumn ReadClasses(int column)
+    private InputColumn ReadFileNames()
     {
-        var classes = ReadNames(column);
+        var paths = Array.ConvertAll(Indices, row => _text.GetPart(row).Path);
+        var nameOfPath = paths.Distinct().ToDictionary(path => path, TableFiles.GetSiteName);
+        string[] empty = [.. _text.Files.Paths.Except(nameOfPath.Keys).Select(TableFiles.GetName)];
+        if (empty.Length > 0)
+        {
+            Warnings.Add($"A file without usable rows is no site: {TableText.Quote(empty)}.");
+        }
+
+        var names = InputColumn.Sort(nameOfPath.Values);
+        var sites = names.Index().ToDictionary(name => name.Item, name => (double)name.Index);
+        return new InputColumn("", Array.ConvertAll(paths, path => sites[nameOfPath[path]]), names);
+    }
+
+    private InputColumn ReadClasses()
+    {
+        var classes = ReadNames(LabelColumn);
         var names = classes.Categories;
-        var areNumbers = names.All(name => CellNumbers.ReadBelowThousand(name) is not null);
+        var areNumbers = names.All(TableLayout.IsNumber);
         var limit = Math.Min(areNumbers ? MaximumNumberedClasses : InputColumn.MaximumCategories, Indices.Length / 3);
         var problem = names.Length switch
         {

@@ -6,160 +6,219 @@ using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
 
-/// <summary>The cells of a CSV table with headings, without its titles, comments and empty rows.</summary>
+/// <summary>A file, or the part of a joined file below one row of headings.</summary>
+/// <param name="Line">The line of the headings.</param>
+/// <param name="Cells">The cell of each column in a row; -1 for none. Columns of later parts are missing.</param>
+internal sealed record TablePart(string Path, int Line, TableLayout Layout, string[] Headings, int[] Cells)
+{
+    public int FindCell(int column) => column < Cells.Length ? Cells[column] : -1;
+}
+
+/// <summary>The cells of a table, without its titles, comments and empty rows.</summary>
 internal sealed class TableText
 {
-    public const int MaximumRows = 2_000_000;
-    public const int MaximumColumns = 2_000;
-
-    /// <summary>The first rows, from which the separator and the headings are found.</summary>
-    private const int OpeningRows = 60;
-
     // A string for each cell would take several times the memory.
     private readonly List<char> _characters = [];
     private readonly List<int> _cellStarts = [0];
-    private readonly List<int> _lines = [];
-    private readonly string _path;
-    private readonly int _headingLine;
+    private readonly List<int> _firstCells = [0];
+    private readonly List<(TablePart Part, int Line)> _rows = [];
+    private readonly List<TablePart> _parts = [];
+    private readonly TableHeadings _headings = new();
+    private readonly TableOptions _options;
 
-    /// <exception cref="DataFormatException">The text is no table, or too large.</exception>
-    public TableText(string path, string text)
+    /// <exception cref="DataFormatException">A file is no table, or the table is too large.</exception>
+    public TableText(TableFiles files, TableOptions options)
     {
-        _path = path;
-        var openings = "\t;|,".Select(separator => FindHeadings(text, separator));
-        (Separator, _headingLine, Headings) = openings.MaxBy(opening => opening.Headings.Length);
-        if (Headings.Length is < 2 or > MaximumColumns)
+        (Files, _options) = (files, options);
+        var texts = files.ReadTexts();
+        var linesBelowTitles = texts.Sum(text => text.AsSpan().Count('\n') - TableLayout.OpeningRows);
+        Refuse(files.Path, TableLimits.CheckRows(linesBelowTitles));
+
+        TablePart[] starts = [.. files.Paths.Zip(texts, BeginFile)];
+        var rows = starts.Zip(texts, (start, text) => start.Layout.CountRows(text)).Sum();
+        Refuse(files.Path, TableLimits.CheckCells(rows, Headings, options));
+
+        foreach (var (start, text) in starts.Zip(texts))
+        {
+            ReadFile(start, text);
+        }
+
+        // Joined parts may have added columns.
+        Refuse(files.Path, TableLimits.CheckCells(RowCount, Headings, options));
+    }
+
+    public TableFiles Files { get; }
+
+    public IReadOnlyList<string> Headings => _headings.Names;
+
+    public bool HasHeadings => _parts[0].Layout.HasHeadings;
+
+    public IReadOnlyList<TablePart> Parts => _parts;
+
+    public int RowCount => _rows.Count;
+
+    /// <summary>Lists the first few of the user's names for a message.</summary>
+    public static string Quote(IEnumerable<string> names, int limit = 5) =>
+        JoinFirst([.. names.Select(name => $"'{InputFile.Quote(name)}'")], limit);
+
+    public static string JoinFirst(string[] items, int limit) =>
+        string.Join(", ", items.Take(limit)) + (items.Length > limit ? $" and {items.Length - limit} more" : "");
+
+    public TablePart GetPart(int row) => _rows[row].Part;
+
+    public int GetLine(int row) => _rows[row].Line;
+
+    /// <summary>Returns "line 5", with the name of the file if there are several.</summary>
+    public string Locate(int row) => Locate(GetPart(row), GetLine(row));
+
+    /// <inheritdoc cref="Locate(int)"/>
+    public string Locate(TablePart part, int line) =>
+        Files.Paths.Length > 1 ? $"line {line} of {Quote([TableFiles.GetName(part.Path)])}" : $"line {line}";
+
+    public string GetCell(int row, int column)
+    {
+        var position = GetPart(row).FindCell(column);
+        var cell = _firstCells[row] + position;
+        return position < 0 || cell >= _firstCells[row + 1]
+            ? ""
+            : new string(CollectionsMarshal.AsSpan(_characters)[_cellStarts[cell].._cellStarts[cell + 1]]);
+    }
+
+    /// <summary>Returns the column that an option names.</summary>
+    public int FindColumn(string name, string option)
+    {
+        var columns = _headings.Find(name);
+        if (columns.Length == 1)
+        {
+            return columns[0];
+        }
+
+        if (columns.Length > 1)
         {
             throw CreateError(
-                $"found {Headings.Length} columns; expected a CSV table with 2 to {MaximumColumns} headings");
+                $"{option}: several columns are called {Quote([name])}; give the position of one, such as "
+                + $"{columns[0] + 1}, or rename the others");
         }
 
-        if (text.AsSpan().Count('\n') > MaximumRows + OpeningRows)
+        var choice = HasHeadings
+            ? $"the headings are {Quote(Headings, limit: 30)}"
+            : $"the table has no headings, so give the column's position, from 1 to {Headings.Count}";
+        throw CreateError($"{option}: found no column {Quote([name])}; {choice}");
+    }
+
+    /// <summary>Returns the columns that a list names. An option divides a heading at its commas.</summary>
+    public int[] FindColumns(ImmutableArray<string> names, string option)
+    {
+        static string[] Divide(string heading) =>
+            heading.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+
+        var given = names.Select(TableLayout.Clean).ToHashSet(StringComparer.OrdinalIgnoreCase);
+        bool IsDivided(string heading) => heading.Contains(',') && Divide(heading).All(given.Contains)
+            && !Divide(heading).All(Headings.Contains);
+
+        var divided = Headings.Index().Where(heading => IsDivided(heading.Item)).ToList();
+        var pieces = divided.SelectMany(heading => Divide(heading.Item)).ToHashSet(given.Comparer);
+        var whole = names.Where(name => !pieces.Contains(TableLayout.Clean(name)));
+        return [.. divided.Select(heading => heading.Index), .. whole.Select(name => FindColumn(name, option))];
+    }
+
+    /// <param name="row">The row whose line the message names; null for the first headings.</param>
+    public DataFormatException CreateError(string problem, int? row = null) => row is { } index
+        ? new($"{GetPart(index).Path}:{GetLine(index)}: {problem}")
+        : new($"{_parts[0].Path}:{_parts[0].Line}: {problem}");
+
+    private static void Refuse(string place, string? problem)
+    {
+        if (problem is not null)
         {
-            throw CreateError($"found more than {MaximumRows} rows; keep a sample of them");
+            throw new DataFormatException($"{place}: {problem}");
+        }
+    }
+
+    private TablePart BeginFile(string path, string text)
+    {
+        var layout = TableLayout.Find(text, _options);
+        var place = $"{path}:{layout.Line}";
+        Refuse(place, TableLimits.CheckColumns(layout.Headings.Length));
+
+        // Without headings, only their positions can match the columns.
+        var first = _parts.FirstOrDefault()?.Layout ?? layout;
+        if (!(layout.HasHeadings && first.HasHeadings) && !layout.Headings.SequenceEqual(first.Headings))
+        {
+            static string Describe(TableLayout one) =>
+                $"{one.Headings.Length} columns {(one.HasHeadings ? "with" : "without")} headings";
+
+            Refuse(place, $"found {Describe(layout)}, but {Quote([TableFiles.GetName(_parts[0].Path)])} has "
+                + $"{Describe(first)}; give every file a row of headings");
         }
 
+        return BeginPart(path, layout.Line, layout, layout.Headings);
+    }
+
+    private TablePart BeginPart(string path, int line, TableLayout layout, string[] headings)
+    {
+        _parts.Add(new TablePart(path, line, layout, headings, _headings.Add(headings)));
+        Refuse($"{path}:{line}", TableLimits.CheckColumns(Headings.Count));
+        return _parts[^1];
+    }
+
+    private void ReadFile(TablePart part, string text)
+    {
+        var layout = part.Layout;
+        var mayRepeatHeadings = layout.HasHeadings && _options.Rules != TableRules.V1;
         try
         {
-            foreach (var (line, cells) in ReadRows(text, Separator).Where(row => row.Line > _headingLine))
+            foreach (var (line, padded) in layout.ReadRows(text))
             {
-                Add(line, cells);
+                var width = part.Headings.Length;
+                var cells = layout.HasSpaces ? TableLayout.RemovePadding(padded, width) : padded;
+
+                // A row that begins with "#17" has data.
+                var isComment = cells[0].StartsWith('#') && (layout.HasSpaces ? cells[0] is "#" : cells.Length < width);
+                if (isComment || (layout.HasHeadings && cells.SequenceEqual(part.Headings)))
+                {
+                    continue;
+                }
+
+                if (mayRepeatHeadings && _headings.AreRepeatedIn(cells, part.Headings, _options.Label))
+                {
+                    part = BeginPart(part.Path, line, layout, cells);
+                }
+                else
+                {
+                    Add(part, line, cells);
+                }
             }
         }
         catch (CsvFormatException failure)
         {
-            throw new DataFormatException($"{path}:{failure.LineNumber}: a quotation mark is not closed; close it");
+            Refuse($"{part.Path}:{failure.LineNumber}", "a quotation mark is not closed; close it");
         }
     }
 
-    public char Separator { get; }
-
-    public string[] Headings { get; }
-
-    /// <summary>The line of each row in the file.</summary>
-    public IReadOnlyList<int> Lines => _lines;
-
-    /// <summary>Lists the first few of the user's names for a message.</summary>
-    public static string Quote(IEnumerable<string> names, int limit = 5)
+    private void Add(TablePart part, int line, string[] cells)
     {
-        string[] all = [.. names.Select(name => $"'{InputFile.Quote(name)}'")];
-        return string.Join(", ", all.Take(limit)) + (all.Length > limit ? $" and {all.Length - limit} more" : "");
-    }
-
-    public string GetCell(int row, int column)
-    {
-        var cell = (row * Headings.Length) + column;
-        return new string(CollectionsMarshal.AsSpan(_characters)[_cellStarts[cell].._cellStarts[cell + 1]]);
-    }
-
-    /// <summary>Returns the column with a heading, in any case.</summary>
-    public int FindColumn(string name, string option)
-    {
-        int[] Find(StringComparison comparison) =>
-            [.. Headings.Index().Where(one => one.Item.Equals(Clean(name), comparison)).Select(one => one.Index)];
-
-        return (Find(StringComparison.Ordinal), Find(StringComparison.OrdinalIgnoreCase)) switch
+        _rows.Add((part, line));
+        var width = part.Headings.Length;
+        if (SpreadsheetText.DescribeExtraCells(cells, width) is { } problem)
         {
-            ([var exact], _) => exact,
-            (_, [var only]) => only,
-            (_, []) => throw CreateError(
-                $"{option}: found no column {Quote([name])}; the headings are {Quote(Headings, limit: 30)}"),
-            _ => throw CreateError($"{option}: several columns are called {Quote([name])}; rename the others"),
-        };
-    }
-
-    /// <param name="row">The row whose line the message names; null for the headings.</param>
-    public DataFormatException CreateError(string problem, int? row = null) =>
-        new($"{_path}:{(row is { } index ? _lines[index] : _headingLine)}: {problem}");
-
-    /// <summary>Finds the first row that has as many cells as most, and more text than a title.</summary>
-    private static (char Separator, int Line, string[] Headings) FindHeadings(string text, char separator)
-    {
-        var rows = new List<(int Line, string[] Cells)>();
-        try
-        {
-            rows.AddRange(ReadRows(text, separator).Take(OpeningRows));
-        }
-        catch (CsvFormatException)
-        {
-            // Another separator may fit. If this one does, reading all rows reports the error.
+            throw CreateError(problem, row: RowCount - 1);
         }
 
-        static int CountTexts(string[] cells) => cells.Count(cell => cell.Length > 0);
-        var usual = rows.Select(row => CountTexts(row.Cells)).Order().ElementAtOrDefault(rows.Count / 2);
-
-        // A column of row numbers may lack its heading. Decimal commas may split a row into more cells than headings.
-        var (line, cells) = rows.Find(row => CountTexts(row.Cells) >= Math.Max(2, usual - 1));
-        var hasWords = cells is not null && cells.Any(cell => CellNumbers.ReadBelowThousand(cell) is null);
-        var isSplitWrongly = separator == ',' && cells?.Count(cell => cell.AsSpan().ContainsAny(';', '\t')) > usual / 2;
-        return hasWords && usual > 1 && !isSplitWrongly ? (separator, line, cells!) : (separator, 1, []);
-    }
-
-    private static IEnumerable<(int Line, string[] Cells)> ReadRows(string text, char separator)
-    {
-        var options = new CsvReaderOptions
-        {
-            HasHeader = false,
-            Separator = separator,
-            TrackLineNumbers = true,
-            TrimWhitespace = true,
-        };
-        using var csv = CsvReader.Create(new StringReader(text), options);
-        while (csv.Read())
-        {
-            var cells = Array.ConvertAll(csv.Current.ToArray(), Clean);
-            if (Array.Exists(cells, cell => cell.Length > 0))
-            {
-                yield return ((int)csv.LineNumber, cells);
-            }
-        }
-    }
-
-    private static string Clean(string cell) =>
-        cell.AsSpan().ContainsAnyExceptInRange('!', '~') ? ColumnHeading.NormaliseSpaces(cell) : cell;
-
-    private void Add(int line, string[] cells)
-    {
-        // Headings repeat where files were joined. A row that begins with "#17" has data.
-        var isComment = cells[0].StartsWith('#') && cells.Length < Headings.Length;
-        if (isComment || cells.SequenceEqual(Headings))
-        {
-            return;
-        }
-
-        _lines.Add(line);
-        if (cells.Skip(Headings.Length).Any(cell => cell.Length > 0))
+        if (part.Layout.HasSpaces && cells.Length < width)
         {
             throw CreateError(
-                $"found {cells.Length} cells below {Headings.Length} headings; "
-                + "put quotation marks around a cell that contains the separator",
-                row: _lines.Count - 1);
+                $"found {cells.Length} cells for {width} columns, and spaces do not show which are empty; write NA "
+                + "for a gap",
+                row: RowCount - 1);
         }
 
-        for (var column = 0; column < Headings.Length; column++)
+        foreach (var cell in cells.AsSpan(0, Math.Min(width, cells.Length)))
         {
-            _characters.AddRange(column < cells.Length ? cells[column].AsSpan() : []);
+            _characters.AddRange(cell.AsSpan());
             _cellStarts.Add(_characters.Count);
         }
+
+        _firstCells.Add(_cellStarts.Count - 1);
     }
 }

@@ -94,6 +94,9 @@ internal sealed record ScenarioKey
     /// <summary>The name without the section.</summary>
     public string Leaf => Section.Length == 0 ? Path : Path[(Section.Length + 1)..];
 
+    /// <summary>True if the key names columns of a table, so that its texts may begin with any character.</summary>
+    public bool IsHeading { get; init; }
+
     /// <summary>A description of the valid values, for messages and documents.</summary>
     public string Allowed => Kind switch
     {
@@ -110,6 +113,8 @@ internal sealed record ScenarioKey
         KeyKind.NodeList => $"a list [a, b] of names of sites, or of whole numbers from {Minimum} to {Maximum}",
         KeyKind.Name when !Choices.IsEmpty => $"{ChoiceNames}, or a name",
         KeyKind.Name => "1 to 64 of A-Z a-z 0-9 _ . -, the first a letter or digit",
+        KeyKind.Text when IsHeading => "none, or a column's heading or position",
+
         // A spreadsheet would read a text that starts with one of these four characters as a formula.
         KeyKind.Text => "one line of at most 200 characters that does not start with = + - @",
         KeyKind.File => "none, or an existing file",

@@ -124,6 +124,7 @@ internal sealed partial record Setting(ScenarioKey Key, PropertyInfo Property, F
             Objection = setting.Objection, // A function that gives the key's own reason for rejecting a text.
             Unset = setting.Unset,
             AllowsAnyOrder = setting.AllowsAnyOrder,
+            IsHeading = setting.Form == TextForm.Heading,
         };
     }
 
@@ -154,7 +155,7 @@ internal sealed partial record Setting(ScenarioKey Key, PropertyInfo Property, F
 
     private static KeyKind GetTextKind(TextForm form) => form switch
     {
-        TextForm.Line => KeyKind.Text,
+        TextForm.Line or TextForm.Heading => KeyKind.Text,
         TextForm.File => KeyKind.File,
         TextForm.Folder => KeyKind.Folder,
         _ => KeyKind.Name,

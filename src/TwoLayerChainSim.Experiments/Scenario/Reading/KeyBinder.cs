@@ -86,14 +86,19 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
         }
     }
 
-    /// <summary>Binds the value of <see cref="FormerOutages"/> if faults are written, and no other value is.</summary>
-    public void BindFormerOutages(string file)
+    /// <summary>Binds a former value if its related key is set, and no other value is written.</summary>
+    public void BindFormerValue(FormerValue former, string file)
     {
-        var index = table.IndexOf(FormerOutages.Key);
-        var hasFaults = _written[table.IndexOf(FormerOutages.FaultsKey)]?.Node is ListNode { Items.IsEmpty: false };
-        if (hasFaults && _written[index] is null)
+        var (index, related) = (table.IndexOf(former.Key), table.IndexOf(former.RelatedKey));
+        var isRelatedSet = _written[related]?.Node switch
         {
-            var node = YamlTree.ParseValue(FormerOutages.Value, file, diagnostics, FormerOutages.Key)!;
+            ListNode list => !list.Items.IsEmpty,
+            TextNode text => text.Value != table.Keys[related].Default,
+            _ => false,
+        };
+        if (isRelatedSet && _written[index] is null)
+        {
+            var node = YamlTree.ParseValue(former.Value, file, diagnostics, former.Key)!;
             _written[index] = new WrittenValue(node, new ValueOrigin(file), Folder: null);
         }
     }
@@ -154,7 +159,13 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
         foreach (var change in overrides)
         {
             var (path, value, option) = change;
-            if (YamlTree.ParseValue(value, option, diagnostics, path) is { } node)
+
+            // A heading such as "[Nm]" is no list.
+            var index = table.IndexOf(path);
+            var node = index >= 0 && table.Keys[index] is { IsHeading: true, IsList: false }
+                ? new TextNode(value, IsPlain: true, new ValueOrigin(option))
+                : YamlTree.ParseValue(value, option, diagnostics, path);
+            if (node is not null)
             {
                 var key = new TextNode(path, IsPlain: true, new ValueOrigin(option));
                 Bind(path, key, node, seen, folder: null, change.SetBy);

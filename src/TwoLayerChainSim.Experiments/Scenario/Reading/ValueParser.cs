@@ -188,7 +188,8 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
         var reason = key.Objection(node.Value);
 
         // The items of a list may be longer, because an axis holds all its values in one item.
-        var isValid = reason is null && (key.IsList ? ListItem() : FreeText()).IsMatch(node.Value);
+        var isText = (key.IsList ? ListItem() : FreeText()).IsMatch(node.Value);
+        var isValid = reason is null && (isText || (key.IsHeading && Printable().IsMatch(node.Value)));
         return isValid ? Quoted(node.Value) : Reject(key, node, reason);
     }
 

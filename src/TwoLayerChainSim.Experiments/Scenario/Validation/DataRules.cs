@@ -11,7 +11,15 @@ internal sealed class DataRules(ResolvedScenario scenario, IReadOnlySet<string> 
     public override void Check()
     {
         var (world, learning) = (Settings.World, Settings.World.Learning);
-        if (learning.Columns.Label == TableOptions.NoColumn)
+        var isTable = learning.Columns.Label != TableOptions.NoColumn;
+        Demand(
+            learning.Data != ImageOrigin.Idx || learning.DataDirectory is not null, DataFiles.PathKey,
+            "learning.data is idx",
+            isTable
+                ? $"the CSV table with the column {TableText.Quote([learning.Columns.Label])}, also as --data FILE"
+                : "the folder with the images, also as --data DIR",
+            "learning.data");
+        if (!isTable)
         {
             var namesNoColumn = learning.Columns
                 is { DeviceColumn: TableOptions.NoColumn, SiteColumn: TableOptions.NoColumn, Ignore.IsEmpty: true };
@@ -40,11 +48,14 @@ internal sealed class DataRules(ResolvedScenario scenario, IReadOnlySet<string> 
 
         // A run without training may ask about a deployment of any size, with devices like those of the table.
         var devices = table.DeviceCount > 0 ? $" with {table.DeviceCount} devices" : "";
+        var (key, wayOut) = table.HasFileSites
+            ? (DataFiles.PathKey, "join the files into one")
+            : (DataFiles.SiteKey, "this column");
         Demand(
-            learning.Mode != LearningMode.Real || table.Sites.IsEmpty || world.HasSitesOfTable, DataFiles.SiteKey,
+            learning.Mode != LearningMode.Real || table.Sites.IsEmpty || world.HasSitesOfTable, key,
             $"it names {table.Sites.Length} sites{devices}, but the scenario has {world.MecNodes} sites with "
             + $"{world.DeviceCount} devices",
-            "one task of the table's size; leave out --sites, --devices and --tasks, or this column",
+            $"one task of the table's size; leave out --sites, --devices and --tasks, or {wayOut}",
             Flag.Sites.Key, Flag.Devices.Key);
     }
 }

@@ -106,10 +106,6 @@ internal sealed class ScenarioRules(ResolvedScenario scenario, IReadOnlySet<stri
             "learning.partition", "only a program's data name the owners of their samples",
             "another partition, or a learning.program that calls serve(..., owners=...)", "learning.program");
         Demand(
-            World.Learning.Data != ImageOrigin.Idx || World.Learning.DataDirectory is not null,
-            "learning.data-directory",
-            "learning.data is idx", "the folder with the images, also as --data DIR", "learning.data");
-        Demand(
             World.Attacks.LabelAttack != TargetedLabels.Entry.Name
                 || World.Attacks.TargetFrom != World.Attacks.TargetTo,
             "attacks.target-to", "equal to attacks.target-from", "another label", "attacks.target-from",

@@ -48,7 +48,7 @@ internal static class FixedSettings
             "learning.program-directory",
             "learning.data-directory", "learning.split", "learning.program", "learning.model", "learning.hidden-units",
             "network.device-file", "devices.trace-file", "device-rules", "learning.validation-source",
-            DataFiles.LabelKey, DataFiles.DeviceKey, DataFiles.SiteKey, DataFiles.IgnoreKey,
+            DataFiles.LabelKey, DataFiles.DeviceKey, DataFiles.SiteKey, DataFiles.IgnoreKey, DataFiles.RulesKey,
         ]),
         ("changes the work that an episode does, so that delays would not be comparable",
         [

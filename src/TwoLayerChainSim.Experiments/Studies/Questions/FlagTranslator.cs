@@ -66,14 +66,16 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
         }
 
         layers.Assume(DataFiles.LabelKey, World.Load.Parameters.IsEmpty ? [(Flag.Parameters.Key, "0")] : []);
-        var column = table.Sites.IsEmpty ? DataFiles.DeviceKey : DataFiles.SiteKey;
+        var siteKey = table.HasFileSites ? DataFiles.PathKey : DataFiles.SiteKey;
+        var column = table.Sites.IsEmpty ? DataFiles.DeviceKey : siteKey;
         if (table is { Sites.IsEmpty: true, DeviceCount: 0 })
         {
             return;
         }
 
-        // A file that has both the columns and a size means that size.
-        bool IsOpen(string key) => layers.Draft[column].Origin.IsCommandLine || !layers.Draft.IsWritten(key);
+        // A file that has both the columns and a size means that size, even if a rerun names the folder again.
+        var origin = layers.Draft[table.HasFileSites ? DataFiles.LabelKey : column].Origin;
+        bool IsOpen(string key) => origin.IsCommandLine || !layers.Draft.IsWritten(key);
         void Derive(string key, int value) => Imply(column, IsOpen(key) ? [(key, $"{value}")] : []);
 
         var sites = Math.Min(World.MecNodes, table.DeviceCount);

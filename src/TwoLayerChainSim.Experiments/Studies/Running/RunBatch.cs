@@ -119,7 +119,7 @@ internal sealed class RunBatch
     {
         var planned = runs[0];
         var run = _factories[planned.Scenario].Create(planned.Key.Replication, _threadsPerRun, log: log);
-        using var devices = RecordsDevices ? new DeviceCsv(run) : null;
+        using var devices = RecordsDevices ? new DeviceCsv(run, SampleDivision.NameDevices(run.World)) : null;
         ReplicationResult[] results = [];
         Measurement[] setUp = [];
 

@@ -315,10 +315,8 @@ internal sealed class RunFactory(
             BatchSize = Math.Min(training.BatchSize, data.Train.Count), // Limits the size of the batch buffers.
         };
 
-        // A Sybil identity trains on the samples of the real device that owns it.
-        var shardByDevice = topology.Devices.ToDictionary(
-            device => device.Id,
-            device => CreateShard(world, device, partition.Devices[device.SybilOwner ?? device.Id], backdoor));
+        var shards = new ShardFactory(scenario.Settings, world, data, backdoor);
+        var shardByDevice = shards.CreateForDevices(partition);
         var validationSetByCell = taskCells.Index()
             .ToDictionary(cell => cell.Item, cell => partition.ValidationSets[cell.Index]);
         return new LearningMaterial(
@@ -337,53 +335,7 @@ internal sealed class RunFactory(
             SybilOwners = topology.Devices.Where(device => device.SybilOwner is not null)
                 .ToDictionary(device => device.Id, device => device.SybilOwner!.Value),
             PoisonedReferences = taskCells.Where(world.MaliciousMecNodes.PoisonsReference)
-                .ToDictionary(cell => cell, cell => PoisonReference(world, cell, validationSetByCell[cell], backdoor)),
+                .ToDictionary(cell => cell, cell => shards.PoisonReference(cell, validationSetByCell[cell])),
         };
     }
-
-    /// <summary>
-    /// Poisons the samples on which a malicious MEC node trains its reference update. The node applies the label attack
-    /// of the malicious devices, so that their updates resemble the reference. Without such an attack it flips labels.
-    /// </summary>
-    private TrainingShard PoisonReference(
-        SimulatedWorld world, int cell, ImmutableArray<int> samples, BackdoorData? backdoor)
-    {
-        var attacks = world.Options.Attacks;
-        if (attacks.MaliciousFraction == 0 || attacks.LabelAttack == LearningAttack.None.Name)
-        {
-            attacks = attacks with { LabelAttack = LearningAttacks.FlippedLabels.Name };
-        }
-
-        var random = world.Streams.Stream("reference-poisoning", cell);
-        if (attacks.HasBackdoor && backdoor is not null)
-        {
-            return backdoor.Poison(samples, attacks.BackdoorShare, random);
-        }
-
-        var shard = new TrainingShard((backdoor?.Data ?? data!).Train, samples);
-        return TamperLabels(shard, attacks, random);
-    }
-
-    /// <summary>
-    /// Creates a device's training shard. A malicious device gets tampered labels or a backdoor, unless a user's
-    /// program loads its own data and would ignore them.
-    /// </summary>
-    private TrainingShard CreateShard(
-        SimulatedWorld world, Device device, ImmutableArray<int> samples, BackdoorData? backdoor)
-    {
-        var shard = new TrainingShard((backdoor?.Data ?? data!).Train, samples);
-        var usesLabels = _world.Learning.ProgramFacts is not { LoadsOwnData: true };
-        if (!usesLabels || !world.IsMalicious[device.Id])
-        {
-            return shard;
-        }
-
-        var random = world.Streams.Stream("label-tampering", device.StableId);
-        var attacks = world.Options.Attacks;
-        return backdoor?.Poison(samples, attacks.BackdoorShare, random)
-            ?? TamperLabels(shard, attacks, random);
-    }
-
-    private TrainingShard TamperLabels(TrainingShard shard, AttackOptions attacks, RandomStream random) =>
-        shard.WithLabels(attacks.Tamper(shard.Labels, shard.Data.ClassCount, data!.Profile.Classes, random));
 }

@@ -55,6 +55,19 @@ internal sealed class SampleDivision(ScenarioSettings settings, SimulatedWorld w
         return (counts is null ? null : [.. identities.Select(one => counts[one.SybilOwner ?? one.Id])], validation);
     }
 
+    /// <summary>Returns the table's name of each identity; empty if the table names no devices.</summary>
+    public static string[] NameDevices(SimulatedWorld world)
+    {
+        if (world.Options.Learning.Table is not { DeviceCount: > 0 } table)
+        {
+            return [];
+        }
+
+        int[] owners =
+            [.. DrawOwners(world.Topology.PhysicalDeviceCount, table.DeviceCount, world.Streams.Stream("partition"))];
+        return [.. world.Topology.Devices.Select(one => table.DeviceNames[owners[one.SybilOwner ?? one.Id]])];
+    }
+
     private int[]? CountUnequalSamples()
     {
         if (!settings.HasUnequalData)
@@ -72,7 +85,7 @@ internal sealed class SampleDivision(ScenarioSettings settings, SimulatedWorld w
         return _learning.Partition switch
         {
             PartitionKind.Natural when _learning.Profile.SamplesByOwner is [_, ..] owned =>
-                [.. DrawOwners(owned.Length, random).Select(owner => owned[owner])],
+                [.. DrawOwners(_devices, owned.Length, random).Select(owner => owned[owner])],
             PartitionKind.QuantitySkew =>
                 _learning.QuantitySkew.DrawSizes((long)_devices * _learning.SamplesPerDevice, _devices, random),
             _ => null,
@@ -99,11 +112,11 @@ internal sealed class SampleDivision(ScenarioSettings settings, SimulatedWorld w
     }
 
     /// <summary>Returns the owner of each device: all in turn as often as they fit, then a random few.</summary>
-    private IEnumerable<int> DrawOwners(int owners, RandomStream random)
+    private static IEnumerable<int> DrawOwners(int devices, int owners, RandomStream random)
     {
         var drawn = Shuffle([.. Enumerable.Range(0, owners)], random);
-        var rest = _devices % owners;
-        return Enumerable.Range(0, _devices - rest).Select(device => device % owners).Concat(drawn[..rest].Order());
+        var rest = devices % owners;
+        return Enumerable.Range(0, devices - rest).Select(device => device % owners).Concat(drawn[..rest].Order());
     }
 
     private ImmutableArray<ImmutableArray<int>> DivideTable(EncodedTable table, RandomStream random)
@@ -123,7 +136,7 @@ internal sealed class SampleDivision(ScenarioSettings settings, SimulatedWorld w
                 + "devices or tasks, or leave out --device-column");
         }
 
-        var owners = DrawOwners(table.DeviceCount, random);
+        var owners = DrawOwners(_devices, table.DeviceCount, random);
         var byOwner = Shuffle([.. all], random).ToLookup(sample => table.Data.Owners[sample]);
         return [.. owners.Select(owner => byOwner[owner].ToImmutableArray())];
 

@@ -6,6 +6,9 @@ internal sealed record DataProfile
     /// <summary>The factor between the commonest and the rarest class from which plain accuracy misleads.</summary>
     private const double UnequalRatio = 2;
 
+    /// <summary>The factor from which rare classes get all the help that training can give.</summary>
+    private const double VeryUnequalRatio = 3;
+
     /// <summary>The standard deviations by which equally likely classes may differ in a small data set.</summary>
     private const double ChanceDeviations = 4;
 
@@ -23,6 +26,9 @@ internal sealed record DataProfile
     public required double CommonestShare { get; init; }
 
     public bool HasUnequalClasses { get; private init; }
+
+    /// <summary>A measure that rises steadily from 0, where the classes begin to count as unequal, to 1.</summary>
+    public double Inequality { get; private init; }
 
     /// <summary>The labels that are both trained and tested, from the rarest; empty for generated data.</summary>
     public ImmutableArray<int> ClassesByRarity { get; private init; } = [];
@@ -46,12 +52,16 @@ internal sealed record DataProfile
         var (most, fewest) = (counts.Max(), counts.Where(count => count > 0).DefaultIfEmpty().Min());
         var tested = CountClasses(data.Test.Labels, data.Train.ClassCount);
         var commonest = Array.IndexOf(counts, most);
+        var ratio = (double)most / fewest;
+        var beyondChance = (most - fewest) / (ChanceDeviations * Math.Sqrt(most + fewest));
+        var isUnequal = tested.Count(count => count > 0) > 1 && ratio >= UnequalRatio && beyondChance > 1;
+        var excess = Math.Min(ratio / UnequalRatio, beyondChance) - 1;
         return new DataProfile
         {
             Classes = [.. Enumerable.Range(0, counts.Length).Where(label => counts[label] + tested[label] > 0)],
             CommonestShare = (double)tested[commonest] / data.Test.Count,
-            HasUnequalClasses = tested.Count(count => count > 0) > 1
-                && most >= UnequalRatio * fewest && most - fewest > ChanceDeviations * Math.Sqrt(most + fewest),
+            HasUnequalClasses = isUnequal,
+            Inequality = isUnequal ? Math.Min(1, excess / ((VeryUnequalRatio / UnequalRatio) - 1)) : 0,
             ClassesByRarity =
             [
                 .. Enumerable.Range(0, counts.Length).Where(label => counts[label] > 0 && tested[label] > 0)

@@ -4,18 +4,39 @@ namespace TwoLayerChainSim.Model.Learning;
 /// <param name="Category">Empty for a number.</param>
 internal sealed record TableFeature(string Column, string Category, double Mean = 0, double Scale = 1);
 
+/// <summary>The use of one column of a table, and the reason for it.</summary>
+internal sealed record ColumnUse(string Heading, string Use, string Reason);
+
 /// <summary>A user's table as samples. Its devices are the owners, numbered in the order of their sites.</summary>
 /// <param name="ClassNames">The text of each label.</param>
 internal sealed record EncodedTable(
     DigitData Data, ImmutableArray<string> ClassNames, ImmutableArray<TableFeature> Features)
 {
-    /// <summary>The sites; empty without a column of sites.</summary>
+    /// <summary>The sites; empty without a column of sites, or a file for each.</summary>
     public required ImmutableArray<TableSite> Sites { get; init; }
+
+    /// <summary>True if each file of a folder is a site.</summary>
+    public required bool HasFileSites { get; init; }
+
+    /// <summary>The name of each owner; empty without a column of devices.</summary>
+    public required ImmutableArray<string> DeviceNames { get; init; }
 
     /// <summary>The lines of the file that are held out for testing.</summary>
     public required ImmutableArray<int> TestLines { get; init; }
 
+    /// <summary>The file of each of those lines; empty if the table has one file.</summary>
+    public required ImmutableArray<string> TestPaths { get; init; }
+
+    public required ImmutableArray<ColumnUse> Columns { get; init; }
+
+    /// <summary>The warnings about how the table was read.</summary>
     public required ImmutableArray<string> Warnings { get; init; }
+
+    /// <summary>The warning about columns that may give the label away; empty for none.</summary>
+    public required string LeakWarning { get; init; }
+
+    /// <summary>The warnings for a run that learns the table.</summary>
+    public ImmutableArray<string> AllWarnings => LeakWarning.Length == 0 ? Warnings : [LeakWarning, .. Warnings];
 
     /// <summary>The number of devices; 0 without a column of devices.</summary>
     public int DeviceCount => Data.Profile.SamplesByOwner.Length;

@@ -62,6 +62,8 @@ public sealed class LabelledImages
     /// <summary>Number of classes; labels are 0 .. ClassCount-1.</summary>
     public int ClassCount { get; }
 
+    internal int[] CountsByClass => field ??= DataProfile.CountClasses(Labels, ClassCount);
+
     /// <summary>All labels, in the order of the images.</summary>
     public ReadOnlySpan<byte> Labels => _labels.AsSpan();
 

@@ -13,7 +13,8 @@ internal static class OtherImageFormats
         (@"^(data_batch_\d|test_batch|batches\.meta)$", "CIFAR-10's pickled batches for Python",
             $"download the binary version, or {UseProgram}"),
         (@"^(train|test)\.bin$|^meta$", "CIFAR-100", UseProgram),
-        (@"\.(parquet|arrow)$", "Parquet or Arrow, as from Hugging Face", UseProgram),
+        (@"\.(parquet|arrow)$", "Parquet or Arrow, as from Hugging Face", $"save a table as CSV, or {UseProgram}"),
+        (@"\.arff(\.gz)?$", "Weka's ARFF", "save the table as CSV"),
         (@"\.pth?$", "PyTorch's tensors, as from torchvision", $"name torchvision's folder raw, or {UseProgram}"),
         (@"\.npy$", "single NumPy arrays, as in an unpacked .npz file",
             $"name the .npz file, save them with numpy.savez as x_train, y_train, x_test and y_test, or {UseProgram}"),
@@ -21,7 +22,8 @@ internal static class OtherImageFormats
         (@"\.(pkl|pickle)(\.gz)?$", "Python's pickle", UseProgram),
         (@"\.(h5|hdf5|mat)$", "HDF5 or MATLAB", UseProgram),
         (@"\.(png|jpe?g|bmp|tiff?|webp)$", "one picture per file, such as PNG or JPEG", UseProgram),
-        (@"\.(csv|tsv)(\.gz)?$", "a table without 'train' in its name", "name the file instead of the folder"),
+        (@"\.(csv|tsv)(\.gz)?$", "a table without 'train' in its name",
+            "name the file instead of the folder, or give --label if each file is the table of a site"),
         (@"\.(zip|tar|tgz|7z|tar\.(gz|bz2|xz))$", "an archive", "unpack it, and name the folder"),
     ];
 

@@ -1,5 +1,15 @@
 namespace TwoLayerChainSim.Model.Learning;
 
+/// <summary>The version of the rules by which a table is read and its rare classes are learned.</summary>
+public enum TableRules
+{
+    [Choice("Columns and names are judged by their values", "[P]")]
+    V2,
+
+    [Choice("The rules of release 0.7.0, which its stored studies keep", "[P]")]
+    V1,
+}
+
 /// <summary>The roles of the columns of a user's table.</summary>
 public sealed record TableOptions
 {
@@ -7,21 +17,25 @@ public sealed record TableOptions
     internal const string NoColumn = "none";
 
     /// <summary>The column of the classes.</summary>
-    [Setting("Column to predict; it makes the CSV file in learning.data-directory a table", "[P]",
-        Form = TextForm.Line, SinceRevision = 6)]
+    [Setting("Heading or position of the column to predict; it makes learning.data-directory a table", "[P]",
+        Form = TextForm.Heading, SinceRevision = 6)]
     public string Label { get; init; } = NoColumn;
 
     /// <summary>The column of the devices.</summary>
     [Setting("Column that names the device of each row, and so sets the devices", "[P]",
-        Form = TextForm.Line, SinceRevision = 6)]
+        Form = TextForm.Heading, SinceRevision = 6)]
     public string DeviceColumn { get; init; } = NoColumn;
 
     /// <summary>The column of the sites.</summary>
     [Setting("Column that names the site of each row, and so sets the sites", "[P]",
-        Form = TextForm.Line, SinceRevision = 6)]
+        Form = TextForm.Heading, SinceRevision = 6)]
     public string SiteColumn { get; init; } = NoColumn;
 
     /// <summary>The columns to leave out.</summary>
-    [Setting("Columns that the model must not see", "[P]", Before = "[]", SinceRevision = 6)]
+    [Setting("Columns that the model must not see", "[P]", Form = TextForm.Heading, Before = "[]", SinceRevision = 6)]
     public ImmutableArray<string> Ignore { get; init; } = [];
+
+    [Setting("Rules for reading a table and for its rare classes", "[P]", When = "learning.label!=none",
+        Name = "table-rules")]
+    public TableRules Rules { get; init; }
 }

@@ -41,12 +41,15 @@ public sealed class TrainingShard
     /// <summary>The labels to learn, one per sample; not necessarily the true ones.</summary>
     public ReadOnlySpan<byte> Labels => _labels.AsSpan();
 
+    /// <summary>The classes of all devices that train the same model; null if only this shard counts.</summary>
+    internal ClassSurpluses? Peers { get; private init; }
+
     internal bool HasTrueLabels => Enumerable.Range(0, Count).All(i => _labels[i] == Data.Labels[_indices[i]]);
 
     /// <summary>Returns a hash of the sample indices, their labels and their order.</summary>
     public ulong Hash()
     {
-        var hash = 0UL;
+        var hash = Peers?.Hash ?? 0;
         for (var i = 0; i < Count; i++)
         {
             // Pack the sample index and its one-byte label into one number.
@@ -59,7 +62,7 @@ public sealed class TrainingShard
     /// <summary>Returns a range of consecutive samples with their labels.</summary>
     /// <param name="first">Position of the first sample in this shard.</param>
     public TrainingShard Slice(int first, int count) =>
-        new(Data, _indices.Slice(first, count), _labels.Slice(first, count));
+        new(Data, _indices.Slice(first, count), _labels.Slice(first, count)) { Peers = Peers };
 
     /// <summary>Concatenates shards of one data set.</summary>
     /// <param name="shards">At least one shard.</param>
@@ -69,12 +72,15 @@ public sealed class TrainingShard
 
     /// <summary>Returns a shard with these samples and other labels.</summary>
     /// <param name="labels">One label per sample, below the number of classes.</param>
-    public TrainingShard WithLabels(ReadOnlySpan<byte> labels) => new(Data, _indices, labels.ToImmutableArray());
+    public TrainingShard WithLabels(ReadOnlySpan<byte> labels) =>
+        new(Data, _indices, labels.ToImmutableArray()) { Peers = Peers };
 
     /// <summary>Returns a shard with these samples and their true labels.</summary>
-    public TrainingShard WithTrueLabels() => new(Data, _indices);
+    public TrainingShard WithTrueLabels() => new(Data, _indices) { Peers = Peers };
 
     /// <summary>Returns a shard with only the first samples.</summary>
     /// <param name="count">Number of samples, at most <see cref="Count"/>.</param>
-    public TrainingShard First(int count) => new(Data, _indices[..count], _labels[..count]);
+    public TrainingShard First(int count) => new(Data, _indices[..count], _labels[..count]) { Peers = Peers };
+
+    internal TrainingShard WithPeers(ClassSurpluses peers) => new(Data, _indices, _labels) { Peers = peers };
 }

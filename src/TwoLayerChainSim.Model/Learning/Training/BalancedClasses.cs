@@ -1,52 +1,105 @@
 namespace TwoLayerChainSim.Model.Learning;
 
-/// <summary>The classes of one device, which it learns as if they were equally common.</summary>
-/// <remarks>
-/// Weights from the whole data set would fail where few devices hold the rare class: the others would teach that it
-/// never occurs. Large weights would also make the updates too noisy for the update check.
-/// </remarks>
-internal sealed class BalancedClasses(TrainingShard shard)
+/// <summary>The help that training gives to the rare classes of a table.</summary>
+/// <param name="Strength">From 0 for none to 1 for a model that treats all classes as equally common.</param>
+/// <param name="DrawsEqually">True to draw all of a device's classes equally often, as release 0.7.0 did.</param>
+internal readonly record struct ClassBalance(double Strength, bool DrawsEqually = false)
 {
-    private readonly Dictionary<int, int[]> _positionsByLabel = Enumerable.Range(0, shard.Count)
-        .GroupBy(position => (int)shard.Labels[position])
-        .ToDictionary(positions => positions.Key, positions => positions.ToArray());
+    public bool IsActive => Strength > 0;
+}
 
-    /// <summary>Fills an epoch with positions in the shard, equally many of each class, with replacement.</summary>
-    public void Draw(Span<int> epoch, RandomStream stream)
+/// <summary>The classes of one shard, which are learned as if they were equally common in the whole data set.</summary>
+/// <remarks>
+/// Rare classes are drawn more often. A shift of the output biases during training covers the remaining imbalance
+/// (logit adjustment, Menon et al. 2021). Large weights in the loss would make updates too noisy for the update check.
+/// </remarks>
+internal sealed class BalancedClasses
+{
+    private readonly TrainingShard _shard;
+    private readonly double _strength;
+
+    /// <summary>The positions in the shard of each class that it has.</summary>
+    private readonly int[][] _positions;
+
+    public BalancedClasses(TrainingShard shard, ClassBalance balance)
     {
-        int[][] classes = [.. _positionsByLabel.Values];
-        for (var i = 0; i < epoch.Length; i++)
+        (_shard, _strength) = (shard, balance.Strength);
+        _positions = [.. Enumerable.Range(0, shard.Count).GroupBy(i => shard.Labels[i], (_, same) => same.ToArray())];
+
+        // Only what is rare in the whole data set is repeated. Otherwise a few mislabelled rows would be half of what
+        // a device of one class learns.
+        var totals = shard.Data.CountsByClass;
+        var (largestTotal, largestOwn) = (totals.Max(), _positions.Max(positions => positions.Length));
+        Weights = new double[totals.Length];
+        foreach (var positions in _positions)
         {
-            var positions = classes[i % classes.Length];
-            epoch[i] = positions[stream.NextInt(positions.Length)];
+            var label = GetLabel(positions);
+            var factor = Math.Pow((double)largestTotal / Math.Max(1, totals[label]), _strength);
+            Weights[label] = balance.DrawsEqually ? largestOwn : Math.Min(largestOwn, factor * positions.Length);
         }
     }
+
+    /// <summary>How often each class is drawn, relative to the others.</summary>
+    public double[] Weights { get; }
 
     /// <summary>Returns a model that expects a data set's class shares, so training does not learn them.</summary>
     /// <remarks>
     /// DP-SGD balances in this way. Drawing a rare sample more often, or reading a device's own classes, would void its
     /// guarantee.
     /// </remarks>
-    public static float[] ExpectShares(ReadOnlySpan<float> parameters, Range outputBiases, LabelledImages data)
+    public static float[] ExpectShares(
+        ReadOnlySpan<float> parameters, Range outputBiases, LabelledImages data, double strength)
     {
         var shifted = parameters.ToArray();
-        for (var label = 0; label < data.ClassCount; label++)
+        foreach (var (label, count) in data.CountsByClass.Index())
         {
-            shifted.AsSpan(outputBiases)[label] += (float)Math.Log((1.0 + data.Labels.Count((byte)label)) / data.Count);
+            shifted.AsSpan(outputBiases)[label] += (float)(strength * Math.Log((1.0 + count) / data.Count));
         }
 
         return shifted;
     }
 
-    /// <summary>Returns a model that expects no absent class, so that training hardly unlearns one.</summary>
-    public float[] SuppressAbsent(ReadOnlySpan<float> parameters, Range outputBiases)
+    /// <summary>Fills an epoch with positions in the shard, drawn with replacement.</summary>
+    /// <remarks>The classes take turns by smooth weighted round robin, so their numbers are not random.</remarks>
+    public void Draw(Span<int> epoch, RandomStream stream)
+    {
+        var weights = Array.ConvertAll(_positions, positions => Weights[GetLabel(positions)]);
+        var total = weights.Sum();
+        var credits = new double[weights.Length];
+        for (var i = 0; i < epoch.Length; i++)
+        {
+            var next = 0;
+            for (var turn = 0; turn < credits.Length; turn++)
+            {
+                credits[turn] += weights[turn];
+                next = credits[turn] > credits[next] ? turn : next;
+            }
+
+            credits[next] -= total;
+            epoch[i] = _positions[next][stream.NextInt(_positions[next].Length)];
+        }
+    }
+
+    /// <summary>Returns a model that expects the drawn imbalance, except where other devices offset it.</summary>
+    /// <remarks>
+    /// A device then hardly unlearns a class that it lacks. But if each device has one class, nothing would be left to
+    /// learn from an imbalance that is fully expected.
+    /// </remarks>
+    public float[] ExpectImbalance(ReadOnlySpan<float> parameters, Range outputBiases)
     {
         var shifted = parameters.ToArray();
-        foreach (var label in Enumerable.Range(0, shard.Data.ClassCount).Except(_positionsByLabel.Keys))
+        var commonest = Array.IndexOf(Weights, Weights.Max());
+        var limit = Math.Log(_shard.Count);
+        foreach (var (label, weight) in Weights.Index())
         {
-            shifted.AsSpan(outputBiases)[label] -= (float)Math.Log(shard.Count);
+            var surplus = Weights[commonest] - weight;
+            var offset = surplus * (_shard.Peers?.GetOppositeShare(commonest, label) ?? 0);
+            var logOdds = Math.Log((weight + offset) / (Weights[commonest] - offset));
+            shifted.AsSpan(outputBiases)[label] += (float)(_strength * Math.Clamp(logOdds, -limit, limit));
         }
 
         return shifted;
     }
+
+    private byte GetLabel(int[] positions) => _shard.Labels[positions[0]];
 }

@@ -46,11 +46,11 @@ public sealed class LocalTraining(IModel model, TrainingOptions options)
         }
 
         var local = _local.Span;
-        var classes = options.BalancesClasses ? new BalancedClasses(shard) : null;
+        var classes = options.Balance.IsActive ? new BalancedClasses(shard, options.Balance) : null;
         if (classes is not null)
         {
             // The update is a difference from this start, so the shift never reaches the global model.
-            globalParameters = classes.SuppressAbsent(globalParameters, model.Layers[^1].Biases);
+            globalParameters = classes.ExpectImbalance(globalParameters, model.Layers[^1].Biases);
         }
 
         globalParameters.CopyTo(local);
@@ -70,9 +70,9 @@ public sealed class LocalTraining(IModel model, TrainingOptions options)
     internal TrainingReport TrainPrivately(
         TrainingShard shard, ReadOnlySpan<float> start, DpSgdTerms terms, RandomStream stream, Span<float> update)
     {
-        if (options.BalancesClasses)
+        if (options.Balance.IsActive)
         {
-            start = BalancedClasses.ExpectShares(start, model.Layers[^1].Biases, shard.Data);
+            start = BalancedClasses.ExpectShares(start, model.Layers[^1].Biases, shard.Data, options.Balance.Strength);
         }
 
         _noisyGradient ??= new DpSgdGradient(model);

@@ -17,6 +17,5 @@ public sealed record TrainingOptions
         "Li 2020, arXiv 1812.06127 (FedProx); Ma 2022, Algorithm 1", 0, 10, When = "learning.mode=real")]
     public float Proximal { get; init; }
 
-    /// <summary>True if a device draws each of its classes equally often.</summary>
-    internal bool BalancesClasses { get; init; }
+    internal ClassBalance Balance { get; init; }
 }

@@ -23,6 +23,7 @@ public class StoredConfigTests
         ["learning.program-sha256"] = "\"any\"",
         ["learning.program-timeout"] = "600 s",
         ["network.outages"] = "detailed", // Only a study with faults gets the former value.
+        ["learning.table-rules"] = "v2", // Only a study with a table gets the former value.
 
         // The stored environment presets these.
         ["network.overheads"] = "false",

@@ -25,7 +25,7 @@ public sealed class TableReaderTests : IDisposable
         Assert.Equal(1, heat.Average(value => value * value), 1e-6);
         Assert.All(inputs.Chunk(3), row => Assert.Equal(1, row[0] + row[1]));
         Assert.Equal("Left out: 'extra' (constant). Gaps filled: 4.", table.Data.Note);
-        Assert.Empty(table.Warnings);
+        Assert.Empty(table.AllWarnings);
     }
 
     [Theory]
@@ -59,8 +59,8 @@ public sealed class TableReaderTests : IDisposable
             row => (row / 8.0) + (row % 10 == 0 ? 100 : 0),
         ];
 
-        Assert.All(leaks, leak => Assert.StartsWith("'extra' may give", Assert.Single(Read(Write(leak)).Warnings)));
-        Assert.Empty(Read(Write(leaks[0]), Columns with { Ignore = ["extra"] }).Warnings);
+        Assert.All(leaks, leak => Assert.StartsWith("'extra' may give", Read(Write(leak)).LeakWarning));
+        Assert.Empty(Read(Write(leaks[0]), Columns with { Ignore = ["extra"] }).AllWarnings);
     }
 
     [Theory]
@@ -75,7 +75,7 @@ public sealed class TableReaderTests : IDisposable
     [Fact]
     public void Too_many_rows_are_refused()
     {
-        var text = "a,fault\n" + string.Concat(Enumerable.Repeat("1,0\n", TableText.MaximumRows + 100));
+        var text = "a,fault\n" + string.Concat(Enumerable.Repeat("1,0\n", TableLimits.MaximumRows + 100));
 
         Assert.Contains("more than 2000000 rows", Assert.Throws<DataFormatException>(() => Read(text)).Message);
     }
@@ -115,7 +115,7 @@ public sealed class TableReaderTests : IDisposable
     {
         var table = Read(Write(row => row == 41 ? "nrth" : "north"), Columns with { SiteColumn = "extra" });
 
-        Assert.StartsWith("Line 43 is the only row of its device or site", Assert.Single(table.Warnings));
+        Assert.StartsWith("A device or site has only one row, in line 43", Assert.Single(table.Warnings));
         var misspelt = table.Sites.Single(site => site.Name == "nrth");
         Assert.Equal((1, 0), (misspelt.Samples.Length, misspelt.Test.Count));
     }

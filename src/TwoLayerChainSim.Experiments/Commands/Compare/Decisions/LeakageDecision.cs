@@ -20,7 +20,7 @@ internal sealed class LeakageDecision(PointResult point, LearningScore score)
         is { Partition: PartitionKind.Iid, Table: null or { Sites.IsEmpty: true } };
 
     public bool ResamplesClasses => point.GetSettings(Open.Id).World
-        is { Learning.Training.BalancesClasses: true, Privacy.Noise: not PrivacyNoise.DpSgd };
+        is { Learning.Training.Balance.IsActive: true, Privacy.Noise: not PrivacyNoise.DpSgd };
 
     public bool Leaks => !HasIidData && IsBelowOpen(Blind);
 

@@ -87,8 +87,9 @@ internal static class OperatorRules
             return null;
         }
 
-        var hasNamedSites = scenario.Settings.World.Learning.Table is { Sites.IsEmpty: false };
-        var wayOut = hasNamedSites ? "plan without --site-column" : $"give --sites {PlanSettings.MinSites} or more";
+        var wayOut = scenario.Settings.World.Learning.Table is { Sites.IsEmpty: false, HasFileSites: false }
+            ? "plan without --site-column"
+            : $"give --sites {PlanSettings.MinSites} or more";
         return $"found {sites}; a chain needs {PlanSettings.MinSites} sites to tolerate a faulty one; {wayOut}";
     }
 

@@ -105,7 +105,8 @@ public class DpSgdTests
         double epsilon, double largestAuc, bool balancesClasses)
     {
         const int Runs = 3000, Samples = 40;
-        var options = new TrainingOptions { BatchSize = 10, LearningRate = 1e-5f, BalancesClasses = balancesClasses };
+        var balance = new ClassBalance(Strength: balancesClasses ? 1 : 0);
+        var options = new TrainingOptions { BatchSize = 10, LearningRate = 1e-5f, Balance = balance };
         var terms = new DpSgdBudget(new() { Epsilon = epsilon }, options, episodes: 1).Charge(device: 0, Samples);
         var (training, random) = (new LocalTraining(Softmax, options), new RandomStream(1));
 

@@ -1,0 +1,13 @@
+namespace TwoLayerChainSim.Experiments.Scenario;
+
+/// <summary>The value of a key for a study of a release that lacked it, if the study sets a related key.</summary>
+/// <remarks>Any other study takes the default, so that it equals the same study of today.</remarks>
+/// <param name="Revision">The first model revision that has the key.</param>
+internal sealed record FormerValue(string Key, string Value, string RelatedKey, int Revision)
+{
+    public static ImmutableArray<FormerValue> All { get; } =
+    [
+        new("network.outages", "whole-episodes", RelatedKey: "faults", Revision: 7),
+        new(DataFiles.RulesKey, "v1", RelatedKey: DataFiles.LabelKey, Revision: 7),
+    ];
+}

@@ -1,0 +1,227 @@
+using CsvHelper;
+using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.World;
+
+namespace TwoLayerChainSim.Experiments.Scenario;
+
+/// <summary>A line of a table that is not empty.</summary>
+internal readonly record struct TextRow(int Line, string[] Cells);
+
+/// <summary>The separator and the headings of one file, as its first rows show them.</summary>
+/// <param name="Line">The line of the headings; without them, that of the first row.</param>
+/// <param name="Headings">Without a row of headings, the positions from 1. Empty if the text is no table.</param>
+internal sealed record TableLayout(char Separator, int Line, string[] Headings, bool HasHeadings)
+{
+    public const int OpeningRows = 60;
+
+    private const char Space = ' ';
+
+    /// <summary>The share of the first rows that must have equally many words in a table with spaces.</summary>
+    private const double RegularShare = 0.9;
+
+    private static readonly TableLayout None = new(',', Line: 1, Headings: [], HasHeadings: true);
+
+    public bool HasSpaces => Separator == Space;
+
+    public static TableLayout Find(string text, TableOptions options)
+    {
+        // Cells such as "a|b|c|d" can make a wrong separator give the most columns.
+        var delimited = "\t;|,".Select(separator => FindDelimited(text, separator, options))
+            .MaxBy(layout => (layout.HasHeading(options.Label), layout.Headings.Length))!;
+        if (delimited.Headings.Length > 0 && (delimited.Line == 1 || delimited.HasHeading(options.Label)))
+        {
+            return delimited;
+        }
+
+        // Below headings that spaces separate, decimal commas look like separators.
+        var spaced = FindSpaced(text, options);
+        var isSpaced = spaced.Headings.Length > 0 && (delimited.Headings.Length == 0 || spaced.Line < delimited.Line);
+        return isSpaced ? spaced : delimited;
+    }
+
+    public static bool IsNumber(string cell) => CellNumbers.ReadBelowThousand(cell) is not null;
+
+    public static string Clean(string cell) => ColumnHeading.NormaliseSpaces(cell);
+
+    /// <summary>Removes the empty cells that only align a table with spaces. Single spaces may enclose a gap.</summary>
+    public static string[] RemovePadding(string[] cells, int width) =>
+        cells.Length == width ? cells : Array.FindAll(cells, cell => cell.Length > 0);
+
+    /// <summary>Returns the rows below the headings.</summary>
+    /// <exception cref="CsvFormatException">A quotation mark is not closed.</exception>
+    public IEnumerable<TextRow> ReadRows(string text) =>
+        Split(text, Separator).Where(row => HasHeadings ? row.Line > Line : row.Line >= Line);
+
+    /// <summary>Counts the rows below the headings much faster than reading them would.</summary>
+    public int CountRows(string text)
+    {
+        char[] blanks = [Separator, ' ', '\t', '"'];
+        var (line, rows, isInQuotes) = (0, 0, false);
+        foreach (var characters in text.AsSpan().EnumerateLines())
+        {
+            line++;
+            if (line > Line || (line == Line && !HasHeadings))
+            {
+                rows += !isInQuotes && characters.ContainsAnyExcept(blanks) ? 1 : 0;
+                isInQuotes ^= characters.Count('"') % 2 == 1;
+            }
+        }
+
+        return rows;
+    }
+
+    /// <summary>Finds the first row that has as many cells as most, and more text than a title.</summary>
+    private static TableLayout FindDelimited(string text, char separator, TableOptions options)
+    {
+        var rows = ReadOpening(text, separator);
+        var usual = FindUsualWidth(rows);
+
+        // A column of row numbers may lack its heading. Decimal commas may split a row into more cells than headings.
+        var first = rows.FindIndex(row => CountTexts(row) >= Math.Max(2, usual - 1));
+        if (first < 0 || usual < 2)
+        {
+            return None;
+        }
+
+        var foreign = rows[first].Cells.Count(cell => cell.AsSpan().ContainsAny(';', '\t'));
+        if (separator == ',' && foreign > usual / 2)
+        {
+            return None;
+        }
+
+        if (IsHeadingRow(rows[first], rows[(first + 1)..], options))
+        {
+            return new TableLayout(separator, rows[first].Line, rows[first].Cells, HasHeadings: true);
+        }
+
+        // The first rows may have more gaps than most.
+        var width = rows[first].Cells.Length;
+        var start = rows.Find(row => row.Cells.Length == width && CountTexts(row) >= 2);
+        return CreateWithoutHeadings(separator, start.Line, width);
+    }
+
+    private static TableLayout FindSpaced(string text, TableOptions options)
+    {
+        var padded = ReadOpening(text, Space);
+        var width = FindUsualWidth(padded);
+        var rows = padded.ConvertAll(row => row with { Cells = RemovePadding(row.Cells, width) });
+        var first = rows.FindIndex(row => row.Cells.Length == width && !row.Cells[0].StartsWith('#'));
+        if (width < 2 || first < 0)
+        {
+            return None;
+        }
+
+        var below = rows[(first + 1)..];
+        if (below.Count == 0 || below.Count(row => row.Cells.Length == width) < RegularShare * below.Count)
+        {
+            return None;
+        }
+
+        // NumPy writes its headings as a comment, and R leaves out that of the row numbers.
+        var above = first == 0 ? [] : Array.FindAll(padded[first - 1].Cells, cell => cell is not ("" or "#"));
+        var hasRowNames = below.DistinctBy(row => row.Cells[0]).Count() == below.Count;
+        string[] headings = above.Length == width - 1 && hasRowNames ? ["", .. above] : above;
+        var isAboveNamed = headings.Contains(Clean(options.Label), StringComparer.OrdinalIgnoreCase);
+        if (IsHeadingRow(rows[first], below, options) && !isAboveNamed)
+        {
+            return new TableLayout(Space, rows[first].Line, rows[first].Cells, HasHeadings: true);
+        }
+
+        return headings.Length == width
+            ? new TableLayout(Space, rows[first - 1].Line, headings, HasHeadings: true)
+            : CreateWithoutHeadings(Space, rows[first].Line, width);
+    }
+
+    private static TableLayout CreateWithoutHeadings(char separator, int line, int width) => new(
+        separator, line, [.. Enumerable.Range(1, width).Select(position => $"{position}")], HasHeadings: false);
+
+    /// <summary>Returns whether a row differs from the rows below it as headings do.</summary>
+    private static bool IsHeadingRow(TextRow row, List<TextRow> below, TableOptions options)
+    {
+        var label = Clean(options.Label);
+        var isPosition = int.TryParse(label, out var position) && position >= 1 && position <= row.Cells.Length;
+        var namesLabel = label != TableOptions.NoColumn && row.Cells.Contains(label, StringComparer.OrdinalIgnoreCase);
+        if (options.Rules == TableRules.V1 || (namesLabel && !isPosition) || HasNumberedHeadings(row, below))
+        {
+            return true;
+        }
+
+        // A word above numbers is a heading. Above categories, it is one unless it is a category itself.
+        var others = below.FindAll(other => !other.Cells.SequenceEqual(row.Cells));
+        var (recurring, unique) = (0, 0);
+        foreach (var (column, word) in row.Cells.Index().Where(cell => IsWord(cell.Item)))
+        {
+            string[] cells =
+                [.. others.Select(one => one.Cells.ElementAtOrDefault(column) ?? "").Where(cell => cell.Length > 0)];
+            if (cells.Contains(word))
+            {
+                recurring++;
+            }
+            else if (cells.Any(IsNumber) && !cells.Any(IsWord))
+            {
+                return true;
+            }
+            else if (2 * cells.Distinct().Count() < cells.Length)
+            {
+                unique++;
+            }
+        }
+
+        return unique > recurring || (others.Count == 0 && row.Cells.Any(IsWord));
+    }
+
+    /// <summary>Returns true for the numbers that pandas writes as headings, or above its row numbers.</summary>
+    private static bool HasNumberedHeadings(TextRow row, List<TextRow> below)
+    {
+        static bool CountsUp(IEnumerable<string> cells) => cells.Index().All(cell => cell.Item == $"{cell.Index}");
+
+        var hasRowNumbers = row.Cells[0] is "" && CountsUp(below.Select(one => one.Cells[0]));
+        return hasRowNumbers || (row.Cells.Length > 2 && CountsUp(row.Cells));
+    }
+
+    private static bool IsWord(string cell) => !IsNumber(cell) && !CellValues.IsGap(cell);
+
+    private static int CountTexts(TextRow row) => row.Cells.Count(cell => cell.Length > 0);
+
+    private static int FindUsualWidth(List<TextRow> rows) =>
+        rows.Select(CountTexts).Order().ElementAtOrDefault(rows.Count / 2);
+
+    private static List<TextRow> ReadOpening(string text, char separator)
+    {
+        var rows = new List<TextRow>();
+        try
+        {
+            rows.AddRange(Split(text, separator).Take(OpeningRows));
+        }
+        catch (CsvFormatException)
+        {
+            // Another separator may fit. If this one does, reading all rows reports the error.
+        }
+
+        return rows;
+    }
+
+    private static IEnumerable<TextRow> Split(string text, char separator)
+    {
+        var options = new CsvReaderOptions
+        {
+            HasHeader = false,
+            Separator = separator,
+            TrackLineNumbers = true,
+            TrimWhitespace = true,
+        };
+        var characters = new StringReader(separator == Space ? text.Replace('\t', Space) : text);
+        using var csv = CsvReader.Create(characters, options);
+        while (csv.Read())
+        {
+            var cells = Array.ConvertAll(csv.Current.ToArray(), Clean);
+            if (Array.Exists(cells, cell => cell.Length > 0))
+            {
+                yield return new TextRow((int)csv.LineNumber, cells);
+            }
+        }
+    }
+
+    private bool HasHeading(string name) =>
+        HasHeadings && Headings.Contains(Clean(name), StringComparer.OrdinalIgnoreCase);
+}

@@ -1,0 +1,138 @@
+using TwoLayerChainSim.Model.Learning;
+
+namespace TwoLayerChainSim.Experiments.Scenario;
+
+/// <summary>The statements on how a table was read.</summary>
+/// <param name="columns">The columns that may be inputs, by their positions.</param>
+internal sealed class TableReport(
+    TableText text, TableRows rows, SortedDictionary<int, (InputColumn Column, Omission? Omission)> columns)
+{
+    private const int MaximumExamples = 3;
+
+    private readonly InputColumn[] _roles = [rows.Classes, rows.Devices, rows.Sites];
+
+    private readonly InputColumn[] _inputs =
+        [.. columns.Values.Where(one => one.Omission is null).Select(one => one.Column)];
+
+    private InputColumn[] Leaks => field ??= Array.FindAll(
+        _inputs, column => LabelLeaks.IsLeak(column, rows.Labels, rows.Classes.Categories.Length));
+
+    /// <summary>Returns the sentences of every answer on what was left out or changed.</summary>
+    public string DescribeChanges()
+    {
+        var omitted = columns.Values.Where(one => one.Omission is not null)
+            .GroupBy(one => one.Omission!.Kind, one => one.Column.Heading)
+            .Select(headings => $"{TableText.Quote(headings)} ({headings.Key})");
+        var merged = ListExamples(_roles.Concat(_inputs).SelectMany(column => column.MergedSpellings));
+        var gaps = _inputs.Sum(column => column.GapCount);
+        var hasFileSites = rows.SiteColumn is null && !rows.Sites.IsNumeric;
+        (string Subject, string Content)[] notes =
+        [
+            ("No headings", text.HasHeadings ? "" : "columns are named by their position"),
+            ("Each file is a site", hasFileSites ? TableText.Quote(rows.Sites.Categories) : ""),
+            ("Spellings merged", merged),
+            ("Left out", string.Join("; ", omitted)),
+            ("Gaps filled", gaps == 0 ? "" : $"{gaps:N0}"),
+        ];
+        var sentences = notes.Where(note => note.Content.Length > 0).Select(note => $"{note.Subject}: {note.Content}.");
+        return string.Join(' ', sentences);
+    }
+
+    public string WarnOfLeaks() => Leaks.Length == 0
+        ? ""
+        : $"{TableText.Quote(Leaks.Select(column => column.Heading))} may give the label away. Drop with --ignore what "
+            + "is not known before the label.";
+
+    public IEnumerable<string> ListWarnings()
+    {
+        var similar = ListExamples(_roles.SelectMany(column => column.SimilarCategories));
+        if (similar.Length > 0)
+        {
+            yield return $"Common names that differ only in case are kept apart: {similar}.";
+        }
+
+        int[] kept = [.. columns.Where(column => column.Value.Omission is null).Select(column => column.Key)];
+        var lacks = ListExamples(
+            from part in text.Parts
+            let missing = kept.Where(column => part.FindCell(column) < 0).Select(column => text.Headings[column])
+            where missing.Any()
+            select $"{text.Locate(part, part.Line)} lacks {TableText.Quote(missing, MaximumExamples)}");
+        if (lacks.Length > 0)
+        {
+            yield return $"The headings differ, which leaves gaps: {lacks}.";
+        }
+
+        foreach (var warning in text.Files.Warnings.Concat(rows.Warnings))
+        {
+            yield return warning;
+        }
+    }
+
+    public ColumnUse DescribeUse(int position)
+    {
+        var heading = text.Headings[position];
+        if (position == rows.LabelColumn)
+        {
+            return Describe("label", rows.Classes, $"--label; {rows.Classes.Categories.Length} classes");
+        }
+
+        if (position == rows.DeviceColumn)
+        {
+            return Describe("devices", rows.Devices, $"--device-column; {rows.DeviceNames.Length:N0} devices");
+        }
+
+        if (position == rows.SiteColumn)
+        {
+            return Describe("sites", rows.Sites, $"--site-column; {rows.Sites.Categories.Length:N0} sites");
+        }
+
+        if (!columns.TryGetValue(position, out var read))
+        {
+            return new ColumnUse(heading, "left out", heading.Length == 0 ? "no heading" : "--ignore");
+        }
+
+        if (read.Omission is { } omission)
+        {
+            return new ColumnUse(heading, "left out", $"{omission.Kind}: {omission.Evidence}");
+        }
+
+        var column = read.Column;
+        if (column.IsNumeric)
+        {
+            var known = Array.FindAll(column.Values, double.IsFinite);
+            return Describe("number", column, $"numbers from {known.Min():G6} to {known.Max():G6}");
+        }
+
+        var values = $"{column.Categories.Length} values: {TableText.Quote(column.Categories, MaximumExamples)}";
+        return Describe("categories", column, UselessColumns.NamesKey(heading) ? $"an id with only {values}" : values);
+    }
+
+    private static string ListExamples(IEnumerable<string> phrases) =>
+        TableText.JoinFirst([.. phrases.Distinct()], MaximumExamples);
+
+    private ColumnUse Describe(string use, InputColumn column, string reason)
+    {
+        List<string> reasons = [reason];
+        if (column.GapCount > 0)
+        {
+            reasons.Add($"gaps filled: {column.GapCount:N0}");
+        }
+
+        if (column.MergedSpellings.Length > 0)
+        {
+            reasons.Add($"reads {ListExamples(column.MergedSpellings)}");
+        }
+
+        if (column.SimilarCategories.Length > 0)
+        {
+            reasons.Add($"keeps apart {ListExamples(column.SimilarCategories)}");
+        }
+
+        if (Leaks.Contains(column))
+        {
+            reasons.Add("may give the label away");
+        }
+
+        return new ColumnUse(column.Heading, use, string.Join("; ", reasons));
+    }
+}

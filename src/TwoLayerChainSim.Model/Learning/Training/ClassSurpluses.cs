@@ -1,0 +1,44 @@
+namespace TwoLayerChainSim.Model.Learning;
+
+/// <summary>The imbalances between each two classes on the devices that train one model.</summary>
+internal sealed class ClassSurpluses
+{
+    /// <summary>The draws of a first class beyond those of a second, summed over the devices that have more.</summary>
+    private readonly double[,] _surpluses;
+
+    /// <summary>The draws of each class on all devices.</summary>
+    private readonly double[] _draws;
+
+    /// <param name="shards">At least one shard, with its true labels.</param>
+    public ClassSurpluses(IReadOnlyList<TrainingShard> shards, ClassBalance balance)
+    {
+        var classCount = shards[0].Data.ClassCount;
+        _surpluses = new double[classCount, classCount];
+        _draws = new double[classCount];
+        foreach (var shard in shards.Where(shard => shard.Count > 0))
+        {
+            var weights = new BalancedClasses(shard, balance).Weights;
+            var drawsPerWeight = shard.Count / weights.Sum();
+            foreach (var (first, weight) in weights.Index().Where(one => one.Item > 0))
+            {
+                _draws[first] += drawsPerWeight * weight;
+                for (var second = 0; second < classCount; second++)
+                {
+                    _surpluses[first, second] += drawsPerWeight * Math.Max(0, weight - weights[second]);
+                }
+            }
+        }
+
+        Hash = _draws.Concat(_surpluses.Cast<double>()).Select(BitConverter.DoubleToUInt64Bits)
+            .Aggregate(0UL, StableHash.Combine);
+    }
+
+    public ulong Hash { get; }
+
+    /// <summary>Returns the share of the draws of two classes that is a surplus of the second.</summary>
+    public double GetOppositeShare(int first, int second)
+    {
+        var total = _draws[first] + _draws[second];
+        return total == 0 ? 0 : _surpluses[second, first] / total;
+    }
+}

@@ -1,0 +1,102 @@
+using TwoLayerChainSim.Model.Learning;
+
+namespace TwoLayerChainSim.Tests.Experiments.Scenario;
+
+/// <summary>The use of a column, and the names in it.</summary>
+public sealed class TableColumnTests : IDisposable
+{
+    private readonly TableFolder _folder = new();
+
+    /// <summary>{0} has many values, {1} has few, {2} counts the rows of each file, and {3} is a flag.</summary>
+    [Theory]
+    [InlineData("request_type_id", "{1}", "categories", "left out")]
+    [InlineData("ward id", "W{1}", "categories", "left out")]
+    [InlineData("index", "{0}.25", "number", "left out")]
+    [InlineData("serial_sevens", "{1}", "number", "left out")]
+    [InlineData("up_to_date", "{3}", "number", "left out")]
+    [InlineData("patient_id", "{0}", "left out", "left out")]
+    [InlineData("Unnamed: 0", "{2}", "left out", "left out")]
+    [InlineData("date", "2024010{1}", "left out", "left out")]
+    [InlineData("timestamp", "{0}", "left out", "left out")]
+    [InlineData("time", "{0}", "number", "number")]
+    public void A_column_is_judged_by_its_values_except_in_a_stored_study(
+        string heading, string format, string use, string formerUse)
+    {
+        string Use(TableRules rules) => _folder.ReadWith(
+                heading, row => string.Format(format, row * row % 1009, row * row / 3 % 5, row % 60, row % 2),
+                new() { Label = "y", Rules = rules })
+            .Columns[1].Use;
+
+        Assert.Equal((use, formerUse), (Use(TableRules.V2), Use(TableRules.V1)));
+    }
+
+    [Theory]
+    [InlineData("PC {0}", "{0}", 4)]
+    [InlineData("A/5 {0}", "{0}", 50)]
+    [InlineData("V{0}", "{0}.8", 20)]
+    public void Codes_with_letters_are_text(string code, string number, int interval) => Assert.Contains(
+        "'ticket' (too many different texts)",
+        _folder.ReadWith("ticket", row => string.Format(row % interval == 0 ? code : number, row * 7)).Data.Note);
+
+    [Theory]
+    [InlineData("unknown", 4)]
+    [InlineData("{0} kg", 4)]
+    [InlineData("<{0}", 4)]
+    [InlineData("{0}O.5", 4)]
+    [InlineData("x{0}", 200)]
+    public void Damaged_numbers_are_no_codes(string damaged, int interval) => Assert.Contains(
+        "table.csv:3: column 'load': found",
+        Assert.Throws<DataFormatException>(
+                () => _folder.ReadWith("load", row => string.Format(row % interval == 1 ? damaged : "{0}.5", row)))
+            .Message);
+
+    [Theory]
+    [InlineData("<=50K|>50K|<=50K|>50K|<=50K.|>50K.", "<=50K|>50K", "'>50K.' as '>50K'")]
+    [InlineData("Yes|No|Yes|No|yes|no", "No|Yes", "'no' as 'No'")]
+    [InlineData("Y|N|Y|N|y|n", "N|Y", "'y' as 'Y'")]
+    [InlineData("high risk|low|high risk|low|high_risk|'low'", "high risk|low", "'high_risk' as 'high risk'")]
+    [InlineData("1|2|1|2|1.00|b'2'", "1|2", "'1.00' as '1'")]
+    [InlineData("no|ok|no|ok|ｏｋ", "no|ok", "'ｏｋ' as 'ok'")]
+    [InlineData("A|a|B|b|Y|y", "A|a|B|b|Y|y", "kept apart: 'A' and 'a'")]
+    [InlineData("AABB|AaBb|aabb", "AABB|AaBb|aabb", "kept apart: 'AABB' and 'AaBb'")]
+    [InlineData("A|A+|A-|A'", "A|A'|A+|A-", "")]
+    [InlineData("-1|1|1.5|15", "-1|1|1.5|15", "")]
+    public void Spellings_of_a_class_are_merged_and_quoted(string spellings, string classes, string statement)
+    {
+        var cells = spellings.Split('|');
+
+        var table = _folder.ReadWith("kind", row => cells[row % cells.Length], new() { Label = "kind" });
+
+        Assert.Equal(classes, string.Join('|', table.ClassNames));
+        Assert.Contains(statement, string.Join(' ', table.Warnings.Add(table.Data.Note)));
+    }
+
+    [Fact]
+    public void A_rare_case_of_a_code_is_a_typing_error()
+    {
+        var table = _folder.ReadWith("kind", row => row < 9 ? 'k' : "KMm"[row % 3], new() { Label = "kind" });
+
+        Assert.Equal(["K", "M", "m"], table.ClassNames.ToArray());
+        Assert.Contains("Spellings merged: 'k' as 'K'.", table.Data.Note);
+    }
+
+    [Fact]
+    public void A_stored_study_keeps_its_spellings()
+    {
+        string[] cells = ["a", "A", "b", "b."];
+
+        var table = _folder.ReadWith("kind", row => cells[row % 4], new() { Label = "kind", Rules = TableRules.V1 });
+
+        Assert.Equal(["a", "b", "b."], table.ClassNames.ToArray());
+    }
+
+    [Theory]
+    [InlineData("\"Weight, kg\"", "Weight", " kg")]
+    [InlineData("[Nm]", "Nm")]
+    [InlineData("none", "2")]
+    public void A_heading_is_found_as_an_option_delivers_it(string heading, params string[] names) => Assert.Equal(
+        "--ignore",
+        _folder.ReadWith(heading, row => row % 5, new() { Label = "y", Ignore = [.. names] }).Columns[1].Reason);
+
+    public void Dispose() => _folder.Dispose();
+}
