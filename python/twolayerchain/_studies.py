@@ -10,7 +10,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Union
 
-from . import _arguments, _launcher, _simulator
+from . import _arguments, _frames, _launcher, _simulator
 
 if TYPE_CHECKING:
     import pandas
@@ -40,7 +40,8 @@ class SimulatorError(RuntimeError):
 class Figure:
     """A figure of a result. A notebook displays it when it is the last expression of a cell."""
 
-    def __init__(self, path: Path) -> None:
+    def __init__(self, path: Path, design_names: Mapping[str, str] | None = None) -> None:
+        self._design_names = design_names or {}
         self.path = path
         self.name = path.stem
 
@@ -52,7 +53,7 @@ class Figure:
     @property
     def data(self) -> pandas.DataFrame:
         """The numbers behind the figure."""
-        return _read_table(self.path.with_suffix(".csv"))
+        return _read_table(self.path.with_suffix(".csv"), self._design_names)
 
     def _repr_svg_(self) -> str:
         return self.svg
@@ -95,8 +96,10 @@ class Result(_Answer):
         verdict: str = "",
         caveats: Iterable[str] = (),
         setup: str = "",
+        design_names: Mapping[str, str] | None = None,
     ) -> None:
         super().__init__(verdict, caveats, setup)
+        self._design_names = design_names or {}
         self.folder = Path(folder)
         """The result folder: figures, tables, and the configuration that repeats the study."""
         self.findings: list[str] = list(findings)
@@ -107,17 +110,18 @@ class Result(_Answer):
     @property
     def figures(self) -> dict[str, Figure]:
         """All figures by name."""
-        return {path.stem: Figure(path) for path in sorted((self.folder / "figures").glob("*.svg"))}
+        paths = sorted((self.folder / "figures").glob("*.svg"))
+        return {path.stem: Figure(path, self._design_names) for path in paths}
 
     @property
     def tables(self) -> dict[str, pandas.DataFrame]:
         """All tables by name."""
-        return {path.stem: _read_table(path) for path in sorted(self.folder.glob("*.csv"))}
+        return {path.stem: _read_table(path, self._design_names) for path in sorted(self.folder.glob("*.csv"))}
 
     @property
     def metrics(self) -> pandas.DataFrame:
         """Every measurement of every run, one per row."""
-        return _read_table(self.folder / "metrics.csv")
+        return _read_table(self.folder / "metrics.csv", self._design_names)
 
     @property
     def devices(self) -> pandas.DataFrame:
@@ -125,12 +129,12 @@ class Result(_Answer):
         path = self.folder / "devices.csv"
         if not path.exists():
             raise FileNotFoundError(f"{path} was not written; set device-table to always, for up to a million rows")
-        return _read_table(path)
+        return _read_table(path, self._design_names)
 
     @property
     def summary(self) -> pandas.DataFrame:
         """Means over the replications with their 95 % confidence intervals."""
-        return _read_table(self.folder / "summary.csv")
+        return _read_table(self.folder / "summary.csv", self._design_names)
 
     def __repr__(self) -> str:
         return self._format_text([*self._list_other_findings(), str(self.folder)])
@@ -223,6 +227,7 @@ def compare(scenario: PathLike | None = None, settings: Settings | None = None, 
     settings: overrides of scenario keys, such as {"network.devices-per-mec": 20} or {"gmuc": {"shards": 2}}.
     options: command-line options, such as quick=True, threads=2, output="folder", seed=7 or progress="off".
         A repeatable option takes a list, such as variant=["With D2D:", "Without: d2d.enabled=false"].
+        data may be a pandas DataFrame, as in compare(data=frame, label="fault").
         With dry_run=True, the result has only a verdict and the table "runs".
     """
     return _run_study("compare", scenario, settings, options)
@@ -260,7 +265,7 @@ def why(scenario: PathLike | None = None, settings: Settings | None = None, **op
     options: command-line options, such as episode=3, beside=["flchain"] or play="episode.html".
     """
     options.pop("progress", None)  # The command shows no progress and rejects the option.
-    document, failure = _run_command("why", scenario, _arguments.format_options(settings or {}, options))
+    document, failure = _run_command("why", scenario, settings or {}, options)
     if failure is not None:
         raise SimulatorError(failure)
     return Explanation(document)
@@ -273,11 +278,17 @@ def _run_study(
     options: Mapping[str, Any],
     extra_arguments: Sequence[str] = (),
 ) -> Result:
-    arguments = [*extra_arguments, *_arguments.format_options(settings or {}, {"progress": "live", **options})]
-    document, failure = _run_command(command, scenario, arguments)
+    options = {"progress": "live", **options}
+    document, failure = _run_command(command, scenario, settings or {}, options, extra_arguments)
     if isinstance(document, list):
         return _DryRun(document)
-    result = Result(document["folder"], document["findings"], document["as_expected"], **_read_answer(document))
+    result = Result(
+        document["folder"],
+        document["findings"],
+        document["as_expected"],
+        design_names=document.get("design_names"),
+        **_read_answer(document),
+    )
     if failure is not None:
         raise SimulatorError(failure, result)
     return result
@@ -292,8 +303,33 @@ def _read_answer(document: Mapping[str, Any]) -> dict[str, Any]:
     }
 
 
-def _run_command(command: str, scenario: PathLike | None, arguments: Sequence[str]) -> tuple[Any, str | None]:
+def _run_command(
+    command: str,
+    scenario: PathLike | None,
+    settings: Settings,
+    options: Mapping[str, Any],
+    extra_arguments: Sequence[str] = (),
+) -> tuple[Any, str | None]:
     """Returns a command's JSON document and, if it failed after writing that, its error message."""
+    data = options.get("data")
+    if not _frames.is_frame(data):
+        if not (data is None or isinstance(data, (str, os.PathLike))):
+            raise SimulatorError(f"data: found a {type(data).__name__}; give a pandas DataFrame, a path or a name")
+        return _execute(command, scenario, [*extra_arguments, *_arguments.format_options(settings, options)])
+
+    file = _frames.FrameFile(data)
+    document = None
+    try:
+        file.write()
+        document, failure = _run_command(command, scenario, settings, file.rewrite_options(options), extra_arguments)
+        return document, failure
+    except (SimulatorError, _frames.UnknownColumnError) as error:
+        raise SimulatorError(file.rewrite_message(str(error))) from None
+    finally:
+        file.remove_unless_named_in(document.get("folder") if isinstance(document, dict) else None)
+
+
+def _execute(command: str, scenario: PathLike | None, arguments: Sequence[str]) -> tuple[Any, str | None]:
     launcher = _launcher.find_command()
     if launcher is None:
         raise SimulatorError(
@@ -322,8 +358,18 @@ def _run_command(command: str, scenario: PathLike | None, arguments: Sequence[st
     return json.loads(output), explain(errors) if exit_code in _EXIT_FAILED else None
 
 
-def _read_table(path: Path) -> pandas.DataFrame:
+def _read_table(path: Path, design_names: Mapping[str, str]) -> pandas.DataFrame:
     import pandas
 
     # Int64 keeps episodes whole although rows that describe a whole run have no episode.
-    return pandas.read_csv(path, keep_default_na=False, na_values=[""], dtype={"episode": "Int64"})
+    types = {"episode": "Int64", "device_name": str, "site_name": str}
+    table = pandas.read_csv(path, keep_default_na=False, na_values=[""], dtype=types)
+
+    def name_design(scheme: str) -> str:
+        # The search of stress marks its runs with this prefix.
+        design = scheme if scheme in design_names else scheme.removeprefix("limit-")
+        return design_names.get(design, design)
+
+    if "scheme" in table.columns and "design" not in table.columns:
+        table["design"] = table["scheme"].map(name_design, na_action="ignore")
+    return table

@@ -79,7 +79,7 @@ internal abstract class ExperimentCommand(Terminal terminal, Interruption interr
             outcome = await runner.RunAsync(experiment, settings, progress, interruption.Token);
         }
 
-        terminal.WriteOutcome(outcome, parsed);
+        terminal.WriteOutcome(outcome, parsed, experiment.Scenario);
         return interruption.ExitCode ?? ExitCodes.FromOutcome(outcome, ifUnexpected: ExitCodes.NotAsExpected);
     }
 }

@@ -107,7 +107,7 @@ internal sealed class PlanCommand(Terminal terminal, Interruption interruption) 
             outcome = new StudyPipeline(clock).Run(plan, SharedOptions.GetSettings(parsed), progress, stop.Token);
         }
 
-        terminal.WriteOutcome(outcome, parsed);
+        terminal.WriteOutcome(outcome, parsed, scenario);
         return interruption.ExitCode ?? ExitCodes.FromOutcome(outcome, ifUnexpected: ExitCodes.NotMet);
     }
 }

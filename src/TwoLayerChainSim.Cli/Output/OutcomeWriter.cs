@@ -12,7 +12,9 @@ namespace TwoLayerChainSim.Cli.Output;
 internal static class OutcomeWriter
 {
     /// <summary>Prints an outcome in the requested format. JSON has everything, and CSV has the first table.</summary>
-    public static void WriteOutcome(this Terminal terminal, ExperimentOutcome outcome, ParseResult parsed)
+    /// <param name="scenario">The scenario of a study of designs; otherwise null.</param>
+    public static void WriteOutcome(
+        this Terminal terminal, ExperimentOutcome outcome, ParseResult parsed, ResolvedScenario? scenario = null)
     {
         var answer = outcome.Answer;
         var warnings = answer.Findings.Where(finding => finding.Importance == Importance.Warning)
@@ -24,8 +26,14 @@ internal static class OutcomeWriter
             ["findings"] = new JsonArray([.. outcome.Findings.Select(finding => JsonValue.Create(finding))]),
             ["tables"] = TableWriter.ToJson(outcome.Tables),
         };
+        answer.AddTo(document);
+        if (scenario is not null)
+        {
+            document["design_names"] = GivenDesignNames.Collect(scenario, parsed);
+        }
+
         var format = parsed.GetValue(SharedOptions.Format)!;
-        terminal.Write(format, answer.AddTo(document), csvTable: outcome.Tables.FirstOrDefault(), writeText: () =>
+        terminal.Write(format, document, csvTable: outcome.Tables.FirstOrDefault(), writeText: () =>
         {
             var shown = parsed.GetValue(SharedOptions.Verbose) || answer.IsNotice
                 ? terminal.WriteLongAnswer(answer, outcome.Digest)

@@ -160,6 +160,38 @@ public sealed class PythonStudyTests : IDisposable
         Assert.Equal("True\n", output);
     }
 
+    [PythonFact("numpy, pandas")]
+    public void A_DataFrame_is_swept_and_the_results_have_the_given_names_of_the_designs()
+    {
+        _cli.Environment["TWOLAYERCHAIN"] = $"dotnet {_cli.Program}";
+
+        var output = Execute(
+            """
+            import os, tempfile, pandas as pd
+            tempfile.tempdir = os.path.abspath("temporary")
+            os.mkdir("temporary")
+            rows = range(200)
+            frame = pd.DataFrame({7: [row % 31 for row in rows], 3: [row % 2 for row in rows], "-a, b": "x\ny"})
+            frame.index = pd.Index([f"m{row // 25}" for row in rows], name="machine")
+            options = dict(label=3, device_column="machine", episodes=1, replications=1, progress="off")
+            result = t.sweep(
+                data=frame, ignore=["-a, b"], axes={"attackers": [0, 0.4]},
+                variant=["central", "My rule: aggregation.rule=median"], **options)
+            print(result.summary.columns[-1], sorted(set(zip(result.metrics.scheme, result.metrics.design))))
+            frame[7] = [*range(30), "hot", *range(169)]
+            try:
+                t.run(data=frame, **options)
+            except t.SimulatorError as error:
+                print(str(error).partition(", but")[0], os.listdir("temporary"))
+            """,
+            modules: "numpy, pandas");
+
+        Assert.Equal(
+            "design [('my-rule', 'My rule'), ('vanilla-plain', 'central')]\n"
+                + "--data: data, row m1: column '7': found 'hot' []\n",
+            output);
+    }
+
     public void Dispose() => _cli.Dispose();
 
     /// <summary>Uses a script that appends its arguments to the file <c>calls</c> and prints a JSON object.</summary>
