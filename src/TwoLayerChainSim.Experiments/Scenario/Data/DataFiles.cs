@@ -114,8 +114,7 @@ internal sealed class DataFiles
                     $"{path}: neither the headings nor the values look like pixels; {TableReader.PixelAdvice}")
                 : images;
         }
-        catch (DataFormatException)
-            when (TableFiles.HasTextExtension(path) && TableReader.AskForLabel(path) is { } text)
+        catch (DataFormatException) when (TableFiles.MayBeTable(path) && TableReader.AskForLabel(path) is { } text)
         {
             throw new DataFormatException(text);
         }

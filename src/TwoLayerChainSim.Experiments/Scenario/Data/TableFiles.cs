@@ -73,7 +73,11 @@ internal sealed partial class TableFiles
 
     public List<string> Warnings { get; } = [];
 
-    public static bool HasTextExtension(string path) => TextExtension().IsMatch(path);
+    /// <summary>Returns true for a text file, and for a folder that has nothing else.</summary>
+    public static bool MayBeTable(string path) => Directory.Exists(path)
+        ? Directory.EnumerateFileSystemEntries(path, "*", new EnumerationOptions())
+            .All(entry => HasTextExtension(entry) || IsHidden(entry) || Documentation().IsMatch(GetName(entry)))
+        : HasTextExtension(path);
 
     public static string GetSiteName(string path) => TextExtension().Replace(GetName(path), "");
 
@@ -98,6 +102,8 @@ internal sealed partial class TableFiles
 
         return [.. texts];
     }
+
+    private static bool HasTextExtension(string path) => TextExtension().IsMatch(path);
 
     private static string ReadText(string path)
     {

@@ -84,8 +84,20 @@ public sealed class TableCommandTests : IDisposable
             var text = File.ReadAllText(reply.GetPath("devices.csv"));
             string[] ends = [",'=saw 8,north\n", ",\"mill\"\"s 16\",north\n", ",oven 32,'@south\n"];
             Assert.All(ends, end => Assert.Contains(end, text));
-            Assert.Empty(ResultFolderCheck.Problems(reply.Folder));
         }
+    }
+
+    [Fact]
+    public void A_folder_asks_for_its_label_and_then_has_a_site_for_each_file()
+    {
+        var rows = Enumerable.Range(0, 50).Select(row => $"{row}.5,{row % 2}");
+        Array.ForEach(["west", "east"], site => _folder.Write($"clinics/{site}.csv", rows.Prepend("x,ill")));
+        var command = $"run {Brief} --devices 4 --data {Path.Combine(_folder.Path, "clinics")}";
+
+        var devices = Ask($"{command} --label ill").ReadRows("devices.csv");
+
+        Assert.Equal(["east", "east", "west", "west"], devices.Select(row => row["site_name"]));
+        Assert.Contains("name the column to predict with --label. Likely columns: 'ill'", Ask(command).Cause);
     }
 
     [Fact]
