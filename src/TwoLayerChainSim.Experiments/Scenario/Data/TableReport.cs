@@ -45,21 +45,28 @@ internal sealed class TableReport(
 
     public IEnumerable<string> ListWarnings()
     {
+        string?[] codings =
+        [
+            SiteCodings.Describe(rows.Classes, rows.Sites, mayBeLocal: false),
+            .. _inputs.Select(column => SiteCodings.Describe(column, rows.Sites, mayBeLocal: true)),
+        ];
+        var different = ListExamples(codings.OfType<string>(), separator: "; ");
+        if (different.Length > 0)
+        {
+            yield return $"Sites use different values: {different}. Rename those that mean the same.";
+        }
+
         var similar = ListExamples(_roles.SelectMany(column => column.SimilarCategories));
         if (similar.Length > 0)
         {
             yield return $"Common names that differ only in case are kept apart: {similar}.";
         }
 
-        int[] kept = [.. columns.Where(column => column.Value.Omission is null).Select(column => column.Key)];
-        var lacks = ListExamples(
-            from part in text.Parts
-            let missing = kept.Where(column => part.FindCell(column) < 0).Select(column => text.Headings[column])
-            where missing.Any()
-            select $"{text.Locate(part, part.Line)} lacks {TableText.Quote(missing, MaximumExamples)}");
-        if (lacks.Length > 0)
+        var kept = columns.Where(column => column.Value.Omission is null).Select(column => column.Key);
+        var partial = ListExamples(kept.Select(DescribeAbsence).OfType<string>(), separator: "; ");
+        if (partial.Length > 0)
         {
-            yield return $"The headings differ, which leaves gaps: {lacks}.";
+            yield return $"The headings differ, which leaves gaps: {partial}.";
         }
 
         foreach (var warning in text.Files.Warnings.Concat(rows.Warnings))
@@ -103,12 +110,28 @@ internal sealed class TableReport(
             return Describe("number", column, $"numbers from {known.Min():G6} to {known.Max():G6}");
         }
 
-        var values = $"{column.Categories.Length} values: {TableText.Quote(column.Categories, MaximumExamples)}";
+        var values = $"{column.Categories.Length} values: {TableText.Quote(column.Categories)}";
         return Describe("categories", column, UselessColumns.NamesKey(heading) ? $"an id with only {values}" : values);
     }
 
-    private static string ListExamples(IEnumerable<string> phrases) =>
-        TableText.JoinFirst([.. phrases.Distinct()], MaximumExamples);
+    private static string ListExamples(IEnumerable<string> phrases, string separator = ", ") =>
+        TableText.JoinFirst([.. phrases.Distinct()], MaximumExamples, separator);
+
+    /// <summary>Names a part that lacks a column, or one of the few that have it; null if all have it.</summary>
+    private string? DescribeAbsence(int column)
+    {
+        var lacking = text.Parts.Where(part => part.FindCell(column) < 0).ToList();
+        if (lacking.Count == 0)
+        {
+            return null;
+        }
+
+        var isRare = 2 * lacking.Count > text.Parts.Count;
+        var example = isRare ? text.Parts.First(part => part.FindCell(column) >= 0) : lacking[0];
+        var others = (isRare ? text.Parts.Count - lacking.Count : lacking.Count) - 1;
+        return $"{TableText.Quote([text.Headings[column]])} is {(isRare ? "only" : "missing")} in "
+            + text.Locate(example, example.Line) + (others > 0 ? $" and {others} more" : "");
+    }
 
     private ColumnUse Describe(string use, InputColumn column, string reason)
     {

@@ -47,6 +47,7 @@ internal sealed class TableRows
         // Each site may have a "machine 1" of its own.
         Devices = ReadNames(DeviceColumn);
         Sites = SiteColumn is null && text.Files.Paths.Length > 1 ? ReadFileNames() : ReadNames(SiteColumn);
+        WarnOfLostSites();
         var places = Sites.Values.Zip(Devices.Values).ToArray();
         var numbers = places.Distinct().Order().Index().ToDictionary(place => place.Item, place => place.Index);
         Owners = Array.ConvertAll(places, place => numbers[place]);
@@ -157,15 +158,21 @@ internal sealed class TableRows
     {
         var paths = Array.ConvertAll(Indices, row => _text.GetPart(row).Path);
         var nameOfPath = paths.Distinct().ToDictionary(path => path, TableFiles.GetSiteName);
-        string[] empty = [.. _text.Files.Paths.Except(nameOfPath.Keys).Select(TableFiles.GetName)];
-        if (empty.Length > 0)
-        {
-            Warnings.Add($"A file without usable rows is no site: {TableText.Quote(empty)}.");
-        }
-
         var names = InputColumn.Sort(nameOfPath.Values);
         var sites = names.Index().ToDictionary(name => name.Item, name => (double)name.Index);
         return new InputColumn("", Array.ConvertAll(paths, path => sites[nameOfPath[path]]), names);
+    }
+
+    private void WarnOfLostSites()
+    {
+        var (all, kept) = SiteColumn is { } column
+            ? (Enumerable.Range(0, _text.RowCount).Select(row => _text.GetCell(row, column)), ReadCells(column))
+            : (_text.Files.Paths.Select(TableFiles.GetSiteName), Sites.Categories);
+        string[] lost = Sites.IsNumeric ? [] : [.. all.Except(kept.Append(""), StringComparer.OrdinalIgnoreCase)];
+        if (lost.Length > 0)
+        {
+            Warnings.Add($"Sites without a usable row are left out: {TableText.Quote(lost)}.");
+        }
     }
 
     private InputColumn ReadClasses()

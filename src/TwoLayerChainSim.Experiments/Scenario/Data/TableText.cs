@@ -61,8 +61,8 @@ internal sealed class TableText
     public static string Quote(IEnumerable<string> names, int limit = 5) =>
         JoinFirst([.. names.Select(name => $"'{InputFile.Quote(name)}'")], limit);
 
-    public static string JoinFirst(string[] items, int limit) =>
-        string.Join(", ", items.Take(limit)) + (items.Length > limit ? $" and {items.Length - limit} more" : "");
+    public static string JoinFirst(string[] items, int limit, string separator = ", ") =>
+        string.Join(separator, items.Take(limit)) + (items.Length > limit ? $" and {items.Length - limit} more" : "");
 
     public TablePart GetPart(int row) => _rows[row].Part;
 

@@ -36,7 +36,7 @@ internal static class UselessColumns
         var known = Array.FindAll(column.Values, double.IsFinite);
         if (known.Length == 0)
         {
-            return new Omission("constant", "all cells are empty");
+            return new Omission("empty", "no row with a label has a value");
         }
 
         // A single category still tells its rows from the gaps.

@@ -35,8 +35,8 @@ internal sealed record EncodedTable(
     /// <summary>The warning about columns that may give the label away; empty for none.</summary>
     public required string LeakWarning { get; init; }
 
-    /// <summary>The warnings for a run that learns the table.</summary>
-    public ImmutableArray<string> AllWarnings => LeakWarning.Length == 0 ? Warnings : [LeakWarning, .. Warnings];
+    /// <summary>The warnings for training. Those on reading come first, as a misreading can fake a leak.</summary>
+    public ImmutableArray<string> AllWarnings => LeakWarning.Length == 0 ? Warnings : Warnings.Add(LeakWarning);
 
     /// <summary>The number of devices; 0 without a column of devices.</summary>
     public int DeviceCount => Data.Profile.SamplesByOwner.Length;

@@ -24,11 +24,28 @@ public sealed class TableFileTests : IDisposable
         Assert.Equal(["Body Mass", "age"], table.Features.Select(feature => feature.Column));
         Assert.Equal(
             [
-                "The headings differ, which leaves gaps: line 1 of 'b.csv' lacks 'age'.",
+                "The headings differ, which leaves gaps: 'age' is missing in line 1 of 'b.csv'.",
                 "Not read: 'd.xlsx', 'e'. Only the folder's own CSV files are.",
-                "A file without usable rows is no site: 'c.csv'.",
+                "Sites without a usable row are left out: 'c'.",
             ],
             table.Warnings.ToArray());
+    }
+
+    [Fact]
+    public void A_site_with_its_own_coding_or_heading_is_named()
+    {
+        _folder.Write("a.csv", ["bp,ward,sex,y", .. CreateRows("{0},a{1},s{1},{1}")]);
+        _folder.Write("b.csv", ["bp,ward,sex,y", .. CreateRows("{0},b{1},s{1},{1}")]);
+        _folder.Write("c.csv", ["sbp,ward,sex,y", .. CreateRows("{0},c{1},t{1},k{1}")]);
+
+        Assert.Equal(
+            [
+                "Sites use different values: 'y' has '0', '1' at 'a', but 'k0', 'k1' at 'c'; 'sex' has 's0', 's1' at "
+                    + "'a', but 't0', 't1' at 'c'. Rename those that mean the same.",
+                "The headings differ, which leaves gaps: 'bp' is missing in line 1 of 'c.csv'; 'sbp' is only in line 1 "
+                    + "of 'c.csv'.",
+            ],
+            TableReader.Read(_folder.Path, Options).Warnings.ToArray());
     }
 
     [Theory]
