@@ -37,8 +37,6 @@ internal sealed record Correction(string ChangelogWords, string Pattern)
             @"0\.6\.0 stress .+: (Means of \w+: limit-|Words of limits\.csv (attack|harm):)"),
         new("are means of several runs again", @"0\.7\.0 compare (overview|feng2022) .+: Means of \w+: \S+-tuned="),
         new("Each now has 10", @"\S+ compare feng2022 .+: Means of \w+: study-one-bad-site(\.baseline)?/"),
-        new("The help for rare classes learned almost nothing",
-            @"0\.7\.0 .+ --data table\.csv .+: Means of (payment_ratio|utility_honest): two-layer="),
     ];
 
     /// <param name="today">The call of today's program that gave the differences.</param>

@@ -26,6 +26,10 @@ public sealed class RareClassTests : IDisposable
     public void A_stored_study_keeps_the_former_help_which_learns_less(string scheme) =>
         Assert.InRange(Learn(ill: 8, scheme: scheme) - Learn(ill: 8, scheme: scheme, rules: "v1"), 0.1, 0.5);
 
+    [Fact]
+    public void Devices_that_all_have_mostly_the_commonest_class_learn_as_in_a_stored_study() =>
+        Assert.Equal(Learn(ill: 0, mislabelled: 0.03, rules: "v1"), Learn(ill: 0, mislabelled: 0.03));
+
     public void Dispose() => _folder.Dispose();
 
     /// <summary>Returns the mean balanced accuracy of four runs.</summary>

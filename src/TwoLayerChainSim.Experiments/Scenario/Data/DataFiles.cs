@@ -98,7 +98,7 @@ internal sealed class DataFiles
     }
 
     private static ClassBalance ChooseBalance(DataProfile profile, TableRules rules) => rules == TableRules.V1
-        ? new ClassBalance(Strength: profile.HasUnequalClasses ? 1 : 0, DrawsEqually: true)
+        ? new ClassBalance(Strength: profile.HasUnequalClasses ? 1 : 0, IgnoresPeers: true)
         : new ClassBalance(profile.Inequality);
 
     private DigitData LoadImages(string path)

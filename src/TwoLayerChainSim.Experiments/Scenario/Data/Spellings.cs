@@ -93,7 +93,8 @@ internal sealed partial class Spellings
     [GeneratedRegex(@"\Ab?(['""])(.+)\1\z")]
     private static partial Regex Quoted();
 
-    [GeneratedRegex(@"(?<=\A-?[0-9]{1,18})[.,]0+\z")]
+    /// <summary>Matches a fraction of zeros, except three, which may be thousands.</summary>
+    [GeneratedRegex(@"(?<=\A-?[0-9]{1,18})[.,](0{1,2}|0{4,})\z")]
     private static partial Regex ZeroFraction();
 
     [GeneratedRegex(@"(?<=\p{L})[-_](?=\p{L})")]

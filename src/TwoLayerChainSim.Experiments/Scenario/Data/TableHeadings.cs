@@ -44,7 +44,9 @@ internal sealed class TableHeadings
         var words = cells.Index().Where(cell => cell.Item.Length > 0 && !TableLayout.IsNumber(cell.Item)).ToList();
         var known = words.FindAll(word => ListColumns(word.Item).Count > 0);
         var isComplete = cells.Order(StringComparer.Ordinal).SequenceEqual(current.Order(StringComparer.Ordinal));
-        if (known.Count < (isComplete ? 1 : 2) || 2 * known.Count <= words.Count)
+        var areDistinct = words.DistinctBy(word => word.Item).Count() == words.Count;
+        var hasEnoughHeadings = isComplete ? known.Count > 0 : known.Count > 1 && areDistinct;
+        if (!hasEnoughHeadings || 2 * known.Count <= words.Count)
         {
             return false;
         }

@@ -19,7 +19,7 @@ internal sealed class ShardFactory(
         var shards = world.Topology.Devices.ToDictionary(
             device => device.Id, device => CreateShard(device, partition.Devices[device.SybilOwner ?? device.Id]));
         var balance = settings.World.Learning.Training.Balance;
-        if (!balance.IsActive || balance.DrawsEqually)
+        if (!balance.IsActive || balance.IgnoresPeers)
         {
             return shards;
         }
@@ -27,7 +27,8 @@ internal sealed class ShardFactory(
         foreach (var devices in ListFederations().Where(devices => devices.Length > 0))
         {
             var owners = devices.Where(device => device < world.Topology.PhysicalDeviceCount);
-            var peers = new ClassSurpluses([.. owners.Select(device => shards[device].WithTrueLabels())], balance);
+            TrainingShard[] honest = [.. owners.Select(device => shards[device].WithTrueLabels())];
+            var peers = new ClassSurpluses(honest, balance.Strength);
             foreach (var device in devices)
             {
                 shards[device] = shards[device].WithPeers(peers);

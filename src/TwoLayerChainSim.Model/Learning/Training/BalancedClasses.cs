@@ -2,8 +2,8 @@ namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>The help that training gives to the rare classes of a table.</summary>
 /// <param name="Strength">From 0 for none to 1 for a model that treats all classes as equally common.</param>
-/// <param name="DrawsEqually">True to draw all of a device's classes equally often, as release 0.7.0 did.</param>
-internal readonly record struct ClassBalance(double Strength, bool DrawsEqually = false)
+/// <param name="IgnoresPeers">True to balance each device as if there were no others, as release 0.7.0 did.</param>
+internal readonly record struct ClassBalance(double Strength, bool IgnoresPeers = false)
 {
     public bool IsActive => Strength > 0;
 }
@@ -17,6 +17,7 @@ internal sealed class BalancedClasses
 {
     private readonly TrainingShard _shard;
     private readonly double _strength;
+    private readonly double[] _weights;
 
     /// <summary>The positions in the shard of each class that it has.</summary>
     private readonly int[][] _positions;
@@ -25,22 +26,28 @@ internal sealed class BalancedClasses
     {
         (_shard, _strength) = (shard, balance.Strength);
         _positions = [.. Enumerable.Range(0, shard.Count).GroupBy(i => shard.Labels[i], (_, same) => same.ToArray())];
-
-        // Only what is rare in the whole data set is repeated. Otherwise a few mislabelled rows would be half of what
-        // a device of one class learns.
-        var totals = shard.Data.CountsByClass;
-        var (largestTotal, largestOwn) = (totals.Max(), _positions.Max(positions => positions.Length));
-        Weights = new double[totals.Length];
-        foreach (var positions in _positions)
-        {
-            var label = GetLabel(positions);
-            var factor = Math.Pow((double)largestTotal / Math.Max(1, totals[label]), _strength);
-            Weights[label] = balance.DrawsEqually ? largestOwn : Math.Min(largestOwn, factor * positions.Length);
-        }
+        _weights = Weigh(shard, _strength, shard.Peers?.Separation ?? 0);
     }
 
-    /// <summary>How often each class is drawn, relative to the others.</summary>
-    public double[] Weights { get; }
+    /// <summary>Returns how often each class is drawn, relative to the others.</summary>
+    /// <param name="separation">See <see cref="ClassSurpluses.Separation"/>.</param>
+    public static double[] Weigh(TrainingShard shard, double strength, double separation)
+    {
+        var counts = DataProfile.CountClasses(shard.Labels, shard.Data.ClassCount);
+        var totals = shard.Data.CountsByClass;
+        double largest = counts.Max(), largestTotal = totals.Max();
+        var weights = new double[counts.Length];
+        foreach (var (label, count) in counts.Index().Where(one => one.Item > 0))
+        {
+            // Where the classes lie on separate devices, a device's few other rows may be mislabelled. They are then
+            // repeated only as often as their class is rare in the whole data set.
+            var share = count / largest;
+            var cautiousShare = Math.Min(1, share * largestTotal / Math.Max(1, totals[label]));
+            weights[label] = largest * Math.Pow(share, 1 - strength) * Math.Pow(cautiousShare, separation * strength);
+        }
+
+        return weights;
+    }
 
     /// <summary>Returns a model that expects a data set's class shares, so training does not learn them.</summary>
     /// <remarks>
@@ -63,7 +70,7 @@ internal sealed class BalancedClasses
     /// <remarks>The classes take turns by smooth weighted round robin, so their numbers are not random.</remarks>
     public void Draw(Span<int> epoch, RandomStream stream)
     {
-        var weights = Array.ConvertAll(_positions, positions => Weights[GetLabel(positions)]);
+        var weights = Array.ConvertAll(_positions, positions => _weights[GetLabel(positions)]);
         var total = weights.Sum();
         var credits = new double[weights.Length];
         for (var i = 0; i < epoch.Length; i++)
@@ -88,13 +95,13 @@ internal sealed class BalancedClasses
     public float[] ExpectImbalance(ReadOnlySpan<float> parameters, Range outputBiases)
     {
         var shifted = parameters.ToArray();
-        var commonest = Array.IndexOf(Weights, Weights.Max());
+        var commonest = Array.IndexOf(_weights, _weights.Max());
         var limit = Math.Log(_shard.Count);
-        foreach (var (label, weight) in Weights.Index())
+        foreach (var (label, weight) in _weights.Index())
         {
-            var surplus = Weights[commonest] - weight;
+            var surplus = _weights[commonest] - weight;
             var offset = surplus * (_shard.Peers?.GetOppositeShare(commonest, label) ?? 0);
-            var logOdds = Math.Log((weight + offset) / (Weights[commonest] - offset));
+            var logOdds = Math.Log((weight + offset) / (_weights[commonest] - offset));
             shifted.AsSpan(outputBiases)[label] += (float)(_strength * Math.Clamp(logOdds, -limit, limit));
         }
 

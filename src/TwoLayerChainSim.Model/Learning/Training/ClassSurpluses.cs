@@ -10,14 +10,15 @@ internal sealed class ClassSurpluses
     private readonly double[] _draws;
 
     /// <param name="shards">At least one shard, with its true labels.</param>
-    public ClassSurpluses(IReadOnlyList<TrainingShard> shards, ClassBalance balance)
+    public ClassSurpluses(IReadOnlyList<TrainingShard> shards, double strength)
     {
         var classCount = shards[0].Data.ClassCount;
         _surpluses = new double[classCount, classCount];
         _draws = new double[classCount];
+        Separation = MeasureSeparation(shards);
         foreach (var shard in shards.Where(shard => shard.Count > 0))
         {
-            var weights = new BalancedClasses(shard, balance).Weights;
+            var weights = BalancedClasses.Weigh(shard, strength, Separation);
             var drawsPerWeight = shard.Count / weights.Sum();
             foreach (var (first, weight) in weights.Index().Where(one => one.Item > 0))
             {
@@ -29,16 +30,34 @@ internal sealed class ClassSurpluses
             }
         }
 
-        Hash = _draws.Concat(_surpluses.Cast<double>()).Select(BitConverter.DoubleToUInt64Bits)
+        Hash = _draws.Append(Separation).Concat(_surpluses.Cast<double>()).Select(BitConverter.DoubleToUInt64Bits)
             .Aggregate(0UL, StableHash.Combine);
     }
 
     public ulong Hash { get; }
+
+    /// <summary>The share of the rarer classes' rows that outnumber the commonest class on their devices.</summary>
+    public double Separation { get; }
 
     /// <summary>Returns the share of the draws of two classes that is a surplus of the second.</summary>
     public double GetOppositeShare(int first, int second)
     {
         var total = _draws[first] + _draws[second];
         return total == 0 ? 0 : _surpluses[second, first] / total;
+    }
+
+    private static double MeasureSeparation(IReadOnlyList<TrainingShard> shards)
+    {
+        var totals = shards[0].Data.CountsByClass;
+        var commonest = Array.IndexOf(totals, totals.Max());
+        double surplus = 0, rarer = 0;
+        foreach (var shard in shards)
+        {
+            var counts = DataProfile.CountClasses(shard.Labels, totals.Length);
+            surplus += counts.Sum(count => Math.Max(0, count - counts[commonest]));
+            rarer += shard.Count - counts[commonest];
+        }
+
+        return rarer == 0 ? 0 : surplus / rarer;
     }
 }

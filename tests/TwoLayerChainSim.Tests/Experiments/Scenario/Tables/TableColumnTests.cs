@@ -60,7 +60,7 @@ public sealed class TableColumnTests : IDisposable
     [InlineData("A|a|B|b|Y|y", "A|a|B|b|Y|y", "kept apart: 'A' and 'a'")]
     [InlineData("AABB|AaBb|aabb", "AABB|AaBb|aabb", "kept apart: 'AABB' and 'AaBb'")]
     [InlineData("A|A+|A-|A'", "A|A'|A+|A-", "")]
-    [InlineData("-1|1|1.5|15", "-1|1|1.5|15", "")]
+    [InlineData("-1|1|1.000|1.5|15", "-1|1|1.000|1.5|15", "")]
     public void Spellings_of_a_class_are_merged_and_quoted(string spellings, string classes, string statement)
     {
         var cells = spellings.Split('|');

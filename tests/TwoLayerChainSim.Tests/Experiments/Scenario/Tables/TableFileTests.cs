@@ -71,10 +71,12 @@ public sealed class TableFileTests : IDisposable
         Assert.Contains("only once", TableReader.Read(file, Options with { Rules = TableRules.V1 }).Warnings[0]);
     }
 
-    [Fact]
-    public void Cells_that_equal_their_headings_are_data()
+    [Theory]
+    [InlineData("milk,eggs,tea,y", "milk,eggs,,k{1}")]
+    [InlineData("left,right,first,y", "right,left,left,k{1}")]
+    public void Cells_that_equal_headings_are_data(string headings, string format)
     {
-        var file = _folder.Write("baskets.csv", ["milk,eggs,tea,y", .. CreateRows("milk,eggs,k{1},{1}")]);
+        var file = _folder.Write("choices.csv", [headings, .. CreateRows(format).Skip(1), "a,b,c,k0"]);
 
         var data = TableReader.Read(file, Options).Data;
 
