@@ -13,6 +13,7 @@ items:
       - href: guides/compare.md
       - href: guides/plan.md
       - href: guides/stress.md
+      - href: guides/attack-suite.md
       - href: guides/explore.md
       - href: guides/why.md
       - href: guides/assumptions.md
@@ -77,4 +78,5 @@ items:
       - href: reference/csharp.md
       - href: reference/program-protocol.md
       - href: reference/architecture.md
+      - href: reference/older-studies.md
       - href: ../CHANGELOG.md
