@@ -192,8 +192,11 @@ internal static class SharedOptions
 
         if (parsed.GetValue(Ignore) is [_, ..] lists)
         {
+            // The key has no duplicates, so values that share a piece, as "Weight" and "Weight, kg" do, stay whole.
+            string[] pieces = [.. lists.SelectMany(list => list.Split(',', StringSplitOptions.RemoveEmptyEntries))];
+            var names = pieces.Distinct().Count() == pieces.Length ? pieces : lists.Distinct();
+
             // A list from Python has brackets, but a heading may also end with one, as in "Torque [Nm]".
-            var names = lists.SelectMany(list => list.Split(',', StringSplitOptions.RemoveEmptyEntries));
             var isList = lists is [['[', .. var items, ']']]
                 && (items.AsSpan().ContainsAny('"', '\'') || !items.Contains(']'));
             yield return isList

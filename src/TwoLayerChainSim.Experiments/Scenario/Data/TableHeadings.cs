@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Model.World;
+
 namespace TwoLayerChainSim.Experiments.Scenario;
 
 /// <summary>The columns of a table whose files, or joined parts, may each have their own row of headings.</summary>
@@ -43,10 +45,14 @@ internal sealed class TableHeadings
 
         var words = cells.Index().Where(cell => cell.Item.Length > 0 && !TableLayout.IsNumber(cell.Item)).ToList();
         var known = words.FindAll(word => ListColumns(word.Item).Count > 0);
+        if (2 * known.Count <= words.Count)
+        {
+            return false;
+        }
+
         var isComplete = cells.Order(StringComparer.Ordinal).SequenceEqual(current.Order(StringComparer.Ordinal));
         var areDistinct = words.DistinctBy(word => word.Item).Count() == words.Count;
-        var hasEnoughHeadings = isComplete ? known.Count > 0 : known.Count > 1 && areDistinct;
-        if (!hasEnoughHeadings || 2 * known.Count <= words.Count)
+        if (!isComplete && !(known.Count > 1 && areDistinct))
         {
             return false;
         }
@@ -59,7 +65,7 @@ internal sealed class TableHeadings
     /// <summary>Returns the columns that an option names: by heading, in any case, or by position from 1.</summary>
     public int[] Find(string name)
     {
-        var heading = TableLayout.Clean(name);
+        var heading = ColumnHeading.NormaliseSpaces(name);
         int[] Select(Func<string, bool> matches) =>
             [.. Enumerable.Range(0, _names.Count).Where(column => matches(_names[column]))];
 

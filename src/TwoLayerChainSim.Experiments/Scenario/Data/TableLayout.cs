@@ -41,8 +41,6 @@ internal sealed record TableLayout(char Separator, int Line, string[] Headings, 
 
     public static bool IsNumber(string cell) => CellNumbers.ReadBelowThousand(cell) is not null;
 
-    public static string Clean(string cell) => ColumnHeading.NormaliseSpaces(cell);
-
     /// <summary>Removes the empty cells that only align a table with spaces. Single spaces may enclose a gap.</summary>
     public static string[] RemovePadding(string[] cells, int width) =>
         cells.Length == width ? cells : Array.FindAll(cells, cell => cell.Length > 0);
@@ -121,8 +119,7 @@ internal sealed record TableLayout(char Separator, int Line, string[] Headings, 
         var above = first == 0 ? [] : Array.FindAll(padded[first - 1].Cells, cell => cell is not ("" or "#"));
         var hasRowNames = below.DistinctBy(row => row.Cells[0]).Count() == below.Count;
         string[] headings = above.Length == width - 1 && hasRowNames ? ["", .. above] : above;
-        var isAboveNamed = headings.Contains(Clean(options.Label), StringComparer.OrdinalIgnoreCase);
-        if (IsHeadingRow(rows[first], below, options) && !isAboveNamed)
+        if (IsHeadingRow(rows[first], below, options) && !ContainsName(headings, options.Label))
         {
             return new TableLayout(Space, rows[first].Line, rows[first].Cells, HasHeadings: true);
         }
@@ -138,9 +135,9 @@ internal sealed record TableLayout(char Separator, int Line, string[] Headings, 
     /// <summary>Returns whether a row differs from the rows below it as headings do.</summary>
     private static bool IsHeadingRow(TextRow row, List<TextRow> below, TableOptions options)
     {
-        var label = Clean(options.Label);
+        var label = ColumnHeading.NormaliseSpaces(options.Label);
         var isPosition = int.TryParse(label, out var position) && position >= 1 && position <= row.Cells.Length;
-        var namesLabel = label != TableOptions.NoColumn && row.Cells.Contains(label, StringComparer.OrdinalIgnoreCase);
+        var namesLabel = label != TableOptions.NoColumn && ContainsName(row.Cells, label);
         if (options.Rules == TableRules.V1 || (namesLabel && !isPosition) || HasNumberedHeadings(row, below))
         {
             return true;
@@ -167,8 +164,19 @@ internal sealed record TableLayout(char Separator, int Line, string[] Headings, 
             }
         }
 
-        return unique > recurring || (others.Count == 0 && row.Cells.Any(IsWord));
+        if (unique > recurring || (others.Count == 0 && row.Cells.Any(IsWord)))
+        {
+            return true;
+        }
+
+        // In a row such as "name,1,2", the label may be a heading or a position. Every release takes the heading.
+        return namesLabel && row.Cells[position - 1] != label && recurring == 0 && MayNumberItsColumns(row);
     }
+
+    private static bool MayNumberItsColumns(TextRow row) =>
+        row.Cells.Any(IsWord)
+        && row.Cells.Where(IsNumber).All(cell => cell.All(char.IsAsciiDigit))
+        && row.Cells.Distinct().Count() == row.Cells.Length;
 
     /// <summary>Returns true for the numbers that pandas writes as headings, or above its row numbers.</summary>
     private static bool HasNumberedHeadings(TextRow row, List<TextRow> below)
@@ -214,7 +222,7 @@ internal sealed record TableLayout(char Separator, int Line, string[] Headings, 
         using var csv = CsvReader.Create(characters, options);
         while (csv.Read())
         {
-            var cells = Array.ConvertAll(csv.Current.ToArray(), Clean);
+            var cells = Array.ConvertAll(csv.Current.ToArray(), ColumnHeading.NormaliseSpaces);
             if (Array.Exists(cells, cell => cell.Length > 0))
             {
                 yield return new TextRow((int)csv.LineNumber, cells);
@@ -222,6 +230,8 @@ internal sealed record TableLayout(char Separator, int Line, string[] Headings, 
         }
     }
 
-    private bool HasHeading(string name) =>
-        HasHeadings && Headings.Contains(Clean(name), StringComparer.OrdinalIgnoreCase);
+    private static bool ContainsName(string[] cells, string name) =>
+        cells.Contains(ColumnHeading.NormaliseSpaces(name), StringComparer.OrdinalIgnoreCase);
+
+    private bool HasHeading(string name) => HasHeadings && ContainsName(Headings, name);
 }

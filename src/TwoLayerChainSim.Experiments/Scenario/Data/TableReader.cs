@@ -22,7 +22,7 @@ internal static class TableReader
         var rows = new TableRows(text, options);
         var columns = ReadColumns(text, rows, ignored, options.Rules);
         var report = new TableReport(text, rows, columns);
-        InputColumn[] inputs = [.. columns.Values.Where(one => one.Omission is null).Select(one => one.Column)];
+        var inputs = report.Inputs;
 
         var (train, test) = rows.Split();
         TableFeature[] features = [.. inputs.SelectMany(column => column.ListFeatures(train))];
@@ -53,7 +53,7 @@ internal static class TableReader
         return new EncodedTable(data, [.. rows.Classes.Categories], [.. features])
         {
             Sites = [.. sites],
-            HasFileSites = rows.SiteColumn is null && text.Files.Paths.Length > 1,
+            HasFileSites = rows.AreFilesSites,
             DeviceNames = [.. rows.DeviceNames.Select(name => InputFile.QuoteUpTo(name, MaximumNameLength))],
             TestLines = [.. testRows.Select(text.GetLine)],
             TestPaths = text.Files.Paths.Length > 1 ? [.. testRows.Select(row => text.GetPart(row).Path)] : [],
@@ -126,7 +126,7 @@ internal static class TableReader
         foreach (var position in positions.Where(position => text.Headings[position].Length > 0))
         {
             var column = reader.Read(position);
-            var omission = UselessColumns.FindOmission(column, rules);
+            var omission = UselessColumns.FindOmission(column, rows, rules);
             columns[position] = (omission is null ? column : new InputColumn(column.Heading, [], []), omission);
         }
 

@@ -11,11 +11,12 @@ internal sealed class TableReport(
 
     private readonly InputColumn[] _roles = [rows.Classes, rows.Devices, rows.Sites];
 
-    private readonly InputColumn[] _inputs =
+    /// <summary>The columns that are kept as inputs.</summary>
+    public InputColumn[] Inputs { get; } =
         [.. columns.Values.Where(one => one.Omission is null).Select(one => one.Column)];
 
     private InputColumn[] Leaks => field ??= Array.FindAll(
-        _inputs, column => LabelLeaks.IsLeak(column, rows.Labels, rows.Classes.Categories.Length));
+        Inputs, column => LabelLeaks.IsLeak(column, rows.Labels, rows.Classes.Categories.Length));
 
     /// <summary>Returns the sentences of every answer on what was left out or changed.</summary>
     public string DescribeChanges()
@@ -23,13 +24,12 @@ internal sealed class TableReport(
         var omitted = columns.Values.Where(one => one.Omission is not null)
             .GroupBy(one => one.Omission!.Kind, one => one.Column.Heading)
             .Select(headings => $"{TableText.Quote(headings)} ({headings.Key})");
-        var merged = ListExamples(_roles.Concat(_inputs).SelectMany(column => column.MergedSpellings));
-        var gaps = _inputs.Sum(column => column.GapCount);
-        var hasFileSites = rows.SiteColumn is null && !rows.Sites.IsNumeric;
+        var merged = ListExamples(_roles.Concat(Inputs).SelectMany(column => column.MergedSpellings));
+        var gaps = Inputs.Sum(column => column.GapCount);
         (string Subject, string Content)[] notes =
         [
             ("No headings", text.HasHeadings ? "" : "columns are named by their position"),
-            ("Each file is a site", hasFileSites ? TableText.Quote(rows.Sites.Categories) : ""),
+            ("Each file is a site", rows.AreFilesSites ? TableText.Quote(rows.Sites.Categories) : ""),
             ("Spellings merged", merged),
             ("Left out", string.Join("; ", omitted)),
             ("Gaps filled", gaps == 0 ? "" : $"{gaps:N0}"),
@@ -48,7 +48,7 @@ internal sealed class TableReport(
         string?[] codings =
         [
             SiteCodings.Describe(rows.Classes, rows.Sites, mayBeLocal: false),
-            .. _inputs.Select(column => SiteCodings.Describe(column, rows.Sites, mayBeLocal: true)),
+            .. Inputs.Select(column => SiteCodings.Describe(column, rows.Sites, mayBeLocal: true)),
         ];
         var different = ListExamples(codings.OfType<string>(), separator: "; ");
         if (different.Length > 0)

@@ -24,6 +24,7 @@ internal sealed class TableRows
             name == TableOptions.NoColumn ? null : FindColumn(name, option);
 
         LabelColumn = FindColumn(options.Label, "--label");
+        WarnOfNumberedLabel(options.Label);
         DeviceColumn = FindOptional(options.DeviceColumn, "--device-column");
         SiteColumn = FindOptional(options.SiteColumn, "--site-column");
         if (LabelColumn == DeviceColumn || LabelColumn == SiteColumn)
@@ -46,7 +47,7 @@ internal sealed class TableRows
 
         // Each site may have a "machine 1" of its own.
         Devices = ReadNames(DeviceColumn);
-        Sites = SiteColumn is null && text.Files.Paths.Length > 1 ? ReadFileNames() : ReadNames(SiteColumn);
+        Sites = AreFilesSites ? ReadFileNames() : ReadNames(SiteColumn);
         WarnOfLostSites();
         var places = Sites.Values.Zip(Devices.Values).ToArray();
         var numbers = places.Distinct().Order().Index().ToDictionary(place => place.Item, place => place.Index);
@@ -80,6 +81,8 @@ internal sealed class TableRows
 
     /// <summary>The names of the sites, from their column or their files; all 0 if the table has none.</summary>
     public InputColumn Sites { get; }
+
+    public bool AreFilesSites => SiteColumn is null && _text.Files.Paths.Length > 1;
 
     public byte[] Labels { get; }
 
@@ -126,6 +129,18 @@ internal sealed class TableRows
         }
 
         return column;
+    }
+
+    /// <remarks>The first row of a table without headings can look like headings that are numbers.</remarks>
+    private void WarnOfNumberedLabel(string label)
+    {
+        var isPosition = int.TryParse(label, out var position) && position >= 1 && position <= _text.Headings.Count;
+        var isWrittenByPandas = _text.Headings[0] is "" or "0";
+        if (isPosition && position != LabelColumn + 1 && !isWrittenByPandas)
+        {
+            Warnings.Add($"--label {position} is read as a heading, that of column {LabelColumn + 1}. If "
+                + $"{_text.Locate(_text.Parts[0], _text.Parts[0].Line)} holds data, add a row of headings above it.");
+        }
     }
 
     private bool IsMissingLabel(string cell) =>

@@ -106,26 +106,35 @@ internal sealed class TableText
         throw CreateError($"{option}: found no column {Quote([name])}; {choice}");
     }
 
-    /// <summary>Returns the columns that a list names. An option divides a heading at its commas.</summary>
+    /// <summary>Returns the columns that a list names. Commas may divide a heading, or join several.</summary>
     public int[] FindColumns(ImmutableArray<string> names, string option)
     {
-        static string[] Divide(string heading) =>
-            heading.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+        string[] pieces = [.. names.SelectMany(name => _headings.Find(name).Length > 0 ? [name] : SplitAtCommas(name))];
+        var withCommas = Headings.Select((heading, column) => (Column: column, Pieces: SplitAtCommas(heading)))
+            .Where(heading => heading.Pieces.Length > 1 && !heading.Pieces.All(Headings.Contains))
+            .OrderByDescending(heading => heading.Pieces.Length)
+            .ToList();
+        List<int> columns = [];
+        var next = 0;
+        while (next < pieces.Length)
+        {
+            var rest = pieces.Skip(next).Select(ColumnHeading.NormaliseSpaces);
+            var divided = withCommas.Find(heading =>
+                rest.Take(heading.Pieces.Length).SequenceEqual(heading.Pieces, StringComparer.OrdinalIgnoreCase));
+            columns.Add(divided.Pieces is null ? FindColumn(pieces[next], option) : divided.Column);
+            next += divided.Pieces?.Length ?? 1;
+        }
 
-        var given = names.Select(TableLayout.Clean).ToHashSet(StringComparer.OrdinalIgnoreCase);
-        bool IsDivided(string heading) => heading.Contains(',') && Divide(heading).All(given.Contains)
-            && !Divide(heading).All(Headings.Contains);
-
-        var divided = Headings.Index().Where(heading => IsDivided(heading.Item)).ToList();
-        var pieces = divided.SelectMany(heading => Divide(heading.Item)).ToHashSet(given.Comparer);
-        var whole = names.Where(name => !pieces.Contains(TableLayout.Clean(name)));
-        return [.. divided.Select(heading => heading.Index), .. whole.Select(name => FindColumn(name, option))];
+        return [.. columns];
     }
 
     /// <param name="row">The row whose line the message names; null for the first headings.</param>
     public DataFormatException CreateError(string problem, int? row = null) => row is { } index
         ? new($"{GetPart(index).Path}:{GetLine(index)}: {problem}")
         : new($"{_parts[0].Path}:{_parts[0].Line}: {problem}");
+
+    private static string[] SplitAtCommas(string text) =>
+        text.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
 
     private static void Refuse(string place, string? problem)
     {

@@ -24,6 +24,9 @@ internal static class UselessColumns
     /// <summary>The fewest rows per value, on average, from which a value names a kind and not a thing.</summary>
     private const int MinimumRowsPerKind = 5;
 
+    /// <summary>The most values of an id that decides the label and is still taken for a list of kinds.</summary>
+    private const int MaximumTellingKinds = 10;
+
     /// <summary>The largest ratio of a row counter's range to its rows, a few of which may be gone.</summary>
     private const double MaximumCounterSpread = 1.1;
 
@@ -31,7 +34,7 @@ internal static class UselessColumns
     private const double MinimumCountingShare = 0.96;
 
     /// <summary>Returns why a column is left out; null if it is kept.</summary>
-    public static Omission? FindOmission(InputColumn column, TableRules rules)
+    public static Omission? FindOmission(InputColumn column, TableRows rows, TableRules rules)
     {
         var known = Array.FindAll(column.Values, double.IsFinite);
         if (known.Length == 0)
@@ -58,6 +61,13 @@ internal static class UselessColumns
         if (NamesIdentifier(column.Heading) && (rules == TableRules.V1 || IsIdentifier(column, known)))
         {
             return new Omission("identifier", $"an id with {known.Distinct().Count():N0} values");
+        }
+
+        // A model would learn each patient's class by heart, because the test rows are of the same patients.
+        if (NamesIdentifier(column.Heading) && known.Distinct().Skip(MaximumTellingKinds).Any()
+            && LabelLeaks.IsLeak(column, rows.Labels, rows.Classes.Categories.Length))
+        {
+            return new Omission("identifier", $"an id whose {known.Distinct().Count():N0} values give the label away");
         }
 
         var limit = Math.Min(InputColumn.MaximumCategories, column.Values.Length / 2);

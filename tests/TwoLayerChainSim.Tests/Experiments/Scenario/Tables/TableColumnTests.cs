@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Learning;
 
 namespace TwoLayerChainSim.Tests.Experiments.Scenario;
@@ -97,6 +98,41 @@ public sealed class TableColumnTests : IDisposable
     public void A_heading_is_found_as_an_option_delivers_it(string heading, params string[] names) => Assert.Equal(
         "--ignore",
         _folder.ReadWith(heading, row => row % 5, new() { Label = "y", Ignore = [.. names] }).Columns[1].Reason);
+
+    [Theory]
+    [InlineData("Weight", "Weight, kg")]
+    [InlineData("Weight,Weight, kg")]
+    [InlineData("Weight", "Weight", " kg")]
+    public void A_heading_is_left_out_beside_a_longer_one_that_begins_with_it(params string[] names)
+    {
+        var options = new TableOptions { Label = "y", Ignore = [.. names] };
+
+        var table = _folder.ReadWith("Weight,\"Weight, kg\"", row => $"{row % 5},{row % 9}", options);
+
+        Assert.Equal(["--ignore", "--ignore"], table.Columns[1..3].Select(column => column.Reason));
+    }
+
+    /// <summary>The label depends only on the row's remainder by 7.</summary>
+    [Theory]
+    [InlineData(42, "left out")]
+    [InlineData(41, "categories")]
+    [InlineData(7, "categories")]
+    public void An_id_is_left_out_if_its_many_values_give_the_label_away(int values, string use) =>
+        Assert.Equal(use, _folder.ReadWith("patient_id", row => row * 5 % values).Columns[1].Use);
+
+    [Theory]
+    [InlineData("name,1,2", 2, true)]
+    [InlineData("name,1,0", 1, false)]
+    [InlineData("name,2,1", 1, false)]
+    public void A_label_that_is_a_heading_and_a_position_is_the_heading(string first, int column, bool warns)
+    {
+        var rows = Enumerable.Range(0, 90).Select(row => $"n{row},{row % 3},{row % 2}");
+
+        var table = TableReader.Read(_folder.Write("numbered.csv", rows.Prepend(first)), new() { Label = "2" });
+
+        Assert.Equal("label", table.Columns[column].Use);
+        Assert.Equal(warns, table.Warnings.Any(warning => warning.Contains("--label 2 is read as a heading")));
+    }
 
     public void Dispose() => _folder.Dispose();
 }
