@@ -30,6 +30,11 @@ public sealed class RareClassTests : IDisposable
     public void Devices_that_all_have_mostly_the_commonest_class_learn_as_in_a_stored_study() =>
         Assert.Equal(Learn(ill: 0, mislabelled: 0.03, rules: "v1"), Learn(ill: 0, mislabelled: 0.03));
 
+    /// <summary>The full help costs 0.07 here.</summary>
+    [Fact]
+    public void Medians_learn_as_fast_as_without_the_help() =>
+        Assert.InRange(Learn(ill: 8, mislabelled: 0.03, scheme: "flchain-robust"), 0.72, 0.88);
+
     public void Dispose() => _folder.Dispose();
 
     /// <summary>Returns the mean balanced accuracy of four runs.</summary>

@@ -28,7 +28,7 @@ internal sealed class ShardFactory(
         {
             var owners = devices.Where(device => device < world.Topology.PhysicalDeviceCount);
             TrainingShard[] honest = [.. owners.Select(device => shards[device].WithTrueLabels())];
-            var peers = new ClassSurpluses(honest, balance.Strength);
+            var peers = new ClassSurpluses(honest, balance.Strength, settings.World.Aggregation.TakesOnlyMeans);
             foreach (var device in devices)
             {
                 shards[device] = shards[device].WithPeers(peers);

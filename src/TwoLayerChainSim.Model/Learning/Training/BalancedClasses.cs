@@ -22,11 +22,18 @@ internal sealed class BalancedClasses
     /// <summary>The positions in the shard of each class that it has.</summary>
     private readonly int[][] _positions;
 
-    public BalancedClasses(TrainingShard shard, ClassBalance balance)
+    private BalancedClasses(TrainingShard shard, double strength)
     {
-        (_shard, _strength) = (shard, balance.Strength);
+        (_shard, _strength) = (shard, strength);
         _positions = [.. Enumerable.Range(0, shard.Count).GroupBy(i => shard.Labels[i], (_, same) => same.ToArray())];
         _weights = Weigh(shard, _strength, shard.Peers?.Separation ?? 0);
+    }
+
+    /// <summary>Returns null if the shard gets no help.</summary>
+    public static BalancedClasses? Create(TrainingShard shard, ClassBalance balance)
+    {
+        var strength = shard.Peers?.Strength ?? balance.Strength;
+        return strength > 0 ? new BalancedClasses(shard, strength) : null;
     }
 
     /// <summary>Returns how often each class is drawn, relative to the others.</summary>

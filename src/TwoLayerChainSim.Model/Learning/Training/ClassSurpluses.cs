@@ -3,6 +3,9 @@ namespace TwoLayerChainSim.Model.Learning;
 /// <summary>The imbalances between each two classes on the devices that train one model.</summary>
 internal sealed class ClassSurpluses
 {
+    /// <summary>The <see cref="Separation"/> from which devices under a robust rule get no help.</summary>
+    private const double MaxRobustSeparation = 0.25;
+
     /// <summary>The draws of a first class beyond those of a second, summed over the devices that have more.</summary>
     private readonly double[,] _surpluses;
 
@@ -10,15 +13,17 @@ internal sealed class ClassSurpluses
     private readonly double[] _draws;
 
     /// <param name="shards">At least one shard, with its true labels.</param>
-    public ClassSurpluses(IReadOnlyList<TrainingShard> shards, double strength)
+    /// <param name="areAveraged">True if the model is the mean of the devices' updates, not a robust estimate.</param>
+    public ClassSurpluses(IReadOnlyList<TrainingShard> shards, double strength, bool areAveraged)
     {
         var classCount = shards[0].Data.ClassCount;
         _surpluses = new double[classCount, classCount];
         _draws = new double[classCount];
         Separation = MeasureSeparation(shards);
+        Strength = areAveraged ? strength : strength * Math.Max(0, 1 - (Separation / MaxRobustSeparation));
         foreach (var shard in shards.Where(shard => shard.Count > 0))
         {
-            var weights = BalancedClasses.Weigh(shard, strength, Separation);
+            var weights = BalancedClasses.Weigh(shard, Strength, Separation);
             var drawsPerWeight = shard.Count / weights.Sum();
             foreach (var (first, weight) in weights.Index().Where(one => one.Item > 0))
             {
@@ -30,14 +35,21 @@ internal sealed class ClassSurpluses
             }
         }
 
-        Hash = _draws.Append(Separation).Concat(_surpluses.Cast<double>()).Select(BitConverter.DoubleToUInt64Bits)
-            .Aggregate(0UL, StableHash.Combine);
+        Hash = _draws.Concat([Separation, Strength]).Concat(_surpluses.Cast<double>())
+            .Select(BitConverter.DoubleToUInt64Bits).Aggregate(0UL, StableHash.Combine);
     }
 
     public ulong Hash { get; }
 
     /// <summary>The share of the rarer classes' rows that outnumber the commonest class on their devices.</summary>
     public double Separation { get; }
+
+    /// <summary>The strength of the help that these devices get.</summary>
+    /// <remarks>
+    /// The corrections of devices with different classes offset each other only in a mean. A median keeps the updates
+    /// of the majority, which the help would only make smaller and noisier.
+    /// </remarks>
+    public double Strength { get; }
 
     /// <summary>Returns the share of the draws of two classes that is a surplus of the second.</summary>
     public double GetOppositeShare(int first, int second)

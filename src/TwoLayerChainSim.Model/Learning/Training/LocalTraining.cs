@@ -46,7 +46,7 @@ public sealed class LocalTraining(IModel model, TrainingOptions options)
         }
 
         var local = _local.Span;
-        var classes = options.Balance.IsActive ? new BalancedClasses(shard, options.Balance) : null;
+        var classes = BalancedClasses.Create(shard, options.Balance);
         if (classes is not null)
         {
             // The update is a difference from this start, so the shift never reaches the global model.
