@@ -116,6 +116,7 @@ public sealed class Simulator(IEventCalendar? calendar = null, RunLimits? limits
         var outerContext = SynchronizationContext.Current;
         SynchronizationContext.SetSynchronizationContext(null);
         _loopThread = Environment.CurrentManagedThreadId;
+        var earlierEvents = ExecutedEvents;
         try
         {
             while (_calendar.TryPeek(out var next) && next <= horizon)
@@ -135,6 +136,7 @@ public sealed class Simulator(IEventCalendar? calendar = null, RunLimits? limits
         finally
         {
             _loopThread = -1;
+            EngineMeter.Events.Add(ExecutedEvents - earlierEvents);
             SynchronizationContext.SetSynchronizationContext(outerContext);
         }
     }

@@ -13,6 +13,9 @@ internal abstract class Experiment(ResolvedScenario scenario)
 {
     public ResolvedScenario Scenario { get; } = scenario;
 
+    /// <summary>Shows sentences and an optional table while the study runs; null if nobody watches.</summary>
+    public Action<IEnumerable<string>, ResultTable?>? Show { get; set; }
+
     /// <summary>The runs that are known in advance. For a search, they cover the points that it describes.</summary>
     public abstract IReadOnlyList<PlannedRun> Runs { get; }
 
@@ -75,7 +78,15 @@ internal abstract class Experiment(ResolvedScenario scenario)
     {
         try
         {
-            runner.Run(Scenario, runner.Part.Count == 1 ? prepared.Runs : runner.Part.SelectRuns(prepared.Runs));
+            if (runner.Part.Count == 1)
+            {
+                new StagedStudy(this, runner, prepared).Run(ListDecidingRuns());
+            }
+            else
+            {
+                runner.Run(Scenario, runner.Part.SelectRuns(prepared.Runs));
+            }
+
             return true;
         }
         catch (OperationCanceledException) when (runner.Cancellation.IsCancellationRequested)
@@ -99,6 +110,9 @@ internal abstract class Experiment(ResolvedScenario scenario)
             TrainedSamples = run.Size.TrainedSamples * (1 + (1.0 / designs[run.TrainingGroup])) / 2,
         }).Seconds;
     }
+
+    /// <summary>Lists the sets of runs that each decide a verdict, in order. All other runs follow them.</summary>
+    protected virtual IEnumerable<PlannedRun[]> ListDecidingRuns() => [];
 
     /// <param name="countCopies">Returns the number of runs for which a run stands; null for one.</param>
     /// <param name="getWorkFactor">Returns their mean work as a multiple of that run's; null for one.</param>

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Studies;
 
 namespace TwoLayerChainSim.Papers;
 
@@ -29,6 +30,9 @@ public abstract class Reproduction(string id, string title, string source)
     /// <summary>Computes the figure and checks its claims.</summary>
     /// <param name="settings">The seed and the number of replications.</param>
     public abstract ReproductionResult Run(ReproductionSettings settings);
+
+    /// <summary>Lists the runs of scenarios that <see cref="Run"/> makes; none if they are not known before.</summary>
+    internal virtual IEnumerable<PlannedRun> PlanRuns(ReproductionSettings settings) => [];
 }
 
 /// <summary>Settings common to all reproductions.</summary>

@@ -53,7 +53,7 @@ internal static class ReproductionReport
 
         // The first figure appears again beside its claims, so this copy needs an id of its own.
         var first = runs.SelectMany(run => run.Result.Figures).FirstOrDefault();
-        AnswerSection.Add(html, answer, first is null ? null : first with { Id = $"summary-{first.Id}" });
+        AnswerSection.AddOpening(html, answer, first is null ? null : first with { Id = $"summary-{first.Id}" });
         html.Add($"<h2>Overview</h2>");
         // The short answer shows only the first caveats; the rest are listed here.
         AddList(html, [.. answer.Caveats.Skip(StudyAnswer.MaxCaveats).Select(caveat => caveat.Text)]);

@@ -45,6 +45,7 @@ internal sealed class ReproduceCommand(Terminal terminal, Interruption interrupt
                 _all, _seed, _quick, _full, SharedOptions.Data, SharedOptions.Threads, SharedOptions.Output,
                 SharedOptions.Force,
                 SharedOptions.Resume, SharedOptions.Format, SharedOptions.Verbose, SharedOptions.Progress,
+                SharedOptions.DryRun,
             ]);
         command.SetAction(Run);
         return command;
@@ -58,6 +59,12 @@ internal sealed class ReproduceCommand(Terminal terminal, Interruption interrupt
             : null;
         var settings = GetReproductionSettings(parsed, stored);
         var figures = SelectFigures([.. stored?.Ids ?? [.. ids]], parsed.GetValue(_all));
+        if (parsed.GetValue(SharedOptions.DryRun))
+        {
+            terminal.Write(ReproductionWork.Tabulate(figures, settings), parsed.GetValue(SharedOptions.Format)!);
+            return ExitCodes.Done;
+        }
+
         ExperimentOutcome outcome;
         IReadOnlyList<ReproductionRun> runs;
         using (var progress = ProgressReporter.Create(terminal, parsed))

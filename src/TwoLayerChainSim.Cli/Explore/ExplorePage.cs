@@ -55,7 +55,7 @@ internal static class ExplorePage
     public static string WriteAnswer(StudyAnswer answer)
     {
         var html = new Html();
-        AnswerSection.Add(html, answer, figure: null);
+        AnswerSection.AddOpening(html, answer, figure: null);
         foreach (var caveat in answer.Caveats.Skip(StudyAnswer.MaxCaveats))
         {
             html.Add($"<ul class=\"caveats\"><li>{caveat.Text}</li></ul>");

@@ -44,8 +44,15 @@ internal static class AnswerText
     public static IEnumerable<StudyFinding> WriteLongAnswer(
         this Terminal terminal, StudyAnswer answer, IEnumerable<ResultTable> tables, int? width = null)
     {
-        WriteSentences([answer.Verdict, .. answer.Explanation]);
-        WriteBlock<ResultTable>(answer.Table is null ? [] : [answer.Table], WriteTables);
+        foreach (var (index, block) in answer.Blocks.DefaultIfEmpty(answer).Index())
+        {
+            string[] heading = block == answer ? [] : [block.Question];
+            terminal.Out.Write(index == 0 ? "" : terminal.Out.NewLine);
+            WriteSentences([.. heading, block.Verdict, .. block.Explanation]);
+            WriteBlock<ResultTable>(block.Table is null ? [] : [block.Table], WriteTables);
+        }
+
+        WriteBlock<string>(answer.Blocks.Count > 0 ? [.. answer.Explanation] : [], WriteSentences);
         WriteBlock([.. answer.Caveats.Select(caveat => Bullet + caveat.Text), .. answer.Setup], WriteSentences);
         WriteBlock([.. answer.Details], WriteSentences);
         foreach (var section in answer.Sections.Where(section => section.Sentences.Any()))
@@ -84,12 +91,58 @@ internal static class AnswerText
     {
         var (lines, caveats) = Format(answer, report);
         lines.ForEach(terminal.Out.WriteLine);
-        return answer.Caveats.Take(caveats);
+        return caveats;
     }
 
     /// <summary>Lays out the short answer. Only the path is never wrapped, so that it can be copied.</summary>
-    /// <returns>The lines, and the number of caveats in them.</returns>
-    public static (List<string> Lines, int Caveats) Format(StudyAnswer answer, string? report)
+    /// <returns>The lines, and the caveats in them.</returns>
+    public static (List<string> Lines, List<StudyFinding> Caveats) Format(StudyAnswer answer, string? report) =>
+        answer.Blocks.Count > 0 ? FormatBlocks(answer, report) : FormatVerdict(answer, report);
+
+    /// <summary>Lays out the blocks with the grave caveats and, if it fits, the first caveat of each.</summary>
+    /// <remarks>The caveat of the opening verdict is never dropped.</remarks>
+    private static (List<string>, List<StudyFinding>) FormatBlocks(StudyAnswer answer, string? report)
+    {
+        List<StudyFinding> shown = [.. answer.GraveCaveats.Union(answer.Blocks[0].Caveats.Take(1))];
+        foreach (var caveat in answer.Blocks.SelectMany(block => block.Caveats.Take(1)).Except(shown).ToList())
+        {
+            if (LayOut([.. shown, caveat]).Count <= MaxLines)
+            {
+                shown.Add(caveat);
+            }
+        }
+
+        return (LayOut(shown), shown);
+
+        List<string> LayOut(List<StudyFinding> caveats)
+        {
+            List<string> lines = [];
+            foreach (var block in answer.Blocks)
+            {
+                lines.AddRange(lines.Count == 0 ? [] : [""]);
+                lines.AddRange(FormatBlock(block, block.Caveats.Intersect(caveats).Except(answer.GraveCaveats)));
+            }
+
+            lines.AddRange(answer.Explanation.SelectMany(sentence => Wrap(sentence, Width, MaxVerdictLines)));
+            lines.AddRange(answer.GraveCaveats.SelectMany(FormatCaveat));
+            lines.Add(FormatHint(answer.Caveats.Except(caveats).Count(), answer.FurtherStudies.Count));
+            return report is null ? lines : [.. lines, $"Report: {report}"];
+        }
+    }
+
+    private static string[] FormatBlock(StudyAnswer block, IEnumerable<StudyFinding> caveats) =>
+    [
+        .. TextTable.ToLines(block.Question, Width),
+        .. Wrap(string.Join(' ', block.Explanation.Prepend(block.Verdict)), Width, MaxVerdictLines),
+        .. block.Table is null ? [] : FitTable(block.Table, MaxWholeRows),
+        .. caveats.SelectMany(FormatCaveat),
+        .. TextTable.ToLines(string.Join(' ', ListBriefSetup(block)), Width),
+    ];
+
+    private static IEnumerable<string> FormatCaveat(StudyFinding caveat) =>
+        FormatItem(Bullet, caveat.Text, MaxCaveatLines);
+
+    private static (List<string>, List<StudyFinding>) FormatVerdict(StudyAnswer answer, string? report)
     {
         var explanation =
             answer.Explanation.Count > 0 ? Wrap(string.Join(' ', answer.Explanation), Width, MaxVerdictLines) : [];
@@ -117,7 +170,8 @@ internal static class AnswerText
         var hint = closing.Count - (report is null ? 1 : 2);
         closing[hint] = FormatHint(answer.Caveats.Count - caveats, further is [] ? answer.FurtherStudies.Count : 0);
         closing.InsertRange(hint, further);
-        return (table.Length > 0 ? [.. verdict, "", .. table, "", .. closing] : [.. verdict, "", .. closing], caveats);
+        string[] body = table.Length > 0 ? [.. verdict, "", .. table] : verdict;
+        return ([.. body, "", .. closing], [.. answer.Caveats.Take(caveats)]);
     }
 
     /// <summary>Lists the paragraphs of the small print. The last defines the columns that fit the terminal.</summary>
@@ -143,8 +197,7 @@ internal static class AnswerText
 
     private static List<string> FormatClosing(StudyAnswer answer, int caveats, string[] setup, string? report)
     {
-        List<string> closing =
-            [.. answer.Caveats.Take(caveats).SelectMany(caveat => FormatItem(Bullet, caveat.Text, MaxCaveatLines))];
+        List<string> closing = [.. answer.Caveats.Take(caveats).SelectMany(FormatCaveat)];
         closing.AddRange(setup);
         if (answer.ScenarioFile is { } file && Path.GetDirectoryName(report) is { } folder)
         {

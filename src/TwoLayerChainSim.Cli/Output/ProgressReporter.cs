@@ -56,6 +56,8 @@ internal sealed class ProgressReporter : IProgress<ExperimentProgress>, IDisposa
         }
     }
 
+    public bool IsOn => _timer is not null;
+
     /// <summary>Creates a reporter that writes to standard error, in the mode of <c>--progress</c>.</summary>
     /// <remarks>With <c>--quiet</c>, the mode <c>auto</c> means <c>off</c>.</remarks>
     public static ProgressReporter Create(Terminal terminal, ParseResult parsed)
@@ -89,9 +91,9 @@ internal sealed class ProgressReporter : IProgress<ExperimentProgress>, IDisposa
         string[] lines =
         [
             .. sentences.SelectMany(sentence => TextTable.ToLines(sentence, MaximumColumns)),
-            .. table is null ? [] : TextTable.ToLines(table, MaximumColumns),
+            .. table is null ? [] : TextTable.ToLines(table, MaximumColumns, avoidsWrappedHeaders: true),
         ];
-        if (_timer is null || lines.Length == 0)
+        if (!IsOn || lines.Length == 0)
         {
             return;
         }

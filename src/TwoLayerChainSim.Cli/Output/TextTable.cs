@@ -19,12 +19,14 @@ internal static class TextTable
 
     private const int MinimumTextWidth = 12;
 
+    private const int MaxHeaderLines = 3;
+
     /// <summary>The width up to which a text stays on one line at the cost of optional columns.</summary>
     private const int PreferredTextWidth = 24;
 
     /// <summary>Returns the lines of a table; a table without rows has none.</summary>
     /// <param name="width">The line width in characters, at least 40.</param>
-    /// <param name="avoidsWrappedHeaders">True to keep each header on one line if the table then still fits.</param>
+    /// <param name="avoidsWrappedHeaders">True to give the headers as few lines as fit.</param>
     public static IEnumerable<string> ToLines(ResultTable table, int width, bool avoidsWrappedHeaders = false)
     {
         if (table.Rows.Length == 0)
@@ -33,10 +35,11 @@ internal static class TextTable
         }
 
         var columns = CreateColumns(table);
-        var unwrappedWidth = columns.Sum(column => column.FullWidth + Gap + Border) + Border;
-        if (avoidsWrappedHeaders && unwrappedWidth <= width)
+        if (avoidsWrappedHeaders)
         {
-            columns = [.. columns.Select(column => column with { MinimumWidth = column.FullWidth })];
+            columns = Enumerable.Range(1, MaxHeaderLines)
+                .Select(lines => Array.ConvertAll(columns, column => column.FitHeaderInto(lines)))
+                .FirstOrDefault(widened => MeasureWidth(widened) <= width, columns);
         }
 
         var title = table.Title.Length > 0 ? Render(new Text(table.Title), width) : [];
@@ -69,6 +72,9 @@ internal static class TextTable
         };
     }
 
+    private static int MeasureWidth(IEnumerable<TextColumn> columns) =>
+        columns.Sum(column => column.MinimumWidth + Gap + Border) + Border;
+
     private static TextColumn[] CreateColumns(ResultTable table) =>
         [.. table.Columns.Select((column, i) => TextColumn.Create(column.Name, [.. table.Rows.Select(row => row[i])]))];
 
@@ -79,8 +85,7 @@ internal static class TextTable
         var block = columns[..keyColumns].ToList();
         foreach (var column in columns[keyColumns..])
         {
-            var widthWithColumn = block.Append(column).Sum(member => member.MinimumWidth + Gap + Border) + Border;
-            if (block.Count > keyColumns && widthWithColumn > width)
+            if (block.Count > keyColumns && MeasureWidth(block.Append(column)) > width)
             {
                 yield return block;
                 block = [.. columns[..keyColumns]];
@@ -95,7 +100,7 @@ internal static class TextTable
     private static Table CreateGrid(IReadOnlyList<TextColumn> columns, int width)
     {
         // The gap after the last column is blank, so it shrinks if that keeps a name on one line.
-        var cells = columns.Sum(column => column.IsNumeric ? column.MinimumWidth : column.FullWidth);
+        var cells = columns.Sum(column => column.IsFixed ? column.MinimumWidth : column.FullWidth);
         var excess = cells + (columns.Count * (Gap + Border)) + Border - width;
         var lastGap = excess is > 0 and <= Gap ? Gap - excess : Gap;
         var grid = new Table { Border = TableBorder.Simple };
@@ -104,7 +109,7 @@ internal static class TextTable
             grid.AddColumn(new TableColumn(new Text(column.Header))
             {
                 Alignment = column.IsNumeric ? Justify.Right : Justify.Left,
-                Width = column.IsNumeric ? column.MinimumWidth : null,
+                Width = column.IsFixed ? column.MinimumWidth : null,
                 Padding = new Padding(left: 0, top: 0, right: column == columns[^1] ? lastGap : Gap, bottom: 0),
             });
         }
@@ -139,8 +144,23 @@ internal static class TextTable
             ? Math.Max(Cells.Max(cell => cell.Length), Header.Split(' ').Max(word => word.Length))
             : Math.Min(MinimumTextWidth, Cells.Append(Header).Max(cell => cell.Length));
 
+        /// <summary>True if the column has exactly its minimum width.</summary>
+        public bool IsFixed { get; init; } = IsNumeric;
+
         /// <summary>The width in characters at which neither the header nor any cell wraps.</summary>
         public int FullWidth => Cells.Append(Header).Max(text => text.Length);
+
+        /// <summary>Returns the narrowest column whose cells do not wrap, given the lines of its header.</summary>
+        public TextColumn FitHeaderInto(int lines)
+        {
+            var width = Cells.Concat(Header.Split(' ')).Max(text => text.Length);
+            while (width < Header.Length && ToLines(Header, width).Count() > lines)
+            {
+                width++;
+            }
+
+            return this with { MinimumWidth = width, IsFixed = true };
+        }
 
         public TextColumn Widen() =>
             IsNumeric ? this : this with { MinimumWidth = Math.Min(PreferredTextWidth, FullWidth) };

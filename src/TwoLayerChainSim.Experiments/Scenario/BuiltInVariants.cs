@@ -59,14 +59,13 @@ internal static class BuiltInVariants
         scheme == FlChainScheme.EdgeAveraging.Name ? FlChainScheme.Entry.Name : scheme;
 
     /// <param name="hasVoters">True if the tuned two-layer design ran with its own number of voters.</param>
-    public static string DescribeTuned(bool hasVoters) => hasVoters
-        ? "Tuned: 8-bit updates, a median over the sites and, in two-layer, 3 voters."
-        : "Tuned: 8-bit updates and a median over the sites.";
+    public static string DescribeTuned(bool hasVoters) =>
+        $"Tuned designs send updates in 8 bits, and take the median of the sites.{DescribeVoters(hasVoters)}";
 
     /// <param name="hasVoters">True if the robust two-layer design ran with its own number of voters.</param>
-    public static string DescribeRobust(bool hasVoters) => hasVoters
-        ? "Robust: update check, 8 bits, medians in and over sites; two-layer has 3 voters."
-        : "Robust: an update check, 8-bit updates, and medians in and over the sites.";
+    public static string DescribeRobust(bool hasVoters) =>
+        "Robust designs check updates, send them in 8 bits, and take medians instead of means."
+        + DescribeVoters(hasVoters);
 
     /// <summary>Says which design a hardened variant is, because the name has meant two; empty for others.</summary>
     public static string Describe(Variant variant)
@@ -83,6 +82,8 @@ internal static class BuiltInVariants
             _ => string.Empty,
         };
     }
+
+    private static string DescribeVoters(bool hasVoters) => hasVoters ? " In two-layer, 3 devices per site vote." : "";
 
     private static ImmutableArray<Variant> Read(string name) =>
         Parse(new ShippedScenario($"topologies/{name}.yaml").Text, name);

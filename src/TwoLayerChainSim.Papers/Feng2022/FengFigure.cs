@@ -15,6 +15,9 @@ namespace TwoLayerChainSim.Papers.Feng2022;
 internal abstract class FengFigure(string id, string title, string place) : Reproduction(
     $"feng2022/{id}", title, $"Feng et al. 2022 (IEEE Network 36(1)), {place}")
 {
+    /// <summary>The replications of a quick reproduction at the points whose verdicts need no more.</summary>
+    protected const int QuickRuns = 3;
+
     public override bool RunsScenarios => true;
 
     /// <summary>
@@ -29,12 +32,15 @@ internal abstract class FengFigure(string id, string title, string place) : Repr
     protected static readonly ImmutableArray<string> NoRedundancyOverrides =
         ["attacks.malicious-fraction=0", "flchain.transfer=block", "consensus.relay=once"];
 
+    protected static bool IsQuick(ReproductionSettings settings) =>
+        settings.Replications < new ReproductionSettings().Replications;
+
     /// <summary>
     /// Returns the number of replications for runs that train models, as text for an override. Training is slow, so it
-    /// is a twentieth of the requested number, but at least 5.
+    /// is a twentieth of the requested number, but at least 5 unless the reproduction is quick.
     /// </summary>
     protected static string CountTrainingRuns(ReproductionSettings settings) =>
-        Format(Math.Max(5, settings.Replications / 20));
+        Format(IsQuick(settings) ? QuickRuns : settings.Replications / 20);
 
     /// <summary>
     /// Returns the number of replications for timing-only runs, as text for an override: a quarter of the requested

@@ -30,11 +30,9 @@ internal sealed class Fig5a() : FengFigure(
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
-        var scenario =
-            ReadScenario("topologies/feng2022.yaml", settings, $"replications={CountTrainingRuns(settings)}");
+        var scenario = ReadOwnScenario(settings);
         var (figures, withOwnChecks) = Measure(scenario, settings, suffix: "");
-        var allChecking = scenario.With([new ScenarioOverride("aggregation.check", "reference")]).Scenario!;
-        var (_, withSameCheck) = Measure(allChecking, settings, SameCheckSuffix);
+        var (_, withSameCheck) = Measure(AddCheck(scenario), settings, SameCheckSuffix);
         SchemeResults[] results = [.. withOwnChecks, .. withSameCheck];
         var lastEpisode = scenario.Settings.Episodes;
         return new ReproductionResult(
@@ -72,6 +70,24 @@ internal sealed class Fig5a() : FengFigure(
             ]);
     }
 
+    internal override IEnumerable<PlannedRun> PlanRuns(ReproductionSettings settings)
+    {
+        var scenario = ReadOwnScenario(settings);
+        return [.. PlanRuns(scenario), .. PlanRuns(AddCheck(scenario))];
+    }
+
+    private static ResolvedScenario ReadOwnScenario(ReproductionSettings settings) =>
+        ReadScenario("topologies/feng2022.yaml", settings, $"replications={CountTrainingRuns(settings)}");
+
+    private static ResolvedScenario AddCheck(ResolvedScenario scenario) =>
+        scenario.Changed(new ScenarioOverride("aggregation.check", "reference"));
+
+    private static IReadOnlyList<PlannedRun> PlanRuns(ResolvedScenario scenario) =>
+        ComparisonTranslator.CreateAccuracyStudy(
+            scenario,
+            new Axis("scheme", [Schemes.TwoLayer, Schemes.FlChain, Schemes.Mined, Schemes.Ideal]),
+            new Axis(ScenarioSettings.MalfunctionsKey, ["0", "1"])).PlanRuns();
+
     /// <summary>Checks that the difference is not significantly above 0.</summary>
     private static Finding CheckNotHigher(string reading, Estimate difference)
     {
@@ -93,11 +109,7 @@ internal sealed class Fig5a() : FengFigure(
     private static (Figure[] Figures, SchemeResults[] Results) Measure(
         ResolvedScenario scenario, ReproductionSettings settings, string suffix)
     {
-        var runs = ComparisonTranslator.CreateAccuracyStudy(
-            scenario,
-            new Axis("scheme", [Schemes.TwoLayer, Schemes.FlChain, Schemes.Mined, Schemes.Ideal]),
-            new Axis(ScenarioSettings.MalfunctionsKey, ["0", "1"])).PlanRuns();
-        var table = StudyRunner.Measure(scenario, runs, settings.Threads);
+        var table = StudyRunner.Measure(scenario, PlanRuns(scenario), settings.Threads);
         Figure[] figures =
             [.. ComparisonFigures.Accuracy.Draw(Summary.Compute(table))
                 .Zip(MalfunctionCases, (figure, caseName) => figure with

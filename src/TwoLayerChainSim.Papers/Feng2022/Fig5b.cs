@@ -1,6 +1,8 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Papers.Feng2022;
 
@@ -9,7 +11,7 @@ namespace TwoLayerChainSim.Papers.Feng2022;
 /// </summary>
 /// <remarks>
 /// Some readings count all delays, and others only the delays that the paper states. Readings also differ in the
-/// overrides given to <see cref="Measure"/>.
+/// overrides of <see cref="ListConditions"/>.
 /// </remarks>
 internal sealed class Fig5b() : FengFigure("fig5b", "Episode delay by devices per MEC node", "Fig. 5b")
 {
@@ -26,30 +28,15 @@ internal sealed class Fig5b() : FengFigure("fig5b", "Episode delay by devices pe
 
     public override ReproductionResult Run(ReproductionSettings settings)
     {
-        const string AllSchemes = "compare.delay-schemes=[two-layer, two-layer-capped, flchain, blockfl-bft]";
-        var (asInPaper, figures) = Measure(settings, suffix: "", [.. PaperOverrides, AllSchemes]);
+        var conditions = ListConditions(settings);
+        var (asInPaper, figures) = Measure(conditions.AsInPaper, settings);
         var devices = figures[0].Positions;
         var (few, many) = (devices[0], devices[^1]);
-
-        // With almost no radio noise, transfers take almost no time; only propagation and storage remain.
-        var (instant, _) = Measure(
-            settings, ", sending takes no time",
-            [
-                .. PaperOverrides, "compare.delay-schemes=[two-layer, flchain, blockfl-bft]",
-                $"compare.delay-devices=[{few}, {many}]",
-                // Run only with the paper's delays, instead of once with those and once with all delays.
-                "compare.stated-delays=false", "delays=stated",
-                "radio.noise-density=-250 dBm/Hz",
-            ]);
-
-        var (withoutRedundancy, _) = Measure(settings, ", nothing sent twice", [.. NoRedundancyOverrides, AllSchemes]);
+        var (instant, _) = Measure(conditions.Instant, settings);
+        var (withoutRedundancy, _) = Measure(conditions.WithoutRedundancy, settings);
         SchemeResults[] readings = [.. asInPaper, .. instant, .. withoutRedundancy];
-
-        // The paper gives no number of MEC nodes, so also try a small and a large network.
-        var byMecNodes = new[] { 3, 30 }.SelectMany(nodes => Measure(
-            settings, $", {nodes} MEC nodes",
-            [.. PaperOverrides, "compare.delay-schemes=[two-layer, flchain]", $"compare.delay-mec-nodes={nodes}"])
-            .Readings);
+        var byMecNodes = conditions.ByMecNodes.SelectMany(condition => Measure(condition, settings).Readings);
+        var fewer = IsQuick(settings) ? $", but {QuickRuns} where no verdict is close" : "";
         return new ReproductionResult(
             [.. figures.Select(figure => figure with { Id = $"feng2022-{figure.Id}" })],
             [
@@ -81,8 +68,8 @@ internal sealed class Fig5b() : FengFigure("fig5b", "Episode delay by devices pe
                             reading => CheckFasterThanFlChain(reading, Schemes.TwoLayer, devices)),
                     ]),
             ],
-            $"{CountTimingRuns(settings)} replications. A task uses 3 of 12 MEC nodes unless stated otherwise; the "
-                + "paper gives no number.",
+            $"{CountTimingRuns(settings)} replications{fewer}. A task uses 3 of 12 MEC nodes unless stated otherwise; "
+                + "the paper gives no number.",
             "As the paper counts, FLchain sends the decided model once more to all MEC nodes, and BlockFL a copy of "
                 + "each vote to every device. Where nothing is sent twice, MEC nodes compute the model from its block, "
                 + "and a vote crosses each link once.",
@@ -90,22 +77,67 @@ internal sealed class Fig5b() : FengFigure("fig5b", "Episode delay by devices pe
                 + "is unlimited.");
     }
 
-    /// <summary>
-    /// Runs the delay comparison with scenario overrides; returns the values and figure of each reading.
-    /// </summary>
-    /// <param name="suffix">Text appended to the names of the readings.</param>
-    private static (SchemeResults[] Readings, Figure[] Figures) Measure(
-        ReproductionSettings settings, string suffix, params string[] changes)
+    internal override IEnumerable<PlannedRun> PlanRuns(ReproductionSettings settings)
     {
-        var scenario = ReadScenario(
+        var (asInPaper, instant, withoutRedundancy, byMecNodes) = ListConditions(settings);
+        return new[] { asInPaper, instant, withoutRedundancy }.Concat(byMecNodes)
+            .SelectMany(condition => PlanRuns(condition, settings));
+    }
+
+    private static Conditions ListConditions(ReproductionSettings settings)
+    {
+        const string AllSchemes = "compare.delay-schemes=[two-layer, two-layer-capped, flchain, blockfl-bft]";
+        Condition Create(string suffix, params string[] changes) => new(suffix, ReadScenario(
             "topologies/feng2022.yaml", settings,
             [
                 $"compare.delay-replications={CountTimingRuns(settings)}", "compare.delay-episodes=3",
                 "compare.warm-up=0", // The paper times a task from its first episode.
                 .. changes,
+            ]));
+        var asInPaper = Create(suffix: "", [.. PaperOverrides, AllSchemes]);
+        var devices = asInPaper.Scenario.Settings.Compare.DelayDevices;
+
+        // With almost no radio noise, transfers take almost no time; only propagation and storage remain.
+        var instant = Create(
+            ", sending takes no time",
+            [
+                .. PaperOverrides, "compare.delay-schemes=[two-layer, flchain, blockfl-bft]",
+                $"compare.delay-devices=[{devices.Min()}, {devices.Max()}]",
+                // Run only with the paper's delays, instead of once with those and once with all delays.
+                "compare.stated-delays=false", "delays=stated",
+                "radio.noise-density=-250 dBm/Hz",
             ]);
-        var runs = TimingStudies.CreateDelayStudy(scenario).PlanRuns();
-        var table = StudyRunner.Measure(scenario, runs, settings.Threads);
+
+        // The paper gives no number of MEC nodes, so also try a small and a large network.
+        var byMecNodes = new[] { 3, 30 }.Select(nodes => Create(
+            $", {nodes} MEC nodes",
+            [.. PaperOverrides, "compare.delay-schemes=[two-layer, flchain]", $"compare.delay-mec-nodes={nodes}"]));
+        return new(
+            asInPaper, instant, Create(", nothing sent twice", [.. NoRedundancyOverrides, AllSchemes]),
+            [.. byMecNodes]);
+    }
+
+    private static IReadOnlyList<PlannedRun> PlanRuns(Condition condition, ReproductionSettings settings)
+    {
+        var sizes = condition.Scenario.Settings.Compare.DelayDevices;
+
+        // With all delays, only the fewest devices are close. BlockFL is judged only with the fewest and the most.
+        bool IsCloseCall(ScenarioSettings run) => run.World.DevicesPerMec == sizes.Min()
+            || (run.Delays == CountedDelays.Stated
+                && (run.Scheme != Schemes.OneChain || run.World.DevicesPerMec == sizes.Max()));
+        return
+        [
+            .. TimingStudies.CreateDelayStudy(condition.Scenario).PlanRuns().Where(run =>
+                !IsQuick(settings) || run.Key.Replication < QuickRuns || IsCloseCall(run.Scenario.Settings)),
+        ];
+    }
+
+    /// <summary>Runs the delay comparison, and returns the values and the figure of each reading.</summary>
+    private static (SchemeResults[] Readings, Figure[] Figures) Measure(
+        Condition condition, ReproductionSettings settings)
+    {
+        var (suffix, scenario) = condition;
+        var table = StudyRunner.Measure(scenario, PlanRuns(condition, settings), settings.Threads);
         Figure[] figures = [.. ComparisonFigures.DrawDelayModels(Summary.Compute(table))];
         return (
             [.. figures.Zip(ComparisonFigures.DelayModels, (figure, reading) =>
@@ -163,4 +195,10 @@ internal sealed class Fig5b() : FengFigure("fig5b", "Episode delay by devices pe
             reading.Name, verdict,
             $"{where}; {Judge.Text(first.Gain)} s with {first.X} devices, {Judge.Text(last.Gain)} s with {last.X}");
     }
+
+    /// <param name="Suffix">Text appended to the names of the readings.</param>
+    private sealed record Condition(string Suffix, ResolvedScenario Scenario);
+
+    private sealed record Conditions(
+        Condition AsInPaper, Condition Instant, Condition WithoutRedundancy, Condition[] ByMecNodes);
 }

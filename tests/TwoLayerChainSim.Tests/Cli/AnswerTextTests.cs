@@ -22,8 +22,8 @@ public class AnswerTextTests
         Assert.InRange(lines.Count, 20, 28);
         Assert.All(lines, line => Assert.InRange(line.Length, 0, 80));
         Assert.Contains(lines, line => line.EndsWith("of 100 rows)", StringComparison.Ordinal));
-        Assert.Equal(caveats, lines.Count(line => line.StartsWith('!')));
-        Assert.Contains($"Add --verbose for {5 - caveats} more caveats and the details.", lines);
+        Assert.Equal(caveats.Count, lines.Count(line => line.StartsWith('!')));
+        Assert.Contains($"Add --verbose for {5 - caveats.Count} more caveats and the details.", lines);
     }
 
     [Fact]
@@ -73,7 +73,7 @@ public class AnswerTextTests
 
         var (lines, caveats) = AnswerText.Format(answer, report: null);
 
-        Assert.Equal(2, caveats);
+        Assert.Equal(2, caveats.Count);
         Assert.Equal(25, lines.SelectMany(line => line.Split(' ')).Count(word => word == "Short."));
     }
 

@@ -127,9 +127,9 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
             "compare.city-sites=[4]", "compare.city-devices=2",
         ]);
 
-        Assert.Matches("Design Episode [^─]*Accuracy Consensus Seen[^─]* by[^─]*─", same);
+        Assert.Matches("Design Time [^─]*Accuracy Share [^─]*Receivers[^─]*─", same);
         Assert.Matches("4 sites × 2 devices.* Trained on 3 sites × 10 devices, ", other);
-        Assert.DoesNotMatch("Design Episode [^─]*Accuracy", other);
+        Assert.DoesNotMatch("Design Time [^─]*Accuracy", other);
     }
 
     [Theory]
@@ -181,8 +181,8 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
         var within = Ask(command, Timed, "attacks.malicious-mec-nodes=1");
 
         Assert.Matches(
-            @"! No guarantee for .*FLchain: a vote of 3 sites \(pbft\) tolerates 0 faulty, but has 1", beyond);
-        Assert.DoesNotContain("No guarantee", within, StringComparison.Ordinal);
+            @"! Too many faulty voters in .*FLchain: a vote of 3 sites \(pbft\) tolerates 0 faulty, but has 1", beyond);
+        Assert.DoesNotContain("Too many faulty", within, StringComparison.Ordinal);
     }
 
     /// <summary>Of 12 devices 3 lie, and 2 of 3 scorers suffice: (3 × 9 + 1) / 220 = 13 %.</summary>

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Experiments.Studies.Planning;
 using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
@@ -17,6 +18,29 @@ public class DryRunTests
         Assert.InRange(result.Out.Count('\n'), 5, 10);
         Assert.Contains("No devices.csv", result.Error);
         Assert.Equal(1 + 24, InProcessCli.RunAsTyped([.. command, "--format", "csv"]).Out.Count('\n'));
+    }
+
+    [Fact]
+    public void The_dry_run_of_a_capacity_grows_with_the_devices_that_fit()
+    {
+        static double Estimate(string deadline)
+        {
+            var study = new PlanStudy(EarlyAnswerTests.ReadPlan($"plan.deadline={deadline}"), new StudyRunner());
+            return new CapacityForecast(study, study.Candidates()[0]).Predict()!.Value.Seconds;
+        }
+
+        Assert.InRange(Estimate("40min") / Estimate("50s"), 2, 100);
+    }
+
+    [Fact]
+    public void The_dry_run_of_a_reproduction_counts_its_runs()
+    {
+        static string Ask(params string[] options) =>
+            InProcessCli.RunAsTyped(["reproduce", "feng2022/fig5a", "--dry-run", "--format", "csv", .. options]).Out;
+
+        // Four designs run with and without a malfunction, and with and without a common update check.
+        Assert.Contains($"feng2022/fig5a,{4 * 2 * 2 * 5},", Ask());
+        Assert.Contains($"feng2022/fig5a,{4 * 2 * 2 * 3},", Ask("--quick"));
     }
 
     [Fact]

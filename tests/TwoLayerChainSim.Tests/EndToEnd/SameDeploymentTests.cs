@@ -66,7 +66,7 @@ public class SameDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var text = Ask($"run --sites 4 --devices 24 --designs {design} {Timed}").Text;
 
         Assert.StartsWith($"An episode of {name} ", text);
-        Assert.Contains("Robust: ", text);
+        Assert.Contains("Robust designs check updates", text);
         Assert.Equal(hasThreeVoters, text.Contains("has 3 voters", StringComparison.Ordinal));
     }
 

@@ -6,7 +6,8 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 /// <param name="IsReversedBy">Judges the reply to a changed question.</param>
 internal sealed record AccuracyClaim(string Words, Func<CommandReply, bool> IsReversedBy)
 {
-    private const string OwnRows = "On each site's own rows, ";
+    private const string AllRows = "Tested on all sites' data, ";
+    private const string OwnRows = "each site is tested only on its own data, ";
     private const string Winner = "(?:is|are) the most accurate: ([0-9.]+), against ([0-9.]+)";
 
     /// <summary>The lead up to which answers call two designs equal.</summary>
@@ -18,6 +19,7 @@ internal sealed record AccuracyClaim(string Words, Func<CommandReply, bool> IsRe
         return
         [
             .. ListOnFederating(reply, "Federating", "Learning", score),
+            .. ListOnFederating(reply, $"{AllRows}federating", $"{AllRows}learning", score),
             .. ListOnFederating(reply, $"{OwnRows}federating", $"{OwnRows}learning", $"site_{score}"),
             .. ListOnDesigns(reply, score),
         ];
@@ -26,7 +28,7 @@ internal sealed record AccuracyClaim(string Words, Func<CommandReply, bool> IsRe
     private static IEnumerable<AccuracyClaim> ListOnFederating(
         CommandReply reply, string federating, string learning, string metric)
     {
-        string[] wins = [$"{federating} wins", $"{learning} alone wins"];
+        string[] wins = [$"{federating} is better", $"{learning} alone is better"];
         double MeasureGain(CommandReply one)
         {
             var finals = ReadFinals(one, metric);

@@ -57,6 +57,9 @@ internal sealed class CompareExperiment(Comparison comparison) : Experiment(comp
         };
     }
 
+    protected override IEnumerable<PlannedRun[]> ListDecidingRuns() =>
+        comparison.ListDecidingRuns().Select(stage => stage.ToArray());
+
     private ReportContent BuildContent(
         StudyResults results, ImmutableArray<ObservedPoint> points, MetricTable table,
         IReadOnlyList<SummaryRow> summary)

@@ -17,9 +17,6 @@ internal sealed class PlanExperiment(ResolvedScenario scenario, TimeProvider clo
     private PlanStudy? _study;
     private PlanResult? _result;
 
-    /// <summary>A callback that shows sentences and an optional table while the search runs.</summary>
-    public Action<IEnumerable<string>, ResultTable?> Show { get; init; } = (_, _) => { };
-
     /// <summary>The time after which the caller will cancel. It only caps the forecast of the time left.</summary>
     public TimeSpan TimeLimit { get; init; } = Timeout.InfiniteTimeSpan;
 
@@ -116,5 +113,5 @@ internal sealed class PlanExperiment(ResolvedScenario scenario, TimeProvider clo
     }
 
     private void ShowReworded(IEnumerable<string> sentences, ResultTable? table) =>
-        Show(sentences.Select(Vocabulary.Reword), table is null ? null : Vocabulary.Reword(table));
+        Show?.Invoke(sentences.Select(Vocabulary.Reword), table is null ? null : Vocabulary.Reword(table));
 }

@@ -33,12 +33,12 @@ internal sealed class PlanProgress(
 
     public void Start() => progress.Report(new ExperimentProgress(Done: 0, Total: 1, "first runs"));
 
-    /// <summary>Shows the first result of a survey, or of the search for the capacity.</summary>
+    /// <summary>Shows the first result of a survey, or a verdict that precedes its side results.</summary>
     public void ShowEarlyResult(PlanResult result)
     {
         if (PlanAnswer.Create(study, result).EarlyAdvice is { } advice)
         {
-            show([$"{advice} {Continuation}"], null);
+            ShowOnce(advice);
         }
         else if (result is DeadlineResult { Shards: { } survey })
         {
@@ -106,10 +106,18 @@ internal sealed class PlanProgress(
     private void ShowLikelyAnswer(PlanState state)
     {
         var likely = PlanAnswer.Create(study, PlanResult.Create(study, state)).LikelyAnswer;
-        if (!study.IsQuick && likely is not null && likely != _shownAnswer)
+        if (!study.IsQuick && likely is not null)
         {
-            _shownAnswer = likely;
-            show([$"{likely} {Continuation}"], null);
+            ShowOnce(likely);
+        }
+    }
+
+    private void ShowOnce(string answer)
+    {
+        if (answer != _shownAnswer)
+        {
+            _shownAnswer = answer;
+            show([$"{answer} {Continuation}"], null);
         }
     }
 

@@ -74,6 +74,13 @@ internal sealed class PlanSession
     /// <param name="limit">The limit on the estimated time of those runs.</param>
     public ImmutableArray<(PlanCandidate Candidate, int Runs, double? Seconds)> Estimate(TimeSpan limit)
     {
+        var first = _searched > 0 ? _candidates[_tried[0]] : null;
+        if (_study.SeeksCapacity && first is not null && limit > TimeSpan.Zero
+            && new CapacityForecast(_study, first).Predict() is var (capacityRuns, seconds))
+        {
+            return [(first, capacityRuns, seconds)];
+        }
+
         var secondsLeft = limit.TotalSeconds;
         var trials =
             from round in Enumerable.Range(0, MaximumTrialRounds)
@@ -112,7 +119,7 @@ internal sealed class PlanSession
 
     /// <summary>Finds the answer, or the best one so far when it is cancelled or out of runs.</summary>
     /// <param name="onRun">Called after each run with functions that compute the state and the seconds left.</param>
-    /// <param name="onEarlyResult">Called when a survey or the search for the capacity has its first result.</param>
+    /// <param name="onEarlyResult">Called with the first result of a survey, and with an early verdict.</param>
     public PlanResult Run(Action<Func<PlanState>, Func<double>> onRun, Action<PlanResult>? onEarlyResult = null)
     {
         if (_tried.Length == 0)
@@ -132,8 +139,8 @@ internal sealed class PlanSession
         runs.Sampled += _forecast.Add;
         runs.Sampled += (_, _) => ReportProgress();
         var variations = new VariationRuns(_study, _budget, ReportProgress);
-        var analysis = new OperatorAnalysis(_study, variations);
-        if (_study.SeeksCapacity && analysis.FindCapacity(Beforehand.State, onEarlyResult) is { } capacity)
+        var analysis = new OperatorAnalysis(_study, variations, onEarlyResult);
+        if (_study.SeeksCapacity && analysis.FindCapacity(Beforehand.State) is { } capacity)
         {
             return Conclude(capacity, variations);
         }

@@ -53,6 +53,10 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
     /// <summary>The answers of the further studies, each about its own deployment.</summary>
     public IReadOnlyList<StudyAnswer> Sections { get; init; } = [];
 
+    /// <summary>The parts of an answer to several questions, each about its own deployment; empty for one.</summary>
+    /// <remarks>They replace the verdict and the table wherever the answer is laid out.</remarks>
+    public IReadOnlyList<StudyAnswer> Blocks { get; private init; } = [];
+
     /// <summary>True for a section whose verdict the terminal prints without <c>--verbose</c>.</summary>
     public bool IsLeading { get; init; }
 
@@ -92,6 +96,13 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
             .Select(entry => entry.Item),
     ];
 
+    /// <summary>The caveats that are too grave to be only counted, whichever block they concern.</summary>
+    public IReadOnlyList<StudyFinding> GraveCaveats =>
+    [
+        .. Caveats.Where(caveat => caveat.Importance == Importance.Warning
+            || UrgentIds.TakeWhile(id => id != UnsettledId).Contains(caveat.Id)).Take(MaxCaveats),
+    ];
+
     /// <summary>The paragraphs that say what was simulated.</summary>
     public IReadOnlyList<string> Setup => [.. ListTexts(Importance.Setup)];
 
@@ -121,6 +132,17 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
         };
     }
 
+    /// <summary>Joins at least one block into an answer that has all their verdicts and findings.</summary>
+    public static StudyAnswer FromBlocks(IReadOnlyList<StudyAnswer> blocks) =>
+        new(string.Join(' ', blocks.Select(block => block.Verdict)))
+        {
+            Blocks = blocks,
+            Table = blocks.Select(block => block.Table).FirstOrDefault(table => table is not null),
+            FigureId = blocks[0].FigureId,
+            Points = [.. blocks.SelectMany(block => block.Points)],
+            Findings = [.. blocks.SelectMany(block => block.Findings)],
+        };
+
     public StudyAnswer With(params IEnumerable<StudyFinding> findings) =>
         this with { Findings = [.. Findings, .. findings] };
 
@@ -144,6 +166,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
         var answer = AddFacts(Points.IsEmpty ? points : Points) with
         {
             Table = Table ?? tables.FirstOrDefault(HasValues),
+            Blocks = [.. Blocks.Select(block => block.AddFacts(block.Points))],
             Sections = [.. Sections.Select(section => section.AddFacts(section.Points))],
         };
 
@@ -182,6 +205,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
     public StudyAnswer Reword(Vocabulary vocabulary) => this with
     {
         Question = vocabulary.Reword(Question),
+        Blocks = [.. Blocks.Select(block => block.Reword(vocabulary))],
         Sections = [.. Sections.Select(section => section.Reword(vocabulary))],
         Verdict = vocabulary.Reword(Verdict),
         Explanation = [.. Explanation.Select(vocabulary.Reword)],

@@ -33,15 +33,13 @@ internal static class SetupText
     }
 
     /// <summary>Names only the size and the attackers, for a study beside the main one.</summary>
-    public static string DescribeBriefly(ImmutableArray<ObservedPoint> points, string opening)
-    {
-        if (points.IsEmpty)
-        {
-            return string.Empty;
-        }
+    public static string DescribeBriefly(ImmutableArray<ObservedPoint> points, string opening) =>
+        points.IsEmpty ? string.Empty : $"{opening}: {DescribeSizeAndAttackers(points)}.";
 
+    public static string DescribeSizeAndAttackers(ImmutableArray<ObservedPoint> points)
+    {
         var size = SizeText.Describe([.. points.Select(point => point.Run.Scenario)]);
-        return $"{opening}: {size}, {string.Join(", ", AttackerClauses.List(points).DefaultIfEmpty(NoAttackers))}.";
+        return $"{size}, {string.Join(", ", AttackerClauses.List(points).DefaultIfEmpty(NoAttackers))}";
     }
 
     private static IEnumerable<Clause> ListClauses(ImmutableArray<ObservedPoint> points, ResultTable? table)
@@ -128,7 +126,7 @@ internal static class SetupText
             return null;
         }
 
-        var clause = $"secure aggregation in groups of {Join(sizes, "or")}";
+        var clause = $"secure aggregation (masks reveal only the sum of each group of {Join(sizes, "or")} devices)";
         return groups.Contains(0) ? $"with and without {clause}" : clause;
     }
 
@@ -226,7 +224,7 @@ internal static class SetupText
             var id when BuiltInVariants.RobustFormOfTuned.ContainsKey(id) =>
                 BuiltInVariants.DescribeTuned(HasThreeVoters(points, BuiltInVariants.TwoLayerTunedId)),
             var id when BuiltInVariants.IsRobust(id) && points.All(one => one.Settings.World.HasOwnAggregation) =>
-                DescribeLostProtections(point) ?? "Robust: an update check and 8-bit updates.",
+                DescribeLostProtections(point) ?? "Robust designs check updates and send them in 8 bits.",
             var id when BuiltInVariants.IsRobust(id) => DescribeLostProtections(point)
                 ?? BuiltInVariants.DescribeRobust(HasThreeVoters(points, BuiltInVariants.TwoLayerRobustId)),
             _ => string.Concat(point.Settings.Compare.Variants.Where(variant => variant.Name == point.Label)

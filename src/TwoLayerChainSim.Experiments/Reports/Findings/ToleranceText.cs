@@ -23,7 +23,7 @@ internal static class ToleranceText
         group (point.Label, Excess: excess) by excess.Kind into kind
         let worst = kind.MaxBy(entry => entry.Excess.Size).Excess
         let designs = kind.Where(entry => entry.Excess == worst).Select(entry => entry.Label)
-        select $"No guarantee for {Phrases.JoinFirst(designs)}: {worst.Text}.";
+        select $"Too many faulty voters in {Phrases.JoinFirst(designs)}: {worst.Text}.";
 
     /// <summary>Names the designs that have a malicious MEC node and no defence against it; empty for none.</summary>
     public static string DescribeBadSite(IEnumerable<ObservedPoint> points) => Phrases.JoinFirst(

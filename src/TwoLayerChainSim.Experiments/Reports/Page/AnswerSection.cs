@@ -5,12 +5,40 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The parts of report.html that show a <see cref="StudyAnswer"/> with one figure.</summary>
 internal static class AnswerSection
 {
-    /// <param name="figure">The figure of the verdict; null if the report has none.</param>
-    public static void Add(Html html, StudyAnswer answer, Figure? figure)
+    /// <summary>Appends the short answer, and returns the caveats that it leaves out.</summary>
+    /// <param name="figure">The figure of the first verdict; null if the report has none.</param>
+    public static StudyFinding[] AddOpening(Html html, StudyAnswer answer, Figure? figure)
     {
-        var isOpening = answer.Question is "";
+        if (answer.Blocks.Count == 0)
+        {
+            Add(html, answer, figure, isOpening: true);
+            return [.. answer.Caveats.Skip(StudyAnswer.MaxCaveats)];
+        }
+
+        if (answer.GraveCaveats.Count > 0)
+        {
+            ReportPage.AddList(html, answer.GraveCaveats.Select(caveat => caveat.Text), "caveats");
+        }
+
+        foreach (var (index, block) in answer.Blocks.Index())
+        {
+            html.Add($"<h2>{block.Question}</h2>");
+            Add(html, block, index == 0 ? figure : null, isOpening: true);
+        }
+
+        if (answer.Explanation.Count > 0)
+        {
+            html.Add($"<p>{string.Join(' ', answer.Explanation)}</p>");
+        }
+
+        var shown = answer.Blocks.SelectMany(block => block.Caveats.Take(StudyAnswer.MaxCaveats));
+        return [.. answer.Caveats.Except(answer.GraveCaveats).Except(shown)];
+    }
+
+    private static void Add(Html html, StudyAnswer answer, Figure? figure, bool isOpening)
+    {
         var layout = figure is { NeedsFullWidth: false } ? "beside" : "stacked";
-        var label = isOpening ? "Answer" : answer.Question;
+        var label = answer.Question is "" ? "Answer" : answer.Question;
         html.Add($"<section class=\"brief\" data-layout=\"{layout}\" aria-label=\"{label}\">");
         html.Add($"<p class=\"{(isOpening ? "verdict" : "answer")}\">{answer.Verdict}</p>");
         if (figure is not null)
@@ -61,7 +89,7 @@ internal static class AnswerSection
         foreach (var ((answer, figure), link) in sections.Zip(links))
         {
             html.Add($"<h2 id=\"{link.Id}\">{answer.Question}</h2>");
-            Add(html, answer, figure);
+            Add(html, answer, figure, isOpening: false);
             string[] details = [.. answer.Details, .. answer.Statistics];
             var hasNumbers = details.Length > 0 || answer.Table is not null || figure is { HasSummaryTable: true };
             ReportPage.AddFolded(html, "Numbers", hasNumbers, () =>

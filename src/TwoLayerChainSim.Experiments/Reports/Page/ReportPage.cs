@@ -64,11 +64,9 @@ internal static class ReportPage
         Figure? Take(string? id) => figures.Find(figure => figure.Id == id) is { } found && figures.Remove(found)
             ? found
             : null;
-        if (answer.Verdict.Length > 0)
-        {
-            AnswerSection.Add(html, answer, Take(answer.FigureId) ?? Take(figures.FirstOrDefault()?.Id));
-        }
-
+        var caveats = answer.Verdict.Length > 0
+            ? AnswerSection.AddOpening(html, answer, Take(answer.FigureId) ?? Take(figures.FirstOrDefault()?.Id))
+            : [.. answer.Caveats.Skip(StudyAnswer.MaxCaveats)];
         AnswerSection.AddAll(
             html, [.. answer.Sections.Select(one => (one, Take(one.FigureId)))], content.Player is not null);
 
@@ -80,7 +78,6 @@ internal static class ReportPage
         AddFolded(html, "Figures", areOpen && figures.Count > 0, () => AddFigures(html, figures), isOpen: true);
         content.Player?.AddSection(html);
         html.Add($"<section><h2 id=\"more\">More</h2>");
-        var caveats = answer.Caveats.Skip(StudyAnswer.MaxCaveats).ToArray();
         AddFolded(
             html, "Further caveats", caveats.Length > 0, () => AddList(html, caveats.Select(caveat => caveat.Text)),
             isOpen: caveats.Any(caveat => caveat.Importance == Importance.Warning));

@@ -44,7 +44,7 @@ internal static class UnsettledText
                 : "the accuracy still rises";
         }
 
-        var rows = rival.IsOfOwnRows ? " on own rows" : "";
+        var rows = rival.IsOfOwnRows ? " on a site's own data" : "";
         return $"the accuracy{rows} still rises with {name(unsettled.Rising.Run)}, and its gap to {name(rival.Run)} "
             + "still closes";
     }

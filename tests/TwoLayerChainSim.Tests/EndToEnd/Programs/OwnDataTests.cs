@@ -30,7 +30,7 @@ public class OwnDataTests(TinyStudy study) : IClassFixture<TinyStudy>
             "compare", "--data", study.PathOf("opposite.csv"), "--label", "fault", "--site-column", "plant",
             "--devices", "4", "--designs", "central", "--episodes", "8", "--output", study.PathOf("opposite"));
 
-        Assert.Contains("On each site's own rows, learning alone wins", answer);
+        Assert.Contains("each site is tested only on its own data, learning alone is better", answer);
         Assert.Matches("Sites alone .* Pooled data .* 800 rows train, and 200 test", answer);
         Assert.DoesNotContain("fastest", answer);
         Assert.DoesNotContain("--replications", answer);

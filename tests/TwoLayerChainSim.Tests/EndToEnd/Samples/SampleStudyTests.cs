@@ -11,7 +11,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 /// <remarks>The snapshots are the end-to-end tests of the README's command.</remarks>
 public class SampleStudyTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 {
-    private static readonly ConcurrentDictionary<string, (CliResult Result, string? Folder)> Finished = new();
+    private static readonly ConcurrentDictionary<string, Sample> Finished = new();
 
     public static TheoryData<string> Studies => [.. SampleStudy.All.Select(study => study.Name)];
 
@@ -26,9 +26,9 @@ public class SampleStudyTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [MemberData(nameof(Studies))]
     public void The_answer_and_the_numbers_are_those_of_the_snapshot(string name)
     {
-        var (result, folder) = RunOnce(name);
+        var (result, folder, events) = RunOnce(name);
 
-        GoldenFile.AssertEqual($"answers/{name}.txt", Snapshot.Write(Find(name), result, folder));
+        GoldenFile.AssertEqual($"answers/{name}.txt", Snapshot.Write(Find(name), result, folder, events));
     }
 
     [Theory]
@@ -36,7 +36,7 @@ public class SampleStudyTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [MemberData(nameof(StudiesWithConfig))]
     public void The_config_of_a_result_gives_the_same_files_again(string name)
     {
-        var (first, folder) = RunOnce(name);
+        var (first, folder, _) = RunOnce(name);
         var again = scratch.NewFolder();
 
         var result = Run([.. Find(name).Command, Path.Combine(folder!, "config.yaml"), "--output", again]);
@@ -93,14 +93,22 @@ public class SampleStudyTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     private string RunVariantsOnce() => Finished.GetOrAdd("compare-variants", _ =>
     {
         var path = scratch.NewFolder();
-        return (Run(["compare", "samples/timed.yaml", "--variant", "Mine: scheme=flchain", "--output", path]), path);
+        var result = Run(["compare", "samples/timed.yaml", "--variant", "Mine: scheme=flchain", "--output", path]);
+        return new Sample(result, path, Events: 0);
     }).Folder!;
 
-    private (CliResult Result, string? Folder) RunOnce(string name) => Finished.GetOrAdd(name, _ =>
+    private Sample RunOnce(string name) => Finished.GetOrAdd(name, _ =>
     {
         var study = Find(name);
         var folder = study.WritesResults ? scratch.NewFolder() : null;
         string[] output = folder is null ? [] : ["--output", folder];
-        return (Run([.. study.Command, .. study.Input, .. output]), folder);
+
+        // Spare threads of a plan simulate ahead, which would change the count.
+        string[] threads = study.Command[0] == "plan" ? ["--threads", "1"] : [];
+        var (result, events) = EventCounter.Measure(
+            () => Run([.. study.Command, .. study.Input, .. output, .. threads]));
+        return new Sample(result, folder, events);
     });
+
+    private sealed record Sample(CliResult Result, string? Folder, long Events);
 }

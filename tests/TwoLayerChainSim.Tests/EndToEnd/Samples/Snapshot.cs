@@ -15,13 +15,15 @@ internal static class Snapshot
     private const int LineWidth = 120;
 
     /// <param name="folder">The result folder; null if the command writes none.</param>
-    public static string Write(SampleStudy study, CliResult result, string? folder)
+    /// <param name="events">The simulated events, including those of runs that are not stored.</param>
+    public static string Write(SampleStudy study, CliResult result, string? folder, long events)
     {
         var words = study.Command.Concat(study.Input).Select(word => word.Contains(' ') ? $"'{word}'" : word);
         var text = new StringBuilder($"$ twolayerchain {string.Join(' ', words)}\n{result.Out}");
         var messages = result.Error.Split('\n').Where(line => Regex.IsMatch(line, "(warning|error): "));
         text.AppendJoin("", messages.Select(line => $"{line}\n")).Append(
             CultureInfo.InvariantCulture, $"exit code {result.ExitCode}\n");
+        text.Append(CultureInfo.InvariantCulture, $"work: {CountRuns(folder)} stored runs, {events} events\n");
         if (folder is not null)
         {
             DescribeFolder(folder, text);
@@ -31,6 +33,12 @@ internal static class Snapshot
             text.ToString(), (all, word) => all.Replace(SampleStudy.Resolve(word), word, StringComparison.Ordinal));
         withoutPaths = Regex.Replace(withoutPaths, @"(Try it: twolayerchain run ).*[/\\](.*\.yaml).*", "$1$2");
         return Regex.Replace(withoutPaths, "^Report: .*", "Report: report.html", RegexOptions.Multiline);
+    }
+
+    private static int CountRuns(string? folder)
+    {
+        var path = Path.Combine(folder ?? "", "metrics.csv");
+        return folder is not null && File.Exists(path) ? ReadTable(path).Rows.CountBy(row => row["run_id"]).Count() : 0;
     }
 
     private static void DescribeFolder(string folder, StringBuilder text)

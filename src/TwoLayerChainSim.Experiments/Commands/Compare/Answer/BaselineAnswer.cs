@@ -30,7 +30,8 @@ internal sealed class BaselineAnswer(ComparisonResult results, PointResult point
     public string Describe()
     {
         var metric = _score.Metric;
-        var outcome = Phrases.Capitalise(Name(decision.Judge()));
+        var hasTwoTests = decision.HasWorked && decision.JudgeOwnRows() is not null;
+        var outcome = Phrases.Capitalise((hasTwoTests ? "tested on all sites' data, " : "") + Name(decision.Judge()));
         var baselines = $"{Format(decision.Alone, metric)} if each site learns alone{DescribeSpared()}";
         if (decision.Pooled is { } pooled)
         {
@@ -90,13 +91,16 @@ internal sealed class BaselineAnswer(ComparisonResult results, PointResult point
     private static string Name(FederationOutcome outcome) => outcome switch
     {
         FederationOutcome.NoDesignWorked => "no federated design worked",
-        FederationOutcome.TooFewTestRows => "too few test rows to tell",
-        FederationOutcome.FederatingWins => "federating wins",
-        FederationOutcome.AloneWins => "learning alone wins",
+        FederationOutcome.TooFewTestRows => "there are too few test rows to tell",
+        FederationOutcome.FederatingWins => "federating is better",
+        FederationOutcome.AloneWins => "learning alone is better",
         FederationOutcome.NoGain => "federating gains nothing",
-        FederationOutcome.FederatingLeads => "federating leads, unconfirmed",
-        _ => "learning alone leads, unconfirmed",
+        FederationOutcome.FederatingLeads => "federating may be better",
+        _ => "learning alone may be better",
     };
+
+    private static bool IsForAlone(FederationOutcome outcome) =>
+        outcome is FederationOutcome.AloneWins or FederationOutcome.AloneLeads;
 
     private static int CountRarest(LabelledImages rows) =>
         DataProfile.CountClasses(rows.Labels, rows.ClassCount).Where(count => count > 0).DefaultIfEmpty().Min();
@@ -130,7 +134,7 @@ internal sealed class BaselineAnswer(ComparisonResult results, PointResult point
 
     private string SuggestReplications(params FederationOutcome?[] outcomes) =>
         outcomes.Any(outcome => outcome is FederationOutcome.FederatingLeads or FederationOutcome.AloneLeads)
-            ? $" To test the lead, use --replications {ConfirmingFactor * point.Rank(_score.Metric).Replications}."
+            ? $" To be sure, use --replications {ConfirmingFactor * point.Rank(_score.Metric).Replications}."
             : string.Empty;
 
     private string DescribeOwnRows()
@@ -141,7 +145,8 @@ internal sealed class BaselineAnswer(ComparisonResult results, PointResult point
         }
 
         var mean = decision.GetOwnScore();
-        var text = $"On each site's own rows, {Name(outcome)} "
+        var turn = IsForAlone(outcome) && !IsForAlone(decision.Judge()) ? "But if" : "If";
+        var text = $"{turn} each site is tested only on its own data, {Name(outcome)} "
             + $"({Format(decision.Best, mean)} federated, {Format(decision.Alone, mean)} alone)";
         string[] losers = [.. decision.ListLosers().Select(site => site.Name)];
         return losers.Length == 0 ? $"{text}." : $"{text}; alone is better for {TableText.Quote(losers, limit: 3)}.";

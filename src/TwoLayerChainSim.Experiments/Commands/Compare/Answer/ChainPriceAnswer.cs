@@ -37,18 +37,6 @@ internal sealed class ChainPriceAnswer(ChainPrice price, Legend legend, bool isO
             + $"{EstimateText.WithUnit(price.Server.Mean, "s")}. The blockchain {added}sends {DescribeTraffic()}.";
     }
 
-    /// <param name="atServer">The training runs in which the site of the server is compromised.</param>
-    /// <param name="elsewhere">Those in which another site is; null if there are none.</param>
-    public string DescribeGain(StudyResult atServer, StudyResult? elsewhere)
-    {
-        static double Measure(StudyResult column, DesignResult design) =>
-            column.Points[0].FindMean(design.Id, column.Metric) ?? 0;
-        var kept = FormatRange(chain => Measure(atServer, chain), value => $"{value:0.00}");
-        var other = elsewhere is null ? "" : $" ({Measure(elsewhere, price.Server):0.00} if another site is)";
-        return $"If the server's site is compromised, the blockchain reaches {atServer.Table.Score.WithArticle} of "
-            + $"{kept}, and the server {Measure(atServer, price.Server):0.00}{other}.";
-    }
-
     private static string FormatBytes(double bytes) => ReadableUnit.Format(bytes, "B", digits: 2)!;
 
     private static string DescribeDifference(ServerPairing pair, PointResult point, Legend legend)

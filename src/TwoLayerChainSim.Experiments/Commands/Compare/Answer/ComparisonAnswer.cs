@@ -51,7 +51,7 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
                 .. TimingNotes.ListPortCaveats(delays.Point, delays.Ranking, results.Legend, delays.Place),
                 .. StudyFinding.From("incentive-baseline", Importance.Caveat, DescribeMissingBaseline()),
                 .. new TimingNotes(results, delays.Point).List(),
-                .. new[] { ComparisonTable.ConsensusMeaning, ComparisonTable.SeenByMeaning }.Concat(ledger)
+                .. new[] { ComparisonTable.ConsensusMeaning, ComparisonTable.ReceiversMeaning }.Concat(ledger)
                     .Where(meaning => table.Columns.Any(column => column.Name == meaning.Column)),
             ],
         };

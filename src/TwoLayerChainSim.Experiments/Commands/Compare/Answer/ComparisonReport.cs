@@ -41,11 +41,14 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
         var whatIfs = TryBuild("what the ranking depends on", new WhatIfAnswer(results).BuildContent);
         var paper = new PaperAnswer(results);
         StudyAnswer? BuildRanking() => new ComparisonAnswer(results).Build(tolerance, main?.Id);
-        var opening = TryBuild("the verdict", () => (cheating, costs, tradeOff) switch
+        var blocks = optional.TryBuild<StudyAnswer[]>(
+            "the verdict", () => [.. paper.ListBlocks(), .. tradeOff?.ListBlocks() ?? []], fallback: []);
+        var opening = TryBuild("the verdict", () => (cheating, costs) switch
         {
-            ({ }, _, _) => cheating,
-            (_, { }, _) => own.Build(costs),
-            (_, _, { }) => new(Figures: [], tradeOff.Build(paper.Describe(), tolerance).With(paper.ListCaveats())),
+            ({ }, _) => cheating,
+            (_, { }) => own.Build(costs),
+            _ when blocks.Length > 0 =>
+                new(Figures: [], StudyAnswer.FromBlocks(blocks) with { Explanation = [.. tolerance] }),
             _ when results.IsTrainedApart => new(Figures: [], BuildRanking()!),
             _ => LeakageAnswer.Lead(
                 own.Build(BuildRanking()), results.Trained, results.Find(StudyKind.Accuracy)?.Summary ?? [],
@@ -55,7 +58,7 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
         return Join(
             opening with { Answer = AddTargets(opening.Answer), TimedDesigns = timed ?? [] },
             TryBuild("whether the training has settled", () => Empty.With(
-                tradeOff is null ? new ComparisonAnswer(results).ListUnsettled() : paper.ListUnsettled())),
+                blocks.Length == 0 ? new ComparisonAnswer(results).ListUnsettled() : paper.ListUnsettled())),
             scores with
             {
                 Answer = StudyAnswer.None,

@@ -7,9 +7,11 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The table under the verdict of a comparison: all designs in one deployment, the rivals first.</summary>
 internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict verdict)
 {
-    public const string SeenBy = "Seen by";
+    public const string Receivers = "Receivers per update";
+    public const string BetweenSites = "Traffic between sites";
+    public const string EpisodeTime = "Time per episode";
 
-    private const string Consensus = "Consensus";
+    private const string Consensus = "Share of consensus";
     private const string LedgerGrowth = "Ledger growth";
 
     public static readonly StudyFinding LedgerMeaning = new(
@@ -20,19 +22,19 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
         Column = LedgerGrowth,
     };
 
-    public static readonly StudyFinding SeenByMeaning =
-        new("seen-by", Importance.Setup, $"{SeenBy}: the other devices and sites that receive a device's raw update.")
-        {
-            Brief = $"{SeenBy}: receivers of a raw update.",
-            Column = SeenBy,
-        };
+    public static readonly StudyFinding ReceiversMeaning = new(
+        "seen-by", Importance.Setup, $"{Receivers}: the other devices and sites that can read a device's update.")
+    {
+        Brief = "Receivers are the other devices and sites that can read an update.",
+        Column = Receivers,
+    };
 
     public static readonly StudyFinding ConsensusMeaning = new(
         "consensus", Importance.Setup,
-        $"{Consensus}: the share of an episode for copying updates to the voting devices and sites, checking them, "
+        $"{Consensus}: the part of an episode for sending updates to the voting devices and sites, checking them, "
             + "and voting or mining.")
     {
-        Brief = $"{Consensus} includes copies to voters.",
+        Brief = "Consensus includes the time to send updates to the voters.",
         Column = Consensus,
     };
 
@@ -91,7 +93,7 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
     [
         ("Design", results.Legend.Label),
         .. new ChosenMetrics(results, _point).ListColumns(),
-        ("Episode", id => FormatResult(_point.Find(id, Metrics.Delay), "s")),
+        (EpisodeTime, id => FormatResult(_point.Find(id, Metrics.Delay), "s")),
         ("Energy", id => HasTable ? Format(_point.FindEnergy(id), "J", digits: 2)
             : HasOwnAllocation && !verdict.IsCity ? Format(_point.FindMean(id, Metrics.Energy), "J")
             : null),
@@ -107,8 +109,8 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
         if (results.ListedSizes is [.., var largest] && largest.Size != _point.Size)
         {
             var devices = $"{largest.Settings.World.DeviceCount:N0} devices";
-            yield return (devices, id => FormatResult(largest.Find(id, Metrics.Delay), "s"));
-            yield return ("Its consensus", id => FormatConsensus(largest, id));
+            yield return ($"Time with {devices}", id => FormatResult(largest.Find(id, Metrics.Delay), "s"));
+            yield return ($"{Consensus} with {devices}", id => FormatConsensus(largest, id));
 
             // A further column would seem to belong to the largest size.
             yield break;
@@ -121,13 +123,13 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
 
         if (results is { Settings.HasDesigns: true, Shares: [] })
         {
-            yield return ("Between sites",
+            yield return (BetweenSites,
                 id => Format(_point.FindMean(id, TrafficMetrics.BetweenSites), "B", digits: 2));
-            yield return (_point.Settings.World.IsWired ? "Local cables" : "Radio",
+            yield return (_point.Settings.World.IsWired ? "Traffic on local cables" : "Traffic by radio",
                 id => Format(TrafficMetrics.WithinSites.Sum(metric => _point.FindMean(id, metric)), "B", digits: 2));
         }
 
-        yield return (SeenBy, id => FormatExposure(_point, id));
+        yield return (Receivers, id => FormatExposure(_point, id));
     }
 
     private string? FormatConsensus(PointResult point, string id)
@@ -151,8 +153,8 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
 
     private (string, Func<string, string?>)[] ListCityColumns() =>
     [
-        ("Backbone", id => Format(_point.MeasureLastEpisode(id, TrafficMetrics.BetweenSites), "B", digits: 2)),
-        ("Downlink", id => Format(_point.MeasureLastEpisode(id, TrafficMetrics.Downlink), "B", digits: 2)),
+        (BetweenSites, id => Format(_point.MeasureLastEpisode(id, TrafficMetrics.BetweenSites), "B", digits: 2)),
+        ("Downlink traffic", id => Format(_point.MeasureLastEpisode(id, TrafficMetrics.Downlink), "B", digits: 2)),
 
         // Designs train different numbers of updates.
         ("Energy", id => _point.MeasureLastEpisode(id, Selected) is > 0 and var updates
@@ -165,21 +167,24 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
     {
         foreach (var (percent, result) in results.Shares)
         {
-            yield return ($"{percent} attackers", id => Format(result.Points[0].FindMean(id, Score.Metric), "1"));
+            yield return (
+                $"{Score.Heading} with {percent} attackers",
+                id => Format(result.Points[0].FindMean(id, Score.Metric), "1"));
         }
     }
 
     private (string, Func<string, string?>)[] ListTableColumns() =>
     [
         ScoreColumn,
-        ("On own rows", id => Format(_point.FindMean(id, SiteMetrics.Define(Score.Metric.Name, site: null)), "1")),
+        ("Score on a site's own data",
+            id => Format(_point.FindMean(id, SiteMetrics.Define(Score.Metric.Name, site: null)), "1")),
     ];
 
     private IEnumerable<(string, Func<string, string?>)> ListChainColumns()
     {
         // The fastest design without a chain shows how long federated learning alone takes.
         var plain = _point.Rank(Metrics.Delay).Designs.FirstOrDefault(one => !results.Blockchains.Contains(one.Id));
-        yield return ("Chain adds", id => results.Blockchains.Contains(id)
+        yield return ("Time beyond a server's", id => results.Blockchains.Contains(id)
             && _point.Find(id, Metrics.Delay)!.Status == DesignStatus.Worked
             ? Format(_point.FindMean(id, Metrics.Delay) - plain?.Mean, "s", digits: 2)
             : null);

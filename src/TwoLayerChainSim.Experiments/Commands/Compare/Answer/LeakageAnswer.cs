@@ -9,7 +9,9 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The answer to what a receiver learns from updates, and what each protection buys and costs.</summary>
 internal sealed class LeakageAnswer(PointResult point, LearningScore score, Legend legend)
 {
-    private const string MaskingCondition = " Masks (privacy.group) need a central server or edge averaging.";
+    private const string MaskingCondition =
+        " With masks (privacy.group), a receiver sees only the sum of a group's updates. They need a central server "
+        + "or edge averaging.";
 
     private static readonly Metric Epsilon = MetricCatalog.Find("epsilon");
 
@@ -51,7 +53,7 @@ internal sealed class LeakageAnswer(PointResult point, LearningScore score, Lege
             Findings =
             [
                 new("probe", Importance.Caveat, "A stronger attack may learn more than this probe."),
-                .. usual.Answer.Findings.Union([ComparisonTable.SeenByMeaning]),
+                .. usual.Answer.Findings.Union([ComparisonTable.ReceiversMeaning]),
                 .. StudyFinding.From("ranking", Importance.Detail, ranking),
             ],
         };
@@ -115,10 +117,11 @@ internal sealed class LeakageAnswer(PointResult point, LearningScore score, Lege
         [
             new("Design", id => legend.Label(id)),
             new(score.Heading, id => Format(id, score.Metric)),
-            new("Episode", id => FormatDelay(point.Find(id, Metrics.Delay)!)),
+            new(ComparisonTable.EpisodeTime, id => FormatDelay(point.Find(id, Metrics.Delay)!)),
             new("Epsilon", id => FormatEpsilon(id)),
-            new(ComparisonTable.SeenBy, id => ComparisonTable.FormatExposure(point, id) ?? ""),
-            new("Guessed", id => point.FindMean(id, PrivacyMetrics.LabelLeak) is { } share ? Percent(share) : ""),
+            new(ComparisonTable.Receivers, id => ComparisonTable.FormatExposure(point, id) ?? ""),
+            new("Devices guessed",
+                id => point.FindMean(id, PrivacyMetrics.LabelLeak) is { } share ? Percent(share) : ""),
         ],
         point.Designs.Select(run => run.Key.Scheme));
 

@@ -7,32 +7,27 @@ using TwoLayerChainSim.Model.Schemes.TwoLayer;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>The verdict beside a trade-off on the two claims of Feng et al. 2022, Fig. 5.</summary>
-/// <remarks>It reads the studies that have the paper's conditions, whether they are built in or listed.</remarks>
+/// <summary>The verdict of the <see cref="PaperStudies"/> on the two claims of Feng et al. 2022, Fig. 5.</summary>
 internal sealed class PaperAnswer
 {
+    private const string Question = "Does the paper hold?";
+
     private static readonly string TwoLayer = TwoLayerScheme.Entry.Name;
 
     private readonly ComparisonResult _results;
     private readonly StudyResult? _accuracy;
-
-    /// <summary>The studies of delay by devices. They may give their designs different numbers of runs.</summary>
     private readonly StudyResult[] _curves;
-
-    /// <summary>The studies of delay at one point, which show the limits of the claim.</summary>
     private readonly StudyResult[] _limits;
 
     public PaperAnswer(ComparisonResult results)
     {
-        var studies = results.Studies.Where(one => !results.Settings.TradeOff.IsEmpty && one.Points.Length > 0
-            && one.Points[0].Settings.Environment == ComparisonTerms.PaperEnvironment).ToArray();
-        var timed = studies.Where(one => one.Study.Kind is StudyKind.StatedDelay or StudyKind.Listed
-            && one.Study.Metric == Metrics.Delay && !one.Runs[0].Scenario.HasDefault("delays")).ToArray();
+        StudyResult[] FindResults(params NamedStudy?[] studies) =>
+            [.. results.Studies.Where(result => studies.Contains(result.Study) && result.Points.Length > 0)];
+        var paper = new PaperStudies(results.Plan);
         _results = results;
-        _accuracy = studies.LastOrDefault(one => one.Study.Kind == StudyKind.PaperAccuracy
-            || (one.Study.Kind == StudyKind.Accuracy && results.Settings.Defence == CompareDefence.Own));
-        _curves = [.. timed.Where(one => one.Study.Grid.Axes is [_, { Key: ComparisonFigures.DevicesPerMec }, ..])];
-        _limits = [.. timed.Where(one => _curves.Length > 0 && one.Study.Grid.Axes.Length == 1)];
+        _accuracy = FindResults(paper.Accuracy).FirstOrDefault();
+        _curves = FindResults(paper.Curves);
+        _limits = FindResults(paper.Limits);
     }
 
     private PointResult? Largest => _curves.Select(one => one.Points[^1]).GroupBy(point => point.Size)
@@ -44,35 +39,20 @@ internal sealed class PaperAnswer
     public bool Covers(StudyResult study) =>
         Describe() is not "" && (study == _accuracy || _curves.Contains(study) || _limits.Contains(study));
 
-    /// <summary>Returns the sentence; empty if no study compared two-layer with another blockchain.</summary>
-    public string Describe()
+    /// <summary>Lists the one block of the short answer; none without a verdict.</summary>
+    public IEnumerable<StudyAnswer> ListBlocks()
     {
-        var isAttacked = _accuracy?.Points[0].Settings.World.Attacks.MaliciousFraction > 0;
-        var attackers = isAttacked && Largest?.Settings.World.Attacks.MaliciousFraction == 0 ? " and no attackers" : "";
-        var size = $"{Largest?.Settings.World.DevicesPerMec} devices per site{attackers}";
-        Claim?[] judged =
-        [
-            Judge(_accuracy?.Points[0], _accuracy?.Metric ?? Metrics.Accuracy, "most accurate blockchain"),
-            Judge(Largest, Metrics.Delay, $"fastest with {size}"),
-        ];
-        Claim[] claims = [.. judged.OfType<Claim>()];
-        if (claims.Length == 0)
+        var verdict = Describe();
+        if (verdict.Length > 0)
         {
-            return string.Empty;
+            yield return new StudyAnswer(verdict)
+            {
+                Question = $"{Question} (Feng et al. 2022, in their setting)",
+                FigureId = OverviewFigure.PaperId,
+                Findings = [.. StudyFinding.From("unequal-checks", Importance.Caveat, DescribeChoices())],
+            };
         }
-
-        var opening = claims.All(claim => claim.Holds)
-            ? $"Our runs agree with Feng et al.{DescribeChoices()}:"
-            : "In the setting of Feng et al.,";
-        return $"{opening} two-layer is {string.Join(" and ", claims.Select(claim => claim.Text))}.";
     }
-
-    /// <summary>Returns the reason why the claim on accuracy compares unequal designs.</summary>
-    public IEnumerable<StudyFinding> ListCaveats() => StudyFinding.From(
-        "unequal-checks", Importance.Caveat,
-        _accuracy?.Points[0].Designs.Where(run => run.Scenario.Settings.UsesValidationSets).ToArray() is [var only]
-            ? $"In the paper's setting, only {_results.Legend.Label(only.Key.Scheme)} has an update check."
-            : string.Empty);
 
     /// <summary>Returns the caveat that more episodes could change the claim on accuracy, if they could.</summary>
     public IEnumerable<StudyFinding> ListUnsettled()
@@ -106,39 +86,69 @@ internal sealed class PaperAnswer
             from study in _limits
             let claim = Judge(study.Points[0], Metrics.Delay, "fastest")
             where claim is not null
-            select $"With {study.Study.Name}, it is {claim.Text}.";
+            select $"With {study.Study.Name}, two-layer is {claim.Text}.";
         string DescribeRuns(IEnumerable<PlannedRun> runs, string subject) =>
             SetupText.DescribeBriefly(_results.Observe(runs, _results.Legend), subject);
-        return new ReportContent(figures, new StudyAnswer(Describe()))
-            .With(StudyFinding.From("paper", Importance.Caveat, limits))
+
+        // The page opens with the verdict and the figure.
+        var text = string.Join(' ', limits.DefaultIfEmpty(Describe()));
+        return new ReportContent(figures, new StudyAnswer(text))
             .With(StudyFinding.From(
                 StudyAnswer.SetupId, Importance.Setup, DescribeRuns(_accuracy?.Runs ?? [], "Accuracy"),
                 DescribeRuns(_curves.SelectMany(one => one.Runs), "Delay")))
-            .AsSection("Does the paper hold?");
+            .AsSection(limits.Any() ? "Where does the paper's claim on delay end?" : Question);
     }
 
-    /// <summary>Names our choices, where the paper is silent, on which the lead in accuracy rests.</summary>
-    private string DescribeChoices()
+    /// <summary>Returns the verdict; empty if no study compared two-layer with another blockchain.</summary>
+    private string Describe()
     {
-        var run = _accuracy?.Points[0].Designs.FirstOrDefault(design => design.Key.Scheme == TwoLayer);
-        if (run is null)
+        var size = $"{Largest?.Settings.World.DevicesPerMec} devices per site";
+        Claim?[] judged =
+        [
+            Judge(_accuracy?.Points[0], _accuracy?.Metric ?? Metrics.Accuracy, "most accurate blockchain"),
+            Judge(Largest, Metrics.Delay, $"fastest with {size}"),
+        ];
+        Claim[] claims = [.. judged.OfType<Claim>()];
+        if (claims.Length == 0)
         {
             return string.Empty;
         }
 
-        var (scenario, choices) = (run.Scenario, new List<string>());
+        var opening = claims.All(claim => claim.Holds) ? "Our runs agree with"
+            : claims.Any(claim => claim.Holds) ? "Our runs partly confirm"
+            : "Our runs do not confirm";
+        return $"{opening} its claims; the paper's own numbers are not drawn. "
+            + $"Two-layer is {string.Join(" and ", claims.Select(claim => claim.Text))}.";
+    }
+
+    /// <summary>Names our choices, where the paper is silent, on which the accuracies rest; empty for none.</summary>
+    private string DescribeChoices()
+    {
+        var designs = _accuracy?.Points[0].Designs ?? [];
+        if (designs.FirstOrDefault(design => design.Key.Scheme == TwoLayer)?.Scenario is not { } scenario)
+        {
+            return string.Empty;
+        }
+
+        List<string> choices = [];
         if (scenario.Settings.HasReferenceDefence)
         {
-            choices.Add("update check");
+            var isAlone = designs.Count(run => run.Scenario.Settings.UsesValidationSets) == 1;
+            choices.Add(isAlone ? "only two-layer checks updates" : "updates are checked against clean samples");
         }
 
         var hasMalfunction = scenario.Settings.World.Attacks.MalfunctioningMecNodes > 0;
         if (hasMalfunction && !scenario.IsChosen("attacks.malfunction-strength"))
         {
-            choices.Add("malfunction strength");
+            choices.Add("a faulty site adds strong noise");
         }
 
-        return choices.Count == 0 ? string.Empty : $", given our {Phrases.Join(choices)}";
+        if (ListUnsettled().Any(finding => finding.Id == StudyAnswer.UnsettledId))
+        {
+            choices.Add($"training stops early, after {Phrases.Count([scenario.Settings.Episodes], "episode")}");
+        }
+
+        return choices.Count == 0 ? string.Empty : $"The accuracies rest on our setup: {Phrases.Join(choices)}.";
     }
 
     private Claim? Judge(PointResult? point, Metric metric, string superlative)
@@ -153,7 +163,9 @@ internal sealed class PaperAnswer
         var degree = ranking.Winner == TwoLayer ? "" : ranking.Leader == TwoLayer ? "not clearly " : "not ";
         string Format(DesignResult one) =>
             metric.IsShare ? $"{one.Mean:0.00}" : ComparisonTable.FormatResult(one, "s")!;
-        var text = $"{degree}the {superlative} ({Format(ranking.Find(TwoLayer))} against {Format(rival)})";
+        var unit = metric.IsShare ? "" : " per episode";
+        var text = $"{degree}the {superlative} ({Format(ranking.Find(TwoLayer))}{unit}; "
+            + $"{_results.Legend.Label(rival.Id)}: {Format(rival)})";
         return new Claim(text, Holds: ranking.Winner == TwoLayer);
     }
 

@@ -8,8 +8,8 @@ using TwoLayerChainSim.Model.Schemes.Vanilla;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>The verdict and the table of <c>compare.trade-off</c>.</summary>
-/// <remarks>The verdict compares the rows in pairs: the first with the second, the third with the fourth.</remarks>
+/// <summary>The blocks and the sections of the answer for <c>compare.trade-off</c>.</summary>
+/// <remarks>It compares the rows in pairs: the first with the second, the third with the fourth.</remarks>
 internal sealed class TradeOffAnswer(ComparisonResult results)
 {
     private const int MaxPairs = 2;
@@ -23,7 +23,9 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
 
     private StudyResult[] Timed => field ??= ListColumns(Metrics.Delay);
 
-    private StudyResult[] Trained => field ??= ListColumns(Metrics.Accuracy);
+    /// <summary>The columns of accuracy. An interrupted study may lack some.</summary>
+    private StudyResult[] Trained => field ??=
+        [.. ListColumns(Metrics.Accuracy).Where(column => HasAllRows(column) && HasAllRows(FindBaseline(column)))];
 
     /// <summary>The price of the robust blockchains; null without their server.</summary>
     private ChainPrice? Price => field ??= ChainPrice.FindRobust(Timed[0].Points[0]);
@@ -36,40 +38,22 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
         ? null
         : Trained.FirstOrDefault(column => HitsServer(column) == false);
 
-    private StudyResult[] Tabulated => [.. Trained.Where(column => column != Elsewhere)];
-
     private string[][] Pairs => [.. Shown.Chunk(2).Where(pair => pair.Length == 2).Take(MaxPairs)];
 
     public PlannedRun[] TimedDesigns => Timed[0].Points[0].Designs;
 
-    /// <summary>Returns null if the scenario has no trade-off, or a column lacks results.</summary>
-    public static TradeOffAnswer? Create(ComparisonResult results) =>
-        new TradeOffAnswer(results) is { Timed: [_, ..], _designs: [_, _, ..] designs } answer
-        && results.List(StudyKind.TradeOff, StudyKind.TradeOffBaseline)
-            .All(column => column.Points is [var point] && designs.All(point.Has)) ? answer : null;
-
-    /// <param name="paper">The sentence on the claims of the paper; may be empty.</param>
-    public StudyAnswer Build(string paper, IEnumerable<string> tolerance)
+    /// <summary>Returns null if the scenario has no trade-off, or a column of delay lacks results.</summary>
+    public static TradeOffAnswer? Create(ComparisonResult results)
     {
-        var pairs = Pairs.Where(pair => Price is null || !pair.All(Price.Covers));
-        var comparisons = pairs.Select((pair, index) =>
-            DescribeSpeed(pair[0], pair[1], namesMechanism: index == 0 && Price is null)
-            + string.Concat(Tabulated.Select(one => Judge(one, pair))));
-        var tradeOff = string.Join(' ', DescribePrice().Concat(comparisons));
-        var points = results.Observe(Timed[0].Runs.Where(run => Shown.Contains(run.Key.Scheme)), _legend);
-        var setup = Tabulated.Select(DescribeAttack).Append(SetupText.DescribeBriefly(points, "Timed"));
-        return new StudyAnswer(paper is "" ? tradeOff : paper, BuildTable())
-        {
-            Explanation = paper is "" ? [.. tolerance] : [tradeOff, .. tolerance],
-            FigureId = paper is "" ? "trade-off" : OverviewFigure.PaperId,
-            Points = points,
-            Findings =
-            [
-                .. ChainPriceAnswer.ListCaveats(_legend, Timed.Concat(Trained).Select(column => column.Points[0])),
-                .. StudyFinding.From(StudyAnswer.SetupId, Importance.Setup, setup),
-            ],
-        };
+        var answer = new TradeOffAnswer(results);
+        return answer._designs.Length > 1 && answer.Timed.Length > 0 && answer.Timed.All(answer.HasAllRows)
+            ? answer
+            : null;
     }
+
+    /// <summary>Lists one block on time and traffic, and one on each attack.</summary>
+    public IEnumerable<StudyAnswer> ListBlocks() =>
+        Trained.Where(column => column != Elsewhere).Select(BuildAttackBlock).Prepend(BuildCostBlock());
 
     public ReportContent BuildSections()
     {
@@ -83,8 +67,7 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
             "trade-off-delay", "Delay", ComparisonFigures.Delay.Y,
             Timed.Select(column => Read(column.Study.Name, Phrases.Capitalise(column.Study.Name), column)));
         var warmUp = first.Designs[0].WarmUpEpisodes;
-        var comparisons = Pairs.Select((pair, index) => DescribeSpeed(pair[0], pair[1], namesMechanism: index == 0));
-        var speed = new StudyAnswer(string.Join(' ', comparisons))
+        var speed = new StudyAnswer(DescribeSpeeds())
         {
             Table = _legend.Tables[0],
             Findings =
@@ -109,17 +92,56 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
 
     private static bool? HitsServer(StudyResult column) => column.Points[0].Settings.World.IsServerCompromised;
 
-    private IEnumerable<string> DescribePrice()
+    private bool HasAllRows(StudyResult column) => column.Points.Length == 1 && _designs.All(column.Points[0].Has);
+
+    private StudyAnswer BuildCostBlock()
     {
-        if (Price is null)
+        var points = results.Observe(Timed[0].Runs.Where(run => Shown.Contains(run.Key.Scheme)), _legend);
+        var (question, verdict) = Price is null
+            ? ("Which design is faster?", DescribeSpeeds())
+            : ("What does a blockchain cost?",
+                new ChainPriceAnswer(Price, _legend, isOfLastEpisode: true).DescribeCost());
+        var ports = Timed.SelectMany(column => Pairs.SelectMany(pair => TimingNotes.ListPortCaveats(
+            column.Points[0], column.Points[0].Rank(Metrics.Delay, pair), _legend, $" with {column.Study.Name}")));
+        return new StudyAnswer(verdict, BuildTable())
         {
-            return [];
+            Question = $"{question} ({SetupText.DescribeSizeAndAttackers(points)})",
+            FigureId = "trade-off",
+            Points = points,
+            Findings =
+            [
+                .. ChainPriceAnswer.ListCaveats(_legend, Timed.Select(column => column.Points[0])),
+                .. ports,
+                new(StudyAnswer.SetupId, Importance.Setup, SetupText.DescribeBriefly(points, "Timed")) { Brief = "" },
+            ],
+        };
+    }
+
+    private StudyAnswer BuildAttackBlock(StudyResult column)
+    {
+        var point = column.Points[0];
+        var isPriced = Price is not null && column == AtServer;
+        var verdict = new SurvivalText(column, _legend, Price).Describe(Shown, id => Withstands(column, id));
+        if (isPriced && Elsewhere is { } elsewhere)
+        {
+            var kept = elsewhere.Points[0].FindMean(Price!.Server.Id, elsewhere.Metric);
+            verdict += $" If another site is compromised, the server has {kept:0.00}.";
         }
 
-        var answer = new ChainPriceAnswer(Price, _legend, isOfLastEpisode: true);
-        return AtServer is null
-            ? [answer.DescribeCost()]
-            : [answer.DescribeCost(), answer.DescribeGain(AtServer, Elsewhere)];
+        var baselines = Shown.Select(id => MeasureAccuracy(column, id).Baseline).OfType<double>();
+        var setup = $"Attacked: {point.Size} with {column.Study.Name}; without the attack, the designs reach "
+            + $"{Phrases.FormatRange(baselines.DefaultIfEmpty(double.NaN), "0.00")}.";
+        return new StudyAnswer(verdict)
+        {
+            Question = isPriced
+                ? $"What does it buy? ({point.Size}; the server's site is compromised)"
+                : $"What happens with {column.Study.Name}? ({point.Size})",
+            Findings =
+            [
+                .. ChainPriceAnswer.ListCaveats(_legend, point),
+                new(StudyAnswer.SetupId, Importance.Setup, setup) { Brief = "" },
+            ],
+        };
     }
 
     /// <summary>Returns a row's id, or that of its robust form if it has one and limits its runs.</summary>
@@ -132,13 +154,6 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
     }
 
     private ImmutableArray<ObservedPoint> Observe(StudyResult column) => results.Observe(column.Runs, _legend);
-
-    private string DescribeAttack(StudyResult column)
-    {
-        var baselines = Shown.Select(id => MeasureAccuracy(column, id).Baseline).OfType<double>();
-        var range = Phrases.FormatRange(baselines.DefaultIfEmpty(double.NaN), "0.00");
-        return $"* With {column.Study.Name} among {column.Points[0].Size}; without, {range}.";
-    }
 
     private ReportContent BuildAttack(StudyResult column)
     {
@@ -192,6 +207,9 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
     private StudyResult[] ListColumns(Metric metric) =>
         [.. results.List(StudyKind.TradeOff).Where(column => column.Study.Metric == metric)];
 
+    private string DescribeSpeeds() =>
+        string.Join(' ', Pairs.Select((pair, index) => DescribeSpeed(pair[0], pair[1], namesMechanism: index == 0)));
+
     private string DescribeSpeed(string one, string other, bool namesMechanism)
     {
         var outcomes = Timed.GroupBy(column => CompareDelays(column.Points[0], one, other)).ToArray();
@@ -211,17 +229,6 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
         var mechanism = movesTraffic ? " needs less traffic between sites, but more radio. It" : "";
         return $"Compared with {_legend.Label(other)}, {_legend.Label(one)}{mechanism} is {speed}.";
     }
-
-    private string Judge(StudyResult column, string[] pair) => pair.Where(id => Survives(column, id)).ToArray() switch
-    {
-        // On non-IID data, the robust designs lose about as much as survival allows, so the seed would decide.
-        _ when pair.All(id => BuiltInVariants.IsRobust(id) && Works(column, id)) =>
-            $" With {column.Study.Name}, they lose at most {MeasureLargestLoss(column, pair):0.00} of "
-                    + $"{results.Score.Name}.",
-        [] => $" Neither survives {column.Study.Name}.",
-        [var only] => $" Only {_legend.Label(only)} survives {column.Study.Name}.",
-        _ => $" Both survive {column.Study.Name}.",
-    };
 
     private static string CompareDelays(PointResult point, string one, string other)
     {
@@ -245,9 +252,6 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
     private StudyResult FindBaseline(StudyResult column) =>
         results.List(StudyKind.TradeOffBaseline).First(baseline => baseline.Study.Name == column.Study.Name);
 
-    private double? MeasureLargestLoss(StudyResult column, string[] designs) =>
-        designs.Select(id => MeasureAccuracy(column, id)).Select(one => one.Baseline - one.Attacked).Append(0).Max();
-
     private static bool Works(StudyResult column, string id) =>
         !column.Points[0].Find(id, Metrics.Delay)!.Status.HasFailed();
 
@@ -255,19 +259,18 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
         && Works(column, id)
         && baseline - attacked <= results.Plan.Scenario.Settings.Stress.MaxAccuracyLoss;
 
+    /// <remarks>On non-IID data, a robust blockchain loses about as much as survival allows.</remarks>
+    private bool Withstands(StudyResult column, string id) =>
+        Survives(column, id) || (BuiltInVariants.RobustChains.Contains(id) && Works(column, id));
+
     private ResultTable BuildTable() => ResultTable.Of(
-        "answer",
-        $"Per episode with {Timed[0].Points[0].Size}; traffic with {Timed[0].Study.Name}",
+        "answer", title: "",
         [
             new("Design", id => _legend.Label(id)),
             .. Timed.Select(column => new Column<string>(
-                Phrases.Capitalise(column.Study.Name),
+                $"Time per episode with {column.Study.Name}",
                 id => ComparisonTable.FormatResult(column.Points[0].Find(id, Metrics.Delay), "s")!)),
-            new("Between sites", id => ReadableUnit.Format(MeasureBackbone(id), "B", digits: 2)!),
-            new("Radio", id => ReadableUnit.Format(MeasureRadio(id), "B", digits: 2)!),
-            .. Tabulated.Select(column => new Column<string>(
-                Tabulated.Length > 1 ? Phrases.Capitalise(column.Study.Name) : $"{results.Score.Heading}*",
-                id => $"{MeasureAccuracy(column, id).Attacked:0.00}")),
+            new(ComparisonTable.BetweenSites, id => ReadableUnit.Format(MeasureBackbone(id), "B", digits: 2)!),
         ],
         Shown);
 

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
@@ -36,6 +37,29 @@ internal sealed class Comparison(ResolvedScenario scenario, ImmutableArray<Named
             TrainsWhatIfs = true,
             LacksOtherSizes = studies.Any(study => study.Kind == StudyKind.Delay),
         };
+
+    /// <summary>Lists the runs of each block of the answer, or else those of its one verdict.</summary>
+    public IEnumerable<PlannedRun>[] ListDecidingRuns()
+    {
+        IEnumerable<PlannedRun> Select(Func<NamedStudy, bool> decides) =>
+            studies.Where(decides).SelectMany(study => study.Runs);
+        if (studies.Any(study => study.Kind == StudyKind.TradeOff))
+        {
+            return
+            [
+                new PaperStudies(this).ListDecidingRuns(),
+                Select(study => study.Kind == StudyKind.TradeOff && study.Metric == Metrics.Delay),
+                Select(study => study.Kind is StudyKind.TradeOff or StudyKind.TradeOffBaseline),
+            ];
+        }
+
+        // Without a study of its own, the verdict on delay takes the largest size of the curve.
+        var needsCurve = !studies.Any(study => study.Kind == VerdictKind) && !UsesTrainedDelays;
+        return [Select(study => study.Kind == VerdictKind || !IsSideStudy(study.Kind) || needsCurve)];
+    }
+
+    private static bool IsSideStudy(StudyKind kind) => kind is StudyKind.Delay or StudyKind.StatedDelay
+        or StudyKind.City or StudyKind.Malfunctions or StudyKind.PaperAccuracy or StudyKind.WhatIf or StudyKind.Listed;
 
     private PlannedRun[] PlanRuns()
     {

@@ -7,7 +7,8 @@ namespace TwoLayerChainSim.Experiments.Studies.Planning;
 /// sites and change the assumptions. Then they find changes that meet a missed deadline, or the room to grow within a
 /// deadline that is met.
 /// </summary>
-internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs)
+/// <param name="onEarlyResult">Gets an estimated capacity, and each verdict before its side results.</param>
+internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Action<PlanResult>? onEarlyResult)
 {
     /// <summary>The most estimated seconds of a run that times an alternative to the advice.</summary>
     public const double MaxSideRunSeconds = 60;
@@ -54,8 +55,7 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs)
     }
 
     /// <summary>Finds the most devices, and the changes that double them; null if none fit.</summary>
-    /// <param name="onEstimate">Called before the number is confirmed.</param>
-    public CapacityResult? FindCapacity(PlanState state, Action<PlanResult>? onEstimate)
+    public CapacityResult? FindCapacity(PlanState state)
     {
         var search = new CapacitySearch(study, runs);
         if (search.Estimate(state.Candidates) is not { } estimate)
@@ -63,7 +63,7 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs)
             return null;
         }
 
-        onEstimate?.Invoke(new CapacityResult(state with { Candidates = [search.Deploy(estimate)] }, estimate));
+        onEarlyResult?.Invoke(new CapacityResult(state with { Candidates = [search.Deploy(estimate)] }, estimate));
         if (search.Confirm(estimate) is not { } found)
         {
             return null;
@@ -72,6 +72,7 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs)
         var best = search.Deploy(found);
         var capacity = search.AddCurve(found);
         var result = new CapacityResult(state with { Candidates = [best] }, capacity);
+        onEarlyResult?.Invoke(result);
         if (study.Survey != SurveyKind.Layouts)
         {
             result = result with { SecondsWithAllVoting = TimeAllVoting(best) };
@@ -83,8 +84,7 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs)
             return result;
         }
 
-        var isCheap = study.CountCheapRuns(best.Work) == SurveyDecision.FirstRuns;
-        return result with { Doubling = CreateAdvisor(doubled).FindFirstChanges(capacity.Curve[^1].Samples, isCheap) };
+        return result with { Doubling = CreateAdvisor(doubled).EstimateFirstChanges(capacity.Curve[^1].Samples) };
     }
 
     private ShardResult AnalyseShards(ShardResult result)
@@ -116,21 +116,22 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs)
     private DeadlineResult AnalyseDeadline(DeadlineResult result, PlanCandidate[] ran)
     {
         var best = result.State.Best;
+        var chosen = best ?? ChooseAmongFastest(ran);
+        var outage = best is null ? null : CreateSensitivity(chosen).Outage();
+        result = result with { Analysed = chosen, Outage = outage };
+        onEarlyResult?.Invoke(result);
+
         var secondsWithAllVoting = best is null ? null : TimeAllVoting(best);
 
         // The estimate precedes the remedies, which can use up the runs.
         var fewer = CreateSearchForFewerDevices();
         var estimate = IsClearlyLate(result.State, ran) ? fewer.Estimate(ran) : null;
 
-        var chosen = best ?? ChooseAmongFastest(ran);
-        var outage = best is null ? null : CreateSensitivity(chosen).Outage();
         var assumptions = CreateSensitivity(chosen, isRough: chosen.Trial?.RestsOnMargin == true).Assumptions(ran);
         var advice = Advise(chosen, outage);
         return result with
         {
-            Analysed = chosen,
             SecondsWithAllVoting = secondsWithAllVoting,
-            Outage = outage,
             Assumptions = assumptions,
             Advice = advice,
             FewerDevices = fewer.Confirm(estimate),

@@ -140,21 +140,18 @@ internal sealed class PlanAdvisor(
         return new PlanAdvice { Remedies = [.. results.OrderByDescending(result => result.Status)] };
     }
 
-    /// <summary>Finds the first sufficient upgrade of the network, and the first such change of software.</summary>
+    /// <summary>Estimates the first sufficient upgrade of the network, and the first such change of software.</summary>
     /// <param name="baseline">Runs without any change, with the question's sites down.</param>
-    /// <param name="refines">True to try milder steps than the estimate, which leaves room.</param>
-    public PlanAdvice FindFirstChanges(IReadOnlyCollection<PlanSample> baseline, bool refines)
+    public PlanAdvice EstimateFirstChanges(IReadOnlyCollection<PlanSample> baseline)
     {
         var search = CreateSearch(baseline);
         var results = new List<LeverResult>();
-        Func<LeverResult, LeverResult> confirm = refines ? search.ConfirmMildest : search.Confirm;
         foreach (var levers in new[] { _levers.ListUpgrades(), _levers.ListSoftwareChanges() })
         {
             foreach (var estimate in levers.Select(search.Estimate).OfType<LeverResult>())
             {
-                var isWorthConfirming = _confirms && estimate.Status == LeverStatus.Estimated;
-                results.Add(isWorthConfirming ? confirm(estimate) : estimate);
-                if (results[^1].Status != LeverStatus.Insufficient)
+                results.Add(estimate);
+                if (estimate.Status != LeverStatus.Insufficient)
                 {
                     break;
                 }

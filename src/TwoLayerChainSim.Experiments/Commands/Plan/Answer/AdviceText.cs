@@ -71,7 +71,7 @@ internal sealed class AdviceText(PlanStudy study, PlanAdvice advice)
             return "None of the changes that were tried meets the deadline.";
         }
 
-        var list = string.Join("; ", remedies.Select((remedy, i) => $"({i + 1}) {remedy.Step.Words}"));
+        var list = string.Join("; ", remedies.Select((remedy, i) => $"({i + 1}) {SpellOut(remedy.Step)}"));
         if (remedies[0].Status == LeverStatus.Estimated)
         {
             return $"Likely ways to meet it, not confirmed: {list}.";
@@ -79,7 +79,7 @@ internal sealed class AdviceText(PlanStudy study, PlanAdvice advice)
 
         if (remedies.Length == 1)
         {
-            return $"A confirmed way to meet it: {remedies[0].Step.Words}.";
+            return $"A confirmed way to meet it: {SpellOut(remedies[0].Step)}.";
         }
 
         return $"Confirmed ways to meet it: {list}.";
@@ -93,7 +93,7 @@ internal sealed class AdviceText(PlanStudy study, PlanAdvice advice)
             .. from remedy in advice.Remedies
                let seconds = study.Deadline.Measure(remedy.Samples)
                where remedy.Status == LeverStatus.Insufficient && seconds > study.Deadline.LimitSeconds
-               select $"{remedy.Step.Words} (about {Number(seconds)} s)",
+               select $"{SpellOut(remedy.Step)} (about {Number(seconds)} s)",
         ];
         return changes.Length == 0 ? string.Empty : $"Not enough: {string.Join("; ", changes)}.";
     }

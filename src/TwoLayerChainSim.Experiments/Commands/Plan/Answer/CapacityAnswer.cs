@@ -31,6 +31,8 @@ internal sealed class CapacityAnswer : PlanAnswer
 
     protected override string Scope => string.Empty;
 
+    private bool IsConfirmed => _best.Verdict == PlanVerdict.Answer;
+
     private int Devices => Study.ScenarioOf(_best).Settings.World.DeviceCount;
 
     /// <summary>True if no larger number ran, because of a limit of the search, the simulator or the data.</summary>
@@ -57,9 +59,9 @@ internal sealed class CapacityAnswer : PlanAnswer
         Name, Title,
         [
             new("Devices", point => $"{point.Devices:N0}"),
-            new("Mean", point => $"{Number(GetMean(point.Samples))} s"),
-            new("95 % within", point => $"{Number(_deadline.Measure(point.Samples))} s"),
-            new("In time", point => CountEpisodesInTime(_deadline, point.Samples)),
+            new("Mean episode", point => $"{Number(GetMean(point.Samples))} s"),
+            new(SlowEpisode, point => $"{Number(_deadline.Measure(point.Samples))} s"),
+            new(OnTime, point => FormatShareOnTime(_deadline, point.Samples)),
             new("Advice", point => Advise(point.Devices, point.Samples)),
         ],
         _capacity.Curve);
@@ -73,7 +75,8 @@ internal sealed class CapacityAnswer : PlanAnswer
     protected override ReportContent Build(Func<ImmutableArray<Figure>> drawCandidates)
     {
         var assumptions = _result.Assumptions.Select(effect => Findings.DescribeAssumption(effect));
-        var answer = new StudyAnswer(DescribeVerdict(), Rounded)
+        var allVoting = IsConfirmed ? Setup.DescribeAllVoting(_result.SecondsWithAllVoting) : string.Empty;
+        var answer = new StudyAnswer(DescribeVerdict() + allVoting, Rounded)
         {
             Explanation = [DescribeDoubling()],
             FigureId = Name,
@@ -88,8 +91,7 @@ internal sealed class CapacityAnswer : PlanAnswer
     private string DescribeVerdict()
     {
         // An estimate leaves room, so the confirmed number is often higher.
-        var isConfirmed = _best.Verdict == PlanVerdict.Answer;
-        var bound = isConfirmed && !IsLowerBound ? "up to" : "at least";
+        var bound = IsConfirmed && !IsLowerBound ? "up to" : "at least";
         var deadline = _deadline.Task is null ? NameDeadline(Study) : "every task's deadline";
         var claim = $"{bound} {_capacity.Result.Step.Words} meet {deadline}";
         if (!PlanStudy.IsVaried(Study.Scenario, DesignNames.Key))
@@ -98,12 +100,7 @@ internal sealed class CapacityAnswer : PlanAnswer
         }
 
         claim += $" with {Names(_best)}{Outage}{Setup.AssumedModel}";
-        if (!isConfirmed)
-        {
-            return $"{Likely} {claim}.";
-        }
-
-        return $"{Phrases.Capitalise(claim)} (95 % confidence).{Setup.DescribeAllVoting(_result.SecondsWithAllVoting)}";
+        return IsConfirmed ? $"{Phrases.Capitalise(claim)} (95 % confidence)." : $"{Likely} {claim}.";
     }
 
     private string Advise(int devices, ImmutableArray<PlanSample> runs)
@@ -120,7 +117,7 @@ internal sealed class CapacityAnswer : PlanAnswer
         Name, Title, "The time within which 95 % of the episodes finish, and their mean.",
         new FigureAxis("devices", "Devices", Unit: "1"),
         new FigureAxis("delay", "Episode", "s") { Lowest = 0, Includes = [0], TargetName = "deadline" },
-        CreateCurve("p95", color: 0, runs => _deadline.Measure(runs)).WithLabel("95 % within"),
+        CreateCurve("p95", color: 0, runs => _deadline.Measure(runs)).WithLabel("95th percentile"),
         CreateCurve("mean", color: 1, GetMean).WithLabel("Mean")) with
     {
         Targets = [_deadline.LimitSeconds],
@@ -136,18 +133,19 @@ internal sealed class CapacityAnswer : PlanAnswer
 
     private string DescribeDoubling()
     {
-        string[] ways =
-        [
-            .. from remedy in _result.Doubling.Remedies
-               where remedy.Status != LeverStatus.Insufficient
-               select MarkEstimate(remedy.Step.Words, remedy),
-        ];
-        return ways switch
+        var ways = _result.Doubling.Recommended;
+        if (ways.Length > 0)
         {
-            [_, ..] => $"Twice as many fit with {string.Join(", or with ", ways)}.",
-            _ when IsLowerBound => "More were not simulated; --devices checks a larger number.",
-            _ when _result.Doubling.Remedies.IsEmpty => string.Empty,
-            _ => "None of the changes that were tried doubles them.",
-        };
+            var changes = string.Join(", or with ", ways.Select(way => SpellOut(way.Step)));
+            return $"Twice as many probably fit with {changes}. To confirm {(ways.Length > 1 ? "the first" : "that")}, "
+                + $"add --devices {2 * Devices} {ListOptions(ways[0].Step)}.";
+        }
+
+        if (IsLowerBound)
+        {
+            return "More were not simulated; --devices checks a larger number.";
+        }
+
+        return _result.Doubling.Remedies.IsEmpty ? string.Empty : "None of the changes that were tried doubles them.";
     }
 }

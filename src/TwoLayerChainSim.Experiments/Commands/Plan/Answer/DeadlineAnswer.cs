@@ -24,6 +24,9 @@ internal sealed class DeadlineAnswer : PlanAnswer
         _verdict = new DeadlineVerdict(study, result, chosen);
     }
 
+    /// <remarks>The search has ended once it has a candidate to analyse.</remarks>
+    public override string? EarlyAdvice => _result.Analysed is null ? base.EarlyAdvice : _verdict.DescribeOutcome();
+
     public override string? LikelyAnswer => _verdict.Outcome == DeadlineOutcome.LikelyMet ? _verdict.Text : null;
 
     /// <remarks>A deadline that is missed only with failed sites does not change the exit code.</remarks>
@@ -143,7 +146,8 @@ internal sealed class DeadlineAnswer : PlanAnswer
         }
 
         var changes = advice.Recommended.Concat(advice.FoundHeadroom);
-        options.AddRange(changes.Select(change => new DeadlineOption(change.Step.Words, change.Samples)));
+        options.AddRange(changes.Select(
+            change => new DeadlineOption(change.Step.Words, change.Samples) { PlainLabel = SpellOut(change.Step) }));
         return [.. options.Where(option => option.Samples.Any(run => !run.Delays.IsEmpty))];
     }
 
@@ -158,10 +162,10 @@ internal sealed class DeadlineAnswer : PlanAnswer
         return ResultTable.Of(
             "options", title,
             [
-                new("option", option => option.Label),
-                new("95 % within", option => $"{Number(Deadline.Measure(option.Samples))} s"),
-                new("in time", option => CountEpisodesInTime(Deadline, option.Samples)),
-                new("updates", option => Invariant($"{option.Samples.Average(run => run.Updates):N0}")),
+                new("Option", option => option.PlainLabel),
+                new(SlowEpisode, option => $"{Number(Deadline.Measure(option.Samples))} s"),
+                new(OnTime, option => FormatShareOnTime(Deadline, option.Samples)),
+                new("Updates per episode", option => Invariant($"{option.Samples.Average(run => run.Updates):N0}")),
             ],
             options);
     }

@@ -8,6 +8,9 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 /// <param name="Label">Its words. They also identify its row in the figure's CSV file, so they must stay.</param>
 internal sealed record DeadlineOption(string Label, ImmutableArray<PlanSample> Samples)
 {
+    /// <summary>Its words in the answer's table.</summary>
+    public string PlainLabel { get; init; } = Label;
+
     /// <summary>Splits the delay at the deadline's quantile, such as the 95th percentile, into stages.</summary>
     /// <remarks>
     /// A run keeps only the mean of each stage over its episodes. The stages are therefore those of the run that

@@ -32,7 +32,8 @@ internal sealed class DeadlineVerdict(PlanStudy study, DeadlineResult result, Pl
 
     private bool HasOtherTargets => study.Targets.Length > 1;
 
-    private string DescribeOutcome()
+    /// <summary>Returns the first sentences of the verdict, which need no runs of remedies.</summary>
+    public string DescribeOutcome()
     {
         if (result.Outage is { MissesDeadline: true } outage)
         {

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies.Planning;
@@ -9,9 +10,11 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>
 /// Formatting of candidates and their numbers for the sentences and tables of the command <c>plan</c>.
 /// </summary>
-internal static class PlanWords
+internal static partial class PlanWords
 {
     public const string Likely = "Likely answer, not confirmed:";
+    public const string SlowEpisode = "Slow episode (95th percentile)";
+    public const string OnTime = "Episodes on time";
 
     private const string Shards = "gmuc.shards";
     private const string Backhaul = "backbone.rate";
@@ -89,18 +92,28 @@ internal static class PlanWords
         var reason => KeyChoice.Word($"{reason}"),
     };
 
+    /// <summary>Describes a change for a reader. Its own words identify it in CSV files, so they must stay.</summary>
+    public static string SpellOut(PlanVariation change) =>
+        BitUpdates().Replace(change.Words, "updates compressed to $1 bits per parameter");
+
     /// <summary>Adds a remark to the words for a change that was not confirmed.</summary>
     public static string MarkEstimate(string words, LeverResult change) =>
         change.Status == LeverStatus.Estimated ? $"{words} (estimated)" : words;
 
-    public static string CountEpisodesInTime(PlanTarget deadline, IEnumerable<PlanSample> runs)
+    /// <summary>Formats the share of the episodes that meet a deadline. Only all of them read as 100 %.</summary>
+    public static string FormatShareOnTime(PlanTarget deadline, IEnumerable<PlanSample> runs)
     {
         double[] delays = [.. deadline.ListDelays(runs)];
-        return Invariant($"{delays.Count(delay => delay <= deadline.LimitSeconds):N0} of {delays.Length:N0}");
+        var onTime = delays.Count(delay => delay <= deadline.LimitSeconds);
+        return Invariant($"{100 * onTime / Math.Max(1, delays.Length)} %");
     }
 
     public static string ListSettings(PlanVariation variation) =>
         string.Join("; ", variation.Changes.Select(change => $"{change.Key}={change.Value}"));
+
+    /// <summary>Returns the options that make a change, in a form that every shell reads alike.</summary>
+    public static string ListOptions(PlanVariation variation) => string.Join(' ', variation.Changes.Select(change =>
+        $"--set {change.Key}={change.Value.Replace(" ", "", StringComparison.Ordinal)}"));
 
     /// <summary>Names the sites that risks count, such as "2 compromised sites and 1 failed site".</summary>
     public static string CountFaultySites(params ChainSafety[] safeties) =>
@@ -154,6 +167,9 @@ internal static class PlanWords
 
     /// <summary>Returns whether the rate of the links between sites is the only key that varies.</summary>
     public static bool IsAboutBackhaul(PlanCandidate candidate) => candidate.Key.Swept is [{ Key: Backhaul }];
+
+    [GeneratedRegex(@"(\d+)-bit updates")]
+    private static partial Regex BitUpdates();
 
     private static string NameLayout(PlanCandidate candidate) => candidate.Choices switch
     {

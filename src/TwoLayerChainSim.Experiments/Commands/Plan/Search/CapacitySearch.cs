@@ -22,7 +22,7 @@ internal sealed record Capacity(PlanCandidate Candidate, LeverResult Result)
 internal sealed class CapacitySearch(PlanStudy study, VariationRuns runs, int? maxPerCell = null)
 {
     /// <summary>The limit on the devices of all tasks at one site.</summary>
-    private const int MaxDevicesPerSite = 1000;
+    public const int MaxDevicesPerSite = 1000;
 
     /// <summary>The ratio of delays up to which a cheaper candidate counts as equally fast.</summary>
     private const double SameDelayRatio = 1.01;

@@ -32,11 +32,8 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
             .Concat(HasModels ? LimitAttacks.Excluded.Select(one => $"{one.Name} was not tried: {one.Reason}.") : []);
         var definitions = new StudyAnswer(meaning, tables.Exact) { Question = "What counts as broken?" }
             .With(StudyFinding.From("attacks", Importance.Detail, meanings));
-        var answer = new StudyAnswer(string.Join(' ', ListVerdicts()), tables.Rounded)
+        var answer = BuildBuiltInVerdict() with
         {
-            Explanation = [.. ListExplanations()],
-            FigureId = LimitTables.Id,
-            ScenarioFile = decision.ShownBreak is { } first ? AttackScenario.GetPath(first) : null,
             Points = trained.IsEmpty ? timed : trained,
             Findings =
             [
@@ -53,6 +50,22 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
         return new ReportContent(Figures: [], answer) { Tables = new([tables.Exact], []) };
     }
 
+    /// <summary>Builds the verdict and its table, which no run of a side result changes.</summary>
+    public StudyAnswer BuildVerdict() => new OwnAttackAnswer(decision, legend)
+        .Lead(BuildBuiltInVerdict(), new LimitTables(decision, legend).OfOwnAttack);
+
+    /// <summary>Returns one sentence on a design whose searches have ended; empty if runs failed.</summary>
+    public string DescribeLimits(DesignLimits design)
+    {
+        if (design.Limits.Any(limit => limit.IsUnknown))
+        {
+            return string.Empty;
+        }
+
+        var attackers = ListAttackers([design], limit => limit.Count, "or");
+        return $"{legend.Label(design.Id)} {(attackers.Length > 0 ? $"falls to {attackers}" : "holds")}.";
+    }
+
     public static string CountAttackers(IEnumerable<int> counts, bool areSites) =>
         Phrases.Count(counts, areSites ? "compromised site" : "malicious device");
 
@@ -63,6 +76,14 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
             where counts.Any()
             select CountAttackers(counts, ofSites),
             conjunction);
+
+    private StudyAnswer BuildBuiltInVerdict() =>
+        new(string.Join(' ', ListVerdicts()), new LimitTables(decision, legend).Rounded)
+        {
+            Explanation = [.. ListExplanations()],
+            FigureId = LimitTables.Id,
+            ScenarioFile = decision.ShownBreak is { } first ? AttackScenario.GetPath(first) : null,
+        };
 
     /// <summary>Returns some designs with a verb that agrees with them.</summary>
     private string Say(DesignLimits[] designs, string verb) =>
@@ -153,7 +174,7 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
 
         if (_plan.Given.Sites > 0 && _plan.Questions.Any(question => !question.IsOfSites))
         {
-            yield return "In the column 'Devices', the sites help them.";
+            yield return "The compromised sites also help the malicious devices.";
         }
     }
 

@@ -11,12 +11,13 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
 
     private static readonly (string Name, Func<LimitQuestion, bool> IsShown)[] Columns =
     [
-        ("Devices", one => !one.IsOfSites), ("Sites: model", one => one.Kind == LimitKind.SitesModel),
-        ("Sites: ledger", one => one.Kind == LimitKind.SitesLedger),
+        ("Malicious devices", one => !one.IsOfSites),
+        ("Sites to ruin model", one => one.Kind == LimitKind.SitesModel),
+        ("Sites to break ledger", one => one.Kind == LimitKind.SitesLedger),
     ];
 
     public ResultTable Rounded => ResultTable.Of<DesignLimits>(
-        "answer", "Fewest attackers that break most runs, and how; ? if runs disagree",
+        "answer", "Attackers that broke most runs (tried in steps), and how; ? if runs disagree",
         [
             new("Design", design => legend.Label(design.Id)),
             .. Columns.Where(column => decision.Plan.Questions.Any(column.IsShown))

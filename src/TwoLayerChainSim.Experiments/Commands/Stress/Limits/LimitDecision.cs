@@ -42,7 +42,8 @@ internal sealed record DesignLimits(
 /// <summary>The limits of all designs of a plain <c>stress</c>, and the design to choose.</summary>
 internal sealed class LimitDecision
 {
-    public LimitDecision(LimitPlan plan, ResultFolder folder, PointStatuses statuses)
+    /// <param name="hasAsideRows">False if the designs that only the files have were not searched to the end.</param>
+    public LimitDecision(LimitPlan plan, ResultFolder folder, PointStatuses statuses, bool hasAsideRows = true)
     {
         var results = folder.Results().ToLookup(result => result.Run.Point);
         double? Measure(IEnumerable<PlannedRun> points, Metric metric) => points
@@ -55,6 +56,7 @@ internal sealed class LimitDecision
         Rows =
         [
             .. from question in plan.Questions
+               where hasAsideRows || !question.IsAside
                group Conclude(question) by question.Design into design
                let baselines = plan.ListBaselines(design.Key)
                select new DesignLimits(

@@ -17,6 +17,7 @@ internal sealed class LimitExperiment : Experiment
     private readonly ResolvedScenario _published;
     private LimitPlan _plan;
     private IReadOnlyList<PlannedRun> _trials;
+    private bool _lacksFurtherRuns;
 
     public LimitExperiment(ResolvedScenario scenario)
         : base(StressDefence.Apply(scenario))
@@ -63,34 +64,43 @@ internal sealed class LimitExperiment : Experiment
             .Where((_, index) => index % part.Count == part.Number - 1).SelectMany(design => design).ToArray();
         var searches = own.SelectMany(question => question.Parts)
             .ToLookup(one => one.IsAside, one => new LimitSearch(one, runner.Folder.Find));
-        var baselines =
+        var baselines = (
             from question in own.DistinctBy(one => one.Design)
             from run in _plan.ListBaselines(question.Design)
             let replications = run.Trains || run.IsAside ? question.Replications : Scenario.Settings.Replications
             from replication in Enumerable.Range(0, replications)
-            select run.WithReplication(replication);
-
-        // The runs that the answer does not use come last.
-        IEnumerable<PlannedRun>[] stages =
-        [
-            baselines,
-            searches[false].SelectMany(search => search.PlanRound()),
-            searches[true].SelectMany(search => search.PlanRound()),
-            part.Count == 1 ? _trials : part.SelectRuns(_trials),
-        ];
+            select run.WithReplication(replication)).ToLookup(run => run.IsAside);
         var expected = Runs.Sum(run => CountTypicalRuns(run) * GetWorkFactor(run) * run.Work) / part.Count;
-        runner.RunSearch(Scenario, isStored: null, planRound: done =>
+        var doneWork = 0.0;
+        void RunStages(params IEnumerable<PlannedRun>[] stages) => doneWork = runner.RunSearch(
+            Scenario, isStored: null, earlierWork: doneWork, planRound: done =>
+            {
+                var runs = stages.Select(stage => stage.Where(run => !runner.Folder.Holds(run.Key)).ToImmutableArray())
+                    .FirstOrDefault(missing => !missing.IsEmpty, []);
+                return new(runs, Math.Max(0, expected - done - runs.Sum(run => run.Work)));
+            });
+
+        var early = new EarlyLimits(_plan, runner.Folder, prepared.Runs, Legend, part.Count == 1 ? Show : null);
+        RunStages(baselines[false], early.Watch([.. searches[false]]));
+        early.ShowVerdict(hasFurtherRuns: searches[true].Any() || _trials.Count > 0);
+        try
         {
-            var runs = stages.Select(stage => stage.Where(run => !runner.Folder.Holds(run.Key)).ToImmutableArray())
-                .FirstOrDefault(missing => !missing.IsEmpty, []);
-            return new(runs, Math.Max(0, expected - done - runs.Sum(run => run.Work)));
-        });
-        return true;
+            // The answer does not use these runs.
+            RunStages(
+                baselines[true], searches[true].SelectMany(search => search.PlanRound()),
+                part.Count == 1 ? _trials : part.SelectRuns(_trials));
+            return true;
+        }
+        catch (OperationCanceledException) when (runner.Cancellation.IsCancellationRequested)
+        {
+            _lacksFurtherRuns = true;
+            return false;
+        }
     }
 
     public override StudyAnalysis Analyse(StudyResults results)
     {
-        var decision = new LimitDecision(_plan, results.Folder, results.Statuses);
+        var decision = new LimitDecision(_plan, results.Folder, results.Statuses, hasAsideRows: !_lacksFurtherRuns);
         foreach (var limit in decision.Breaks.Concat(decision.OwnBreaks))
         {
             AttackScenario.Write(results.Folder, limit);
@@ -104,7 +114,7 @@ internal sealed class LimitExperiment : Experiment
                 trained: results.Observe(baselines.Where(run => run.Trains), Legend),
                 timed: results.Observe(baselines.Where(run => !run.Trains), Legend));
             var content = ReportContent.Join(limits, new LimitFigures(decision, Legend).Build(results.Folder));
-            if (_trials.Count == 0)
+            if (_trials.Count == 0 || _lacksFurtherRuns)
             {
                 return content;
             }

@@ -17,7 +17,10 @@ internal sealed class LimitSearch(LimitQuestion question, Func<RunKey, Replicati
     private const int ConfirmedAttacks = 2;
 
     private readonly LimitJudge _judge = new(question, find);
-    private bool _hasEnded;
+
+    public string Design => question.Design;
+
+    public bool HasEnded { get; private set; }
 
     /// <summary>Estimates the runs of a search, from those of the default designs with 10 sites × 10 devices.</summary>
     public static int CountTypicalRuns(LimitQuestion question)
@@ -36,7 +39,7 @@ internal sealed class LimitSearch(LimitQuestion question, Func<RunKey, Replicati
     /// <summary>Returns the next runs, with their unattacked partners; none once the search has ended.</summary>
     public PlannedRun[] PlanRound()
     {
-        var needs = _hasEnded ? [] : ListNeeds(_judge.Conclude());
+        var needs = HasEnded ? [] : ListNeeds(_judge.Conclude());
         foreach (var (sample, runs) in needs.Where(need => need.Sample.Runs.Length < need.Runs))
         {
             return
@@ -47,7 +50,7 @@ internal sealed class LimitSearch(LimitQuestion question, Func<RunKey, Replicati
             ];
         }
 
-        _hasEnded = true;
+        HasEnded = true;
         return [];
     }
 

@@ -14,10 +14,3 @@ internal interface ISuiteSearch
     /// <param name="series">All series of that case.</param>
     BreakingPoint Conclude(IEnumerable<AttackSeries> series);
 }
-
-/// <summary>The runs that a search can execute in parallel before it needs their results.</summary>
-/// <param name="LaterWork">The estimated processor time of the later rounds, in seconds.</param>
-internal sealed record SearchRound(ImmutableArray<PlannedRun> Runs, double LaterWork)
-{
-    public static SearchRound None { get; } = new([], LaterWork: 0);
-}

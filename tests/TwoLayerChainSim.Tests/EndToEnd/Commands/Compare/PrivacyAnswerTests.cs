@@ -13,7 +13,7 @@ public class PrivacyAnswerTests(TinyStudy study) : IClassFixture<TinyStudy>
 
     [Fact]
     public void Compare_says_how_many_parties_see_an_update() => Assert.Matches(
-        @"Seen[^─]* by ─+ .*Edge averaging [^A-Z]+ s .*? 1 .*Two-layer .* 5 .*Seen by: receivers of a raw update",
+        @"Receivers[^─]* ─+ .*Edge averaging [^A-Z]+ s .*? 1 .*Two-layer .* 5 .*Receivers are the other",
         Execute("compare --designs two-layer,flchain-edge --set learning.mode=timing-only", exitCode: 0));
 
     [Theory]
@@ -59,7 +59,7 @@ public class PrivacyAnswerTests(TinyStudy study) : IClassFixture<TinyStudy>
     {
         var text = Execute($"run {Masked} --tasks 4 --set learning.mode=timing-only", exitCode: 0);
 
-        Assert.Contains("secure aggregation in groups of 5;", text);
+        Assert.Contains("secure aggregation (masks reveal only the sum of each group of 5 devices);", text);
         Assert.Contains("a site with fewer than 3 devices forms no group", text);
     }
 

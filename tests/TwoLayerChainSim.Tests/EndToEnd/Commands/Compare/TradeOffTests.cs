@@ -16,43 +16,35 @@ public class TradeOffTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Theory]
     [InlineData("1Gbit/s", "is slower with public 5G and about as fast with multicast.")]
     [InlineData("5Mbit/s", "is faster.")]
-    public void The_links_between_the_sites_decide_the_verdict(string rate, string expected) => Assert.Contains(
-        $"Compared with FLchain, Two-layer {expected}",
-        Ask($"backbone.rate={rate}", "learning.mode=timing-only", "replications=6").ReplaceLineEndings(" "));
+    public void The_links_between_the_sites_decide_the_verdict(string rate, string expected) => Assert.Matches(
+        $"Compared with FLchain, Two-layer (needs less traffic between sites, but more radio. It )?{expected}",
+        Ask($"backbone.rate={rate}", "learning.mode=timing-only", "replications=6", "--verbose"));
 
     [Fact]
     public void One_bad_site_separates_the_published_designs_from_the_robust_ones()
     {
         var answer = Ask("episodes=1", "replications=1", "compare.city-devices=4");
 
-        Assert.StartsWith("In the setting of Feng et al.", answer);
+        var blocks = answer.Split("\n\n").Select(block => block.ReplaceLineEndings(" ")).ToArray();
+        Assert.Equal(3, blocks.Length);
+        Assert.Matches(@"^Does the paper hold\? .* paper's own numbers are not drawn.* ! The accuracies", blocks[0]);
+        Assert.Matches(@"^What does a blockchain cost\? \(6 sites × 4 devices.* Robust designs check", blocks[1]);
         Assert.Matches(
-            @"the blockchain reaches an accuracy of 0\.[67]\d.*, and the server 0\.1\d\..*Neither survives",
-            answer.ReplaceLineEndings(" "));
-        Assert.Matches(@"\n Two-layer  .* 0\.1\d\n", answer);
-        Assert.Matches(@"without, 0\.[78]\d", answer.ReplaceLineEndings(" "));
+            @"^What does it buy\? \(7 sites .* The robust blockchains keep an accuracy of 0\.[67]\d.* ruined \(0\.1",
+            blocks[2]);
+        Assert.InRange(answer.Count('\n'), 20, 30);
         Assert.Contains("\n Central robust ", answer);
         Assert.DoesNotContain("Central server", answer);
-        Assert.Contains("Robust:", answer);
         Assert.DoesNotContain("tuned", answer, StringComparison.OrdinalIgnoreCase);
     }
 
-    [Fact]
-    public void Robust_blockchains_without_their_server_are_compared_with_each_other()
-    {
-        var answer = Ask(
-            $"compare.trade-off={{Two-layer robust: {{scheme: two-layer-robust}}, {RobustRow}}}", "episodes=1",
-            "replications=1", "compare.city-devices=4");
-
-        Assert.Matches(@"With one bad site, they lose at most 0\.0\d", answer.ReplaceLineEndings(" "));
-    }
-
-    [Fact]
-    public void The_tuned_designs_of_an_own_table_survive_one_bad_site() => Assert.Contains(
-        "Both survive one bad site",
-        Ask(
-            "compare.trade-off={Two-layer tuned: {scheme: two-layer-tuned}, FLchain tuned: {scheme: flchain-tuned}}",
-            "episodes=1", "replications=1", "compare.city-devices=4").ReplaceLineEndings(" "));
+    [Theory]
+    [InlineData($"Two-layer robust: {{scheme: two-layer-robust}}, {RobustRow}")]
+    [InlineData("Two-layer tuned: {scheme: two-layer-tuned}, FLchain tuned: {scheme: flchain-tuned}")]
+    public void Blockchains_without_their_server_are_compared_with_each_other(string rows) => Assert.Matches(
+        @"Which design is faster\? .* What happens with one bad site\? .* All designs keep an accuracy of 0\.[678]",
+        Ask($"compare.trade-off={{{rows}}}", "episodes=1", "replications=1", "compare.city-devices=4")
+            .ReplaceLineEndings(" "));
 
     [Theory]
     [InlineData("FLchain tuned: {scheme: flchain-tuned, replications: 1}", "tuned")]
@@ -62,7 +54,7 @@ public class TradeOffTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         var table = $"compare.trade-off={{FLchain: {{scheme: flchain}}, {rows}}}";
 
-        var answer = Ask(table, "learning.mode=timing-only", "replications=1", "compare.city-devices=4");
+        var answer = Ask(table, "learning.mode=timing-only", "replications=1", "compare.city-devices=4", "--verbose");
 
         Assert.Contains($"Compared with FLchain {form}, FLchain ", answer.ReplaceLineEndings(" "));
     }
@@ -101,7 +93,7 @@ public class TradeOffTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     private static string AskInto(string folder, params string[] settings)
     {
-        var options = Town.Concat(settings).SelectMany(setting => (string[])["--set", setting]);
+        var options = Town.Concat(settings).SelectMany(one => one[0] == '-' ? [one] : new[] { "--set", one });
         var result = InProcessCli.RunAsTyped(["compare", "feng2022", "--output", folder, .. options]);
         Assert.True(result.ExitCode == 0, result.Out + result.Error);
         return result.Out;

@@ -76,11 +76,12 @@ public class TrainingLengthTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         var (settled, brief) = (Ask(Command, Example), Ask($"{Command} --episodes 8", Example));
 
-        Assert.Matches(@"Federating wins: a balanced accuracy of 0\.9[45]", settled.Text);
+        Assert.Matches(@"federating is better: a balanced accuracy of 0\.9[45]", settled.Text);
         Assert.Matches(@"0\.9[0-3]\d pooled \(0\.94\d earlier in its run\)", settled.Text);
         Assert.DoesNotMatch("alone (wins|leads)|--episodes", settled.Text);
         Assert.Contains(
-            "! The accuracy on own rows still rises with Central server, and its gap to Sites alone still closes; "
+            "! The accuracy on a site's own data still rises with Central server, and its gap to Sites alone still "
+                + "closes; "
                 + "try --episodes 30.",
             brief.Text);
         Assert.DoesNotContain("earlier in its run", brief.Text);

@@ -21,11 +21,11 @@ public class CapacityTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var devices = int.Parse(Regex.Match(answer, @"^Up to (\d+) devices meet").Groups[1].Value);
         Assert.Contains($"4 sites × {devices / 4} devices", answer);
         Assert.Contains("deadline 80 s", File.ReadAllText(Path.Combine(folder, "figures", "capacity.svg")));
-        var upgrade = ResultFolderCheck.Rows(Path.Combine(folder, "changes.csv"))
-            .First(row => row["status"] == "confirmed")["settings"].Replace(" ", "").Replace(";", " --set ");
+        var upgrade = Regex.Match(answer, $@", add( --devices {devices * 2} --set \S+)\. ").Groups[1].Value;
+        Assert.Contains("(95 % confidence)", Run($"{Lte} --deadline 80s{upgrade}") is (0, var text, _) ? text : "");
         Assert.InRange(CountLate(""), 0, 5);
         Assert.InRange(CountLate($" --devices {devices * 3 / 2}"), 6, 100);
-        Assert.InRange(CountLate($" --devices {devices * 2} --set {upgrade}"), 0, 5);
+        Assert.InRange(CountLate(upgrade), 0, 5);
 
         int CountLate(string options)
         {

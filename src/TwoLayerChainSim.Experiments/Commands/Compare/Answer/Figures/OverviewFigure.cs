@@ -30,7 +30,7 @@ internal static class OverviewFigure
             accuracy with { Title = $"(a) {score.Heading}; only two-layer checks updates" },
             delay with { Title = "(b) Only the paper's delays", Y = delay.Y with { IsLogarithmic = false } },
         ],
-        "Fig. 5 of Feng et al. 2022, under their conditions.", score) with
+        "Our runs in the setting of Feng et al. 2022, Fig. 5. The paper's own curves are not drawn.", score) with
     {
         Id = PaperId,
     };

@@ -1,0 +1,58 @@
+using TwoLayerChainSim.Experiments.Reports.Figures;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The sentences on the accuracy that the designs of a trade-off keep under one attack.</summary>
+/// <param name="price">The robust blockchains and their server; null if the trade-off has none.</param>
+internal sealed class SurvivalText(StudyResult attacked, Legend legend, ChainPrice? price)
+{
+    private enum Fate
+    {
+        Withstands,
+        Falls,
+        IsRuined,
+    }
+
+    public string Describe(string[] designs, Func<string, bool> withstands)
+    {
+        var groups = designs.GroupBy(id => withstands(id) ? Fate.Withstands : JudgeLoss(id))
+            .OrderBy(group => group.Key).ToList();
+        return string.Join(' ', groups.Select(group =>
+            $"{Name([.. group], designs.Length, isRest: group == groups[^1])} {DescribeFate(group)}."));
+    }
+
+    private double Measure(string design) => attacked.Points[0].FindMean(design, attacked.Metric) ?? 0;
+
+    private Fate JudgeLoss(string design) =>
+        attacked.Table.Score.IsGuessing(Measure(design), attacked.Points[0].Settings.World.Learning.Profile)
+            ? Fate.IsRuined
+            : Fate.Falls;
+
+    private string Name(string[] group, int total, bool isRest)
+    {
+        if (group.Length == total)
+        {
+            return "All designs";
+        }
+
+        if (group.Length > 1 && price?.Chains.Select(chain => chain.Id).ToHashSet().SetEquals(group) == true)
+        {
+            return "The robust blockchains";
+        }
+
+        return isRest && group.Length > 2 ? "All other designs" : Phrases.Join(group.Select(legend.Label));
+    }
+
+    private string DescribeFate(IGrouping<Fate, string> group)
+    {
+        var range = Phrases.FormatRange(group.Select(Measure), "0.00");
+        var isSingular = group.Count() == 1;
+        var score = attacked.Table.Score.WithArticle;
+        return group.Key switch
+        {
+            Fate.Withstands => $"{(isSingular ? "keeps" : "keep")} {score} of {range}",
+            Fate.Falls => $"{(isSingular ? "falls" : "fall")} to {score} of {range}",
+            _ => $"{(isSingular ? "is" : "are")} ruined ({range})",
+        };
+    }
+}
