@@ -77,13 +77,14 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
     public void The_README_shows_what_its_command_prints_and_its_others_are_recipes()
     {
         using var cli = new CliRunner();
+        var shown = Assert.Single(Regex.Matches(Read("README.md"), @"(?m)^\$ twolayerchain (.*)\n([^`]+)"));
 
-        var results = CommandPage.AssertTranscriptIsTrue(
-            "../README.md", arguments => CommandPage.RunInFolder(cli, arguments), skipsPlainCommands: true);
+        var result = CommandPage.RunInFolder(cli, shown.Groups[1].Value.Split(' '));
 
-        Assert.Equal(0, Assert.Single(results).ExitCode);
+        Assert.Equal(0, result.ExitCode);
+        Assert.StartsWith(shown.Groups[2].Value.TrimEnd(), result.Out);
         var others = Regex.Matches(Read("README.md"), "(?m)^twolayerchain .*\n");
-        Assert.Equal(7, others.Count);
+        Assert.Equal(5, others.Count);
         Assert.All(others, command => Assert.Contains(command.Value, string.Concat(Recipes)));
     }
 

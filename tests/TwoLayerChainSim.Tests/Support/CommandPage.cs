@@ -26,14 +26,12 @@ internal static class CommandPage
 
     /// <summary>Runs every command in order. The output of one with the prompt <c>$</c> must follow it.</summary>
     /// <param name="run">Calls the program with the given arguments.</param>
-    /// <param name="skipsPlainCommands">True to run only the commands with a prompt.</param>
-    public static List<CliResult> AssertTranscriptIsTrue(
-        string page, Func<string[], CliResult> run, bool skipsPlainCommands = false)
+    public static List<CliResult> AssertTranscriptIsTrue(string page, Func<string[], CliResult> run)
     {
         var path = Path.Combine(SourceTree.Root, "docs", page);
         var results = new List<CliResult>();
-        var pattern = $@"(?m)^(\$ ){(skipsPlainCommands ? "" : "?")}twolayerchain (.*)\n[^`]*";
-        var text = Regex.Replace(File.ReadAllText(path), pattern, command =>
+        const string Pattern = @"(?m)^(\$ )?twolayerchain (.*)\n[^`]*";
+        var text = Regex.Replace(File.ReadAllText(path), Pattern, command =>
         {
             results.Add(run(command.Groups[2].Value.Split(' ')));
             return command.Groups[1].Success
