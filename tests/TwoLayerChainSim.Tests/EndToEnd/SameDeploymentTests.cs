@@ -67,7 +67,7 @@ public class SameDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         Assert.StartsWith($"An episode of {name} ", text);
         Assert.Contains("Robust designs check updates", text);
-        Assert.Equal(hasThreeVoters, text.Contains("has 3 voters", StringComparison.Ordinal));
+        Assert.Equal(hasThreeVoters, text.Contains("3 devices per site vote", StringComparison.Ordinal));
     }
 
     [Fact]

@@ -43,7 +43,7 @@ public class OwnDataTests(TinyStudy study) : IClassFixture<TinyStudy>
             "compare", "--data", Sensors, "--label", "fault", "--device-column", "machine", "--site-column", "plant",
             "--designs", "central", "--episodes", "8", "--replications", "1", "--output", study.PathOf("once"));
 
-        Assert.Matches("leads, unconfirmed.* use --replications 4", answer);
+        Assert.Matches("may be better.* use --replications 4", answer);
         var page = Regex.Replace(File.ReadAllText(study.PathOf("once/report.html")), @"(<[^>]*>|\s)+", " ");
         var sites = Regex.Match(page, @"Test rows Of its rarest class(?:\D+(?:\d\.\d+ ){3}(\d+) (\d+)){3}");
         int Sum(int column) => sites.Groups[column].Captures.Sum(count => int.Parse(count.Value));

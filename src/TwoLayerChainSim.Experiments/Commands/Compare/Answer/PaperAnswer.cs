@@ -102,10 +102,13 @@ internal sealed class PaperAnswer
     /// <summary>Returns the verdict; empty if no study compared two-layer with another blockchain.</summary>
     private string Describe()
     {
-        var size = $"{Largest?.Settings.World.DevicesPerMec} devices per site";
+        var share = _accuracy?.Points[0].Settings.World.Attacks.MaliciousFraction ?? 0;
+        var attackers = share > 0 ? $" with {EstimateText.Percent(share)} attackers" : "";
+        var honest = share > 0 && Largest?.Settings.World.Attacks.MaliciousFraction == 0 ? "honest " : "";
+        var size = $"{Largest?.Settings.World.DevicesPerMec} {honest}devices per site";
         Claim?[] judged =
         [
-            Judge(_accuracy?.Points[0], _accuracy?.Metric ?? Metrics.Accuracy, "most accurate blockchain"),
+            Judge(_accuracy?.Points[0], _accuracy?.Metric ?? Metrics.Accuracy, $"most accurate blockchain{attackers}"),
             Judge(Largest, Metrics.Delay, $"fastest with {size}"),
         ];
         Claim[] claims = [.. judged.OfType<Claim>()];

@@ -59,7 +59,7 @@ public class CompareOptionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     [Theory]
     [InlineData("sweep --axis network.cell-radius=100m,200m --metric energy", "^Energy per episode is")]
-    [InlineData("compare --designs two-layer,flchain", "Design Time per episode Traffic between sites")]
+    [InlineData("compare --designs two-layer,flchain", "Design Time[^─]* Traffic[^─]*─")]
     public void A_journal_without_the_newer_metrics_answers_with_those_that_it_has(string command, string pattern)
     {
         const string Newer = @",\{[^{}]*""(energy_total|delay_to_voters)""[^{}]*\}";

@@ -112,7 +112,7 @@ public class PrivacyAnswerTests(TinyStudy study) : IClassFixture<TinyStudy>
             exitCode: 0));
 
     [Theory]
-    [InlineData("learning.dirichlet-alpha=0.2", @"remedy is Masked groups.* DP-SGD bounds .*\(epsilon 2\).* Guessed")]
+    [InlineData("learning.dirichlet-alpha=0.2", @"remedy is Masked groups.* DP-SGD bounds .*\(epsilon 2\).* guessed ─")]
     [InlineData("privacy.epsilon=0.01", "^(?!.*DP-SGD bounds).*learn.* nothing")]
     [InlineData("learning.partition=iid", "^(?!.*remedy).*this probe has nothing to find")]
     public void The_verdict_on_leakage_follows_the_runs(string setting, string pattern)

@@ -191,7 +191,7 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
         var text = Stress([.. Trained, "--compromised", sites, "--set", "attacks.sybil-identities=1"]).Text;
 
         Assert.StartsWith(verdict, text);
-        Assert.Contains("the sites help them", text);
+        Assert.Contains("sites also help the malicious devices", text);
     }
 
     [Fact]
