@@ -109,7 +109,7 @@ internal sealed class PaperAnswer
         Claim?[] judged =
         [
             Judge(_accuracy?.Points[0], _accuracy?.Metric ?? Metrics.Accuracy, $"most accurate blockchain{attackers}"),
-            Judge(Largest, Metrics.Delay, $"fastest with {size}"),
+            Judge(Largest, Metrics.Delay, $"fastest per episode with {size}"),
         ];
         Claim[] claims = [.. judged.OfType<Claim>()];
         if (claims.Length == 0)
@@ -120,7 +120,7 @@ internal sealed class PaperAnswer
         var opening = claims.All(claim => claim.Holds) ? "Our runs agree with"
             : claims.Any(claim => claim.Holds) ? "Our runs partly confirm"
             : "Our runs do not confirm";
-        return $"{opening} its claims; the paper's own numbers are not drawn. "
+        return $"{opening} its claims; the paper's numbers are not drawn. "
             + $"Two-layer is {string.Join(" and ", claims.Select(claim => claim.Text))}.";
     }
 
@@ -166,8 +166,7 @@ internal sealed class PaperAnswer
         var degree = ranking.Winner == TwoLayer ? "" : ranking.Leader == TwoLayer ? "not clearly " : "not ";
         string Format(DesignResult one) =>
             metric.IsShare ? $"{one.Mean:0.00}" : ComparisonTable.FormatResult(one, "s")!;
-        var unit = metric.IsShare ? "" : " per episode";
-        var text = $"{degree}the {superlative} ({Format(ranking.Find(TwoLayer))}{unit}; "
+        var text = $"{degree}the {superlative} ({Format(ranking.Find(TwoLayer))}; "
             + $"{_results.Legend.Label(rival.Id)}: {Format(rival)})";
         return new Claim(text, Holds: ranking.Winner == TwoLayer);
     }

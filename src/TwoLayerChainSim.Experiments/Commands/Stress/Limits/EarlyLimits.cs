@@ -17,9 +17,15 @@ internal sealed class EarlyLimits(
         Vocabulary.Choose([.. runs.DistinctBy(run => run.Scenario).Select(run => run.Scenario.Settings)]);
 
     /// <summary>Returns the runs of the next round each time that it is enumerated.</summary>
+    /// <remarks>The designs that take a mean come first, because they fall after a few runs.</remarks>
     public IEnumerable<PlannedRun> Watch(LimitSearch[] searches)
     {
-        PlannedRun[] round = [.. searches.SelectMany(search => search.PlanRound())];
+        PlannedRun[] round = [.. searches.Where(search => search.TakesMean).SelectMany(search => search.PlanRound())];
+        if (round.Length == 0)
+        {
+            round = [.. searches.SelectMany(search => search.PlanRound())];
+        }
+
         if (show is not null && round.Length > 0)
         {
             ShowEndedDesigns(searches);

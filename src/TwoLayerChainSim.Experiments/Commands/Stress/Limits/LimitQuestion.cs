@@ -55,6 +55,8 @@ internal sealed record LimitQuestion(
 
     public bool IsOfServer => System.Settings.Scheme == VanillaFl.Plain.Name;
 
+    public bool TakesMean => System.HasDefault("aggregation.rule");
+
     public bool IsOfSites => Kind >= LimitKind.SitesModel;
 
     /// <summary>The trial that stands for the whole search before it starts.</summary>

@@ -20,17 +20,18 @@ internal sealed class LimitSearch(LimitQuestion question, Func<RunKey, Replicati
 
     public string Design => question.Design;
 
+    public bool TakesMean => question.TakesMean;
+
     public bool HasEnded { get; private set; }
 
     /// <summary>Estimates the runs of a search, from those of the default designs with 10 sites × 10 devices.</summary>
     public static int CountTypicalRuns(LimitQuestion question)
     {
         // A mean falls to the first attacker, which leaves nothing to refute or confirm.
-        var takesMean = question.System.HasDefault("aggregation.rule");
         return question.Replications * question.Kind switch
         {
-            LimitKind.DevicesModel => takesMean ? 5 : 14,
-            LimitKind.SitesModel => takesMean ? 2 : 5,
+            LimitKind.DevicesModel => question.TakesMean ? 5 : 14,
+            LimitKind.SitesModel => question.TakesMean ? 2 : 5,
             LimitKind.DevicesLedger => 9,
             _ => 5,
         };
