@@ -127,7 +127,7 @@ internal abstract class Experiment(ResolvedScenario scenario)
             ? null
             : some.Sum(run => countCopies(run) * getWorkFactor(run) * estimateSeconds(run));
         var time = SumWork(runs) is { } seconds
-            ? $"about {WorkEstimate.FormatTime(seconds)}"
+            ? $"about {WorkEstimate.FormatTime(seconds, runs.Sum(countCopies))}"
             : WorkEstimate.UnknownTime;
         return ResultTable.Of(
             "runs",

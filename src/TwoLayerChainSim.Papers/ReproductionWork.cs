@@ -18,9 +18,10 @@ internal sealed record ReproductionWork(string Id, int? Runs, double Seconds)
     public static ResultTable Tabulate(IEnumerable<Reproduction> figures, ReproductionSettings settings)
     {
         var rows = figures.Select(figure => Estimate(figure, settings)).ToList();
+        var time = WorkEstimate.FormatTime(rows.Sum(row => row.Seconds), rows.Sum(row => row.Runs ?? 0));
         var remark = rows.Any(row => row.Runs is null) ? "; without runs, only the order of magnitude" : "";
         return ResultTable.Of(
-            "runs", $"About {WorkEstimate.FormatTime(rows.Sum(row => row.Seconds))}{remark}",
+            "runs", $"About {time}{remark}",
             [new("figure", row => row.Id), new("runs", row => row.Runs), new("core_seconds", row => row.Seconds)],
             rows);
     }

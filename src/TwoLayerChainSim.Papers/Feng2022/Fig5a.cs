@@ -82,7 +82,7 @@ internal sealed class Fig5a() : FengFigure(
     private static ResolvedScenario AddCheck(ResolvedScenario scenario) =>
         scenario.Changed(new ScenarioOverride("aggregation.check", "reference"));
 
-    private static IReadOnlyList<PlannedRun> PlanRuns(ResolvedScenario scenario) =>
+    private static ImmutableArray<PlannedRun> PlanRuns(ResolvedScenario scenario) =>
         ComparisonTranslator.CreateAccuracyStudy(
             scenario,
             new Axis("scheme", [Schemes.TwoLayer, Schemes.FlChain, Schemes.Mined, Schemes.Ideal]),

@@ -127,7 +127,7 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
             "compare.city-sites=[4]", "compare.city-devices=2",
         ]);
 
-        Assert.Matches("Design Time [^─]*Accuracy Share [^─]*Receivers[^─]*─", same);
+        Assert.Matches("Design Time [^─]*Accuracy Share [^─]*─", same);
         Assert.Matches("4 sites × 2 devices.* Trained on 3 sites × 10 devices, ", other);
         Assert.DoesNotMatch("Design Time [^─]*Accuracy", other);
     }

@@ -29,7 +29,7 @@ public class DryRunTests
             return new CapacityForecast(study, study.Candidates()[0]).Predict()!.Value.Seconds;
         }
 
-        Assert.InRange(Estimate("40min") / Estimate("50s"), 2, 100);
+        Assert.InRange(Estimate("10min") / Estimate("50s"), 2, 100);
     }
 
     [Fact]

@@ -23,7 +23,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
     };
 
     [Theory]
-    [InlineData("How does the delay grow", @"Consensus .* Two-layer \(5 shards\)")]
+    [InlineData("How does the delay grow", @"consensus .* Two-layer \(5 shards\)")]
     [InlineData("What can others learn", "DP-SGD")]
     [InlineData("How many malicious phones", "fall to")]
     [InlineData("What does a blockchain cost", "a server with the same protections .* Central robust falls to")]

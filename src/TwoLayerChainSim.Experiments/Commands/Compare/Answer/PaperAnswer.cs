@@ -1,6 +1,5 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
-using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
@@ -120,7 +119,7 @@ internal sealed class PaperAnswer
         var opening = claims.All(claim => claim.Holds) ? "Our runs agree with"
             : claims.Any(claim => claim.Holds) ? "Our runs partly confirm"
             : "Our runs do not confirm";
-        return $"{opening} its claims; the paper's numbers are not drawn. "
+        return $"{opening} its claims; the paper's numbers are not shown. "
             + $"Two-layer is {string.Join(" and ", claims.Select(claim => claim.Text))}.";
     }
 

@@ -48,6 +48,9 @@ internal sealed class LeverSearch(
     /// </summary>
     public bool SkipsOutliers { get; init; }
 
+    /// <summary>True if no test follows an estimate. Even a lever with one step must then leave room.</summary>
+    public bool IsFinal { get; init; }
+
     private int[] SlowestReplications => field ??= ChooseScreeningReplications();
 
     /// <summary>Estimates the first step that meets the deadline; null if the lever could not be simulated.</summary>
@@ -60,7 +63,7 @@ internal sealed class LeverSearch(
             return null;
         }
 
-        if (last == 0)
+        if (last == 0 && !IsFinal)
         {
             return EstimateOnlyStep(lever);
         }
@@ -167,7 +170,7 @@ internal sealed class LeverSearch(
         return (null, [.. samples]);
     }
 
-    /// <summary>Estimates a lever with one step. It needs no margin, because no safer step could be chosen.</summary>
+    /// <summary>Estimates a lever with one step. It needs no margin, because its test decides.</summary>
     private LeverResult? EstimateOnlyStep(PlanLever lever)
     {
         var samples = new List<PlanSample>();

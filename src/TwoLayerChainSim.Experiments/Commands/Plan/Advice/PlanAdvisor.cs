@@ -144,7 +144,7 @@ internal sealed class PlanAdvisor(
     /// <param name="baseline">Runs without any change, with the question's sites down.</param>
     public PlanAdvice EstimateFirstChanges(IReadOnlyCollection<PlanSample> baseline)
     {
-        var search = CreateSearch(baseline);
+        var search = CreateSearch(baseline, isFinal: true);
         var results = new List<LeverResult>();
         foreach (var levers in new[] { _levers.ListUpgrades(), _levers.ListSoftwareChanges() })
         {
@@ -187,6 +187,10 @@ internal sealed class PlanAdvisor(
     private IEnumerable<PlanSample> RunWithOutage(PlanVariation change, int firstReplication) =>
         runs(change.AddOutage(scenario), firstReplication);
 
-    private LeverSearch CreateSearch(IReadOnlyCollection<PlanSample> baseline) =>
-        new(targets, baseline, RunWithOutage) { SkipsOutliers = scenario.Settings.World.MeasuredRates is not null };
+    private LeverSearch CreateSearch(IReadOnlyCollection<PlanSample> baseline, bool isFinal = false) =>
+        new(targets, baseline, RunWithOutage)
+        {
+            SkipsOutliers = scenario.Settings.World.MeasuredRates is not null,
+            IsFinal = isFinal,
+        };
 }

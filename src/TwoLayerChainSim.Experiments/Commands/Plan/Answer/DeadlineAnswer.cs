@@ -216,6 +216,8 @@ internal sealed class DeadlineAnswer : PlanAnswer
             delay += $" ({stage.Label.ToLowerInvariant()}: {Number(seconds)} s)";
         }
 
-        return $"95 % of episodes finish within {delay}, for {DescribeModel()}.";
+        // The sentence before may name fewer devices.
+        var opening = _result.FewerDevices is null ? "" : "With all your devices, ";
+        return $"{opening}95 % of episodes finish within {delay}, for {DescribeModel()}.";
     }
 }

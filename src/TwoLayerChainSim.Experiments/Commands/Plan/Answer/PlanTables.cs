@@ -170,7 +170,7 @@ internal sealed class PlanTables(PlanStudy study, PlanState state)
             "runs",
             $"About {work.Sum(row => row.Runs)} runs, " + (work.Any(row => row.Seconds is null)
                 ? WorkEstimate.UnknownTime
-                : WorkEstimate.FormatTime(work.Sum(row => row.Seconds ?? 0))),
+                : WorkEstimate.FormatTime(work.Sum(row => row.Seconds ?? 0), work.Sum(row => row.Runs))),
             [
                 .. _keys.Select((key, i) => new Column<(PlanCandidate Candidate, int Runs, double? Seconds)>(
                     key, row => row.Candidate.Values[i])),

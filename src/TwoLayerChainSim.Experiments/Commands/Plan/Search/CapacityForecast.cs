@@ -12,9 +12,6 @@ internal sealed class CapacityForecast(PlanStudy study, PlanCandidate candidate)
     /// <summary>The usual runs with twice the devices, for the remedies.</summary>
     private const int RunsAtDouble = 50;
 
-    /// <summary>The time to build, measure and store a run, which dominates if the runs are small.</summary>
-    private const double OverheadSeconds = 0.02;
-
     /// <summary>Doubles the devices until a run is late or the runner is cancelled. No run is kept.</summary>
     /// <returns>Null if even the fewest devices are late.</returns>
     public (int Runs, double Seconds)? Predict()
@@ -37,8 +34,7 @@ internal sealed class CapacityForecast(PlanStudy study, PlanCandidate candidate)
 
             var runs = study.IsQuick ? QuickRunsAtCapacity : RunsAtCapacity;
             var (near, doubled) = (study.EstimateWork(Plan(onTime)), study.EstimateWork(Plan(Math.Min(next, limit))));
-            var seconds = (runs * Math.Sqrt(near * doubled)) + (RunsAtDouble * doubled);
-            return (runs + RunsAtDouble, seconds + ((runs + RunsAtDouble) * OverheadSeconds));
+            return (runs + RunsAtDouble, (runs * Math.Sqrt(near * doubled)) + (RunsAtDouble * doubled));
         }
         catch (InputException)
         {

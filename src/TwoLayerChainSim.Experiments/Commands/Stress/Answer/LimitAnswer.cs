@@ -164,11 +164,11 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
         // The table shows only the lower of the devices' two limits.
         foreach (var design in decision.Designs.Eligible)
         {
-            if (design.Find(ofSites: false) is { Question.IsOfModel: false, Count: not null }
+            if (design.Find(ofSites: false) is { Question.IsOfModel: false, Count: { } count }
                 && design.Find(one => one.Kind == LimitKind.DevicesModel) is { IsConfirmed: true } model)
             {
-                yield return $"In {legend.Label(design.Id)}, devices first break a ledger; its model holds against "
-                    + $"{model.Held}.";
+                yield return $"{legend.Label(design.Id)} loses a site's local chain to "
+                    + $"{Phrases.Count([count], "device")}, but its model holds against {model.Held}.";
             }
         }
 

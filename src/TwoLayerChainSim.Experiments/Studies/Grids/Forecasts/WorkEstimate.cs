@@ -66,9 +66,15 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
     /// <summary>True if a user's program trains, so that <see cref="Seconds"/> can only order the runs.</summary>
     public bool IsTimeUnknown { get; private init; }
 
-    /// <summary>Formats the time of a study's runs. For a small study, the rest of the command matters too.</summary>
-    public static string FormatTime(double seconds) => FormattableString.Invariant(
-        $"{Math.Max(1, seconds):0} s on one core{(seconds < 20 ? ", plus a few for the start and the report" : "")}");
+    /// <summary>Formats the time of a command: that of its runs, its start and its report.</summary>
+    public static string FormatTime(double seconds, int runs)
+    {
+        const double StartAndReport = 4;
+
+        // The first runs are slower, until their code is compiled and optimised.
+        var warmUp = Math.Min(0.025 * runs, 12);
+        return FormattableString.Invariant($"{seconds + StartAndReport + warmUp:0} s on one core");
+    }
 
     /// <summary>Estimates one run of the scenario's scheme.</summary>
     public static WorkEstimate EstimateRun(ResolvedScenario scenario)

@@ -27,7 +27,7 @@ public class TradeOffTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         var blocks = answer.Split("\n\n").Select(block => block.ReplaceLineEndings(" ")).ToArray();
         Assert.Equal(3, blocks.Length);
-        Assert.Matches(@"^Does the paper hold\? .* paper's numbers are not drawn.* ! The accuracies", blocks[0]);
+        Assert.Matches(@"^Does the paper hold\? .* paper's numbers are not shown.* ! The accuracies", blocks[0]);
         Assert.Matches(@"^What does a blockchain cost\? \(6 sites × 4 devices.* Robust designs check", blocks[1]);
         Assert.Matches(
             @"^What does it buy\? \(7 sites .* The robust blockchains keep an accuracy of 0\.[67]\d.* ruined \(0\.1",

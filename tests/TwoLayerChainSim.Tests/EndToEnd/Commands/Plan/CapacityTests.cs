@@ -35,6 +35,12 @@ public class CapacityTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         }
     }
 
+    /// <summary>FLchain is in time in eight runs with twice the devices, but too closely to pass the test.</summary>
+    [Fact]
+    public void A_doubling_that_leaves_no_room_is_not_offered() => Assert.DoesNotMatch(
+        "probably fit [^!]*FLchain",
+        Run("plan --sites 12 --model-size 3MB --environment public-lte --deadline 90s").Answer);
+
     [Fact]
     public void The_stored_question_gives_the_same_files_with_other_threads()
     {
