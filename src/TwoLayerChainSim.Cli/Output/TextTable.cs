@@ -35,14 +35,11 @@ internal static class TextTable
         }
 
         var columns = CreateColumns(table);
-        if (avoidsWrappedHeaders)
-        {
-            columns = Enumerable.Range(1, MaxHeaderLines)
-                .Select(lines => Array.ConvertAll(columns, column => column.FitHeaderInto(lines)))
-                .FirstOrDefault(widened => MeasureWidth(widened) <= width, columns);
-        }
-
         var title = table.Title.Length > 0 ? Render(new Text(table.Title), width) : [];
+        if (avoidsWrappedHeaders && FitHeaders(columns, width) is { } fitted)
+        {
+            return title.Concat(Render(CreateGrid(fitted, width), width));
+        }
 
         return SplitIntoBlocks(columns, table.KeyColumns, width)
             .SelectMany((block, index) => (index == 0 ? title : [""]).Concat(Render(CreateGrid(block, width), width)));
@@ -70,6 +67,17 @@ internal static class TextTable
             Columns = table.Columns[..count],
             Rows = [.. table.Rows.Select(row => row[..count])],
         };
+    }
+
+    /// <summary>Returns the columns with the lowest headers that fit; null if cells would have to wrap.</summary>
+    private static TextColumn[]? FitHeaders(TextColumn[] columns, int width)
+    {
+        var layouts = Enumerable.Range(1, MaxHeaderLines)
+            .Select(lines => Array.ConvertAll(columns, column => column.FitHeaderInto(lines))).ToList();
+
+        // As a last resort, the blank gap after the last column gives way.
+        return layouts.Find(layout => MeasureWidth(layout) <= width)
+            ?? layouts.Find(layout => MeasureWidth(layout) <= width + Gap);
     }
 
     private static int MeasureWidth(IEnumerable<TextColumn> columns) =>
