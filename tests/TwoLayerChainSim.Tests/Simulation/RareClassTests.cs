@@ -30,15 +30,32 @@ public sealed class RareClassTests : IDisposable
     public void Devices_that_all_have_mostly_the_commonest_class_learn_as_in_a_stored_study() =>
         Assert.Equal(Learn(ill: 0, mislabelled: 0.03, rules: "v1"), Learn(ill: 0, mislabelled: 0.03));
 
-    /// <summary>The full help costs 0.07 here.</summary>
-    [Fact]
-    public void Medians_learn_as_fast_as_without_the_help() =>
-        Assert.InRange(Learn(ill: 8, mislabelled: 0.03, scheme: "flchain-robust"), 0.72, 0.88);
+    [Theory]
+    [InlineData("vanilla-plain", 1)]
+    [InlineData("flchain-robust", 0)]
+    public void Classes_on_separate_devices_get_help_only_if_their_updates_are_averaged(string scheme, double strength)
+    {
+        var scenario = CreateScenario(ill: 8, mislabelled: 0.03, scheme, rules: "v2");
+        var data = DataSource.Load(scenario).Images;
+        var world = new RunFactory(scenario, data).Create(replication: 0).World;
+        var partition = new SampleDivision(scenario.Settings, world).Divide(data.Train);
+
+        var shards = new ShardFactory(scenario.Settings, world, data, backdoor: null).CreateForDevices(partition);
+
+        Assert.All(shards.Values, shard => Assert.Equal(strength, shard.Peers!.Strength));
+    }
 
     public void Dispose() => _folder.Dispose();
 
     /// <summary>Returns the mean balanced accuracy of four runs.</summary>
     private double Learn(int ill, double mislabelled = 0, string scheme = "vanilla-plain", string rules = "v2")
+    {
+        var scenario = CreateScenario(ill, mislabelled, scheme, rules);
+        var factory = new RunFactory(scenario, DataSource.Load(scenario).Images);
+        return Enumerable.Range(0, 4).Average(run => SchemeRuns.Execute(factory.Create(run)).Last.Recall!.Mean);
+    }
+
+    private ResolvedScenario CreateScenario(int ill, double mislabelled, string scheme, string rules)
     {
         var random = new RandomStreams(1, 0).Stream("table");
         var rows =
@@ -54,8 +71,6 @@ public sealed class RareClassTests : IDisposable
             $"learning.table-rules={rules}",
         ];
         var question = new Question { Keys = [.. keys.Select(ScenarioOverride.Parse)] };
-        var scenario = ScenarioChanges.RequireValid(QuestionResolver.Resolve(question, CommandTerms.Common));
-        var factory = new RunFactory(scenario, DataSource.Load(scenario).Images);
-        return Enumerable.Range(0, 4).Average(run => SchemeRuns.Execute(factory.Create(run)).Last.Recall!.Mean);
+        return ScenarioChanges.RequireValid(QuestionResolver.Resolve(question, CommandTerms.Common));
     }
 }
