@@ -53,10 +53,10 @@ internal static class ReproductionReport
 
         // The first figure appears again beside its claims, so this copy needs an id of its own.
         var first = runs.SelectMany(run => run.Result.Figures).FirstOrDefault();
-        AnswerSection.AddOpening(html, answer, first is null ? null : first with { Id = $"summary-{first.Id}" });
+        var copy = first is null ? null : first with { Id = $"summary-{first.Id}" };
+        var furtherCaveats = AnswerSection.AddOpening(html, answer, copy);
         html.Add($"<h2>Overview</h2>");
-        // The short answer shows only the first caveats; the rest are listed here.
-        AddList(html, [.. answer.Caveats.Skip(StudyAnswer.MaxCaveats).Select(caveat => caveat.Text)]);
+        AddList(html, [.. furtherCaveats.Select(caveat => caveat.Text)]);
         html.Add($"<p>{new Markup(Legend)}</p>");
         AddList(html, [.. Verdicts.Select(entry => $"{VerdictTables.GetName(entry.Verdict)}: {entry.Meaning}")]);
         AddOverview(html, runs, record);

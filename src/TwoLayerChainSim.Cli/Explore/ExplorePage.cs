@@ -55,8 +55,8 @@ internal static class ExplorePage
     public static string WriteAnswer(StudyAnswer answer)
     {
         var html = new Html();
-        AnswerSection.AddOpening(html, answer, figure: null);
-        foreach (var caveat in answer.Caveats.Skip(StudyAnswer.MaxCaveats))
+        var furtherCaveats = AnswerSection.AddOpening(html, answer, figure: null);
+        foreach (var caveat in furtherCaveats)
         {
             html.Add($"<ul class=\"caveats\"><li>{caveat.Text}</li></ul>");
         }

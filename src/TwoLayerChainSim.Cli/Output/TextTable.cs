@@ -162,7 +162,7 @@ internal static class TextTable
         public TextColumn FitHeaderInto(int lines)
         {
             var width = Cells.Concat(Header.Split(' ')).Max(text => text.Length);
-            while (width < Header.Length && ToLines(Header, width).Count() > lines)
+            while (CountHeaderLines(width) > lines)
             {
                 width++;
             }
@@ -177,6 +177,21 @@ internal static class TextTable
         {
             var texts = RoundedNumbers.Format(cells);
             return new TextColumn(name.Replace('_', ' '), texts, texts.All(IsNumber));
+        }
+
+        private int CountHeaderLines(int width)
+        {
+            var (lines, length) = (1, -1);
+            foreach (var word in Header.Split(' '))
+            {
+                length += 1 + word.Length;
+                if (length > width)
+                {
+                    (lines, length) = (lines + 1, word.Length);
+                }
+            }
+
+            return lines;
         }
 
         /// <summary>Returns whether a cell has no value or starts with a number, as in "3.1 ± 0.2" or "> 3".</summary>

@@ -33,6 +33,11 @@ public class DryRunTests
     }
 
     [Fact]
+    public void The_dry_run_of_a_capacity_has_a_row_for_each_candidate() => Assert.Matches(
+        @"^gmuc.shards,runs,core_seconds\n1,.*\n2,.*\n$",
+        InProcessCli.RunAsTyped("plan --sites 8 --model-size 2MB --deadline 9s --dry-run --format csv".Split(' ')).Out);
+
+    [Fact]
     public void The_dry_run_of_a_reproduction_counts_its_runs()
     {
         static string Ask(params string[] options) =>

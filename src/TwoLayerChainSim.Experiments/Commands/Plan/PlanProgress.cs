@@ -27,9 +27,9 @@ internal sealed class PlanProgress(
 
     private readonly long _start = clock.GetTimestamp();
     private readonly HashSet<RunKey> _shownRows = [];
+    private readonly HashSet<string> _shownAnswers = [];
     private TimeSpan _nextForecast = ForecastInterval;
     private TimeSpan _nextTable = FirstTableDelay;
-    private string? _shownAnswer;
 
     public void Start() => progress.Report(new ExperimentProgress(Done: 0, Total: 1, "first runs"));
 
@@ -114,9 +114,8 @@ internal sealed class PlanProgress(
 
     private void ShowOnce(string answer)
     {
-        if (answer != _shownAnswer)
+        if (_shownAnswers.Add(answer))
         {
-            _shownAnswer = answer;
             show([$"{answer} {Continuation}"], null);
         }
     }

@@ -74,11 +74,12 @@ internal sealed class PlanSession
     /// <param name="limit">The limit on the estimated time of those runs.</param>
     public ImmutableArray<(PlanCandidate Candidate, int Runs, double? Seconds)> Estimate(TimeSpan limit)
     {
-        var first = _searched > 0 ? _candidates[_tried[0]] : null;
-        if (_study.SeeksCapacity && first is not null && limit > TimeSpan.Zero
-            && new CapacityForecast(_study, first).Predict() is var (capacityRuns, seconds))
+        if (_study.SeeksCapacity && _searched > 0 && limit > TimeSpan.Zero
+            && new CapacityForecast(_study, _candidates[_tried[0]]).Predict() is { } work)
         {
-            return [(first, capacityRuns, seconds)];
+            // The search tries each further candidate about once.
+            var others = _tried.Skip(1).Select(i => (_candidates[i], 1, (double?)(work.Seconds / work.Runs)));
+            return [(_candidates[_tried[0]], work.Runs, work.Seconds), .. others];
         }
 
         var secondsLeft = limit.TotalSeconds;

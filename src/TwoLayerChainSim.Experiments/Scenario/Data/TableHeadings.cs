@@ -75,7 +75,7 @@ internal sealed class TableHeadings
             Select(known => known == heading),
             Select(known => known.Equals(heading, StringComparison.OrdinalIgnoreCase)),
             Select(known => IsSame(known.Trim('#', ' ', '[', ']'), heading)),
-            int.TryParse(heading, out var position) && position >= 1 && position <= _names.Count ? [position - 1] : [],
+            TableLayout.FindPosition(heading, _names.Count) is { } position ? [position] : [],
         ];
         return candidates.FirstOrDefault(columns => columns.Length > 0, []);
     }

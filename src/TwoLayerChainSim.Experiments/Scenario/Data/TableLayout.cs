@@ -41,6 +41,10 @@ internal sealed record TableLayout(char Separator, int Line, string[] Headings, 
 
     public static bool IsNumber(string cell) => CellNumbers.ReadBelowThousand(cell) is not null;
 
+    /// <summary>Returns the column that a name gives by its position from 1; null if it is no position.</summary>
+    public static int? FindPosition(string name, int width) =>
+        int.TryParse(name, out var position) && position >= 1 && position <= width ? position - 1 : null;
+
     /// <summary>Removes the empty cells that only align a table with spaces. Single spaces may enclose a gap.</summary>
     public static string[] RemovePadding(string[] cells, int width) =>
         cells.Length == width ? cells : Array.FindAll(cells, cell => cell.Length > 0);
@@ -136,9 +140,9 @@ internal sealed record TableLayout(char Separator, int Line, string[] Headings, 
     private static bool IsHeadingRow(TextRow row, List<TextRow> below, TableOptions options)
     {
         var label = ColumnHeading.NormaliseSpaces(options.Label);
-        var isPosition = int.TryParse(label, out var position) && position >= 1 && position <= row.Cells.Length;
+        var position = FindPosition(label, row.Cells.Length);
         var namesLabel = label != TableOptions.NoColumn && ContainsName(row.Cells, label);
-        if (options.Rules == TableRules.V1 || (namesLabel && !isPosition) || HasNumberedHeadings(row, below))
+        if (options.Rules == TableRules.V1 || (namesLabel && position is null) || HasNumberedHeadings(row, below))
         {
             return true;
         }
@@ -170,7 +174,7 @@ internal sealed record TableLayout(char Separator, int Line, string[] Headings, 
         }
 
         // In a row such as "name,1,2", the label may be a heading or a position. Every release takes the heading.
-        return namesLabel && row.Cells[position - 1] != label && recurring == 0 && MayNumberItsColumns(row);
+        return namesLabel && row.Cells[position!.Value] != label && recurring == 0 && MayNumberItsColumns(row);
     }
 
     private static bool MayNumberItsColumns(TextRow row) =>

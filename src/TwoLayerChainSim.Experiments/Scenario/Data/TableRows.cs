@@ -134,11 +134,11 @@ internal sealed class TableRows
     /// <remarks>The first row of a table without headings can look like headings that are numbers.</remarks>
     private void WarnOfNumberedLabel(string label)
     {
-        var isPosition = int.TryParse(label, out var position) && position >= 1 && position <= _text.Headings.Count;
+        var position = TableLayout.FindPosition(label, _text.Headings.Count);
         var isWrittenByPandas = _text.Headings[0] is "" or "0";
-        if (isPosition && position != LabelColumn + 1 && !isWrittenByPandas)
+        if (position is not null && position != LabelColumn && !isWrittenByPandas)
         {
-            Warnings.Add($"--label {position} is read as a heading, that of column {LabelColumn + 1}. If "
+            Warnings.Add($"--label {position + 1} is read as a heading, that of column {LabelColumn + 1}. If "
                 + $"{_text.Locate(_text.Parts[0], _text.Parts[0].Line)} holds data, add a row of headings above it.");
         }
     }

@@ -9,20 +9,18 @@ internal static class SearchLoop
     /// <summary>Executes rounds until one has only stored runs.</summary>
     /// <param name="isStored">Selects the metrics to keep; null for all.</param>
     /// <param name="planRound">Plans the next round, given the estimated seconds of the earlier ones.</param>
-    /// <param name="earlierWork">The estimated seconds of the study's runs before this search.</param>
-    /// <returns>The same after this search.</returns>
-    public static double RunSearch(
+    public static void RunSearch(
         this StudyRunner runner, ResolvedScenario scenario, Func<Metric, bool>? isStored,
-        Func<double, SearchRound> planRound, double earlierWork = 0)
+        Func<double, SearchRound> planRound)
     {
-        var doneWork = earlierWork;
+        var doneWork = 0.0;
         while (true)
         {
             var round = planRound(doneWork);
             var missing = round.Runs.Where(run => !runner.Folder.Holds(run.Key)).ToArray();
             if (missing.Length == 0)
             {
-                return doneWork;
+                return;
             }
 
             runner.RunRound(scenario, missing, doneWork, round.LaterWork, isStored);

@@ -1,4 +1,6 @@
+using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
@@ -10,6 +12,10 @@ internal sealed class SurvivalText(StudyResult attacked, Legend legend, ChainPri
     {
         Withstands,
         Falls,
+
+        /// <summary>It fails in a way that its accuracy does not show, as with a backdoor.</summary>
+        Fails,
+
         IsRuined,
     }
 
@@ -23,10 +29,17 @@ internal sealed class SurvivalText(StudyResult attacked, Legend legend, ChainPri
 
     private double Measure(string design) => attacked.Points[0].FindMean(design, attacked.Metric) ?? 0;
 
-    private Fate JudgeLoss(string design) =>
-        attacked.Table.Score.IsGuessing(Measure(design), attacked.Points[0].Settings.World.Learning.Profile)
-            ? Fate.IsRuined
-            : Fate.Falls;
+    private DesignStatus GetStatus(string design) => attacked.Points[0].Find(design, Metrics.Delay)!.Status;
+
+    private Fate JudgeLoss(string design)
+    {
+        if (attacked.Table.Score.IsGuessing(Measure(design), attacked.Points[0].Settings.World.Learning.Profile))
+        {
+            return Fate.IsRuined;
+        }
+
+        return GetStatus(design).HasFailed() ? Fate.Fails : Fate.Falls;
+    }
 
     private string Name(string[] group, int total, bool isRest)
     {
@@ -48,10 +61,12 @@ internal sealed class SurvivalText(StudyResult attacked, Legend legend, ChainPri
         var range = Phrases.FormatRange(group.Select(Measure), "0.00");
         var isSingular = group.Count() == 1;
         var score = attacked.Table.Score.WithArticle;
+        var statuses = group.Select(id => GetStatus(id).ToWords()).Distinct();
         return group.Key switch
         {
             Fate.Withstands => $"{(isSingular ? "keeps" : "keep")} {score} of {range}",
             Fate.Falls => $"{(isSingular ? "falls" : "fall")} to {score} of {range}",
+            Fate.Fails => $"{(isSingular ? "fails" : "fail")} ({Phrases.Join(statuses, "or")})",
             _ => $"{(isSingular ? "is" : "are")} ruined ({range})",
         };
     }

@@ -111,9 +111,11 @@ internal static partial class PlanWords
     public static string ListSettings(PlanVariation variation) =>
         string.Join("; ", variation.Changes.Select(change => $"{change.Key}={change.Value}"));
 
-    /// <summary>Returns the options that make a change, in a form that every shell reads alike.</summary>
-    public static string ListOptions(PlanVariation variation) => string.Join(' ', variation.Changes.Select(change =>
-        $"--set {change.Key}={change.Value.Replace(" ", "", StringComparison.Ordinal)}"));
+    /// <summary>Returns the options that make a change. A quantity loses its space, and so needs no quotes.</summary>
+    public static string ListOptions(PlanVariation variation) => string.Join(' ',
+        from change in variation.Changes
+        let value = SpacedQuantity().Replace(change.Value, "$1$2")
+        select $"--set {ShellText.Quote($"{change.Key}={value}")}");
 
     /// <summary>Names the sites that risks count, such as "2 compromised sites and 1 failed site".</summary>
     public static string CountFaultySites(params ChainSafety[] safeties) =>
@@ -170,6 +172,9 @@ internal static partial class PlanWords
 
     [GeneratedRegex(@"(\d+)-bit updates")]
     private static partial Regex BitUpdates();
+
+    [GeneratedRegex(@"^([\d.]+) (\S+)$")]
+    private static partial Regex SpacedQuantity();
 
     private static string NameLayout(PlanCandidate candidate) => candidate.Choices switch
     {

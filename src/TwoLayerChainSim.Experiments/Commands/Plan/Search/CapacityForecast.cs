@@ -12,36 +12,33 @@ internal sealed class CapacityForecast(PlanStudy study, PlanCandidate candidate)
     /// <summary>The usual runs with twice the devices, for the remedies.</summary>
     private const int RunsAtDouble = 50;
 
+    private readonly LeverCatalog _levers = new(study.Scenario);
+
     /// <summary>Doubles the devices until a run is late or the runner is cancelled. No run is kept.</summary>
     /// <returns>Null if even the fewest devices are late.</returns>
     public (int Runs, double Seconds)? Predict()
     {
-        var levers = new LeverCatalog(study.Scenario);
-        PlannedRun Plan(int perSite) => study.PlanVariationRun(candidate, levers.CreateDeviceStep(perSite));
         var limit = CapacitySearch.MaxDevicesPerSite / study.Scenario.Settings.World.Tasks;
-        var (onTime, next) = (0, 1);
-        try
+        PlannedRun? near = null;
+        var next = Plan(perSite: 1);
+        for (var perSite = 2; next is not null && IsOnTime(next); perSite *= 2)
         {
-            while (next <= limit && IsOnTime(Plan(next)))
-            {
-                (onTime, next) = (next, 2 * next);
-            }
-
-            if (onTime == 0)
-            {
-                return null;
-            }
-
-            var runs = study.IsQuick ? QuickRunsAtCapacity : RunsAtCapacity;
-            var (near, doubled) = (study.EstimateWork(Plan(onTime)), study.EstimateWork(Plan(Math.Min(next, limit))));
-            return (runs + RunsAtDouble, (runs * Math.Sqrt(near * doubled)) + (RunsAtDouble * doubled));
+            near = next;
+            next = perSite <= limit ? Plan(perSite) : null;
         }
-        catch (InputException)
+
+        if (near is null)
         {
-            // A larger size is invalid, so the search ends below it.
             return null;
         }
+
+        var runs = study.IsQuick ? QuickRunsAtCapacity : RunsAtCapacity;
+        var doubled = study.EstimateWork(next ?? near);
+        return (runs + RunsAtDouble, (runs * Math.Sqrt(study.EstimateWork(near) * doubled)) + (RunsAtDouble * doubled));
     }
+
+    /// <summary>Returns null if the size is invalid, so that the search would end below it.</summary>
+    private PlannedRun? Plan(int perSite) => study.PrepareVariation(candidate, _levers.CreateDeviceStep(perSite));
 
     private bool IsOnTime(PlannedRun run)
     {

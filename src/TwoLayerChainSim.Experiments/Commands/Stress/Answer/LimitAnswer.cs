@@ -167,7 +167,7 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
             if (design.Find(ofSites: false) is { Question.IsOfModel: false, Count: { } count }
                 && design.Find(one => one.Kind == LimitKind.DevicesModel) is { IsConfirmed: true } model)
             {
-                yield return $"{legend.Label(design.Id)} loses a site's local chain to "
+                yield return $"{legend.Label(design.Id)} loses a chain to "
                     + $"{Phrases.Count([count], "device")}, but its model holds against {model.Held}.";
             }
         }

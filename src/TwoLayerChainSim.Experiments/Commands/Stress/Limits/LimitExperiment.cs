@@ -17,6 +17,8 @@ internal sealed class LimitExperiment : Experiment
     private readonly ResolvedScenario _published;
     private LimitPlan _plan;
     private IReadOnlyList<PlannedRun> _trials;
+
+    /// <summary>True while the verdict is known, but runs that only the files use are missing.</summary>
     private bool _lacksFurtherRuns;
 
     public LimitExperiment(ResolvedScenario scenario)
@@ -70,30 +72,54 @@ internal sealed class LimitExperiment : Experiment
             let replications = run.Trains || run.IsAside ? question.Replications : Scenario.Settings.Replications
             from replication in Enumerable.Range(0, replications)
             select run.WithReplication(replication)).ToLookup(run => run.IsAside);
-        var expected = Runs.Sum(run => CountTypicalRuns(run) * GetWorkFactor(run) * run.Work) / part.Count;
-        var doneWork = 0.0;
-        void RunStages(params IEnumerable<PlannedRun>[] stages) => doneWork = runner.RunSearch(
-            Scenario, isStored: null, earlierWork: doneWork, planRound: done =>
-            {
-                var runs = stages.Select(stage => stage.Where(run => !runner.Folder.Holds(run.Key)).ToImmutableArray())
-                    .FirstOrDefault(missing => !missing.IsEmpty, []);
-                return new(runs, Math.Max(0, expected - done - runs.Sum(run => run.Work)));
-            });
 
-        var early = new EarlyLimits(_plan, runner.Folder, prepared.Runs, Legend, part.Count == 1 ? Show : null);
-        RunStages(baselines[false], early.Watch([.. searches[false]]));
-        early.ShowVerdict(hasFurtherRuns: searches[true].Any() || _trials.Count > 0);
+        // A design that takes a mean falls after a few runs, and so can be shown early.
+        IEnumerable<PlannedRun>[] deciding =
+        [
+            baselines[false],
+            searches[false].Where(search => search.Question.TakesMean).SelectMany(search => search.PlanRound()),
+            searches[false].SelectMany(search => search.PlanRound()),
+        ];
+        IEnumerable<PlannedRun>[] further =
+        [
+            baselines[true],
+            searches[true].SelectMany(search => search.PlanRound()),
+            part.Count == 1 ? _trials : part.SelectRuns(_trials),
+        ];
+        ImmutableArray<PlannedRun> PlanRound(IEnumerable<PlannedRun>[] stages) =>
+            stages.Select(stage => stage.Where(run => !runner.Folder.Holds(run.Key)).ToImmutableArray())
+                .FirstOrDefault(missing => !missing.IsEmpty, []);
+
+        var early = Show is null || part.Count > 1
+            ? null
+            : new EarlyLimits(_plan, runner.Folder, prepared.Runs, Legend, Show);
+        var expected = Runs.Sum(run => CountTypicalRuns(run) * GetWorkFactor(run) * run.Work) / part.Count;
         try
         {
-            // The answer does not use these runs.
-            RunStages(
-                baselines[true], searches[true].SelectMany(search => search.PlanRound()),
-                part.Count == 1 ? _trials : part.SelectRuns(_trials));
+            runner.RunSearch(Scenario, isStored: null, planRound: done =>
+            {
+                var runs = PlanRound(deciding);
+                if (runs.IsEmpty)
+                {
+                    runs = PlanRound(further);
+                    _lacksFurtherRuns = !runs.IsEmpty;
+                }
+
+                if (_lacksFurtherRuns)
+                {
+                    early?.ShowVerdictOnce();
+                }
+                else if (!runs.IsEmpty)
+                {
+                    early?.ShowEndedDesigns(searches[false]);
+                }
+
+                return new(runs, Math.Max(0, expected - done - runs.Sum(run => run.Work)));
+            });
             return true;
         }
-        catch (OperationCanceledException) when (runner.Cancellation.IsCancellationRequested)
+        catch (OperationCanceledException) when (_lacksFurtherRuns && runner.Cancellation.IsCancellationRequested)
         {
-            _lacksFurtherRuns = true;
             return false;
         }
     }

@@ -18,9 +18,7 @@ internal sealed class LimitSearch(LimitQuestion question, Func<RunKey, Replicati
 
     private readonly LimitJudge _judge = new(question, find);
 
-    public string Design => question.Design;
-
-    public bool TakesMean => question.TakesMean;
+    public LimitQuestion Question => question;
 
     public bool HasEnded { get; private set; }
 
