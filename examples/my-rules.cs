@@ -1,4 +1,4 @@
-#:package TwoLayerChainSim@0.8.*
+#:package TwoLayerChainSim@0.9.*
 #:property PublishAot=false
 using TwoLayerChainSim;
 using TwoLayerChainSim.Model.Schemes;
