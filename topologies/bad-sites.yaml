@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=scenario.schema.json
-# Two-layer and FLchain, as published and tuned, against compromised sites.
+# Two-layer and FLchain, plain and tuned, against compromised sites.
 #   One site with one phone:       twolayerchain compare bad-sites --sites 8 --devices 80 --attackers 1
 #   More sites, with all phones:   twolayerchain sweep bad-sites
 name: bad-sites

@@ -66,6 +66,7 @@ compare:
       replications: 40
       episodes: 2
       delays: stated
+      two-layer.cross-chain: published
       learning.mode: timing-only
       flchain.transfer: separate
       network.mec-nodes: 12
@@ -89,6 +90,7 @@ compare:
       replications: 4
       episodes: 1
       delays: stated
+      two-layer.cross-chain: published
       learning.mode: timing-only
       flchain.transfer: separate
       network.mec-nodes: 12
@@ -101,8 +103,20 @@ compare:
       replications: 4
       episodes: 1
       delays: stated
+      two-layer.cross-chain: published
       learning.mode: timing-only
       flchain.transfer: block
       network.mec-nodes: 12
       gmuc.shard-mec-nodes: 3
+      attacks: {malicious-fraction: 0, malfunctioning-mec-nodes: 0}
+
+    only the task's 3 sites:  # FLchain then has no other sites to send its model to
+      designs: [two-layer, flchain]
+      network.devices-per-mec: 50
+      replications: 4
+      episodes: 1
+      delays: stated
+      two-layer.cross-chain: published
+      learning.mode: timing-only
+      flchain.transfer: separate
       attacks: {malicious-fraction: 0, malfunctioning-mec-nodes: 0}

@@ -49,10 +49,14 @@ internal sealed class HelpWithExample(ILookup<string, Command> groups) : Synchro
         var isBrief =
             deployment.Any() && options.Contains(SharedOptions.Verbose) && !parsed.GetValue(SharedOptions.Verbose);
         var columns = isBrief ? SharedOptions.DataOptions.Except([SharedOptions.Data]) : [];
+
+        // An option that refines another, as --trace-node does --trace, is only named in the brief help.
+        var refinements = options.Except(execution).Where(option => isBrief
+            && options.Any(other => option.Name.StartsWith($"{other.Name}-", StringComparison.Ordinal)));
         (string Heading, IEnumerable<Symbol> Symbols)[] sections =
         [
             ("Arguments:", command.Arguments), ("Deployment:", deployment.Except(columns)),
-            ("Options:", options.Except(deployment).Except(execution)),
+            ("Options:", options.Except(deployment).Except(execution).Except(refinements)),
             ("Execution and output:", isBrief ? [] : execution), ("Commands:", command.Subcommands),
         ];
         foreach (var (heading, symbols) in sections.Where(section => section.Symbols.Any()))
@@ -62,7 +66,7 @@ internal sealed class HelpWithExample(ILookup<string, Command> groups) : Synchro
 
         if (isBrief)
         {
-            var names = columns.Concat(execution).Select(option => option.Name);
+            var names = columns.Concat(refinements).Concat(execution).Select(option => option.Name);
             var lines = TextTable.ToLines(string.Join(", ", names), Width - 2);
             output.WriteLine("Tables, execution and output (--help --verbose explains all options in full):");
             output.WriteLine($"  {string.Join("\n  ", lines)}\n");

@@ -281,8 +281,11 @@ internal static class SharedOptions
     }
 
     /// <summary>Creates the file argument of a command that has the <see cref="QuestionOptions"/>.</summary>
-    public static Argument<string?> CreateScenarioArgument() => CreateFileArgument(
-        "Scenario file or built-in name; without it, 4 sites with 10 devices each in metro-5g", isRequired: false);
+    /// <param name="remark">A further sentence of the description.</param>
+    public static Argument<string?> CreateScenarioArgument(string? remark = null) => CreateFileArgument(
+        "Scenario file or built-in name; without it, 4 sites with 10 devices each in metro-5g"
+            + (remark is null ? "" : $". {remark}"),
+        isRequired: false);
 
     /// <summary>Creates a file argument. It rejects a value that starts with <c>-</c> as a misspelt option.</summary>
     public static Argument<string?> CreateFileArgument(string description, bool isRequired) => new("file")

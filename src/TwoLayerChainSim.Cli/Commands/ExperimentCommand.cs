@@ -6,6 +6,9 @@ internal abstract class ExperimentCommand(Terminal terminal, Interruption interr
 {
     public virtual CommandTerms Terms => CommandTerms.Common;
 
+    /// <summary>A sentence for the help on a missing file; null if the command is like the others.</summary>
+    protected virtual string? FileRemark => null;
+
     public abstract Command Create();
 
     /// <summary>Publishes the merged parts of a study, with the scenario that they stored.</summary>
@@ -17,7 +20,7 @@ internal abstract class ExperimentCommand(Terminal terminal, Interruption interr
     /// <summary>Creates a command with the options that all experiment commands share.</summary>
     protected Command Create(string name, string description, string example, params IEnumerable<Option> options)
     {
-        var file = SharedOptions.CreateScenarioArgument();
+        var file = SharedOptions.CreateScenarioArgument(FileRemark);
         var execution = SharedOptions.ExecutionOptions.Where(option => !option.Recursive);
         var command = new CommandWithExample(
             name, description, example, file, [.. options, .. SharedOptions.ScenarioOptions, .. execution])

@@ -13,6 +13,9 @@ internal sealed class RunCommand(Terminal terminal, Interruption interruption, I
 
     public override CommandTerms Terms => CommandTerms.Run;
 
+    protected override string FileRemark =>
+        "If no option describes the deployment either, 4 sites with 5 devices each in feng2022, under attack";
+
     public override Command Create() => Create(
         name: "run",
         description: "Runs one design and shows each episode, with means over the replications",

@@ -86,7 +86,7 @@ internal sealed record ExploreControl(
                 ("contract", "Reputation contract"), ("combined", "Both")),
             CreateList(
                 "check", "Update check", "compare.defence", ("same", "In every design"),
-                ("own", "As published"), ("none", "None")),
+                ("own", "Only its own"), ("none", "None")),
             new("designs", compare.Variants.IsEmpty ? "Designs" : "Designs, in place of the scenario's variants",
                 ControlKind.Boxes, CompareSettings.DesignsKey,
                 string.Join(',', offered.Union(designs).Intersect(designs)),

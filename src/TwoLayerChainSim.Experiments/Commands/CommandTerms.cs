@@ -14,6 +14,7 @@ internal sealed record CommandTerms
     public static CommandTerms Run { get; } = new()
     {
         DesignsKey = DesignNames.Key,
+        NamesDefaultEnvironment = true,
         TextWithoutFlags = """
             name: built-in
             description: A small run of the two-layer scheme
@@ -42,6 +43,9 @@ internal sealed record CommandTerms
 
     /// <summary>The scenario of a question with neither file nor flags; null for <see cref="Text"/>.</summary>
     public string? TextWithoutFlags { get; init; }
+
+    /// <summary>True if a note says that a scenario without an environment has that of the paper.</summary>
+    public bool NamesDefaultEnvironment { get; init; }
 
     /// <summary>The values that replace even those of the user.</summary>
     public ImmutableArray<ScenarioOverride> Forced { get; init; } = [];

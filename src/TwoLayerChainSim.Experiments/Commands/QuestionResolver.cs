@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Scenario.Environments;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Experiments.Studies.Planning;
 using TwoLayerChainSim.Model.Learning;
@@ -60,12 +61,33 @@ internal sealed class QuestionResolver
         }
 
         new QuestionResolver(question, terms, layers).Derive();
+        if (terms.NamesDefaultEnvironment && layers.Draft is { Stored: null } draft
+            && !draft.IsWritten(Flag.Environment.Key))
+        {
+            foreach (var note in NoteDefaultEnvironment(question))
+            {
+                diagnostics.Add(note);
+            }
+        }
+
         var read = layers.Validate();
         return setsRate && read.Scenario is { } scenario && BackboneFile.CountUnratedLinks(scenario) == 0
             ? throw new InputException(
                 $"--backhaul has no effect, because {Path.GetFileName(scenario.Settings.World.BackboneFile)} gives "
                 + "every link its own rate; remove the rates from the file, or leave the option out")
             : read;
+    }
+
+    private static IEnumerable<ScenarioDiagnostic> NoteDefaultEnvironment(Question question)
+    {
+        var (paper, measured) = (EnvironmentCatalog.Feng2022.Name, EnvironmentCatalog.Metro.Name);
+        string[] lines = question.File is null
+            ? [$"a small example runs in {paper}, the paper's world",
+                $"an option such as --sites or --episodes switches to {measured}"]
+            : [$"no environment is set, so this is {paper}, the paper's world; --environment {measured} has measured "
+                + "links and devices"];
+        var origin = new ValueOrigin(question.File ?? ValueOrigin.BuiltInQuestion);
+        return lines.Select(line => new ScenarioDiagnostic(Severity.Warning, origin, Key: "", line) { IsNote = true });
     }
 
     private static ScenarioLayers Open(Question question, string text, DiagnosticList diagnostics)
@@ -96,7 +118,8 @@ internal sealed class QuestionResolver
     private static void CheckFlags(Question question, CommandTerms terms)
     {
         // Plan keeps its sizes in keys of its own, and a scenario's other values never contradicted them.
-        var flags = terms.Plans ? Flag.Literal : Flag.All;
+        // Crashed sites are added to the other faults.
+        var flags = terms.Plans ? Flag.Literal : Flag.All.Remove(Flag.Crashed);
         if (flags.FirstOrDefault(flag => question.Has(flag) && question.Sets(flag.Key)) is { } twice)
         {
             throw new InputException($"{twice.Option} and --set {twice.Key} set the same key; keep one");

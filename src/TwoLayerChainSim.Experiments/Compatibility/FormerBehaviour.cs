@@ -67,6 +67,14 @@ internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision
 
     public bool BaselinesKeepUsualLength => ResumedRevision < 7;
 
+    public bool AsPublishedSendsMeans => ResumedRevision < 8;
+
+    /// <summary>Two-layer keeps its means in the studies of the paper, and on an axis <c>as-published</c>.</summary>
+    public bool StudiesSendMeans => OldestRevision < 8;
+
+    /// <summary>A design with a server has the same sites as one with shards.</summary>
+    public bool PlanRenumbersServer => ResumedRevision < 8;
+
     private int StoredRevision => Stored?.Revision ?? ModelRevision.Current;
 
     private int OldestRevision => Math.Min(StoredRevision, ResumedRevision);

@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Model.Schemes;
+
 namespace TwoLayerChainSim.Experiments.Scenario;
 
 /// <summary>The value of a key for a study of a release that lacked it, if the study sets a related key.</summary>
@@ -9,5 +11,7 @@ internal sealed record FormerValue(string Key, string Value, string RelatedKey, 
     [
         new("network.outages", "whole-episodes", RelatedKey: "faults", Revision: 7),
         new(DataFiles.RulesKey, "v1", RelatedKey: DataFiles.LabelKey, Revision: 7),
+        new(SharedKeys.ServersFail, "false", RelatedKey: "faults", Revision: 8),
+        new(SharedKeys.ServersFail, "false", RelatedKey: "plan.outages", Revision: 8),
     ];
 }

@@ -54,8 +54,8 @@ internal static class BuiltInVariants
 
     public static bool IsRobust(string id) => id == CentralRobustId || RobustChains.Contains(id);
 
-    /// <summary>Returns the published design from which the variants of a scheme derive.</summary>
-    public static string GetPublishedForm(string scheme) =>
+    /// <summary>Returns the plain design from which the variants of a scheme derive.</summary>
+    public static string GetPlainForm(string scheme) =>
         scheme == FlChainScheme.EdgeAveraging.Name ? FlChainScheme.Entry.Name : scheme;
 
     /// <param name="hasVoters">True if the tuned two-layer design ran with its own number of voters.</param>
@@ -64,7 +64,7 @@ internal static class BuiltInVariants
 
     /// <param name="hasVoters">True if the robust two-layer design ran with its own number of voters.</param>
     public static string DescribeRobust(bool hasVoters) =>
-        "Robust designs check updates, send them in 8 bits, and take medians instead of means."
+        "Robust designs check updates, use 8 bits and take medians."
         + DescribeVoters(hasVoters);
 
     /// <summary>Says which design a hardened variant is, because the name has meant two; empty for others.</summary>

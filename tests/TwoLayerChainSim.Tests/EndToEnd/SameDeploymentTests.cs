@@ -21,7 +21,7 @@ public class SameDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var advised = Find(plan, "let 4 devices per site vote: an episode takes");
 
         Assert.Equal(Find(Ask($"run {Flags} --episodes 1 --set learning.mode=timing-only").Text, "takes"),
-            Find(plan, "If all 12 per site vote, as published, it takes"));
+            Find(plan, "If all 12 per site vote, it takes"));
         Assert.Contains("Unlike run, plan assumes up to 4 voters, chains that never give up and 1 episode.", plan);
         Assert.Equal(advised, Find(Ask("run", $"{folder}/recommended.yaml").Text, "takes"), tolerance: 0.5);
         Assert.Equal(advised, Find(Ask("compare", $"{folder}/recommended.yaml").Text, "against"), tolerance: 0.5);

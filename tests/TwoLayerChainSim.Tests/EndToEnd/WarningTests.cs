@@ -62,6 +62,6 @@ public class WarningTests(TinyStudy study) : IClassFixture<TinyStudy>
     private CliResult Run(string output, params string[] options) => InProcessCli.RunReal(
     [
         "run", study.Scenario, "--output", output, "--scheme", "flchain", "--set", "attacks.malicious-fraction=0.01",
-        "--progress", "off", .. options,
+        "--environment", "feng2022", "--progress", "off", .. options,
     ]);
 }

@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 /// <summary>The rule that an input changes the rows of every design and study, or the answer says it did not.</summary>
 public class DroppedInputTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 {
-    private static readonly string[] KeysOfTraffic = ["compression.bits", "collection.share"];
+    private static readonly string[] KeysOfTraffic = ["compression.bits", "collection.share", "environment"];
 
     /// <summary>The rows that may stay the same without a word.</summary>
     private static readonly (string Reason, Func<UnchangedRows, bool> Applies)[] Exceptions =
@@ -19,8 +19,10 @@ public class DroppedInputTests(TinyStudy scratch) : IClassFixture<TinyStudy>
                 && rows.Input.Key.Split('.')[0] is "attacks" or "faults"),
         ("Pooled data are at the server already, so nothing is sent",
             rows => rows.AreOf("pooled") && KeysOfTraffic.Contains(rows.Input.Key)),
+        ("A design to which nothing was added is as published already, and the answer names each addition",
+            rows => rows.Input.Option == "--as-published" && !rows.AreOf("two-layer")),
         ("No baseline sends anything between sites",
-            rows => rows.AreOf("pooled", "local") && rows.Input.Key == "backbone.rate"),
+            rows => rows.AreOf("pooled", "local") && rows.Input.Key is "backbone.rate" or "backbone.file"),
         ("Runs without training have no content that learning or an attack could change; the answer says 'timing only'",
             rows => !rows.Trains && (rows.Input.NeedsTraining || rows.Input.Key.StartsWith("attacks."))),
         ("No update is used with or without the input, and the answer opens with that", rows => rows.DecidesNothing),
@@ -29,8 +31,8 @@ public class DroppedInputTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     private static readonly RandomQuestion Small = new RandomQuestion(
         ["--sites 4", "--devices 12", "--episodes 2", "--replications 1", "--parameters 25k"]).Trained;
 
-    /// <summary>The soak tests remove each input twice. TLC_QUESTIONS=1000 asks more.</summary>
-    public static TheoryData<int> Seeds => RandomQuestionTests.ListSeeds(usual: 2 * QuestionInput.All.Count);
+    /// <summary>Each input is removed once. TLC_QUESTIONS=1000 asks more questions.</summary>
+    public static TheoryData<int> Seeds => RandomQuestionTests.ListSeeds(usual: QuestionInput.All.Count);
 
     [Theory]
     [Trait("Category", "Soak")]

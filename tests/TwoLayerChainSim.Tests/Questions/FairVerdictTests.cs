@@ -30,10 +30,11 @@ public class FairVerdictTests(TinyStudy scratch, ITestOutputHelper output) : ICl
         "--set learning.validation-samples=30", "--set learning.train-samples=2000",
     ];
 
-    /// <summary>TLC_QUESTIONS=20 asks more than the soak tests do.</summary>
+    /// <summary>TLC_QUESTIONS=20 asks more questions.</summary>
     public static TheoryData<int> Seeds => RandomQuestionTests.ListSeeds(usual: 3);
 
     [Theory]
+    [Trait("Category", "LongRandom")]
     [MemberData(nameof(Seeds))]
     public void A_confirmed_verdict_on_a_random_question_holds_or_has_a_warning(int seed) =>
         Check(DrawTraining(new RandomStreams((ulong)seed, 0).Stream("fair-verdict")));

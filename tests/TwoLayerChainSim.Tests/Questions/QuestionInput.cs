@@ -1,4 +1,6 @@
 using System.Text.RegularExpressions;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Tests.Simulation;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
@@ -21,15 +23,31 @@ internal sealed record QuestionInput(string Option, string Key, string Words)
         "kind: delayed-leader, on: mec-nodes, nodes: [3], delay: 1 s", "kind: partition, on: mec-nodes, count: 1",
     ];
 
+    /// <summary>A value for each option of a deployment that is no switch. A new option fails without one.</summary>
+    private static readonly Dictionary<string, string> OptionValues = new()
+    {
+        ["sites"] = "6",
+        ["devices"] = "64",
+        ["environment"] = "public-lte",
+        ["model-size"] = "80kB",
+        ["parameters"] = "30k",
+        ["shards"] = "2",
+        ["voters"] = "1",
+        ["tasks"] = "2",
+        ["attackers"] = "40%",
+        ["compromised"] = "1",
+        ["crashed"] = "1",
+        ["network"] = Path.Combine(AppContext.BaseDirectory, "Data", "lists", "ring.csv").Replace(' ', '~'),
+        ["backhaul"] = "200Mbit/s",
+        ["traces"] = SensitivityContexts.Trace("phones.csv").Replace(' ', '~'),
+        ["episodes"] = "3",
+        ["designs"] = "blockfl",
+    };
+
+    /// <summary>All options, and the keys whose statement is in the answer. DroppedKeyTests has all keys.</summary>
     public static IReadOnlyList<QuestionInput> All { get; } =
     [
-        new("--attackers 40%", "attacks.malicious-fraction", "attack"),
-        new("--compromised 1", "attacks.malicious-mec-nodes", "attack|compromised"),
-        new("--voters 1", "two-layer.lmuc-committee", "--voters"),
-        new("--shards 2", "gmuc.shards", "--shards"),
-        new("--non-iid", "learning.partition", "--non-iid"),
-        new("--backhaul 200Mbit/s", "backbone.rate", "--backhaul"),
-        new("--model-size 80kB", "learning.parameters", "--model-size"),
+        .. Flag.All.Select(Of),
         new("--incentive stackelberg", "incentive", "incentive"),
         Set("attacks.malfunctioning-mec-nodes", "1", "attack|malfunction"),
         Set("compression.bits", "4", "compression"),
@@ -57,6 +75,10 @@ internal sealed record QuestionInput(string Option, string Key, string Words)
         select sentence;
 
     public override string ToString() => Option;
+
+    private static QuestionInput Of(Flag flag) => new(
+        flag.IsSwitch ? flag.Option : $"{flag.Option} {OptionValues[flag.Name]}", flag.Key,
+        flag.Key.StartsWith("attacks.", StringComparison.Ordinal) ? $"attack|{flag.Name}" : flag.Name);
 
     private static QuestionInput Set(string key, string value, string words) =>
         new($"--set {key}={value.Replace(' ', '~')}", key, words);

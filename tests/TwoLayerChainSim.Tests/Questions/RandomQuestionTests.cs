@@ -32,7 +32,7 @@ public class RandomQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     /// <summary>The replies of <c>run</c> by their options, because several commands need the same one.</summary>
     private readonly Dictionary<string, CommandReply> _runs = [];
 
-    /// <summary>TLC_QUESTIONS=1000 asks more than the soak tests do.</summary>
+    /// <summary>TLC_QUESTIONS=1000 asks more questions.</summary>
     public static TheoryData<int> Seeds => ListSeeds(usual: 25);
 
     public static TheoryData<int> ListSeeds(int usual) =>
@@ -58,7 +58,7 @@ public class RandomQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     public void All_commands_agree_on_a_few_questions(int seed) => Check(seed, Draw);
 
     [Theory]
-    [Trait("Category", "Soak")]
+    [Trait("Category", "LongRandom")]
     [MemberData(nameof(Seeds))]
     public void All_commands_agree_on_many_questions(int seed) => Check(seed, Draw);
 

@@ -129,6 +129,7 @@ internal static class KeyEffect
             KeyKind.File when key.Path == "network.device-file" => [SensitivityContexts.TownDevices],
             KeyKind.File => [SensitivityContexts.GraphMl("traps.graphml")],
             KeyKind.Name when key.Path == "consensus.leader" => ["first", "mec2"],
+            KeyKind.Text when key.Path == "backbone.server-site" => ["mec2"],
             _ => ["other"],
         };
     }

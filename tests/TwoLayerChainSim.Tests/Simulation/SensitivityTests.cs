@@ -112,7 +112,9 @@ public class SensitivityTests
         string[] words =
             [SchemeRuns.Scenario(context.Settings)[path].Value.Text, .. KeyEffect.Alternatives(path, context)];
 
-        var alike = words.GroupBy(word => KeyEffect.Numbers(context, path, word)).Where(group => group.Count() > 1)
+        string Measure(string word) =>
+            string.Concat(SensitivityContexts.ListForWords(path).Select(one => KeyEffect.Numbers(one, path, word)));
+        var alike = words.GroupBy(Measure).Where(group => group.Count() > 1)
             .Select(group => string.Join(" = ", group));
         Assert.True(
             !alike.Any(),

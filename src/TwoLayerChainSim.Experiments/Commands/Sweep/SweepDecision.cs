@@ -22,7 +22,7 @@ internal sealed class SweepDecision
     /// <summary>The beginnings of the axes that describe a situation, which a user does not choose.</summary>
     private static readonly string[] Situations =
     [
-        "attack", "compromised", "faults", "environment", "sites", "devices", "network", "non-iid",
+        "attack", "compromised", "crashed", "faults", "environment", "sites", "devices", "network", "non-iid",
         "learning.partition",
     ];
 

@@ -33,6 +33,10 @@ internal sealed record RunActivity(
     /// <summary>The replacements of leaders; null for none, or for a run of an earlier release.</summary>
     public LeaderChanges? LeaderChanges { get; init; }
 
+    /// <summary>A decision that failed for lack of time; null for none, or for an earlier release.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ShortTimeout? ShortTimeout { get; init; }
+
     /// <summary>The means of single sites that a colluding MEC node computed.</summary>
     public int ForgedMeans { get; init; }
 
@@ -100,6 +104,7 @@ internal sealed record RunActivity(
         {
             Votes = [.. counters.SelectMany(counter => counter.Votes)],
             LeaderChanges = LeaderChanges.Combine(counters.Select(counter => counter.LeaderChanges)),
+            ShortTimeout = FindShortTimeout(counters, reports),
             ForgedMeans = counters.Sum(counter => counter.ForgedMeans),
             NamesDropped = counters.Any(counter => counter.NamesDropped),
             HasRuleScored = counters.Any(counter => counter.HasRuleScored),
@@ -114,5 +119,13 @@ internal sealed record RunActivity(
             Samples = Enumerable.Range(0, run.World.Topology.PhysicalDeviceCount)
                 .Sum(device => (long)run.LargestTask.Learning.SamplesOf(device)),
         };
+    }
+
+    private static ShortTimeout? FindShortTimeout(ActivityCounter[] counters, IEnumerable<EpisodeReport> reports)
+    {
+        var timeout = counters.Select(counter => counter.ShortTimeout).OfType<ShortTimeout>().MinBy(one => one.IsLocal);
+        return timeout is null
+            ? null
+            : timeout with { LongestEpisodeSeconds = reports.Max(report => report.Delay.Total.TotalSeconds) };
     }
 }

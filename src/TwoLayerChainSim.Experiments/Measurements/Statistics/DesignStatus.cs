@@ -26,7 +26,7 @@ internal enum DesignStatus
     /// <summary>Attackers chose a global block or most local ones, or a ledger diverged.</summary>
     Captured,
 
-    /// <summary>The chain decided no more blocks.</summary>
+    /// <summary>The chain decided no more blocks, or the server was down in the end.</summary>
     Stopped,
 }
 

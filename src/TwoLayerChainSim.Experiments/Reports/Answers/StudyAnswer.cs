@@ -31,7 +31,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
     /// <summary>The ids of caveats, the gravest first. Others follow them.</summary>
     private static readonly string[] UrgentIds =
     [
-        "interrupted", FailedRuns.FindingId, "ledgers", // The causes of an exit code.
+        "interrupted", FailedRuns.FindingId, ProtocolText.ShortTimeoutId, "ledgers", // The causes of an exit code.
         RejectionCaveat.FindingId, // A check that decides the result.
         NominalEpsilon.FindingId, MaskingCaveats.ClippingId, DataText.WarningId, // Numbers that mislead.
         TraceText.WaitId, // One device that decides the result.
@@ -41,7 +41,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
         BackdoorId, MaskingCaveats.LeakId, "bad-site", LocalChainsId, "tolerance", "capture", "failures", // Safety.
         ProtocolText.TimeoutId, // What the time of a protocol leaves out.
         "unequal-checks", "unequal-trust", "less-work", "too-costly", PaymentCaveats.CurrencyId, // Unequal terms.
-        ReferenceDataCaveat.FindingId, NetworkCaveats.PortId, // Our own choices.
+        NetworkCaveats.ShardsId, ReferenceDataCaveat.FindingId, NetworkCaveats.PortId, // Our own choices.
         "overhearing", PublicNetworkId, NetworkCaveats.WindowId, BoundaryId, // Assumptions.
     ];
 
@@ -191,6 +191,8 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
             .. DpSgdText.List(points),
             .. StudyFinding.From("tolerance", Importance.Caveat, ToleranceText.DescribeExcesses(points)),
             .. StudyFinding.From(ProtocolText.TimeoutId, Importance.Caveat, ProtocolText.DescribeTimeout(points)),
+            .. StudyFinding.From(
+                ProtocolText.ShortTimeoutId, Importance.Caveat, ProtocolText.DescribeShortTimeouts(points)),
             .. StudyFinding.From("bad-site", Importance.Caveat, ToleranceText.DescribeBadSite(points)),
             .. StudyFinding.From("less-work", Importance.Caveat, StatusText.DescribeUntrained(points)),
             .. ReferenceDataCaveat.List(points.Where(point => point.HasAttackingDevices)),

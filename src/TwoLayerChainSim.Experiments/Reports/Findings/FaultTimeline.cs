@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Schemes;
 
@@ -106,10 +107,11 @@ internal static class FaultTimeline
         var episodes = stalled is [[_]] ? "episode" : "episodes";
         var runs = means.Finished > 1 ? " of at least one replication" : "";
         var recovery = phases[^1][0].HasStalled ? "" : ", and recovers";
+        var subject = point.Settings.HasServer ? "Learning" : "A chain";
         var acting = faults.Length < point.Faults.Count() ? "the faults that acted" : "the faults";
         return (table, stalled.Length == 0
             ? $"No episode stalls under {acting}."
-            : $"A chain stalls in {episodes} {Phrases.JoinFirst(stalled.Select(FormatNumbers))}{runs}{recovery}.");
+            : $"{subject} stalls in {episodes} {Phrases.JoinFirst(stalled.Select(FormatNumbers))}{runs}{recovery}.");
     }
 
     /// <summary>Names a kind of fault with its places, and its share of the runs if it missed some.</summary>
@@ -119,6 +121,11 @@ internal static class FaultTimeline
         var missed = runs.Count(run => run.FirstEpisode == 0);
         var cutsLinks = !kind.First().Fault.Between.IsEmpty;
         var places = cutsLinks ? DescribeLinks(runs) : DescribeSites(runs);
+        if (places.Length == 0 && kind.All(one => one.Fault.Name == Flag.Crashed.Name))
+        {
+            places = $" at {Phrases.Count(kind.Select(one => one.Fault.Select.Nodes.Length), "site")}";
+        }
+
         return kind.Key + places + (missed == 0 ? "" : $" (in {runs.Length - missed} of {runs.Length} runs)");
     }
 

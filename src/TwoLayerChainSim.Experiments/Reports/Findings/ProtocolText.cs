@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Schemes;
@@ -8,6 +9,13 @@ namespace TwoLayerChainSim.Experiments.Reports;
 internal static class ProtocolText
 {
     public const string TimeoutId = "leader-timeout";
+    public const string ShortTimeoutId = "short-timeout";
+
+    /// <summary>
+    /// The longest episodes that a sufficient timeout lasts. An episode includes the traffic that delays the votes, and
+    /// at least one of the up to eight trips of a decision.
+    /// </summary>
+    private const int EpisodesPerTimeout = 3;
 
     private const string LeaderKey = "consensus.leader";
 
@@ -45,6 +53,29 @@ internal static class ProtocolText
         var takesTurns = repeating.Settings.World.Chain.Leader == LeaderOrder.Turns;
         var cause = takesTurns ? "Leaders take turns, so it leads again" : "It then leads again";
         return $"{timeout} {cause}; --set {LeaderKey}=elected keeps its successor.";
+    }
+
+    /// <summary>Names the timeouts at which healthy chains gave up, and the values that are long enough.</summary>
+    public static IEnumerable<string> DescribeShortTimeouts(IEnumerable<ObservedPoint> points) =>
+        from point in points
+        from timeout in point.Counts.Select(run => run.ShortTimeout).OfType<ShortTimeout>()
+        group (point.Label, Timeout: timeout) by ChooseTimeoutKey(point, timeout) into late
+        let designs = Phrases.JoinFirst(late.Select(one => one.Label))
+        let current = EstimateText.Seconds(late.Min(one => one.Timeout.Seconds))
+        let enough = EpisodesPerTimeout * late.Max(one => one.Timeout.LongestEpisodeSeconds)
+        select $"{designs} gave up blocks without any fault, because votes took longer than the timeout of {current}. "
+            + $"Add --set {late.Key}={NumberText.FormatShortest(RoundUp(enough))}s.";
+
+    private static string ChooseTimeoutKey(ObservedPoint point, ShortTimeout timeout) =>
+        timeout.IsLocal && point.Settings.Schemes.TwoLayer.LocalViewTimeoutUnits > 0
+            ? "two-layer.lmuc-view-timeout"
+            : "consensus.view-timeout";
+
+    /// <summary>Rounds up to one significant digit, and to at least a second.</summary>
+    private static double RoundUp(double seconds)
+    {
+        var unit = Math.Pow(10, Math.Floor(Math.Log10(Math.Max(1, seconds))));
+        return unit * Math.Max(1, Math.Ceiling(seconds / unit));
     }
 
     private static LeaderChanges? FindChanges(ObservedPoint point) =>

@@ -56,6 +56,7 @@ internal static class SetupText
             new(DescribeTaskLength(points)),
             new(DescribeMasking(points.RemoveAll(point => point.Settings.IsBaseline))),
             DescribeLinks(scenarios),
+            new(DescribeServer(scenarios)),
             new(DescribeServices(points.Select(point => point.Settings))),
             new(SiteDistances.DescribeDelays(scenarios)),
             .. attackers.DefaultIfEmpty(new Clause(NoAttackers) { Brief = null }),
@@ -96,6 +97,21 @@ internal static class SetupText
         // Without a file, the rate of the links is the user's or that of the named environment.
         var hasFile = scenarios.Any(scenario => scenario.Settings.World.BackboneFile is not null);
         return hasFile ? clause : clause with { Brief = null };
+    }
+
+    /// <summary>Names the site of a server or a store on the user's network; null if there is none.</summary>
+    private static string? DescribeServer(ResolvedScenario[] scenarios)
+    {
+        ResolvedScenario[] served = [.. scenarios.Where(scenario => scenario.Settings.HasServer)];
+        var sites = JoinFirst(served
+            .DistinctBy(one => (one.Settings.World.BackboneFile, one.Settings.World.Sites, one.Settings.World.Backbone))
+            .Select(ServerSite.FindName).OfType<string>());
+        if (sites.Length == 0)
+        {
+            return null;
+        }
+
+        return $"the {StatusText.NameServer(served[0].Settings)} at {sites} ({ServerSite.Key})";
     }
 
     private static Clause DescribeVoters(ImmutableArray<ObservedPoint> points)
@@ -182,13 +198,24 @@ internal static class SetupText
         ObservedPoint[] ListSetBy(string setting, string key) =>
             [.. points.Where(point => point.Run.Scenario[key].Origin == new ValueOrigin(setting))];
         var clauses = new List<string>();
+        List<string> unpublished = [];
         ObservedPoint[] filtered = [.. ListSetBy("compare.defence", "aggregation.check").Where(HasCommonCheck)];
         if (filtered.Length > 0)
         {
             var isEveryOther = filtered.DistinctBy(point => point.Label).Count() > 2
                 && points.All(point => filtered.Contains(point) || point.Settings.UsesValidationSets);
             var designs = isEveryOther ? "all other designs" : JoinFirst(filtered.Select(point => point.Label));
-            clauses.Add($"two-layer's update check to {designs} (off with --as-published)");
+            unpublished.Add($"two-layer's update check to {designs}");
+        }
+
+        if (JoinFirst(points.Where(SendsMeansByDefault).Select(point => point.Label)) is [_, ..] averaging)
+        {
+            unpublished.Add($"our choice of one mean per site to {averaging}");
+        }
+
+        if (unpublished.Count > 0)
+        {
+            clauses.Add($"{string.Join(", and ", unpublished)} (off with --as-published)");
         }
 
         if (ListSetBy("compare.partition", "learning.partition").Any(point => point.Run.Trains))
@@ -214,6 +241,15 @@ internal static class SetupText
         }
 
         return string.Join(' ', sentences);
+    }
+
+    /// <summary>Returns whether two-layer sends means where the paper sends updates, and nobody chose that.</summary>
+    private static bool SendsMeansByDefault(ObservedPoint point)
+    {
+        const string Key = TwoLayerOptions.CrossChainKey;
+        var (world, options) = (point.Settings.World, point.Settings.Schemes.TwoLayer);
+        return point.Scheme.Keys is { IsDefault: false } && point.Scheme.Reads(Key) && !point.Run.Scenario.IsChosen(Key)
+            && options.SendsMeans(world) && !(options with { CrossChain = CrossChain.Published }).SendsMeans(world);
     }
 
     /// <summary>Says what the built-in variants that ran stand for.</summary>

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
@@ -10,11 +11,15 @@ internal static class StatusText
         ' ',
         from point in points
         where point.Status.HasFailed()
-        group point by (point.Status, point.Label) into failed
+        group point by (Failure: new Failure(point.Status, ExplainStop(point)), point.Label) into failed
         let all = points.Where(point => point.Label == failed.Key.Label).ToArray()
-        group failed.Key.Label + DescribePlace([.. failed], all) by failed.Key.Status into designs
-        orderby designs.Key descending
+        group failed.Key.Label + DescribePlace([.. failed], all) by failed.Key.Failure into designs
+        orderby designs.Key.Status descending
         select $"{Phrases.JoinFirst(designs, limit: 4)} {DescribeFailure(designs.Key, designs.Count())}.");
+
+    public static string NameServer(ScenarioSettings settings) => settings.Trust is { HasServer: true }
+        ? "server"
+        : "store";
 
     public static string DescribeUntrained(ImmutableArray<ObservedPoint> points) =>
         points.FirstOrDefault(point => point.Status == DesignStatus.Untrained) is { } untrained
@@ -22,9 +27,27 @@ internal static class StatusText
             ? $"The devices of {untrained.Label} hand over their data and do not train, so its speed is not ranked."
             : string.Empty;
 
-    private static string DescribeFailure(DesignStatus status, int designs) => status switch
+    /// <summary>Says why a design stopped; empty for any other status.</summary>
+    private static string ExplainStop(ObservedPoint point)
     {
-        DesignStatus.Stopped => "stopped: the chain made no progress",
+        if (point.Status != DesignStatus.Stopped)
+        {
+            return string.Empty;
+        }
+
+        if (point.Counts.Any(run => run.Outages is { HasServerStopped: true }))
+        {
+            return $"the {NameServer(point.Settings)}'s site is down";
+        }
+
+        return point.Counts.Any(run => run.ShortTimeout is not null)
+            ? "the chain made no progress, because its timeout is too short"
+            : "the chain made no progress";
+    }
+
+    private static string DescribeFailure(Failure failure, int designs) => failure.Status switch
+    {
+        DesignStatus.Stopped => $"stopped: {failure.CauseOfStop}",
         DesignStatus.Captured => $"{(designs == 1 ? "was" : "were")} captured by attackers",
         DesignStatus.Backdoored => "learned the attackers' backdoor",
         DesignStatus.Idle => "used no update in most episodes",
@@ -44,4 +67,6 @@ internal static class StatusText
             : failed.Length == 1 ? $" (with {Phrases.Join(values)})"
             : $" (at {failed.Length} of {all.Length} points)";
     }
+
+    private sealed record Failure(DesignStatus Status, string CauseOfStop);
 }

@@ -39,6 +39,9 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
         "compromised", "attacks.malicious-mec-nodes", "share|n",
         "Sites that each collude with one poisoning device. Plan only computes their risk");
 
+    public static Flag Crashed { get; } = new(
+        "crashed", "faults", "share|n", "Sites down from episode 2 on, the server's first");
+
     public static Flag NonIid { get; } =
         new("non-iid", "learning.partition", "", "Devices have unequal shares of the classes (Dirichlet)");
 
@@ -56,13 +59,13 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
     public static Flag Designs { get; } = new(
         "designs", CompareSettings.DesignsKey, "a,b", "Such as two-layer,flchain-robust,central-robust");
 
-    public static Flag AsPublished { get; } =
-        new("as-published", "compare.defence", "", "Each design has only its own defence");
+    public static Flag AsPublished { get; } = new(
+        "as-published", "compare.defence", "", "Each design has only its own defence; two-layer sends every update");
 
     public static ImmutableArray<Flag> All { get; } =
     [
-        Sites, Devices, Environment, ModelSize, Parameters, Shards, Voters, Tasks, Attackers, Compromised, NonIid,
-        Network, Backhaul, Traces, Episodes, Designs, AsPublished,
+        Sites, Devices, Environment, ModelSize, Parameters, Shards, Voters, Tasks, Attackers, Compromised, Crashed,
+        NonIid, Network, Backhaul, Traces, Episodes, Designs, AsPublished,
     ];
 
     /// <summary>The flags whose text is the value of their key.</summary>

@@ -8,6 +8,7 @@ using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.Baselines;
 using TwoLayerChainSim.Model.Schemes.FlChain;
+using TwoLayerChainSim.Model.Schemes.SmartContract;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
@@ -147,6 +148,13 @@ internal sealed record ScenarioSettings
 
     /// <summary>True if the model is known to survive any one malicious site but that of its server.</summary>
     internal bool TrustsOnlyServer => !MayHaveOwnDefence && Trust?.NeedsOnlyServer(World) == true;
+
+    /// <summary>True if one site hosts a central server, or the store of a contract.</summary>
+    internal bool HasServer => Trust is { HasServer: true }
+        || (Scheme == SmartContractScheme.Entry.Name && Schemes.SmartContract.Payload == ContractPayload.Hash);
+
+    /// <summary>True if learning stops while that site is down.</summary>
+    internal bool StopsWithServer => HasServer && World.ServersFail && !SchemeCatalog.Find(Scheme).IgnoresAttacks;
 
     /// <summary>True if each site sends the mean of its devices' updates in place of the updates.</summary>
     internal bool AveragesAtSites => World.Aggregation.AtEdge || Scheme == FlChainScheme.EdgeAveraging.Name;

@@ -86,7 +86,7 @@ internal static class ChainAssumptions
 
                 // "Both readings" are two interpretations of the two-layer paper (Feng et al. 2022).
                 Choose("two-layer.uplink", "the paper allows both readings"),
-                Choose("two-layer.cross-chain", "the paper allows both readings"),
+                Choose("two-layer.cross-chain", "the paper sends every update", "aggregate", "updates"),
                 Choose("two-layer.certificate-check", DesignChoice).WithAccuracy(),
                 Choose("two-layer.selection-threshold", Tuning, "0", "0.3").WithAccuracy(),
                 Choose("two-layer.reference-trainer", "the paper allows both readings"),

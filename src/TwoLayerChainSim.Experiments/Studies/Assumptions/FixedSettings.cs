@@ -43,7 +43,8 @@ internal static class FixedSettings
         ("describes the user's own network, devices, data or model",
         [
             "backbone.file", "backbone.sites", "backbone.site-names", "backbone.cells-at-sites", LinkChanges.Key,
-            "backbone.largest-component", "backbone.missing-position", "backbone.regions", "backbone.round-trips",
+            ServerSite.Key, "backbone.largest-component", "backbone.missing-position", "backbone.regions",
+            "backbone.round-trips",
             "devices.cpu-shares", "movement.trace-file", "movement.trace-offset", "learning.data",
             "learning.program-directory",
             "learning.data-directory", "learning.split", "learning.program", "learning.model", "learning.hidden-units",
@@ -67,7 +68,7 @@ internal static class FixedSettings
         ("defines a specific attack; the command stress varies attacks",
         [
             "faults", "network.outages", "attacks.target-from", "attacks.target-to", "blockfl.attacker-share",
-            "crowdsensing.forged-submissions", "crowdsensing.replayed-submissions",
+            "network.servers-fail", "crowdsensing.forged-submissions", "crowdsensing.replayed-submissions",
             "attacks.backdoor-share", "attacks.trigger-size", "attacks.knowledge", "attacks.alie-z",
             "attacks.min-max-direction", "attacks.sybil-identities", "attacks.whitewashing",
             "attacks.whitewashing-wait", "attacks.malicious-mec-nodes", "attacks.mec-attack", "attacks.skip-training",

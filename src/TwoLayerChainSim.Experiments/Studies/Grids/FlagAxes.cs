@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.TwoLayer;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
@@ -7,7 +8,7 @@ namespace TwoLayerChainSim.Experiments.Studies;
 internal static class FlagAxes
 {
     /// <summary>The flags whose keys depend on the size of the deployment, and so on the axes.</summary>
-    private static readonly Flag[] Relative = [Flag.Devices, Flag.Attackers, Flag.Compromised];
+    private static readonly Flag[] Relative = [Flag.Devices, Flag.Attackers, Flag.Compromised, Flag.Crashed];
 
     /// <summary>Adds the question's totals to an axis that changes the size, so that they hold at each point.</summary>
     /// <param name="all">All axes of the study. Only the first that changes the size gets the totals.</param>
@@ -75,7 +76,12 @@ internal static class FlagAxes
 
         var question = new Question { Keys = [.. isFlag[false]] }.WithFlags(isFlag[true]);
         return scenario.WithChanges(changes, question.Keys, layers =>
-            new FlagTranslator(question, layers, isKept: layers.Draft.IsChosen).ApplyFlags());
+        {
+            var given = layers.Draft;
+            bool IsKept(string key) =>
+                given.IsChosen(key) || (key == TwoLayerOptions.CrossChainKey && scenario.Former.StudiesSendMeans);
+            new FlagTranslator(question, layers, IsKept).ApplyFlags();
+        });
     }
 
     /// <summary>Returns a flag's value for result tables: a share as a fraction, and a size in bytes.</summary>

@@ -12,6 +12,8 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// <param name="points">The scenarios that are simulated.</param>
 internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<ResolvedScenario> points)
 {
+    private const string WhenMalfunctioning = "attacks.malfunctioning-mec-nodes!=0 or attacks.mec-attack=corrupt";
+
     /// <summary>Groups of keys that make the same choice in different schemes.</summary>
     private static readonly string[][] Counterparts =
     [
@@ -26,6 +28,19 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
         ["collection.sample", "two-layer.selected-devices", "blade-fl.clients"],
         ["consensus.view-timeout", "two-layer.lmuc-view-timeout"],
     ];
+
+    /// <summary>Conditions that only give a warning.</summary>
+    /// <remarks>As a key's <c>When</c>, they would remove released rows from a review of assumptions.</remarks>
+    private static readonly Dictionary<string, KeyCondition> FurtherConditions = new()
+    {
+        ["attacks.detected"] = new("learning.mode=timing-only"),
+        ["attacks.detected-first"] = new("learning.mode=timing-only"),
+        ["attacks.lying-mec-nodes"] = new(WhenMalfunctioning),
+        ["aggregation.failover"] = new(WhenMalfunctioning),
+        ["compression.error-feedback"] = new("compression.keep!=1 or compression.bits!=32 or privacy.group!=0"),
+        ["consensus.workers"] = new("consensus.entry-processing!=0"),
+        ["devices.cpu-spread"] = new("devices.cpu-shares!=none"),
+    };
 
     /// <summary>The training keys that have no effect, because the program controls its own training.</summary>
     private static readonly string[] TrainingKeys =
@@ -64,13 +79,26 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
 
     /// <summary>Warns of each key that none of its schemes reads, or whose value the study cannot use.</summary>
     public IEnumerable<ScenarioDiagnostic> ListUnread() =>
-        ListForeign().Concat(ListUnusable()).Where(warning => !IsBuiltIn(warning.Origin));
+        ListForeign().Concat(ListUnusable()).Concat(ListReplacedByAxis()).Where(warning => !IsBuiltIn(warning.Origin));
+
+    /// <summary>Warns of each value of the command line that an axis replaces at every point.</summary>
+    /// <remarks>A value that a flag derives, such as the devices per site, is derived again at each point.</remarks>
+    private IEnumerable<ScenarioDiagnostic> ListReplacedByAxis() =>
+        from given in scenario.Values
+        let key = given.Key.Path
+        where given.Origin.Source == "--set" || Flag.Literal.Any(flag => flag.Option == given.Origin.Source)
+        where points.Count > 0 && points.All(
+            point => point[key].Origin.Source == "--axis" && point[key].Value.Yaml != given.Value.Yaml)
+        select CreateWarning(scenario, key, "has no effect, because --axis gives it other values");
 
     /// <summary>Warns of each key of other schemes, and names the key that would act.</summary>
     private IEnumerable<ScenarioDiagnostic> ListForeign() =>
         from use in Uses
         let key = use.Key.Key
         where !use.Any(point => Reads(point, key)) && use.Key.Origin.Source != Flag.Tasks.Option
+
+        // Every other scheme already exchanges its updates as published.
+        where key != TwoLayerOptions.CrossChainKey || use.Any(point => point[key].Value.Text != "published")
         let schemes = use.Select(point => SchemeCatalog.Find(point.Settings.Scheme)).Distinct().ToArray()
         let problem = (use.Key.Origin == scenario[key].Origin ? DescribeOverride(key) : null)
             ?? $"has no effect on {string.Join(", ", schemes.Select(scheme => scheme.Name))}; {Advise(key, schemes)}"
@@ -86,7 +114,7 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
     /// <summary>Warns of each key that a scheme reads, but whose condition (<c>When</c>) holds nowhere.</summary>
     public IEnumerable<ScenarioDiagnostic> ListInactive() =>
         from use in Uses
-        let condition = ScenarioKeys.Get(use.Key.Key).When
+        let condition = GetCondition(use.Key.Key)
         let readers = use.Where(point => Reads(point, use.Key.Key))
 
         // Keys of the section compare shape the study, so their conditions are about the scenario as it was given.
@@ -139,6 +167,11 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
             (Flag.Traces.Key, settings.World.DeviceTraces is { HasRates: true } && !settings.World.IsWired
                     && points.All(point => point.Settings.World.MeasuredRates is null),
                 "its rates have no effect, because delays is stated; set delays=all"),
+            (Flag.Backhaul.Key, scenario.IsWritten(Flag.Backhaul.Key) && points.All(HasOnlyRatedLinks),
+                "has no effect, because the network file gives every link its own rate; backbone.link-changes changes "
+                    + "single links"),
+            ("learning.validation-source", points.All(LacksCleanSamples) && points.Any(point => point.Trains),
+                "has no effect, because no update check or rule reads clean samples; set aggregation.check=reference"),
             ("incentive", paysCrowdsensing,
                 "has no effect on crowdsensing, where devices do not learn and are paid for data"),
             ("gmuc.shards", keepsOneQueue, "has no effect on asynchronous FLchain, whose task has a single queue"),
@@ -151,6 +184,23 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
         return rules.Where(rule => rule.IsUnusable && scenario.IsNewlyChosen(scenario[rule.Key]))
             .Select(rule => CreateWarning(scenario, rule.Key, rule.Problem));
     }
+
+    private static KeyCondition GetCondition(string key)
+    {
+        var own = ScenarioKeys.Get(key).When;
+        if (!FurtherConditions.TryGetValue(key, out var further))
+        {
+            return own;
+        }
+
+        return own.Text.Length == 0 ? further : new KeyCondition($"{own.Text} and {further.Text}");
+    }
+
+    private static bool HasOnlyRatedLinks(ResolvedScenario point) => BackboneFile.CountUnratedLinks(point) == 0;
+
+    /// <remarks>The rules of a user's program are not known yet.</remarks>
+    private static bool LacksCleanSamples(ResolvedScenario point) =>
+        point.Settings is { UsesValidationSets: false, IsBuiltIn: true };
 
     /// <summary>Returns whether a value is from a built-in scenario, which the user has not written.</summary>
     private static bool IsBuiltIn(ValueOrigin origin) => !File.Exists(origin.Source)

@@ -38,6 +38,13 @@ internal static class BackboneFile
         return LinkChanges.Apply(scenario, graph);
     }
 
+    /// <summary>Loads the backbone, with the backbone node of each MEC node in the first replication.</summary>
+    public static (BackboneGraph Graph, ImmutableArray<int> Hosts) LoadSites(ResolvedScenario scenario)
+    {
+        var (world, graph) = (scenario.Settings.World, Load(scenario));
+        return (graph, world.Sites.In(graph, world.MecNodes, new RandomStreams(scenario.Seed, 0)));
+    }
+
     /// <summary>Returns the faults with the numbers that their named sites have in the first replication.</summary>
     public static IEnumerable<FaultSpec> ListFaults(ResolvedScenario scenario)
     {
@@ -47,8 +54,7 @@ internal static class BackboneFile
             return world.Faults.Faults;
         }
 
-        var graph = Load(scenario);
-        var hosts = world.Sites.In(graph, world.MecNodes, new RandomStreams(scenario.Seed, 0));
+        var (graph, hosts) = LoadSites(scenario);
         return world.Faults.Faults.Select(fault => FaultTargets.Resolve(fault, graph, hosts));
     }
 

@@ -39,7 +39,7 @@ internal sealed class NamedNodes(ResolvedScenario scenario, BackboneGraph graph,
         ThrowIfAny();
     }
 
-    /// <summary>Checks the client and the leader of consensus, and the faults.</summary>
+    /// <summary>Checks the client and the leader of consensus, the server and the faults.</summary>
     /// <exception cref="InputException">A name is ambiguous, or the backbone lacks a node or link.</exception>
     public void CheckOtherNames()
     {
@@ -51,6 +51,11 @@ internal sealed class NamedNodes(ResolvedScenario scenario, BackboneGraph graph,
         if (World.Chain.LeaderNode is { } leader)
         {
             CheckLeader(leader);
+        }
+
+        if (World.Sites.ServerSite.Length > 0)
+        {
+            CheckServer(World.Sites.ServerSite);
         }
 
         foreach (var fault in scenario.Settings.Faults)
@@ -87,6 +92,18 @@ internal sealed class NamedNodes(ResolvedScenario scenario, BackboneGraph graph,
         {
             ReportNoHost(name, field);
         }
+    }
+
+    private void CheckServer(string name)
+    {
+        var field = LocateKey(ServerSite.Key);
+        if (World.Sites.Rule == SiteRule.Random)
+        {
+            Report(field, "backbone.sites random draws the server's site too; use another rule, such as by-name");
+            return;
+        }
+
+        CheckSite(name, field);
     }
 
     private void CheckSite(string name, Field field)

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.TwoLayer;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
@@ -54,6 +55,26 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
         RequireValidValues();
         ApplyLearning(World.DeviceCount);
         Compromise();
+        Crash();
+    }
+
+    /// <summary>Adds the fault of <c>--crashed</c>, in place of an earlier one for another size.</summary>
+    public void Crash()
+    {
+        if (question.Crashed?.ToCount(World.MecNodes) is not { } count)
+        {
+            return;
+        }
+
+        var name = Flag.Crashed.Name;
+        List<string> faults = [.. from one in layers.Draft.Settings.Faults where one.Spec.Name != name select one.Yaml];
+        if (count > 0)
+        {
+            var sites = ServerSite.ListSitesFrom(layers.Draft, count);
+            faults.Add($"{{name: {name}, kind: mec-down, nodes: {sites}, from-episode: 2}}");
+        }
+
+        Set(Flag.Crashed, $"[{string.Join(", ", faults)}]");
     }
 
     /// <summary>Takes the model, the sites and the devices from a table. Flags that come later may differ.</summary>
@@ -129,6 +150,8 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
             {
                 Reset(Check);
             }
+
+            SendAsPublished();
         }
     }
 
@@ -226,6 +249,15 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
         Set(flag, all.Select(NumberText.FormatShortest).FirstOrDefault());
         var list = string.Join(", ", all.Distinct().Order().Select(NumberText.FormatShortest));
         Imply(flag.Option, all.Length > 1 ? [(listKey, $"[{list}]")] : []);
+    }
+
+    private void SendAsPublished()
+    {
+        const string Key = TwoLayerOptions.CrossChainKey;
+        if (layers.Draft.HasDefault(Key) && !layers.Draft.Former.AsPublishedSendsMeans)
+        {
+            Imply(Flag.AsPublished.Option, (Key, "published"));
+        }
     }
 
     private void Compromise()

@@ -66,8 +66,9 @@ internal sealed partial record Question
         }
     }
 
-    public Amount? Compromised =>
-        Flags.TryGetValue(Flag.Compromised, out var text) ? Amount.Parse(Flag.Compromised, text.Trim()) : null;
+    public Amount? Compromised => ParseAmount(Flag.Compromised);
+
+    public Amount? Crashed => ParseAmount(Flag.Crashed);
 
     /// <summary>The ids of the designs; empty if they are among <see cref="AllVariants"/>.</summary>
     public string[] Designs => Variants.IsEmpty ? NamedDesigns : [];
@@ -188,6 +189,8 @@ internal sealed partial record Question
             ? (int)count
             : throw Reject(Flag.Parameters, text, "a whole number from 1 to 1G, such as 25000, 25k or 1.6M");
     }
+
+    private Amount? ParseAmount(Flag flag) => Has(flag) ? Amount.Parse(flag, Flags[flag].Trim()) : null;
 
     private int? ParseCount(Flag flag, string like) => Has(flag) ? (int)Parse(flag, Flags[flag], like) : null;
 

@@ -42,6 +42,7 @@ internal sealed class PointStatuses
             .Any(task => 2 * task.Count(updates => updates.Value == 0) > task.Count());
         var isLocal = run.Ledgers.ToLookup(LedgerVerdicts.IsLocal);
         if (isLocal[false].Any(ledger => ledger.Kind == VerdictKind.NoProgress)
+            || run.Activity?.Outages is { HasServerStopped: true }
             || (isIdle && run.Ledgers.Any(ledger => ledger.Kind is VerdictKind.NoProgress or VerdictKind.Outvoted)))
         {
             return DesignStatus.Stopped;

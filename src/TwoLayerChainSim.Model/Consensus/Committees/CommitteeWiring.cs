@@ -23,6 +23,9 @@ public sealed record CommitteeWiring(
     /// </summary>
     public CommitteeProtocol? Protocol { get; init; }
 
+    /// <summary>True if the network or a member is faulty.</summary>
+    internal bool HasFaults => Rules.Count > 0 || Members.Any(member => member.Fault is not null || !member.IsAwaited);
+
     /// <summary>Returns the replica indices in descending order of merit. Ties go to the lower index.</summary>
     /// <param name="merit">The score of a member, e.g. its reputation.</param>
     public ImmutableArray<int> RankingBy(Func<CommitteeMember, double> merit) =>

@@ -161,6 +161,12 @@ internal class LongestChain(Simulator simulator, PowMiners miners) : IEventHandl
             return;
         }
 
+        if (!miners.IsRunning(miner) && Enumerable.Range(0, _tips.Length).Any(CanMine))
+        {
+            ScheduleNextBlock(miner, simulator.Now);
+            return;
+        }
+
         var parent = _tips[miner];
         var block = new MinedBlock(parent, miner, simulator.Now, GetUnrecordedItems(parent, _pool));
         _blocks.Add(block);
@@ -169,6 +175,8 @@ internal class LongestChain(Simulator simulator, PowMiners miners) : IEventHandl
         OnBlockFound(block);
         ScheduleNextBlock(miner, simulator.Now);
     }
+
+    private bool CanMine(int miner) => miners.RatesHz[miner] > 0 && miners.IsRunning(miner);
 
     private void Arrive(int slot)
     {

@@ -7,7 +7,15 @@ namespace TwoLayerChainSim.Model.Consensus.ProofOfWork;
 /// </param>
 /// <param name="Streams">One stream of random numbers for each miner.</param>
 internal sealed record PowMiners(
-    IReadOnlyList<double> RatesHz, Func<int, int, SimDuration> Propagation, IReadOnlyList<RandomStream> Streams);
+    IReadOnlyList<double> RatesHz, Func<int, int, SimDuration> Propagation, IReadOnlyList<RandomStream> Streams)
+{
+    /// <summary>Tells whether a miner runs now.</summary>
+    /// <remarks>
+    /// A miner that is down finds no block. Only if no other could find one does its block end the race, which would
+    /// otherwise never end. The caller then discards that block.
+    /// </remarks>
+    public Predicate<int> IsRunning { get; init; } = _ => true;
+}
 
 /// <summary>Result of one race for a block.</summary>
 /// <param name="Winner">The miner that found its block first.</param>
@@ -69,6 +77,11 @@ internal sealed class PowRace(Simulator simulator, PowMiners miners)
                     : SimTime.MaxValue;
             }
 
+            ScheduleFirstFinder();
+        }
+
+        private void ScheduleFirstFinder()
+        {
             _winner = Array.IndexOf(_findTimes, _findTimes.Min());
             Schedule(_findTimes[_winner], OnWon);
         }
@@ -78,6 +91,13 @@ internal sealed class PowRace(Simulator simulator, PowMiners miners)
         /// </summary>
         private void OnWon()
         {
+            if (!miners.IsRunning(_winner) && _findTimes.Count(time => time < SimTime.MaxValue) > 1)
+            {
+                _findTimes[_winner] = SimTime.MaxValue;
+                ScheduleFirstFinder();
+                return;
+            }
+
             simulator.Causes?.Ended(CreateMiningCause(_winner));
             _found = simulator.Now;
             _pendingDeliveries = _findTimes.Length - 1;
@@ -104,8 +124,11 @@ internal sealed class PowRace(Simulator simulator, PowMiners miners)
 
         private void OnFork(int miner)
         {
-            simulator.Causes?.Ended(CreateMiningCause(miner));
-            _forks.Add(miner);
+            if (miners.IsRunning(miner))
+            {
+                simulator.Causes?.Ended(CreateMiningCause(miner));
+                _forks.Add(miner);
+            }
         }
 
         private void OnReceived()

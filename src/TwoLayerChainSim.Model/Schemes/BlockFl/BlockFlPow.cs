@@ -24,6 +24,7 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
         Keys =
         [
             .. SharedKeys.Aggregation, .. SharedKeys.Blocks, .. SharedKeys.Broadcast, "blockfl", "blockfl.download",
+            SharedKeys.ServersFail,
         ],
         TrainsAll = true,
         TakesDeviceRules = _ => true,
@@ -128,7 +129,8 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
         var mining = new Mining(_world, DescribeMiners(episode, updateCount), Attacker);
         var outcome = await mining.Run(PrepareAttempt, _options.AttemptsMax);
         CountMiningEnergy();
-        return (outcome, collected);
+        var hasMiner = Enumerable.Range(0, _task.Cells.Length).Any(miner => IsRunning(episode, miner));
+        return (hasMiner ? outcome : outcome with { Winner = null }, collected);
 
         // Returns the time at which each miner starts.
         async Task<IReadOnlyList<SimTime>> PrepareAttempt(int attempt)
@@ -153,7 +155,8 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
         void CountMiningEnergy()
         {
             var seconds = Math.Max(0, (_world.Simulator.Now - energyCountedFrom).TotalSeconds);
-            episode.Energy.Process(deviceSeconds: 0, mecSeconds: seconds * _task.Cells.Length);
+            var miners = _world.Options.ServersFail ? episode.MecNodesUp : _task.Cells;
+            episode.Energy.Process(deviceSeconds: 0, mecSeconds: seconds * miners.Length);
         }
     }
 
@@ -180,6 +183,9 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
     private int? Attacker => _options.AttackerShare > 0 && _task.Cells.Length > 1 ? 0 : null;
 
     private bool IsMalicious(int miner) => miner == Attacker || _world.MaliciousMecNodes.Colludes(_task.Cells[miner]);
+
+    private bool IsRunning(Episode episode, int miner) =>
+        episode.HasServerRun(_task.Cells[miner], since: _world.Simulator.Now);
 
     /// <summary>Returns a miner's blocks per second. The honest miners share what the attacker leaves.</summary>
     private double GetRateHz(int miner, double meanRateHz)
@@ -254,9 +260,15 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
         var rateHz = _options.MiningRateHz > 0
             ? Math.Max(_options.MiningRateHz, MinimumRateHz)
             : TuneRateHz(episode, blockBits);
+
+        // Nobody waits for a miner that is down.
+        SimDuration Propagate(int finder, int receiver) => IsRunning(episode, receiver)
+            ? SampleDelay(finder, receiver, blockBits, propagationStreams[receiver])
+            : SimDuration.Zero;
         return new PowMiners(
-            [.. _task.Cells.Select((_, miner) => GetRateHz(miner, rateHz))],
-            (finder, receiver) => SampleDelay(finder, receiver, blockBits, propagationStreams[receiver]),
-            CreateStreams("mining"));
+            [.. _task.Cells.Select((_, miner) => GetRateHz(miner, rateHz))], Propagate, CreateStreams("mining"))
+        {
+            IsRunning = miner => IsRunning(episode, miner),
+        };
     }
 }

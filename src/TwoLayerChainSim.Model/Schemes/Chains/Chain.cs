@@ -153,6 +153,7 @@ internal class Chain(SimulatedWorld world, string name, IReadOnlyList<int>? mecN
             if (await WaitForEarlierBlocks(request))
             {
                 RecordFailure(episode, request, wiring, committeeRun, outcome);
+                TimeoutCheck.NoteIfShort(episode, request.Layer == ChainLayers.Local, request.Options, wiring, outcome);
             }
 
             return null;
@@ -241,9 +242,7 @@ internal class Chain(SimulatedWorld world, string name, IReadOnlyList<int>? mecN
         var wiring = world.Faults.Apply(
             new CommitteeWiring(members, request.Transport, world.Keys) { Observer = request.Votes }, scene, applied);
 
-        var hasNetworkFaults = wiring.Rules.Count > 0;
-        var hasFaultyMembers = wiring.Members.Any(member => member.Fault is not null || !member.IsAwaited);
-        return hasNetworkFaults || hasFaultyMembers
+        return wiring.HasFaults
             ? wiring
             : wiring with { Transport = request.FaultlessTransport ?? request.Transport };
     }

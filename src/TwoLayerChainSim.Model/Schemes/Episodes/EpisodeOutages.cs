@@ -20,6 +20,10 @@ internal static class EpisodeOutages
     public static bool WasInterrupted(this Episode episode, int site, SimTime since) =>
         episode.World.Faults.Interrupts(site, episode.Number, since, episode.World.Simulator.Now);
 
+    /// <summary>Returns whether the server, store or miner at a site has run from a given time until now.</summary>
+    public static bool HasServerRun(this Episode episode, int site, SimTime since) =>
+        !episode.World.Options.ServersFail || !(episode.IsMissedBy(site) || episode.WasInterrupted(site, since));
+
     /// <summary>Returns whether an outage of a site has destroyed a device's update by now.</summary>
     public static bool HasLost(this Episode episode, int site, int device) =>
         episode.World.Outages.Updates.IsLost(device, site, episode.Number);

@@ -19,6 +19,14 @@ internal sealed record LeaderChanges(double ShortestSeconds, double LongestSecon
     }
 }
 
+/// <summary>A decision that a committee gave up although none of its members or links was faulty.</summary>
+/// <param name="Seconds">The timeout of its first leader.</param>
+internal sealed record ShortTimeout(bool IsLocal, double Seconds)
+{
+    /// <summary>The longest episode of the run, which includes the traffic behind which the votes waited.</summary>
+    public double LongestEpisodeSeconds { get; init; }
+}
+
 /// <summary>A learning task that counts the attacks and defences of its run.</summary>
 internal interface ICountsActivity
 {
@@ -42,6 +50,9 @@ internal sealed class ActivityCounter
     public int ForgedMeans => _forgedMeans;
 
     public LeaderChanges? LeaderChanges { get; private set; }
+
+    /// <summary>The first such decision of a global chain, or else of a local one; null for none.</summary>
+    public ShortTimeout? ShortTimeout { get; private set; }
 
     /// <summary>The verdicts on honest updates. Only the simulation's own thread may add to them.</summary>
     public RejectionTally Rejections { get; } = new();
@@ -132,6 +143,14 @@ internal sealed class ActivityCounter
         lock (_gate)
         {
             LeaderChanges = LeaderChanges.Combine(LeaderChanges, change);
+        }
+    }
+
+    public void AddShortTimeout(ShortTimeout timeout)
+    {
+        lock (_gate)
+        {
+            ShortTimeout = ShortTimeout is { IsLocal: false } ? ShortTimeout : timeout;
         }
     }
 

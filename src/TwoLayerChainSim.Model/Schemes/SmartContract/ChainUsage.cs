@@ -95,8 +95,7 @@ internal sealed class ChainUsage(Episode episode, SmartContractOptions options)
     private static Metric<EpisodeReport> Define(string name, string unit, string meaning, Func<Report, double> get) =>
         new(name, unit, meaning, report => report.Own is Report own ? get(own) : null) { HasMean = true };
 
-    /// <summary>The first running site, which has the off-chain store.</summary>
-    private int FirstSite => episode.MecNodesUp.IsEmpty ? episode.Task.Cells[0] : episode.MecNodesUp[0];
+    private int FirstRunningSite => episode.MecNodesUp.IsEmpty ? episode.Task.Cells[0] : episode.MecNodesUp[0];
 
     private void AddToLedger(int senderNode, long sizeBits)
     {
@@ -104,7 +103,7 @@ internal sealed class ChainUsage(Episode episode, SmartContractOptions options)
         episode.Traffic.BackboneBits += CountCopies() * sizeBits;
         var device = senderNode - episode.World.Options.MecNodes;
         var site = device < 0 ? senderNode : episode.World.CellOf(device);
-        var origin = episode.MecNodesUp.Contains(site) ? site : FirstSite;
+        var origin = episode.MecNodesUp.Contains(site) ? site : FirstRunningSite;
         _spreadBits[origin] = _spreadBits.GetValueOrDefault(origin) + sizeBits;
     }
 
@@ -113,11 +112,11 @@ internal sealed class ChainUsage(Episode episode, SmartContractOptions options)
     {
         if (call.Kind == TransactionKind.LocalUpdate)
         {
-            episode.Traffic.Storage.AddAtSites(episode.UpdateBits, FirstSite);
+            episode.Traffic.Storage.AddAtSites(episode.UpdateBits, ModelStore.FindSite(episode));
         }
         else if (call.Function == ContractCall.AggregateFunction && _storedModels.Add(digest))
         {
-            episode.Traffic.Storage.AddAtSites(episode.ModelBits, FirstSite);
+            episode.Traffic.Storage.AddAtSites(episode.ModelBits, ModelStore.FindSite(episode));
         }
     }
 

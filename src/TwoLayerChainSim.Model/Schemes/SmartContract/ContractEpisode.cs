@@ -130,7 +130,11 @@ internal sealed class ContractEpisode(ContractSystem system, Episode episode, Ch
         }
 
         timeline.Begin(Stage.Upload);
-        await system.Store.PutFromDevice(episode, device, episode.UpdateBits);
+        if (!await system.Store.PutFromDevice(episode, device, episode.UpdateBits))
+        {
+            return false;
+        }
+
         var payloadBits = _world.Options.Compression.SizeBits(episode.Task.Learning.ParameterCount);
         var call = ContractCall.CreateSubmit(system.Options.Payload, payloadBits);
         var hasArrived = await CallAsDevice(device, call, update.Digest, window, timeline);
@@ -170,16 +174,17 @@ internal sealed class ContractEpisode(ContractSystem system, Episode episode, Ch
         return progress == 1 && await CallAsDevice(scorer, call, placeholder.Digest, window, timeline);
     }
 
-    /// <summary>Lets a device fetch an update or a model; returns false if its phase has closed.</summary>
+    /// <summary>Lets a device fetch an update or a model; returns false if that fails or is too late.</summary>
     private async Task<bool> Fetch(int device, long sizeBits, Stage stage, WaitingWindow window, PhaseTimeline timeline)
     {
-        if (!window.HasClosedEarly)
+        if (window.HasClosedEarly)
         {
-            timeline.Begin(stage);
-            await system.Store.FetchToDevice(episode, device, sizeBits, () => window.HasClosedEarly);
+            return false;
         }
 
-        return !window.HasClosedEarly;
+        timeline.Begin(stage);
+        var isFetched = await system.Store.FetchToDevice(episode, device, sizeBits, () => window.HasClosedEarly);
+        return isFetched && !window.HasClosedEarly;
     }
 
     /// <summary>Sends a device's transaction through its MEC node; returns false if its phase has closed.</summary>

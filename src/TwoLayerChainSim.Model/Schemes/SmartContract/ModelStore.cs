@@ -4,8 +4,9 @@ namespace TwoLayerChainSim.Model.Schemes.SmartContract;
 
 /// <summary>The transfers of updates and models between participants and the place that keeps them.</summary>
 /// <remarks>
-/// The off-chain store is one queue at the first running MEC node. With a payload on the chain there is no store:
-/// content is put as part of a transaction, and every MEC node has a copy.
+/// The off-chain store is one queue at the server's site. A transfer returns false if that site was down during it.
+/// With a payload on the chain there is no store: content is put as part of a transaction, and every MEC node has a
+/// copy.
 /// </remarks>
 internal sealed class ModelStore(SimulatedWorld world, SmartContractOptions options)
 {
@@ -13,44 +14,68 @@ internal sealed class ModelStore(SimulatedWorld world, SmartContractOptions opti
 
     private bool IsOffChain => options.Payload == ContractPayload.Hash;
 
-    public async Task PutFromNode(Episode episode, int node, long sizeBits)
+    /// <summary>Returns the site of the store. One that does not fail moves to the first running site.</summary>
+    public static int FindSite(Episode episode)
     {
-        if (IsOffChain)
-        {
-            await episode.SendBetweenMecNodes(node, episode.MecNodesUp[0], sizeBits);
-            await Serve(sizeBits);
-        }
+        var site = episode.World.FindServer(episode.Task);
+        var moves = !episode.World.Options.ServersFail && !episode.MecNodesUp.Contains(site);
+        return moves ? episode.MecNodesUp.FirstOrDefault(site) : site;
     }
 
-    public async Task FetchToNode(Episode episode, int node, long sizeBits)
+    /// <summary>Returns whether content has been available from a given time until now.</summary>
+    public bool HasRun(Episode episode, SimTime since) => !IsOffChain || episode.HasServerRun(FindSite(episode), since);
+
+    public async Task<bool> PutFromNode(Episode episode, int node, long sizeBits)
     {
-        if (IsOffChain)
+        var start = world.Simulator.Now;
+        if (IsOffChain && HasRun(episode, start))
         {
+            await episode.SendBetweenMecNodes(node, FindSite(episode), sizeBits);
             await Serve(sizeBits);
-            await episode.SendBetweenMecNodes(episode.MecNodesUp[0], node, sizeBits);
         }
+
+        return HasRun(episode, start);
     }
 
-    public async Task PutFromDevice(Episode episode, int device, long sizeBits)
+    public async Task<bool> FetchToNode(Episode episode, int node, long sizeBits)
     {
-        if (IsOffChain)
+        var start = world.Simulator.Now;
+        if (IsOffChain && HasRun(episode, start))
         {
-            var cell = world.CellOf(device);
-            await episode.Upload(device, sizeBits);
-            await PutFromNode(episode, cell, sizeBits);
+            await Serve(sizeBits);
+            await episode.SendBetweenMecNodes(FindSite(episode), node, sizeBits);
         }
+
+        return HasRun(episode, start);
+    }
+
+    public async Task<bool> PutFromDevice(Episode episode, int device, long sizeBits)
+    {
+        if (!IsOffChain)
+        {
+            return true;
+        }
+
+        var cell = world.CellOf(device);
+        await episode.Upload(device, sizeBits);
+        return await PutFromNode(episode, cell, sizeBits);
     }
 
     /// <param name="hasStopped">Returns true if the device no longer needs the content.</param>
-    public async Task FetchToDevice(Episode episode, int device, long sizeBits, Func<bool> hasStopped)
+    public async Task<bool> FetchToDevice(Episode episode, int device, long sizeBits, Func<bool> hasStopped)
     {
-        await FetchToNode(episode, world.CellOf(device), sizeBits);
+        if (!await FetchToNode(episode, world.CellOf(device), sizeBits))
+        {
+            return false;
+        }
 
         // A device whose phase has closed may be offline by now, in a later episode.
         if (!hasStopped() && world.CellOf(device) != CellularNetwork.Nowhere)
         {
             await episode.Download(device, sizeBits);
         }
+
+        return true;
     }
 
     private DelayAwaitable Serve(long sizeBits) => world.Simulator.Until(

@@ -71,7 +71,7 @@ internal sealed class ServerVote(SimulatedWorld world, FederatedTask task, Contr
         }
     }
 
-    /// <returns>False if the server skipped the episode, or went down during its work.</returns>
+    /// <returns>False if the server skipped the episode, or it or the store went down during its work.</returns>
     private async Task<bool> Vote(
         Episode episode, ChainUsage usage, int server, IReadOnlyList<LocalUpdate> submitted,
         IReadOnlyList<LocalUpdate> kept, Digest digest, PhaseTimeline timeline)
@@ -88,15 +88,18 @@ internal sealed class ServerVote(SimulatedWorld world, FederatedTask task, Contr
         timeline.Begin(Stage.CrossChain);
         foreach (var update in submitted)
         {
-            await system.Store.FetchToNode(episode, server, episode.SizeOf(update));
+            if (!await system.Store.FetchToNode(episode, server, episode.SizeOf(update)))
+            {
+                return false;
+            }
         }
 
         episode.Processing.Validate(server, world.Options.Aggregation.Check, kept.Count);
         episode.Processing.Aggregate([server], kept);
         episode.TestFreshnessAt([server], kept.ExceptBy(episode.Work.Refused, update => update.Device));
         await episode.Processing.WaitFor([server]);
-        await system.Store.PutFromNode(episode, server, episode.ModelBits);
-        if (episode.WasInterrupted(server, start))
+        var isStored = await system.Store.PutFromNode(episode, server, episode.ModelBits);
+        if (episode.WasInterrupted(server, start) || !isStored)
         {
             return false;
         }

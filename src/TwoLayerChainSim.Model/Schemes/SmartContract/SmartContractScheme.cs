@@ -17,7 +17,11 @@ internal sealed class SmartContractScheme(SimulatedWorld world, FederatedTask ta
         Create)
     {
         Style = new("Smart contract", PlotStyle.Green, Dash: "", Marker.Diamond, IsOpen: false),
-        Keys = [.. SharedKeys.Aggregation, "smart-contract", "consensus.block-header", "attacks.malicious-votes"],
+        Keys =
+        [
+            .. SharedKeys.Aggregation, "smart-contract", "consensus.block-header", "attacks.malicious-votes",
+            SharedKeys.ServersFail,
+        ],
         Cost = ContractPlan.EstimateEvents,
         CountUpdates = ContractPlan.CountUpdates,
         FindConflict = ContractPlan.FindConflict,
@@ -64,6 +68,8 @@ internal sealed class SmartContractScheme(SimulatedWorld world, FederatedTask ta
         episode.Clock.Count(Stage.GlobalChain, world.Simulator.Now);
         _vote.EndEpisode(episode);
 
+        var hasStoreFailed = decided is null && !system.Store.HasRun(episode, since: episode.StartedAt);
+        world.Outages.NoteServer(task.Index, ModelStore.FindSite(episode), hasStoreFailed);
         if (decided is null)
         {
             system.Chain.RecordLoss(episode, system.Chain.ListSubmitted(submitted));

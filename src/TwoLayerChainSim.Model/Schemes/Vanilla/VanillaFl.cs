@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Model.Schemes.Vanilla;
 /// MEC node and no ledger. Devices train and upload to their base station, MEC nodes forward the updates to the server,
 /// the server aggregates them, and devices download the new model.
 /// </summary>
-/// <param name="task">The task; its first MEC node hosts the server.</param>
+/// <param name="task">The task; by default its first MEC node hosts the server.</param>
 public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : IScheme, ITracksExposure
 {
     /// <summary>The catalogue entry of the ideal baseline, which runs without attacks and malfunctions.</summary>
@@ -30,7 +30,7 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
         Create)
     {
         Style = new("Vanilla (plain)", PlotStyle.Black, Dash: "1.5 1.5", Marker.Square, IsOpen: true),
-        Keys = [.. SharedKeys.Aggregation, "aggregation.at-edge"],
+        Keys = [.. SharedKeys.Aggregation, "aggregation.at-edge", SharedKeys.ServersFail],
         CountUpdates = (world, _) => CountUpdates(world),
         TakesDeviceRules = _ => true,
         CanMask = (_, _) => true,
@@ -52,12 +52,14 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
         var previousModel = Model;
         var atEdge = world.Options.Aggregation.AtEdge;
         var collection = await episode.TrainAndCollect(Model, world.DevicesOf(task), server: atEdge ? null : _server);
-
-        // The mean of a group belongs to no cell, so the server validates it.
-        int? judge = episode.Groups is null ? null : _server;
-        var aggregate = atEdge
-            ? await episode.AggregateMeansAt([_server], Model, await CollectMeans(episode, collection))
-            : await episode.AggregateAt([_server], Model, await collection.At(_server), judge);
+        var received = atEdge ? await CollectMeans(episode, collection) : await collection.At(_server);
+        var result = await Aggregate(episode, received);
+        world.Outages.NoteServer(task.Index, _server, hasFailed: result is null);
+        if (result is not { } aggregate)
+        {
+            EndWithoutModel(episode);
+            return;
+        }
 
         // If the server's MEC node malfunctions or colludes, it publishes a corrupt model instead of the aggregate.
         var serverBehaviour =
@@ -77,8 +79,42 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
         episode.Aggregated(aggregate.Used);
     }
 
+    /// <summary>Lets the server aggregate the updates that no outage of its site has destroyed.</summary>
+    /// <returns>Null if such an outage leaves the episode without a model.</returns>
+    private async Task<AggregatedModel?> Aggregate(Episode episode, IReadOnlyList<LocalUpdate> received)
+    {
+        var start = world.Simulator.Now;
+        var kept = world.Options.ServersFail ? episode.DropLost(_server, [.. received]) : received;
+        if (!episode.HasServerRun(_server, start) || (kept.Count == 0 && received.Count > 0))
+        {
+            return null;
+        }
+
+        // The mean of a group belongs to no cell, so the server validates it.
+        int? judge = episode.Groups is null ? null : _server;
+        var aggregate = world.Options.Aggregation.AtEdge
+            ? await episode.AggregateMeansAt([_server], Model, kept)
+            : await episode.AggregateAt([_server], Model, kept, judge);
+        return episode.HasServerRun(_server, start) ? aggregate : null;
+    }
+
+    /// <summary>Ends an episode in which the devices have trained in vain, and keep the models that they had.</summary>
+    private void EndWithoutModel(Episode episode)
+    {
+        episode.Counts = episode.Counts with { Lost = episode.Counts.Lost + 1 };
+        episode.Clock.Finish(Stage.GlobalChain);
+        foreach (var (device, model) in episode.Held)
+        {
+            episode.SetHeldModel([device], model);
+        }
+
+        episode.Handovers.Rejoin();
+        episode.RateAndSelectByOwnRules(Model, isRecorded: _ => false);
+        episode.Aggregated([]);
+    }
+
     /// <summary>Lets each MEC node average its cell's updates and send the mean to the server.</summary>
-    private async Task<List<LocalUpdate>> CollectMeans(Episode episode, UpdateCollection collection)
+    private async Task<IReadOnlyList<LocalUpdate>> CollectMeans(Episode episode, UpdateCollection collection)
     {
         var received = new List<LocalUpdate>();
         await world.ForEach(episode.MecNodesUp, async cell =>
@@ -109,6 +145,12 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
         await episode.SendBetweenMecNodes(_server, cell, episode.ModelBits);
 
         var devices = episode.NextSample.Filter(episode.DevicesIn(cell));
+        if (cell != _server && !episode.HasServerRun(_server, start))
+        {
+            episode.Clock.Finish(Stage.Download);
+            episode.SetHeldModel(devices, previousModel);
+            return;
+        }
 
         // Without a ledger the devices cannot detect that a MEC node corrupted the model.
         var download = new Download(devices, episode.ModelBits, Stage.Download, Stage.SecondDownload)
@@ -128,8 +170,9 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
 
     private static int PlaceServer(SimulatedWorld world, FederatedTask task)
     {
-        world.Faults.Cuts?.AddServer(task.Cells[0], task.Cells);
-        return task.Cells[0];
+        var server = world.FindServer(task);
+        world.Faults.Cuts?.AddServer(server, task.Cells);
+        return server;
     }
 
     private static UpdateCounts CountUpdates(WorldOptions world) =>

@@ -6,6 +6,19 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <summary>Finds the sites and links that faults name. Their numbers depend on the layout of a replication.</summary>
 internal static class FaultTargets
 {
+    /// <summary>Creates the schedule of the listed faults, and of those with which malicious voters collude.</summary>
+    public static FaultSchedule CreateSchedule(
+        WorldOptions options, Topology topology, MaliciousMecNodes maliciousSites, RandomStreams streams)
+    {
+        var listed = options.Faults.Faults.Select(fault => Resolve(fault, topology));
+        var plan = new FaultPlan([.. listed, .. options.Attacks.Votes(), .. maliciousSites.CreateVotingFaults()]);
+        return new(plan, options.MecNodes, [.. topology.Devices.Select(device => device.StableId)], streams)
+        {
+            Cuts = FindCuts(plan, topology),
+            OutageModel = options.OutageModel,
+        };
+    }
+
     /// <summary>Returns the cuts of a plan's faults <c>link-down</c>; null if it has none.</summary>
     public static LinkCuts? FindCuts(FaultPlan plan, Topology topology)
     {
@@ -45,6 +58,14 @@ internal static class FaultTargets
         var nodes = FindNodes(name, graph, hosts);
         return [.. Enumerable.Range(0, hosts.Length).Where(site => nodes.Contains(hosts[site]))];
     }
+
+    /// <summary>Returns the number of the site that <c>backbone.server-site</c> names, or else 0.</summary>
+    public static int FindServer(MecSites sites, Topology topology) =>
+        FindServer(sites, topology.Backbone, GetHosts(topology));
+
+    /// <inheritdoc cref="FindServer(MecSites, Topology)"/>
+    public static int FindServer(MecSites sites, BackboneGraph graph, ImmutableArray<int> hosts) =>
+        sites.ServerSite.Length == 0 ? 0 : FindSites(sites.ServerSite, graph, hosts).FirstOrDefault();
 
     /// <summary>Returns the indices of all links between the two ends of a fault <c>link-down</c>.</summary>
     public static ImmutableArray<int> FindLinks(FaultSpec fault, Topology topology) =>

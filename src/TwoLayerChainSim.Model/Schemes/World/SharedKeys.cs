@@ -3,6 +3,8 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <summary>The keys and sections of the mechanisms that several schemes use, but not all.</summary>
 internal static class SharedKeys
 {
+    public const string ServersFail = "network.servers-fail";
+
     /// <summary>Checking and aggregating updates outside a local chain.</summary>
     public static ImmutableArray<string> Aggregation { get; } =
         ["aggregation.check", "aggregation.failover", "two-layer.mec-cpu"];

@@ -16,6 +16,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// </remarks>
 public sealed class SimulatedWorld
 {
+    private readonly AttackOptions _attacks;
     private readonly LinkBudget _linkBudget;
     private readonly double _reachMetres;
     private readonly bool _hasUnknownNeighbours;
@@ -38,7 +39,9 @@ public sealed class SimulatedWorld
         // Layout.
         _tasksByCell = FederatedTask.TasksOfCells(options);
         topology ??= WorldLayout.CreateTopology(options, streams);
-        var isMalicious = options.Attacks.DrawMalicious(
+        ServerSite = FaultTargets.FindServer(options.Sites, topology);
+        _attacks = options.Attacks with { ServerSite = ServerSite };
+        var isMalicious = _attacks.DrawMalicious(
             topology.PhysicalDeviceCount, id => topology.Devices[id].Cell, options.MecNodes, streams);
         Topology = SybilIdentities.Add(topology, isMalicious, options.Attacks);
         _reachMetres = options.HasCellsAtSites
@@ -76,15 +79,8 @@ public sealed class SimulatedWorld
 
         // Attackers, faults and processor speeds.
         IsMalicious = [.. Topology.Devices.Select(device => isMalicious[device.SybilOwner ?? device.Id])];
-        MaliciousMecNodes = new MaliciousMecNodes(options.Attacks, options.MecNodes, streams);
-        var listed = options.Faults.Faults.Select(fault => FaultTargets.Resolve(fault, Topology));
-        var plan = new FaultPlan( // Votes() returns the fault that makes malicious validators collude, if any.
-            [.. listed, .. options.Attacks.Votes(), .. MaliciousMecNodes.CreateVotingFaults()]);
-        Faults = new(plan, options.MecNodes, [.. Topology.Devices.Select(device => device.StableId)], streams)
-        {
-            Cuts = FaultTargets.FindCuts(plan, Topology),
-            OutageModel = options.OutageModel,
-        };
+        MaliciousMecNodes = new MaliciousMecNodes(_attacks, options.MecNodes, streams);
+        Faults = FaultTargets.CreateSchedule(options, Topology, MaliciousMecNodes, streams);
         Backbone.FindRoutes = Faults.Cuts is { } cuts ? () => cuts.FindRoutes(simulator.Now) : null;
         Outages = new SiteOutages(simulator, Topology, Backbone, Faults);
         _frequencyHz = ParallelLoop.Array(Topology.Devices.Length, device =>
@@ -161,6 +157,9 @@ public sealed class SimulatedWorld
 
     internal SiteOutages Outages { get; }
 
+    /// <summary>The site that <c>backbone.server-site</c> names, or else the first.</summary>
+    internal int ServerSite { get; }
+
     /// <summary>The user's measurements of the devices; null for none.</summary>
     internal MeasuredDevices? Measured { get; }
 
@@ -202,6 +201,9 @@ public sealed class SimulatedWorld
     /// <see cref="CellularNetwork.Nowhere"/> if it has no connection.
     /// </summary>
     public int CellOf(int device) => Cellular.CellOf(device);
+
+    /// <summary>Returns the site of a task's server. A task without the named site takes its first one.</summary>
+    internal int FindServer(FederatedTask task) => task.Cells.Contains(ServerSite) ? ServerSite : task.Cells[0];
 
     /// <summary>Returns the number of the task to which a device belongs.</summary>
     internal int GetTask(int device) => _taskByDevice[device];
@@ -349,7 +351,7 @@ public sealed class SimulatedWorld
     internal double GetMiningShare(int device) => IsMalicious[device] ? 1.0 / Options.Attacks.SybilIdentities : 1;
 
     /// <summary>Returns, for each MEC node, whether it malfunctions in an episode.</summary>
-    public bool[] Malfunctioning(int episode) => Options.Attacks.DrawMalfunctioning(Options.MecNodes, episode, Streams);
+    public bool[] Malfunctioning(int episode) => _attacks.DrawMalfunctioning(Options.MecNodes, episode, Streams);
 
     /// <summary>Returns each MEC node's forwarding behaviour in an episode: honest or malfunctioning.</summary>
     /// <param name="previous">The previous episode's updates, by device.</param>

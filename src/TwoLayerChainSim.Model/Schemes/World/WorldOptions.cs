@@ -78,6 +78,14 @@ public sealed record WorldOptions
         Name = "outages")]
     public OutageModel OutageModel { get; init; }
 
+    [Section("network")]
+    [Setting(
+        "Whether a central server, the contract's store and BlockFL's miners stop while their site is down; false "
+            + "stands for a standby that takes over at once",
+        "[P] they run on the site's MEC node", When = "faults!=none or plan.outages!=0 or backbone.file!=none",
+        Before = "false", SinceRevision = 8)]
+    public bool ServersFail { get; init; } = true;
+
     /// <summary>Whether the first task's server is at a malicious MEC node; null without any, or if drawn.</summary>
     internal bool? IsServerCompromised =>
         Attacks.MaliciousMecNodes == 0 || Attacks.Placement == AttackerPlacement.Random

@@ -26,8 +26,8 @@ public class QuietOptionTests
     [InlineData("description=bug", 1)]
     public void Quiet_keeps_errors_and_exit_codes(string setting, int exitCode)
     {
-        var normal = InProcessCli.Run("run", "--set", setting);
-        var quiet = InProcessCli.Run("run", "--quiet", "--set", setting);
+        var normal = InProcessCli.Run("run", "--sites", "4", "--set", setting);
+        var quiet = InProcessCli.Run("run", "--sites", "4", "--quiet", "--set", setting);
 
         Assert.Contains("error", quiet.Error, StringComparison.Ordinal);
         Assert.Equal((exitCode, normal.Error), (quiet.ExitCode, quiet.Error));

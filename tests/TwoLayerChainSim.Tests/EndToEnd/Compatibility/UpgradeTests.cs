@@ -122,7 +122,8 @@ public class UpgradeTests(TinyStudy study) : IClassFixture<TinyStudy>
     {
         CopyPart("revision-2-sweep", hasScenario: true);
         var typed = JsonDocument.Parse(File.ReadAllText(PathOf("part/part.json"))).RootElement.GetProperty("arguments");
-        Run([.. typed.EnumerateArray().Select(word => word.GetString()!), "--output", PathOf("typed")]);
+        string[] words = [.. typed.EnumerateArray().Select(word => word.GetString()!)];
+        Run([.. words, "--set", "network.servers-fail=false", "--quiet", "--output", PathOf("typed")]);
 
         var result = Run("sweep", PathOf("part/config.yaml"), "--output", PathOf("stored"));
 

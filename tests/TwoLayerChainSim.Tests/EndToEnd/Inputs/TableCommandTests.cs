@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using TwoLayerChainSim.Tests.Cli;
 using TwoLayerChainSim.Tests.Experiments.Scenario;
 
@@ -117,7 +118,7 @@ public sealed class TableCommandTests : IDisposable
         var file = Write("x,kind_id,y", row => $"{row % 31}.5,{row % 3},{row % 2}{(row < 100 ? "" : "a")}");
         var first = Ask($"run {Brief} --data {file} --label y --set learning.table-rules=v1");
         var released = _folder.Write(
-            "released.yaml", first.Config.Replace("# Model revision 7.", "# Model revision 6.").Split('\n')
+            "released.yaml", Regex.Replace(first.Config, @"# Model revision \d+", "# Model revision 6").Split('\n')
                 .Where(line => !line.Contains("table-rules")));
 
         var second = Ask($"run --data {file}", released);

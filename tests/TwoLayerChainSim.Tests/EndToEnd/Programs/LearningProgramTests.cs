@@ -147,7 +147,7 @@ public class LearningProgramTests
         var first = folder.Study("run", "results");
         Done(first);
         Assert.Matches(
-            @"^note: starts '\S+ model\.py' in \S+ \(.*tiny\.yaml:\d+:\d+: learning\.program\)\n", first.Error);
+            @"(?m)^note: starts '\S+ model\.py' in \S+ \(.*tiny\.yaml:\d+:\d+: learning\.program\)\n", first.Error);
         Assert.Matches(@"program-sha256: ""[0-9a-f]{64}""", File.ReadAllText(folder.PathOf("results/config.yaml")));
 
         folder.WriteProgram("serve(net, train, score)  # other");

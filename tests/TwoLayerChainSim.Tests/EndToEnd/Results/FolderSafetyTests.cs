@@ -176,7 +176,10 @@ public class FolderSafetyTests(TinyStudy study) : IClassFixture<TinyStudy>
     }
 
     private CliResult Run(string output, params string[] more) => InProcessCli.RunFull(
-        ["run", study.Scenario, "--set", "episodes=1", "--progress", "off", "--output", output, .. more]);
+    [
+        "run", study.Scenario, "--environment", "feng2022", "--set", "episodes=1", "--progress", "off",
+        "--output", output, .. more,
+    ]);
 
     /// <summary>A shell with mounts of its own, which go when it ends.</summary>
     private static CliResult Confined(CliRunner cli, string script)

@@ -14,6 +14,7 @@ public class StoredConfigTests
         ["learning.label"] = "\"none\"",
         ["learning.device-column"] = "\"none\"",
         ["learning.site-column"] = "\"none\"",
+        ["backbone.server-site"] = "\"\"",
         ["input-files"] = "[]",
         ["load.parameters"] = "[]",
         ["movement.trace-offset"] = "0 s",
@@ -61,12 +62,12 @@ public class StoredConfigTests
 
     [Theory]
     [MemberData(nameof(ReleasedRevisions))]
-    public void A_released_study_with_faults_keeps_outages_of_whole_episodes(int revision)
+    public void A_released_study_with_faults_keeps_its_model_of_outages(int revision)
     {
         var read = ScenarioReader.ReadText(
             ReadReleasedConfig(revision), "config.yaml", [new("faults", "[{kind: mec-down, count: 1}]")]);
 
-        Assert.Equal("whole-episodes", read.Scenario!["network.outages"].Value.Yaml);
+        Assert.Equal(revision < 7 ? "whole-episodes" : "detailed", read.Scenario!["network.outages"].Value.Yaml);
     }
 
     [Theory]

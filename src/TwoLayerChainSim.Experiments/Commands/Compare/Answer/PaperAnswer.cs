@@ -48,6 +48,7 @@ internal sealed class PaperAnswer
             {
                 Question = $"{Question} (Feng et al. 2022, in their setting)",
                 FigureId = OverviewFigure.PaperId,
+                Explanation = [.. DescribeEndOfLead()],
                 Findings = [.. StudyFinding.From("unequal-checks", Importance.Caveat, DescribeChoices())],
             };
         }
@@ -104,7 +105,7 @@ internal sealed class PaperAnswer
         var share = _accuracy?.Points[0].Settings.World.Attacks.MaliciousFraction ?? 0;
         var attackers = share > 0 ? $" with {EstimateText.Percent(share)} attackers" : "";
         var honest = share > 0 && Largest?.Settings.World.Attacks.MaliciousFraction == 0 ? "honest " : "";
-        var size = $"{Largest?.Settings.World.DevicesPerMec} {honest}devices per site";
+        var size = $"{Largest?.Settings.World.DevicesPerMec} {honest}devices per site{DescribeSites()}";
         Claim?[] judged =
         [
             Judge(_accuracy?.Points[0], _accuracy?.Metric ?? Metrics.Accuracy, $"most accurate blockchain{attackers}"),
@@ -121,6 +122,23 @@ internal sealed class PaperAnswer
             : "Our runs do not confirm";
         return $"{opening} its claims; the paper's numbers are not shown. "
             + $"Two-layer is {string.Join(" and ", claims.Select(claim => claim.Text))}.";
+    }
+
+    /// <summary>Names the sites if the task uses only some, because FLchain sends its model to all.</summary>
+    private string DescribeSites() => Largest?.Settings.World is { } world && world.CellsPerTask < world.MecNodes
+        ? $" at {world.CellsPerTask} of {world.MecNodes} sites"
+        : string.Empty;
+
+    /// <summary>Names the studies in which another design is faster, if two-layer leads in the claim's own.</summary>
+    private IEnumerable<string> DescribeEndOfLead()
+    {
+        Claim? JudgeDelay(PointResult? point) => Judge(point, Metrics.Delay, "fastest");
+        string[] losses =
+            [.. from one in _limits where JudgeDelay(one.Points[0]) is { Leads: false } select one.Study.Name];
+        if (losses.Length > 0 && JudgeDelay(Largest) is { Leads: true })
+        {
+            yield return $"That lead is gone with {Phrases.Join(losses, "or")}.";
+        }
     }
 
     /// <summary>Names our choices, where the paper is silent, on which the accuracies rest; empty for none.</summary>
@@ -167,8 +185,9 @@ internal sealed class PaperAnswer
             metric.IsShare ? $"{one.Mean:0.00}" : ComparisonTable.FormatResult(one, "s")!;
         var text = $"{degree}the {superlative} ({Format(ranking.Find(TwoLayer))}; "
             + $"{_results.Legend.Label(rival.Id)}: {Format(rival)})";
-        return new Claim(text, Holds: ranking.Winner == TwoLayer);
+        return new Claim(text, Holds: ranking.Winner == TwoLayer, Leads: ranking.Leader == TwoLayer);
     }
 
-    private sealed record Claim(string Text, bool Holds);
+    /// <param name="Leads">True if two-layer has the best mean, even without a confirmed lead.</param>
+    private sealed record Claim(string Text, bool Holds, bool Leads);
 }

@@ -2,6 +2,7 @@ using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.TwoLayer;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
@@ -14,6 +15,7 @@ internal static class ComparisonTerms
     public const string EnvironmentKey = "environment";
     public const string PaperEnvironment = "feng2022";
 
+    private const string CrossChainKey = TwoLayerOptions.CrossChainKey;
     private const string DerivedOrigin = "derived";
 
     /// <summary>The episodes of the curves of delay if the command has chosen the length of the training.</summary>
@@ -56,6 +58,12 @@ internal static class ComparisonTerms
             // The config.yaml of a rerun is of this revision, so it needs the value as a line.
             var setter = scenario.Former.IsResumed ? Setter.Derivation : Setter.User;
             scenario = scenario.Changed([new(ScenarioSettings.MalfunctionsKey, "0", DerivedOrigin) { SetBy = setter }]);
+        }
+
+        if (scenario.Former.StudiesSendMeans && !scenario.IsChosen(CrossChainKey) && HasPaperStudies(scenario))
+        {
+            // As a chosen value, it also stays in the rerun of this rerun.
+            scenario = scenario.Changed(new ScenarioOverride(CrossChainKey, "aggregate", DerivedOrigin));
         }
 
         return scenario.Changed(
@@ -106,13 +114,18 @@ internal static class ComparisonTerms
             : scenario;
 
     /// <summary>
-    /// Applies the conditions of the paper's Fig. 5b: no attackers, and FLchain sends the decided model to every MEC
-    /// node.
+    /// Applies the conditions of the paper's Fig. 5b: no attackers, two-layer sends every update, and FLchain sends the
+    /// decided model to every MEC node.
     /// </summary>
     public static ResolvedScenario ApplyPaperConditions(ResolvedScenario scenario) =>
-        scenario.Changed(
+        ApplyPaperExchange(scenario).Changed(
             new(EnvironmentKey, PaperEnvironment), new("attacks.malicious-fraction", "0"),
             new("flchain.transfer", "separate"));
+
+    /// <summary>Lets the sites of two-layer exchange every update, unless the user has said what they send.</summary>
+    public static ResolvedScenario ApplyPaperExchange(ResolvedScenario scenario) => scenario.IsChosen(CrossChainKey)
+        ? scenario
+        : scenario.Changed(new ScenarioOverride(CrossChainKey, "published", "the paper") { SetBy = Setter.Assumption });
 
     /// <summary>
     /// Applies <c>compare.defence</c>: no update check, two-layer's check in every design, or each design's own.
@@ -131,6 +144,9 @@ internal static class ComparisonTerms
             _ => scenario,
         };
     }
+
+    private static bool HasPaperStudies(ResolvedScenario scenario) => scenario.Settings.Compare
+        is { PaperEpisodes: > 0 } or { StatedDelays: true, HasEdge: true } or { TradeOff.IsEmpty: false };
 
     private static bool AddsBaselines(ScenarioSettings settings) =>
         settings is { World.Learning.Table: not null, HasOwnCode: false, Compare.Incentives.Length: < 2 };

@@ -180,6 +180,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
     {
         var own = scenario.Settings.World.Attacks.MaliciousFraction;
         var axis = Axis.FromList(Flag.Attackers.Key, scenario, CompareSettings.SharesKey);
+        var trained = PaperStudies.JudgesOwnAccuracy(Defended) ? ApplyPaperExchange(Defended) : Defended;
         foreach (var share in _compare.MaliciousFractions.Prepend(own).Distinct())
         {
             ImmutableArray<Axis> axes = [_trained];
@@ -189,7 +190,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
             }
 
             var kind = share == own ? StudyKind.Accuracy : StudyKind.OtherShare;
-            yield return new(kind, Metrics.Accuracy, CreateAccuracyStudy(Defended, axes));
+            yield return new(kind, Metrics.Accuracy, CreateAccuracyStudy(trained, axes));
         }
     }
 
@@ -244,7 +245,8 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
             return null;
         }
 
-        var paper = scenario.Changed(new(EnvironmentKey, PaperEnvironment, Key), new("episodes", $"{episodes}", Key));
+        var paper = ApplyPaperExchange(scenario)
+            .Changed(new(EnvironmentKey, PaperEnvironment, Key), new("episodes", $"{episodes}", Key));
         var grid = CreateAccuracyStudy(paper, _trained) with { Purpose = RunPurpose.PaperAccuracy };
         return new(StudyKind.PaperAccuracy, Metrics.Accuracy, grid);
     }

@@ -16,7 +16,7 @@ internal sealed class PaperStudies
         var timed = studies.FindAll(study => study.Kind is StudyKind.StatedDelay or StudyKind.Listed
             && study.Metric == Metrics.Delay && !study.Runs.First().Scenario.HasDefault("delays"));
         Accuracy = studies.LastOrDefault(study => study.Kind == StudyKind.PaperAccuracy
-            || (study.Kind == StudyKind.Accuracy && compare.Defence == CompareDefence.Own));
+            || (study.Kind == StudyKind.Accuracy && JudgesOwnAccuracy(study.Grid.Base)));
         Curves = [.. timed.Where(study => study.Grid.Axes is [_, { Key: ComparisonFigures.DevicesPerMec }, ..])];
         Limits = [.. timed.Where(study => Curves.Length > 0 && study.Grid.Axes.Length == 1)];
     }
@@ -28,6 +28,13 @@ internal sealed class PaperStudies
 
     /// <summary>The studies of delay at one point, which show the limits of the claim.</summary>
     public NamedStudy[] Limits { get; }
+
+    /// <summary>Returns whether a scenario's own study of accuracy is the one that judges the claim.</summary>
+    public static bool JudgesOwnAccuracy(ResolvedScenario scenario) => scenario.Settings is
+    {
+        Environment: ComparisonTerms.PaperEnvironment,
+        Compare: { Defence: CompareDefence.Own, TradeOff.IsEmpty: false },
+    };
 
     /// <summary>Lists the runs that decide the two claims. The claim on delay is judged at the largest size.</summary>
     public IEnumerable<PlannedRun> ListDecidingRuns()

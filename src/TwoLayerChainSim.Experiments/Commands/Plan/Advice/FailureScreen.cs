@@ -34,14 +34,14 @@ internal sealed class FailureScreen
 
     private readonly Estimate _intact;
 
-    /// <param name="hasServer">True if the first site collects the updates of all others.</param>
+    /// <param name="hasServer">True if one site collects the updates of all others.</param>
     /// <param name="loads">The loads without any failure.</param>
     public FailureScreen(SimulatedWorld world, bool hasServer, NetworkLoads loads)
     {
         _loads = loads.Links.ToDictionary(load => load.Link);
         _world = world;
         _topology = world.Topology;
-        _server = hasServer ? 0 : null;
+        _server = hasServer ? world.ServerSite : null;
         var pairs =
             from members in loads.Shards
             from sender in members

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
@@ -213,6 +214,13 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
 
     private PlanAdvice Advise(PlanCandidate chosen, OutageEffect? outage)
     {
+        // No remedy brings a server back.
+        var settings = study.ScenarioOf(chosen).Settings;
+        if (settings.StopsWithServer && (settings.Plan.Outages > 0 || chosen.Status == DesignStatus.Stopped))
+        {
+            return new PlanAdvice();
+        }
+
         var advisor = CreateAdvisor(chosen);
         if (outage is { MissesDeadline: true })
         {

@@ -91,10 +91,13 @@ internal sealed class PlanAdvisor(
             return new PlanAdvice { Unchanged = unchanged };
         }
 
+        // A run that stopped meets no deadline, however short its episodes were.
+        var isAchievable = _confirms && !unchanged.Any(run => run.HasStopped);
+        var longest = unchanged.SelectMany(run => run.Delays).Max(delay => (double?)delay);
         return FindRemedies(unchanged) with
         {
             Unchanged = unchanged,
-            AchievableSeconds = _confirms ? unchanged.SelectMany(run => run.Delays).Max(delay => (double?)delay) : null,
+            AchievableSeconds = isAchievable ? longest : null,
         };
     }
 

@@ -17,6 +17,9 @@ internal sealed record OutageEffect(
     PlanVariation Variation, double Seconds, ImmutableArray<PlanSample> Samples, double LostShare, string Stage)
 {
     public bool MissesDeadline { get; init; }
+
+    /// <summary>True if the server's site is among the failed ones, so that no episode yields a model.</summary>
+    public bool StopsServer { get; init; }
 }
 
 /// <summary>The sensitivity analysis of a plan: its answer with failed sites and with changed assumptions.</summary>
@@ -67,7 +70,8 @@ internal sealed class PlanSensitivity(
         var seconds = deadline.Measure(samples);
         return new OutageEffect(variation, seconds, [.. samples], lostShare, longestStage)
         {
-            MissesDeadline = seconds > deadline.LimitSeconds,
+            MissesDeadline = seconds > deadline.LimitSeconds || scenario.Settings.StopsWithServer,
+            StopsServer = scenario.Settings.StopsWithServer,
         };
     }
 

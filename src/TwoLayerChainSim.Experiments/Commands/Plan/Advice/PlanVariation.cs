@@ -15,14 +15,19 @@ internal sealed record PlanVariation(string Name, string Words, params Immutable
 
     private const string LoadKey = "radio.neighbour-load";
 
-    /// <summary>
-    /// Returns the variation in which <c>plan.outages</c> sites are down, drawn anew in each replication.
-    /// </summary>
+    /// <summary>Returns the variation in which <c>plan.outages</c> sites are down.</summary>
+    /// <remarks>
+    /// They are drawn anew in each replication. A server's site is always among them, because a plan must survive any
+    /// such outage, and a few runs may never draw that site.
+    /// </remarks>
     public static PlanVariation Outage(ResolvedScenario scenario)
     {
         var count = scenario.Settings.Plan.Outages;
         var words = count == 1 ? "1 site down" : $"{count} sites down";
-        return AddFaults(scenario, "outages", words, [$"{{kind: mec-down, count: {count}}}"]);
+        var sites = scenario.Settings.StopsWithServer && count > 0
+            ? $"nodes: {ServerSite.ListSitesFrom(scenario, count)}"
+            : $"count: {count}";
+        return AddFaults(scenario, "outages", words, [$"{{kind: mec-down, {sites}}}"]);
     }
 
     /// <summary>Returns the variation with further faults, which are given as YAML.</summary>

@@ -94,9 +94,10 @@ internal sealed class CapacityAnswer : PlanAnswer
         var bound = IsConfirmed && !IsLowerBound ? "up to" : "at least";
         var deadline = _deadline.Task is null ? NameDeadline(Study) : "every task's deadline";
         var claim = $"{bound} {_capacity.Result.Step.Words} meet {deadline}";
-        if (!PlanStudy.IsVaried(Study.Scenario, DesignNames.Key))
+        var design = new PlanDesign(Study.Scenario).Name;
+        if (!PlanStudy.IsVaried(Study.Scenario, DesignNames.Key) && design != Names(_best))
         {
-            claim += $" in {new PlanDesign(Study.Scenario).Name}";
+            claim += $" in {design}";
         }
 
         claim += $" with {Names(_best)}{Outage}{Setup.AssumedModel}";

@@ -40,7 +40,9 @@ internal sealed class DeadlineAnswer : PlanAnswer
             }
 
             var claim = $"The deadline is met with {outage.Variation.Words}";
-            var evidence = $"{Number(outage.Seconds)} s in {outage.Samples.Length} runs";
+            var evidence = outage.StopsServer
+                ? DescribeLostServer(Study)
+                : $"{Number(outage.Seconds)} s in {outage.Samples.Length} runs";
             return base.Verdicts.Append(!outage.MissesDeadline
                 ? new Verdict(claim, "holds", IsAsExpected: true, evidence)
                 : new Verdict(claim, "does not hold", IsAsExpected: null, evidence));
@@ -163,12 +165,16 @@ internal sealed class DeadlineAnswer : PlanAnswer
             "options", title,
             [
                 new("Option", option => option.PlainLabel),
-                new(SlowEpisode, option => $"{Number(Deadline.Measure(option.Samples))} s"),
+                new(SlowEpisode, option => FormatSlowEpisode(option)),
                 new(OnTime, option => FormatShareOnTime(Deadline, option.Samples)),
                 new("Updates per episode", option => Invariant($"{option.Samples.Average(run => run.Updates):N0}")),
             ],
             options);
     }
+
+    private string FormatSlowEpisode(DeadlineOption option) => option.Samples.All(run => run.HasStopped)
+        ? DesignStatus.Stopped.ToWords()
+        : $"{Number(Deadline.Measure(option.Samples))} s";
 
     /// <summary>Names the tasks, the size of the model and the time until the last device has trained it.</summary>
     private string DescribeModel()
@@ -190,7 +196,7 @@ internal sealed class DeadlineAnswer : PlanAnswer
     private string DescribeDelay(ImmutableArray<DeadlineOption> options)
     {
         var outage = _result.Outage;
-        if (outage is { MissesDeadline: true })
+        if (outage is { MissesDeadline: true } || _chosen.Status == DesignStatus.Stopped)
         {
             return $"This is for {DescribeModel()}.";
         }

@@ -38,8 +38,10 @@ internal sealed class DeadlineVerdict(PlanStudy study, DeadlineResult result, Pl
         if (result.Outage is { MissesDeadline: true } outage)
         {
             var certainty = Outcome == DeadlineOutcome.Met ? "95 % confidence" : "not confirmed";
-            return $"With {outage.Variation.Words}, episodes take {Number(outage.Seconds)} s and miss {Deadline}. "
-                + $"With all sites up, it is met by {Option} ({certainty}).";
+            return outage.StopsServer
+                ? $"{DescribeLostServer(study)} With all sites up, {Deadline} is met by {Option} ({certainty})."
+                : $"With {outage.Variation.Words}, episodes take {Number(outage.Seconds)} s and miss {Deadline}. "
+                    + $"With all sites up, it is met by {Option} ({certainty}).";
         }
 
         var targets = HasOtherTargets ? $"{Deadline} and the other targets" : Deadline;

@@ -34,7 +34,7 @@ internal sealed class PlanSetup(PlanStudy study, PlanResult result)
 
         var world = Scenario.Settings.World;
         var devices = world.DeviceFile is null ? $"{world.DevicesPerMec} per site" : "devices";
-        return $" If all {devices} vote, as published, {DescribeDelayWithAllVoting(seconds)}.";
+        return $" If all {devices} vote, {DescribeDelayWithAllVoting(seconds)}.";
     }
 
     /// <summary>Lists what is known before any run: the left-out candidates, and the study's remarks.</summary>

@@ -79,6 +79,10 @@ internal static partial class PlanWords
     public static string? NameOutage(PlanStudy study) =>
         study.Scenario.Settings.Plan.Outages > 0 ? PlanVariation.Outage(study.Scenario).Words : null;
 
+    /// <summary>Says that the outages of the question can stop a design with a server.</summary>
+    public static string DescribeLostServer(PlanStudy study) => "Learning stops if the "
+        + $"{StatusText.NameServer(study.Scenario.Settings)}'s site is down, so no plan survives {NameOutage(study)}.";
+
     /// <summary>Says why a candidate is not the answer. These are also words of plan.csv, so they must stay.</summary>
     public static string DescribeReason(PlanCandidate candidate) => candidate.Reason switch
     {
@@ -103,9 +107,9 @@ internal static partial class PlanWords
     /// <summary>Formats the share of the episodes that meet a deadline. Only all of them read as 100 %.</summary>
     public static string FormatShareOnTime(PlanTarget deadline, IEnumerable<PlanSample> runs)
     {
-        double[] delays = [.. deadline.ListDelays(runs)];
-        var onTime = delays.Count(delay => delay <= deadline.LimitSeconds);
-        return Invariant($"{100 * onTime / Math.Max(1, delays.Length)} %");
+        var onTime =
+            deadline.ListDelays(runs.Where(run => !run.HasStopped)).Count(delay => delay <= deadline.LimitSeconds);
+        return Invariant($"{100 * onTime / Math.Max(1, deadline.ListDelays(runs).Count())} %");
     }
 
     public static string ListSettings(PlanVariation variation) =>

@@ -76,6 +76,11 @@ internal sealed class SearchFindings(PlanStudy study, PlanResult result)
             return study.Scenario.Settings.Plan.Outages > 0 ? $"{results}; outages were not tried." : $"{results}.";
         }
 
+        if (Outage.StopsServer)
+        {
+            return $"{results}, with all sites up.";
+        }
+
         results += $"; with {Outage.Variation.Words}, {Number(Outage.Seconds)} s ({Outage.Samples.Length} runs)";
         if (Outage.MissesDeadline)
         {
@@ -110,6 +115,13 @@ internal sealed class SearchFindings(PlanStudy study, PlanResult result)
 
     private static StudyFinding DescribeLostUpdates(OutageEffect outage)
     {
+        if (outage.StopsServer)
+        {
+            const string Advice = "For a standby that takes over at once, add --set network.servers-fail=false; a "
+                + "blockchain such as --designs flchain needs none.";
+            return new("cut-off", Importance.Caveat, Advice);
+        }
+
         if (outage.LostShare > 0)
         {
             var cost = $"The outage costs {Number(100 * outage.LostShare)} % of the updates";

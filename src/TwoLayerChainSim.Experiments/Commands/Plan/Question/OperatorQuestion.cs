@@ -109,6 +109,7 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
         else
         {
             _flags.ApplyLearning(World.DeviceCount);
+            _flags.Crash();
         }
 
         if (question.Shards is { } shards)
@@ -186,7 +187,7 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
         if (!isAsItIs || question.Has(Flag.Network))
         {
             _flags.AssumeNetwork(Origin);
-            PlanAssumptions.AssumeRegions(layers);
+            PlanAssumptions.AssumeSites(question, layers);
         }
 
         var sites = CountSites(isAsItIs);
@@ -198,6 +199,7 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
         }
 
         _flags.SizeTasks();
+        _flags.Crash();
         if (isAsItIs)
         {
             KeepDeployment(sites);

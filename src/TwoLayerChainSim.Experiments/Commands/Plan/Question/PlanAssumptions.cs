@@ -10,6 +10,8 @@ internal static class PlanAssumptions
 {
     public const string Origin = "assumed by plan";
 
+    private const string SitesKey = "backbone.sites";
+
     /// <summary>The size of the model if the user chooses none: 100 kB.</summary>
     private const int Parameters = 25_000;
 
@@ -57,18 +59,32 @@ internal static class PlanAssumptions
         }
     }
 
+    /// <summary>Gives a server the sites of <c>run</c>, and any other design the regions that suit shards.</summary>
+    public static void AssumeSites(Question question, ScenarioLayers layers)
+    {
+        var draft = layers.Draft;
+        if (!draft.Settings.HasServer || draft.Former.PlanRenumbersServer)
+        {
+            AssumeRegions(layers);
+        }
+        else if (!question.Has(Flag.Network) && draft[SitesKey].Origin.Source == Origin)
+        {
+            // In the other commands, only that option spreads the sites.
+            layers.Unset(SitesKey);
+        }
+    }
+
     /// <summary>Lets the links form the shards of a network without positions, instead of the names.</summary>
     /// <remarks>That renumbers the sites, so it is left out if a fault or a stored study relies on numbers.</remarks>
-    public static void AssumeRegions(ScenarioLayers layers)
+    private static void AssumeRegions(ScenarioLayers layers)
     {
-        const string Key = "backbone.sites";
         var draft = layers.Draft;
         var keepsNumbers = draft.Stored is not null || draft.Former.IsResumed
             || draft.Settings.Faults.Any(
                 fault => !fault.Spec.Select.Nodes.IsEmpty || fault.Spec.Between.Any(NodeNames.IsNumber));
-        if (draft[Key].SetBy == Setter.Assumption && !keepsNumbers && BackboneFile.LacksPositions(draft))
+        if (draft[SitesKey].SetBy == Setter.Assumption && !keepsNumbers && BackboneFile.LacksPositions(draft))
         {
-            layers.Set(new ScenarioOverride(Key, "by-links", Origin) { SetBy = Setter.Assumption });
+            layers.Set(new ScenarioOverride(SitesKey, "by-links", Origin) { SetBy = Setter.Assumption });
         }
     }
 

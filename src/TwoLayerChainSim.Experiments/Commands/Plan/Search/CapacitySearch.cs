@@ -136,9 +136,10 @@ internal sealed class CapacitySearch(PlanStudy study, VariationRuns runs, int? m
         study.Targets, Collect(candidate, baseline),
         (size, first) => runs.Enumerate(candidate, size.AddOutage(study.Scenario), first));
 
-    /// <summary>Returns the share of the deadline that one run takes; infinite if there is no run.</summary>
+    /// <summary>Returns the share of the deadline that one run takes; infinite if it is missing or stopped.</summary>
     private double MeasureShare(PlanCandidate candidate, int step) =>
         runs.Collect(candidate, _lever.Steps[step].AddOutage(study.Scenario), count: 1) is [var run, ..]
+        && !run.HasStopped
             ? PlanTarget.ComputeShareOfLimit(study.Targets, run)
             : double.PositiveInfinity;
 }

@@ -31,6 +31,8 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
 
     public DesignStatus Status { get; init; }
 
+    public bool HasStopped => Status == DesignStatus.Stopped;
+
     /// <summary>True if the model only guesses or obeys a backdoor, which its accuracy need not show.</summary>
     public bool IsModelRuined { get; init; }
 

@@ -18,10 +18,27 @@ internal static class OutageAnswer
 
         string[] sentences =
         [
-            DescribeSitesCutOff(runs, outages), DescribeLosses(runs), DescribeForwarding(point, outages),
-            DescribeReturn(point, runs, outages),
+            DescribeServer(point, runs), DescribeSitesCutOff(runs, outages), DescribeLosses(runs),
+            DescribeForwarding(point, outages), DescribeReturn(point, runs, outages),
         ];
         return string.Join(' ', sentences.Where(sentence => sentence.Length > 0));
+    }
+
+    private static string DescribeServer(ObservedPoint point, OutageReport[] runs)
+    {
+        if (!point.Settings.HasServer)
+        {
+            return string.Empty;
+        }
+
+        var server = StatusText.NameServer(point.Settings);
+        if (!point.Settings.World.ServersFail)
+        {
+            return $"The {server} keeps running if its site is down.";
+        }
+
+        var sites = Phrases.JoinFirst(runs.Select(run => run.FailedServer).OfType<string>());
+        return sites.Length == 0 ? string.Empty : $"Nothing is aggregated without the {server} at site {sites}.";
     }
 
     private static string DescribeSitesCutOff(OutageReport[] runs, FaultSpec[] outages)

@@ -97,9 +97,9 @@ internal sealed class LimitDecision
 
     public DesignLimits? Choice => Survivors.FirstOrDefault();
 
-    /// <summary>The design that shows the price of the choice: its published form, or else the fastest.</summary>
+    /// <summary>The design that shows the price of the choice: its plain form, or else the fastest.</summary>
     public DesignLimits? Rival => Designs.Eligible.Where(design => design != Choice)
-        .MinBy(design => (design.Id != BuiltInVariants.GetPublishedForm(Choice!.Scheme), design.DelaySeconds));
+        .MinBy(design => (design.Id != BuiltInVariants.GetPlainForm(Choice!.Scheme), design.DelaySeconds));
 
     /// <summary>The limits that an attack shows, in the order of the designs.</summary>
     public Limit[] Breaks { get; }

@@ -14,7 +14,7 @@ internal sealed class LimitExperiment : Experiment
         StressPlan.Targets, StressPlan.Taken,
     ];
 
-    private readonly ResolvedScenario _published;
+    private readonly ResolvedScenario _withOwnDefences;
     private LimitPlan _plan;
     private IReadOnlyList<PlannedRun> _trials;
 
@@ -24,7 +24,7 @@ internal sealed class LimitExperiment : Experiment
     public LimitExperiment(ResolvedScenario scenario)
         : base(StressDefence.Apply(scenario))
     {
-        _published = scenario;
+        _withOwnDefences = scenario;
         (_plan, _trials) = Plan(introduce: design => design);
     }
 
@@ -169,7 +169,7 @@ internal sealed class LimitExperiment : Experiment
 
     private (LimitPlan, IReadOnlyList<PlannedRun>) Plan(Func<ResolvedScenario, ResolvedScenario> introduce)
     {
-        var plan = new LimitPlan(_published, introduce);
+        var plan = new LimitPlan(_withOwnDefences, introduce);
 
         // The answer does not use the trials. Scripts expect their rows, but none is older than a program's attack.
         var hasProgramAttack =

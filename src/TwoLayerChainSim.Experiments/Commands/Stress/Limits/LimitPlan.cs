@@ -17,7 +17,7 @@ internal sealed class LimitPlan
     /// <summary>The factor of further runs for a chain of few voters, whose seats attackers get by chance.</summary>
     private const int FewVotersFactor = 5;
 
-    private static readonly string[] Published =
+    private static readonly string[] Plain =
         [TwoLayerScheme.Entry.Name, FlChainScheme.Entry.Name, BlockFlPow.Entry.Name];
 
     private readonly Func<ResolvedScenario, ResolvedScenario> _introduce;
@@ -52,7 +52,7 @@ internal sealed class LimitPlan
     }
 
     private static string[] Blockchains =>
-        [.. Published, .. BuiltInVariants.Hardened, .. BuiltInVariants.RobustChains];
+        [.. Plain, .. BuiltInVariants.Hardened, .. BuiltInVariants.RobustChains];
 
     public StressSettings Settings { get; }
 
@@ -113,19 +113,19 @@ internal sealed class LimitPlan
         string[] robust = [.. BuiltInVariants.RobustChains, BuiltInVariants.CentralRobustId];
         if (program is { Attacks: true, Aggregates: false } or { Attacks: true, AggregatesAtSites: true })
         {
-            // With the user's rule, the published designs would not be as published.
-            return world.HasOwnGlobalRule ? [.. robust] : [.. Published, .. robust];
+            // With the user's rule, the plain designs would no longer take a mean.
+            return world.HasOwnGlobalRule ? [.. robust] : [.. Plain, .. robust];
         }
 
         // A rule from an earlier release may fail on the results of sites, so robust designs get it only on request.
         if (world is { HasOwnGlobalRule: true, Aggregation.ProgramRule: ProgramRulePlace.Auto })
         {
-            return [.. Published];
+            return [.. Plain];
         }
 
         return scenario.Former switch
         {
-            { StressAddsNoRuns: true } => [.. Published, .. BuiltInVariants.Hardened],
+            { StressAddsNoRuns: true } => [.. Plain, .. BuiltInVariants.Hardened],
             { StressOmitsServer: true } => [.. Blockchains],
             _ => [.. Blockchains, BuiltInVariants.CentralRobustId],
         };

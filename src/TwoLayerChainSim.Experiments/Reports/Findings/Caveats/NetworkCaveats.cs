@@ -10,6 +10,7 @@ internal static class NetworkCaveats
 {
     public const string WindowId = "tcp-window";
     public const string PortId = "assumed-port";
+    public const string ShardsId = "shards-by-names";
 
     private const long LinuxWindowBits = 4L * 8 << 20;
 
@@ -30,7 +31,7 @@ internal static class NetworkCaveats
         return
         [
             .. FindFirst(WindowId, DescribeWindow), .. FindFirst("shannon-bound", DescribeShannonBound),
-            .. FindFirst("close-sites", DescribeCloseSites),
+            .. FindFirst("close-sites", DescribeCloseSites), .. FindFirst(ShardsId, DescribeShardsByNames),
         ];
     }
 
@@ -56,6 +57,29 @@ internal static class NetworkCaveats
             ? string.Empty
             : $"With Linux's default TCP window, one connection carries as little as {slowest / 1e6:0} Mbit/s "
                 + "between these sites; try --set backbone.tcp-window=4MiB.";
+    }
+
+    private static string DescribeShardsByNames(ResolvedScenario scenario, WorldOptions world)
+    {
+        if (world.Shards == 1 || !scenario.HasNetworkOfLinks || !scenario.Settings.HasAreaShards)
+        {
+            return string.Empty;
+        }
+
+        var graph = world.BackboneGraph!;
+        var followsNames = world.Sites.Rule is SiteRule.First or SiteRule.All
+            || (world.Sites.Rule == SiteRule.Spread && !SiteLayout.HasPositions(graph));
+        HashSet<string> ListShards(MecSites sites)
+        {
+            var hosts = sites.In(graph, world.MecNodes, new RandomStreams(scenario.Seed, 0));
+            var areas = GlobalShards.ListAreas(world.Shards, world.MecNodes);
+            return [.. areas.Select(area => string.Join(' ', area.Select(site => hosts[site]).Order()))];
+        }
+
+        return followsNames && !ListShards(world.Sites).SetEquals(ListShards(new MecSites(SiteRule.ByLinks)))
+            ? "The shards follow the order of the sites' names, which can be far slower than shards of well-linked "
+                + "sites; try --set backbone.sites=by-links."
+            : string.Empty;
     }
 
     private static string DescribeShannonBound(ResolvedScenario scenario, WorldOptions world)

@@ -11,6 +11,12 @@ internal sealed record OutageReport(
 {
     /// <summary>True if the run ended before a site could fetch what it had missed.</summary>
     public bool IsSiteBehind { get; init; }
+
+    /// <summary>The name of the site whose outage cost a server or a store an episode; null for none.</summary>
+    public string? FailedServer { get; init; }
+
+    /// <summary>True if that happened in a task's last episode.</summary>
+    public bool HasServerStopped { get; init; }
 }
 
 /// <summary>The return of one site.</summary>

@@ -11,6 +11,10 @@ internal sealed class SiteOutages(
 
     /// <summary>The devices without their own site in each task's current episode.</summary>
     private readonly Dictionary<int, (int Moved, int CutOff)> _displacedByTask = [];
+
+    /// <summary>The tasks whose latest episode was lost with their server.</summary>
+    private readonly HashSet<int> _tasksWithoutServer = [];
+    private string? _failedServer;
     private int _mostMoved;
     private int _mostCutOff;
 
@@ -25,6 +29,8 @@ internal sealed class SiteOutages(
             CatchUp.Longest)
         {
             IsSiteBehind = Enumerable.Range(0, topology.Cells.Length).Any(CatchUp.IsBehind),
+            FailedServer = _failedServer,
+            HasServerStopped = _tasksWithoutServer.Count > 0,
         }
         : null;
 
@@ -34,6 +40,19 @@ internal sealed class SiteOutages(
         _displacedByTask[task] = (moved, cutOff);
         _mostMoved = Math.Max(_mostMoved, _displacedByTask.Values.Sum(one => one.Moved));
         _mostCutOff = Math.Max(_mostCutOff, _displacedByTask.Values.Sum(one => one.CutOff));
+    }
+
+    /// <summary>Notes whether an outage of its server or store has cost a task the episode that ends now.</summary>
+    public void NoteServer(int task, int site, bool hasFailed)
+    {
+        if (!hasFailed)
+        {
+            _tasksWithoutServer.Remove(task);
+            return;
+        }
+
+        _tasksWithoutServer.Add(task);
+        _failedServer ??= topology.NumberSite(site);
     }
 
     /// <summary>Notes the sites that a cut link has isolated in an episode that ends now.</summary>

@@ -21,7 +21,7 @@ public class TradeOffTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Ask($"backbone.rate={rate}", "learning.mode=timing-only", "replications=6", "--verbose"));
 
     [Fact]
-    public void One_bad_site_separates_the_published_designs_from_the_robust_ones()
+    public void One_bad_site_separates_the_plain_designs_from_the_robust_ones()
     {
         var answer = Ask("episodes=1", "replications=1", "compare.city-devices=4");
 

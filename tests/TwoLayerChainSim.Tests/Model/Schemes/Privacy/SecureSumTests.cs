@@ -110,9 +110,11 @@ public class SecureSumTests
     }
 
     [Fact]
-    public void A_central_server_keeps_its_groups_while_its_site_is_down()
+    public void A_central_server_keeps_its_groups_while_its_site_is_down_if_a_standby_takes_over()
     {
-        var last = SchemeRuns.Run("vanilla-plain", "privacy.group=4", "faults=[{kind: mec-down, nodes: [0]}]").Last;
+        var last = SchemeRuns.Run(
+            "vanilla-plain", "privacy.group=4", "faults=[{kind: mec-down, nodes: [0]}]", "network.servers-fail=false")
+            .Last;
 
         Assert.Equal((0, 12), (last.Masking!.GroupsLost, last.Counts.Aggregated));
     }

@@ -1,0 +1,38 @@
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.World;
+
+namespace TwoLayerChainSim.Experiments.Studies;
+
+/// <summary>The site of a scenario's central server or store, before any run has been built.</summary>
+internal static class ServerSite
+{
+    public const string Key = "backbone.server-site";
+
+    /// <summary>Returns the site's name; null if the sites have no names of the user, or are drawn.</summary>
+    public static string? FindName(ResolvedScenario scenario)
+    {
+        var world = scenario.Settings.World;
+        if (!world.HasNetwork || world.Sites.Rule == SiteRule.Random)
+        {
+            return null;
+        }
+
+        var (graph, hosts) = BackboneFile.LoadSites(scenario);
+        return graph.Names[hosts[FaultTargets.FindServer(world.Sites, graph, hosts)]];
+    }
+
+    /// <summary>Lists the numbers of some consecutive sites, beginning with the server's, as a YAML list.</summary>
+    public static string ListSitesFrom(ResolvedScenario scenario, int count)
+    {
+        var world = scenario.Settings.World;
+        var server = 0;
+        if (world.Sites.ServerSite.Length > 0)
+        {
+            var (graph, hosts) = BackboneFile.LoadSites(scenario);
+            server = FaultTargets.FindServer(world.Sites, graph, hosts);
+        }
+
+        return $"[{string.Join(", ", Enumerable.Range(server, count).Select(site => site % world.MecNodes).Order())}]";
+    }
+}

@@ -1,0 +1,23 @@
+using TwoLayerChainSim.Model.Consensus;
+using TwoLayerChainSim.Model.Consensus.Committees;
+
+namespace TwoLayerChainSim.Model.Schemes;
+
+/// <summary>Finds the failed decisions that only needed more time.</summary>
+internal static class TimeoutCheck
+{
+    public static void NoteIfShort(
+        Episode episode, bool isLocal, CommitteeOptions committee, CommitteeWiring wiring, ConsensusOutcome outcome)
+    {
+        // Honest voters of a local chain may also disagree, if they move or a site gives them a wrong reference.
+        var options = episode.World.Options;
+        var mayDisagree = isLocal && (options.Movement.Moves
+            || options.Attacks is not { MaliciousFraction: 0, MalfunctioningMecNodes: 0, MaliciousMecNodes: 0 });
+        var hasTimedOut = outcome.Status == ConsensusStatus.Stalled && outcome.Messages < committee.MessagesMax;
+        if (hasTimedOut && !mayDisagree && !wiring.HasFaults)
+        {
+            var timeout = new ShortTimeout(isLocal, committee.BaseTimeout.TotalSeconds);
+            (episode.Task.Learning as ICountsActivity)?.Activity.AddShortTimeout(timeout);
+        }
+    }
+}

@@ -1,0 +1,72 @@
+using System.Text.RegularExpressions;
+
+namespace TwoLayerChainSim.Tests.EndToEnd;
+
+/// <summary>As published, the sites of two-layer exchange every update. Otherwise they exchange means.</summary>
+[Trait("Category", "EndToEnd")]
+public class AsPublishedTests(TinyStudy scratch) : IClassFixture<TinyStudy>
+{
+    private const string Timed = "--sites 4 --devices 40 --model-size 1MB --episodes 1 --replications 1 "
+        + "--set learning.mode=timing-only --set movement.churn=0";
+
+    private const string OurChoice = "our choice of one mean per site to Two-layer (off with --as-published)";
+
+    /// <summary>Each of 4 sites sends to 3 others. Votes and headers add less than a megabyte.</summary>
+    [Theory]
+    [InlineData("--as-published", 10, false)]
+    [InlineData("--set compare.defence=own", 1, true)]
+    [InlineData("--as-published --set two-layer.cross-chain=aggregate", 1, false)]
+    public void The_option_sends_the_updates_of_each_site(string options, int modelsPerSite, bool isOurChoice)
+    {
+        var reply = Ask($"run {Timed} {options}");
+
+        Assert.InRange(MeasureMegabytes(reply) - (4 * 3 * modelsPerSite), 0, 1);
+        Assert.Equal(isOurChoice, reply.Text.Contains(OurChoice, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void The_robust_and_tuned_forms_keep_their_results_and_no_design_is_warned()
+    {
+        const string Designs = "--designs two-layer-robust,two-layer-tuned,two-layer-hardened,flchain";
+        string[] ListValues(CommandReply reply) => [.. reply.ReadRows("metrics.csv").Select(row => row["value"])];
+
+        var published = Ask($"compare {Timed} {Designs} --as-published");
+
+        Assert.Equal(ListValues(Ask($"compare {Timed} {Designs} --set compare.defence=own")), ListValues(published));
+        Assert.DoesNotContain("cross-chain", Ask($"run {Timed} --designs flchain --as-published").Result.Error);
+    }
+
+    [Fact]
+    public void The_scenario_of_a_plan_keeps_what_the_sites_send()
+    {
+        var plan = Ask("plan --sites 4 --devices 40 --model-size 1MB --as-published --set movement.churn=0 --quick");
+
+        var repeated = Ask("run --replications 1", plan.GetPath("recommended.yaml"));
+
+        Assert.InRange(MeasureMegabytes(repeated), 120, 121);
+    }
+
+    [Fact]
+    public void The_studies_of_the_paper_send_updates_unless_an_older_release_stored_them()
+    {
+        double MeasureStated(CommandReply reply) => reply.ReadRows("metrics.csv")
+            .Where(row => row["metric"] == "bytes_backbone" && row["study"] == "if-feng2022.fig5a")
+            .Average(row => double.Parse(row["value"]));
+        var today = Ask(
+            "compare --set compare.paper-episodes=1 --set compare.delay-replications=0 "
+                + "--set compare.accuracy-schemes=[two-layer] --set compare.edge=metro-5g",
+            scratch.Scenario);
+        var stored = Path.Combine(scratch.NewFolder(), "config.yaml");
+        File.WriteAllText(stored, Regex.Replace(today.Config, @"# Model revision \d+", "# Model revision 7"));
+
+        var rerun = Ask("compare", stored);
+
+        Assert.True(MeasureStated(today) > 1.5 * MeasureStated(rerun));
+        Assert.Equal(MeasureStated(rerun), MeasureStated(Ask("compare", rerun.GetPath("config.yaml"))));
+    }
+
+    private static double MeasureMegabytes(CommandReply reply) => reply.Measure("bytes_backbone") / 1e6;
+
+    private CommandReply Ask(string command, params string[] file) =>
+        CommandReply.Ask(command, scratch.NewFolder(), file);
+}

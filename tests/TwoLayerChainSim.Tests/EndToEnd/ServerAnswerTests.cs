@@ -1,0 +1,114 @@
+using System.Text.RegularExpressions;
+
+namespace TwoLayerChainSim.Tests.EndToEnd;
+
+/// <summary>What the commands say about the site of a server, and about its loss.</summary>
+[Trait("Category", "EndToEnd")]
+public class ServerAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
+{
+    private const string Timed = "--model-size 100kB --episodes 3 --replications 1 --set learning.mode=timing-only";
+
+    /// <summary>A line whose links get slower from A to F.</summary>
+    private string Line
+    {
+        get
+        {
+            var file = scratch.PathOf("line.csv");
+            File.WriteAllText(
+                file, "from,to,rate (Mbit/s),delay (ms)\nA,B,50,3\nB,C,30,6\nC,D,20,10\nD,E,10,4\nE,F,5,8\n");
+            return file;
+        }
+    }
+
+    [Theory]
+    [InlineData("1", "Central server stopped: the server's site is down.", "at 1 site in episodes 2 to 3")]
+    [InlineData("50%", "FLchain stopped: the chain made no progress.", "at 2 sites in episodes 2 to 3")]
+    public void Crashed_sites_stop_a_server_before_they_stop_a_chain(string crashed, string stop, string fault)
+    {
+        var answer = Ask($"compare --sites 4 --devices 8 {Timed} --designs flchain,central --crashed {crashed}").Text;
+
+        Assert.Contains(stop, answer);
+        Assert.Contains($"Faults: mec-down {fault}.", answer);
+        Assert.Equal(crashed != "1", answer.Contains("FLchain stopped", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void Crashed_sites_begin_with_the_named_server_and_join_the_other_faults()
+    {
+        var reply = Ask(
+            $"run --devices 12 {Timed} --designs central --crashed 2 --set backbone.server-site=F "
+                + "--set faults=[{kind:~slow-device,count:~1,factor:~2}] --network",
+            Line);
+
+        Assert.Contains("Nothing is aggregated without the server at site 5 (F).", reply.Text);
+        Assert.Contains("Faults: slow-device throughout; mec-down at A and F in episodes 2 to 3.", reply.Text);
+    }
+
+    [Fact]
+    public void A_share_of_crashed_sites_holds_for_each_size_of_a_sweep()
+    {
+        var answer = Ask($"sweep --devices 8 {Timed} --designs blockfl --crashed 25% --axis sites=4,8").Text;
+
+        Assert.Contains("Faults: mec-down at 1 to 2 sites", answer);
+    }
+
+    [Theory]
+    [InlineData("--network~", "", "A")]
+    [InlineData("--network~", " --set backbone.server-site=D", "D")]
+    [InlineData("--set~backbone.file=", " --sites 6", "A")]
+    public void Run_and_plan_put_the_server_at_the_same_site(string network, string options, string site)
+    {
+        var file = $"{network}{Line}".Split('~');
+        string[] commands = [$"run {Timed}", "plan --model-size 100kB --deadline 30s --quick"];
+
+        Assert.All(commands, command =>
+        {
+            var reply = Ask($"{command} --devices 12 --designs central{options}", file);
+            Assert.Equal(site, reply.ReadRows("site-loads.csv").MaxBy(row => double.Parse(row["sent_bytes"]))!["name"]);
+            Assert.Contains($"the server at {site} (backbone.server-site)", reply.Text);
+        });
+    }
+
+    [Fact]
+    public void An_unknown_site_of_the_server_is_refused() => Assert.Matches(
+        "backbone.server-site: found 'G', but no backbone node has that name; the nearest names",
+        Ask($"run --devices 12 {Timed} --designs central --set backbone.server-site=G --network", Line).Cause);
+
+    [Fact]
+    public void No_plan_for_a_server_survives_an_outage_without_a_standby()
+    {
+        const string Stop = "Learning stops if the server's site is down, so no plan survives 1 site down.";
+        const string Plan = "plan --sites 20 --model-size 1kB --designs central --outages 1 --deadline 1s --quick";
+
+        Assert.Contains(Stop, Ask($"{Plan} --devices 20").Text);
+        Assert.Contains(Stop, Ask($"{Plan} --set plan.runs=60").Text);
+        Assert.DoesNotContain(Stop, Ask($"{Plan} --devices 20 --set network.servers-fail=false").Text);
+    }
+
+    [Fact]
+    public void A_plan_that_stopped_is_never_on_time()
+    {
+        var answer = Ask("plan --sites 4 --devices 4 --designs central --crashed 1 --deadline 30s").Text;
+
+        Assert.Matches("^Central server stopped: the server's site is down.*as planned stopped 0 %", answer);
+        Assert.DoesNotContain("can be met", answer);
+    }
+
+    [Fact]
+    public void A_stored_study_keeps_its_server_running()
+    {
+        var today = Ask($"run --sites 4 --devices 8 {Timed} --designs central --crashed 1");
+        var stored = Path.Combine(scratch.NewFolder(), "config.yaml");
+        var config = Regex.Replace(today.Config, @"# Model revision \d+", "# Model revision 7");
+        File.WriteAllText(stored, config.Replace("  servers-fail: true\n", ""));
+
+        var rerun = Ask("run", stored);
+
+        Assert.Equal(0, today.Measure("updates_aggregated", ("episode", "3")));
+        Assert.Equal(8, rerun.Measure("updates_aggregated", ("episode", "3")));
+        Assert.Contains("The server keeps running if its site is down.", rerun.Text);
+    }
+
+    private CommandReply Ask(string command, params string[] more) =>
+        CommandReply.Ask(command, scratch.NewFolder(), more);
+}
