@@ -59,7 +59,6 @@ public class WordsTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Theory]
     [InlineData("compare")]
     [InlineData("run")]
-    [InlineData("stress")]
     [InlineData("sweep")]
     [InlineData("why")]
     [InlineData("game")]
@@ -76,6 +75,12 @@ public class WordsTests(TinyStudy study) : IClassFixture<TinyStudy>
 
         Execute(help[help.LastIndexOf("twolayerchain ", StringComparison.Ordinal)..].Trim().Split(' ')[1..]);
     }
+
+    [Theory]
+    [Trait("Category", "LongManual")]
+    [InlineData("stress")]
+    public void The_long_example_in_the_help_of_a_command_works(string verb) =>
+        The_example_in_the_help_of_a_command_works(verb);
 
     /// <summary>Skips the commands that install or test, and the README's recipes. They have their own tests.</summary>
     [Theory]

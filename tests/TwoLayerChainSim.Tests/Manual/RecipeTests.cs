@@ -23,8 +23,12 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
     };
 
     [Theory]
-    [InlineData("How does the delay grow", @"consensus .* Two-layer \(5 shards\)")]
     [InlineData("What can others learn", "DP-SGD")]
+    public void A_recipe_answers_its_question(string heading, string expected) => AssertAnswers(heading, expected);
+
+    [Theory]
+    [Trait("Category", "LongManual")]
+    [InlineData("How does the delay grow", @"consensus .* Two-layer \(5 shards\)")]
     [InlineData("How many malicious phones", "fall to")]
     [InlineData("What does a blockchain cost", "a server with the same protections .* Central robust falls to")]
     [InlineData("How many shards do I need", "Sites to break one .* An episode of Two-layer takes .* It would take")]
@@ -34,10 +38,12 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
     [InlineData("Is federated learning worth it", "if each site learns alone, .* J more than Central server")]
     [InlineData("How do I keep free riders", "Paying only for fresh work")]
     [InlineData("How does the delay depend", "130 km/h")]
-    public void A_recipe_answers_its_question(string heading, string expected) => AssertAnswers(heading, expected);
+    public void Every_other_recipe_answers_its_question(string heading, string expected) =>
+        A_recipe_answers_its_question(heading, expected);
 
     /// <summary>It runs at its full size, because a smaller study would not reach the target.</summary>
     [Fact]
+    [Trait("Category", "LongManual")]
     public void The_recipe_with_traces_gives_each_design_a_time_to_the_target()
     {
         using var cli = new CliRunner();
@@ -52,6 +58,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
     }
 
     [PythonTheory]
+    [Trait("Category", "LongManual")]
     [InlineData("Does my rule for the phones", "Mine .* Stackelberg game in energy .* time per episode")]
     [InlineData("How many devices does my own attack", "Your attack .* FLchain with my rule")]
     [InlineData("Is my reputation formula", "Mine .*Built-in.* Report: .* Mine")]
@@ -60,6 +67,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
 
     /// <summary>The guides' own tests run these studies, and <c>ExplorePresetTests</c> the page.</summary>
     [Fact]
+    [Trait("Category", "LongManual")]
     public void The_other_examples_are_valid()
     {
         using var cli = new CliRunner();

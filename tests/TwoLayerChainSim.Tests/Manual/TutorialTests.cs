@@ -17,6 +17,7 @@ public class TutorialTests
     ];
 
     [Fact]
+    [Trait("Category", "LongManual")]
     public void Each_command_prints_what_the_page_shows()
     {
         using var cli = new CliRunner();

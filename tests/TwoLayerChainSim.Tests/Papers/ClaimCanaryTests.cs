@@ -127,7 +127,7 @@ public class ClaimCanaryTests
     }
 
     [Fact]
-    [Trait("Category", "Soak")]
+    [Trait("Category", "LongFindings")]
     public void Robust_rules_win_only_where_labels_are_flipped()
     {
         const string claim = "robust rules are more accurate", reading = "multi-krum, last round";

@@ -15,7 +15,7 @@ public class ReproductionPageTests
     private static readonly string Page = Path.Combine(SourceTree.Root, ReproductionPage.FileName);
 
     [Fact]
-    [Trait("Category", "Soak")]
+    [Trait("Category", "LongFindings")]
     public void The_page_has_the_verdicts_of_the_program()
     {
         var settings = new ReproductionSettings();

@@ -101,7 +101,7 @@ public class ReproductionReferenceTests
 
     /// <summary>The other reproductions are checked for completeness in <see cref="ReproductionPageTests"/>.</summary>
     [Fact]
-    [Trait("Category", "Soak")]
+    [Trait("Category", "LongFindings")]
     public void Every_scenario_based_reproduction_is_complete()
     {
         var least = new ReproductionSettings

@@ -16,9 +16,6 @@ public sealed class ExplorePresetTests : IDisposable
 
     [Theory]
     [InlineData("The paper", "^Two-layer is the fastest: .* Two-layer is the most accurate")]
-    [InlineData("Two-layer wins", "^Two-layer is the fastest blockchain")]
-    [InlineData("Two-layer loses", "^FLchain is the fastest blockchain: .* for Two-layer")]
-    [InlineData("One compromised site", @"^Two-layer and FLchain learned nothing.* same accuracy, about 0\.8")]
     public async Task A_preset_shows_its_finding_without_a_further_click(string name, string verdict)
     {
         using var server = Start();
@@ -28,6 +25,14 @@ public sealed class ExplorePresetTests : IDisposable
         Assert.Matches(verdict, Regex.Replace(parts["answer"], "<[^>]*>", "").Trim());
         Assert.Contains("<svg", parts["shards"]);
     }
+
+    [Theory]
+    [Trait("Category", "LongFindings")]
+    [InlineData("Two-layer wins", "^Two-layer is the fastest blockchain")]
+    [InlineData("Two-layer loses", "^FLchain is the fastest blockchain: .* for Two-layer")]
+    [InlineData("One compromised site", @"^Two-layer and FLchain learned nothing.* same accuracy, about 0\.8")]
+    public Task Every_other_preset_shows_its_finding(string name, string verdict) =>
+        A_preset_shows_its_finding_without_a_further_click(name, verdict);
 
     [Fact]
     public async Task The_sliders_change_the_delays_of_the_opening_scenario()

@@ -19,6 +19,7 @@ public sealed class ExploreTests(Chromium chromium) : IClassFixture<Chromium>, I
     private readonly CliRunner _cli = new();
 
     [BrowserFact]
+    [Trait("Category", "LongManual")]
     public async Task A_moved_slider_shows_the_numbers_of_the_displayed_commands()
     {
         using var server = Start();
@@ -211,6 +212,7 @@ public sealed class ExploreTests(Chromium chromium) : IClassFixture<Chromium>, I
     }
 
     [Fact]
+    [Trait("Category", "LongRandom")]
     public async Task Two_hundred_changes_fit_into_a_small_heap()
     {
         _cli.Environment["DOTNET_GCHeapHardLimit"] = "6000000"; // Hexadecimal: 96 MiB.

@@ -17,10 +17,15 @@ public class RejectionCaveatTests(TinyStudy study) : IClassFixture<TinyStudy>
     [InlineData($"compare {Sized} --designs two-layer,central,flchain")]
     [InlineData($"sweep {Sized} --axis learning.local-epochs=1,2")]
     [InlineData("stress --sites 4 --devices 12 --designs two-layer --attackers 25%")]
-    [InlineData("plan --sites 4 --devices 12 --deadline 1h --designs two-layer --set learning.mode=real")]
     public void Every_command_names_the_check_first(string command) => Assert.Matches(
         $"^[^!]*{Cause} [^!]* it rejects 100 % of honest updates as too long. Raise aggregation.norm-bound, or use",
         Regex.Replace(Execute($"{command} {Tight}"), "! Not as expected.*?(?=! )", ""));
+
+    [Theory]
+    [Trait("Category", "LongSearch")]
+    [InlineData("plan --sites 4 --devices 12 --deadline 1h --designs two-layer --set learning.mode=real")]
+    public void A_search_with_training_names_the_check_first(string command) =>
+        Every_command_names_the_check_first(command);
 
     [Theory]
     [InlineData($"compare --designs central,local {Tight}", "as too long")]

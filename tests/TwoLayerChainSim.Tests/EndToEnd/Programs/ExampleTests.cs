@@ -35,11 +35,11 @@ public sealed class ExampleTests : IDisposable
     public void A_table_of_ones_own_runs_through_compare() => Compares("my-table.yaml", "numpy", leastAccuracy: 0.6);
 
     [PythonFact("torch")]
-    [Trait("Category", "Soak")]
+    [Trait("Category", "LongManual")]
     public void A_model_in_PyTorch_runs_through_compare() => Compares("my-model.yaml", "torch", leastAccuracy: 0.1);
 
     [PythonFact("numpy, pandas")]
-    [Trait("Category", "Soak")]
+    [Trait("Category", "LongManual")]
     public void A_study_from_Python_prints_its_answer_and_a_table()
     {
         UsePython("numpy, pandas");
@@ -66,7 +66,7 @@ public sealed class ExampleTests : IDisposable
     }
 
     [Fact]
-    [Trait("Category", "Soak")]
+    [Trait("Category", "LongManual")]
     public void A_scheme_and_a_SimSharp_process_in_one_file_each_run_from_a_package_in_an_empty_folder()
     {
         var feed = Path.Combine(_cli.Folder, "feed");
@@ -111,6 +111,7 @@ public sealed class ExampleTests : IDisposable
     }
 
     [PythonTheory]
+    [Trait("Category", "LongManual")]
     [InlineData("my-rules", "Mine .*Built-in")]
     [InlineData("my-controller", "Bandit .*All devices")]
     public void New_writes_an_example_of_rules_that_runs_in_an_empty_folder(string example, string verdict)

@@ -32,15 +32,21 @@ public sealed class ResumeTests(ResumeTests.UndisturbedRun undisturbed) : IClass
     private readonly TimeSpan _duration = undisturbed.Duration;
 
     [Fact]
-    [Trait("Category", "Soak")]
-    public void After_50_kills_at_random_moments_every_folder_ends_like_an_undisturbed_one()
+    public void After_4_kills_at_random_moments_every_folder_ends_like_an_undisturbed_one() => KillAndResume(kills: 2);
+
+    [Fact]
+    [Trait("Category", "LongRandom")]
+    public void After_50_kills_at_random_moments_every_folder_ends_like_an_undisturbed_one() =>
+        Assert.Contains(KillAndResume(kills: 25), runs => runs is > 0 and < Runs);
+
+    /// <summary>Kills each of two chains of processes. Returns the number of journalled runs after each kill.</summary>
+    private List<int> KillAndResume(int kills)
     {
-        const int kills = 25;
         var left = new List<int>();
         Parallel.For(0, 2, chain =>
         {
             var moments = new Random(chain);
-            var folder = $"chain-{chain}-0";
+            var folder = $"chain-{kills}-{chain}-0";
             for (var killed = 0; killed < kills;)
             {
                 using var process = Compare(folder, "--resume");
@@ -54,7 +60,7 @@ public sealed class ResumeTests(ResumeTests.UndisturbedRun undisturbed) : IClass
                 {
                     Assert.Equal(0, process.ExitCode);
                     Assert.Equal(_undisturbed, Hashes(folder));
-                    folder = $"chain-{chain}-{killed}";
+                    folder = $"chain-{kills}-{chain}-{killed}";
                     continue;
                 }
 
@@ -72,7 +78,7 @@ public sealed class ResumeTests(ResumeTests.UndisturbedRun undisturbed) : IClass
         });
 
         Assert.Equal(2 * kills, left.Count);
-        Assert.Contains(left, runs => runs is > 0 and < Runs);
+        return left;
     }
 
     [Fact]

@@ -58,7 +58,7 @@ public class ScenarioKeysTests
         GoldenFile.AssertHasText(Path.Combine(SourceTree.Root, "topologies", "README.md"), KeyDocument.ToMarkdown());
 
     [Fact]
-    [Trait("Category", "Soak")]
+    [Trait("Category", "LongManual")]
     public void Every_shipped_scenario_is_valid()
     {
         var files = Directory.GetFiles(Path.Combine(SourceTree.Root, "topologies"), "*.yaml");

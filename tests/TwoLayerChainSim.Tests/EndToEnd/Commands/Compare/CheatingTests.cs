@@ -11,9 +11,6 @@ public class CheatingTests(TinyStudy study) : IClassFixture<TinyStudy>
 
     [Theory]
     [InlineData(1)]
-    [InlineData(2)]
-    [InlineData(3)]
-    [InlineData(4)]
     public void The_check_stops_poisoners_and_only_pay_for_fresh_work_stops_free_riders(int seed)
     {
         var (text, folder) =
@@ -30,6 +27,14 @@ public class CheatingTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.InRange(Number(bars[0], "honest_kept"), -0.05, 0.05);
         Assert.InRange(Number(bars[0], "free_rider_faint_noise_kept"), 0.9, 1.1);
     }
+
+    [Theory]
+    [Trait("Category", "LongFindings")]
+    [InlineData(2)]
+    [InlineData(3)]
+    [InlineData(4)]
+    public void The_finding_on_cheating_holds_for_other_seeds(int seed) =>
+        The_check_stops_poisoners_and_only_pay_for_fresh_work_stops_free_riders(seed);
 
     [Fact]
     public void Without_a_check_the_answer_credits_no_protection() => Assert.Contains(

@@ -12,6 +12,7 @@ public class CapacityTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     private const string Eight = "plan --sites 8 --devices 8";
 
     [Fact]
+    [Trait("Category", "LongSearch")]
     public void The_most_devices_and_their_doubling_hold_in_other_runs()
     {
         var (exitCode, answer, folder) = Run($"{Lte} --deadline 80s");
@@ -70,6 +71,7 @@ public class CapacityTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
+    [Trait("Category", "LongSearch")]
     public void The_throughput_of_concurrent_tasks_is_that_of_a_long_run()
     {
         const string Question = "plan --sites 4 --devices 48 --tasks 12 --backhaul 60Mbit/s --quick";

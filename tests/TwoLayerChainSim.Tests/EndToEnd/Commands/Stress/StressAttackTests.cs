@@ -22,6 +22,7 @@ public class StressAttackTests(TinyStudy study) : IClassFixture<TinyStudy>
     }
 
     [Fact]
+    [Trait("Category", "LongFindings")]
     public void Free_riders_slow_a_median_down_and_the_answer_says_that_this_is_all()
     {
         var (text, folder) = Stress("--sites", "5", "--devices", "30", "--attackers", "3");

@@ -32,6 +32,7 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
     }
 
     [Fact]
+    [Trait("Category", "LongFindings")]
     public void One_lying_site_breaks_a_mean_of_the_sites_that_withstands_a_colluding_one()
     {
         var folder = study.NewFolder();

@@ -43,7 +43,7 @@ public class ShippedWhatIfTests
     }
 
     [Fact]
-    [Trait("Category", "Soak")]
+    [Trait("Category", "LongFindings")]
     public void The_recorded_search_is_up_to_date()
     {
         var typicalRow = Record.Values.First(row => row["outcome"] == "reverses");

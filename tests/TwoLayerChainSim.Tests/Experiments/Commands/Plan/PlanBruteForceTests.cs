@@ -17,12 +17,17 @@ public class PlanBruteForceTests(ITestOutputHelper output)
 
     private const int Episodes = 40, WarmUp = 20;
 
-    /// <summary>TLC_DEPLOYMENTS=40 checks more than the soak tests do.</summary>
+    /// <summary>TLC_DEPLOYMENTS=40 checks more deployments.</summary>
     /// <remarks>With seed 11, four shards are slower than both three and five.</remarks>
     public static TheoryData<int> Seeds =>
         [.. Enumerable.Range(1, int.Parse(Environment.GetEnvironmentVariable("TLC_DEPLOYMENTS") ?? "2")).Union([11])];
 
+    [Fact]
+    public void The_advice_for_a_small_deployment_is_safe_and_follows_its_rule() =>
+        The_advice_is_safe_and_follows_its_rule(seed: 1);
+
     [Theory]
+    [Trait("Category", "LongSearch")]
     [MemberData(nameof(Seeds))]
     public void The_advice_is_safe_and_follows_its_rule(int seed)
     {

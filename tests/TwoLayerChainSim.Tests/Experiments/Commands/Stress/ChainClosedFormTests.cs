@@ -14,6 +14,7 @@ public class ChainClosedFormTests
 
     /// <summary>A local chain of 6 devices and a MEC node has a quorum of 5.</summary>
     [Theory]
+    [Trait("Category", "LongRandom")]
     [InlineData(40, 12)]
     [InlineData(50, 15)]
     public void Voters_capture_two_layer_if_a_cell_has_five_of_them(int percent, int attackers) => AssertProbability(
@@ -27,6 +28,7 @@ public class ChainClosedFormTests
         AssertProbability(expected, "vanilla-plain", attack, percent: 40);
 
     [Fact]
+    [Trait("Category", "LongRandom")]
     public void Two_of_twelve_MEC_nodes_stall_two_layer_if_they_share_a_shard()
     {
         string[] shards = ["network.mec-nodes=12", "gmuc.shards=3", "network.devices-per-mec=3"];

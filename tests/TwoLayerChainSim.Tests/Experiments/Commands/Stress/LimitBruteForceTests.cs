@@ -15,13 +15,18 @@ public class LimitBruteForceTests(ITestOutputHelper output)
     private readonly Dictionary<RunKey, ReplicationResult> _results = [];
     private readonly StudyRunner _runner = new(threads: 2);
 
-    /// <summary>TLC_DEPLOYMENTS=20 checks more than the soak tests do.</summary>
+    /// <summary>TLC_DEPLOYMENTS=20 checks more deployments.</summary>
     /// <remarks>With seed 28, an attack just fails with 4 devices, and just succeeds with 2.</remarks>
     public static TheoryData<int> Seeds =>
         [.. Enumerable.Range(1, int.Parse(Environment.GetEnvironmentVariable("TLC_DEPLOYMENTS") ?? "3"))
             .Union([28])];
 
+    [Fact]
+    public void No_attack_breaks_a_design_of_a_small_deployment_within_its_limit() =>
+        No_attack_breaks_a_design_within_its_limit(seed: 2);
+
     [Theory]
+    [Trait("Category", "LongSearch")]
     [MemberData(nameof(Seeds))]
     public void No_attack_breaks_a_design_within_its_limit(int seed)
     {

@@ -25,9 +25,7 @@ public class ProbeRegressionTests(ITestOutputHelper output)
     ];
 
     [Theory]
-    [InlineData("learning.batch-size=300", "learning.learning-rate=0.5")]
     [InlineData("learning.batch-size=32")]
-    [InlineData("privacy.noise=dp-sgd", "privacy.epsilon=2", "privacy.clip=4")]
     public void The_probe_comes_close_to_a_linear_regression(params string[] settings)
     {
         var results = Enumerable.Range(1, 4)
@@ -38,6 +36,13 @@ public class ProbeRegressionTests(ITestOutputHelper output)
         Assert.InRange(results.Average(result => result.Regression), 0.6, 1);
         Assert.InRange(results.Average(result => result.Probe - result.Regression), -0.15, 0.15);
     }
+
+    [Theory]
+    [Trait("Category", "LongFindings")]
+    [InlineData("learning.batch-size=300", "learning.learning-rate=0.5")]
+    [InlineData("privacy.noise=dp-sgd", "privacy.epsilon=2", "privacy.clip=4")]
+    public void The_probe_comes_close_to_a_linear_regression_with_full_batches_and_noise(params string[] settings) =>
+        The_probe_comes_close_to_a_linear_regression(settings);
 
     private static (double Probe, double Regression) Measure(string[] settings)
     {
