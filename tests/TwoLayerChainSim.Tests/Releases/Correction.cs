@@ -37,6 +37,11 @@ internal sealed record Correction(string ChangelogWords, string Pattern)
             @"0\.6\.0 stress .+: (Means of \w+: limit-|Words of limits\.csv (attack|harm):)"),
         new("are means of several runs again", @"0\.7\.0 compare (overview|feng2022) .+: Means of \w+: \S+-tuned="),
         new("Each now has 10", @"\S+ compare feng2022 .+: Means of \w+: study-one-bad-site(\.baseline)?/"),
+        new("Feng et al. send every update",
+            @"\S+ (compare (overview|feng2022) |(?=.+ --as-published)).+: Means of (?!accuracy|loss|recall)\w+: "
+                + @"(?!(\S+/)?(flchain|blockfl|vanilla|central|\S*-tuned|\S*-robust))\S+="),
+        new("A central server kept aggregating while its site was down",
+            @"\S+ .+mec-down.+: Means of \w+: vanilla-plain="),
     ];
 
     /// <param name="today">The call of today's program that gave the differences.</param>

@@ -108,6 +108,15 @@ public class ServerOutageTests
         Assert.Equal([0, 1, 1, 0], reports.Select(report => report.Counts.Lost));
     }
 
+    [Fact]
+    public void Each_task_has_its_server_at_its_first_site_unless_one_is_named()
+    {
+        var task = new FederatedTask(Index: 1, Cells: [3, 4, 0], Learning: null!);
+
+        Assert.Equal(3, SchemeRuns.World(Sites).FindServer(task));
+        Assert.Equal(0, SchemeRuns.World([.. Sites, "backbone.server-site=mec0"]).FindServer(task));
+    }
+
     private static string TakeDown(int site, string period) =>
         $"faults=[{{kind: mec-down, nodes: [{site}], {period}}}]";
 

@@ -202,8 +202,9 @@ public sealed class SimulatedWorld
     /// </summary>
     public int CellOf(int device) => Cellular.CellOf(device);
 
-    /// <summary>Returns the site of a task's server. A task without the named site takes its first one.</summary>
-    internal int FindServer(FederatedTask task) => task.Cells.Contains(ServerSite) ? ServerSite : task.Cells[0];
+    /// <summary>Returns the site of a task's server. It is the task's first, unless another is named.</summary>
+    internal int FindServer(FederatedTask task) =>
+        Options.Sites.ServerSite.Length > 0 && task.Cells.Contains(ServerSite) ? ServerSite : task.Cells[0];
 
     /// <summary>Returns the number of the task to which a device belongs.</summary>
     internal int GetTask(int device) => _taskByDevice[device];
