@@ -64,10 +64,7 @@ internal sealed class QuestionResolver
         if (terms.NamesDefaultEnvironment && layers.Draft is { Stored: null } draft
             && !draft.IsWritten(Flag.Environment.Key))
         {
-            foreach (var note in NoteDefaultEnvironment(question))
-            {
-                diagnostics.Add(note);
-            }
+            diagnostics.Add(NoteDefaultEnvironment(question));
         }
 
         var read = layers.Validate();
@@ -78,16 +75,15 @@ internal sealed class QuestionResolver
             : read;
     }
 
-    private static IEnumerable<ScenarioDiagnostic> NoteDefaultEnvironment(Question question)
+    private static ScenarioDiagnostic NoteDefaultEnvironment(Question question)
     {
         var (paper, measured) = (EnvironmentCatalog.Feng2022.Name, EnvironmentCatalog.Metro.Name);
-        string[] lines = question.File is null
-            ? [$"a small example runs in {paper}, the paper's world",
-                $"an option such as --sites or --episodes switches to {measured}"]
-            : [$"no environment is set, so this is {paper}, the paper's world; --environment {measured} has measured "
-                + "links and devices"];
+        var text = question.File is null
+            ? $"this runs in {paper}; with --sites or --episodes, in {measured}"
+            : $"no environment is set, so this is {paper}, the paper's world; --environment {measured} has measured "
+                + "links and devices";
         var origin = new ValueOrigin(question.File ?? ValueOrigin.BuiltInQuestion);
-        return lines.Select(line => new ScenarioDiagnostic(Severity.Warning, origin, Key: "", line) { IsNote = true });
+        return new ScenarioDiagnostic(Severity.Warning, origin, Key: "", text) { IsNote = true };
     }
 
     private static ScenarioLayers Open(Question question, string text, DiagnosticList diagnostics)

@@ -86,6 +86,16 @@ public class ServerAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
+    public void A_comparison_names_the_standby_that_keeps_a_server_running()
+    {
+        const string Standby = "--set network.servers-fail=false";
+        var compare = $"compare --sites 4 --devices 12 {Timed} --designs central,flchain --crashed 1";
+
+        Assert.Contains($"add {Standby}.", Ask(compare).Text);
+        Assert.DoesNotContain("stopped", Ask($"{compare} {Standby}").Text);
+    }
+
+    [Fact]
     public void A_plan_that_stopped_is_never_on_time()
     {
         var answer = Ask("plan --sites 4 --devices 4 --designs central --crashed 1 --deadline 30s").Text;

@@ -59,7 +59,7 @@ public class SurpriseTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         const string Run = "run --dry-run";
 
-        Assert.Matches("note: .*feng2022.*\n.*note: .*metro-5g", Ask(Run).Result.Error);
+        Assert.Matches("note: .*feng2022.*metro-5g", Ask(Run).Result.Error);
         Assert.Matches("note: .*feng2022.*metro-5g", Ask(Run, scratch.Scenario).Result.Error);
         Assert.DoesNotContain("note:", Ask($"{Run} --episodes 8").Result.Error);
         Assert.DoesNotContain("note:", Ask($"{Run} --environment feng2022", scratch.Scenario).Result.Error);

@@ -40,6 +40,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
         "overload", "program", "leaked-state", UnusedMechanisms.FindingId, "diverged", // Runs not as configured.
         BackdoorId, MaskingCaveats.LeakId, "bad-site", LocalChainsId, "tolerance", "capture", "failures", // Safety.
         ProtocolText.TimeoutId, // What the time of a protocol leaves out.
+        "standby", // The baseline's remedy for a crash.
         "unequal-checks", "unequal-trust", "less-work", "too-costly", PaymentCaveats.CurrencyId, // Unequal terms.
         NetworkCaveats.ShardsId, ReferenceDataCaveat.FindingId, NetworkCaveats.PortId, // Our own choices.
         "overhearing", PublicNetworkId, NetworkCaveats.WindowId, BoundaryId, // Assumptions.
@@ -193,6 +194,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
             .. StudyFinding.From(ProtocolText.TimeoutId, Importance.Caveat, ProtocolText.DescribeTimeout(points)),
             .. StudyFinding.From(
                 ProtocolText.ShortTimeoutId, Importance.Caveat, ProtocolText.DescribeShortTimeouts(points)),
+            .. StudyFinding.From("standby", Importance.Caveat, StatusText.SuggestStandby(points)),
             .. StudyFinding.From("bad-site", Importance.Caveat, ToleranceText.DescribeBadSite(points)),
             .. StudyFinding.From("less-work", Importance.Caveat, StatusText.DescribeUntrained(points)),
             .. ReferenceDataCaveat.List(points.Where(point => point.HasAttackingDevices)),

@@ -6,6 +6,9 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The sentences on the designs that did not work, which open an answer.</summary>
 internal static class StatusText
 {
+    /// <summary>The way out for a design that stops with its server.</summary>
+    public const string StandbyAdvice = "For a standby that takes over at once, add --set network.servers-fail=false";
+
     /// <summary>Returns one sentence per kind of failure, the worst first; empty if all worked.</summary>
     public static string Describe(ImmutableArray<ObservedPoint> points) => string.Join(
         ' ',
@@ -16,6 +19,9 @@ internal static class StatusText
         group failed.Key.Label + DescribePlace([.. failed], all) by failed.Key.Failure into designs
         orderby designs.Key.Status descending
         select $"{Phrases.JoinFirst(designs, limit: 4)} {DescribeFailure(designs.Key, designs.Count())}.");
+
+    public static string SuggestStandby(ImmutableArray<ObservedPoint> points) =>
+        points.Any(point => point.Status == DesignStatus.Stopped && HasLostServer(point)) ? $"{StandbyAdvice}." : "";
 
     public static string NameServer(ScenarioSettings settings) => settings.Trust is { HasServer: true }
         ? "server"
@@ -35,7 +41,7 @@ internal static class StatusText
             return string.Empty;
         }
 
-        if (point.Counts.Any(run => run.Outages is { HasServerStopped: true }))
+        if (HasLostServer(point))
         {
             return $"the {NameServer(point.Settings)}'s site is down";
         }
@@ -44,6 +50,9 @@ internal static class StatusText
             ? "the chain made no progress, because its timeout is too short"
             : "the chain made no progress";
     }
+
+    private static bool HasLostServer(ObservedPoint point) =>
+        point.Counts.Any(run => run.Outages is { HasServerStopped: true });
 
     private static string DescribeFailure(Failure failure, int designs) => failure.Status switch
     {

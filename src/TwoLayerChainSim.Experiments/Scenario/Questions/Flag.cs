@@ -60,7 +60,7 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
         "designs", CompareSettings.DesignsKey, "a,b", "Such as two-layer,flchain-robust,central-robust");
 
     public static Flag AsPublished { get; } = new(
-        "as-published", "compare.defence", "", "Each design has only its own defence; two-layer sends every update");
+        "as-published", "compare.defence", "", "Own defences only, and two-layer sends every update");
 
     public static ImmutableArray<Flag> All { get; } =
     [

@@ -117,8 +117,7 @@ internal sealed class SearchFindings(PlanStudy study, PlanResult result)
     {
         if (outage.StopsServer)
         {
-            const string Advice = "For a standby that takes over at once, add --set network.servers-fail=false; a "
-                + "blockchain such as --designs flchain needs none.";
+            const string Advice = $"{StatusText.StandbyAdvice}; a blockchain such as --designs flchain needs none.";
             return new("cut-off", Importance.Caveat, Advice);
         }
 
