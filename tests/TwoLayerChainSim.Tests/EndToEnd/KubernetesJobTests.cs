@@ -134,7 +134,9 @@ public sealed class KubernetesJobTests
             kill.WaitForExit();
         }
 
+        /// <remarks>The kernel repeats a line if another process takes a lock between two reads of the list.</remarks>
         private int CountLocks(string marker) =>
-            Regex.Count(File.ReadAllText(Locks), $": {marker}FLOCK +ADVISORY +WRITE +{_process.Id} ");
+            Regex.Matches(File.ReadAllText(Locks), $@": {marker}FLOCK +ADVISORY +WRITE +{_process.Id} (?<file>\S+)")
+                .DistinctBy(match => match.Groups["file"].Value).Count();
     }
 }
