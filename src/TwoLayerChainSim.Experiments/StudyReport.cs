@@ -154,8 +154,8 @@ internal sealed class StudyReport(
             .. DescribeProgress(),
             .. FailedRuns.ListWarnings(_ended, experiment.Legend),
             .. aboutRuns,
-            .. StudyFinding.From("left-out", Importance.Caveat, content.LeftOut),
-            .. StudyFinding.From("unequal-checks", Importance.Caveat, unequalChecks),
+            .. Caveat.From(CaveatKind.LeftOut, content.LeftOut),
+            .. Caveat.From(CaveatKind.UnequalChecks, unequalChecks),
             .. Ledgers.Verdicts.SelectMany(DescribeLedgers),
             .. StudyFinding.From("no-counts", Importance.Detail, hasCounts ? "" : NoCountsNote),
         ]);
@@ -169,7 +169,7 @@ internal sealed class StudyReport(
             && Ledgers.Rows.Any(row => row.Verdict.Kind >= VerdictKind.NoProgress);
         var caveat = verdict.IsAsExpected == false ? $"Not as expected: {Ledgers.Summary ?? verdict.Evidence}."
             : isHidden ? $"{Ledgers.Summary}." : "";
-        return StudyFinding.From("ledgers", Importance.Caveat, caveat)
+        return Caveat.From(CaveatKind.Ledgers, caveat)
             .Append(new("ledgers", Importance.Detail, $"{verdict.Evidence}."));
     }
 
@@ -188,20 +188,19 @@ internal sealed class StudyReport(
         [
             .. UnusedMechanisms.ListWarnings(points, omitsIgnoredAttacks: experiment.ReportsFailures),
             .. ReplacedValues.ListOfDesigns(scenario, _runs, legend),
-            .. StudyFinding.From("program", Importance.Caveat, LearningPrograms.ListWarnings(_runs)),
-            .. StudyFinding.From("leaked-state", Importance.Warning, FailedRuns.DescribeLeakedState(_ended)),
-            .. StudyFinding.From("other-build", Importance.Caveat, folder.HasRunsOfAnotherModel ? OtherBuildNote : ""),
-            .. StudyFinding.From("overload", Importance.Caveat, FailedRuns.DescribeOverloads(atPoints, legend)),
-            .. StudyFinding.From("diverged", Importance.Caveat, FailedRuns.DescribeDivergence(atPoints, legend)),
-            .. StudyFinding.From("heavy-load", Importance.Caveat, _loadWarnings),
-            .. StudyFinding.From("real-limit", Importance.Caveat, _schemeWarnings),
+            .. Caveat.From(CaveatKind.ProgramWarning, LearningPrograms.ListWarnings(_runs)),
+            .. Caveat.From(CaveatKind.LeakedState, FailedRuns.DescribeLeakedState(_ended)),
+            .. Caveat.From(CaveatKind.OtherBuild, folder.HasRunsOfAnotherModel ? OtherBuildNote : ""),
+            .. Caveat.From(CaveatKind.Overload, FailedRuns.DescribeOverloads(atPoints, legend)),
+            .. Caveat.From(CaveatKind.Diverged, FailedRuns.DescribeDivergence(atPoints, legend)),
+            .. Caveat.From(CaveatKind.HeavyLoad, _loadWarnings),
+            .. Caveat.From(CaveatKind.RealLimit, _schemeWarnings),
             .. NetworkCaveats.List(_networks.Where(
                 network => !experiment.IsSearch || points.Any(point => point.Run.Scenario == network.Scenario))),
             .. MaskingCaveats.List(points, _ended),
             .. RejectionCaveat.List(ObservedPoint.Collect(trained, _ended, legend)),
-            .. StudyFinding.From("overhearing", Importance.Caveat, ReportLimitations.DescribeOverhearing(points)),
-            .. StudyFinding.From(
-                "trace-ends", Importance.Caveat, TraceFile.FindEarlyEnd(_ended.Select(run => run.Remark))),
+            .. Caveat.From(CaveatKind.Overhearing, ReportLimitations.DescribeOverhearing(points)),
+            .. Caveat.From(CaveatKind.TraceEnds, TraceFile.FindEarlyEnd(_ended.Select(run => run.Remark))),
             .. DataText.List(points, _ended, _dataNotes),
             .. OwnRuleText.ListFindings(points, _ended),
             .. StudyFinding.From("no-devices", Importance.Setup, experiment.DescribeMissingDevices()),
@@ -214,7 +213,7 @@ internal sealed class StudyReport(
         var resume = $"the same command with --resume --output {folder.Path}";
         if (isInterrupted)
         {
-            yield return new StudyFinding("interrupted", Importance.Caveat, experiment.IsSearch
+            yield return new Caveat(CaveatKind.Interrupted, experiment.IsSearch
                 ? $"Interrupted: finished runs are saved; {resume} continues."
                 : $"Interrupted: {finished} of {_runs.Count} runs finished and were kept; {resume} does the others.");
         }

@@ -82,9 +82,9 @@ internal static class VerdictTables
         {
             Findings =
             [
-                .. StudyFinding.From("missing-figure", Importance.Caveat, missing),
-                .. StudyFinding.From("changed-verdict", Importance.Caveat, runs.SelectMany(record.Changes)),
-                .. StudyFinding.From("figure", Importance.Caveat, runs.SelectMany(run => run.Result.Caveats)),
+                .. Caveat.From(CaveatKind.MissingFigure, missing),
+                .. Caveat.From(CaveatKind.ChangedVerdict, runs.SelectMany(record.Changes)),
+                .. Caveat.From(CaveatKind.PaperFigure, runs.SelectMany(run => run.Result.Caveats)),
             ],
         };
     }

@@ -41,7 +41,7 @@ internal static class AnswerText
     /// <summary>Writes the parts of the short answer without cuts, followed by the details and all tables.</summary>
     /// <param name="width">The width of sentences. By default they are wrapped only on a screen.</param>
     /// <returns>The caveats that were shown.</returns>
-    public static IEnumerable<StudyFinding> WriteLongAnswer(
+    public static IEnumerable<Caveat> WriteLongAnswer(
         this Terminal terminal, StudyAnswer answer, IEnumerable<ResultTable> tables, int? width = null)
     {
         foreach (var (index, block) in answer.Blocks.DefaultIfEmpty(answer).Index())
@@ -86,7 +86,7 @@ internal static class AnswerText
     /// <summary>Writes the answer so that it fits a terminal of 30 lines and 80 columns.</summary>
     /// <param name="report">The path of report.html; null if the command writes none.</param>
     /// <returns>The caveats that were shown.</returns>
-    public static IEnumerable<StudyFinding> WriteShortAnswer(
+    public static IEnumerable<Caveat> WriteShortAnswer(
         this Terminal terminal, StudyAnswer answer, string? report = null)
     {
         var (lines, caveats) = Format(answer, report);
@@ -96,14 +96,14 @@ internal static class AnswerText
 
     /// <summary>Lays out the short answer. Only the path is never wrapped, so that it can be copied.</summary>
     /// <returns>The lines, and the caveats in them.</returns>
-    public static (List<string> Lines, List<StudyFinding> Caveats) Format(StudyAnswer answer, string? report) =>
+    public static (List<string> Lines, List<Caveat> Caveats) Format(StudyAnswer answer, string? report) =>
         answer.Blocks.Count > 0 ? FormatBlocks(answer, report) : FormatVerdict(answer, report);
 
     /// <summary>Lays out the blocks with the grave caveats and, if it fits, the first caveat of each.</summary>
     /// <remarks>The caveat of the opening verdict is never dropped.</remarks>
-    private static (List<string>, List<StudyFinding>) FormatBlocks(StudyAnswer answer, string? report)
+    private static (List<string>, List<Caveat>) FormatBlocks(StudyAnswer answer, string? report)
     {
-        List<StudyFinding> shown = [.. answer.GraveCaveats.Union(answer.Blocks[0].Caveats.Take(1))];
+        List<Caveat> shown = [.. answer.GraveCaveats.Union(answer.Blocks[0].Caveats.Take(1))];
         foreach (var caveat in answer.Blocks.SelectMany(block => block.Caveats.Take(1)).Except(shown).ToList())
         {
             if (LayOut([.. shown, caveat]).Count <= MaxLines)
@@ -114,7 +114,7 @@ internal static class AnswerText
 
         return (LayOut(shown), shown);
 
-        List<string> LayOut(List<StudyFinding> caveats)
+        List<string> LayOut(List<Caveat> caveats)
         {
             List<string> lines = [];
             foreach (var block in answer.Blocks)
@@ -130,7 +130,7 @@ internal static class AnswerText
         }
     }
 
-    private static string[] FormatBlock(StudyAnswer block, IEnumerable<StudyFinding> caveats) =>
+    private static string[] FormatBlock(StudyAnswer block, IEnumerable<Caveat> caveats) =>
     [
         .. TextTable.ToLines(block.Question, Width),
         .. Wrap(string.Join(' ', block.Explanation.Prepend(block.Verdict)), Width, MaxVerdictLines),
@@ -139,10 +139,10 @@ internal static class AnswerText
         .. TextTable.ToLines(string.Join(' ', ListBriefSetup(block)), Width),
     ];
 
-    private static IEnumerable<string> FormatCaveat(StudyFinding caveat) =>
+    private static IEnumerable<string> FormatCaveat(Caveat caveat) =>
         FormatItem(Bullet, caveat.Text, MaxCaveatLines);
 
-    private static (List<string>, List<StudyFinding>) FormatVerdict(StudyAnswer answer, string? report)
+    private static (List<string>, List<Caveat>) FormatVerdict(StudyAnswer answer, string? report)
     {
         var explanation =
             answer.Explanation.Count > 0 ? Wrap(string.Join(' ', answer.Explanation), Width, MaxVerdictLines) : [];

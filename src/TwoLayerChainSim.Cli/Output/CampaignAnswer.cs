@@ -38,7 +38,7 @@ internal static class CampaignAnswer
                 new("Inconclusive", entry => Count(entry.Value, SwarmVerdict.Unknown)),
             ],
             report.Verdicts.OrderByDescending(entry => Count(entry.Value, Failures)));
-        StudyFinding[] caveats = [.. StudyFinding.From("coverage", Importance.Caveat, ListGaps(report, isInterrupted))];
+        StudyFinding[] caveats = [.. Caveat.From(CaveatKind.CoverageGap, ListGaps(report, isInterrupted))];
 
         var setup = Invariant($"Simulated: {report.Events:N0} events with seed {seed}; hash {report.TraceHash:x16}.");
         return new StudyAnswer(verdict, table)

@@ -17,8 +17,8 @@ internal static class OutcomeWriter
         this Terminal terminal, ExperimentOutcome outcome, ParseResult parsed, ResolvedScenario? scenario = null)
     {
         var answer = outcome.Answer;
-        var warnings = answer.Findings.Where(finding => finding.Importance == Importance.Warning)
-            .DistinctBy(finding => finding.Text);
+        var warnings = answer.Findings.OfType<Caveat>().Where(caveat => caveat.IsWarning)
+            .DistinctBy(caveat => caveat.Text);
         var document = new JsonObject
         {
             ["folder"] = outcome.Folder,
@@ -45,7 +45,7 @@ internal static class OutcomeWriter
         });
 
         // The warning about failed runs is skipped, because the error line below reports them.
-        foreach (var warning in warnings.Where(warning => warning.Id != FailedRuns.FindingId))
+        foreach (var warning in warnings.Where(warning => warning.Kind != CaveatKind.FailedRuns))
         {
             Log.Warning(warning.Text);
         }

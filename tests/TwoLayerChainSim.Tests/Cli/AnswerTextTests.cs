@@ -14,7 +14,7 @@ public class AnswerTextTests
         var columns = Enumerable.Range(0, 30).Select(i => new Column<int>($"column {i}", row => row));
         var table = ResultTable.Of<int>("table", "Title", [.. columns], Enumerable.Range(0, 100));
         var answer = new StudyAnswer(longText, table)
-            .With(StudyFinding.From("id", Importance.Caveat, Enumerable.Range(0, 5).Select(i => $"{i} {longText}")))
+            .With(Caveat.From(CaveatKind.Reversal, Enumerable.Range(0, 5).Select(i => $"{i} {longText}")))
             .With(new StudyFinding(StudyAnswer.SetupId, Importance.Setup, longText));
 
         var (lines, caveats) = AnswerText.Format(answer, "report.html");
@@ -68,7 +68,7 @@ public class AnswerTextTests
     public void The_setup_loses_its_line_breaks_before_a_caveat_is_dropped()
     {
         var answer = new StudyAnswer("verdict")
-            .With(StudyFinding.From("risk", Importance.Caveat, "first", "second"))
+            .With(Caveat.From(CaveatKind.Capture, "first", "second"))
             .With(StudyFinding.From("setup", Importance.Setup, Enumerable.Repeat("Short.", 25)));
 
         var (lines, caveats) = AnswerText.Format(answer, report: null);
@@ -82,11 +82,11 @@ public class AnswerTextTests
     {
         StudyFinding[] findings =
         [
-            .. StudyFinding.From("reversal", Importance.Caveat, "reversal 1", "reversal 2", "reversal 3"),
-            new("assumption", Importance.Caveat, "other"),
+            .. Caveat.From(CaveatKind.Reversal, "reversal 1", "reversal 2", "reversal 3"),
+            new Caveat(CaveatKind.Assumption, "other"),
             new("evidence", Importance.Detail, "detail"),
-            new("unequal-checks", Importance.Caveat, "unequal"),
-            new(FailedRuns.FindingId, Importance.Warning, "failed"),
+            new Caveat(CaveatKind.UnequalChecks, "unequal"),
+            new Caveat(CaveatKind.FailedRuns, "failed"),
         ];
 
         var answer = new StudyAnswer("verdict").With(findings);

@@ -128,8 +128,8 @@ public class EarlyAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var (early, shown) = Run(create, cut, stopsAt: words);
 
         Assert.Equal(shown.Single(text => text.Contains(words)), early.Answer.Verdict);
-        Assert.Equal("interrupted", early.Answer.Caveats[0].Id);
-        Assert.DoesNotContain(early.Answer.Caveats, caveat => caveat.Id == "left-out");
+        Assert.Equal(CaveatKind.Interrupted, early.Answer.Caveats[0].Kind);
+        Assert.DoesNotContain(early.Answer.Caveats, caveat => caveat.Kind == CaveatKind.LeftOut);
         Assert.StartsWith(early.Answer.Verdict, Run(create, whole).Outcome.Answer.Verdict);
         Run(create, cut);
         Assert.Equal(ResultFolderCheck.Hashes(whole), ResultFolderCheck.Hashes(cut));

@@ -14,37 +14,8 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
     /// <summary>The id of the finding that says what was simulated. A command may supply its own.</summary>
     public const string SetupId = "setup";
 
-    public const string BackdoorId = "backdoor";
-
-    /// <summary>The id of the caveat that names the what-ifs with another winner.</summary>
-    public const string BoundaryId = "boundary";
-
-    public const string LocalChainsId = "local-chains";
-
-    public const string PublicNetworkId = "public-network";
-
-    public const string UnsettledId = "unsettled";
-
     /// <summary>The number of characters, about four lines, of plain sentences that open an answer.</summary>
     private const int MaxOpeningLength = 300;
-
-    /// <summary>The ids of caveats, the gravest first. Others follow them.</summary>
-    private static readonly string[] UrgentIds =
-    [
-        "interrupted", FailedRuns.FindingId, ProtocolText.ShortTimeoutId, "ledgers", // The causes of an exit code.
-        RejectionCaveat.FindingId, // A check that decides the result.
-        NominalEpsilon.FindingId, MaskingCaveats.ClippingId, DataText.WarningId, // Numbers that mislead.
-        TraceText.WaitId, // One device that decides the result.
-        UnsettledId, // A length that decides the result.
-        DpSgdText.UncoveredId, // The limits of a guarantee.
-        "overload", "program", "leaked-state", UnusedMechanisms.FindingId, "diverged", // Runs not as configured.
-        BackdoorId, MaskingCaveats.LeakId, "bad-site", LocalChainsId, "tolerance", "capture", "failures", // Safety.
-        ProtocolText.TimeoutId, // What the time of a protocol leaves out.
-        "standby", // The baseline's remedy for a crash.
-        "unequal-checks", "unequal-trust", "less-work", "too-costly", PaymentCaveats.CurrencyId, // Unequal terms.
-        NetworkCaveats.ShardsId, ReferenceDataCaveat.FindingId, NetworkCaveats.PortId, // Our own choices.
-        "overhearing", PublicNetworkId, NetworkCaveats.WindowId, BoundaryId, // Assumptions.
-    ];
 
     public static StudyAnswer None { get; } = new(string.Empty);
 
@@ -84,25 +55,20 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
 
     /// <summary>Everything that could make the verdict wrong, the most serious first.</summary>
     /// <remarks>The first finding of every kind precedes the second of any, so that no kind hides another.</remarks>
-    public IReadOnlyList<StudyFinding> Caveats =>
+    public IReadOnlyList<Caveat> Caveats =>
     [
-        .. Findings
-            .Where(finding => finding.Importance is Importance.Warning or Importance.Caveat && finding.Text != Verdict)
-            .DistinctBy(finding => finding.Text)
-            .GroupBy(finding => finding.Id)
+        .. Findings.OfType<Caveat>()
+            .Where(caveat => caveat.Text != Verdict)
+            .DistinctBy(caveat => caveat.Text)
+            .GroupBy(caveat => caveat.Kind)
             .SelectMany(kind => kind.Index())
             .OrderBy(entry => entry.Index)
-            .ThenBy(entry => Array.IndexOf(UrgentIds, entry.Item.Id) is >= 0 and var rank ? rank : UrgentIds.Length)
-            .ThenBy(entry => entry.Item.Importance)
+            .ThenBy(entry => entry.Item.Kind)
             .Select(entry => entry.Item),
     ];
 
     /// <summary>The caveats that are too grave to be only counted, whichever block they concern.</summary>
-    public IReadOnlyList<StudyFinding> GraveCaveats =>
-    [
-        .. Caveats.Where(caveat => caveat.Importance == Importance.Warning
-            || UrgentIds.TakeWhile(id => id != UnsettledId).Contains(caveat.Id)).Take(MaxCaveats),
-    ];
+    public IReadOnlyList<Caveat> GraveCaveats => [.. Caveats.Where(caveat => caveat.IsGrave).Take(MaxCaveats)];
 
     /// <summary>The paragraphs that say what was simulated.</summary>
     public IReadOnlyList<string> Setup => [.. ListTexts(Importance.Setup)];
@@ -188,15 +154,14 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
         [
             .. Findings.Any(one => one.Id == SetupId) ? [] : new[] { SetupText.Describe(points, table: Table) },
             .. Findings,
-            .. StudyFinding.From(NominalEpsilon.FindingId, Importance.Caveat, NominalEpsilon.Describe(points)),
+            .. Caveat.From(CaveatKind.NominalEpsilon, NominalEpsilon.Describe(points)),
             .. DpSgdText.List(points),
-            .. StudyFinding.From("tolerance", Importance.Caveat, ToleranceText.DescribeExcesses(points)),
-            .. StudyFinding.From(ProtocolText.TimeoutId, Importance.Caveat, ProtocolText.DescribeTimeout(points)),
-            .. StudyFinding.From(
-                ProtocolText.ShortTimeoutId, Importance.Caveat, ProtocolText.DescribeShortTimeouts(points)),
-            .. StudyFinding.From("standby", Importance.Caveat, StatusText.SuggestStandby(points)),
-            .. StudyFinding.From("bad-site", Importance.Caveat, ToleranceText.DescribeBadSite(points)),
-            .. StudyFinding.From("less-work", Importance.Caveat, StatusText.DescribeUntrained(points)),
+            .. Caveat.From(CaveatKind.Tolerance, ToleranceText.DescribeExcesses(points)),
+            .. Caveat.From(CaveatKind.LeaderTimeout, ProtocolText.DescribeTimeout(points)),
+            .. Caveat.From(CaveatKind.ShortTimeout, ProtocolText.DescribeShortTimeouts(points)),
+            .. Caveat.From(CaveatKind.Standby, StatusText.SuggestStandby(points)),
+            .. Caveat.From(CaveatKind.CompromisedSite, ToleranceText.DescribeBadSite(points)),
+            .. Caveat.From(CaveatKind.LessWork, StatusText.DescribeUntrained(points)),
             .. ReferenceDataCaveat.List(points.Where(point => point.HasAttackingDevices)),
             .. TraceText.List(points),
             .. StudyFinding.From("added", Importance.Setup, SetupText.DescribeAdditions(points)),

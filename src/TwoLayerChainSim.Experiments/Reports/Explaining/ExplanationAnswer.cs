@@ -56,8 +56,7 @@ internal static class ExplanationAnswer
             verdict += $" It would take {Seconds(saving.Time.TotalSeconds)} less {saving.Condition}.";
         }
 
-        var caveat = new StudyFinding(
-            "one-episode", Importance.Caveat, "This is one episode of one run; others can have other causes.");
+        var caveat = new Caveat(CaveatKind.OneEpisode, "This is one episode of one run; others can have other causes.");
         var table = explanations.Count > 1 ? BuildDesignTable(explanations) : BuildSavingTable(first);
         var points = explanations.Zip(scenarios, (explanation, scenario) =>
             new ObservedPoint(explanation.Scheme, PlanTimingRun(scenario), explanation.Counts)

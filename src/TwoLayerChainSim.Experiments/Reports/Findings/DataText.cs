@@ -7,8 +7,6 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The statements of every answer about the user's data, and the scores of the user's program.</summary>
 internal static class DataText
 {
-    public const string WarningId = "table";
-
     private const int MaxListed = 4;
 
     private const int MaxNamedClasses = 10;
@@ -31,8 +29,8 @@ internal static class DataText
             .Concat(tables.SelectMany(table => table.Warnings));
         return
         [
-            .. StudyFinding.From(WarningId, Importance.Caveat, string.Join(' ', warnings.Distinct())),
-            .. StudyFinding.From("classes", Importance.Caveat, isMisleading ? classes : []),
+            .. Caveat.From(CaveatKind.DoubtfulData, string.Join(' ', warnings.Distinct())),
+            .. Caveat.From(CaveatKind.UnequalClasses, isMisleading ? classes : []),
             .. StudyFinding.From("data", Importance.Setup, string.Join(' ', sentences.Except([""]))),
             .. StudyFinding.From("own-scores", Importance.Setup, DescribeOwnScores(trained, results)),
         ];

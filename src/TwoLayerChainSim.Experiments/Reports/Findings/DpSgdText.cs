@@ -5,8 +5,6 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The statements on what the epsilon of DP-SGD covers.</summary>
 internal static class DpSgdText
 {
-    public const string UncoveredId = "beyond-epsilon";
-
     public static IEnumerable<StudyFinding> List(IEnumerable<ObservedPoint> points)
     {
         var all = points.Where(point => !point.LacksAskedNoise).Select(point => point.Settings)
@@ -25,8 +23,8 @@ internal static class DpSgdText
         if (tables.Length > 0)
         {
             var copies = tables.Any(one => one.UsesValidationSets) ? ", and the rows that sites copy for checks" : "";
-            yield return new(
-                UncoveredId, Importance.Caveat,
+            yield return new Caveat(
+                CaveatKind.BeyondEpsilon,
                 $"Epsilon treats as public the table's scaling, categories and class shares{copies}.");
         }
     }

@@ -6,9 +6,6 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The messages about runs that failed, were overloaded, diverged or depend on leaked state.</summary>
 internal static class FailedRuns
 {
-    /// <summary>The id of the findings that <see cref="ListWarnings"/> returns.</summary>
-    public const string FindingId = "failed-runs";
-
     /// <summary>The maximum number of different errors that are quoted for one scheme.</summary>
     private const int MaxErrors = 3;
 
@@ -52,7 +49,7 @@ internal static class FailedRuns
     /// </summary>
     public static IEnumerable<StudyFinding> ListWarnings(IEnumerable<ReplicationResult> results, Legend legend) =>
         results.GroupBy(result => result.Run.Scheme).SelectMany(scheme =>
-            StudyFinding.From(FindingId, Importance.Warning, DescribeErrors(legend.Label(scheme.Key), [.. scheme])));
+            Caveat.From(CaveatKind.FailedRuns, DescribeErrors(legend.Label(scheme.Key), [.. scheme])));
 
     /// <summary>Lists the messages of the failed runs, which may quote a user's program.</summary>
     public static IEnumerable<string> ListErrors(IEnumerable<ReplicationResult> results) =>

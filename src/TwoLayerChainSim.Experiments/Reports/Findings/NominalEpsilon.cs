@@ -3,8 +3,6 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The statement that an epsilon per sample sets the noise, but does not bound the loss of privacy.</summary>
 internal static class NominalEpsilon
 {
-    public const string FindingId = "nominal-epsilon";
-
     public const string Caveat = "Epsilon per sample is nominal, not a guarantee: no single sample is clipped.";
 
     /// <summary>Returns the caveat with its remedy; empty if no point has such an epsilon.</summary>

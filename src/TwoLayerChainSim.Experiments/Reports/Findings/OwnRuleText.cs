@@ -28,13 +28,13 @@ internal static class OwnRuleText
         var printed = $"What your rules printed is in {RuleLogFile.FileName}, beside the report.";
         return
         [
-            .. StudyFinding.From("all-used", Importance.Caveat, DescribeUnnamedDrops(points).Distinct()),
-            .. StudyFinding.From(UnusedMechanisms.FindingId, Importance.Warning, DescribeIdleAttack(points)),
+            .. Caveat.From(CaveatKind.UnnamedDrops, DescribeUnnamedDrops(points).Distinct()),
+            .. Caveat.From(CaveatKind.InactiveSetting, DescribeIdleAttack(points)),
             .. StudyFinding.From(Id, Importance.Setup, DescribeAggregation(points)),
             .. StudyFinding.From(Id, Importance.Setup, Describe(points)),
             .. StudyFinding.From(Id, Importance.Setup, trainsAndRules ? processes : ""),
             .. StudyFinding.From(Id, Importance.Setup, scoresInAggregate ? FreeScoring : ""),
-            .. StudyFinding.From("one-profile", Importance.Caveat, points.Any(RestsOnOnePhone) ? OneProfile : ""),
+            .. Caveat.From(CaveatKind.OneProfile, points.Any(RestsOnOnePhone) ? OneProfile : ""),
             .. StudyFinding.From(Id, Importance.Setup, results.Any(run => run.Printed is not null) ? printed : ""),
         ];
     }

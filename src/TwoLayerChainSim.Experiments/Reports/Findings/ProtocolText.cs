@@ -8,9 +8,6 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The sentences that the times of consensus protocols need: what each tolerates, and its timeout.</summary>
 internal static class ProtocolText
 {
-    public const string TimeoutId = "leader-timeout";
-    public const string ShortTimeoutId = "short-timeout";
-
     /// <summary>
     /// The longest episodes that a sufficient timeout lasts. An episode includes the traffic that delays the votes, and
     /// at least one of the up to eight trips of a decision.

@@ -51,7 +51,7 @@ internal static class ReplacedValues
             where !LayoutKeys.Contains(key) && !CommandSections.Contains(chosen.Key.Section)
             orderby Flag.All.Any(flag => flag.Key == key) descending
             select Describe(chosen, listPlaces(key).Select(place => (place.Name, place.Scenario[key])));
-        return StudyFinding.From(UnusedMechanisms.FindingId, Importance.Caveat, sentences);
+        return Caveat.From(CaveatKind.ReplacedValue, sentences);
     }
 
     /// <summary>Returns an empty text if all places have the chosen value.</summary>

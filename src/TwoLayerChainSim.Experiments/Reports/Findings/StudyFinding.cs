@@ -1,14 +1,8 @@
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>The role of a finding in an answer. Sorting by it puts the most important findings first.</summary>
+/// <summary>The role of a finding that is no <see cref="Caveat"/>.</summary>
 internal enum Importance
 {
-    /// <summary>A sign that the study did not run as configured, such as failed runs.</summary>
-    Warning,
-
-    /// <summary>A condition that could make the verdict wrong, such as an unfair comparison or missing runs.</summary>
-    Caveat,
-
     /// <summary>A description of the simulated system.</summary>
     Setup,
 
@@ -17,13 +11,24 @@ internal enum Importance
 }
 
 /// <summary>One statement of a <see cref="StudyAnswer"/> besides its verdict.</summary>
-/// <param name="Id">The kind of statement, such as <c>ranking</c>. Several findings may share an id.</param>
-/// <param name="Importance">The role of the statement in the answer.</param>
-/// <param name="Text">One or more complete sentences, as plain text.</param>
-internal sealed record StudyFinding(string Id, Importance Importance, string Text)
+internal record StudyFinding
 {
+    public StudyFinding(string id, Importance importance, string text)
+        : this(text) => (Id, Importance) = (id, importance);
+
+    protected StudyFinding(string text) => (Text, Brief) = (text, text);
+
+    /// <summary>One or more complete sentences, as plain text.</summary>
+    public string Text { get; init; }
+
+    /// <summary>The topic of a setup or a detail, such as <c>ranking</c>. Several findings may share it.</summary>
+    public string Id { get; } = string.Empty;
+
+    /// <summary>The role of the statement in the answer; null for a <see cref="Caveat"/>.</summary>
+    public Importance? Importance { get; }
+
     /// <summary>The part of a setup that the short answer keeps, because it could change the verdict.</summary>
-    public string Brief { get; init; } = Text;
+    public string Brief { get; init; }
 
     /// <summary>The column of the answer's table that a setup defines; null for none.</summary>
     public string? Column { get; init; }

@@ -42,8 +42,8 @@ internal static class ToleranceText
         var advice = settings.SurvivesBadSite == false
             ? "One compromised site can ruin this design's model; try --designs flchain-robust."
             : "The command stress also attacks the model.";
-        return StudyFinding.From(
-            "model-safety", Importance.Caveat,
+        return Caveat.From(
+            CaveatKind.ModelSafety,
             settings.World.Attacks.MaliciousMecNodes == 0 ? $"The risk is that of the ledger. {advice}" : "");
     }
 

@@ -10,8 +10,6 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The sentences on a user's measurements of devices, and on the waits that they caused.</summary>
 internal static class TraceText
 {
-    public const string WaitId = "slow-device";
-
     private const string SharingRule = "Each of a cell's n active devices gets 1/n of its rate (pessimistic).";
 
     /// <summary>The factor by which a suggested deadline exceeds the time that the ordinary devices needed.</summary>
@@ -36,13 +34,13 @@ internal static class TraceText
         if (slowest.Waits?.Slowest is { } transfer)
         {
             var deadline = RoundUp(DeadlineMargin * runs.Max(run => run.Waits.OrdinarySeconds));
-            yield return new(WaitId, Importance.Caveat, DescribeWait(transfer, slowest.Settings, deadline));
+            yield return new Caveat(CaveatKind.SlowDevice, DescribeWait(transfer, slowest.Settings, deadline));
         }
 
         if (runs.Max(run => (double?)run.Waits.OfflineSeconds) is > 0 and var offline)
         {
             var wait = $"An episode waited {Format(offline, "s")} until a device was online; that counts as training.";
-            yield return new(WaitId, Importance.Caveat, wait);
+            yield return new Caveat(CaveatKind.SlowDevice, wait);
         }
     }
 

@@ -9,8 +9,6 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <remarks>A mechanism is unused at a point if its count is 0 in all runs of that point.</remarks>
 internal static class UnusedMechanisms
 {
-    public const string FindingId = "inactive-setting";
-
     private static readonly string DefaultRule = new AggregationOptions().Rule;
 
     private static readonly (string Key, string Name)[] DroppedByBaselines =
@@ -39,7 +37,7 @@ internal static class UnusedMechanisms
 
             // Beside other designs, a baseline lacks these on purpose, and the command may have added it itself.
             let isByDesign = hasAttackedScheme && affected.All(point => point.Scheme.IsBaseline)
-            select isByDesign ? finding with { Importance = Importance.Setup } : finding;
+            select isByDesign ? new StudyFinding("baseline", Importance.Setup, finding.Text) : finding;
     }
 
     /// <summary>Warns of the inputs that act in the user's own deployment, but not in a further study.</summary>
@@ -219,6 +217,6 @@ internal static class UnusedMechanisms
     private sealed record Inactive(string Setting, string Cause)
     {
         public StudyFinding Describe(string place) =>
-            new(FindingId, Importance.Warning, $"The {Setting} never acted in {place}: {Cause}.");
+            new Caveat(CaveatKind.InactiveSetting, $"The {Setting} never acted in {place}: {Cause}.");
     }
 }

@@ -7,7 +7,7 @@ internal static class AnswerSection
 {
     /// <summary>Appends the short answer, and returns the caveats that it leaves out.</summary>
     /// <param name="figure">The figure of the first verdict; null if the report has none.</param>
-    public static StudyFinding[] AddOpening(Html html, StudyAnswer answer, Figure? figure)
+    public static Caveat[] AddOpening(Html html, StudyAnswer answer, Figure? figure)
     {
         if (answer.Blocks.Count == 0)
         {

@@ -61,7 +61,7 @@ internal sealed class Publication
         if (page is null)
         {
             string[] leftOut = [.. content.LeftOut, .. optional.LeftOut];
-            var answer = content.Answer.With(StudyFinding.From("left-out", Importance.Caveat, optional.LeftOut));
+            var answer = content.Answer.With(Caveat.From(CaveatKind.LeftOut, optional.LeftOut));
             content = new ReportContent(Figures: [], answer) { Tables = content.Tables, LeftOut = leftOut };
             page = ReportPage.Write(_folder.Plan, _facts, Table, summary: [], content, Vocabulary);
         }

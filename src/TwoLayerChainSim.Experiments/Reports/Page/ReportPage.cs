@@ -80,7 +80,7 @@ internal static class ReportPage
         html.Add($"<section><h2 id=\"more\">More</h2>");
         AddFolded(
             html, "Further caveats", caveats.Length > 0, () => AddList(html, caveats.Select(caveat => caveat.Text)),
-            isOpen: caveats.Any(caveat => caveat.Importance == Importance.Warning));
+            isOpen: caveats.Any(caveat => caveat.IsWarning));
         string[] details = [.. answer.Details, .. answer.Statistics];
         AddFolded(html, "Details and definitions", details.Length > 0, () => AddList(html, details));
         AddFolded(html, "Further figures", !areOpen && figures.Count > 0, () => AddFigures(html, figures));

@@ -34,7 +34,7 @@ internal sealed class BackdoorReport(IReadOnlyList<SummaryRow> summary, Legend l
         }
 
         var text = $"Final backdoor success: {List(finalRows, EstimateText.Percent)}.";
-        var caveat = new StudyFinding(StudyAnswer.BackdoorId, Importance.Caveat, text);
+        var caveat = new Caveat(CaveatKind.Backdoor, text);
         return new([DrawFigure(worst: finalRows[0])], answer.With(caveat));
     }
 

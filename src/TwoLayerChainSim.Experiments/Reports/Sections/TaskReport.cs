@@ -68,7 +68,7 @@ internal sealed class TaskReport(ImmutableArray<ObservedPoint> points, IEnumerab
         var coverage = sizes.Select(tasks => (tasks.Key, Average(first, tasks, TaskMetrics.TimedEpisodes) ?? 0));
         return new StudyAnswer($"For the largest model ({ScenarioWork.FormatModelSize(sizes[^1].Key)}):", table).With(
         [
-            .. StudyFinding.From("task-window", Importance.Caveat, isCovered ? "" : PartialWindow),
+            .. Caveat.From(CaveatKind.TaskWindow, isCovered ? "" : PartialWindow),
             new("task-window", Importance.Setup, DescribeCoverage(coverage)),
         ]);
     }

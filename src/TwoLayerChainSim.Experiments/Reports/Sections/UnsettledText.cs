@@ -21,8 +21,8 @@ internal static class UnsettledText
 
         // A score that only grows changes no winner, so graver caveats come first.
         var mayReverse = unsettled.Rival is not null || unsettled.Rising.Status.HasFailed();
-        var id = unsettled.HasTrend && mayReverse ? StudyAnswer.UnsettledId : "short-training";
-        return [new(id, Importance.Caveat, Phrases.Capitalise($"{opening}{Describe(unsettled, name)}; {advice}."))];
+        var kind = unsettled.HasTrend && mayReverse ? CaveatKind.Unsettled : CaveatKind.ShortTraining;
+        return [new Caveat(kind, Phrases.Capitalise($"{opening}{Describe(unsettled, name)}; {advice}."))];
     }
 
     private static string Describe(UnsettledTraining unsettled, Func<RunKey, string> name)

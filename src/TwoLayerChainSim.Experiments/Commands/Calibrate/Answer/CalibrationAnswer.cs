@@ -56,8 +56,8 @@ internal sealed class CalibrationAnswer(
         ],
         new StudyAnswer(Headline, DisplayTable).With(
         [
-            .. StudyFinding.From("fit-quality", Importance.Caveat, ListCaveats(scenario)),
-            .. StudyFinding.From("fit-remark", Importance.Caveat, remarks),
+            .. Caveat.From(CaveatKind.FitQuality, ListCaveats(scenario)),
+            .. Caveat.From(CaveatKind.FitRemark, remarks),
             new StudyFinding(
                 "calibrated-file", Importance.Detail,
                 $"The result folder has the scenario as {CalibratedScenario.FileName}."),

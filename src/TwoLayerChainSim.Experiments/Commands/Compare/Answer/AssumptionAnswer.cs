@@ -32,9 +32,9 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
         [
             .. StudyFinding.From("sizes", Importance.Setup, DescribeOtherSizes()),
             .. StudyFinding.From("reversal", Importance.Detail, reversals.Select(DescribeReversal)),
-            .. StudyFinding.From("not-tried", Importance.Caveat, failures),
-            .. StudyFinding.From("tie", Importance.Caveat, ties),
-            .. StudyFinding.From("less-work", Importance.Caveat, reversals.Select(DescribeLessWork)),
+            .. Caveat.From(CaveatKind.NotTried, failures),
+            .. Caveat.From(CaveatKind.Tie, ties),
+            .. Caveat.From(CaveatKind.LessWork, reversals.Select(DescribeLessWork)),
             .. StudyFinding.From("not-valid", Importance.Detail, invalid),
         ];
         var tables = new OutcomeTables(Exact: [BuildCsvTable()], Rounded: []);

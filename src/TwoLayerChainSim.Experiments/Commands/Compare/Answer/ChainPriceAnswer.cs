@@ -22,7 +22,7 @@ internal sealed class ChainPriceAnswer(ChainPrice price, Legend legend, bool isO
             let pair = ServerPairing.FindUnequal(point)
             where pair is not null
             select $"Not like for like: {DescribeDifference(pair, point, legend)}";
-        return StudyFinding.From("unequal-checks", Importance.Caveat, differences.Take(1));
+        return Caveat.From(CaveatKind.UnequalChecks, differences.Take(1));
     }
 
     /// <param name="place">A phrase such as " with 100 sites"; may be empty.</param>

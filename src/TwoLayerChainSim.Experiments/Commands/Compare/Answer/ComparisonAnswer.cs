@@ -45,11 +45,11 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
             Points = results.IsTrainedApart ? results.Observe(delays.Point.Designs, results.Legend) : [],
             Findings =
             [
-                .. StudyFinding.From("less-work", Importance.Caveat, delays.DescribeLessWork()),
-                .. StudyFinding.From("unequal-trust", Importance.Caveat, delays.DescribeUnequalTrust()),
+                .. Caveat.From(CaveatKind.LessWork, delays.DescribeLessWork()),
+                .. Caveat.From(CaveatKind.UnequalTrust, delays.DescribeUnequalTrust()),
                 .. ChainPriceAnswer.ListCaveats(results.Legend, delays.Point),
                 .. TimingNotes.ListPortCaveats(delays.Point, delays.Ranking, results.Legend, delays.Place),
-                .. StudyFinding.From("incentive-baseline", Importance.Caveat, DescribeMissingBaseline()),
+                .. Caveat.From(CaveatKind.IncentiveBaseline, DescribeMissingBaseline()),
                 .. new TimingNotes(results, delays.Point).List(),
                 .. new[] { ComparisonTable.ConsensusMeaning, ComparisonTable.ReceiversMeaning }.Concat(ledger)
                     .Where(meaning => table.Columns.Any(column => column.Name == meaning.Column)),

@@ -105,7 +105,7 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
         if (results.Trained is { } trained && (hasTradeOff || results.IsTrainedApart))
         {
             var unequal = ReportLimitations.DescribeUnequalChecks(result.Runs, results.Legend);
-            scores = scores.With(StudyFinding.From("unequal-checks", Importance.Caveat, unequal)) with
+            scores = scores.With(Caveat.From(CaveatKind.UnequalChecks, unequal)) with
             {
                 Verdict = new ComparisonAnswer(results).DescribeAccuracies(result, $"Trained on {trained.Size}, "),
                 Points = results.Observe(result.Runs, results.Legend),
@@ -127,7 +127,7 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
     /// <param name="isOfVerdict">True if they start from the verdict's deployment, whose caveats they then are.</param>
     private ReportContent BuildWhatIfs(ReportContent whatIfs, bool isOfVerdict)
     {
-        var lifted = whatIfs.Answer.Findings.Where(one => isOfVerdict && one.Importance == Importance.Caveat).ToArray();
+        var lifted = whatIfs.Answer.Findings.Where(one => isOfVerdict && one is Caveat).ToArray();
         var start = isOfVerdict ? [] : results.Verdict?.Point.Designs ?? [];
         return (whatIfs with { Answer = StudyAnswer.None.With(whatIfs.Answer.Findings.Except(lifted)) })
             .About(results.Observe(start, results.Legend)).AsSection("What does the winner depend on?").With(lifted);

@@ -30,14 +30,14 @@ internal sealed class IncentiveAnswer(IncentiveDecision decision, Legend legend)
     /// <summary>Says what a payment buys against a plain deadline, or else which options are on the front.</summary>
     public StudyAnswer Build(string figureId)
     {
-        const string Caveat = "Only means are compared; the report has all options with their intervals.";
+        const string Scope = "Only means are compared; the report has all options with their intervals.";
         var (verdict, table) = decision is { MostFrugal: { } paid, Deadline: { } deadline }
             ? DescribePurchase(paid, deadline)
             : DescribeFront();
         return new(verdict, table)
         {
             FigureId = figureId,
-            Findings = [new("pareto-by-means", Importance.Caveat, Caveat)],
+            Findings = [new Caveat(CaveatKind.ParetoByMeans, Scope)],
         };
     }
 

@@ -52,7 +52,7 @@ internal sealed class LeakageAnswer(PointResult point, LearningScore score, Lege
             FigureId = figures.FirstOrDefault()?.Id,
             Findings =
             [
-                new("probe", Importance.Caveat, "A stronger attack may learn more than this probe."),
+                new Caveat(CaveatKind.WeakProbe, "A stronger attack may learn more than this probe."),
                 .. usual.Answer.Findings.Union([ComparisonTable.ReceiversMeaning]),
                 .. StudyFinding.From("ranking", Importance.Detail, ranking),
             ],

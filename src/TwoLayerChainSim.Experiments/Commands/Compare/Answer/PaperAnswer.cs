@@ -49,7 +49,7 @@ internal sealed class PaperAnswer
                 Question = $"{Question} (Feng et al. 2022, in their setting)",
                 FigureId = OverviewFigure.PaperId,
                 Explanation = [.. DescribeEndOfLead()],
-                Findings = [.. StudyFinding.From("unequal-checks", Importance.Caveat, DescribeChoices())],
+                Findings = [.. Caveat.From(CaveatKind.UnequalChecks, DescribeChoices())],
             };
         }
     }
@@ -163,7 +163,7 @@ internal sealed class PaperAnswer
             choices.Add("a faulty site adds strong noise");
         }
 
-        if (ListUnsettled().Any(finding => finding.Id == StudyAnswer.UnsettledId))
+        if (ListUnsettled().Any(finding => finding is Caveat { Kind: CaveatKind.Unsettled }))
         {
             choices.Add($"training stops early, after {Phrases.Count([scenario.Settings.Episodes], "episode")}");
         }

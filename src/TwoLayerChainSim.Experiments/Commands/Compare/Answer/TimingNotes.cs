@@ -29,7 +29,7 @@ internal sealed class TimingNotes(ComparisonResult results, PointResult verdict)
         string[] setup = [DescribeEpisodes(), DescribeUntrained(), DescribeShards(), .. Describe(omitted[false])];
         return
         [
-            .. StudyFinding.From("too-costly", Importance.Caveat, Describe(omitted[true])),
+            .. Caveat.From(CaveatKind.TooCostly, Describe(omitted[true])),
             .. StudyFinding.From("timing", Importance.Setup, string.Join(' ', setup.Where(text => text.Length > 0))),
         ];
     }
@@ -45,7 +45,7 @@ internal sealed class TimingNotes(ComparisonResult results, PointResult verdict)
         }
 
         var text = $"{legend.Label(port.Winner)}'s lead{place} needs {NameGuess(port)}; set yours with --backhaul.";
-        return StudyFinding.From(NetworkCaveats.PortId, Importance.Caveat, text);
+        return Caveat.From(CaveatKind.AssumedPort, text);
     }
 
     public static string NameGuess(PortDependence port) => $"our guess of one {port.Rate} port per site";

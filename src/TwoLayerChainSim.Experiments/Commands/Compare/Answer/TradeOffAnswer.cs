@@ -73,7 +73,7 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
             Findings =
             [
                 .. StudyFinding.From("seen-by", Importance.Detail, DescribeExposure()),
-                .. StudyFinding.From(StudyAnswer.LocalChainsId, Importance.Caveat, DescribeLocalChains()),
+                .. Caveat.From(CaveatKind.LocalChains, DescribeLocalChains()),
                 .. StudyFinding.From(
                     StudyAnswer.SetupId, Importance.Setup, SetupText.Describe(Observe(Timed[0])).Text,
                     warmUp > 0 ? $"Timed from episode {warmUp + 1} on." : ""),

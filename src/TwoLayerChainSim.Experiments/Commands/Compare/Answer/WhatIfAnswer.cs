@@ -79,9 +79,10 @@ internal sealed class WhatIfAnswer(ComparisonResult results)
         var matters = hasOtherWinner || shown.Any(one => PublicNetwork.IsNotable(one.Ratio));
         var means = results.Verdict?.Ranking.Contenders is [] ? "" : FormatMeans(shown.Select(one => one.design), "s");
         var outcome = hasOtherWinner ? "the answer changes" : matters ? "the times change" : "the answer holds";
-        return StudyFinding.From(
-            StudyAnswer.PublicNetworkId, matters ? Importance.Caveat : Importance.Detail,
-            means is "" ? "" : $"In {PublicNetwork.Words}, {outcome}: {means}.");
+        var text = means is "" ? "" : $"In {PublicNetwork.Words}, {outcome}: {means}.";
+        return matters
+            ? Caveat.From(CaveatKind.PublicNetwork, text)
+            : StudyFinding.From("public-network", Importance.Detail, text);
     }
 
     private IEnumerable<StudyFinding> DescribeDelays(WhatIfResult[] whatIfs, DelayVerdict unchanged)
@@ -102,7 +103,7 @@ internal sealed class WhatIfAnswer(ComparisonResult results)
                 group whatIf.Name by whatIf.Ranking.Winner into names
                 let subject = names.Key is null ? "No design is clearly" : $"{Label(names.Key)} is"
                 select $"{subject} the fastest with {string.Join(", or with ", names)}.";
-            yield return new(StudyAnswer.BoundaryId, Importance.Caveat, string.Join(' ', sentences));
+            yield return new Caveat(CaveatKind.OtherWinner, string.Join(' ', sentences));
         }
 
         var (best, next) = (baseline.Designs[0], baseline.Designs[1]);
@@ -110,7 +111,7 @@ internal sealed class WhatIfAnswer(ComparisonResult results)
         {
             var text = $"The winner{unchanged.Place} may depend on the seed: "
                 + $"{Label(best.Id)} is ahead in {CountWins(baseline)}, which does not confirm it.";
-            yield return new StudyFinding("winner-depends-on-seed", Importance.Caveat, text);
+            yield return new Caveat(CaveatKind.WinnerDependsOnSeed, text);
         }
 
         if (winner is not null)

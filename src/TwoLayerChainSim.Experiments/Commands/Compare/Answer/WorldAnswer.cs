@@ -31,7 +31,7 @@ internal sealed class WorldAnswer(WorldSearch search, Legend legend)
                 + $"{failed[0].Result.Problem}.";
         content = content with
         {
-            Answer = content.Answer.With(StudyFinding.From("worlds-failed", Importance.Caveat, failures)),
+            Answer = content.Answer.With(Caveat.From(CaveatKind.WorldsFailed, failures)),
             Tables = content.Tables with { Exact = [.. content.Tables.Exact, BuildCsvTable()] },
         };
         if (_wins.Length == 0)

@@ -5,8 +5,8 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The limits of a plan's advice that an operator must know before acting on it.</summary>
 internal static class AdviceCaveats
 {
-    public static StudyFinding AssumedModel { get; } = new(
-        "assumed-model", Importance.Caveat,
+    public static StudyFinding AssumedModel { get; } = new Caveat(
+        CaveatKind.AssumedModel,
         "The assumed model is very small. Give the size of yours, for example with --model-size 5MB.");
 
     /// <param name="chosen">The candidate that the advice changes.</param>
@@ -22,15 +22,15 @@ internal static class AdviceCaveats
         if (switchesChain && design.ChecksUpdates && design.FindOtherChain() is { ChecksUpdates: false } other)
         {
             var wayOut = other.Reads("aggregation.check") ? "; --set aggregation.check=reference adds one" : "";
-            yield return new StudyFinding(
-                "unchecked-updates", Importance.Caveat,
+            yield return new Caveat(
+                CaveatKind.UncheckedUpdates,
                 $"Unlike {design.Name}, {other.Name} was timed without a check for poisoned updates{wayOut}.");
         }
 
         if (!study.Scenario.Trains && advice.Recommended.Any(remedy => remedy.Lever.AffectsLearning))
         {
-            yield return new StudyFinding(
-                "accuracy-not-simulated", Importance.Caveat,
+            yield return new Caveat(
+                CaveatKind.AccuracyNotSimulated,
                 "Only time was simulated. Fewer or coarser updates, less training or a smaller model can cost "
                     + "accuracy.");
         }

@@ -131,12 +131,12 @@ internal sealed class LayoutAnswer : PlanAnswer
     {
         if (!Worked.SelectMany(row => row.Samples).All(run => run.IsEveryTaskTimed))
         {
-            yield return new("task-window", Importance.Caveat, TaskReport.PartialWindow);
+            yield return new Caveat(CaveatKind.TaskWindow, TaskReport.PartialWindow);
         }
 
         if (Study.Scenario.Settings.Plan.Outages > 0)
         {
-            yield return new("outages", Importance.Caveat, "The delays are with all sites up.");
+            yield return new Caveat(CaveatKind.OutagesNotSimulated, "The delays are with all sites up.");
         }
     }
 

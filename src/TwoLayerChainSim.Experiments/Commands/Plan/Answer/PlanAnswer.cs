@@ -95,7 +95,7 @@ internal abstract class PlanAnswer(PlanStudy study, PlanResult result)
             .Append(FailureText.Describe(result.Failures));
         var method = FailureText.DescribeMethod(result.Failures);
         answer = answer.With(StudyFinding.From("failures", Importance.Detail, method))
-            .With(StudyFinding.From("failures", Importance.Caveat, FailureText.DescribeStall(result)));
+            .With(Caveat.From(CaveatKind.Failures, FailureText.DescribeStall(result)));
         answer = answer.With(StudyFinding.From("bottleneck", Importance.Detail, check)) with
         {
             Verdict = Scope + answer.Verdict,

@@ -15,7 +15,7 @@ internal sealed class PlanFindings(PlanStudy study, PlanResult result)
         return
         [
             .. ListSafety(),
-            .. StudyFinding.From("ledgers", Importance.Caveat, ledgers),
+            .. Caveat.From(CaveatKind.Ledgers, ledgers),
             .. assumptions,
             .. ListKnown(),
             new PlanSetup(study, result).Describe(),
@@ -37,7 +37,7 @@ internal sealed class PlanFindings(PlanStudy study, PlanResult result)
         }
 
         var scope = ToleranceText.LimitRiskToLedger(study.ScenarioOf(chosen).Settings);
-        return [new("capture", WeighRisk(safety), text), .. scope];
+        return [WeighRisk(safety, text), .. scope];
     }
 
     public IEnumerable<StudyFinding> ListKnown() =>
@@ -47,19 +47,21 @@ internal sealed class PlanFindings(PlanStudy study, PlanResult result)
     /// <param name="isNotable">True if the changed delay matters even if the same candidate is chosen.</param>
     public StudyFinding DescribeAssumption(AssumptionEffect effect, bool isNotable = false)
     {
-        var importance = isNotable || effect.Choice != _state.Best ? Importance.Caveat : Importance.Detail;
-        return new("assumption", importance, $"With {effect.Variation.Words}: {DescribeEffect(effect)}.");
+        var text = $"With {effect.Variation.Words}: {DescribeEffect(effect)}.";
+        return isNotable || effect.Choice != _state.Best
+            ? new Caveat(CaveatKind.Assumption, text)
+            : new StudyFinding("assumption", Importance.Detail, text);
     }
 
-    private Importance WeighRisk(ChainSafety safety)
+    private StudyFinding WeighRisk(ChainSafety safety, string text)
     {
         if (safety.Risk.Probability > 0)
         {
-            return Importance.Caveat;
+            return new Caveat(CaveatKind.Capture, text);
         }
 
         // Without targets, the verdict already says that no shard can break.
-        return study.HasTargets ? Importance.Setup : Importance.Detail;
+        return new("capture", study.HasTargets ? Importance.Setup : Importance.Detail, text);
     }
 
     /// <summary>Names the candidate to choose after a change, and the delay of the present choice.</summary>

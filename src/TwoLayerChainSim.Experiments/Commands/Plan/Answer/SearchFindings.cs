@@ -36,7 +36,7 @@ internal sealed class SearchFindings(PlanStudy study, PlanResult result)
                 findings.Add(DescribeLostUpdates(Outage));
             }
 
-            findings.AddRange(StudyFinding.From("ledger-problems", Importance.Caveat, DescribeLedgerProblems(best)));
+            findings.AddRange(Caveat.From(CaveatKind.LedgerProblems, DescribeLedgerProblems(best)));
             findings.AddRange(StudyFinding.From("best-candidate", Importance.Detail, DescribeBusiest(best)));
         }
 
@@ -45,7 +45,7 @@ internal sealed class SearchFindings(PlanStudy study, PlanResult result)
 
     /// <summary>Says what a quick or likely answer lacks, and how to get it.</summary>
     public IEnumerable<StudyFinding> ListMissingConfirmation() =>
-        StudyFinding.From("unconfirmed", Importance.Caveat, DescribeMissingConfirmation());
+        Caveat.From(CaveatKind.Unconfirmed, DescribeMissingConfirmation());
 
     /// <summary>Lists the findings on the candidates other than the best.</summary>
     public IEnumerable<StudyFinding> ListOthers()
@@ -55,7 +55,7 @@ internal sealed class SearchFindings(PlanStudy study, PlanResult result)
         if (doubtful.Length > 0)
         {
             findings.Add(
-                new("inconclusive", Importance.Caveat, $"Inconclusive: {Names(doubtful)} may meet the targets."));
+                new Caveat(CaveatKind.Inconclusive, $"Inconclusive: {Names(doubtful)} may meet the targets."));
         }
 
         // After an interruption, open candidates are expected, so only those with a failed run get a sentence.
@@ -64,7 +64,7 @@ internal sealed class SearchFindings(PlanStudy study, PlanResult result)
             .Take(MaxSentences)
             .Select(candidate => DescribeOpen(candidate, Names(candidate), study.Targets));
         findings.AddRange(StudyFinding.From("refused-candidate", Importance.Detail, DescribeRefused()));
-        findings.AddRange(StudyFinding.From("open-candidate", Importance.Caveat, explained));
+        findings.AddRange(Caveat.From(CaveatKind.OpenCandidate, explained));
         return [.. findings, .. _common.ListKnown()];
     }
 
@@ -118,13 +118,13 @@ internal sealed class SearchFindings(PlanStudy study, PlanResult result)
         if (outage.StopsServer)
         {
             const string Advice = $"{StatusText.StandbyAdvice}; a blockchain such as --designs flchain needs none.";
-            return new("cut-off", Importance.Caveat, Advice);
+            return new Caveat(CaveatKind.CutOff, Advice);
         }
 
         if (outage.LostShare > 0)
         {
             var cost = $"The outage costs {Number(100 * outage.LostShare)} % of the updates";
-            return new("cut-off", Importance.Caveat, $"{cost}; no episode waits for devices that are cut off.");
+            return new Caveat(CaveatKind.CutOff, $"{cost}; no episode waits for devices that are cut off.");
         }
 
         const string NoLoss = "The outage costs no updates: neighbouring sites take over the devices.";

@@ -28,7 +28,7 @@ internal sealed class ShardAnswer(PlanStudy study, ShardResult result) : PlanAns
     private StudyAnswer BuildAdvice(PlanCandidate best) => new(DescribeAdvice(best))
     {
         Explanation = [DescribeMoreShards(best)],
-        Findings = [.. StudyFinding.From("close-call", Importance.Caveat, DescribeDoubt())],
+        Findings = [.. Caveat.From(CaveatKind.CloseCall, DescribeDoubt())],
     };
 
     private IEnumerable<StudyFinding> ListLimitsOfDelays()
@@ -46,7 +46,7 @@ internal sealed class ShardAnswer(PlanStudy study, ShardResult result) : PlanAns
         if (Study.Scenario.Settings.Plan.Outages > 0)
         {
             const string Text = "The delays are with all sites up. With --deadline, the outages are simulated too.";
-            yield return new("outages", Importance.Caveat, Text);
+            yield return new Caveat(CaveatKind.OutagesNotSimulated, Text);
         }
     }
 

@@ -71,7 +71,7 @@ internal static class RunAnswer
         return new StudyAnswer(sentences[0], timeline?.Table ?? (stages.Length > 0 ? stageTable : null))
         {
             Explanation = [.. sentences.Skip(1).Where(sentence => sentence.Length > 0)],
-            Findings = [.. StudyFinding.From("collection", Importance.Caveat, DescribeCollection(table))],
+            Findings = [.. Caveat.From(CaveatKind.LateUpdates, DescribeCollection(table))],
         };
     }
 

@@ -38,9 +38,9 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
             Findings =
             [
                 .. UnattackedText.List(decision.Designs, design => design.Id, legend),
-                .. StudyFinding.From(StudyAnswer.UnsettledId, Importance.Caveat, DescribeSlowerLearning()),
+                .. Caveat.From(CaveatKind.Unsettled, DescribeSlowerLearning()),
                 .. ReferenceDataCaveat.List(trained),
-                .. StudyFinding.From(LimitTables.Id, Importance.Caveat, ListCaveats(attacks.Length)),
+                .. Caveat.From(CaveatKind.ScopeOfLimits, ListCaveats(attacks.Length)),
                 .. StudyFinding.From(StudyAnswer.SetupId, Importance.Setup, ListSetup(trained)),
                 .. timed.IsEmpty ? [] : new[] { SetupText.Describe(timed, "Delays") },
             ],

@@ -34,16 +34,18 @@ internal sealed class SuiteReport(SuitePlan suite, SuiteDecision decision, Legen
         var summary = new SuiteSummary(suite, decision, _baselines, legend, score).Build();
 
         // The table of version 2 already shows which attackers break every design.
-        var ofUnbeaten = suite.EstimatesProbabilities ? Importance.Detail : Importance.Caveat;
+        var unbeaten = suite.EstimatesProbabilities
+            ? StudyFinding.From("unbeaten-attacks", Importance.Detail, DescribeUnbeatenAttacks())
+            : Caveat.From(CaveatKind.UnbeatenAttacks, DescribeUnbeatenAttacks());
         var doubt = suite.EstimatesProbabilities ? DescribeUncertainty() : DescribeAgreement();
         StudyFinding[] findings =
         [
             .. UnattackedText.List(decision.Designs, design => design.Id, legend),
-            .. StudyFinding.From("unbeaten-attacks", ofUnbeaten, DescribeUnbeatenAttacks()),
-            .. StudyFinding.From("unequal-baselines", Importance.Caveat, DescribeUnequalBaselines()),
-            .. StudyFinding.From("no-learning", Importance.Warning, DescribeWeakBaselines()),
-            .. StudyFinding.From("untouched-chains", Importance.Caveat, DescribeUntouchedChains()),
-            .. StudyFinding.From("replications", Importance.Caveat, doubt),
+            .. unbeaten,
+            .. Caveat.From(CaveatKind.UnequalBaselines, DescribeUnequalBaselines()),
+            .. Caveat.From(CaveatKind.NoLearning, DescribeWeakBaselines()),
+            .. Caveat.From(CaveatKind.UntouchedChains, DescribeUntouchedChains()),
+            .. Caveat.From(CaveatKind.FewReplications, doubt),
             new("suite", Importance.Setup, DescribeSuite()),
             .. StudyFinding.From("breaking-points", Importance.Detail, Attacked.Select(ListBreakingPoints)),
         ];

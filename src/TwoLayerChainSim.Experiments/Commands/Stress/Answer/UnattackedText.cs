@@ -18,6 +18,6 @@ internal static class UnattackedText
 
         var verb = names.Length == 1 ? "ignores" : "ignore";
         var text = $"{Phrases.JoinFirst(names)} {verb} attackers by definition, so no limit can be found.";
-        return StudyFinding.From(UnusedMechanisms.FindingId, Importance.Warning, text);
+        return Caveat.From(CaveatKind.InactiveSetting, text);
     }
 }

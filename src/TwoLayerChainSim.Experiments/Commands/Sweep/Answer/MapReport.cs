@@ -63,7 +63,9 @@ internal sealed class MapReport
                 ? "Every winner is certain (95 %, all points together)."
                 : $"At {open} of {CellCount} points no winner is certain (95 %, all points together) "
                     + $"and ahead by more than {Ranking.DefaultMargin} %; they are blank.";
-            var finding = new StudyFinding("certainty", open == 0 ? Importance.Detail : Importance.Caveat, certainty);
+            var finding = open == 0
+                ? new StudyFinding("certainty", Importance.Detail, certainty)
+                : new Caveat(CaveatKind.OpenFields, certainty);
             var answer = new StudyAnswer(wins.FirstOrDefault(certainty)) { Explanation = [.. wins.Skip(1)] };
             return new ReportContent([Figure], answer.With(finding))
                 .With(PaymentCaveats.CheckCurrencies(_study.Runs, [_goal.Metric]));

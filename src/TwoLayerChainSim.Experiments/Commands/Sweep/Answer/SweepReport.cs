@@ -78,7 +78,7 @@ internal sealed class SweepReport(
         Metric[] answered = [.. leading.Select(item => item.Metric)];
         var summary = Summarise(opening, answered);
         var answer = (summary with { Explanation = [.. summary.Explanation, .. DescribeAmounts(answered)] })
-            .With(StudyFinding.From("unreported-metric", Importance.Warning, unreported))
+            .With(Caveat.From(CaveatKind.UnreportedMetric, unreported))
             .With(leading.Where(item => LearningScore.IsScore(item.Metric)).Take(1)
                 .SelectMany(item => DescribeUnsettled(Decide(item.Metric, item.Curves))));
         var sections =

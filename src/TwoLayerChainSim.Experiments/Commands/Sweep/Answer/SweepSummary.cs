@@ -73,7 +73,7 @@ internal sealed class SweepSummary(
             Explanation = [.. sentences.Skip(1).Select(Phrases.Capitalise)],
             FigureId = contrasts.Where(one => one.HasGap).Select(one => GetFigureId(one.Metric, axes[0]))
                 .FirstOrDefault(),
-            Findings = [.. StudyFinding.From("reversal", Importance.Caveat, reversals.TakeLast(1))],
+            Findings = [.. Caveat.From(CaveatKind.Reversal, reversals.TakeLast(1))],
         };
     }
 

@@ -9,10 +9,6 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The statements on what secure aggregation failed to hide or to deliver, each for the worst point.</summary>
 internal static class MaskingCaveats
 {
-    public const string LeakId = "lone-update";
-
-    public const string ClippingId = "values-clipped";
-
     /// <summary>The share of the groups from which their loss is worth a caveat.</summary>
     private const double NotableLoss = 0.1;
 
@@ -55,9 +51,9 @@ internal static class MaskingCaveats
                 + $"±{privacy.Clip}, which can cost accuracy. {AdviseOnClipping(privacy, largest)}";
         return
         [
-            .. StudyFinding.From(ClippingId, Importance.Caveat, clippings.Take(1)),
-            .. StudyFinding.From(LeakId, Importance.Caveat, leaks.Take(1)),
-            .. StudyFinding.From("groups-lost", Importance.Caveat, losses.Take(1)),
+            .. Caveat.From(CaveatKind.ValuesClipped, clippings.Take(1)),
+            .. Caveat.From(CaveatKind.LoneUpdate, leaks.Take(1)),
+            .. Caveat.From(CaveatKind.GroupsLost, losses.Take(1)),
         ];
     }
 

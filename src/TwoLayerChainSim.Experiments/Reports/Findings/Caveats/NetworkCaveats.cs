@@ -8,10 +8,6 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The statements that a real network would differ from the simulated one.</summary>
 internal static class NetworkCaveats
 {
-    public const string WindowId = "tcp-window";
-    public const string PortId = "assumed-port";
-    public const string ShardsId = "shards-by-names";
-
     private const long LinuxWindowBits = 4L * 8 << 20;
 
     /// <summary>The share of a route's rate below which a window matters.</summary>
@@ -24,14 +20,16 @@ internal static class NetworkCaveats
     /// <param name="points">The simulated scenarios, and their worlds with the files loaded.</param>
     public static IEnumerable<StudyFinding> List(IEnumerable<(ResolvedScenario Scenario, WorldOptions World)> points)
     {
-        IEnumerable<StudyFinding> FindFirst(string id, Func<ResolvedScenario, WorldOptions, string> describe) =>
-            StudyFinding.From(id, Importance.Caveat, points
+        IEnumerable<StudyFinding> FindFirst(CaveatKind kind, Func<ResolvedScenario, WorldOptions, string> describe) =>
+            Caveat.From(kind, points
                 .Where(point => point.Scenario.Settings.Delays == CountedDelays.All)
                 .Select(point => describe(point.Scenario, point.World))).Take(1);
         return
         [
-            .. FindFirst(WindowId, DescribeWindow), .. FindFirst("shannon-bound", DescribeShannonBound),
-            .. FindFirst("close-sites", DescribeCloseSites), .. FindFirst(ShardsId, DescribeShardsByNames),
+            .. FindFirst(CaveatKind.TcpWindow, DescribeWindow),
+            .. FindFirst(CaveatKind.ShannonBound, DescribeShannonBound),
+            .. FindFirst(CaveatKind.CloseSites, DescribeCloseSites),
+            .. FindFirst(CaveatKind.ShardsByNames, DescribeShardsByNames),
         ];
     }
 

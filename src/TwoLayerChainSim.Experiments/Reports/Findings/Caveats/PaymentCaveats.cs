@@ -8,8 +8,6 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The caveats of studies that compare payments or vary a budget.</summary>
 internal static class PaymentCaveats
 {
-    public const string CurrencyId = "currency";
-
     private const string GameBudget = "stackelberg.budget";
     private const string MiningBudget = "stackelberg.mining-budget";
     private const string ContractBudget = "contract.budget-per-device";
@@ -21,8 +19,8 @@ internal static class PaymentCaveats
         var paying = runs.Select(run => run.Scenario.Settings.Incentive).Where(IncentiveCatalog.Pays).Distinct();
         if (paying.Count() > 1 && shown.Any(metric => metric.Unit == Metrics.Payment.Unit))
         {
-            yield return new StudyFinding(
-                CurrencyId, Importance.Caveat,
+            yield return new Caveat(
+                CaveatKind.Currency,
                 "Each incentive has its own currency, so do not compare or rank their tokens. The metric payment_ratio "
                     + "can be compared; see docs/model/incentives.md.");
         }
@@ -50,7 +48,7 @@ internal static class PaymentCaveats
             if (most > 0 && episodes.All(paid => paid.Count() > 1 && paid.Min() == paid.Max()))
             {
                 var hasAbstainers = rows[Metrics.Abstaining.Name].Any(row => row.Measurement.Value > 0);
-                yield return new StudyFinding("idle-budget", Importance.Caveat, Describe(axis, most, hasAbstainers));
+                yield return new Caveat(CaveatKind.IdleBudget, Describe(axis, most, hasAbstainers));
             }
         }
     }

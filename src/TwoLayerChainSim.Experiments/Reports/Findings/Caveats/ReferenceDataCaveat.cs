@@ -7,8 +7,6 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The caveat that a defence has more clean samples than an operator is likely to have.</summary>
 internal static class ReferenceDataCaveat
 {
-    public const string FindingId = "reference-data";
-
     /// <summary>The sites' clean samples, as a share of the devices' samples, above which answers name them.</summary>
     private const double MaxShare = 0.11;
 
@@ -27,7 +25,7 @@ internal static class ReferenceDataCaveat
         var modest = Math.Max(1, Rounding.Nearest(ModestShare * CountSamplesPerSite(richest)));
         var text = $"The defence rests on clean samples at the sites, {100 * MeasureShare(richest):0} % as many as the "
             + $"devices have. Test it with fewer: --set learning.validation-samples={modest}.";
-        return StudyFinding.From(FindingId, Importance.Caveat, text);
+        return Caveat.From(CaveatKind.ReferenceData, text);
     }
 
     /// <remarks>Runs of earlier releases did not count their samples.</remarks>

@@ -6,8 +6,6 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The statement that an update check kept most honest updates out of a model, with the way out.</summary>
 internal static class RejectionCaveat
 {
-    public const string FindingId = "honest-rejected";
-
     /// <summary>The characters that fit the three lines of a caveat. A longer one would lose its way out.</summary>
     private const int MaxLength = 215;
 
@@ -17,7 +15,7 @@ internal static class RejectionCaveat
         where point.HonestRejections is { Share: > 0.5 }
         orderby point.HonestRejections!.Share descending
         group point by point.HonestRejections!.Ground into failed
-        select new StudyFinding(FindingId, Importance.Caveat, Describe(failed.Key, [.. failed], points));
+        select new Caveat(CaveatKind.HonestRejected, Describe(failed.Key, [.. failed], points));
 
     private static string Describe(RejectionGround ground, ObservedPoint[] failed, ImmutableArray<ObservedPoint> all)
     {

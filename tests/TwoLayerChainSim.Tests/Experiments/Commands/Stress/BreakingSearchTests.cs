@@ -88,7 +88,7 @@ public class BreakingSearchTests
         var report = BuildReport(key => CreateRun(key, "accuracy", 0.1), key => CreateRun(key, "accuracy", 0.1));
 
         Assert.Contains(
-            report.Answer.Findings, finding => finding is { Id: "no-learning", Importance: Importance.Warning });
+            report.Answer.Findings, finding => finding is Caveat { Kind: CaveatKind.NoLearning, IsWarning: true });
     }
 
     [Fact]

@@ -99,7 +99,7 @@ public class ProbabilitySearchTests
 
         var decision = SuiteDecision.Create(suite, [.. points], _ => DesignStatus.Worked);
         var answer = new SuiteReport(suite, decision, Legend.OfSchemes, LearningScore.Plain).Build().Answer;
-        Assert.Equal(hasCaveat, answer.Caveats.Any(caveat => caveat.Id == "untouched-chains"));
+        Assert.Equal(hasCaveat, answer.Caveats.Any(caveat => caveat.Kind == CaveatKind.UntouchedChains));
     }
 
     [Fact]

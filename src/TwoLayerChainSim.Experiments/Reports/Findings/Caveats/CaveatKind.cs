@@ -1,0 +1,117 @@
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>All kinds of caveats, the gravest first. A short answer has room for only the first few.</summary>
+internal enum CaveatKind
+{
+    // The causes of an exit code.
+    Interrupted,
+    FailedRuns,
+    ShortTimeout,
+    Ledgers,
+
+    // Results that are missing, or whose runs did not work.
+    LeftOut,
+    MissingFigure,
+    NoLearning,
+    LedgerProblems,
+
+    // Numbers that mislead, and a check or one device that decides the result.
+    HonestRejected,
+    NominalEpsilon,
+    ValuesClipped,
+    DoubtfulData,
+    SlowDevice,
+
+    // A verdict that longer or further runs could change, and the limits of a guarantee.
+    Unsettled,
+    Unconfirmed,
+    ChangedVerdict,
+    FitQuality,
+    BeyondEpsilon,
+
+    // Runs that differ from what was configured.
+    Overload,
+    ProgramWarning,
+    LeakedState,
+    InactiveSetting,
+    ReplacedValue,
+    UnreportedMetric,
+    Diverged,
+    OtherBuild,
+    TraceEnds,
+
+    // Safety.
+    Backdoor,
+    LoneUpdate,
+    CompromisedSite,
+    LocalChains,
+    Tolerance,
+    Capture,
+    Failures,
+
+    // What failures cost beyond the given time.
+    LeaderTimeout,
+    Standby,
+    CutOff,
+    GroupsLost,
+    OutagesNotSimulated,
+
+    // Unequal terms.
+    UnequalChecks,
+    UnequalTrust,
+    LessWork,
+    TooCostly,
+    Currency,
+    UncheckedUpdates,
+    UnequalBaselines,
+    UnequalClasses,
+    TaskWindow,
+
+    // Our own choices.
+    ShardsByNames,
+    ReferenceData,
+    AssumedPort,
+    AssumedModel,
+
+    // Conditions under which the answer differs.
+    Overhearing,
+    PublicNetwork,
+    TcpWindow,
+    OtherWinner,
+    Reversal,
+    Assumption,
+    RealLimit,
+    HeavyLoad,
+
+    // Questions that the runs leave open.
+    NotTried,
+    WorldsFailed,
+    WinnerDependsOnSeed,
+    CloseCall,
+    Inconclusive,
+    OpenCandidate,
+    OpenFields,
+    Tie,
+    CoverageGap,
+
+    // The scope of the answer.
+    ModelSafety,
+    AccuracyNotSimulated,
+    ScopeOfLimits,
+    UnbeatenAttacks,
+    UntouchedChains,
+    FewReplications,
+    WeakProbe,
+    OneEpisode,
+    ParetoByMeans,
+    IncentiveBaseline,
+    IdleBudget,
+    LateUpdates,
+    ShortTraining,
+    ShannonBound,
+    CloseSites,
+    UnnamedDrops,
+    OneProfile,
+    FitRemark,
+    PaperFigure,
+}
