@@ -69,6 +69,7 @@ items:
   - name: Reference
     items:
       - href: reference/commands.md
+      - href: reference/studies.md
       - href: reference/keys.md
       - href: ../topologies/README.md
       - href: reference/metrics.md

@@ -55,7 +55,7 @@ internal sealed class HelpWithExample(ILookup<string, Command> groups) : Synchro
             && options.Any(other => option.Name.StartsWith($"{other.Name}-", StringComparison.Ordinal)));
         (string Heading, IEnumerable<Symbol> Symbols)[] sections =
         [
-            ("Arguments:", command.Arguments), ("Deployment:", deployment.Except(columns)),
+            ("Arguments:", command.Arguments), (NameDeployment(command), deployment.Except(columns)),
             ("Options:", options.Except(deployment).Except(execution).Except(refinements)),
             ("Execution and output:", isBrief ? [] : execution), ("Commands:", command.Subcommands),
         ];
@@ -72,6 +72,11 @@ internal sealed class HelpWithExample(ILookup<string, Command> groups) : Synchro
             output.WriteLine($"  {string.Join("\n  ", lines)}\n");
         }
     }
+
+    private static string NameDeployment(Command command) =>
+        command is CommandWithExample { Study.Terms.Lists: not ListUse.Refused }
+            ? "Deployment (any number can be a list, as in --sites 4,8 --attackers 0,20%):"
+            : "Deployment:";
 
     private static string Name(Symbol symbol) => symbol switch
     {

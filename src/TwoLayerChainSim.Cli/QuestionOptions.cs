@@ -3,9 +3,7 @@ namespace TwoLayerChainSim.Cli;
 /// <summary>The options of a <see cref="Question"/>, and the reading of one from a command line.</summary>
 internal static class QuestionOptions
 {
-    private static readonly Dictionary<Flag, Option> ByFlag = Flag.All.ToDictionary(flag => flag, flag => flag.IsSwitch
-        ? (Option)new Option<bool>(flag.Option) { Description = flag.Description }
-        : SharedOptions.CreateTextOption(flag.Option, flag.Description, flag.Placeholder));
+    private static readonly Dictionary<Flag, Option> ByFlag = Flag.All.ToDictionary(flag => flag, CreateOption);
 
     /// <summary>The options that describe a deployment.</summary>
     public static Option[] All =>
@@ -19,12 +17,32 @@ internal static class QuestionOptions
         File = file,
         Flags = Flag.All.Where(flag => parsed.GetResult(ByFlag[flag]) is { Implicit: false }).ToImmutableDictionary(
             flag => flag,
-            flag => parsed.GetResult(ByFlag[flag])!.Tokens is [var token] ? token.Value : "true"),
+            flag => parsed.GetResult(ByFlag[flag])!.Tokens is [var token] ? ReadText(flag, token.Value) : "true"),
         Keys = [.. SharedOptions.GetOverrides(parsed)],
         Variants = [.. parsed.GetValue(SharedOptions.Variant) ?? []],
         IsQuick = parsed.GetValue(SharedOptions.Quick),
         Revision = FindResumedStudy(parsed)?.Revision ?? ModelRevision.Current,
     };
+
+    /// <summary>Removes the brackets of a list with one value, which a script may pass.</summary>
+    private static string ReadText(Flag flag, string text) =>
+        Flag.Listable.Contains(flag) && !text.Contains(',') ? text.Trim('[', ']') : text;
+
+    private static Option CreateOption(Flag flag)
+    {
+        if (flag.IsSwitch)
+        {
+            return new Option<bool>(flag.Option) { Description = flag.Description };
+        }
+
+        var option = SharedOptions.CreateTextOption(flag.Option, flag.Description, flag.Placeholder);
+        if (flag.Alias is not null)
+        {
+            option.Aliases.Add($"--{flag.Alias}");
+        }
+
+        return option;
+    }
 
     private static StoredConfig? FindResumedStudy(ParseResult parsed) => parsed.GetValue(SharedOptions.Resume)
         && EarlierStudy.Read(SharedOptions.GetSettings(parsed).Location.Output!, new DiskStore()) is { } earlier

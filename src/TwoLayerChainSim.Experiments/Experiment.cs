@@ -103,12 +103,15 @@ internal abstract class Experiment(ResolvedScenario scenario)
     /// <summary>Returns the estimate of a run's processor seconds within a study.</summary>
     public static Func<PlannedRun, double> CreateTimeEstimator(IEnumerable<PlannedRun> study)
     {
-        // About half of the training of each further design comes from the cache.
-        var designs = study.CountBy(run => run.TrainingGroup).ToDictionary();
-        return run => (run.Size with
+        // A design trains once in its group, and about half of each further design's training comes from the cache.
+        var repeats = study.CountBy(run => (run.TrainingGroup, run.Key.Scheme)).ToDictionary();
+        var designs = repeats.Keys.CountBy(design => design.TrainingGroup).ToDictionary();
+        return run =>
         {
-            TrainedSamples = run.Size.TrainedSamples * (1 + (1.0 / designs[run.TrainingGroup])) / 2,
-        }).Seconds;
+            var group = run.TrainingGroup;
+            var share = (1 + (1.0 / designs[group])) / 2 / repeats[(group, run.Key.Scheme)];
+            return (run.Size with { TrainedSamples = share * run.Size.TrainedSamples }).Seconds;
+        };
     }
 
     /// <summary>Lists the sets of runs that each decide a verdict, in order. All other runs follow them.</summary>

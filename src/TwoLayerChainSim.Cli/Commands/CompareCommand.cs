@@ -27,12 +27,23 @@ internal sealed class CompareCommand(Terminal terminal, Interruption interruptio
         {
             var hasFixedMetrics = parsed.GetValue(Assumptions) || scenario.Settings.World.Privacy.Probe
                 || scenario.Settings.Compare is { Incentives.Length: > 1 } or { TradeOff.IsEmpty: false };
-            if (hasFixedMetrics)
+            if (hasFixedMetrics && scenario.Settings.Compare.Axes.IsEmpty)
             {
                 throw new InputException("--metric: this comparison has fixed metrics; leave it out, or use sweep");
             }
 
             scenario = _metric.Store(scenario, parsed);
+        }
+
+        if (!scenario.Settings.Compare.Axes.IsEmpty)
+        {
+            if (parsed.GetValue(Assumptions))
+            {
+                throw new InputException("--assumptions reviews one deployment; give each option one value");
+            }
+
+            ScenarioSource.PrintDiagnostics(GridComparison.ListWarnings(scenario));
+            return new SweepExperiment(GridComparison.Create(scenario));
         }
 
         return parsed.GetValue(Assumptions)

@@ -12,16 +12,24 @@ internal sealed class SweepCommand(Terminal terminal, Interruption interruption,
     private readonly MetricOption _metric =
         new("Metrics to plot, such as delay,accuracy (default: sweep.metrics); see list metrics");
 
+    public override CommandTerms Terms => CommandTerms.Sweep;
+
     public override Command Create() => Create(
         "sweep", "Runs a scenario for every combination of the given settings",
-        example: "sweep topologies/feng2022.yaml --quick --axis network.devices-per-mec=5,20 --axis "
-            + "scheme=two-layer,flchain",
+        example: "sweep --devices 12,24 --backhaul 10Mbit/s,1Gbit/s --metric delay",
         [_axes, _metric, .. QuestionOptions.All, SharedOptions.Scheme]);
 
     protected override Experiment CreateExperiment(ResolvedScenario scenario, Question question, ParseResult parsed)
     {
         var given = ParseAxes(parsed.GetValue(_axes) ?? []);
-        ImmutableArray<Axis> axes = [.. given.Select(axis => FlagAxes.KeepTotals(axis, question, scenario, given))];
+        var lists = new OptionLists(question, hasSeveralTasks: scenario.Settings.World.Load.Tasks > 1);
+        if (given.IsEmpty && lists.Flags.Length > 0)
+        {
+            given = [.. lists.RemoveReplaced(Axis.FromSweep(scenario))];
+            given = given.RemoveAll(axis => axis.Key == DesignNames.Key && question.Designs.Length > 0);
+        }
+
+        var axes = lists.AppendTo(given, scenario);
         if (question.Designs is [_, ..] designs)
         {
             // The designs are the curves, in place of the file's axis of schemes.

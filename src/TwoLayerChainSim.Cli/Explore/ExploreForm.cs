@@ -18,7 +18,7 @@ internal sealed class ExploreForm
         CityStudy.SitesKey, CompareSettings.StudiesKey, CompareSettings.TradeOffKey, ComparisonTerms.DelayNodesKey,
         "compare.what-if", "compare.paper-episodes", "compare.stated-delays", "compare.edge", "compare.incentives",
         "compare.malicious-validators", CompareSettings.SharesKey, "plan.vary", "plan.targets", "plan.devices",
-        "plan.sites", "plan.deadline", "plan.model-size",
+        "plan.sites", "plan.deadline", "plan.model-size", CompareSettings.AxesKey,
     ];
 
     private readonly Question _start;

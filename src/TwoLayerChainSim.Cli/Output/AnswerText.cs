@@ -22,6 +22,9 @@ internal static class AnswerText
     /// <summary>The most rows of a table that is never cut, even if the answer then exceeds its lines.</summary>
     private const int MaxWholeRows = 12;
 
+    /// <summary>The rows that a table of the user's own values keeps in any case.</summary>
+    private const int MaxAskedRows = 20;
+
     /// <summary>The height of a longer table for which the later caveats give way.</summary>
     private const int PreferredTableLines = 8;
 
@@ -220,6 +223,11 @@ internal static class AnswerText
     {
         var narrow = TextTable.KeepColumnsThatFit(table, Width);
         string[] LayOut(int rows) => [.. TextTable.ToLines(LimitRows(narrow, rows), Width, avoidsWrappedHeaders: true)];
+        if (table.ListsAskedValues)
+        {
+            return LayOut(MaxAskedRows);
+        }
+
         return narrow.Rows.Length is > 0 and <= MaxWholeRows
             ? LayOut(MaxWholeRows)
             : Enumerable.Range(1, Math.Clamp(maxLines, 0, narrow.Rows.Length)).Reverse().Select(LayOut)
@@ -235,6 +243,11 @@ internal static class AnswerText
         }
 
         var note = $"first {maxRows} of {table.Rows.Length} rows";
+        if (table.ListsAskedValues)
+        {
+            note += $"; the other {table.Rows.Length - maxRows} are in table.csv";
+        }
+
         return table with
         {
             Title = table.Title.Length > 0 ? $"{table.Title} ({note})" : $"The {note}",

@@ -58,7 +58,12 @@ internal static class TextTable
 
         int CountFitting(TextColumn[] columns) => SplitIntoBlocks(columns, table.KeyColumns, width).First().Count;
         var narrowest = CreateColumns(table);
-        var required = Math.Min(CountFitting(narrowest), narrowest.Length - table.OptionalColumns);
+        var required = narrowest.Length - table.OptionalColumns;
+        if (!table.ListsAskedValues)
+        {
+            required = Math.Min(required, CountFitting(narrowest));
+        }
+
         var count = Math.Max(required, CountFitting([.. narrowest.Select(column => column.Widen())]));
         var (shown, all) = (count - table.KeyColumns, table.Columns.Length - table.KeyColumns);
         return table with
@@ -176,7 +181,8 @@ internal static class TextTable
         public static TextColumn Create(string name, ResultCell[] cells)
         {
             var texts = RoundedNumbers.Format(cells);
-            return new TextColumn(name.Replace('_', ' '), texts, texts.All(IsNumber));
+            var isNumeric = texts.All(text => IsNumber(text) || text == DesignStatus.Stopped.ToWords());
+            return new TextColumn(name.Replace('_', ' '), texts, isNumeric);
         }
 
         private int CountHeaderLines(int width)

@@ -3,13 +3,27 @@ using TwoLayerChainSim.Experiments.Studies.Planning;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
+/// <summary>What a command does with an option that has several values.</summary>
+internal enum ListUse
+{
+    Refused,
+
+    /// <summary>The lists become keys of the section <c>compare</c>.</summary>
+    Comparison,
+
+    /// <summary>The scenario has none of the lists, and the command adds them to its axes.</summary>
+    Axes,
+}
+
 /// <summary>The ways in which a command treats a question differently from the other commands.</summary>
 internal sealed record CommandTerms
 {
     /// <summary>The terms of a command that simulates nothing but its file, or has its own use for designs.</summary>
     public static CommandTerms Common { get; } = new();
 
-    public static CommandTerms Compare { get; } = new() { TakesLists = true, SettlesBaselines = true };
+    public static CommandTerms Compare { get; } = new() { Lists = ListUse.Comparison, SettlesBaselines = true };
+
+    public static CommandTerms Sweep { get; } = new() { Lists = ListUse.Axes };
 
     public static CommandTerms Run { get; } = new()
     {
@@ -55,8 +69,7 @@ internal sealed record CommandTerms
     /// <summary>A further key that <c>--replications</c> sets; null for none.</summary>
     public string? ReplicationsKey { get; init; }
 
-    /// <summary>True if <c>--devices</c>, <c>--attackers</c> and <c>--shards</c> may be lists.</summary>
-    public bool TakesLists { get; init; }
+    public ListUse Lists { get; init; }
 
     /// <summary>True if a study with baselines gets the episodes of <see cref="BaselineLength"/>.</summary>
     public bool SettlesBaselines { get; init; }

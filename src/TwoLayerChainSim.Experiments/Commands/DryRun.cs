@@ -49,7 +49,9 @@ internal static class DryRun
         yield return () => Study.FromScenario(scenario).PlanRuns();
         if (SetsKeyOf(scenario, "compare"))
         {
-            yield return () => Comparison.Create(scenario).Runs;
+            yield return () => scenario.Settings.Compare.Axes.IsEmpty
+                ? Comparison.Create(scenario).Runs
+                : GridComparison.Create(scenario).Runs;
         }
 
         if (SetsKeyOf(scenario, "map"))

@@ -51,6 +51,8 @@ internal sealed class QuestionResolver
         CheckFlags(question, terms);
         var hasFlags = !question.Flags.IsEmpty || question.Sets(DataFiles.LabelKey);
         var setsRate = question.Has(Flag.Backhaul);
+        var lists = FindListsForAxes(question, terms, text);
+        question = lists?.RemoveLists() ?? question;
         question = terms.Forced.Aggregate(question, (changed, value) => changed.With(value));
         question = terms.Plans ? OperatorQuestion.MoveFlagsToKeys(question) : question;
         var isBare = question.File is null && !hasFlags;
@@ -61,6 +63,11 @@ internal sealed class QuestionResolver
         }
 
         new QuestionResolver(question, terms, layers).Derive();
+        if (lists is not null && terms.Lists == ListUse.Comparison)
+        {
+            GridComparison.StoreAxes(layers, lists);
+        }
+
         if (terms.NamesDefaultEnvironment && layers.Draft is { Stored: null } draft
             && !draft.IsWritten(Flag.Environment.Key))
         {
@@ -111,6 +118,21 @@ internal sealed class QuestionResolver
         return question.WithFlags(variant?.Flags ?? []);
     }
 
+    /// <summary>Returns the lists of a question; null if they do not become axes.</summary>
+    private static OptionLists? FindListsForAxes(Question question, CommandTerms terms, string text)
+    {
+        if (terms.Lists == ListUse.Refused || question.Flags.IsEmpty)
+        {
+            return null;
+        }
+
+        // Errors are reported when the question itself is resolved.
+        var single = new OptionLists(question, hasSeveralTasks: true).RemoveLists();
+        var given = Open(single, text, new DiagnosticList()).Draft.Settings;
+        var lists = new OptionLists(question, hasSeveralTasks: (single.Tasks ?? given.World.Load.Tasks) > 1);
+        return terms.Lists == ListUse.Axes || lists.NeedsGrid || !given.Compare.Axes.IsEmpty ? lists : null;
+    }
+
     private static void CheckFlags(Question question, CommandTerms terms)
     {
         // Plan keeps its sizes in keys of its own, and a scenario's other values never contradicted them.
@@ -121,17 +143,15 @@ internal sealed class QuestionResolver
             throw new InputException($"{twice.Option} and --set {twice.Key} set the same key; keep one");
         }
 
-        var list = question.Devices.Length > 1 ? Flag.Devices
-            : question.Attackers.Length > 1 ? Flag.Attackers
-            : question.ShardList.Length > 1 ? Flag.Shards
-            : null;
-        if (list is not null && !terms.TakesLists)
+        var list = new OptionLists(question, hasSeveralTasks: true).Flags
+            .FirstOrDefault(flag => !(terms.Plans && flag == Flag.Shards));
+        if (list is not null && terms.Lists == ListUse.Refused)
         {
-            throw Question.Reject(
-                list, question.Flags[list], $"one value; compare takes a list, and sweep --axis {list.Name}=a,b");
+            throw Question.Reject(list, question.Flags[list], "one value; compare takes a list, and so does sweep");
         }
 
-        if (!terms.TakesLists && question.Keys.Any(key => key.Option == "--incentive" && key.Value.Contains(',')))
+        var listsIncentives = question.Keys.Any(key => key.Option == "--incentive" && key.Value.Contains(','));
+        if (listsIncentives && terms.Lists != ListUse.Comparison)
         {
             throw new InputException("--incentive: give one name; compare takes a list");
         }

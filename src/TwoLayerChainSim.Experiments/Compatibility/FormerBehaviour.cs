@@ -19,6 +19,9 @@ internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision
 
     public bool CompareJudgesLargestSize => ResumedRevision < 4;
 
+    /// <summary>No run repeats a design without the update check that compare adds.</summary>
+    public bool CompareKeepsAddedCheck => ResumedRevision < 8;
+
     public bool CompareSkipsCheating => ResumedRevision < 5;
 
     /// <summary>Pay for fresh work is not tried, and a user's reward runs under every incentive.</summary>

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments;
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Tests.Cli;

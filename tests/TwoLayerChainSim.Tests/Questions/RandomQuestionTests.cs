@@ -29,6 +29,15 @@ public class RandomQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     private static readonly string[] VariantFlags =
         ["--sites", "--devices", "--shards", "--tasks", "--voters", "--backhaul", "--attackers", "--compromised"];
 
+    /// <summary>Options with their column in metrics.csv, and rising values as an answer shows them.</summary>
+    private static readonly (string Flag, string Column, string[] Values)[] Lists =
+    [
+        ("--sites", "sites", ["4", "8"]), ("--backhaul", "backbone.rate", ["50 Mbit/s", "2 Gbit/s"]),
+        ("--compromised", "compromised", ["0", "1"]), ("--crashed", "crashed", ["0 %", "25 %"]),
+        ("--voters", "two-layer.lmuc-committee", ["1", "2"]), ("--episodes", "episodes", ["1", "2", "3"]),
+        ("--model-size", "model-size", ["20 kB", "80 kB"]), ("--tasks", "tasks", ["1", "2"]),
+    ];
+
     /// <summary>The replies of <c>run</c> by their options, because several commands need the same one.</summary>
     private readonly Dictionary<string, CommandReply> _runs = [];
 
@@ -66,6 +75,15 @@ public class RandomQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     public void A_misspelt_design_is_one_mistake_although_stress_stores_it_twice() =>
         Assert.Contains("did you mean 'flchain'", Ask("stress --designs flchian").Cause);
 
+    [Fact]
+    public void Suggestions_are_found_in_the_words_of_an_answer()
+    {
+        const string Text = "Try --episodes 30. Or add --devices 8 --set 'backbone.rate=1 Gbit/s'; see --verbose.";
+
+        Assert.Equal(
+            [["--episodes 30"], ["--devices 8", "--set backbone.rate=1~Gbit/s"]], ReplyRules.ListSuggestions(Text));
+    }
+
     private void Check(int seed, Func<RandomStream, RandomQuestion> draw)
     {
         var random = new RandomStreams((ulong)seed, 0).Stream("question");
@@ -88,7 +106,9 @@ public class RandomQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             () => CheckMap(question),
             () => CheckIncentives(question, other: Pick(random, "contract", "deadline")),
             () => CheckVariant(question, Pick(random, ListFlags(question, VariantFlags))),
-            () => CheckMistake(question, random));
+            () => CheckMistake(question, random),
+            () => CheckList(question, random),
+            () => CheckDeadline(question, random));
     }
 
     private void CheckRun(RandomQuestion question, string file)
@@ -146,6 +166,38 @@ public class RandomQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         AssertSameResults(Run(question), sweep);
         AssertRepeats(sweep);
+    }
+
+    /// <summary>Checks that each listed value has a row, and that the last one gives the result of run.</summary>
+    private void CheckList(RandomQuestion question, RandomStream random)
+    {
+        var (flag, column, values) = Pick(random, Lists);
+        var command = Pick(random, "compare", "sweep");
+        question = flag == "--model-size" ? question.Without("--tasks", "--parameters") : question;
+        var singles = Array.ConvertAll(values, value => question.With($"{flag} {value.Replace(" ", "")}"));
+        var list = string.Join(',', singles.Select(single => single.Find(flag)));
+        var reply = Ask($"{command} {question.With($"{flag} {list}")}");
+        if (reply.IsRefused)
+        {
+            Assert.True(singles.Any(single => Run(single).IsRefused), $"{reply}");
+            return;
+        }
+
+        var cells = ReplyRules.ReadTable(reply).SelectMany(row => row.SkipLast(1));
+        Assert.All(values, value => Assert.True(cells.Contains(value), $"no row for {value}: {reply}"));
+
+        var run = command == "compare" ? RunWithDefence(singles[^1], reply) : Run(singles[^1]);
+        var largest = reply.ReadRows("metrics.csv").Select(row => row[column]).MaxBy(double.Parse)!;
+        AssertSameResults(run, reply, ("scheme", question.Design), (column, largest));
+        AssertRepeats(reply);
+    }
+
+    /// <summary>Asks for a deadline, because its answer has the most suggestions.</summary>
+    private void CheckDeadline(RandomQuestion question, RandomStream random)
+    {
+        var deadline = $"--deadline {Pick(random, "10ms", "2s", "1min")}";
+        var plan = Ask($"plan --quick {question.Timed.Without("--replications").With(deadline)}");
+        Assert.True(plan.IsRefused || plan.Result.ExitCode is 0 or 3 or 4, $"{plan}");
     }
 
     private void CheckWhy(RandomQuestion question)
@@ -365,6 +417,13 @@ public class RandomQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.False(
             Regex.IsMatch(reply.Result.Error, @"(?m)^(built-in|derived)\b"), $"blames its own value: {reply}");
         Assert.False(Regex.IsMatch(text, @"([1-9]\.|\.0*[1-9])[0-9]{5}"), $"unrounded: {command}\n{text}");
+        ReplyRules.AssertHasOnlyNumbers(reply);
+        foreach (var suggested in reply.IsRefused || isJson ? [] : ReplyRules.ListSuggestedCommands(reply))
+        {
+            var trial = CommandReply.Ask($"{suggested.TrimEnd()} --dry-run", scratch.NewFolder(), file);
+            Assert.True(trial.Result.ExitCode == 0, $"a suggestion is refused: {trial}\nIt is from {reply}");
+        }
+
         return reply;
     }
 }

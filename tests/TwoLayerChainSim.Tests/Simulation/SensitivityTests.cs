@@ -17,6 +17,7 @@ public class SensitivityTests
         ["input-files"] = "records the content of files; see InputFileTests",
         ["device-table"] = "says whether devices.csv is written; see DeviceTableTests",
         ["device-rules"] = "has other values only in a C# program; see ExampleTests",
+        ["compare.axes"] = "say what the verb compare varies; see OptionListTests",
         ["sweep.axes"] = "say what the verb sweep varies; see SweepTests",
         ["sweep.metrics"] = "say what it draws",
         ["map.x"] = "says what the verb map varies; see MapTests",

@@ -10,7 +10,7 @@ namespace TwoLayerChainSim.Experiments;
 /// <summary>The command <c>sweep</c>: the scenario at every combination of the axes' values.</summary>
 internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scenario)
 {
-    public override string Topic => "A sweep";
+    public override string Topic => study.IsComparison ? "A comparison of designs" : "A sweep";
 
     public override IReadOnlyList<PlannedRun> Runs => study.Runs;
 
@@ -35,9 +35,19 @@ internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scena
     private ReportContent BuildContent(MetricTable table, LearningCurves curves)
     {
         string[] axes = [.. study.Axes.Select(axis => axis.Key)];
-        var report = new SweepReport(table, axes, Runs.Select(run => run.Key), new SweepLabels(Runs, Legend))
+        PlannedRun[] runs = [.. Runs.Where(run => !run.IsAside)];
+        var controls = Runs.Where(run => run.IsAside).Select(run => run.Key).ToHashSet();
+        var isControl = table.Rows.ToLookup(row => controls.Contains(row.Run));
+        table = new MetricTable(table.SweptKeys, isControl[false]) { Score = table.Score };
+        var labels = new SweepLabels(runs, Legend) { Axes = study.Axes };
+        var variesAttack = study.Axes.SelectMany(axis => axis.Keys)
+            .Any(key => Flag.GetKey(key).StartsWith("attacks.", StringComparison.Ordinal));
+        var report = new SweepReport(table, axes, runs.Select(run => run.Key), labels)
         {
             Curves = curves,
+            ControlRows = isControl[true],
+            IsComparison = study.IsComparison,
+            OpensWithScore = variesAttack && Scenario.Settings.Sweep.Metrics.IsEmpty,
         };
         var designs = Runs.Select(run => run.Scenario).Distinct().Select(DesignNames.Identify).Distinct().ToArray();
         var design = designs is [var only] && !axes.Contains(DesignNames.Key) ? $"Design: {Legend.Label(only)}." : "";
@@ -46,7 +56,8 @@ internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scena
             : study.DrawnMetrics;
         return report.Build(metrics, metric => AskedMetrics.GetReported(metric, table))
             .With(StudyFinding.From("design", Importance.Setup, design))
-            .With(PaymentCaveats.CheckCurrencies(Runs, study.DrawnMetrics))
-            .With(PaymentCaveats.CheckBudgets(Runs, table, axes));
+            .With(StudyFinding.From("rounding", Importance.Setup, labels.DescribeRounding()))
+            .With(PaymentCaveats.CheckCurrencies(runs, study.DrawnMetrics))
+            .With(PaymentCaveats.CheckBudgets(runs, table, axes));
     }
 }

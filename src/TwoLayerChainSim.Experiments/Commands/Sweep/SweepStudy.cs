@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Model.Schemes;
@@ -36,6 +37,18 @@ internal sealed class SweepStudy
         ConfigComments = string.Concat(Axes.Select(axis => $"{AxisComment}{Describe(axis)}\n"));
     }
 
+    /// <summary>Creates the sweep of a comparison, whose scenario already has the axes.</summary>
+    /// <param name="control">The study of <see cref="AddedCheck"/>; null for none.</param>
+    public SweepStudy(ResolvedScenario scenario, Study grid, Study? control)
+    {
+        (Scenario, Axes, IsComparison, ConfigComments) = (scenario, grid.Axes, true, string.Empty);
+        DrawnMetrics = AskedMetrics.Resolve(scenario);
+        var controls = DrawnMetrics.Any(LearningScore.IsScore) ? control?.PlanRuns() : null;
+        Runs = [.. grid.SkipNeedlessTraining(DrawnMetrics).PlanRuns(), .. controls ?? []];
+    }
+
+    public bool IsComparison { get; }
+
     /// <summary>The scenario with the options as keys, so that the result's config.yaml repeats the sweep.</summary>
     public ResolvedScenario Scenario { get; }
 
@@ -49,11 +62,16 @@ internal sealed class SweepStudy
     /// <summary>One comment per axis, by which <c>--resume</c> compares sweeps of different releases.</summary>
     public string ConfigComments { get; }
 
+    public static string FormatAxis(Axis axis) =>
+        $"{axis.Key}={string.Join(',', ListPortableValues(axis))}{axis.Suffix}";
+
     private static ImmutableArray<Axis> AddVariants(ResolvedScenario scenario, ImmutableArray<Axis> axes)
     {
         if (Axis.FromVariants(scenario) is not { } variants)
         {
-            return axes.IsEmpty ? throw new InputException($"{AxesKey}: nothing varies; write --axis key=a,b,c") : axes;
+            return axes.IsEmpty
+                ? throw new InputException($"{AxesKey}: nothing varies; write --axis key=a,b,c, or --sites 4,8")
+                : axes;
         }
 
         // A figure has one curve per scheme or one per variant, so a sweep cannot vary both.
@@ -68,7 +86,7 @@ internal sealed class SweepStudy
 
     private static ResolvedScenario StoreAxes(ResolvedScenario scenario, ImmutableArray<Axis> axes)
     {
-        var texts = axes.Select(axis => $"{axis.Key}={string.Join(',', ListPortableValues(axis))}{axis.Suffix}");
+        var texts = axes.Select(FormatAxis);
         return axes.IsEmpty ? scenario : scenario.Changed(ScenarioOverride.OfList(AxesKey, texts, "--axis"));
     }
 

@@ -46,6 +46,9 @@ public sealed record ResultTable(
     /// <summary>True if the columns are a figure's curves or points. The title then says if any are cut.</summary>
     internal bool IsOfFigure { get; init; }
 
+    /// <summary>True if the rows are values that the user listed. Only optional columns may then be cut.</summary>
+    internal bool ListsAskedValues { get; init; }
+
     /// <summary>The number of last columns that a short answer omits before it wraps a name.</summary>
     internal int OptionalColumns { get; init; }
 

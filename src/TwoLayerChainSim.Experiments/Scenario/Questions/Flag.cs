@@ -12,7 +12,10 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
 
     public static Flag Devices { get; } = new(
         "devices", "network.devices-per-mec", "n",
-        "Devices at all sites together. Compare takes a list, and trains with the first");
+        "Devices at all sites together, also --clients. Of a list alone, compare trains the first")
+    {
+        Alias = "clients",
+    };
 
     public static Flag Environment { get; } =
         new("environment", "environment", "name", "Links, devices and model, such as public-5g; see list environment");
@@ -24,7 +27,7 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
         new("parameters", ModelSize.Key, "n", "The same in parameters of 4 bytes, such as 1.6M");
 
     public static Flag Shards { get; } =
-        new("shards", "gmuc.shards", "n", "Shards of two-layer and FLchain. Compare takes a list");
+        new("shards", "gmuc.shards", "n", "Shards of two-layer and FLchain");
 
     public static Flag Voters { get; } =
         new("voters", "two-layer.lmuc-committee", "n|all", "Devices that vote at each site of two-layer");
@@ -33,7 +36,7 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
 
     public static Flag Attackers { get; } = new(
         "attackers", "attacks.malicious-fraction", "share|n",
-        "Malicious devices, such as 20% or 3. Compare takes a list, and times the first");
+        "Malicious devices, such as 20% or 3");
 
     public static Flag Compromised { get; } = new(
         "compromised", "attacks.malicious-mec-nodes", "share|n",
@@ -54,7 +57,8 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
     public static Flag Traces { get; } =
         new("traces", "devices.trace-file", "file", "CSV of devices' rates, speeds and online times");
 
-    public static Flag Episodes { get; } = new("episodes", "episodes", "n", "Episodes per run");
+    public static Flag Episodes { get; } =
+        new("episodes", "episodes", "n", "Episodes per run, also --rounds") { Alias = "rounds" };
 
     public static Flag Designs { get; } = new(
         "designs", CompareSettings.DesignsKey, "a,b", "Such as two-layer,flchain-robust,central-robust");
@@ -71,15 +75,33 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
     /// <summary>The flags whose text is the value of their key.</summary>
     public static ImmutableArray<Flag> Literal { get; } = [Environment, Voters, Network, Backhaul, Traces, Episodes];
 
+    /// <summary>The flags that take a list in a study. Of lists of equal length, the first is the x axis.</summary>
+    public static ImmutableArray<Flag> Listable { get; } =
+    [
+        Devices, Attackers, Sites, Shards, Compromised, Crashed, Backhaul, ModelSize, Parameters, Voters, Tasks,
+        Episodes, Environment,
+    ];
+
+    /// <summary>The word that other tools for federated learning use; null for none.</summary>
+    public string? Alias { get; private init; }
+
     public string Option => $"--{Name}";
 
     public bool IsSwitch => Placeholder.Length == 0;
 
     public static Flag? Find(string name) => All.FirstOrDefault(flag => flag.Name == name);
 
-    /// <summary>Returns the key for which a name simply stands, and any other name as it is.</summary>
-    public static string Rename(string name) => name is "design" or "designs" ? DesignNames.Key
-        : Literal.FirstOrDefault(flag => flag.Name == name)?.Key ?? name;
+    /// <summary>Returns the key or flag for which a name simply stands, and any other name as it is.</summary>
+    public static string Rename(string name)
+    {
+        if (name is "design" or "designs")
+        {
+            return DesignNames.Key;
+        }
+
+        name = All.FirstOrDefault(flag => flag.Alias == name)?.Name ?? name;
+        return Literal.FirstOrDefault(flag => flag.Name == name)?.Key ?? name;
+    }
 
     /// <summary>Returns the flag of a name that needs a translation into keys; null for any other name.</summary>
     public static Flag? FindTranslated(string name) => ScenarioKeys.IsKey(Rename(name)) ? null : Find(name);

@@ -35,6 +35,7 @@ internal enum CompareDefence
 internal sealed record CompareSettings
 {
     public const string DesignsKey = "compare.designs";
+    public const string AxesKey = "compare.axes";
     public const string OverridesKey = "compare.overrides";
     public const string SizesKey = "compare.delay-devices";
     public const string SharesKey = "compare.malicious-fractions";
@@ -156,6 +157,12 @@ internal sealed record CompareSettings
         "Shares of malicious devices, each with a panel of accuracy; [] for only attacks.malicious-fraction", "[P]",
         0, 1, When = "learning.mode=real", Before = "[]", SinceRevision = 5)]
     public ImmutableArray<double> MaliciousFractions { get; init; } = [];
+
+    [Setting(
+        "Options or keys with several values, each as sites=4,8; every combination is compared, in place of the "
+            + "other studies",
+        "[P]", Before = "[]", SinceRevision = 8)]
+    public ImmutableArray<string> Axes { get; init; } = [];
 
     [Setting(
         "Keys that keep the scenario's value in a named design such as two-layer-robust, and in the columns of "

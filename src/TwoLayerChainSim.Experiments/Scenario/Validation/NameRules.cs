@@ -36,6 +36,7 @@ internal sealed class NameRules(ResolvedScenario scenario, IReadOnlySet<string> 
         // The values of these study keys name other keys, which may have been renamed.
         IEnumerable<(string StudyKey, string Text)> texts =
         [
+            .. Settings.Compare.Axes.Select(text => (CompareSettings.AxesKey, text)),
             .. Settings.Sweep.Axes.Select(text => ("sweep.axes", text)),
             .. Settings.Plan.Vary.Select(text => ("plan.vary", text)),
             .. Settings.Plan.Prices.Select(text => ("plan.prices", text)),

@@ -114,13 +114,13 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
             [new(Severity.Error, new(Source), Key, $"all points have the same; write --{Key} n")])
         : this;
 
-    /// <summary>Parses the scenario's axes for the command <c>sweep</c>.</summary>
+    /// <summary>Parses the scenario's axes for the command <c>sweep</c>, or those of another key.</summary>
     /// <exception cref="InputException">An axis is invalid.</exception>
-    public static ImmutableArray<Axis> FromSweep(ResolvedScenario scenario) =>
-        [
-            .. scenario.Settings.Sweep.Axes.Select(
-                axis => Parse(axis, scenario["sweep.axes"].Origin, "sweep.axes").RequireVariable()),
-        ];
+    public static ImmutableArray<Axis> FromSweep(ResolvedScenario scenario, string key = "sweep.axes") =>
+        [.. scenario[key].Value.Items.Select(axis => Parse(axis, scenario[key].Origin, key).RequireVariable())];
+
+    /// <summary>Returns whether the axis varies a flag or its main key.</summary>
+    public bool Sets(Flag flag) => Keys.Select(Flag.GetKey).Contains(flag.Key);
 
     /// <summary>The keys that change together.</summary>
     public ImmutableArray<string> Keys => [.. Key.Split('+')];
@@ -132,7 +132,7 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
     [GeneratedRegex(@",\s*(?![^\[]*\])")]
     private static partial Regex ValueSeparator();
 
-    [GeneratedRegex(" with (?=(?:devices|attackers|compromised)=)")]
+    [GeneratedRegex(" with (?=(?:devices|attackers|compromised|crashed)=)")]
     private static partial Regex FixedSeparator();
 
     /// <summary>The flags that hold at every value, as in <c>sites=4,8 with devices=40</c>.</summary>

@@ -8,7 +8,7 @@ namespace TwoLayerChainSim.Experiments.Studies;
 internal static class ScenarioChanges
 {
     /// <summary>The scenario keys that hold axes. An axis is written as <c>varied-key=a,b,c</c>.</summary>
-    public static readonly string[] AxisKeys = ["sweep.axes", "plan.vary", "map.x", "map.y"];
+    public static readonly string[] AxisKeys = ["sweep.axes", CompareSettings.AxesKey, "plan.vary", "map.x", "map.y"];
 
     /// <summary>Returns the scenario with the given keys overridden.</summary>
     public static ResolvedScenario Changed(

@@ -28,8 +28,8 @@ internal sealed record PlannedRun(RunKey Key, ResolvedScenario Scenario, WorkEst
 
     public bool Trains => Trials is null && Scenario.Trains;
 
-    /// <summary>A text that is equal for the designs that train at one point in one replication.</summary>
-    public string TrainingGroup => Trains ? $"{Key.Replication} {string.Join(',', Key.Swept)}" : Key.RunId;
+    /// <summary>A text that is equal for the runs of one replication that can share their updates.</summary>
+    public string TrainingGroup => Trains ? SharedTraining.NameGroup(Key) : Key.RunId;
 
     public RunPurpose Purpose => RunPurpose.Of(Key);
 
@@ -65,6 +65,9 @@ internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, i
     /// A function that gives the consensus trials to execute at a point instead of its scheme. Default: none.
     /// </summary>
     internal Func<ResolvedScenario, TrialPoint>? Trials { get; init; }
+
+    /// <summary>Tells the runs that belong to the study. Default: all.</summary>
+    public Func<PlannedRun, bool> IsNeeded { get; init; } = _ => true;
 
     /// <inheritdoc cref="PlannedRun.WarmUpEpisodes"/>
     public int WarmUpEpisodes { get; init; }
@@ -120,7 +123,7 @@ internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, i
                 [new ScenarioDiagnostic(Severity.Error, new ValueOrigin(Axes[0].Source), Key: "", message)]);
         }
 
-        return runs;
+        return [.. runs.Where(IsNeeded)];
     }
 
     /// <summary>Rejects a study with too many points or runs, before any of them is created.</summary>
@@ -153,6 +156,7 @@ internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, i
     private ScenarioReadResult ResolvePoint(ImmutableArray<int> coordinates)
     {
         var values = new List<ScenarioOverride>();
+        var fixedValues = new List<ScenarioOverride>();
         var variant = FindVariant(coordinates);
         var ownFlags = (variant?.Flags ?? []).Select(flag => flag.Key);
 
@@ -162,9 +166,10 @@ internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, i
             var keyValues = axis.SplitValue(axis.Values[index]);
             values.AddRange(axis.Keys.Zip(keyValues, (key, value) => new ScenarioOverride(key, value, axis.Source)));
             var totals = axis.Fixed.Select(pair => ScenarioOverride.Parse(pair) with { Option = axis.Source });
-            values.AddRange(totals.ExceptBy(ownFlags, total => total.Key));
+            fixedValues.AddRange(totals);
         }
 
+        values.AddRange(fixedValues.ExceptBy(ownFlags, total => total.Key));
         var varied = values.Select(value => Flag.GetKey(value.Key));
         if (variant?.Keys.Where(change => varied.Contains(change.Key)).ToArray() is [var clash, ..])
         {

@@ -44,27 +44,13 @@ internal sealed partial record Question
     /// <remarks>The key also accepts 0, which gives each shard a task and so multiplies the devices.</remarks>
     public int? Tasks => ParseCount(Flag.Tasks, like: Flag.Sites.Key);
 
-    public int[] Devices => MayHaveSeparators && Split(Flag.Devices) is var groups
-        && (groups[0].Length == 1 || groups.Any(group => group[0] == '0'))
-        ? throw Reject(Flag.Devices, Flags[Flag.Devices], $"{string.Concat(groups)}, or a list in brackets")
-        : [.. Split(Flag.Devices).Select(text => (int)Parse(Flag.Devices, text, like: "plan.devices"))];
+    public int[] Devices =>
+        [.. ListValues(Flag.Devices).Select(text => (int)Parse(Flag.Devices, text, like: "plan.devices"))];
 
     /// <summary>True if the commas of <c>--devices</c> could also separate thousands.</summary>
-    public bool MayHaveSeparators => Thousands().IsMatch(Flags.GetValueOrDefault(Flag.Devices, ""))
-        && int.TryParse(string.Concat(Split(Flag.Devices)), out var number) && number <= MaxDevices;
+    public bool MayHaveSeparators => MaySeparateThousands(Flag.Devices);
 
-    public Amount[] Attackers
-    {
-        get
-        {
-            // The comma of 0,2 or 12,5% may be a decimal one, and 20,40% may mean two shares.
-            Amount[] amounts = [.. SplitWithUnit(Flag.Attackers).Select(text => Amount.Parse(Flag.Attackers, text))];
-            var isMixed = amounts.Where(one => one.Value > 0).DistinctBy(one => one.IsShare).Count() > 1;
-            return isMixed || (amounts is [_, { IsShare: false }] && Flags[Flag.Attackers] is ['0', ',', ..])
-                ? throw Reject(Flag.Attackers, Flags[Flag.Attackers], "shares as in 5%,12.5%, or numbers as in [0,2]")
-                : amounts;
-        }
-    }
+    public Amount[] Attackers => ParseAmounts(Flag.Attackers);
 
     public Amount? Compromised => ParseAmount(Flag.Compromised);
 
@@ -128,6 +114,34 @@ internal sealed partial record Question
     public bool Has(Flag flag) =>
         Flags.TryGetValue(flag, out var text) && (!flag.IsSwitch || Parse(flag, text, like: "d2d.enabled") != 0);
 
+    /// <summary>Lists the values of a flag that may have several; empty if the question lacks it.</summary>
+    public string[] ListValues(Flag flag)
+    {
+        if (flag == Flag.Attackers || flag == Flag.Compromised || flag == Flag.Crashed)
+        {
+            return [.. ParseAmounts(flag).Select(amount => amount.Text)];
+        }
+
+        if (flag == Flag.Backhaul || flag == Flag.ModelSize)
+        {
+            return SplitWithUnit(flag);
+        }
+
+        if (flag == Flag.Shards)
+        {
+            return [.. ShardList.Select(count => $"{count}")];
+        }
+
+        var values = Split(flag);
+        var mayBeOneNumber = (flag == Flag.Devices || flag == Flag.Episodes) && MaySeparateThousands(flag);
+        if (mayBeOneNumber && (values[0].Length == 1 || values.Any(group => group[0] == '0')))
+        {
+            throw Reject(flag, Flags[flag], $"{string.Concat(values)}, or a list in brackets");
+        }
+
+        return values;
+    }
+
     public bool Sets(string key) => Keys.Any(one => ScenarioKeys.GetCurrentName(one.Key) == key);
 
     /// <summary>Returns the question with a flag in place of all else that sets its key.</summary>
@@ -188,6 +202,20 @@ internal sealed partial record Question
         return count is >= 1 and <= 1e9 && double.IsInteger(count)
             ? (int)count
             : throw Reject(Flag.Parameters, text, "a whole number from 1 to 1G, such as 25000, 25k or 1.6M");
+    }
+
+    private bool MaySeparateThousands(Flag flag) => Thousands().IsMatch(Flags.GetValueOrDefault(flag, ""))
+        && int.TryParse(string.Concat(Split(flag)), out var number) && number <= MaxDevices;
+
+    private Amount[] ParseAmounts(Flag flag)
+    {
+        // The comma of 0,2 or 12,5% may be a decimal one, and 20,40% may mean two shares. Sites are usually counted.
+        Amount[] amounts = [.. SplitWithUnit(flag).Select(text => Amount.Parse(flag, text))];
+        var isMixed = amounts.Where(one => one.Value > 0).DistinctBy(one => one.IsShare).Count() > 1;
+        var mayBeShare = flag == Flag.Attackers && amounts is [_, { IsShare: false }] && Flags[flag] is ['0', ',', ..];
+        return isMixed || mayBeShare
+            ? throw Reject(flag, Flags[flag], "shares as in 5%,12.5%, or numbers as in [0,2]")
+            : amounts;
     }
 
     private Amount? ParseAmount(Flag flag) => Has(flag) ? Amount.Parse(flag, Flags[flag].Trim()) : null;

@@ -59,7 +59,7 @@ internal sealed record Preparation(
             .ToDictionary(DataSource.GetIdentity, point => earlier?.FindData(point) ?? LoadData(point));
 
         var sharing = SelectPointsThatShareTraining(runs);
-        var cache = CommonTraining.CreateForStudy();
+        var cache = CommonTraining.CreateForStudy(SharedTraining.CountRepeatedParameters(runs));
         RunFactory CreateFactory(ResolvedScenario point) => new(
             point, data.GetValueOrDefault(DataSource.GetIdentity(point))?.Images, calendar,
             sharing.Contains(point) ? cache : null, programs);

@@ -70,14 +70,15 @@ internal sealed class RunBatch
     }
 
     /// <summary>Lists the runs that each simulation serves, in the order of execution.</summary>
-    /// <remarks>Designs that train at one point in one replication stay together, to share their updates.</remarks>
+    /// <remarks>Runs that can share their updates stay together, and among them those of one design.</remarks>
     private PlannedRun[][] PlanSimulations() =>
     [
         .. (_measure is null && !RecordsDevices ? EqualRuns.Group(_runs) : _runs.Chunk(1))
             .GroupBy(runs => runs[0].TrainingGroup)
             .OrderByDescending(twins => Math.ILogB(twins.Max(runs => runs[0].Work)))
             .ThenBy(twins => twins.First()[0].Key.Replication)
-            .SelectMany(twins => twins),
+            .SelectMany(twins => twins.GroupBy(runs => runs[0].Key.Scheme))
+            .SelectMany(repeats => repeats),
     ];
 
     /// <param name="runs">A group of <see cref="EqualRuns"/>.</param>

@@ -15,7 +15,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// </param>
 public sealed class CommonTraining(long mostParameters = 1 << 24)
 {
-    /// <summary>The size of a cache for a study, unless memory is scarce.</summary>
+    /// <summary>The least size of a cache for a study, unless memory is scarce.</summary>
     private const long StudyBytes = 256 << 20;
 
     /// <summary>The limit for tiny models, whose keys take more memory than their parameters.</summary>
@@ -31,8 +31,16 @@ public sealed class CommonTraining(long mostParameters = 1 << 24)
     /// <summary>The number of updates added so far, which serves as the cache's clock.</summary>
     internal long Additions => Interlocked.Read(ref _additions);
 
-    internal static CommonTraining CreateForStudy() =>
-        new(Math.Min(StudyBytes, GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 16) / sizeof(float));
+    /// <param name="repeatedParameters">The parameters in all updates of a run that further runs repeat.</param>
+    internal static CommonTraining CreateForStudy(double repeatedParameters)
+    {
+        // The next run begins before the last repeat has ended.
+        const double Overlap = 1.5;
+        var available = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
+        var usualBytes = Math.Min(StudyBytes, available / 16);
+        var repeatedBytes = Math.Min(Overlap * repeatedParameters * sizeof(float), available / 8);
+        return new((long)Math.Max(usualBytes, repeatedBytes) / sizeof(float));
+    }
 
     /// <summary>Returns a model's test result, which only the first run that needs it computes.</summary>
     internal EvaluationResult Evaluate(Digest model, LabelledImages test, Func<EvaluationResult> score)

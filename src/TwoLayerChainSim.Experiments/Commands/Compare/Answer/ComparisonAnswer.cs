@@ -23,9 +23,7 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
         var accuracy = results.IsTrainedApart || results.Trained is null ? string.Empty
             : results.Shares is [.., var (percent, most)] ? DescribeAccuracies(most, $"With {percent} attackers, ")
             : DescribeAccuracies(results.Find(StudyKind.Accuracy)!, opening: string.Empty);
-        var scope = results.Shares is []
-            ? string.Empty
-            : $"With {100 * delays.Point.Settings.World.Attacks.MaliciousFraction:0.#} % attackers: ";
+        var scope = DescribeScope(delays.Point.Settings.World);
         var baselines = BaselineAnswer.Create(results);
 
         // If the working designs learn alike, the comparison with the baselines says all about accuracy.
@@ -35,13 +33,16 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
         var costs = $"{scope}{DescribeDelays(delays)} {baselines?.DescribeCosts()}".TrimEnd();
         string[] sentences = baselines is null ? [] : [baselines.Describe()];
         var chosen = new ChosenMetrics(results, delays.Point);
-        sentences = [.. chosen.Describe(), .. sentences, $"{costs} {accuracy}".TrimEnd()];
-        var table = new ComparisonTable(results, delays).Build();
+        var (first, second) = results.Shares.Length > 0 ? (accuracy, costs) : (costs, accuracy);
+        sentences = [.. chosen.Describe(), .. sentences, $"{first} {second}".Trim(), DescribeAddedCheck()];
+        var listed = delays.IsCity ? null : new ListedValueTable(results, delays.Point).Build();
+        var table = listed ?? new ComparisonTable(results, delays).Build();
+        StudyFinding[] consensus = listed is null ? [] : [ComparisonTable.ConsensusMeaning with { Column = null }];
         StudyFinding[] ledger = chosen.Chosen.Contains(Metrics.LedgerBytes) ? [] : [ComparisonTable.LedgerMeaning];
         return new StudyAnswer(sentences[0], table)
         {
             FigureId = figureId,
-            Explanation = [.. sentences[1..], .. DescribeListedSizes(delays), .. tolerance],
+            Explanation = [.. sentences[1..].Except([""]), .. DescribeListedSizes(delays), .. tolerance],
             Points = results.IsTrainedApart ? results.Observe(delays.Point.Designs, results.Legend) : [],
             Findings =
             [
@@ -51,10 +52,45 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
                 .. TimingNotes.ListPortCaveats(delays.Point, delays.Ranking, results.Legend, delays.Place),
                 .. Caveat.From(CaveatKind.IncentiveBaseline, DescribeMissingBaseline()),
                 .. new TimingNotes(results, delays.Point).List(),
+                .. consensus,
                 .. new[] { ComparisonTable.ConsensusMeaning, ComparisonTable.ReceiversMeaning }.Concat(ledger)
                     .Where(meaning => table.Columns.Any(column => column.Name == meaning.Column)),
             ],
         };
+    }
+
+    /// <summary>Says which of the listed values the verdict on delay has; empty without a list.</summary>
+    private string DescribeScope(WorldOptions world)
+    {
+        List<string> values = [];
+        if (results.ListedSizes.Length > 0)
+        {
+            values.Add(Phrases.Count([world.DeviceCount], "device"));
+        }
+
+        if (results.Shares.Length > 0)
+        {
+            values.Add($"{100 * world.Attacks.MaliciousFraction:0.#} % attackers");
+        }
+
+        return values.Count == 0 ? string.Empty : $"With {Phrases.Join(values)}: ";
+    }
+
+    /// <summary>Gives the scores without the added check for the most attackers; empty without such runs.</summary>
+    private string DescribeAddedCheck()
+    {
+        if (results.WithoutAddedCheck.LastOrDefault() is not { } point)
+        {
+            return string.Empty;
+        }
+
+        var designs =
+            from run in point.Designs
+            let result = point.Find(run.Key.Scheme, results.Score.Metric)
+            where result is not null
+            select (results.Legend.Family(AddedCheck.GetDesign(run)), result.Mean);
+        var place = $" with {100 * point.Settings.World.Attacks.MaliciousFraction:0.#} % attackers";
+        return AddedCheckText.Describe([.. designs], results.Score, results.Shares.Length > 0 ? place : "");
     }
 
     /// <summary>Gives the price of a blockchain if there is one to give, and ranks the designs that it omits.</summary>

@@ -38,9 +38,18 @@ internal sealed record ComparisonResult(
            select ($"{100 * share:0.#} %", result),
     ];
 
+    /// <summary>The training runs of <see cref="AddedCheck"/>, by their share of malicious devices.</summary>
+    public PointResult[] WithoutAddedCheck =>
+    [
+        .. List(StudyKind.WithoutAddedCheck).SelectMany(result => result.Points)
+            .OrderBy(point => point.Settings.World.Attacks.MaliciousFraction),
+    ];
+
     /// <summary>The sizes that the user listed for a plain comparison; empty unless there are several.</summary>
     public PointResult[] ListedSizes => Settings.HasDesigns && Plan.Scenario.IsChosen(CompareSettings.SizesKey)
         && Find(StudyKind.Delay) is { Points: [_, _, ..] points } ? points : [];
+
+    public bool ListsShards => Settings.Variants.Any(variant => variant.Family != variant.Name);
 
     /// <summary>The verdict on delay; null if no run gave a result.</summary>
     public DelayVerdict? Verdict => field ??= FindVerdict();

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 using static TwoLayerChainSim.Experiments.Reports.ReadableUnit;
 
@@ -53,6 +54,10 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
     private (string, Func<string, string?>) ScoreColumn =>
         (Score.Heading, id => Format(_point.FindMean(id, Score.Metric), "1"));
 
+    private (string, Func<string, string?>) UncheckedColumn =>
+        (AddedCheckText.NameScore(Score.Heading), id =>
+            Format(results.WithoutAddedCheck.FirstOrDefault()?.FindMean(id + AddedCheck.Suffix, Score.Metric), "1"));
+
     public ResultTable Build()
     {
         var settings = _point.Settings;
@@ -71,7 +76,7 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
         ];
         var optional = KeepFilled(ListOptionalColumns());
         var table = ResultTable.Of<string>("answer", title, [.. KeepFilled(ListMainColumns()), .. optional], rows);
-        return table with { OptionalColumns = optional.Length };
+        return table with { OptionalColumns = optional.Length, ListsAskedValues = results.ListsShards };
     }
 
     /// <summary>Formats a mean. A time says if its design failed, and a stopped design has none.</summary>
@@ -98,30 +103,19 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
             : HasOwnAllocation && !verdict.IsCity ? Format(_point.FindMean(id, Metrics.Energy), "J")
             : null),
         .. verdict.IsCity ? ListCityColumns()
-            : results.Shares.Length > 0 ? ListShareColumns()
             : HasTable ? ListTableColumns()
-            : results.Settings.HasDesigns ? [ScoreColumn] : ListChainColumns(),
+            : results.Settings.HasDesigns ? [ScoreColumn, UncheckedColumn] : ListChainColumns(),
     ];
 
     private IEnumerable<(string, Func<string, string?>)> ListOptionalColumns()
     {
-        yield return (Consensus, id => FormatConsensus(_point, id));
-        if (results.ListedSizes is [.., var largest] && largest.Size != _point.Size)
-        {
-            var devices = $"{largest.Settings.World.DeviceCount:N0} devices";
-            yield return ($"Time with {devices}", id => FormatResult(largest.Find(id, Metrics.Delay), "s"));
-            yield return ($"{Consensus} with {devices}", id => FormatConsensus(largest, id));
-
-            // A further column would seem to belong to the largest size.
-            yield break;
-        }
-
+        yield return (Consensus, id => FormatConsensus(results, _point, id));
         if (verdict.IsCity || HasTable)
         {
             yield break;
         }
 
-        if (results is { Settings.HasDesigns: true, Shares: [] })
+        if (results.Settings.HasDesigns)
         {
             yield return (BetweenSites,
                 id => Format(_point.FindMean(id, TrafficMetrics.BetweenSites), "B", digits: 2));
@@ -132,7 +126,7 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
         yield return (Receivers, id => FormatExposure(_point, id));
     }
 
-    private string? FormatConsensus(PointResult point, string id)
+    public static string? FormatConsensus(ComparisonResult results, PointResult point, string id)
     {
         if (!results.Blockchains.Contains(id)
             || point.Find(id, Metrics.Delay) is not { Status: not DesignStatus.Stopped, Mean: > 0 } episode)
@@ -163,19 +157,10 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
         ("Ledger trusts", id => _point.GetSettings(id).Trust?.Parties ?? "unknown"),
     ];
 
-    private IEnumerable<(string, Func<string, string?>)> ListShareColumns()
-    {
-        foreach (var (percent, result) in results.Shares)
-        {
-            yield return (
-                $"{Score.Heading} with {percent} attackers",
-                id => Format(result.Points[0].FindMean(id, Score.Metric), "1"));
-        }
-    }
-
     private (string, Func<string, string?>)[] ListTableColumns() =>
     [
         ScoreColumn,
+        UncheckedColumn,
         ("Score on a site's own data",
             id => Format(_point.FindMean(id, SiteMetrics.Define(Score.Metric.Name, site: null)), "1")),
     ];

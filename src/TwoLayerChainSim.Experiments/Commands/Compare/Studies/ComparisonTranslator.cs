@@ -190,7 +190,12 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
             }
 
             var kind = share == own ? StudyKind.Accuracy : StudyKind.OtherShare;
-            yield return new(kind, Metrics.Accuracy, CreateAccuracyStudy(trained, axes));
+            var grid = CreateAccuracyStudy(trained, axes);
+            yield return new(kind, Metrics.Accuracy, grid);
+            if (AddedCheck.CreateControl(grid, Adapted) is { } control)
+            {
+                yield return new(StudyKind.WithoutAddedCheck, Metrics.Accuracy, control);
+            }
         }
     }
 

@@ -11,6 +11,9 @@ internal enum StudyKind
     /// <summary>The same with another share of malicious devices.</summary>
     OtherShare,
 
+    /// <summary>Either of these without the update check that the comparison adds.</summary>
+    WithoutAddedCheck,
+
     /// <summary>The scenario's own deployment, without training.</summary>
     Deployment,
 
@@ -78,11 +81,8 @@ internal sealed class NamedStudy(StudyKind kind, Metric metric, Study grid, Func
     /// <summary>The runs that are left out because of their cost.</summary>
     public IEnumerable<PlannedRun> TooCostly => ByCost[true];
 
-    private Func<PlannedRun, bool> IsNeedless { get; init; } = _ => false;
-
-    private ILookup<bool, PlannedRun> ByCost =>
-        field ??= grid.PlanRuns().Where(run => !IsNeedless(run)).ToLookup(isTooCostly ?? (_ => false));
+    private ILookup<bool, PlannedRun> ByCost => field ??= grid.PlanRuns().ToLookup(isTooCostly ?? (_ => false));
 
     public NamedStudy Without(Func<PlannedRun, bool> isNeedless) =>
-        new(kind, metric, grid, isTooCostly) { Name = Name, IsNeedless = isNeedless };
+        new(kind, metric, grid with { IsNeeded = run => !isNeedless(run) }, isTooCostly) { Name = Name };
 }

@@ -19,13 +19,33 @@ internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
 
     private readonly Vocabulary _nouns = Vocabulary.Choose([.. runs.Select(run => run.Scenario.Settings)]);
 
-    /// <summary>The total number of devices by the swept number per MEC node; empty if that does not fix it.</summary>
+    /// <summary>The total number of devices by the swept number of devices; empty if that does not fix it.</summary>
     private readonly Dictionary<string, int> _totals = CountTotals(runs);
 
     private readonly int _protocolAxes =
         runs.Take(1).SelectMany(run => run.Key.Swept).Count(swept => IsProtocol(swept.Key));
 
     public Legend Legend => legend;
+
+    /// <summary>The axes as the user wrote them, which tell shares from counts.</summary>
+    public ImmutableArray<Axis> Axes { get; init; } = [];
+
+    /// <summary>Says which asked numbers of devices were not simulated as they are; empty if all were.</summary>
+    public string DescribeRounding()
+    {
+        var common = Axes.SelectMany(axis => axis.Fixed).Select(ScenarioOverride.Parse)
+            .Where(total => total.Key == Flag.Devices.Name).Select(total => total.Value).FirstOrDefault("");
+        string[] changes =
+        [
+            .. from run in runs
+               let asked = CsvNumbers.TryParse(GetValue(run.Key, Flag.Devices.Name)) ?? CsvNumbers.TryParse(common)
+               where asked is not null
+               group run.Scenario.Settings.World.DeviceCount by asked into totals
+               where totals.Any(total => total != totals.Key)
+               select $"{totals.Key} became {Phrases.Join(totals.Distinct().Select(total => $"{total}"), "or")}",
+        ];
+        return changes.Length == 0 ? "" : $"All sites have equally many devices, so {Phrases.JoinFirst(changes, 6)}.";
+    }
 
     /// <summary>Names an axis, such as "backbone rate" or "clients".</summary>
     public string Name(string axis) => ShowsTotal(axis)
@@ -63,6 +83,11 @@ internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
             return value;
         }
 
+        if (IsAmount(axis))
+        {
+            return $"{value} {(value == "1" ? name[..^1] : name)}";
+        }
+
         // A whole number precedes a regular plural, as in "4 devices per site".
         var noun = name.Split(" per ")[0];
         var isCount = (Flag.FindTranslated(axis)?.Key ?? axis) is var key
@@ -90,9 +115,10 @@ internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
                 $"{metric.Meaning} Bands and whiskers are 95 % confidence intervals of the mean over replications.",
             X = figure.X with
             {
-                Column = ShowsTotal(axis) ? "devices" : axis,
-                Title = Phrases.Capitalise(Name(axis)),
-                Unit = xUnit.Symbol,
+                Column = NameDrawnColumn(axis),
+                HasLastColumn = axis != DevicesKey && NameDrawnColumn(axis) != axis,
+                Title = Phrases.Capitalise(ShowsPercent(axis) ? $"{Name(axis)} (%)" : Name(axis)),
+                Unit = ShowsPercent(axis) ? figure.X.Unit : xUnit.Symbol,
                 Labels =
                     IsProtocol(axis) ? [.. figure.X.Names.Select(word => FormatWord(axis, word))] : figure.X.Labels,
             },
@@ -125,20 +151,47 @@ internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
     private static double RoundOff(double value) =>
         Math.Abs((Math.Round(value) / value) - 1) < 1e-12 ? Math.Round(value) : value;
 
-    /// <summary>Returns the user's unit of a speed, and the SI unit of any other axis.</summary>
+    private static bool IsAmount(string axis) =>
+        axis == Flag.Attackers.Name || axis == Flag.Compromised.Name || axis == Flag.Crashed.Name;
+
+    /// <summary>Returns whether all values of an axis are shares of the devices or of the sites.</summary>
+    private bool ShowsPercent(string axis) => IsAmount(axis) && Axes.Any(one => one.Key == axis
+        && one.Values.Select(text => Amount.Parse(Flag.Find(axis)!, text.Trim()))
+            .All(amount => amount.IsShare || amount.Value == 0));
+
+    /// <summary>Names the column of the x values as they are drawn.</summary>
+    private string NameDrawnColumn(string axis)
+    {
+        if (ShowsTotal(axis))
+        {
+            return axis == DevicesKey ? "devices" : "devices_simulated";
+        }
+
+        return ShowsPercent(axis) ? $"{axis}_percent" : axis;
+    }
+
+    /// <summary>Returns the user's unit of a share or a speed, and the SI unit of any other axis.</summary>
     private ReadableUnit FindWrittenUnit(string axis, string siUnit)
     {
+        if (ShowsPercent(axis))
+        {
+            return new("%", 0.01);
+        }
+
         var symbol = siUnit == Dimension.Speed.SiUnit ? runs[^1].Scenario[axis].Value.Yaml.Split(' ')[^1] : siUnit;
         return new(symbol, Dimension.Speed.Units.FirstOrDefault(unit => unit.Symbol == symbol)?.Factor ?? 1);
     }
 
-    private bool ShowsTotal(string axis) => axis == DevicesKey && _totals.Count > 0;
+    private bool ShowsTotal(string axis) => axis == Flag.Devices.Name
+        ? _totals.Any(total => total.Key != $"{total.Value}")
+        : axis == DevicesKey && _totals.Count > 0;
 
     private static Dictionary<string, int> CountTotals(IReadOnlyList<PlannedRun> runs)
     {
+        var axis = runs.Any(run => GetValue(run.Key, Flag.Devices.Name).Length > 0) ? Flag.Devices.Name : DevicesKey;
         (string Value, int Total)[] pairs =
         [
-            .. runs.Select(run => (GetValue(run.Key, DevicesKey), run.Scenario.Settings.World.DeviceCount)).Distinct(),
+            .. runs.Select(run => (GetValue(run.Key, axis), run.Scenario.Settings.World.DeviceCount)).Distinct(),
         ];
 
         // Another axis may change the number of MEC nodes, and a list of devices fixes the total.

@@ -48,6 +48,15 @@ internal sealed class SweepReport(
     /// <summary>Says how to get a number of episodes, if <c>--episodes</c> does not reach the runs.</summary>
     public Func<int, string>? AdviseEpisodes { get; init; }
 
+    /// <summary>The rows of <see cref="AddedCheck"/>, which only the table and one sentence show.</summary>
+    public IEnumerable<MetricRow> ControlRows { get; init; } = [];
+
+    /// <summary>True to rank the designs at every point, and to say why they differ.</summary>
+    public bool IsComparison { get; init; }
+
+    /// <summary>True if the score of the model opens the answer, whatever the order of the metrics.</summary>
+    public bool OpensWithScore { get; init; }
+
     /// <summary>True if the first axis is numeric. Otherwise its values are drawn at x = 1, 2 and so on.</summary>
     private bool IsNumeric => Array.TrueForAll(_places, place => CsvNumbers.TryParse(place) is not null);
 
@@ -61,11 +70,13 @@ internal sealed class SweepReport(
             .Select(metric => (Metric: metric, Curves: GroupIntoCurves(metric)))
             .Where(item => item.Curves.Length > 0)
             .ToArray();
-        var leading = measured.IntersectBy(metrics.Select(getReported), item => item.Metric).ToArray();
+        var leading = measured.IntersectBy(metrics.Select(getReported), item => item.Metric)
+            .OrderByDescending(item => OpensWithScore && LearningScore.IsScore(item.Metric)).ToArray();
         string[] verdicts =
         [
             .. from item in leading.Take(MaxVerdictMetrics)
-               let text = new SweepVerdict(Decide(item.Metric, item.Curves), labels).Describe()
+               let text = new SweepVerdict(Decide(item.Metric, item.Curves), labels)
+                   .Describe(isBrief: IsComparison && item != leading[0])
                where text.Length > 0
                select text,
         ];
@@ -136,18 +147,30 @@ internal sealed class SweepReport(
         return UnsettledText.List(unsettled, run => labels.Describe(run, decision.RivalAxes), place, AdviseEpisodes);
     }
 
-    /// <summary>Gives a sweep of several metrics one table, and compares its designs if it has two.</summary>
+    /// <summary>Adds the table, and compares the designs.</summary>
     /// <param name="opening">The answer that holds for any sweep.</param>
     private StudyAnswer Summarise(StudyAnswer opening, Metric[] metrics)
     {
-        if (metrics.Length < 2)
+        if (metrics.Length == 0)
         {
             return opening;
         }
 
-        RunKey[] points = [.. planned.DistinctBy(run => GetPoint(run, axes))];
-        var summary = new SweepSummary(table, axes, points, metrics, labels);
-        return (summary.CompareDesigns() ?? opening) with { Table = summary.BuildTable() };
+        var points = new SweptPoints(planned, table.Rows.Concat(ControlRows));
+        var answer = opening with { FigureId = GetFigureId(metrics[0], axes[0]) };
+        if (IsComparison)
+        {
+            var gaps = new DesignGaps(points, axes, labels);
+            var stages = metrics[0] == Metrics.Delay ? gaps.DescribeStages() : string.Empty;
+            string[] sentences = [stages, .. answer.Explanation, gaps.DescribeAddedCheck(table.Score)];
+            answer = answer with { Explanation = [.. sentences.Where(sentence => sentence.Length > 0)] };
+        }
+        else if (metrics.Length > 1 && !OpensWithScore)
+        {
+            answer = new SweepSummary(points, axes, metrics, labels).CompareDesigns() ?? answer;
+        }
+
+        return answer with { Table = new SweepTable(points, axes, metrics, labels).Build() };
     }
 
     private IEnumerable<Figure> DrawMetric(Metric metric, SweptRun[][] curves)

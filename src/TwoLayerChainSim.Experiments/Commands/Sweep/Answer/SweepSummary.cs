@@ -5,43 +5,17 @@ using static TwoLayerChainSim.Experiments.Reports.Swept;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>The answer of a sweep with several metrics: one table of all, and a comparison of two designs.</summary>
-/// <param name="points">One run of each point, in the order in which the user gave the values.</param>
+/// <summary>The verdict of a sweep with two designs and several metrics.</summary>
 /// <param name="metrics">The metrics that were measured at some point.</param>
-internal sealed class SweepSummary(
-    MetricTable table, IReadOnlyList<string> axes, RunKey[] points, Metric[] metrics, SweepLabels labels)
+internal sealed class SweepSummary(SweptPoints swept, IReadOnlyList<string> axes, Metric[] metrics, SweepLabels labels)
 {
-    /// <summary>The number of points that fit on one screen. Larger sweeps show the table of one metric.</summary>
-    private const int MaxRows = 12;
-
-    /// <summary>The number of metrics whose intervals fit beside their means.</summary>
-    private const int MaxMetricsWithIntervals = 2;
-
-    private readonly ILookup<string, MetricRow> _rows = table.Rows.ToLookup(row => GetPoint(row.Run, axes));
-
-    /// <summary>Builds a table with a row per point and a column per metric; null if it would be too long.</summary>
-    public ResultTable? BuildTable()
-    {
-        if (points.Length > MaxRows)
-        {
-            return null;
-        }
-
-        var keyColumns = axes.Select(axis =>
-            new Column<RunKey>(Phrases.Capitalise(labels.Name(axis)), point => labels.FormatValue(point, axis)));
-        return ResultTable.Of("sweep", DescribeTable(), [.. keyColumns, .. metrics.Select(CreateColumn)], points) with
-        {
-            KeyColumns = axes.Count,
-        };
-    }
-
     /// <summary>Compares two designs at the largest value of the only other axis; null for any other sweep.</summary>
     public StudyAnswer? CompareDesigns()
     {
         string[] otherAxes = [.. axes.Where(axis => axis != Scheme)];
         double? GetPosition(RunKey point) => otherAxes is [var axis] ? CsvNumbers.TryParse(GetValue(point, axis)) : 0;
-        if (!axes.Contains(Scheme) || otherAxes.Length > 1 || points.DistinctBy(point => point.Scheme).Count() != 2
-            || points.Any(point => GetPosition(point) is null))
+        if (!axes.Contains(Scheme) || otherAxes.Length > 1 || swept.CountValues(Scheme) != 2
+            || swept.All.Any(point => GetPosition(point) is null))
         {
             return null;
         }
@@ -49,8 +23,8 @@ internal sealed class SweepSummary(
         // If all runs of a design failed, its missing values must not read as costs that it does not have.
         RunKey[][] pairs =
         [
-            .. points.Where(point => metrics.Any(metric => Collect(point, metric) is not null))
-                .Where(point => _rows[GetPoint(point, axes)].First().Status == DesignStatus.Worked)
+            .. swept.All.Where(point => metrics.Any(metric => swept.Collect(point, metric) is not null))
+                .Where(swept.HasWorked)
                 .GroupBy(GetPosition).OrderBy(pair => pair.Key)
                 .Select(pair => pair.ToArray()).Where(pair => pair.Length == 2),
         ];
@@ -116,8 +90,8 @@ internal sealed class SweepSummary(
     private Contrast[] Compare(RunKey[] pair) =>
     [
         .. from metric in metrics
-           let first = Collect(pair[0], metric)
-           let second = Collect(pair[1], metric)
+           let first = swept.Collect(pair[0], metric)
+           let second = swept.Collect(pair[1], metric)
            where first is not null || second is not null
            let scale = new RankingScale(IsLessBetter: true, metric.IsShare)
            let standing = first is null || second is null
@@ -128,43 +102,8 @@ internal sealed class SweepSummary(
 
     private string GetLabel(RunKey point) => labels.FormatValue(point, Scheme);
 
-    /// <summary>Returns the values of a point's replications; null if none has a value.</summary>
-    private DesignResult? Collect(RunKey point, Metric metric) =>
-        SweptRun.CollectPoint(_rows[GetPoint(point, axes)], metric);
-
-    private Column<RunKey> CreateColumn(Metric metric)
-    {
-        var unit = ReadableUnit.Choose(metric.Unit, points.Max(point => Collect(point, metric)?.Mean) ?? 0);
-        return new Column<RunKey>(unit.FormatHeading(NameMetric(metric)), point => Format(Collect(point, metric)));
-
-        string Format(DesignResult? result)
-        {
-            if (result is null || result.Status.HasFailed())
-            {
-                return result?.Status.ToWords() ?? CurveTable.Missing;
-            }
-
-            var estimate = EstimateMean(result, metric, unit);
-            return metrics.Length > MaxMetricsWithIntervals || estimate.HalfWidth == 0
-                ? EstimateText.FormatMean(estimate)
-                : EstimateText.FormatForTable(estimate);
-        }
-    }
-
     private static Estimate EstimateMean(DesignResult result, Metric metric, ReadableUnit unit) =>
         unit.Convert(Estimate.OfMean([.. result.Values.Values]).ClipToRange(metric));
-
-    /// <summary>Says what the table's numbers are: means over episodes, or values of the last one.</summary>
-    private string DescribeTable()
-    {
-        var counts = points.Select(point => metrics.Max(metric => Collect(point, metric)?.Values.Count)).OfType<int>();
-        var hasIntervals = metrics.Length <= MaxMetricsWithIntervals && counts.Max() > 1;
-        Metric[] final = [.. metrics.Where(metric => metric.Summary == RunSummary.Final)];
-        return $"Means of {Phrases.Count(counts, "replication")}"
-            + (hasIntervals ? " with 95 % intervals" : "")
-            + (metrics.Any(metric => metric.Summary == RunSummary.Mean) ? ", per episode" : "")
-            + (final.Length > 0 ? $"; {Phrases.Join(final.Select(NameMetric))} in the last episode" : "");
-    }
 
     /// <summary>The results of two designs in one metric.</summary>
     /// <param name="Standing">Better if the first mean is lower; null if a design has no value.</param>

@@ -19,7 +19,8 @@ internal sealed class SweepVerdict(SweepDecision decision, SweepLabels labels)
         metric.IsShare ? CsvNumbers.Text(Ranking.DefaultMargin / 100) : $"{Ranking.DefaultMargin} %";
 
     /// <summary>Returns the sentences; empty if failures void all values.</summary>
-    public string Describe()
+    /// <param name="isBrief">True to leave the means of the winners to the table.</param>
+    public string Describe(bool isBrief)
     {
         SweepPlace[] shown = [.. _places.Where(place => decision.ListValid(place).Length > 0)];
         if (shown.Length == 0)
@@ -43,6 +44,11 @@ internal sealed class SweepVerdict(SweepDecision decision, SweepLabels labels)
 
         var winners = decided.GroupBy(NameLeaders).ToArray();
         var claim = $"{subject} is {DescribeWinners(winners)}";
+        if (isBrief)
+        {
+            return $"{claim}.";
+        }
+
         var last = decided[^1];
         var values = ListValues(last, namesFirst: winners.Length > 1 || last.Leaders.Length > 1);
         if (decided.Length == 1)
@@ -63,7 +69,7 @@ internal sealed class SweepVerdict(SweepDecision decision, SweepLabels labels)
         // Their order by mean is chance, and would make equal groups look different.
         var names = place.Leaders.Select(rival => rival.Id).OrderBy(name => name.Length)
             .ThenBy(name => name, StringComparer.Ordinal);
-        return Phrases.Join(names, "or");
+        return Phrases.Join(names, "or") + (place.Leaders.Length > 1 ? " (too close to rank)" : "");
     }
 
     private string DescribeWinners(IGrouping<string, SweepPlace>[] winners)
@@ -106,6 +112,7 @@ internal sealed class SweepVerdict(SweepDecision decision, SweepLabels labels)
         return rivals.Length switch
         {
             1 => first,
+            > MaxListed when Format(rivals[0].Mean) == Format(rivals[^1].Mean) => $"{Format(rivals[0].Mean)} with all",
             <= MaxListed when place.Leaders.Length != 1 => Phrases.Join(rivals.Select(DescribeValue)),
             <= MaxListed => $"{first}, against {Phrases.Join(rivals[1..].Select(DescribeValue))}",
             _ => $"{first}, and at the other extreme {DescribeValue(rivals[^1])}",
@@ -141,7 +148,17 @@ internal sealed class SweepVerdict(SweepDecision decision, SweepLabels labels)
             return $" for {labels.Describe(places[0].Run, decision.PlaceAxes)}";
         }
 
-        return $" in {places.Length} of {_places.Length} cases";
+        foreach (var axis in decision.PlaceAxes)
+        {
+            var values = places.Select(place => GetValue(place.Run, axis)).ToHashSet();
+            if (_places.Count(place => values.Contains(GetValue(place.Run, axis))) == places.Length)
+            {
+                return $" for {DescribeValues(axis, places)}";
+            }
+        }
+
+        var others = Phrases.Count([places.Length - 1], "other combination");
+        return $" for {labels.Describe(places[0].Run, decision.PlaceAxes)} and in {others}";
     }
 
     private string DescribeValues(string axis, SweepPlace[] places)

@@ -72,6 +72,9 @@ public sealed record Curve(string Scheme, IReadOnlyList<CurvePoint> Points)
 /// <param name="IsLogarithmic">True for a logarithmic axis; all values must be positive.</param>
 public sealed record FigureAxis(string Column, string Title, string Unit, bool IsLogarithmic = false)
 {
+    /// <summary>True if its column ends the CSV file, so that released columns keep their positions.</summary>
+    internal bool HasLastColumn { get; init; }
+
     /// <summary>The minimum of the quantity; confidence intervals are clipped to it. Default: none.</summary>
     public double Lowest { get; init; } = double.NegativeInfinity;
 

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model;
 
 namespace TwoLayerChainSim.Experiments.Reports.Figures;
@@ -44,6 +45,12 @@ internal sealed class Legend(ImmutableArray<Variant> variants)
     public PlotStyle Style(string id)
     {
         var index = IndexOf(id);
+        if (index < 0 && id.EndsWith(AddedCheck.Suffix, StringComparison.Ordinal))
+        {
+            var style = Style(id[..^AddedCheck.Suffix.Length]);
+            return style with { Label = $"{style.Label} without the added check", Dash = "1 2", IsOpen = true };
+        }
+
         if (index < 0)
         {
             return SchemeStyle.Get(id) with { Label = SchemeStyle.Get(SoleDesign ?? id).Label };

@@ -75,6 +75,7 @@ internal static class FigureTable
         var aliases = sources.Select(SelectAliases).SelectMany(CreateColumns);
         columns = [.. columns.UnionBy(aliases, column => column.Name)];
 
+        columns = [.. columns.OrderBy(column => figure.X.HasLastColumn && column.Name == GetColumnName(figure.X))];
         int CountRows(double x) => figure.Curves.Max(
             curve => curve.HasLine ? 1 : Math.Max(1, curve.Points.Count(point => point.X == x)));
         var rows = figure.Positions.SelectMany(x => Enumerable.Range(0, CountRows(x)), (x, i) => new CurveRow(x, i));

@@ -33,10 +33,11 @@ internal sealed class ComparisonCharts(ComparisonResult results, OptionalSection
                from figure in DrawCurves(share.Result, labels)
                select figure with { Y = figure.Y with { Includes = [0, 1] } },
         ];
+        var totals = DrawDelayByAllDevices();
         var isPlain = results.Settings.HasDesigns && accuracy.Length + delay.Length is > 0 and <= MaxPanels;
         var plain = isPlain || byShare.Length > 0
             ? NoteStandIn(OverviewFigure.BuildPlain(
-                [.. byShare.Length > 0 ? byShare : accuracy, .. DrawDelayByAllDevices()], results.Score))
+                [.. byShare.Length > 0 ? byShare : accuracy, .. totals], results.Score))
             : null;
         var byTime = TryDraw("accuracy by time", StudyKind.Accuracy, result => accuracy
             .Select(figure => figure with { Targets = results.Settings.TargetAccuracy })
@@ -65,13 +66,14 @@ internal sealed class ComparisonCharts(ComparisonResult results, OptionalSection
         if (plain is not null)
         {
             Figure[] shown = [plain, .. city, .. stated, .. paper];
-            return (shown, [.. all.ExceptBy(shown.Select(figure => figure.Id), figure => figure.Id)], plain);
+            var files = all.ExceptBy(shown.Select(figure => figure.Id), figure => figure.Id);
+            return (shown, [.. files, .. totals], plain);
         }
 
         // A single size makes no curve, and unequal data fit only their own size.
         Figure[] ofDelay = delay is [{ Positions.Length: 1 }, ..] ? stages : delay;
         Figure[] candidates = [.. overview, .. city, .. results.HasUnequalData ? byTime : [], .. ofDelay];
-        return (all, [], candidates.FirstOrDefault());
+        return (all, totals, candidates.FirstOrDefault());
     }
 
     /// <summary>Draws the first task's accuracy and delay by devices, and the stages of the verdict's runs.</summary>

@@ -73,7 +73,7 @@ internal static class ComparisonFigures
 
     /// <summary>Returns the labels of a study of delay whose caption counts the devices of all sites.</summary>
     public static CurveLabels LabelByAllDevices(NamedStudy study) =>
-        LabelTimes(study, Delay with { Description = DescribeDelay("devices") })!;
+        LabelTimes(study, Delay with { Id = "delay-by-devices", Description = DescribeDelay("devices") })!;
 
     private static string DescribeDelay(string devices) =>
         $"Simulated time of an episode against the number of {devices}, one curve per design. {Bands}";

@@ -1,0 +1,68 @@
+using TwoLayerChainSim.Experiments.Scenario;
+using static TwoLayerChainSim.Experiments.Studies.ComparisonTerms;
+
+namespace TwoLayerChainSim.Experiments.Studies;
+
+/// <summary>A comparison with <c>compare.axes</c>: a sweep whose designs meet on the terms of compare.</summary>
+internal static class GridComparison
+{
+    private const string Key = CompareSettings.AxesKey;
+
+    /// <summary>The keys that ask for the parts of a comparison of one deployment.</summary>
+    private static readonly string[] ReplacedKeys =
+    [
+        "compare.what-if", CompareSettings.StudiesKey, CompareSettings.TradeOffKey, CityStudy.SitesKey,
+        CompareSettings.SizesKey, CompareSettings.SharesKey, CompareSettings.TargetsKey, DelayNodesKey,
+        "compare.delay-replications", "compare.delay-episodes", "compare.warm-up", "compare.paper-episodes",
+        "compare.stated-delays", "compare.malicious-validators",
+    ];
+
+    /// <summary>Stores the lists of the options, so that the result's config.yaml repeats them.</summary>
+    public static void StoreAxes(ScenarioLayers layers, OptionLists lists)
+    {
+        var axes = lists.AppendTo(lists.RemoveReplaced(Axis.FromSweep(layers.Draft, Key)), layers.Draft);
+        var options = lists.Flags.Select(flag => flag.Option).DefaultIfEmpty("--set");
+        layers.Set(ScenarioOverride.OfList(Key, axes.Select(SweepStudy.FormatAxis), string.Join(", ", options)));
+    }
+
+    /// <exception cref="InputException">An axis or a point is invalid.</exception>
+    public static SweepStudy Create(ResolvedScenario scenario)
+    {
+        var settings = scenario.Settings;
+        var axes = Axis.FromSweep(scenario, Key);
+        if (axes.Any(axis => axis.Keys.Contains(DesignNames.Key)))
+        {
+            throw new InputException($"{axes[0].Source}: the designs are no axis; name them with --designs");
+        }
+
+        if (settings.Compare.Incentives.Length > 1)
+        {
+            axes = axes.Add(Axis.FromList("incentive", scenario, "compare.incentives"));
+        }
+
+        var adapted = ApplyPartition(MoveToEdge(scenario));
+        var grid = new Study(ApplyDefence(adapted), axes.Add(ChooseDesigns(scenario)), settings.Replications);
+        return new SweepStudy(scenario, grid, AddedCheck.CreateControl(grid, adapted));
+    }
+
+    /// <summary>Warns of the keys that ask for more than the axes.</summary>
+    public static ScenarioDiagnostic[] ListWarnings(ResolvedScenario scenario)
+    {
+        string[] keys = [.. ReplacedKeys.Where(key => scenario.IsChosen(key) && !scenario.HasDefault(key))];
+        if (keys.Length == 0)
+        {
+            return [];
+        }
+
+        var problem = $"only the listed deployments are compared, so the answer leaves out {string.Join(", ", keys)}; "
+            + "for those, give one value";
+        return [new(Severity.Warning, scenario[Key].Origin, Key: "", problem)];
+    }
+
+    private static Axis ChooseDesigns(ResolvedScenario scenario)
+    {
+        var key = scenario.Trains ? "compare.accuracy-schemes" : "compare.delay-schemes";
+        var isPlain = scenario.Settings.Compare.HasDesigns && !scenario.IsChosen(key);
+        return Axis.FromDesigns(scenario, isPlain ? CompareSettings.DesignsKey : key);
+    }
+}

@@ -1,0 +1,74 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>One result in a <see cref="ValueTable"/>.</summary>
+/// <param name="Row">The texts in the columns that identify its row.</param>
+/// <param name="Text">The mean, or the reason why there is none.</param>
+internal sealed record ValueCell(string[] Row, string Column, string Text)
+{
+    /// <summary>The mean with its confidence interval, if it has one.</summary>
+    public string FullText { get; private init; } = Text;
+
+    /// <summary>Formats a design's mean. A cost of a design that failed is replaced by its status.</summary>
+    public static ValueCell Create(string[] row, string column, DesignResult? result, Metric metric, ReadableUnit unit)
+    {
+        if (result is null)
+        {
+            return new(row, column, CurveTable.Missing);
+        }
+
+        if (result.Status.HasFailed() && Swept.IsVoidedByFailure(metric))
+        {
+            return new(row, column, result.Status.ToWords());
+        }
+
+        var estimate = unit.Convert(Estimate.OfMean([.. result.Values.Values]).ClipToRange(metric));
+        var cell = new ValueCell(row, column, EstimateText.Significant(estimate.Mean!.Value, digits: 3));
+        return estimate.HalfWidth > 0 ? cell with { FullText = EstimateText.Format(estimate) } : cell;
+    }
+
+    public ValueCell WithoutInterval() => this with { FullText = Text };
+}
+
+/// <summary>The table of an answer that has a row for each value that the user listed.</summary>
+internal static class ValueTable
+{
+    /// <summary>The heading of the column that names the metric of a row.</summary>
+    public const string Result = "Result";
+
+    private const int TerminalWidth = 80;
+    private const int ColumnSpacing = 3;
+
+    /// <summary>Lays out cells in their order. They keep their intervals if those fit a terminal.</summary>
+    /// <param name="headings">The headings of the columns that identify a row.</param>
+    public static ResultTable Build(string name, string title, string[] headings, IReadOnlyList<ValueCell> cells)
+    {
+        var full = LayOut($"{title}; with 95 % intervals", cell => cell.FullText);
+        var hasIntervals = cells.Any(cell => cell.FullText != cell.Text);
+        return hasIntervals && MeasureWidth(full) <= TerminalWidth ? full : LayOut(title, cell => cell.Text);
+
+        ResultTable LayOut(string caption, Func<ValueCell, string> getText)
+        {
+            string[] columns = [.. cells.Select(cell => cell.Column).Distinct()];
+            var rows =
+                from row in cells.GroupBy(cell => string.Join('\n', cell.Row))
+                let texts = row.ToLookup(cell => cell.Column, getText)
+                let values = columns.Select(column => texts[column].FirstOrDefault(CurveTable.Missing))
+                select row.First().Row.Concat(values).Select(text => (ResultCell)text).ToImmutableArray();
+            return new ResultTable(name, caption, [.. headings, .. columns], [.. rows])
+            {
+                KeyColumns = headings.Length,
+                ListsAskedValues = true,
+            };
+        }
+    }
+
+    /// <summary>Measures a table whose headings wrap after each word.</summary>
+    private static int MeasureWidth(ResultTable table) => table.Columns.Index().Sum(column =>
+    {
+        var texts = table.Rows.Select(row => $"{row[column.Index]}").Concat(column.Item.Name.Split(' '));
+        return texts.Max(text => text.Length) + ColumnSpacing;
+    });
+}

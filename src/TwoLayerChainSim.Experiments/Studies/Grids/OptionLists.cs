@@ -1,0 +1,86 @@
+using TwoLayerChainSim.Experiments.Scenario;
+
+namespace TwoLayerChainSim.Experiments.Studies;
+
+/// <summary>The options of a question that have several values, such as <c>--sites 4,8</c>, as axes.</summary>
+internal sealed class OptionLists
+{
+    /// <summary>The flags that set further keys, which would stay at the points with another value.</summary>
+    private static readonly Flag[] WithSideEffects =
+        [Flag.Shards, Flag.Tasks, Flag.Attackers, Flag.Compromised, Flag.Crashed];
+
+    /// <summary>The flags for whose lists a comparison has curves or variants of its own.</summary>
+    private static readonly Flag[] WithOwnStudies = [Flag.Devices, Flag.Attackers, Flag.Shards];
+
+    private readonly Question _question;
+
+    /// <param name="hasSeveralTasks">True if a list of model sizes gives each task its own model.</param>
+    /// <exception cref="InputException">A value is invalid.</exception>
+    public OptionLists(Question question, bool hasSeveralTasks)
+    {
+        _question = question;
+        var listsSizes = !hasSeveralTasks && question.TaskSizes.Distinct().Count() > 1;
+        Flags =
+        [
+            .. Flag.Listable.Where(flag => listsSizes || flag.Key != Flag.ModelSize.Key)
+                .Where(flag => question.ListValues(flag).Length > 1)
+                .OrderByDescending(flag => question.ListValues(flag).Length),
+        ];
+    }
+
+    /// <summary>The flags with a list. The longest list is the first, and becomes the x axis.</summary>
+    public Flag[] Flags { get; }
+
+    /// <summary>True if a comparison must run every combination of the values.</summary>
+    public bool NeedsGrid => Flags.Except(WithOwnStudies).Any();
+
+    /// <summary>Returns the question from which all points start. It has no list.</summary>
+    public Question RemoveLists()
+    {
+        var flags = _question.Flags.RemoveRange(Flags);
+        foreach (var flag in Flags.Except(WithSideEffects))
+        {
+            // The most devices decide whether the study can train.
+            var value = flag == Flag.Devices ? $"{_question.Devices.Max()}" : _question.ListValues(flag)[0];
+            flags = flags.Add(flag, value);
+        }
+
+        return _question with { Flags = flags };
+    }
+
+    /// <summary>Returns some axes followed by those of the lists, with the question's totals at each point.</summary>
+    /// <exception cref="InputException">An axis and a list set the same key.</exception>
+    public ImmutableArray<Axis> AppendTo(IEnumerable<Axis> others, ResolvedScenario scenario)
+    {
+        if (Flags.FirstOrDefault(flag => others.Any(axis => axis.Sets(flag))) is { } twice)
+        {
+            throw new InputException($"{twice.Option} and --axis both list values of {twice.Name}; keep one");
+        }
+
+        Axis[] all = [.. others, .. Flags.Select(CreateAxis)];
+        var question = RemoveLists();
+        return [.. all.Select(axis => FlagAxes.KeepTotals(axis, question, scenario, all))];
+    }
+
+    /// <summary>Removes from a file's axes what the question's options replace.</summary>
+    public IEnumerable<Axis> RemoveReplaced(IEnumerable<Axis> axes)
+    {
+        bool IsReplaced(string total) => _question.Has(Flag.Find(ScenarioOverride.Parse(total).Key)!);
+        return axes.Where(axis => !Flag.All.Where(_question.Has).Any(axis.Sets))
+            .Select(axis => axis with { Fixed = axis.Fixed.RemoveAll(IsReplaced) });
+    }
+
+    private Axis CreateAxis(Flag flag)
+    {
+        var values = string.Join(',', _question.ListValues(flag).Distinct());
+        var axis = Axis.Parse($"{flag.Name}={values}", new ValueOrigin(flag.Option));
+
+        // Each compromised site keeps its poisoning device, also beside a smaller number of attackers.
+        if (flag == Flag.Attackers && _question.ListValues(Flag.Compromised) is [var sites])
+        {
+            return axis with { Fixed = [$"{Flag.Compromised.Name}={sites}"] };
+        }
+
+        return axis;
+    }
+}

@@ -1,0 +1,202 @@
+using TwoLayerChainSim.Tests.Architecture;
+using TwoLayerChainSim.Tests.Support;
+using static TwoLayerChainSim.Tests.EndToEnd.ReplyRules;
+
+namespace TwoLayerChainSim.Tests.EndToEnd;
+
+/// <summary>Options with several values, and the tables that answer them.</summary>
+[Trait("Category", "EndToEnd")]
+public class OptionListTests(TinyStudy scratch) : IClassFixture<TinyStudy>
+{
+    private const string Brief = "--episodes 2 --replications 1";
+    private const string Timed = $"{Brief} --set learning.mode=timing-only";
+    private const string Unchecked = "flchain-without-added-check";
+
+    private const string Trained = $"{Brief} --set learning.model=softmax --set learning.samples-per-device=50 "
+        + "--set learning.validation-samples=50 --set learning.train-samples=4000 --set learning.test-samples=200 "
+        + "--set learning.learning-rate=0.3";
+
+    [Theory]
+    [InlineData("sites", "8,5", "--devices 16 --attackers 2 --crashed 25%")]
+    [InlineData("sites", "24,20", "--devices 24 --shards 5")]
+    [InlineData("compromised", "1,0", "--devices 12")]
+    [InlineData("crashed", "1,0", "--devices 12")]
+    [InlineData("tasks", "2,1", "--devices 16")]
+    public void A_listed_value_gives_the_results_of_that_value_alone(string name, string list, string others)
+    {
+        var last = list.Split(',')[^1];
+        var common = $"compare --designs flchain --environment metro-5g {others} {Trained}";
+
+        var listed = Ask($"{common} --{name} {list}");
+        var again = CommandReply.Ask("compare", scratch.NewFolder(), listed.GetPath("config.yaml"));
+        var single = Ask($"{common} --{name} {last}");
+
+        Assert.All(["delay", "loss"], metric => Assert.Equal(
+            single.Measure(metric, ("scheme", "flchain"), ("study", "accuracy")),
+            listed.Measure(metric, ("scheme", "flchain"), (name, last))));
+        Assert.Equal(ResultFolderCheck.Hashes(listed.Folder), ResultFolderCheck.Hashes(again.Folder));
+    }
+
+    [Fact]
+    public void A_compromised_site_keeps_its_device_beside_a_list_of_attackers()
+    {
+        var listed = Ask($"sweep --devices 12 --compromised 1 --attackers 0,25% {Trained}");
+        var single = Ask($"run --devices 12 --compromised 1 --attackers 0 {Trained}");
+
+        Assert.Equal(single.Measure("accuracy"), listed.Measure("accuracy", ("attackers", "0")));
+    }
+
+    [Fact]
+    public void Every_share_of_attackers_has_a_row_with_and_without_the_added_check()
+    {
+        const string Common = $"compare --designs two-layer,flchain --devices 20 {Trained}";
+        string[] shares = ["0", "0.1", "0.2", "0.3", "0.4", "0.5"];
+
+        var reply = Ask($"{Common} --attackers {string.Join(',', shares)}");
+        var own = Ask($"{Common} --attackers 0.4 --set compare.defence=own");
+
+        string Format(string design, string share) =>
+            $"{reply.Measure("accuracy", ("scheme", design), ("attacks.malicious-fraction", share)):0.000}";
+        var rows = ReadTable(reply).ToLookup(row => row[0]);
+        Assert.Equal(["0 %", "10 %", "20 %", "30 %", "40 %", "50 %"], rows["Accuracy"].Select(row => row[1]));
+        Assert.Equal(shares.Select(share => Format("flchain", share)), rows["Accuracy"].Select(row => row[3]));
+        Assert.Equal(
+            shares[1..].Select(share => Format(Unchecked, share)), rows["Accuracy, unchecked"].Select(row => row[3]));
+        Assert.Equal($"{own.Measure("accuracy", ("scheme", "flchain")):0.000}", Format(Unchecked, "0.4"));
+        Assert.NotEqual(Format("flchain", "0.4"), Format(Unchecked, "0.4"));
+        Assert.Equal(["flchain", Unchecked, "two-layer"], ListDesigns(reply));
+        Assert.Equal(["flchain", "two-layer"], ListDesigns(own));
+    }
+
+    [Fact]
+    public void A_sweep_over_attackers_opens_with_accuracy_and_shows_percentages()
+    {
+        var reply = Ask($"sweep --designs two-layer,flchain --devices 12 --attackers 0,25% {Trained}");
+
+        Assert.StartsWith("Final accuracy", reply.Text);
+        Assert.Equal(["Accuracy", "25 %"], ReadTable(reply)[1][..2]);
+    }
+
+    [Fact]
+    public void Two_lists_give_a_row_for_each_pair_and_a_column_for_each_design()
+    {
+        var reply = Ask(
+            $"sweep --designs blockfl,flchain,two-layer --clients 12,24 --backhaul 1Gbit/s,10Mbit/s {Timed}");
+
+        var rows = ReadTable(reply);
+        var delay = reply.Measure("delay", ("scheme", "two-layer"), ("devices", "24"), ("backbone.rate", "10000000"));
+        Assert.Equal(
+            ["12, 1 Gbit/s", "12, 10 Mbit/s", "24, 1 Gbit/s", "24, 10 Mbit/s"],
+            rows.Select(row => $"{row[0]}, {row[1]}"));
+        Assert.Equal(delay, double.Parse(rows[3][4]), tolerance: 0.5);
+    }
+
+    [Theory]
+    [InlineData(20, false)]
+    [InlineData(23, true)]
+    public void Twenty_rows_are_printed_and_the_others_are_in_the_file(int count, bool isCut)
+    {
+        var sizes = string.Join(',', Enumerable.Range(1, count));
+
+        var reply = Ask($"sweep --designs central --devices 4 --model-size {sizes}kB {Timed}");
+
+        Assert.Equal(20, ReadTable(reply).Length);
+        Assert.Equal(isCut, reply.Text.Contains("the other 3 are in table.csv"));
+        Assert.Equal(count, reply.ReadRows("table.csv").Count);
+    }
+
+    [Fact]
+    public void Rounded_devices_have_their_true_number_and_the_released_column_stays()
+    {
+        var reply = Ask($"sweep --designs flchain --axis devices=5,12,30 {Timed}");
+
+        var points = reply.ReadRows("figures/delay-by-devices.csv");
+        Assert.Equal(["8", "12", "32"], ReadTable(reply).Select(row => row[0]));
+        Assert.Contains("5 became 8 and 30 became 32.", reply.Text);
+        Assert.Equal(["5", "12", "30"], points.Select(row => row["devices"]));
+        Assert.Equal(new("devices_simulated", "32"), points[2].Last());
+    }
+
+    [Fact]
+    public void The_figure_of_delay_has_the_asked_totals()
+    {
+        var reply = Ask($"compare --designs flchain --devices 12,28 {Timed}");
+
+        Assert.Equal(["12", "28"], reply.ReadRows("figures/delay-by-devices.csv").Select(row => row["devices"]));
+        Assert.Equal(["3", "7"], reply.ReadRows("figures/fig5b.csv").Select(row => row["devices_per_mec"]));
+    }
+
+    [Fact]
+    public void One_crashed_site_of_four_is_tolerated_and_two_stop_the_chain()
+    {
+        var rows = ReadTable(Ask($"compare --designs two-layer,flchain --devices 8 --crashed 1,2 {Timed}"));
+
+        Assert.All(rows[0], cell => Assert.True(double.Parse(cell) > 0));
+        Assert.Equal(["2", "stopped", "stopped"], rows[1]);
+    }
+
+    [Fact]
+    public void An_option_replaces_the_axis_of_a_file()
+    {
+        var file = Ask($"compare --designs flchain --sites 4,8 --devices 16 --crashed 0,1 {Timed}")
+            .GetPath("config.yaml");
+
+        var oneSize = CommandReply.Ask("compare --sites 5", scratch.NewFolder(), file);
+        var moreDevices = CommandReply.Ask("compare --devices 32", scratch.NewFolder(), file);
+
+        Assert.Contains("5 sites × 4 devices", oneSize.Text);
+        Assert.Contains("4 to 8 sites × 4 to 8 devices", moreDevices.Text);
+    }
+
+    [Fact]
+    public void Further_values_that_change_only_times_add_no_training()
+    {
+        double Estimate(string options) => Ask($"sweep --sites 8 --devices 80 {options} --dry-run --format csv")
+            .Accepted.Out.Trim().Split('\n').Skip(1).Sum(line => double.Parse(line.Split(',')[^1]));
+        double EstimateTraining(string list) => Estimate(list) - Estimate($"{list} --set learning.mode=timing-only");
+
+        var once = EstimateTraining("--axis shards=1");
+
+        Assert.Equal(1, EstimateTraining("--shards 1,2 --backhaul 1Gbit/s,2Gbit/s") / once, tolerance: 0.01);
+        Assert.Equal(2, EstimateTraining("--attackers 0,10%") / once, tolerance: 0.01);
+    }
+
+    [Theory]
+    [InlineData("run --sites 4,8", "--sites: found '4,8'; allowed: one value; compare takes a list")]
+    [InlineData("stress --backhaul 1Gbit/s,2Gbit/s", "compare takes a list")]
+    [InlineData("compare --compromised 12,5%", "shares as in 5%,12.5%")]
+    [InlineData("compare --rounds 1,500", "1500, or a list in brackets")]
+    [InlineData("compare --sites 4,many", "--sites: found 'many'")]
+    [InlineData("compare --sites 4,8 --assumptions", "give each option one value")]
+    [InlineData("sweep --sites 4,8 --axis sites=5,6", "--sites and --axis both list")]
+    public void A_list_that_cannot_act_is_refused(string command, string cause) =>
+        Assert.Contains(cause, Ask($"{command} --dry-run").Cause);
+
+    [Fact]
+    public void A_warning_names_the_studies_that_a_list_replaces() => Assert.Contains(
+        "leaves out compare.target-accuracy",
+        Ask("compare --sites 4,8 --set compare.target-accuracy=0.5 --dry-run").Accepted.Error);
+
+    [Fact]
+    public void A_list_of_one_value_is_that_value() =>
+        Assert.Equal(Ask($"run --sites 5 {Timed}").Config, Ask($"run --sites [5] {Timed}").Config);
+
+    [Fact]
+    [Trait("Category", "LongManual")]
+    public void The_guide_shows_the_verdicts_and_tables_of_its_commands()
+    {
+        var page = File.ReadAllText(Path.Combine(SourceTree.Root, "docs", "guides", "compare.md"));
+
+        CommandPage.AssertTranscriptIsTrue("guides/compare.md", arguments =>
+        {
+            var command = string.Join(' ', arguments);
+            var result = Ask(page.Contains($"$ twolayerchain {command}") ? command : "run --dry-run").Accepted;
+            return result with { Out = string.Join("\n\n", result.Out.Split("\n\n").Take(2)) };
+        });
+    }
+
+    private static IEnumerable<string> ListDesigns(CommandReply reply) =>
+        reply.ReadRows("metrics.csv").Select(row => row["scheme"]).Distinct().Order(StringComparer.Ordinal);
+
+    private CommandReply Ask(string command) => CommandReply.Ask(command, scratch.NewFolder());
+}

@@ -1,0 +1,53 @@
+using System.Text.RegularExpressions;
+
+namespace TwoLayerChainSim.Tests.EndToEnd;
+
+/// <summary>The rules for the text of any reply.</summary>
+internal static class ReplyRules
+{
+    /// <summary>An option with its value. A value is quoted, follows --set or --designs, or is a number.</summary>
+    private const string Option =
+        @"--(?:(?:set|designs|incentive|environment|variant) (?:'[^']*'|""[^""]*""|[^\s;)]+)|[a-z-]+ [0-9][^\s;)]*)";
+
+    public static void AssertHasOnlyNumbers(CommandReply reply)
+    {
+        var page = Path.Combine(reply.Folder, "report.html");
+        var details = File.Exists(page) ? Regex.Replace(File.ReadAllText(page), "(?s)<script.*?</script>", "") : "";
+        Assert.False(Regex.IsMatch(reply.Result.Out + details, @"[\s>](NaN|-?Infinity)\b"), $"not a number: {reply}");
+    }
+
+    /// <summary>Lists the options that a text suggests. Those that stand together are one suggestion.</summary>
+    public static string[][] ListSuggestions(string text) =>
+    [
+        .. Regex.Matches(text, $"(?<option>{Option})(?: (?<option>{Option}))*").Select(
+            match => match.Groups["option"].Captures.Select(option => Unquote(option.Value)).ToArray()),
+    ];
+
+    /// <summary>Returns a command with each suggestion of its answer, in place of options of the same name.</summary>
+    public static IEnumerable<string> ListSuggestedCommands(CommandReply reply)
+    {
+        var parts = Regex.Split(reply.Command, " (?=--)");
+        foreach (var sentence in Regex.Split(reply.Text, @"(?<=\.) "))
+        {
+            var named = Regex.Match(sentence, @"\b(compare|sweep|stress|plan|run) (with )?--");
+            var command = named.Success ? named.Groups[1].Value : parts[0];
+            foreach (var options in ListSuggestions(sentence))
+            {
+                yield return $"{command} {new RandomQuestion([.. parts[1..]]).With(options)}";
+            }
+        }
+    }
+
+    /// <summary>Lists the cells of the table in a short answer, row by row.</summary>
+    public static string[][] ReadTable(CommandReply reply) =>
+    [
+        .. reply.Accepted.Out.ReplaceLineEndings("\n").Split('\n').SkipWhile(line => !line.StartsWith('─')).Skip(1)
+            .TakeWhile(line => line.Length > 0).Select(line => Regex.Split(line.Trim(), " {2,}")),
+    ];
+
+    private static string Unquote(string option)
+    {
+        var parts = option.TrimEnd('.', ',', ':').Split(' ', 2);
+        return $"{parts[0]} {parts[1].Trim('\'', '"').Replace(' ', '~')}";
+    }
+}
