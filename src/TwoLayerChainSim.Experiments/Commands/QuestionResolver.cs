@@ -48,7 +48,7 @@ internal sealed class QuestionResolver
         }
 
         question = TakeFlagsOfOnlyVariant(question, terms, text);
-        CheckFlags(question, terms);
+        FlagRules.Check(question, terms);
         var hasFlags = !question.Flags.IsEmpty || question.Sets(DataFiles.LabelKey);
         var setsRate = question.Has(Flag.Backhaul);
         var lists = FindListsForAxes(question, terms, text);
@@ -131,35 +131,6 @@ internal sealed class QuestionResolver
         var given = Open(single, text, new DiagnosticList()).Draft.Settings;
         var lists = new OptionLists(question, hasSeveralTasks: (single.Tasks ?? given.World.Load.Tasks) > 1);
         return terms.Lists == ListUse.Axes || lists.NeedsGrid || !given.Compare.Axes.IsEmpty ? lists : null;
-    }
-
-    private static void CheckFlags(Question question, CommandTerms terms)
-    {
-        // Plan keeps its sizes in keys of its own, and a scenario's other values never contradicted them.
-        // Crashed sites are added to the other faults.
-        var flags = terms.Plans ? Flag.Literal : Flag.All.Remove(Flag.Crashed);
-        if (flags.FirstOrDefault(flag => question.Has(flag) && question.Sets(flag.Key)) is { } twice)
-        {
-            throw new InputException($"{twice.Option} and --set {twice.Key} set the same key; keep one");
-        }
-
-        var list = new OptionLists(question, hasSeveralTasks: true).Flags
-            .FirstOrDefault(flag => !(terms.Plans && flag == Flag.Shards));
-        if (list is not null && terms.Lists == ListUse.Refused)
-        {
-            throw Question.Reject(list, question.Flags[list], "one value; compare takes a list, and so does sweep");
-        }
-
-        var listsIncentives = question.Keys.Any(key => key.Option == "--incentive" && key.Value.Contains(','));
-        if (listsIncentives && terms.Lists != ListUse.Comparison)
-        {
-            throw new InputException("--incentive: give one name; compare takes a list");
-        }
-
-        if (terms.DesignsKey == DesignNames.Key && question.Designs.Length + question.AllVariants.Length > 1)
-        {
-            throw new InputException("this command takes one design; compare takes several");
-        }
     }
 
     private void Derive()

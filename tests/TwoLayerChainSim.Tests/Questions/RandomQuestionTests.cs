@@ -1,9 +1,9 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using TwoLayerChainSim.Engine;
-using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Tests.Cli;
 using static TwoLayerChainSim.Tests.EndToEnd.RandomQuestion;
+using static TwoLayerChainSim.Tests.EndToEnd.ReplyComparison;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
@@ -135,29 +135,7 @@ public class RandomQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         AssertSameKeys(RunWithoutDesign(question), compare);
         AssertSameResults(RunWithDefence(question, compare), compare, own);
         AssertRepeats(compare);
-        CheckVerdict(compare);
-    }
-
-    /// <summary>Checks that a design without updates does not win, and that the times were measured.</summary>
-    private static void CheckVerdict(CommandReply compare)
-    {
-        var verdict = compare.Text[..compare.Text.IndexOf("Per episode with", StringComparison.Ordinal)];
-        var rows = compare.ReadRows("summary.csv").ToLookup(row => row["metric"]);
-        foreach (var idle in rows["updates_aggregated"].GroupBy(row => row["scheme"])
-            .Where(design => design.All(row => row["mean"] == "0")))
-        {
-            var name = Regex.Escape(SchemeStyle.Display(SchemeStyle.Get(idle.Key).Label));
-            Assert.True(Regex.IsMatch(verdict, $"{name}[^.]* (stopped|used no update|captured)"), $"{compare}");
-            Assert.False(Regex.IsMatch(verdict, $"{name} (is the fastest|takes)"), $"{compare}");
-        }
-
-        var means = rows["delay"].Where(row => row["episode"] == "")
-            .GroupBy(row => (row["scheme"], row["study"]))
-            .Select(tasks => tasks.Average(row => double.Parse(row["mean"]))).ToArray();
-        Assert.All(
-            Regex.Matches(verdict, @"(?<!adds) ([0-9.]+) s\b").Select(time => double.Parse(time.Groups[1].Value)),
-            seconds => Assert.True(means.Any(mean => Math.Abs((seconds / mean) - 1) < 0.006), $"{compare}"));
-        Assert.DoesNotMatch(@"<td>[1-9][0-9]*\.[0-9]{9}", File.ReadAllText(compare.GetPath("report.html")));
+        ReplyRules.CheckVerdict(compare);
     }
 
     private void CheckSweep(RandomQuestion question, string flag)
@@ -336,34 +314,6 @@ public class RandomQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     private static string[] ListFlags(RandomQuestion question, params string[] candidates) =>
         [.. candidates.Where(flag => question.Find(flag) is not null)];
-
-    private static void AssertSameKeys(CommandReply run, CommandReply other, string? except = null)
-    {
-        string[] differences =
-        [
-            .. run.Keys.ListDifferences(other.Keys).Where(key => key != except)
-                .Select(key => $"{key} is {other.Keys[key]} instead of {run.Keys[key]}"),
-        ];
-        Assert.True(differences is [], $"{string.Join(", ", differences)} of {run.Command}: {other}");
-    }
-
-    /// <param name="cells">The cells that select the other command's rows of metrics.csv.</param>
-    private static void AssertSameResults(CommandReply run, CommandReply other, params (string, string)[] cells)
-    {
-        AssertSame(run, other, "delay", other.Measure("delay", cells));
-        if (run.Keys["learning.mode"] == "real")
-        {
-            AssertSame(run, other, "accuracy", other.Measure("accuracy", cells));
-        }
-    }
-
-    private static void AssertSame(CommandReply run, CommandReply other, string metric, double value)
-    {
-        var expected = run.Measure(metric);
-        Assert.True(
-            Math.Abs(value - expected) <= 1e-6 * expected,
-            $"{metric} is {value} instead of {expected} of {run.Command}: {other}");
-    }
 
     private void AssertRepeats(CommandReply first)
     {

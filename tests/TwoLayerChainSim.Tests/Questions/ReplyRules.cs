@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using TwoLayerChainSim.Experiments.Reports.Figures;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
@@ -14,6 +15,28 @@ internal static class ReplyRules
         var page = Path.Combine(reply.Folder, "report.html");
         var details = File.Exists(page) ? Regex.Replace(File.ReadAllText(page), "(?s)<script.*?</script>", "") : "";
         Assert.False(Regex.IsMatch(reply.Result.Out + details, @"[\s>](NaN|-?Infinity)\b"), $"not a number: {reply}");
+    }
+
+    /// <summary>Checks that a design without updates does not win, and that the times were measured.</summary>
+    public static void CheckVerdict(CommandReply compare)
+    {
+        var verdict = compare.Text[..compare.Text.IndexOf("Per episode with", StringComparison.Ordinal)];
+        var rows = compare.ReadRows("summary.csv").ToLookup(row => row["metric"]);
+        foreach (var idle in rows["updates_aggregated"].GroupBy(row => row["scheme"])
+            .Where(design => design.All(row => row["mean"] == "0")))
+        {
+            var name = Regex.Escape(SchemeStyle.Display(SchemeStyle.Get(idle.Key).Label));
+            Assert.True(Regex.IsMatch(verdict, $"{name}[^.]* (stopped|used no update|captured)"), $"{compare}");
+            Assert.False(Regex.IsMatch(verdict, $"{name} (is the fastest|takes)"), $"{compare}");
+        }
+
+        var means = rows["delay"].Where(row => row["episode"] == "")
+            .GroupBy(row => (row["scheme"], row["study"]))
+            .Select(tasks => tasks.Average(row => double.Parse(row["mean"]))).ToArray();
+        Assert.All(
+            Regex.Matches(verdict, @"(?<!adds) ([0-9.]+) s\b").Select(time => double.Parse(time.Groups[1].Value)),
+            seconds => Assert.True(means.Any(mean => Math.Abs((seconds / mean) - 1) < 0.006), $"{compare}"));
+        Assert.DoesNotMatch(@"<td>[1-9][0-9]*\.[0-9]{9}", File.ReadAllText(compare.GetPath("report.html")));
     }
 
     /// <summary>Lists the options that a text suggests. Those that stand together are one suggestion.</summary>

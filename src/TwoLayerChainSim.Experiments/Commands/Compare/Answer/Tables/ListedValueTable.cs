@@ -24,6 +24,7 @@ internal sealed class ListedValueTable(ComparisonResult results, PointResult own
         // The verdict's own runs take the place of the untrained ones of their size.
         PointResult[] timed = [.. _sizes.Prepend(own).OrderBy(point => point.Settings.World.DeviceCount)];
         var times = ListMeans("Time (s)", timed, Metrics.Delay, new ReadableUnit("s", 1));
+        times = _sizes.Length > 0 ? times : times.Select(cell => cell.WithoutInterval());
         var main = _shares.Length > 0 ? ListScores().Concat(times) : times.Concat(ListScores());
         ValueCell[] cells = [.. chosen, .. main, .. ListConsensus(timed)];
         var size = _sizes.Length > 0 ? Phrases.Count([own.Settings.World.MecNodes], "site") : own.Size;

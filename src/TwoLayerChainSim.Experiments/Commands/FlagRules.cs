@@ -1,0 +1,37 @@
+using TwoLayerChainSim.Experiments.Scenario;
+
+namespace TwoLayerChainSim.Experiments.Studies;
+
+/// <summary>The combinations of flags that a command refuses, whatever the scenario.</summary>
+internal static class FlagRules
+{
+    /// <exception cref="InputException">The question has such a combination.</exception>
+    public static void Check(Question question, CommandTerms terms)
+    {
+        // Plan keeps its sizes in keys of its own, and a scenario's other values never contradicted them.
+        // Crashed sites are added to the other faults.
+        var flags = terms.Plans ? Flag.Literal : Flag.All.Remove(Flag.Crashed);
+        if (flags.FirstOrDefault(flag => question.Has(flag) && question.Sets(flag.Key)) is { } twice)
+        {
+            throw new InputException($"{twice.Option} and --set {twice.Key} set the same key; keep one");
+        }
+
+        var list = new OptionLists(question, hasSeveralTasks: true).Flags
+            .FirstOrDefault(flag => !(terms.Plans && flag == Flag.Shards));
+        if (list is not null && terms.Lists == ListUse.Refused)
+        {
+            throw Question.Reject(list, question.Flags[list], "one value; compare takes a list, and so does sweep");
+        }
+
+        var listsIncentives = question.Keys.Any(key => key.Option == "--incentive" && key.Value.Contains(','));
+        if (listsIncentives && terms.Lists != ListUse.Comparison)
+        {
+            throw new InputException("--incentive: give one name; compare takes a list");
+        }
+
+        if (terms.DesignsKey == DesignNames.Key && question.Designs.Length + question.AllVariants.Length > 1)
+        {
+            throw new InputException("this command takes one design; compare takes several");
+        }
+    }
+}
