@@ -156,19 +156,28 @@ internal sealed class StudyReport(
             .. aboutRuns,
             .. Caveat.From(CaveatKind.LeftOut, content.LeftOut),
             .. Caveat.From(CaveatKind.UnequalChecks, unequalChecks),
-            .. Ledgers.Verdicts.SelectMany(DescribeLedgers),
+            .. Ledgers.Verdicts.SelectMany(verdict => DescribeLedgers(verdict, points)),
             .. StudyFinding.From("no-counts", Importance.Detail, hasCounts ? "" : NoCountsNote),
         ]);
         return answer.Complete(points, tables).Reword(Vocabulary);
     }
 
-    private IEnumerable<StudyFinding> DescribeLedgers(Verdict verdict)
+    private IEnumerable<StudyFinding> DescribeLedgers(Verdict verdict, ImmutableArray<ObservedPoint> points)
     {
+        var explained = points
+            .Where(point => point.Status == DesignStatus.Stopped && point.FindCause() != FailureCause.None)
+            .Select(point => point.Run.Key.Point).ToHashSet();
+
         // A stop in a few runs does not change the status of a design, but distorts its means.
         var isHidden = verdict.IsAsExpected is null && experiment is { ReportsFailures: false, IsSearch: false }
-            && Ledgers.Rows.Any(row => row.Verdict.Kind >= VerdictKind.NoProgress);
-        var caveat = verdict.IsAsExpected == false ? $"Not as expected: {Ledgers.Summary ?? verdict.Evidence}."
-            : isHidden ? $"{Ledgers.Summary}." : "";
+            && Ledgers.Rows.Any(row => row.Verdict.Kind == VerdictKind.Diverged
+                || (row.Verdict.Kind == VerdictKind.NoProgress && !explained.Contains(row.Run.Point)));
+        var caveat = isHidden ? $"{Ledgers.DescribeWorst()}." : string.Empty;
+        if (verdict.IsAsExpected == false)
+        {
+            caveat = $"{Ledgers.DescribeWorst() ?? verdict.Evidence}. The scenario does not expect that (exit code 3).";
+        }
+
         return Caveat.From(CaveatKind.Ledgers, caveat)
             .Append(new("ledgers", Importance.Detail, $"{verdict.Evidence}."));
     }

@@ -19,7 +19,7 @@ public class OutcomeTests(TinyStudy study) : IClassFixture<TinyStudy>
             "attacks.malfunctioning-mec-nodes=1");
 
         Assert.Equal(3, result.ExitCode);
-        Assert.Matches(@"Not as expected: \d+ of \d+ ledgers stopped making progress", result.Out);
+        Assert.Matches("! A global chain of two-layer stopped making progress.*exit code 3", result.Out);
         Assert.Contains("gmuc-shard-0 of two-layer, replication 0: no progress", result.Out, StringComparison.Ordinal);
         Assert.Empty(ResultFolderCheck.Problems(folder));
         var verdict = ResultFolderCheck.Manifest(folder).GetProperty("verdicts")[0];
@@ -41,7 +41,7 @@ public class OutcomeTests(TinyStudy study) : IClassFixture<TinyStudy>
 
         Assert.Equal(exitCode, result.ExitCode);
         Assert.Contains(
-            exitCode == 0 ? "progress, as the scenario expects:" : "Not as expected: ", result.Out,
+            exitCode == 0 ? "progress, as the scenario expects:" : "The scenario does not expect that", result.Out,
             StringComparison.Ordinal);
         Assert.Matches(@"\n\s*gmuc-shard-0\s+no progress since 0 s\s", result.Out);
         var ledgers = ResultFolderCheck.Rows(Path.Combine(folder, "verdicts.csv"));

@@ -88,7 +88,7 @@ public class SameDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     [Fact]
     public void A_failed_variant_has_one_name_in_run() => Assert.Matches(
-        "^FLchain tuned learned nothing[^.]*\\. An episode of FLchain tuned",
+        "^FLchain tuned learned nothing[^.]*\\. The global chain held[^.]*\\. An episode of FLchain tuned",
         Ask($"run --sites 4 --devices 16 --attackers 8 --compromised 1 --designs flchain-tuned {Trained}").Text);
 
     [Fact]
@@ -128,7 +128,8 @@ public class SameDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var text = Ask($"compare --sites 7 --devices 28 --compromised 1 --designs flchain,two-layer-tuned {Trained}")
             .Text;
 
-        Assert.Matches("^FLchain learned nothing[^.]*\\. An episode of Two-layer tuned takes", text);
+        Assert.Matches(
+            "^FLchain learned nothing[^.]*\\. The global chain held[^.]*\\. An episode of Two-layer tuned takes", text);
     }
 
     [Fact]
@@ -146,7 +147,7 @@ public class SameDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         "^Two-layer and FLchain stopped.*none is ranked")]
     [InlineData("compare --designs crowdsensing,flchain", "^An episode of FLchain .* do not train")]
     [InlineData("compare --designs central,flchain-edge --compromised 1", "^Central server was captured.*An episode")]
-    [InlineData("sweep --devices 12 --scheme blade-fl --axis blade-fl.block-time=1s,60s", @"1 s\) stopped.* 1 stopped")]
+    [InlineData("sweep --devices 12 --scheme blade-fl --axis blade-fl.block-time=1s,60s", "1 s,.* stopped.* 1 stopped")]
     [InlineData("run --parameters 1663370", "dense model of 6.65 MB, trained in up to 12 s")]
     [InlineData("run --designs flchain-tuned", "^An episode of FLchain tuned .* convolutional model of 6.65 MB")]
     public void The_answer_says_what_happened(string command, string pattern) =>

@@ -22,7 +22,7 @@ public class ServerAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     [Theory]
     [InlineData("1", "Central server stopped: the server's site is down.", "at 1 site in episodes 2 to 3")]
-    [InlineData("50%", "FLchain stopped: the chain made no progress.", "at 2 sites in episodes 2 to 3")]
+    [InlineData("50%", "FLchain stopped: 2 of the global chain's 4 sites are down", "at 2 sites in episodes 2 to 3")]
     public void Crashed_sites_stop_a_server_before_they_stop_a_chain(string crashed, string stop, string fault)
     {
         var answer = Ask($"compare --sites 4 --devices 8 {Timed} --designs flchain,central --crashed {crashed}").Text;

@@ -37,7 +37,7 @@ public class WarningTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Fact]
     public void A_journal_without_counts_gives_no_claim_about_attacks()
     {
-        const string Activity = @",""Activity"":\{([^{}]|\{[^{}]*\})*\}";
+        const string Activity = @",""Activity"":\{([^{}]|\{([^{}]|\{[^{}]*\})*\})*\}";
         var page = ReadPage(RunAsPartAndCollect(journal => Regex.Replace(journal, Activity, "")));
 
         Assert.Contains("attacks and checks were not counted", page, StringComparison.Ordinal);

@@ -73,8 +73,11 @@ internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scen
             var opening = ReportContent.TryBuild("the verdict", () => LeakageAnswer.Lead(
                 own.Build(RunAnswer.Build(table, point, means, legend, loads)), probed, summary, table.Score, legend));
             var curves = ComparisonReport.BuildCurves(table, summary, legend, ComparisonFigures.GetLabels(table.Score));
-            var unsettled =
-                UnsettledTraining.Find(new LearningCurves(results.Runs, summary, table.Score).Read(results.Runs));
+
+            // More episodes do not mend a model that each episode ruins.
+            var unsettled = point?.FindCause() == FailureCause.HugeUpdate
+                ? null
+                : UnsettledTraining.Find(new LearningCurves(results.Runs, summary, table.Score).Read(results.Runs));
             return ReportContent.Join(opening, curves, own.Devices.BuildSections(opening.Answer))
                 .With(UnsettledText.List(unsettled, run => legend.Label(run.Scheme)))
                 .With(StudyFinding.From("saved-model", Importance.Setup, DescribeModel(table, point)));

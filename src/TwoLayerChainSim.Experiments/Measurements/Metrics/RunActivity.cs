@@ -30,6 +30,14 @@ internal sealed record RunActivity(
     /// <summary>The local committees that sat; null if an earlier release made the run.</summary>
     public IReadOnlyList<LocalVotes>? Votes { get; init; }
 
+    /// <summary>The faulty sites in the votes of global chains; null for none, or for an earlier release.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public SiteVotes? SiteVotes { get; init; }
+
+    /// <summary>The largest share of the attackers whose updates entered one model; 0 for an earlier release.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public double AttackersUsed { get; init; }
+
     /// <summary>The replacements of leaders; null for none, or for a run of an earlier release.</summary>
     public LeaderChanges? LeaderChanges { get; init; }
 
@@ -103,6 +111,8 @@ internal sealed record RunActivity(
             Aggregations: counters.Sum(counter => counter.Aggregations))
         {
             Votes = [.. counters.SelectMany(counter => counter.Votes)],
+            SiteVotes = SiteVotes.Summarise(run.Tasks.SelectMany(entry => entry.Scheme.Chains)),
+            AttackersUsed = reports.Max(report => 1 - report.Counts.MaliciousKeptOut) ?? 0,
             LeaderChanges = LeaderChanges.Combine(counters.Select(counter => counter.LeaderChanges)),
             ShortTimeout = FindShortTimeout(counters, reports),
             ForgedMeans = counters.Sum(counter => counter.ForgedMeans),

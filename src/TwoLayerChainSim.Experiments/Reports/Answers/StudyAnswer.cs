@@ -17,6 +17,9 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
     /// <summary>The number of characters, about four lines, of plain sentences that open an answer.</summary>
     private const int MaxOpeningLength = 300;
 
+    /// <summary>The number of characters, about seven lines, beyond which a short answer may cut a verdict.</summary>
+    private const int MaxVerdictLength = 560;
+
     public static StudyAnswer None { get; } = new(string.Empty);
 
     /// <summary>The heading of a section; empty for the answer that opens a report.</summary>
@@ -146,9 +149,21 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
     }
 
     /// <summary>Adds the failures, the deployment and the caveats of some points.</summary>
-    private StudyAnswer AddFacts(ImmutableArray<ObservedPoint> points) => points.IsEmpty ? this : this with
+    private StudyAnswer AddFacts(ImmutableArray<ObservedPoint> points) =>
+        points.IsEmpty ? this : OpenWith(StatusText.Describe(points)).AddFindings(points);
+
+    private StudyAnswer OpenWith(string failures)
     {
-        Verdict = $"{StatusText.Describe(points)} {Verdict}".Trim(),
+        if (failures.Length > 0 && failures.Length + Verdict.Length > MaxVerdictLength && !IsLeading)
+        {
+            return this with { Verdict = failures, Explanation = [Verdict, .. Explanation] };
+        }
+
+        return this with { Verdict = $"{failures} {Verdict}".Trim() };
+    }
+
+    private StudyAnswer AddFindings(ImmutableArray<ObservedPoint> points) => this with
+    {
         Explanation = [.. Explanation, .. ProtocolText.DescribeTolerances(points)],
         Findings =
         [
@@ -156,10 +171,10 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
             .. Findings,
             .. Caveat.From(CaveatKind.NominalEpsilon, NominalEpsilon.Describe(points)),
             .. DpSgdText.List(points),
+            .. FailureAdvice.List(points),
             .. Caveat.From(CaveatKind.Tolerance, ToleranceText.DescribeExcesses(points)),
             .. Caveat.From(CaveatKind.LeaderTimeout, ProtocolText.DescribeTimeout(points)),
             .. Caveat.From(CaveatKind.ShortTimeout, ProtocolText.DescribeShortTimeouts(points)),
-            .. Caveat.From(CaveatKind.Standby, StatusText.SuggestStandby(points)),
             .. Caveat.From(CaveatKind.CompromisedSite, ToleranceText.DescribeBadSite(points)),
             .. Caveat.From(CaveatKind.LessWork, StatusText.DescribeUntrained(points)),
             .. ReferenceDataCaveat.List(points.Where(point => point.HasAttackingDevices)),

@@ -65,11 +65,12 @@ internal static class FaultTimeline
     }
 
     /// <summary>Builds a table of the episodes. Neighbours with the same faults and stalls share a row.</summary>
-    /// <returns>The table, and the sentence that names the stalled episodes; null if no fault hit anything.</returns>
+    /// <returns>The table, and the sentence that names the stalled episodes; null without a fault or stop.</returns>
     public static (ResultTable Table, string Stalls)? Build(ObservedPoint point, RunMeans means)
     {
         FaultSpec[] faults = [.. point.Faults.Where(fault => !point.IsMissedBy(fault))];
-        if (faults.Length == 0)
+        var hasStopped = point.Status == DesignStatus.Stopped;
+        if (faults.Length == 0 && !hasStopped)
         {
             return null;
         }
@@ -93,13 +94,19 @@ internal static class FaultTimeline
             start += seconds;
         }
 
+        // The episodes of a chain that has stopped last as long as its timeouts, which says nothing about the design.
+        string FormatDelay(List<Episode> phase) => hasStopped && phase[0].HasStalled && phase == phases[^1]
+            ? "stopped"
+            : $"{EstimateText.Significant(phase.Average(one => one.Seconds), digits: 3)} s";
+        Column<List<Episode>>[] ofFaults =
+            [new("Faults", phase => phase[0].Faults.Length > 0 ? phase[0].Faults : "none")];
         var table = ResultTable.Of<List<Episode>>(
             "answer",
             $"Episodes, mean of {Phrases.Count([means.Finished], "replication")}",
             [
                 new("Episodes", phase => FormatNumbers(phase)),
-                new("Faults", phase => phase[0].Faults.Length > 0 ? phase[0].Faults : "none"),
-                new("Time", phase => $"{EstimateText.Significant(phase.Average(one => one.Seconds), digits: 3)} s"),
+                .. faults.Length > 0 ? ofFaults : [],
+                new("Time", phase => FormatDelay(phase)),
                 new("Stall", phase => phase[0].HasStalled ? "yes" : "no"),
             ],
             phases);

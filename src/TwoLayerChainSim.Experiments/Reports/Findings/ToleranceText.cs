@@ -8,7 +8,7 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>The caveats on committees with more faulty members than their protocol tolerates.</summary>
-/// <remarks>A run may survive such faults by luck, so its outcome does not count.</remarks>
+/// <remarks>A run may survive such faults by luck, so it gets the caveat too.</remarks>
 internal static class ToleranceText
 {
     /// <summary>The probability of too many colluding devices below which it is not mentioned.</summary>
@@ -23,7 +23,7 @@ internal static class ToleranceText
         group (point.Label, Excess: excess) by excess.Kind into kind
         let worst = kind.MaxBy(entry => entry.Excess.Size).Excess
         let designs = kind.Where(entry => entry.Excess == worst).Select(entry => entry.Label)
-        select $"Too many faulty voters in {Phrases.JoinFirst(designs)}: {worst.Text}.";
+        select $"{worst.Heading} in {Phrases.JoinFirst(designs)}: {worst.Text}.";
 
     /// <summary>Names the designs that have a malicious MEC node and no defence against it; empty for none.</summary>
     public static string DescribeBadSite(IEnumerable<ObservedPoint> points) => Phrases.JoinFirst(
@@ -70,11 +70,15 @@ internal static class ToleranceText
         var bound = areByzantine ? byzantineBound : protocol.Faults(members);
         var noun = ofNodes ? "site" : "voter";
         var subject = $"a vote of {Phrases.Count([members], noun)} ({entry.Name}) tolerates";
-        if (faulty > bound)
+
+        // The opening of the answer has the numbers of a vote that broke.
+        if (faulty > bound && !(ofNodes && point.FindCause() == FailureCause.TooManyFaultySites))
         {
-            var isCertain = ofNodes && members == world.MecNodes && faults.Length == 0;
-            var verb = isCertain ? "has" : "can have";
-            yield return new Excess(noun, faulty - bound, $"{subject} {bound} faulty, but {verb} {faulty}");
+            var isCounted = point.Counts.Any(run => run.SiteVotes?.Worst.Faulty == faulty);
+            var isCertain = ofNodes && (isCounted || (members == world.MecNodes && faults.Length == 0));
+            var text = $"{subject} {bound} faulty, but {(isCertain ? "has" : "can have")} {faulty}";
+            var excess = new Excess(noun, faulty - bound, text);
+            yield return ofNodes ? AddOutcome(excess, point, $"{subject} {bound} faulty") : excess;
         }
 
         if (!ofNodes && attacks.Votes().Any() && point.Counts.MaxBy(run => run.Attackers) is { Attackers: > 0 } counts)
@@ -86,7 +90,7 @@ internal static class ToleranceText
             {
                 if (CountOutvoted(votes, entry, siteVotes: hasMecVote ? 1 : 0) is { } outvoted)
                 {
-                    yield return outvoted;
+                    yield return point.IsAttackedOnlyBySites() ? BlameSites(outvoted, votes) : outvoted;
                 }
             }
             else if (FindCollusion(counts, sample, hasAllDevices: members == counts.Devices) is var (risk, excess))
@@ -94,6 +98,40 @@ internal static class ToleranceText
                 yield return new Excess("colluders", risk, $"{subject} {byzantineBound}, but {excess}");
             }
         }
+    }
+
+    /// <summary>Says why a chain is safe and live although the scenario has more faulty sites than its bound.</summary>
+    private static Excess AddOutcome(Excess excess, ObservedPoint point, string bound)
+    {
+        if (point.HasToleratedSites())
+        {
+            return excess with
+            {
+                Heading = "A risk of too many faulty voters",
+                Text = $"{bound}. No vote of these runs had more, but the faulty sites could meet in one",
+            };
+        }
+
+        var hasHeld = !point.Counts.IsEmpty && !point.Status.HasFailed()
+            && point.Counts.All(run => run.SiteVotes is { HasHeld: true });
+        if (!hasHeld)
+        {
+            return excess;
+        }
+
+        return excess with { Text = $"{excess.Text}. It kept deciding in these runs, but that is not guaranteed" };
+    }
+
+    /// <summary>One device outvotes no committee, until its compromised site has shut the honest voters out.</summary>
+    private static Excess BlameSites(Excess outvoted, LocalVotes[] votes)
+    {
+        var (captured, all) = (votes.Sum(one => one.Captured), votes.Sum(one => one.Count));
+        return outvoted with
+        {
+            Kind = "own chains",
+            Heading = "A compromised site controls its own local chain",
+            Text = captured > 0 ? $"attackers chose {captured:N0} of all {all:N0} local blocks" : outvoted.Text,
+        };
     }
 
     /// <summary>Describes the local committees that sat with too many attackers; null for hardly any.</summary>
@@ -108,7 +146,7 @@ internal static class ToleranceText
         var share = votes.Sum(one => one.Count * ComputeRisk(one)) / votes.Sum(one => one.Count);
         var captured = votes.Sum(one => one.Captured);
         var text = $"attackers could stall {100 * share:0} % of the local votes"
-            + (captured > 0 ? $", and captured {captured} of {votes.Sum(one => one.Count):N0}" : "");
+            + (captured > 0 ? $", and chose the block in {captured} of {votes.Sum(one => one.Count):N0}" : "");
         return share >= NegligibleRisk || captured > 0 ? new Excess("colluders", share, text) : null;
     }
 
@@ -173,5 +211,8 @@ internal static class ToleranceText
         .Max();
 
     /// <param name="Size">The measure by which excesses of one kind are compared.</param>
-    private sealed record Excess(string Kind, double Size, string Text);
+    private sealed record Excess(string Kind, double Size, string Text)
+    {
+        public string Heading { get; init; } = "Too many faulty voters";
+    }
 }

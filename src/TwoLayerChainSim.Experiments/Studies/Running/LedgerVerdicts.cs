@@ -44,12 +44,26 @@ internal sealed class LedgerVerdicts(IReadOnlyList<ReplicationResult> results, I
         }
     }
 
-    /// <summary>The problems in a few words, with the worst as an example; null if there are none.</summary>
-    public string? Summary => Rows.Where(row => row.Verdict.Problem is not null).ToArray() is [_, ..] problems
-        && problems.MaxBy(row => (row.Verdict.Kind, !IsLocal(row.Verdict))) is var (run, worst)
-            ? $"{CountProblems(problems)}, such as a {(IsLocal(worst) ? "local chain" : "global chain")} of "
-                + $"{NameDesign(run.Scheme)}{(worst.Reason is "" ? "" : $": {worst.Reason}")} (see verdicts.csv)"
-            : null;
+    /// <summary>Says which chains had the worst problem, and in how many runs; null if none had any.</summary>
+    public string? DescribeWorst()
+    {
+        var worst = Rows.Where(row => row.Verdict.Problem is not null)
+            .GroupBy(row => (row.Verdict.Kind, IsGlobal: !IsLocal(row.Verdict)))
+            .MaxBy(problem => problem.Key);
+        if (worst is null)
+        {
+            return null;
+        }
+
+        string[] designs = [.. worst.Select(row => row.Run.Scheme).Distinct()];
+        var names = designs.Length > 2 ? $"{designs.Length} designs" : string.Join(" and ", designs.Select(NameDesign));
+        var failure = worst.Key.Kind == VerdictKind.Diverged ? "diverged" : "stopped making progress";
+        var all = results.Count(result => designs.Contains(result.Run.Scheme));
+        var runs = all == 1 ? "" : $" in {worst.DistinctBy(row => row.Run).Count():N0} of {all:N0} runs";
+        var reason = worst.First().Verdict.Reason;
+        return $"A {(worst.Key.IsGlobal ? "global chain" : "local chain")} of {names} {failure}{runs}"
+            + $"{(reason.Length == 0 ? "" : $": {reason}")} (see verdicts.csv)";
+    }
 
     public static bool IsLocal(ChainVerdict ledger) => ledger.Chain.StartsWith("lmuc-", StringComparison.Ordinal);
 

@@ -134,6 +134,7 @@ internal class Chain(SimulatedWorld world, string name, IReadOnlyList<int>? mecN
         var startedAt = world.Simulator.Now;
         var (committeeRun, heightInRun, outcome) = await RunConsensus(request, wiring, members);
         faults.ForEach(fault => fault.Finish(world.Simulator.Now));
+        _audit.NoteVote(mecNodes is null ? null : SiteVote.Count(world, request.Options.Protocol, wiring, members));
         episode.Observer?.Invoke(new VoteHeld(
             name, request.Layer, [.. members.Select(member => member.Node)], startedAt, outcome.ViewChanges));
         if (Leaders.Record(request.Options, members, outcome) is { } change)

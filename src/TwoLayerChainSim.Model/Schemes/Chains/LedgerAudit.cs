@@ -28,6 +28,12 @@ public sealed class LedgerAudit
     /// </summary>
     internal bool KeptForking { get; set; }
 
+    /// <summary>The decision in which most voting sites were faulty; null if none ever was.</summary>
+    internal SiteVote? WorstVote { get; private set; }
+
+    /// <summary>The latest decision; null if no voting site was faulty in it.</summary>
+    internal SiteVote? LastVote { get; private set; }
+
     /// <summary>Number of stalls. Consecutive failed decisions count as one.</summary>
     public int Stalls { get; private set; }
 
@@ -63,6 +69,15 @@ public sealed class LedgerAudit
         if (outcome is { Status: ConsensusStatus.Diverged, Reason: var reason })
         {
             Violation ??= (height, reason);
+        }
+    }
+
+    internal void NoteVote(SiteVote? vote)
+    {
+        LastVote = vote;
+        if (WorstVote is null || vote?.Excess > WorstVote.Excess)
+        {
+            WorstVote = vote;
         }
     }
 }

@@ -38,11 +38,8 @@ internal static class RunAnswer
             verdict += $"; the longest stage is '{longest.Name}' ({FormatShare(longest.Seconds)})";
         }
 
-        var accuracies = GetValues(table, table.Score.Metric);
-        verdict += accuracies.Length == 0
-            ? "."
-            : $". The final {table.Score.Name} is {EstimateText.Significant(accuracies.Average(), digits: 3)}, after "
-                + $"{Phrases.Count([table.Rows.Max(row => row.Measurement.Episode) ?? 0], "episode")}.";
+        verdict = point.Status == DesignStatus.Stopped ? string.Empty : $"{verdict}.";
+        verdict = $"{verdict} {DescribeAccuracy(table)}".Trim();
 
         // The accuracy does not reveal a backdoor, so a successful one comes first.
         var success = GetValues(table, Metrics.BackdoorSuccess).DefaultIfEmpty().Average();
@@ -68,11 +65,24 @@ internal static class RunAnswer
             .. DescribeAsked(point, table, label), verdict, .. targets, stalls, OutageAnswer.Describe(point),
             loads?.DescribeBusiestLink() ?? string.Empty,
         ];
+        sentences = [.. sentences.Where(sentence => sentence.Length > 0)];
         return new StudyAnswer(sentences[0], timeline?.Table ?? (stages.Length > 0 ? stageTable : null))
         {
-            Explanation = [.. sentences.Skip(1).Where(sentence => sentence.Length > 0)],
+            Explanation = sentences[1..],
             Findings = [.. Caveat.From(CaveatKind.LateUpdates, DescribeCollection(table))],
         };
+    }
+
+    private static string DescribeAccuracy(MetricTable table)
+    {
+        var accuracies = GetValues(table, table.Score.Metric);
+        if (accuracies.Length == 0)
+        {
+            return string.Empty;
+        }
+
+        return $"The final {table.Score.Name} is {EstimateText.Significant(accuracies.Average(), digits: 3)}, after "
+            + $"{Phrases.Count([table.Rows.Max(row => row.Measurement.Episode) ?? 0], "episode")}.";
     }
 
     /// <summary>Gives the metrics of <c>--metric</c>, and the totals of those that add up.</summary>

@@ -40,6 +40,10 @@ internal enum CaveatKind
     OtherBuild,
     TraceEnds,
 
+    // The conditions under which a design would not have failed.
+    ChosenPlaces,
+    RuinedMean,
+
     // Safety.
     Backdoor,
     LoneUpdate,

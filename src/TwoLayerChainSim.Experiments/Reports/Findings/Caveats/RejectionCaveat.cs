@@ -26,12 +26,7 @@ internal static class RejectionCaveat
             + $"{reason}. {remedy}, or use {switches}.";
 
         string[] designs =
-        [
-            .. from point in failed
-               group point by point.Label into design
-               let ofDesign = all.Where(point => point.Label == design.Key).ToArray()
-               select design.Key + StatusText.DescribePlace([.. design], ofDesign),
-        ];
+            [.. failed.GroupBy(point => point.Label).Select(design => PlaceText.NameDesign([.. design], all))];
         var counted = failed.Length == all.Length ? "all results" : $"{failed.Length} of {all.Length} results";
         string[] subjects = [Phrases.JoinFirst(designs), Phrases.JoinFirst(designs, limit: 1)];
         return subjects.Select(Word).FirstOrDefault(text => text.Length <= MaxLength, defaultValue: Word(counted));

@@ -61,7 +61,7 @@ public class OwnDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             "compare.variants={Alpha: {}, Beta: {two-layer.quality-check: none}}");
 
         Assert.Equal(3, result.ExitCode);
-        Assert.Matches("^[^!]*! Not as expected: [^!]*stopped making progress[^!]* of Alpha[^!]*! Too many", text);
+        Assert.Matches("^[^!]*! A global chain of Alpha[^!]*stopped making progress[^!]*! To tolerate", text);
         Assert.Contains("Alpha, but not those of Beta", text);
     }
 

@@ -1,0 +1,68 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The words that pick some points out of a study, such as "with 2 crashed sites".</summary>
+internal static class PlaceText
+{
+    private const int MaxValues = 3;
+
+    /// <summary>Describes at least one point among all points of the same designs; empty if none is left.</summary>
+    public static string Describe(ObservedPoint[] some, IEnumerable<ObservedPoint> study)
+    {
+        var designs = some.Select(point => point.Label).ToHashSet();
+        ObservedPoint[] all = [.. study.Where(point => designs.Contains(point.Label))];
+        if (some.Length == all.Length)
+        {
+            return string.Empty;
+        }
+
+        string[] keys =
+            [.. some[0].Run.Key.Swept.Select(swept => swept.Key).Where(key => ListValues(all, key).Length > 1)];
+        if (Array.Find(keys, key => Separates(key, some, all)) is { } deciding)
+        {
+            return $"with {DescribeValues(some, deciding)}";
+        }
+
+        return some.Length == 1 && keys.Length > 0
+            ? $"with {Phrases.Join(keys.Select(key => DescribeValues(some, key)))}"
+            : $"at {some.Length} of {all.Length} points";
+    }
+
+    /// <summary>Returns the name of the points' one design, followed by any place in parentheses.</summary>
+    public static string NameDesign(ObservedPoint[] some, IEnumerable<ObservedPoint> study)
+    {
+        var place = Describe(some, study);
+        return place.Length == 0 ? some[0].Label : $"{some[0].Label} ({place})";
+    }
+
+    /// <summary>Returns whether a few values of one key select exactly the given points.</summary>
+    private static bool Separates(string key, ObservedPoint[] some, ObservedPoint[] all)
+    {
+        var values = ListValues(some, key);
+        return values.Length <= MaxValues && !values.Contains(string.Empty)
+            && all.Count(point => values.Contains(point.Run.Key.GetSweptValue(key))) == some.Length;
+    }
+
+    private static string DescribeValues(ObservedPoint[] points, string key)
+    {
+        var values = ListValues(points, key);
+        if (key != Flag.Crashed.Name && key != Flag.Compromised.Name)
+        {
+            return $"{PlainNames.NameKey(key)} {Phrases.Join(values.Select(value => Format(value, key)), "or")}";
+        }
+
+        var amounts = Phrases.Join(values.Select(FormatAmount), "or");
+        return $"{amounts} {key} {(amounts == "1" ? "site" : "sites")}";
+    }
+
+    private static string Format(string value, string key) =>
+        CsvNumbers.TryParse(value) is { } number ? Swept.FormatQuantity(number, Swept.GetUnit(key)) : value;
+
+    private static string FormatAmount(string value) =>
+        CsvNumbers.TryParse(value) is > 0 and < 1 and var share ? EstimateText.Percent(share) : value;
+
+    private static string[] ListValues(ObservedPoint[] points, string key) =>
+        [.. points.Select(point => point.Run.Key.GetSweptValue(key)).Distinct()];
+}

@@ -1,0 +1,53 @@
+using TwoLayerChainSim.Model.Consensus;
+using TwoLayerChainSim.Model.Consensus.Committees;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+
+namespace TwoLayerChainSim.Model.Schemes;
+
+/// <summary>The faulty members in one decision of a committee of sites.</summary>
+/// <param name="Faulty">The members that were down, compromised or lying in another way.</param>
+/// <param name="Tolerated">The number of such members that the protocol tolerates.</param>
+internal sealed record SiteVote(string Protocol, int Members, int Faulty, int Down, int Compromised, int Tolerated)
+{
+    internal int Excess => Faulty - Tolerated;
+
+    /// <summary>Counts a decision that has just ended; null if nobody was faulty, or only some members vote.</summary>
+    /// <param name="originals">The members before faults were applied.</param>
+    public static SiteVote? Count(
+        SimulatedWorld world, string protocol, CommitteeWiring wiring, ImmutableArray<CommitteeMember> originals)
+    {
+        if (!wiring.HasFaults)
+        {
+            return null;
+        }
+
+        var (down, lying, compromised) = (0, 0, 0);
+        foreach (var (member, original) in wiring.Members.Zip(originals))
+        {
+            if (member.IsAwaited || member.FaultyFrom > world.Simulator.Now)
+            {
+                continue;
+            }
+
+            // A colluder follows the protocol, but for another block.
+            if (!member.IsCorrect || member.Application != original.Application)
+            {
+                lying++;
+                compromised += world.MaliciousMecNodes.Colludes(member.Node) ? 1 : 0;
+            }
+            else if (member.Fault is CrashedReplica or CombinedFault)
+            {
+                down++;
+            }
+        }
+
+        var (entry, members) = (ConsensusCatalog.Find(protocol), wiring.Members.Count);
+        if (down + lying == 0 || entry.Committee!.Voters(members) < members)
+        {
+            return null;
+        }
+
+        var tolerated = lying > 0 ? entry.CountToleratedByzantine(members) : entry.Committee.Faults(members);
+        return new SiteVote(protocol, members, down + lying, down, compromised, tolerated);
+    }
+}
