@@ -66,7 +66,7 @@ internal sealed class HelpWithExample(ILookup<string, Command> groups) : Synchro
 
         if (isBrief)
         {
-            var names = columns.Concat(refinements).Concat(execution).Select(option => option.Name);
+            var names = columns.Concat(refinements).Concat(execution).Select(NameBriefly);
             var lines = TextTable.ToLines(string.Join(", ", names), Width - 2);
             output.WriteLine("Tables, execution and output (--help --verbose explains all options in full):");
             output.WriteLine($"  {string.Join("\n  ", lines)}\n");
@@ -77,6 +77,9 @@ internal sealed class HelpWithExample(ILookup<string, Command> groups) : Synchro
         command is CommandWithExample { Study.Terms.Lists: not ListUse.Refused }
             ? "Deployment (any number can be a list, as in --sites 4,8 --attackers 0,20%):"
             : "Deployment:";
+
+    private static string NameBriefly(Option option) =>
+        option == SharedOptions.Output ? $"{option.Name} (has table.csv, table.md, table.tex for LaTeX)" : option.Name;
 
     private static string Name(Symbol symbol) => symbol switch
     {

@@ -72,7 +72,8 @@ internal static class SharedOptions
 
     public static Option<string?> Output { get; } = new("--output")
     {
-        Description = "Result folder (default: output/<name>/<time>-<hash>)",
+        Description = "Result folder, with the report, figures and the table as table.csv, .md and .tex (LaTeX) "
+            + "(default: output/<name>/<time>-<hash>)",
         HelpName = "dir",
         Validators =
         {

@@ -1,5 +1,6 @@
 using System.Text;
 using TwoLayerChainSim.Experiments.Reports;
+using static TwoLayerChainSim.Experiments.Reports.MarkdownTable;
 
 namespace TwoLayerChainSim.Papers;
 
@@ -63,7 +64,4 @@ public static class ReproductionPage
 
     /// <summary>Returns the numbers that support a verdict, in parentheses; empty if there are none.</summary>
     private static string FormatNumbers(Finding finding) => finding.Found.Length == 0 ? "" : $" ({finding.Found})";
-
-    private static string FormatCells(params IEnumerable<string> cells) =>
-        string.Concat(cells.Select(cell => $" {cell.Replace("|", "\\|", StringComparison.Ordinal)} |"));
 }

@@ -44,14 +44,15 @@ public sealed class ReproductionRunner(TimeProvider clock)
         var isBrief = reproductions.Count == ReproductionCatalog.All.Count;
         var leftOut = failures.LeftOut;
         var isInterrupted = runs.Length + leftOut.Count < reproductions.Count;
-        Publish(folder, runs, settings, verdicts, points, leftOut, isInterrupted);
+        var answer = VerdictTables.Conclude(runs, RecordedVerdicts.OfThisVersion, ListMissing(leftOut, isInterrupted));
+        Publish(folder, runs, settings, answer, verdicts, points, leftOut, isInterrupted);
 
         var details = runs.SelectMany(run => isBrief ? [run.Summary] : run.Result.Choices.Prepend(run.Summary));
         var setup = $"Simulated: {ReproductionReport.Describe(settings)}.";
         var outcome = new ExperimentOutcome
         {
             Folder = folder.Path,
-            Answer = VerdictTables.Conclude(runs, RecordedVerdicts.OfThisVersion, ListMissing(leftOut, isInterrupted))
+            Answer = answer
                 .With(new StudyFinding(StudyAnswer.SetupId, Importance.Setup, setup))
                 .With(StudyFinding.From("figure", Importance.Detail, details)),
             Tables = [verdicts, points],
@@ -86,13 +87,14 @@ public sealed class ReproductionRunner(TimeProvider clock)
     }
 
     private static void Publish(
-        ResultFolder folder, ReproductionRun[] runs, ReproductionSettings settings, ResultTable verdicts,
-        ResultTable points, IReadOnlyList<string> leftOut, bool isInterrupted)
+        ResultFolder folder, ReproductionRun[] runs, ReproductionSettings settings, StudyAnswer answer,
+        ResultTable verdicts, ResultTable points, IReadOnlyList<string> leftOut, bool isInterrupted)
     {
         var tables = new List<TableDescription> { verdicts.WriteTo(folder, "verdicts.csv") };
         folder.Write("verdicts.md", ReproductionPage.Section(runs, settings));
         folder.Write("points.csv", points.ToCsv(), points.Rows.Length);
         tables.AddRange(runs.SelectMany(run => run.Result.Figures).Select(figure => figure.WriteTo(folder)));
+        tables.AddRange(AnswerTableFiles.Write(folder, answer));
         folder.Write(DataPackage.FileName, DataPackage.Write(folder.Plan.Scenario, tables, metrics: []));
         folder.Write(ReportPage.FileName, ReproductionReport.Write(
             runs, settings, RecordedVerdicts.OfThisVersion, ListMissing(leftOut, isInterrupted)));

@@ -29,21 +29,23 @@ public sealed class GameRunner(TimeProvider clock)
         // A game has no simulation runs, so the plan of its folder holds only a name and the configuration.
         var plan = new ResultPlan(gameFile.Game.Name, gameFile.ToYaml(), sweptKeys: [], runs: []);
         using var folder = ResultFolder.Create(settings.Location, plan, new DiskStore(), clock);
-        Publish(folder, gameFile, result);
+        var answer = StudyAnswer.FromSentences(result.Findings) with { Table = result.Rounded };
+        Publish(folder, gameFile, result, answer);
         var outcome = new ExperimentOutcome
         {
             Folder = folder.Path,
-            Answer = StudyAnswer.FromSentences(result.Findings) with { Table = result.Rounded },
+            Answer = answer,
             Tables = [result.Table],
             Digest = [result.Rounded],
         };
         return (outcome, []);
     }
 
-    private static void Publish(ResultFolder folder, GameFile game, GameResult result)
+    private static void Publish(ResultFolder folder, GameFile game, GameResult result, StudyAnswer answer)
     {
         folder.Write("results.csv", result.Table.ToCsv(), result.Table.Rows.Length);
-        var tables = result.Figures.Select(figure => figure.WriteTo(folder)).ToArray();
+        var tables = result.Figures.Select(figure => figure.WriteTo(folder)).ToList();
+        tables.AddRange(AnswerTableFiles.Write(folder, answer));
         folder.Write(DataPackage.FileName, DataPackage.Write(folder.Plan.Scenario, tables, metrics: []));
         var facts = new ExperimentFacts
         {

@@ -17,6 +17,9 @@ internal static class ResultFileReference
     [
         ("report.html", "the answer, figures, tables and episode player; works offline"),
         ("figures/", "each figure as SVG, PNG and pgfplots, with the CSV file that the LaTeX file reads"),
+        ("table.csv", "[the whole table of the answer](#tables-and-figures), if it has one"),
+        ("table.md", "the same in Markdown"),
+        ("table.tex", "the same as a LaTeX `tabular`"),
         ("config.yaml",
             "the scenario that [gives these results again](../guides/results.md); values that the command derives are "
             + "comments"),
@@ -94,7 +97,9 @@ internal static class ResultFileReference
         Assert.True(undescribed.Length == 0, $"describe in ResultFileReference: {string.Join(", ", undescribed)}");
         Assert.Equal(Unsampled.Keys.Order(), names.Except(writers.Select(file => file.Key)).Order());
 
-        var tables = folders.SelectMany(ReadTables).Where(table => names.Contains(table.File))
+        // The columns of table.csv depend on the question.
+        var tables = folders.SelectMany(ReadTables)
+            .Where(table => names.Contains(table.File) && table.File != "table.csv")
             .GroupBy(table => (table.File, table.Kind)).OrderBy(kind => Array.IndexOf(names, kind.Key.File))
             .ToLookup(kind => kind.Key.File);
         var commands = folders.Select(folder => folder.Command).Distinct().ToArray();

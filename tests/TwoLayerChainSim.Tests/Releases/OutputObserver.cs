@@ -33,7 +33,8 @@ internal static class OutputObserver
 
     private static IEnumerable<Observation> ObserveFile(string file, string path) => Path.GetExtension(file) switch
     {
-        ".csv" => ObserveTable(file, path),
+        // The headings and cells of table.csv are words of the answer, which may change.
+        ".csv" when Path.GetFileName(file) != "table.csv" => ObserveTable(file, path),
         ".json" => ObserveFields(file, [JsonNode.Parse(File.ReadAllText(path))]),
         _ => [],
     };

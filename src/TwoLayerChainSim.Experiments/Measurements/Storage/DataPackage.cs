@@ -4,9 +4,9 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Measurements;
 
 /// <summary>The description of a written CSV file for the data dictionary.</summary>
-/// <param name="PrimaryKey">The columns that together identify a row.</param>
+/// <param name="PrimaryKey">The columns that together identify a row; null if there are none.</param>
 internal sealed record TableDescription(
-    WrittenFile File, string Title, IReadOnlyList<Column> Columns, IReadOnlyList<string> PrimaryKey)
+    WrittenFile File, string Title, IReadOnlyList<Column> Columns, IReadOnlyList<string>? PrimaryKey)
 {
     /// <summary>Streams a table to a CSV file of the folder and returns its description.</summary>
     public static TableDescription Write<TRow>(

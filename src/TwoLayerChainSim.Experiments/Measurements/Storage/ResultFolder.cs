@@ -191,6 +191,23 @@ internal sealed class ResultFolder : IDisposable
     /// <exception cref="ResultFolderException">The file cannot be written.</exception>
     public void WritePicture(string name, byte[] content) => WriteAtomically(GetFullPath(name), content);
 
+    /// <summary>Returns whether writing a CSV file would destroy one that no earlier command wrote.</summary>
+    /// <remarks>A new folder is empty, but a user may move inputs into one before resuming it.</remarks>
+    public bool HasForeignTable(string name, string newText)
+    {
+        if (_store.GetKind(GetFullPath(name)) != EntryKind.File)
+        {
+            return false;
+        }
+
+        // A command that was killed before it wrote the data dictionary has left the same text.
+        var hash = Read(name, FileHash.Compute);
+        var dictionary = GetFullPath(DataPackage.FileName);
+        var isListed = _store.GetKind(dictionary) == EntryKind.File
+            && Encoding.UTF8.GetString(_store.Read(dictionary)).Contains(hash, StringComparison.Ordinal);
+        return !isListed && hash != FileHash.Compute(Encoding.UTF8.GetBytes(newText));
+    }
+
     /// <summary>Reads back a file that was written here.</summary>
     public T Read<T>(string name, Func<Stream, T> read)
     {

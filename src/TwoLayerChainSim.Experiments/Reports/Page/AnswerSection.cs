@@ -53,7 +53,7 @@ internal static class AnswerSection
 
         if (isOpening && answer.Table is { } table)
         {
-            ReportTables.AddTable(html, "Summary", table);
+            ReportTables.AddTable(html, "Summary", table, hasDownloads: true);
         }
 
         html.Add($"<div class=\"notes\">");

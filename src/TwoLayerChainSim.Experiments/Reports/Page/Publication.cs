@@ -33,7 +33,7 @@ internal sealed class Publication
     /// <summary>The words of the figures and the page.</summary>
     public Vocabulary Vocabulary { get; init; } = Vocabulary.Mobile;
 
-    /// <summary>Writes tables as CSV files. Those written before the figures are in the data dictionary.</summary>
+    /// <summary>Writes tables as CSV files.</summary>
     public void WriteTables(IEnumerable<ResultTable> tables) =>
         _tables.AddRange(tables.Select(table => table.WriteTo(_folder, $"{table.Name}.csv")));
 
@@ -44,15 +44,24 @@ internal sealed class Publication
         WriteTables(content.Tables.Exact);
         var figures = WriteFigures(content.Figures, optional);
         WriteFigures(content.FilesOnly, optional);
-        var dataPackage = DataPackage.Write(_folder.Plan.Scenario, _tables, SummaryRows.Select(row => row.Metric));
-        _folder.Write(DataPackage.FileName, dataPackage);
         return content with { Figures = figures, LeftOut = [.. content.LeftOut, .. optional.LeftOut] };
     }
 
-    /// <summary>Writes report.html, as text only if its drawings or tables fail, and then the manifest.</summary>
+    /// <summary>Writes the answer's table, the data dictionary, report.html and then the manifest.</summary>
+    /// <remarks>The page has only text if its drawings or tables fail.</remarks>
     /// <returns>The content that the page shows.</returns>
     public ReportContent Finish(ReportContent content)
     {
+        var written = AnswerTableFiles.Write(_folder, content.Answer);
+        if (written.Length == 0 && content.Answer.Table is not null)
+        {
+            content = content.With(Caveat.From(CaveatKind.LeftOut, AnswerTableFiles.KeptNote));
+        }
+
+        _tables.AddRange(written);
+        var dataPackage = DataPackage.Write(_folder.Plan.Scenario, _tables, SummaryRows.Select(row => row.Metric));
+        _folder.Write(DataPackage.FileName, dataPackage);
+
         var optional = new OptionalSections();
         var page = optional.TryBuild(
             "drawings and tables in report.html",

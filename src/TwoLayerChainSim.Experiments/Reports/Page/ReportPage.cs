@@ -6,6 +6,9 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
+/// <summary>One format of a figure or table, which the page offers as a file.</summary>
+internal sealed record Download(string Extension, string MediaType, string Content);
+
 /// <summary>
 /// The writer of report.html, a self-contained page whose content security policy forbids network access.
 /// </summary>
@@ -101,7 +104,7 @@ internal static class ReportPage
     /// <summary>Appends a figure with its caption and its download links.</summary>
     public static void AddFigure(Html html, Figure figure) => AddDrawing(
         html, figure.WidthMillimetres, figure.Id, figure.Title, figure.Caption, figure.ToSvg(),
-        ("csv", "text/csv", figure.ToTable().ToCsv()), ("tex", "text/plain", figure.ToTex()));
+        new("csv", "text/csv", figure.ToTable().ToCsv()), new("tex", "text/plain", figure.ToTex()));
 
     private static void AddHeader(Html html, ResultPlan plan, ExperimentFacts facts, MetricTable table)
     {
@@ -168,24 +171,33 @@ internal static class ReportPage
 
     private static void AddMap(Html html, IReportMap map) => AddDrawing(
         html, Figure.TwoColumns, WorldMap.Id, WorldMap.Title, map.Description, map.ToSvg(html.Reword),
-        ("csv", "text/csv", map.ToCsv()));
+        new Download("csv", "text/csv", map.ToCsv()));
 
     /// <summary>Appends an SVG drawing, its caption, and links that download it and its other formats.</summary>
     private static void AddDrawing(
         Html html, int widthMillimetres, string id, string title, string description, string svg,
-        params (string Extension, string MediaType, string Content)[] otherFormats)
+        params Download[] otherFormats)
     {
         var cssClass = new Markup(widthMillimetres == Figure.TwoColumns ? " class=\"wide\"" : string.Empty);
         html.Add($"<figure{cssClass}>").Add($"{new Markup(svg)}");
         html.Add($"<figcaption><strong>{title}.</strong> {description}");
-        foreach (var (extension, mediaType, content) in otherFormats.Prepend(("svg", "image/svg+xml", svg)))
+        AddDownloads(html, id, [new("svg", "image/svg+xml", svg), .. otherFormats]);
+        html.Add($"</figcaption></figure>");
+    }
+
+    public static void AddDownloads(Html html, string id, Download[] formats)
+    {
+        foreach (var (extension, mediaType, content) in formats)
         {
-            var name = extension == "tex" ? "LaTeX" : extension.ToUpperInvariant();
+            var name = extension switch
+            {
+                "tex" => "LaTeX",
+                "md" => "Markdown",
+                _ => extension.ToUpperInvariant(),
+            };
             var address = Markup.Quote(ToDataUrl(mediaType, content));
             html.Add($"<a download=\"{id}.{extension}\" href=\"{address}\">{name}</a>");
         }
-
-        html.Add($"</figcaption></figure>");
     }
 
     private static void AddConfiguration(Html html, ResultPlan plan, ExperimentFacts facts, MetricTable table)

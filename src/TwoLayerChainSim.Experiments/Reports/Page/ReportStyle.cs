@@ -136,7 +136,7 @@ internal static class ReportStyle
           svg [stroke="#D9D9D9"] { stroke: #45454d; }
         }
         @media print {
-          figcaption :is(a, button) { display: none; }
+          .downloads, figcaption :is(a, button) { display: none; }
           :root { --page: #ffffff; --ink: #000000; --soft: #333333; --line: #999999; --card: #ffffff; }
           body { font-size: 10pt; }
           figure:not(.wide) svg { max-width: 88mm; }

@@ -58,7 +58,8 @@ internal static class ReportTables
 
     /// <summary>Appends a scrollable table whose first column holds the row headers.</summary>
     /// <param name="label">The name that screen readers announce.</param>
-    public static void AddTable(Html html, string label, ResultTable table)
+    /// <param name="hasDownloads">True to add links to the table as CSV, Markdown and LaTeX.</param>
+    public static void AddTable(Html html, string label, ResultTable table, bool hasDownloads = false)
     {
         html.Add($"<div class=\"scroll\" tabindex=\"0\" role=\"region\" aria-label=\"{label}\">")
             .Add($"<table><caption>{table.Title}</caption>").Add($"<tr>");
@@ -73,14 +74,21 @@ internal static class ReportTables
             html.Add($"<tr><th scope=\"row\">{row[0]}</th>");
             foreach (var cell in row.Skip(1))
             {
-                var isLong = cell.Number is { } number && !double.IsInteger(number) && $"{cell}".Length > 6;
-                html.Add($"<td>{(isLong ? EstimateText.Significant(cell.Number!.Value, digits: 4) : cell)}</td>");
+                html.Add($"<td>{PrintedTable.Format(cell)}</td>");
             }
 
             html.Add($"</tr>");
         }
 
-        html.Add($"</table></div>");
+        html.Add($"</table>");
+        if (hasDownloads)
+        {
+            html.Add($"<p class=\"soft downloads\">");
+            ReportPage.AddDownloads(html, AnswerTableFiles.Name, AnswerTableFiles.ListFormats(table));
+            html.Add($"</p>");
+        }
+
+        html.Add($"</div>");
         if (table.Rows.Length > MaximumRows)
         {
             var note = $"The first {MaximumRows} of {table.Rows.Length} rows are shown. The CSV files have all.";

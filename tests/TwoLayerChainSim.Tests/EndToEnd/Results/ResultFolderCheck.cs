@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text.Json;
+using TwoLayerChainSim.Experiments.Measurements;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
@@ -90,7 +91,12 @@ internal static class ResultFolderCheck
         var columns = schema.GetProperty("fields").EnumerateArray()
             .Select(field =>
                 (Name: field.GetProperty("name").GetString()!, Type: field.GetProperty("type").GetString()!)).ToList();
-        var lines = text.TrimEnd('\n').Split('\n').Select(line => line.Split(',')).ToList();
+
+        // Only the answer's table may have commas within cells, and no primary key.
+        var isOfAnswer = file == "table.csv";
+        using var stream = new MemoryStream(bytes);
+        List<string[]> lines =
+            [.. isOfAnswer ? Csv.Read(stream) : text.TrimEnd('\n').Split('\n').Select(line => line.Split(','))];
         if (!lines[0].SequenceEqual(columns.Select(column => column.Name))
             || lines.Any(line => line.Length != columns.Count))
         {
@@ -104,6 +110,11 @@ internal static class ResultFolderCheck
             {
                 yield return $"{file}:{number}: {column.Name} is '{cell}', not of type {column.Type}";
             }
+        }
+
+        if (isOfAnswer)
+        {
+            yield break;
         }
 
         var key = schema.GetProperty("primaryKey").EnumerateArray().Select(name => name.GetString()).ToHashSet();

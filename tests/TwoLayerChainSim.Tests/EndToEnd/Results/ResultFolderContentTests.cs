@@ -17,7 +17,8 @@ public class ResultFolderContentTests(TinyStudy study) : IClassFixture<TinyStudy
             .. ResultFolderCheck.FilesOf("figures/added-delay"), .. ResultFolderCheck.FilesOf("figures/fig5a"),
             .. ResultFolderCheck.FilesOf("figures/fig5b-stages"), .. ResultFolderCheck.FilesOf("figures/fig5b"),
             .. ResultFolderCheck.FilesOf("figures/reputation"), .. ResultFolderCheck.FilesOf("figures/stages"),
-            "manifest.json", "metrics.csv", "report.html", "scores.csv", "summary.csv", "verdicts.csv",
+            "manifest.json", "metrics.csv", "report.html", "scores.csv", "summary.csv", "table.csv", "table.md",
+            "table.tex", "verdicts.csv",
         ];
 
         Assert.Equal(expected, ResultFolderCheck.Hashes(study.Baseline).Keys);

@@ -32,5 +32,6 @@ internal static class ReleasedColumns
     private static IEnumerable<string> ListHeaders((string Name, string Folder) study) =>
         from path in Directory.EnumerateFiles(study.Folder, "*.csv", SearchOption.AllDirectories)
         let file = Path.GetRelativePath(study.Folder, path).Replace('\\', '/')
+        where file != "table.csv" // Its headings are words of the answer.
         select $"{study.Name}/{file} {File.ReadLines(path).First()}";
 }

@@ -47,7 +47,7 @@ internal static class Snapshot
         var figures = files.Where(file => file.StartsWith("figures/", StringComparison.Ordinal)).ToArray();
         text.Append('\n').Append(Wrap("files:", files.Except(figures)));
         text.Append(Wrap("figures:", figures.Select(figure => Path.GetFileNameWithoutExtension(figure)).Distinct()));
-        foreach (var file in files.Where(file => Regex.IsMatch(file, @"^[^/]*\.csv$")))
+        foreach (var file in files.Where(file => Regex.IsMatch(file, @"^[^/]*\.csv$") && file != "table.csv"))
         {
             var (columns, rows) = ReadTable(Path.Combine(folder, file));
             var means = columns.Select(column => Mean(rows, column) is { } mean ? $"{column}={mean}" : column);
