@@ -72,6 +72,7 @@ items:
       - href: reference/studies.md
       - href: reference/keys.md
       - href: ../topologies/README.md
+      - href: reference/answers.md
       - href: reference/metrics.md
       - href: reference/result-files.md
       - href: reference/input-files.md
