@@ -216,7 +216,7 @@ internal static class UnusedMechanisms
     /// <summary>A setting that never acted, and the cause, each as part of a sentence.</summary>
     private sealed record Inactive(string Setting, string Cause)
     {
-        public StudyFinding Describe(string place) =>
-            new Caveat(CaveatKind.InactiveSetting, $"The {Setting} never acted in {place}: {Cause}.");
+        public Caveat Describe(string place) =>
+            new(CaveatKind.InactiveSetting, $"The {Setting} never acted in {place}: {Cause}.");
     }
 }

@@ -67,6 +67,10 @@ internal static class PlainNames
     /// <summary>Names a key, such as "mean backbone delay", or several keys that are joined by "+".</summary>
     public static string NameKey(string key) => Phrases.Join(key.Split('+').Select(NameOneKey));
 
+    /// <summary>Names the share or count of a flag, such as "20 % attackers" or "1 crashed site".</summary>
+    public static string NameAmount(string flag, string amount) =>
+        $"{amount} {(amount == "1" ? NameKey(flag)[..^1] : NameKey(flag))}";
+
     /// <summary>Names a metric, such as "uplink traffic".</summary>
     public static string NameMetric(Metric metric)
     {

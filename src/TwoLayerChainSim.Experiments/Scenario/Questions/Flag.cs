@@ -89,6 +89,10 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
 
     public bool IsSwitch => Placeholder.Length == 0;
 
+    /// <summary>Returns whether a name is that of a flag that takes a share or a count.</summary>
+    public static bool IsAmount(string name) =>
+        name == Attackers.Name || name == Compromised.Name || name == Crashed.Name;
+
     public static Flag? Find(string name) => All.FirstOrDefault(flag => flag.Name == name);
 
     /// <summary>Returns the key or flag for which a name simply stands, and any other name as it is.</summary>

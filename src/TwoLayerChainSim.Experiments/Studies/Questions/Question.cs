@@ -117,7 +117,7 @@ internal sealed partial record Question
     /// <summary>Lists the values of a flag that may have several; empty if the question lacks it.</summary>
     public string[] ListValues(Flag flag)
     {
-        if (flag == Flag.Attackers || flag == Flag.Compromised || flag == Flag.Crashed)
+        if (Flag.IsAmount(flag.Name))
         {
             return [.. ParseAmounts(flag).Select(amount => amount.Text)];
         }

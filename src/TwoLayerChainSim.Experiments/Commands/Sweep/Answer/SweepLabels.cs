@@ -83,9 +83,9 @@ internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
             return value;
         }
 
-        if (IsAmount(axis))
+        if (Flag.IsAmount(axis))
         {
-            return $"{value} {(value == "1" ? name[..^1] : name)}";
+            return PlainNames.NameAmount(axis, value);
         }
 
         // A whole number precedes a regular plural, as in "4 devices per site".
@@ -151,11 +151,8 @@ internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
     private static double RoundOff(double value) =>
         Math.Abs((Math.Round(value) / value) - 1) < 1e-12 ? Math.Round(value) : value;
 
-    private static bool IsAmount(string axis) =>
-        axis == Flag.Attackers.Name || axis == Flag.Compromised.Name || axis == Flag.Crashed.Name;
-
     /// <summary>Returns whether all values of an axis are shares of the devices or of the sites.</summary>
-    private bool ShowsPercent(string axis) => IsAmount(axis) && Axes.Any(one => one.Key == axis
+    private bool ShowsPercent(string axis) => Flag.IsAmount(axis) && Axes.Any(one => one.Key == axis
         && one.Values.Select(text => Amount.Parse(Flag.Find(axis)!, text.Trim()))
             .All(amount => amount.IsShare || amount.Value == 0));
 

@@ -39,7 +39,8 @@ internal sealed class SweepVerdict(SweepDecision decision, SweepLabels labels)
         var doubts = string.Concat(ListDoubts(shown.Except(decided)));
         if (decided.Length == 0)
         {
-            return $"{subject}{Locate(shown[^1])} is {ListValues(shown[^1], namesFirst: true)}{doubts}.";
+            var example = shown.LastOrDefault(place => place.Ranking.Contenders.Length > 0, shown[^1]);
+            return $"{subject}{Locate(example)} is {ListValues(example, namesFirst: true)}{doubts}.";
         }
 
         var winners = decided.GroupBy(NameLeaders).ToArray();

@@ -48,13 +48,12 @@ internal static class PlaceText
     private static string DescribeValues(ObservedPoint[] points, string key)
     {
         var values = ListValues(points, key);
-        if (key != Flag.Crashed.Name && key != Flag.Compromised.Name)
+        if (!Flag.IsAmount(key))
         {
             return $"{PlainNames.NameKey(key)} {Phrases.Join(values.Select(value => Format(value, key)), "or")}";
         }
 
-        var amounts = Phrases.Join(values.Select(FormatAmount), "or");
-        return $"{amounts} {key} {(amounts == "1" ? "site" : "sites")}";
+        return PlainNames.NameAmount(key, Phrases.Join(values.Select(FormatAmount), "or"));
     }
 
     private static string Format(string value, string key) =>
