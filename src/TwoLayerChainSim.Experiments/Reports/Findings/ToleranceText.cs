@@ -37,10 +37,12 @@ internal static class ToleranceText
         : string.Empty;
 
     /// <summary>Returns the caveat of a plan whose compromised sites are assumed instead of simulated.</summary>
-    public static IEnumerable<StudyFinding> LimitRiskToLedger(ScenarioSettings settings)
+    public static IEnumerable<StudyFinding> LimitRiskToLedger(ResolvedScenario scenario)
     {
+        var settings = scenario.Settings;
+        var choice = scenario.IsChosen(DesignNames.Key) ? "the design" : Flag.Designs.Option;
         var advice = settings.SurvivesBadSite == false
-            ? "One compromised site can ruin this design's model; try --designs flchain-robust."
+            ? $"One compromised site can ruin this design's model; try {choice} flchain-robust."
             : "The command stress also attacks the model.";
         return Caveat.From(
             CaveatKind.ModelSafety,

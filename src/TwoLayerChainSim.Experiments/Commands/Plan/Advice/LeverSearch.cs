@@ -48,9 +48,6 @@ internal sealed class LeverSearch(
     /// </summary>
     public bool SkipsOutliers { get; init; }
 
-    /// <summary>True if no test follows an estimate. Even a lever with one step must then leave room.</summary>
-    public bool IsFinal { get; init; }
-
     private int[] SlowestReplications => field ??= ChooseScreeningReplications();
 
     /// <summary>Estimates the first step that meets the deadline; null if the lever could not be simulated.</summary>
@@ -63,9 +60,9 @@ internal sealed class LeverSearch(
             return null;
         }
 
-        if (last == 0 && !IsFinal)
+        if (last == 0)
         {
-            return EstimateOnlyStep(lever);
+            return EstimateLastStep(lever);
         }
 
         if (!IsInTime(fastestRun))
@@ -82,6 +79,19 @@ internal sealed class LeverSearch(
         ImmutableArray<PlanSample> samples = [.. Screen(lever.Steps[index])];
         var status = found <= last && IsUseful(lever, samples) ? LeverStatus.Estimated : LeverStatus.Insufficient;
         return samples.Length == SlowestReplications.Length ? new LeverResult(lever, index, status, samples) : null;
+    }
+
+    /// <summary>Estimates a lever, and tells a last step that is in time without room from one that is late.</summary>
+    public LeverResult? EstimateWithCloseCall(PlanLever lever)
+    {
+        var estimate = Estimate(lever);
+        if (estimate is null || HasRoom(estimate.Step))
+        {
+            return estimate;
+        }
+
+        var last = EstimateLastStep(lever);
+        return last?.Status == LeverStatus.Estimated ? last with { IsCloseCall = true } : estimate;
     }
 
     /// <summary>Confirms an estimated step, or a slightly faster one if the estimate was too optimistic.</summary>
@@ -170,21 +180,22 @@ internal sealed class LeverSearch(
         return (null, [.. samples]);
     }
 
-    /// <summary>Estimates a lever with one step. It needs no margin, because its test decides.</summary>
-    private LeverResult? EstimateOnlyStep(PlanLever lever)
+    /// <summary>Estimates the fastest step of a lever, without a margin.</summary>
+    private LeverResult? EstimateLastStep(PlanLever lever)
     {
+        var last = lever.Steps.Length - 1;
         var samples = new List<PlanSample>();
-        foreach (var run in Screen(lever.Steps[0]))
+        foreach (var run in Screen(lever.Steps[last]))
         {
             samples.Add(run);
             if (ComputeShare(run) > 1 || run.Status.HasFailed())
             {
-                return new LeverResult(lever, StepIndex: 0, LeverStatus.Insufficient, [.. samples]);
+                return new LeverResult(lever, last, LeverStatus.Insufficient, [.. samples]);
             }
         }
 
         var status = IsUseful(lever, [.. samples]) ? LeverStatus.Estimated : LeverStatus.Insufficient;
-        return samples.Count == SlowestReplications.Length ? new(lever, StepIndex: 0, status, [.. samples]) : null;
+        return samples.Count == SlowestReplications.Length ? new(lever, last, status, [.. samples]) : null;
     }
 
     private int[] ChooseScreeningReplications()

@@ -85,7 +85,8 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
             return result;
         }
 
-        return result with { Doubling = CreateAdvisor(doubled).EstimateFirstChanges(capacity.Curve[^1].Samples) };
+        var isCheap = study.CountCheapRuns(best.Work) == SurveyDecision.FirstRuns;
+        return result with { Doubling = CreateAdvisor(doubled).FindFirstChanges(capacity.Curve[^1].Samples, isCheap) };
     }
 
     private ShardResult AnalyseShards(ShardResult result)

@@ -11,6 +11,9 @@ internal sealed record PlanAdvice
     /// <summary>The changes that were tried because the deadline is missed, the recommended ones first.</summary>
     public ImmutableArray<LeverResult> Remedies { get; init; } = [];
 
+    /// <summary>The estimates that tested remedies have superseded. Only changes.csv has them.</summary>
+    public ImmutableArray<LeverResult> Superseded { get; init; } = [];
+
     /// <summary>The largest model and number of devices with which a met deadline still holds.</summary>
     public ImmutableArray<LeverResult> Headroom { get; init; } = [];
 
@@ -26,7 +29,7 @@ internal sealed record PlanAdvice
         get
         {
             var confirmed = Remedies.RemoveAll(remedy => remedy.Status != LeverStatus.Confirmed);
-            return confirmed.IsEmpty ? Remedies.RemoveAll(remedy => remedy.Status != LeverStatus.Estimated) : confirmed;
+            return confirmed.IsEmpty ? Remedies.RemoveAll(remedy => !remedy.IsAdvisable) : confirmed;
         }
     }
 
@@ -143,25 +146,37 @@ internal sealed class PlanAdvisor(
         return new PlanAdvice { Remedies = [.. results.OrderByDescending(result => result.Status)] };
     }
 
-    /// <summary>Estimates the first sufficient upgrade of the network, and the first such change of software.</summary>
+    /// <summary>Finds the first sufficient upgrade of the network, and the first such change of software.</summary>
     /// <param name="baseline">Runs without any change, with the question's sites down.</param>
-    public PlanAdvice EstimateFirstChanges(IReadOnlyCollection<PlanSample> baseline)
+    /// <param name="refines">True to seek the mildest step that passes the test, which takes more runs.</param>
+    public PlanAdvice FindFirstChanges(IReadOnlyCollection<PlanSample> baseline, bool refines)
     {
-        var search = CreateSearch(baseline, isFinal: true);
-        var results = new List<LeverResult>();
-        foreach (var levers in new[] { _levers.ListUpgrades(), _levers.ListSoftwareChanges() })
+        var search = CreateSearch(baseline);
+        PlanLever[][] groups = [[.. _levers.ListUpgrades()], [.. _levers.ListSoftwareChanges()]];
+
+        // All estimates come first, so that an interrupted plan still names them.
+        LeverResult[] estimates = [.. groups.SelectMany(levers => TryInOrder(levers, search.EstimateWithCloseCall))];
+        if (!_confirms)
         {
-            foreach (var estimate in levers.Select(search.Estimate).OfType<LeverResult>())
-            {
-                results.Add(estimate);
-                if (estimate.Status != LeverStatus.Insufficient)
-                {
-                    break;
-                }
-            }
+            return new PlanAdvice { Remedies = [.. estimates] };
         }
 
-        return new PlanAdvice { Remedies = [.. results] };
+        LeverResult[] tested = [.. groups.SelectMany(levers => TryInOrder(levers, Test))];
+        var superseded = estimates.Except(tested).Where(estimate => !estimate.IsCloseCall);
+        return new PlanAdvice { Remedies = [.. tested], Superseded = [.. superseded] };
+
+        LeverResult? Test(PlanLever lever)
+        {
+            var estimate = estimates.FirstOrDefault(one => one.Lever == lever) ?? search.EstimateWithCloseCall(lever);
+
+            // A lever that barely suffices at its extreme is worse advice than the next one.
+            if (estimate?.Status != LeverStatus.Estimated || (estimate.IsCloseCall && lever.Steps.Length > 1))
+            {
+                return estimate;
+            }
+
+            return refines ? search.ConfirmMildest(estimate) : search.Confirm(estimate);
+        }
     }
 
     /// <summary>
@@ -187,13 +202,22 @@ internal sealed class PlanAdvisor(
         return new PlanAdvice { Headroom = [.. results.OfType<LeverResult>()] };
     }
 
+    /// <summary>Judges levers until one can be advised.</summary>
+    private static IEnumerable<LeverResult> TryInOrder(PlanLever[] levers, Func<PlanLever, LeverResult?> judge)
+    {
+        foreach (var result in levers.Select(judge).OfType<LeverResult>())
+        {
+            yield return result;
+            if (result.IsAdvisable)
+            {
+                yield break;
+            }
+        }
+    }
+
     private IEnumerable<PlanSample> RunWithOutage(PlanVariation change, int firstReplication) =>
         runs(change.AddOutage(scenario), firstReplication);
 
-    private LeverSearch CreateSearch(IReadOnlyCollection<PlanSample> baseline, bool isFinal = false) =>
-        new(targets, baseline, RunWithOutage)
-        {
-            SkipsOutliers = scenario.Settings.World.MeasuredRates is not null,
-            IsFinal = isFinal,
-        };
+    private LeverSearch CreateSearch(IReadOnlyCollection<PlanSample> baseline) =>
+        new(targets, baseline, RunWithOutage) { SkipsOutliers = scenario.Settings.World.MeasuredRates is not null };
 }

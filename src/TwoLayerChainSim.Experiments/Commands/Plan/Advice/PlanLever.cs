@@ -37,7 +37,7 @@ internal enum LeverStatus
     /// <summary>No useful step meets the deadline reliably.</summary>
     Insufficient,
 
-    /// <summary>A few runs met the deadline with a margin.</summary>
+    /// <summary>A few runs met the deadline.</summary>
     Estimated,
 
     /// <summary>The step meets all targets with 95 % confidence.</summary>
@@ -51,4 +51,9 @@ internal sealed record LeverResult(
     PlanLever Lever, int StepIndex, LeverStatus Status, ImmutableArray<PlanSample> Samples)
 {
     public PlanVariation Step => Lever.Steps[StepIndex];
+
+    /// <summary>True for an estimate that leaves too little room to be advised without a test.</summary>
+    public bool IsCloseCall { get; init; }
+
+    public bool IsAdvisable => Status != LeverStatus.Insufficient && !IsCloseCall;
 }

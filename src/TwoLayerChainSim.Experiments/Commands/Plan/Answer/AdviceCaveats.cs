@@ -21,7 +21,9 @@ internal static class AdviceCaveats
         var switchesChain = advice.Recommended.Any(remedy => remedy.Lever.SwitchesChain);
         if (switchesChain && design.ChecksUpdates && design.FindOtherChain() is { ChecksUpdates: false } other)
         {
-            var wayOut = other.Reads("aggregation.check") ? "; --set aggregation.check=reference adds one" : "";
+            const string Key = "aggregation.check";
+            var hint = PlanWords.HintUnlessChosen(study, Key, $"; --set {Key}=reference adds one");
+            var wayOut = other.Reads(Key) ? hint : string.Empty;
             yield return new Caveat(
                 CaveatKind.UncheckedUpdates,
                 $"Unlike {design.Name}, {other.Name} was timed without a check for poisoned updates{wayOut}.");

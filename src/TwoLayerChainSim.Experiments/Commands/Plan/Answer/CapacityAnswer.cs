@@ -138,13 +138,19 @@ internal sealed class CapacityAnswer : PlanAnswer
         if (ways.Length > 0)
         {
             var changes = string.Join(", or with ", ways.Select(way => SpellOut(way.Step)));
-            return $"Twice as many probably fit with {changes}. To confirm {(ways.Length > 1 ? "the first" : "that")}, "
-                + $"add --devices {2 * Devices} {ListOptions(ways[0].Step)}.";
+            return ways[0].Status == LeverStatus.Confirmed
+                ? $"Twice as many fit with {changes}."
+                : $"Twice as many probably fit with {changes}. To confirm that, {NameWayToConfirm(Study, State)}.";
         }
 
         if (IsLowerBound)
         {
             return "More were not simulated; --devices checks a larger number.";
+        }
+
+        if (_result.Doubling.Remedies.FirstOrDefault(remedy => remedy.IsCloseCall) is { } close)
+        {
+            return $"Twice as many may just fit with {SpellOut(close.Step)}.";
         }
 
         return _result.Doubling.Remedies.IsEmpty ? string.Empty : "None of the changes that were tried doubles them.";

@@ -114,7 +114,7 @@ internal sealed class DeadlineVerdict(PlanStudy study, DeadlineResult result, Pl
         // The other chain ran with the keys of a built-in variant, which the option would drop.
         if (DesignNames.Identify(study.ScenarioOf(chosen)) == _design.Scheme)
         {
-            success += $" ({Flag.Designs.Option} {other.Scheme})";
+            success += HintUnlessChosen(study, DesignNames.Key, $" ({Flag.Designs.Option} {other.Scheme})");
         }
 
         return remedy.Status switch

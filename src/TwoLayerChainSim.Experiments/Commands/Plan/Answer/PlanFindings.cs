@@ -36,7 +36,7 @@ internal sealed class PlanFindings(PlanStudy study, PlanResult result)
             return [new("capture", Importance.Detail, text)];
         }
 
-        var scope = ToleranceText.LimitRiskToLedger(study.ScenarioOf(chosen).Settings);
+        var scope = ToleranceText.LimitRiskToLedger(study.ScenarioOf(chosen));
         return [WeighRisk(safety, text), .. scope];
     }
 

@@ -98,7 +98,8 @@ internal sealed class PlanSetup(PlanStudy study, PlanResult result)
     {
         if (measured is not { } seconds)
         {
-            return "it can take far longer; --voters all times that";
+            var hint = PlanWords.HintUnlessChosen(study, Flag.Voters.Key, "; --voters all times that");
+            return $"it can take far longer{hint}";
         }
 
         if (!study.HasTargets)

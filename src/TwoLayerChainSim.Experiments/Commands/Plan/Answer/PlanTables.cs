@@ -104,7 +104,7 @@ internal sealed class PlanTables(PlanStudy study, PlanState state)
         }
 
         ImmutableArray<LeverResult> changes = [.. advice.Remedies, .. advice.Headroom];
-        return tables.Append(BuildChanges(changes), BuildRoundedChanges(changes));
+        return tables.Append(BuildChanges([.. changes, .. advice.Superseded]), BuildRoundedChanges(changes));
     }
 
     private static ResultTable BuildAssumptions(ImmutableArray<AssumptionEffect> assumptions) => ResultTable.Of(

@@ -115,11 +115,20 @@ internal static partial class PlanWords
     public static string ListSettings(PlanVariation variation) =>
         string.Join("; ", variation.Changes.Select(change => $"{change.Key}={change.Value}"));
 
-    /// <summary>Returns the options that make a change. A quantity loses its space, and so needs no quotes.</summary>
-    public static string ListOptions(PlanVariation variation) => string.Join(' ',
-        from change in variation.Changes
-        let value = SpacedQuantity().Replace(change.Value, "$1$2")
-        select $"--set {ShellText.Quote($"{change.Key}={value}")}");
+    /// <summary>Says how to get the runs that an unconfirmed result lacks.</summary>
+    public static string NameWayToConfirm(PlanStudy study, PlanState state)
+    {
+        if (study.IsQuick)
+        {
+            return "leave out --quick (plan.confirm)";
+        }
+
+        return state.IsInterrupted ? "resume the plan" : "raise plan.runs";
+    }
+
+    /// <summary>Returns a hint with an option; empty if the user has set its key, which cannot be set twice.</summary>
+    public static string HintUnlessChosen(PlanStudy study, string key, string hint) =>
+        study.Scenario.IsChosen(key) ? string.Empty : hint;
 
     /// <summary>Names the sites that risks count, such as "2 compromised sites and 1 failed site".</summary>
     public static string CountFaultySites(params ChainSafety[] safeties) =>
@@ -176,9 +185,6 @@ internal static partial class PlanWords
 
     [GeneratedRegex(@"(\d+)-bit updates")]
     private static partial Regex BitUpdates();
-
-    [GeneratedRegex(@"^([\d.]+) (\S+)$")]
-    private static partial Regex SpacedQuantity();
 
     private static string NameLayout(PlanCandidate candidate) => candidate.Choices switch
     {

@@ -117,7 +117,7 @@ internal sealed class SearchFindings(PlanStudy study, PlanResult result)
     {
         if (outage.StopsServer)
         {
-            const string Advice = $"{StatusText.StandbyAdvice}; a blockchain such as --designs flchain needs none.";
+            const string Advice = $"{StatusText.StandbyAdvice}; a blockchain such as FLchain needs none.";
             return new Caveat(CaveatKind.CutOff, Advice);
         }
 
@@ -150,9 +150,10 @@ internal sealed class SearchFindings(PlanStudy study, PlanResult result)
 
     private string DescribeMissingConfirmation()
     {
+        var advice = NameWayToConfirm(study, _state);
         if (study.IsQuick)
         {
-            return "A few runs can miss rare slow episodes. To confirm the answer, leave out --quick (plan.confirm).";
+            return $"A few runs can miss rare slow episodes. To confirm the answer, {advice}.";
         }
 
         if (!HasLikelyAnswer)
@@ -160,7 +161,6 @@ internal sealed class SearchFindings(PlanStudy study, PlanResult result)
             return string.Empty;
         }
 
-        var advice = _state.IsInterrupted ? "resume the plan" : "raise plan.runs";
         var runs = _state.Best!.Samples.Count;
         return Invariant($"Its {runs:N0} runs are too few for 95 % confidence; to confirm it, {advice}.");
     }

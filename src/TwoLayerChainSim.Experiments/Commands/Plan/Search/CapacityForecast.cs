@@ -10,7 +10,10 @@ internal sealed class CapacityForecast(PlanStudy study, PlanCandidate candidate)
     private const int QuickRunsAtCapacity = 40;
 
     /// <summary>The usual runs with twice the devices, for the remedies.</summary>
-    private const int RunsAtDouble = 50;
+    private const int RunsAtDouble = 300;
+
+    /// <summary>The same if the remedies are only estimated.</summary>
+    private const int QuickRunsAtDouble = 50;
 
     private readonly LeverCatalog _levers = new(study.Scenario);
 
@@ -33,8 +36,9 @@ internal sealed class CapacityForecast(PlanStudy study, PlanCandidate candidate)
         }
 
         var runs = study.IsQuick ? QuickRunsAtCapacity : RunsAtCapacity;
+        var runsAtDouble = study.IsQuick ? QuickRunsAtDouble : RunsAtDouble;
         var doubled = study.EstimateWork(next ?? near);
-        return (runs + RunsAtDouble, (runs * Math.Sqrt(study.EstimateWork(near) * doubled)) + (RunsAtDouble * doubled));
+        return (runs + runsAtDouble, (runs * Math.Sqrt(study.EstimateWork(near) * doubled)) + (runsAtDouble * doubled));
     }
 
     /// <summary>Returns null if the size is invalid, so that the search would end below it.</summary>
