@@ -66,6 +66,10 @@ internal sealed class PlanCommand(Terminal terminal, Interruption interruption) 
                 $"{Time.Name}: found '{text}'; allowed: a time with its unit up to 1000 h, such as 90s or 5min");
     }
 
+    /// <summary>Recognises the warning that even one shard is too small, which the answer has as a caveat.</summary>
+    private static bool IsAboutFewSites(ScenarioDiagnostic warning) =>
+        warning.Key == Flag.Shards.Key && warning.Origin == ValueOrigin.Default;
+
     private int Run(string? file, ParseResult parsed)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(interruption.Token);
@@ -74,7 +78,8 @@ internal sealed class PlanCommand(Terminal terminal, Interruption interruption) 
         var question = QuestionOptions.Read(file, parsed);
         question = parsed.GetValue(Quick) ? question.With(new("plan.confirm", "false", Quick.Name)) : question;
         var read = QuestionResolver.Resolve(question, CommandTerms.Plan);
-        ScenarioSource.PrintDiagnostics(read.Diagnostics);
+        var isAnswered = read.Scenario is { } asked && OperatorQuestion.IsAsked(asked) && !parsed.GetValue(DryRun);
+        ScenarioSource.PrintDiagnostics(isAnswered ? read.Diagnostics.RemoveAll(IsAboutFewSites) : read.Diagnostics);
         if (read.Scenario is not { } scenario)
         {
             return ExitCodes.BadInput;

@@ -78,6 +78,9 @@ internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision
     /// <summary>A design with a server has the same sites as one with shards.</summary>
     public bool PlanRenumbersServer => ResumedRevision < 8;
 
+    /// <summary>The numbers of shards that plan chose cannot be told from a list of the user.</summary>
+    public bool PlanRecordsAxisAsChosen => OldestRevision < 8;
+
     private int StoredRevision => Stored?.Revision ?? ModelRevision.Current;
 
     private int OldestRevision => Math.Min(StoredRevision, ResumedRevision);

@@ -49,7 +49,7 @@ internal sealed class PlanSession
         var surveys = study.Survey != SurveyKind.None;
         if (surveys && _searched > 0 && study.Scenario.Settings.World.Attacks.MaliciousMecNodes == 0)
         {
-            _tried = [.. _tried, .. indexes.Where(i => _candidates[i].Reason == PlanReason.TooRisky)];
+            _tried = [.. _tried, .. indexes.Where(i => study.SurveysUnsafe(_candidates[i]))];
         }
 
         _positions = _tried.Index().ToDictionary(tried => _candidates[tried.Item].Key.Point, tried => tried.Index);

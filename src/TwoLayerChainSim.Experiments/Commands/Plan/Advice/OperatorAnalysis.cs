@@ -74,6 +74,11 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
         var capacity = search.AddCurve(found);
         var result = new CapacityResult(state with { Candidates = [best] }, capacity);
         onEarlyResult?.Invoke(result);
+        if (study.HasShardList)
+        {
+            result = result with { Shards = search.Survey(state.Candidates, best) };
+        }
+
         if (study.Survey != SurveyKind.Layouts)
         {
             result = result with { SecondsWithAllVoting = TimeAllVoting(best) };

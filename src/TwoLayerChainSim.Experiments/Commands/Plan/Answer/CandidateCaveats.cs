@@ -29,6 +29,13 @@ internal static class CandidateCaveats
         return $"Open: the runs cannot tell whether {name} meets '{target.Text}': {advice}.";
     }
 
+    /// <summary>Says why numbers of shards are left out, except for a risk, which their table shows.</summary>
+    public static IEnumerable<string> DescribeLeftOutShards(IEnumerable<PlanCandidate> rows) =>
+        from row in rows
+        where row.Verdict == PlanVerdict.LeftOut && row.Reason != PlanReason.TooRisky
+        group row by ExplainReason(row) into same
+        select $"With {PlanWords.Names([.. same])}, {same.Key}.";
+
     /// <summary>Returns a caution if a ledger stalled or diverged in a candidate's runs; otherwise empty.</summary>
     public static string DescribeLedgerProblems(PlanCandidate candidate)
     {
@@ -38,4 +45,12 @@ internal static class CandidateCaveats
             : $"Caution: a ledger stalled or diverged in {troubled} of its {candidate.Samples.Count} runs "
                 + "(verdicts.csv); episodes without a block count as finished.";
     }
+
+    private static string ExplainReason(PlanCandidate row) => row.Reason switch
+    {
+        PlanReason.TooFewSites => "some would have no site",
+        PlanReason.CommitteeTooSmall => "a shard has too few sites to tolerate a compromised one",
+        PlanReason.StoppedByOutages => "the outages could stop a shard",
+        _ => $"the deployment is left out ({PlanWords.DescribeReason(row)})",
+    };
 }

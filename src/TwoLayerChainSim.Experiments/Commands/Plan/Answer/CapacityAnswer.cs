@@ -31,6 +31,8 @@ internal sealed class CapacityAnswer : PlanAnswer
 
     protected override string Scope => string.Empty;
 
+    protected override ImmutableArray<PlanCandidate> Rows => _result.Shards?.Rows ?? base.Rows;
+
     private bool IsConfirmed => _best.Verdict == PlanVerdict.Answer;
 
     private int Devices => Study.ScenarioOf(_best).Settings.World.DeviceCount;
@@ -82,10 +84,17 @@ internal sealed class CapacityAnswer : PlanAnswer
             FigureId = Name,
             Findings = [.. AdviceCaveats.List(Study, _best, _result.Doubling), .. Findings.ListForSurvey(assumptions)],
         };
-        return new ReportContent(Draw() is { } figure ? [figure] : [], answer)
+        var content = new ReportContent(Draw() is { } figure ? [figure] : [], answer)
         {
             Tables = Tables.With(_result.Assumptions, _result.Doubling).Append(Exact, Rounded),
         };
+        if (_result.Shards is null)
+        {
+            return content;
+        }
+
+        var shards = new ShardTables(Study, _result.Shards, _best);
+        return shards.AddTo(content with { Answer = answer with { Table = shards.Rounded } });
     }
 
     private string DescribeVerdict()
@@ -100,7 +109,7 @@ internal sealed class CapacityAnswer : PlanAnswer
             claim += $" in {design}";
         }
 
-        claim += $" with {Names(_best)}{Outage}{Setup.AssumedModel}";
+        claim += $" with {Names(_best)}{Outage}{Setup.ModelSize}";
         return IsConfirmed ? $"{Phrases.Capitalise(claim)} (95 % confidence)." : $"{Likely} {claim}.";
     }
 

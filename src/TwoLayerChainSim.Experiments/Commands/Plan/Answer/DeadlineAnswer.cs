@@ -78,7 +78,7 @@ internal sealed class DeadlineAnswer : PlanAnswer
 
         // The table of options says more than the sentences only if it has remedies.
         var shards = new ShardTables(Study, _result.Shards, State.Answer);
-        if (_result.Advice.Recommended.Length == 0)
+        if (_result.Advice.Recommended.Length == 0 || Study.HasShardList)
         {
             answer = answer with { Table = shards.Rounded, FigureId = shards.Draw()?.Id ?? DeadlineFigure.Id };
         }

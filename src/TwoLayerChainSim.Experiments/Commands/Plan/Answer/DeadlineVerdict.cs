@@ -9,6 +9,7 @@ namespace TwoLayerChainSim.Experiments.Reports;
 internal sealed class DeadlineVerdict(PlanStudy study, DeadlineResult result, PlanCandidate chosen)
 {
     private readonly PlanState _state = result.State;
+    private readonly PlanSetup _setup = new(study, result);
     private readonly PlanDesign _design = new(study.ScenarioOf(chosen));
 
     public DeadlineOutcome Outcome { get; } = DeadlineDecision.Judge(study, result);
@@ -28,7 +29,7 @@ internal sealed class DeadlineVerdict(PlanStudy study, DeadlineResult result, Pl
         (IsDesignVaried || chosen.SoleDesign is not null ? FullName(chosen) : $"{_design.Name} with {FullName(chosen)}")
         + Voters;
 
-    private string Deadline => NameDeadline(study);
+    private string Deadline => NameDeadline(study) + _setup.ModelSize;
 
     private bool HasOtherTargets => study.Targets.Length > 1;
 
@@ -49,7 +50,7 @@ internal sealed class DeadlineVerdict(PlanStudy study, DeadlineResult result, Pl
         {
             DeadlineOutcome.Met => DescribeConfirmed(targets),
             DeadlineOutcome.LikelyMet => $"{Likely} {Option} meets {targets}.",
-            DeadlineOutcome.MetSoFar => $"Best so far, not confirmed: {Option}.",
+            DeadlineOutcome.MetSoFar => $"Best so far, not confirmed: {Option}{_setup.ModelSize}.",
             DeadlineOutcome.MissedSoFar => $"So far, not confirmed: {DescribeMiss()}.",
             DeadlineOutcome.LikelyMissed => $"{Likely} {DescribeMiss()}.",
             _ => $"{Phrases.Capitalise(DescribeMiss())} (95 % confidence).",
@@ -88,13 +89,18 @@ internal sealed class DeadlineVerdict(PlanStudy study, DeadlineResult result, Pl
             return " that was tried";
         }
 
+        if (study.HasShardList)
+        {
+            return _state.Candidates.Any(row => row.IsUnsafe) ? " that is listed and safe" : " that is listed";
+        }
+
         return _state.HasRiskyCandidate ? " that is safe" : string.Empty;
     }
 
     /// <summary>Returns the delay if all devices vote; empty until the search has ended with an answer.</summary>
     private string DescribeAllVoting() => _state.Best is null || result.Analysed is null
         ? string.Empty
-        : new PlanSetup(study, result).DescribeAllVoting(result.SecondsWithAllVoting);
+        : _setup.DescribeAllVoting(result.SecondsWithAllVoting);
 
     /// <summary>Says whether the other chain alone meets a missed deadline; empty if it was not tried.</summary>
     private string DescribeOtherChain()

@@ -109,7 +109,8 @@ internal sealed class LayoutAnswer : PlanAnswer
     private string Advise(PlanCandidate row) => row switch
     {
         _ when row == State.Best => "use",
-        { Reason: PlanReason.TooRisky } => "unsafe",
+        { IsUnsafe: true } => "unsafe",
+        { Reason: PlanReason.TooFewSites } => "impossible",
         { Verdict: PlanVerdict.LeftOut } => "left out",
         { Verdict: PlanVerdict.Refused } when Study.HasTargets => "late",
         _ => string.Empty,

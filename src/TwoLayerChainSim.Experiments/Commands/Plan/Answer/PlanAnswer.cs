@@ -33,6 +33,9 @@ internal abstract class PlanAnswer(PlanStudy study, PlanResult result)
 
     protected PlanTables Tables { get; } = new(study, result.State);
 
+    /// <summary>The candidates that the answer compares.</summary>
+    protected virtual ImmutableArray<PlanCandidate> Rows => State.Candidates;
+
     /// <summary>The changes that the map shows.</summary>
     protected virtual ImmutableArray<ScenarioOverride> MappedChanges => [];
 
@@ -90,9 +93,11 @@ internal abstract class PlanAnswer(PlanStudy study, PlanResult result)
     private StudyAnswer AddSharedParts(StudyAnswer answer)
     {
         var check = BottleneckText.DescribeCheck(result.Bottleneck);
-        var explanation = answer.Explanation.Concat(BottleneckText.Describe(result.Bottleneck))
+        var leftOut = CandidateCaveats.DescribeLeftOutShards(Study.HasShardList ? Rows : []);
+        var explanation = answer.Explanation.Concat(leftOut).Concat(BottleneckText.Describe(result.Bottleneck))
             .Append(BottleneckText.DescribeScenario(result))
             .Append(FailureText.Describe(result.Failures));
+        answer = answer.With(Caveat.From(CaveatKind.FewSites, Findings.DescribeFewSites()));
         var method = FailureText.DescribeMethod(result.Failures);
         answer = answer.With(StudyFinding.From("failures", Importance.Detail, method))
             .With(Caveat.From(CaveatKind.Failures, FailureText.DescribeStall(result)));

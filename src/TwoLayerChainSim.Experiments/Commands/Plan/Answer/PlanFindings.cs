@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies.Planning;
 using static TwoLayerChainSim.Experiments.Reports.PlanWords;
 
@@ -38,6 +39,20 @@ internal sealed class PlanFindings(PlanStudy study, PlanResult result)
 
         var scope = ToleranceText.LimitRiskToLedger(study.ScenarioOf(chosen));
         return [WeighRisk(safety, text), .. scope];
+    }
+
+    /// <summary>Warns of a chain on fewer sites than it needs to tolerate a fault; otherwise empty.</summary>
+    public string DescribeFewSites()
+    {
+        if (!study.HasFewSites || (result.Chosen ?? _state.Candidates[0]).Safety is not { } safety)
+        {
+            return string.Empty;
+        }
+
+        var sites = study.Scenario.Settings.World.MecNodes;
+        var subject = sites == 1 ? "1 site tolerates" : $"{sites} sites tolerate";
+        var fault = safety.Outages > 0 ? "compromised" : "faulty";
+        return $"{subject} no {fault} one; a BFT chain needs {PlanSettings.MinSites} sites for that.";
     }
 
     public IEnumerable<StudyFinding> ListKnown() =>

@@ -17,9 +17,22 @@ internal sealed class PlanSetup(PlanStudy study, PlanResult result)
         ? $", and let {Phrases.Count([voters], "device")} per site vote"
         : string.Empty;
 
-    public string AssumedModel => PlanAssumptions.HasAssumedModel(Scenario)
-        ? $" for an assumed model of {ScenarioWork.FormatModelSize(Scenario.Settings.World.Learning.Parameters)}"
-        : string.Empty;
+    /// <summary>The clause of the verdict on the size of the model; empty if the user gave or varies it.</summary>
+    public string ModelSize
+    {
+        get
+        {
+            var sizes = study.Points.Select(point => ScenarioWork.Parameters(point.Scenario.Settings.World.Learning))
+                .Distinct().ToArray();
+            if (sizes.Length > 1 || PlanAssumptions.HasGivenModelSize(Scenario))
+            {
+                return string.Empty;
+            }
+
+            var model = PlanAssumptions.HasAssumedModel(Scenario) ? "an assumed model" : "a model";
+            return $" for {model} of {ScenarioWork.FormatModelSize(sizes[0])}";
+        }
+    }
 
     private ResolvedScenario Scenario => field ??= study.ScenarioOf(result.Chosen ?? _state.Candidates[0]);
 
@@ -40,9 +53,9 @@ internal sealed class PlanSetup(PlanStudy study, PlanResult result)
     /// <summary>Lists what is known before any run: the left-out candidates, and the study's remarks.</summary>
     public IEnumerable<string> ListKnown()
     {
-        // The table of shards has the risky ones.
+        // The table of shards has the risky ones, and the answer explains every number of a list.
         var leftOut = _state.Candidates
-            .Where(candidate => candidate.Verdict == PlanVerdict.LeftOut)
+            .Where(candidate => candidate.Verdict == PlanVerdict.LeftOut && !study.HasShardList)
             .Where(candidate => study.Survey != SurveyKind.Shards || candidate.Reason != PlanReason.TooRisky)
             .GroupBy(PlanWords.DescribeReason)
             .Select(same => $"Left out without a run: {PlanWords.Names([.. same])} ({same.Key}).");

@@ -133,7 +133,8 @@ internal sealed class PlanTables(PlanStudy study, PlanState state)
                 result => result.Samples.Average(run => run.Updates)),
             new("runs", "integer", "The number of runs on which the status rests.", result => result.Samples.Length),
         ],
-        changes);
+        changes) with
+    { KeyColumns = 3 }; // A lever can have both an estimated and a tested row.
 
     private ResultTable BuildRoundedChanges(ImmutableArray<LeverResult> changes) => ResultTable.Of(
         "changes", ChangesTitle,

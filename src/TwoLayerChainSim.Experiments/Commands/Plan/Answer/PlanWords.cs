@@ -51,7 +51,8 @@ internal static partial class PlanWords
 
     /// <summary>Names a candidate with its committee size, such as "2 shards of 6 validators".</summary>
     public static string FullName(PlanCandidate candidate) => IsAboutShards(candidate) && candidate.Safety is { } safety
-        ? $"{Names(candidate)} of {string.Join(" or ", safety.Members.Distinct().Order())} sites"
+        ? $"{Names(candidate)} of {string.Join(" or ", safety.Members.Distinct().Order())} "
+            + (safety.Members.Max() == 1 ? "site" : "sites")
         : Names(candidate);
 
     /// <summary>Returns the axis title for a varied key.</summary>
@@ -93,6 +94,7 @@ internal static partial class PlanWords
         PlanReason.TooRisky => "unsafe-committee: capture probability",
         PlanReason.RiskUnknown => "unsafe-committee: its sites do not vote, so its risk of capture is unknown",
         PlanReason.StoppedByOutages => "unsafe-committee: the outages could stop a shard",
+        PlanReason.TooFewSites => "impossible: more shards than sites",
         var reason => KeyChoice.Word($"{reason}"),
     };
 

@@ -104,7 +104,10 @@ internal sealed class SearchFindings(PlanStudy study, PlanResult result)
         var (stage, seconds) = refused.LongestStage;
         if (refused.Reason == PlanReason.Impossible && seconds > 0)
         {
-            yield return $"Even an episode that waits for no chain takes {Number(refused.AloneSeconds)} s; "
+            var fastest = refused.AloneSeconds is { } alone
+                ? $"an episode that waits for no chain takes {Number(alone)} s"
+                : $"the fastest episode takes {Number(refused.Samples.SelectMany(run => run.Delays).Min())} s";
+            yield return $"Even {fastest}; "
                 + $"its longest stage is '{stage.Label.ToLowerInvariant()}' ({Number(seconds)} s on average).";
         }
     }
@@ -113,12 +116,13 @@ internal sealed class SearchFindings(PlanStudy study, PlanResult result)
         ? $"Busiest: {Stations(busy.Kind)} ({EstimateText.Percent(busy.Share)} busy)."
         : string.Empty;
 
-    private static StudyFinding DescribeLostUpdates(OutageEffect outage)
+    private StudyFinding DescribeLostUpdates(OutageEffect outage)
     {
         if (outage.StopsServer)
         {
-            const string Advice = $"{StatusText.StandbyAdvice}; a blockchain such as FLchain needs none.";
-            return new Caveat(CaveatKind.CutOff, Advice);
+            var standby = HintUnlessChosen(study, "network.servers-fail", $"{StatusText.StandbyAdvice}. ");
+            var advice = $"{standby}A blockchain such as FLchain needs no standby.";
+            return new Caveat(CaveatKind.CutOff, advice);
         }
 
         if (outage.LostShare > 0)

@@ -63,21 +63,24 @@ internal sealed class ShardAnswer(PlanStudy study, ShardResult result) : PlanAns
     private string DescribeNoAdvice()
     {
         var fewest = _survey.Rows[0];
+        var numbers = fewest.Shards == 1 ? "No number of shards" : "No number of shards that was tried";
         if (_survey.IsNoneSafe)
         {
             var safest = _survey.Safest!;
-            var numbers = fewest.Shards == 1 ? "No number of shards" : "No number of shards that was tried";
-            return $"{numbers} is safe, not even {safest.Shards}. {DescribeSafety(safest.Safety!, hasAttackers: true)}";
+            var verdict = _survey.Rows.Length == 1 && safest.Shards > 1
+                ? $"{Names(safest)} are not safe."
+                : $"{numbers} is safe, not even {safest.Shards}.";
+            return $"{verdict} {DescribeSafety(safest.Safety!, hasAttackers: true)}";
         }
 
         if (_survey.Safe.IsEmpty)
         {
-            return $"No number of shards works ({DescribeReason(fewest)}).";
+            return $"{numbers} works ({DescribeReason(fewest)}).";
         }
 
         if (_survey.IsComplete)
         {
-            return "No number of shards works.";
+            return $"{numbers} works.";
         }
 
         return "No recommendation: not every safe number of shards has a finished run.";
@@ -92,7 +95,7 @@ internal sealed class ShardAnswer(PlanStudy study, ShardResult result) : PlanAns
             advice += $" instead of {FormatDelay(fewest)} with {Names(fewest)}";
         }
 
-        advice += Setup.AssumedModel;
+        advice += Setup.ModelSize;
         if (Study.HasAttackers && best.Safety is { Risk.Probability: 0 })
         {
             advice += $", and {CountFaultySites(best.Safety)} cannot break a shard";
@@ -101,39 +104,41 @@ internal sealed class ShardAnswer(PlanStudy study, ShardResult result) : PlanAns
         return $"{advice}.{Setup.DescribeAllVoting(_secondsWithAllVoting)}";
     }
 
+    /// <remarks>The savings are those of the table's means, although the advice compares paired runs.</remarks>
     private string DescribeMoreShards(PlanCandidate best)
     {
-        var fastest = _survey.FindFastestMeasured(best);
-        var saved = 1 - _survey.ComputeRatio(fastest, best);
-        if (!_survey.Safe.Contains(fastest) && _survey.ComputeRatio(best, fastest) > SurveyDecision.SimilarDelayRatio)
+        var more = _survey.Rows.Where(row => row.Shards > best.Shards && row.Reason != PlanReason.TooFewSites).ToList();
+        if (more.Count == 0)
         {
-            return $"{Names(fastest)} would save {Percent(saved)}, but are too risky.";
+            return Study.HasFewSites ? string.Empty : "More shards were not tried.";
         }
 
-        var more = _survey.Rows.SkipWhile(row => row != best).Skip(1).ToArray();
-        if (more.Length == 0)
-        {
-            return "More shards were not tried.";
-        }
-
-        if (!more.Any(_survey.IsMeasured))
+        if (more.Where(_survey.IsMeasured).MinBy(GetMean) is not { } fastest)
         {
             return "More shards are not safe.";
         }
 
+        var saved = 1 - (GetMean(fastest) / GetMean(best));
+        if (!_survey.Safe.Contains(fastest) && GetMean(best) > SurveyDecision.SimilarDelayRatio * GetMean(fastest))
+        {
+            return $"{Names(fastest)} would save {Percent(saved)}, but are too risky.";
+        }
+
         var saving = saved < MinSaving ? $"less than {Percent(MinSaving)}" : $"at most {Percent(saved)}";
+        if (saved > 0)
+        {
+            saving += $" (with {Names(fastest)})";
+        }
+
         if (!more.All(_survey.IsMeasured))
         {
             return $"More shards save {saving}, or are not safe.";
         }
 
-        if (more.All(row => _survey.ComputeRatio(row, best) >= 1))
-        {
-            return "More shards are no faster.";
-        }
-
-        return $"More shards save {saving}.";
+        return saved > 0 ? $"More shards save {saving}." : "More shards are no faster.";
     }
+
+    private double GetMean(PlanCandidate row) => _survey.EstimateDelay(row).Mean!.Value;
 
     private string DescribeDoubt()
     {

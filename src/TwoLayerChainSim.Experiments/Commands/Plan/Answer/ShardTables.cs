@@ -32,6 +32,7 @@ internal sealed class ShardTables(PlanStudy study, SurveyDecision survey, PlanCa
             .. CreateColumns("episodes_per_hour", "Episodes of all tasks together.", survey.EstimateEpisodesPerHour),
             .. SafetyColumns,
             CreatePrecisionColumn(survey),
+            new("reason", "string", "Why it is refused or left out.", row => PlanWords.DescribeReason(row)),
         ],
         survey.Rows);
 
@@ -59,6 +60,7 @@ internal sealed class ShardTables(PlanStudy study, SurveyDecision survey, PlanCa
                 [new("Risk", row => row.Safety is { } own ? PlanWords.FormatRisk(own.Risk) : null)];
             string?[] title =
             [
+                chosen?.Size?.Words,
                 survey.Runs > 1 ? "means ± 95 % intervals" : null,
                 survey.Runs > 0 ? "episodes/h in total" : null,
                 study.HasAttackers ? $"risk with {sites}" : null,
@@ -70,7 +72,7 @@ internal sealed class ShardTables(PlanStudy study, SurveyDecision survey, PlanCa
                     .. survey.Runs > 0 ? speed : [],
                     .. study.HasAttackers ? risk : [],
                     new("Sites to break one", row => row.Safety?.Capture.NodesToBreakOne),
-                    new("Advice", row => Judge(row)),
+                    new("Advice", row => Advise(row)),
                 ],
                 survey.Rows);
         }
@@ -99,6 +101,15 @@ internal sealed class ShardTables(PlanStudy study, SurveyDecision survey, PlanCa
 
     private static double RoundToThreeDigits(double value) =>
         double.Parse(value.ToString("G3", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture);
+
+    /// <summary>Returns the displayed advice, which has more words than that of shards.csv.</summary>
+    private string Advise(PlanCandidate row) => row switch
+    {
+        { IsUnsafe: true } => "unsafe",
+        { Reason: PlanReason.TooFewSites } => "impossible",
+        { Verdict: PlanVerdict.Refused } when study.Targets.Length == 1 => "late",
+        _ => Judge(row),
+    };
 
     private string Judge(PlanCandidate row) => row switch
     {

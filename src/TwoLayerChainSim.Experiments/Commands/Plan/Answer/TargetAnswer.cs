@@ -15,7 +15,7 @@ internal sealed class TargetAnswer(PlanStudy study, PlanResult result, SurveyDec
     {
         var evidence = State.Best is { } best ? [_search.DescribeBest(best)] : _search.DescribeRefused();
         var verdict = string.Join(' ', evidence.Take(1).Prepend(DescribeChoice()));
-        var table = Tables.ExcerptAround(State.Best ?? State.Candidates[0]);
+        var table = Study.HasShardList ? Tables.Rounded : Tables.ExcerptAround(State.Best ?? State.Candidates[0]);
         var answer = new StudyAnswer(verdict, table).With(_search.List());
         var content = new ReportContent(drawCandidates(), answer) { Tables = Tables.All };
         return shards is null ? content : new ShardTables(Study, shards, State.Answer).AddTo(content);
@@ -27,20 +27,20 @@ internal sealed class TargetAnswer(PlanStudy study, PlanResult result, SurveyDec
         if (State.Answer is { } answer)
         {
             var option = isAnyOpen ? "the cheapest option so far" : "the cheapest option";
-            return $"Use {FullName(answer)}: {option} that meets every target (95 % confidence).";
+            return $"Use {FullName(answer)}: {option} that meets every target{Setup.ModelSize} (95 % confidence).";
         }
 
         if (State.Best is { } best)
         {
-            return $"Best so far, not confirmed: {FullName(best)}.";
+            return $"Best so far, not confirmed: {FullName(best)}{Setup.ModelSize}.";
         }
 
         if (isAnyOpen)
         {
-            return "No candidate meets all targets so far.";
+            return $"No candidate meets all targets{Setup.ModelSize} so far.";
         }
 
         var ground = State.Runs == 0 ? DescribeReason(State.Candidates[0]) : "95 % confidence";
-        return $"No candidate meets all targets ({ground}).";
+        return $"No candidate meets all targets{Setup.ModelSize} ({ground}).";
     }
 }

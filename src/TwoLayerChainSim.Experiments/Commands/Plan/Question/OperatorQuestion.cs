@@ -31,6 +31,8 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
 
     private WorldOptions World => Draft.Settings.World;
 
+    private bool HasDeadline => Plan.Deadline > SimDuration.Zero;
+
     /// <summary>Returns whether the scenario sets any part of an operator's question.</summary>
     public static bool IsAsked(ResolvedScenario scenario)
     {
@@ -97,14 +99,16 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
         var hasOwnAxes = !Plan.Vary.IsEmpty && Draft[VaryKey].Origin.Source != Flag.Backhaul.Option;
         var hasOwnPlan = hasOwnAxes || !Plan.Targets.IsEmpty;
         var lacksDevices = LacksDevices(hasOwnPlan);
-        if (lacksDevices && Plan.Deadline == SimDuration.Zero)
+
+        // The risk of compromised sites does not depend on the devices.
+        if (lacksDevices && !HasDeadline && !question.Has(Flag.Compromised))
         {
             throw new InputException(DescribeMissingQuestion());
         }
 
         if (IsAsked(Draft) || !hasOwnPlan)
         {
-            Expand(seeksCapacity: lacksDevices);
+            Expand(lacksDevices);
         }
         else
         {
@@ -112,11 +116,9 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
             _flags.Crash();
         }
 
-        if (question.Shards is { } shards)
+        if (question.Has(Flag.Shards))
         {
-            var axes = Plan.Vary.Where(axis => axis.Split('=', '+')[0].Trim() != Flag.Shards.Key)
-                .DefaultIfEmpty($"{Flag.Shards.Key}={shards}");
-            layers.Set(Flag.Shards.Set(shards), ScenarioOverride.OfList(VaryKey, axes, Flag.Shards.Option));
+            ApplyShards();
         }
 
         if (question.Compromised is { } compromised)
@@ -153,6 +155,27 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
         return question.Parameters is { } count ? $"{ChainOptions.ModelBits(count)} bit" : null;
     }
 
+    /// <summary>Replaces any axis of shards by the number or the list of the flag.</summary>
+    private void ApplyShards()
+    {
+        var flag = Flag.Shards;
+        var others = Plan.Vary.Where(axis => Flag.GetKey(axis.Split('=', '+')[0].Trim()) != flag.Key);
+        var listed = $"{flag.Key}={string.Join(',', question.ShardList.Order())}";
+        if (question.Shards is { } only)
+        {
+            layers.Set(flag.Set(only), ScenarioOverride.OfList(VaryKey, others.DefaultIfEmpty(listed), flag.Option));
+            return;
+        }
+
+        var design = new PlanDesign(Draft);
+        if (!design.HasShards && !PlanStudy.IsVaried(Draft, DesignNames.Key))
+        {
+            throw new InputException($"{flag.Option}: {design.Name} has no shards to compare; leave the option out");
+        }
+
+        layers.Set(ScenarioOverride.OfList(VaryKey, others.Append(listed), flag.Option));
+    }
+
     private bool LacksDevices(bool hasOwnPlan)
     {
         var hasDeployment = question.File is not null || Draft.Settings.Compare.HasDesigns;
@@ -175,7 +198,7 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
             + "devices that fit (--deadline 1min)";
     }
 
-    private void Expand(bool seeksCapacity = false)
+    private void Expand(bool lacksDevices = false)
     {
         const string Origin = PlanAssumptions.Origin;
         if (!Draft.Settings.Compare.HasDesigns && DeviceFile.Load(Draft) is { } list)
@@ -183,7 +206,7 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
             layers.Assume(Origin, ("plan.devices", $"{list.Devices.Length}"));
         }
 
-        var isAsItIs = Plan.Devices == 0 && !seeksCapacity;
+        var isAsItIs = Plan.Devices == 0 && !lacksDevices;
         if (!isAsItIs || question.Has(Flag.Network))
         {
             _flags.AssumeNetwork(Origin);
@@ -212,10 +235,11 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
             PlanAssumptions.Apply(question, layers);
         }
 
-        layers.Assume(Origin, ("learning.mode", "timing-only"), ("plan.runs", seeksCapacity ? "2000" : "800"));
+        layers.Assume(Origin, ("learning.mode", "timing-only"), ("plan.runs", lacksDevices ? "2000" : "800"));
         if (Plan.Vary.IsEmpty)
         {
-            layers.Set(ScenarioOverride.OfList(VaryKey, [WriteAxis(sites)], Origin));
+            var setter = Draft.Former.PlanRecordsAxisAsChosen ? Setter.User : Setter.Assumption;
+            layers.Set(ScenarioOverride.OfList(VaryKey, [WriteAxis(sites)], Origin) with { SetBy = setter });
         }
 
         string[] ofTasks = [.. AssignDeadlines()];
@@ -231,15 +255,9 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
             return Plan.Sites;
         }
 
-        if (Draft.IsWritten(Flag.Sites.Key))
+        if (isAsItIs || Draft.IsWritten(Flag.Sites.Key))
         {
             return World.MecNodes;
-        }
-
-        if (isAsItIs)
-        {
-            // The default number of sites is too small for a plan.
-            return World.MecNodes < PlanSettings.MinSites ? 0 : World.MecNodes;
         }
 
         return World.BackboneFile is null ? 0 : BackboneFile.CountSites(Draft);
@@ -263,7 +281,7 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
         // A shard needs 3f + 1 sites to survive the outage of f of them.
         var smallestShard = Math.Max(PlanSettings.MinSites, (3 * Plan.Outages) + 1);
         var design = new PlanDesign(Draft);
-        var maxShards = design.HasShards ? sites / smallestShard : 1;
+        var maxShards = design.HasShards ? Math.Max(1, sites / smallestShard) : 1;
         var counts = ShardCounts.Where(count => count <= maxShards);
         if (!World.Load.HasUnequalTasks || !design.SharesChains)
         {
@@ -310,7 +328,7 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
         Derive("plan.sites", FlagTranslator.TaskCellsKey, hasOwnCells ? World.Load.TaskCells : World.MecNodes);
         if (Plan.Devices == 0)
         {
-            AssumeFewestDevices();
+            AssumeDevices();
         }
 
         if (World.DeviceFile is null)
@@ -319,18 +337,19 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
         }
     }
 
-    /// <summary>Gives each task one device per site, from which the search for the capacity starts.</summary>
-    private void AssumeFewestDevices()
+    /// <summary>Assumes the default devices or, to start a search for the capacity, one per site and task.</summary>
+    private void AssumeDevices()
     {
-        if (question.Attackers.Any(one => one is { IsShare: false, Value: > 0 }))
+        if (HasDeadline && question.Attackers.Any(one => one is { IsShare: false, Value: > 0 }))
         {
             throw new InputException(
                 $"{Flag.Attackers.Option}: without --devices, plan varies the devices, so give a share, such as 10%");
         }
 
+        var cells = Math.Max(World.MecNodes, World.Tasks * World.CellsPerTask);
+        var perCell = HasDeadline ? 1 : World.DevicesPerMec;
         layers.Unset("plan.devices");
-        layers.Assume(
-            PlanAssumptions.Origin, ("plan.devices", $"{Math.Max(World.MecNodes, World.Tasks * World.CellsPerTask)}"));
+        layers.Assume(PlanAssumptions.Origin, ("plan.devices", $"{(long)cells * perCell}"));
     }
 
     /// <summary>Counts the simulated devices, which rounding can make more than <c>plan.devices</c>.</summary>

@@ -37,9 +37,10 @@ internal static class OperatorRules
                 + "Without it, plan only compares numbers of shards of two-layer or FLchain");
         }
 
-        if (FindProblemOfSites(scenario, sites) is { } ofSites)
+        if (sites > MaxSites)
         {
-            yield return ("plan.sites", ofSites);
+            yield return ("plan.sites", $"the file has {sites} sites, and at most {MaxSites} are allowed; "
+                + "choose a number, such as --sites 120");
         }
 
         if (FindProblemOfDevices(scenario, sites) is { } ofDevices)
@@ -47,9 +48,11 @@ internal static class OperatorRules
             yield return ("plan.devices", ofDevices);
         }
 
-        if (sites >= PlanSettings.MinSites && 3 * plan.Outages >= sites)
+        if (sites > 0 && 3 * plan.Outages >= sites)
         {
-            var limit = $"a chain of {sites} sites survives at most {(sites - 1) / 3} outages";
+            var limit = sites < PlanSettings.MinSites
+                ? $"fewer than {PlanSettings.MinSites} sites tolerate no faulty one; leave --outages out"
+                : $"a chain of {sites} sites survives at most {(sites - 1) / 3} outages";
             yield return ("plan.outages", $"found {plan.Outages}; {limit}");
         }
 
@@ -72,25 +75,6 @@ internal static class OperatorRules
         return variesOnlyShards
             && new PlanDesign(scenario).HasShards
             && scenario.Settings.Plan.Targets.All(PlanTarget.IsCaptureLimit);
-    }
-
-    private static string? FindProblemOfSites(ResolvedScenario scenario, int sites)
-    {
-        if (sites > MaxSites)
-        {
-            return $"the file has {sites} sites, and at most {MaxSites} are allowed; choose a number, such as "
-                + "--sites 120";
-        }
-
-        if (sites is 0 or >= PlanSettings.MinSites)
-        {
-            return null;
-        }
-
-        var wayOut = scenario.Settings.World.Learning.Table is { Sites.IsEmpty: false, HasFileSites: false }
-            ? "plan without --site-column"
-            : $"give --sites {PlanSettings.MinSites} or more";
-        return $"found {sites}; a chain needs {PlanSettings.MinSites} sites to tolerate a faulty one; {wayOut}";
     }
 
     private static string? FindProblemOfDevices(ResolvedScenario scenario, int sites)

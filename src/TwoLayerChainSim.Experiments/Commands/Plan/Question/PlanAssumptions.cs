@@ -114,6 +114,17 @@ internal static class PlanAssumptions
     public static bool HasAssumedModel(ResolvedScenario scenario) =>
         scenario.Settings is { Plan: { ModelSizeBits: 0, Devices: > 0 }, World.Learning.Parameters: Parameters };
 
+    public static bool HasGivenModelSize(ResolvedScenario scenario)
+    {
+        var world = scenario.Settings.World;
+        var hasParameters = scenario.IsChosen(Flag.Parameters.Key) && world.Learning.Parameters > 0;
+        return !HasAssumedModel(scenario) && (hasParameters || !world.Load.Parameters.IsEmpty);
+    }
+
+    public static bool HasChosenAxes(ResolvedScenario scenario) => scenario.Former.PlanRecordsAxisAsChosen
+        ? scenario["plan.vary"].Origin.Source == Flag.Shards.Option
+        : !IsAssumed(scenario, "plan.vary");
+
     public static bool HasChosenEnvironment(ResolvedScenario scenario) => !IsAssumed(scenario, Flag.Environment.Key);
 
     /// <summary>Returns whether runs last until the queues of concurrent tasks are steady.</summary>
@@ -122,7 +133,8 @@ internal static class PlanAssumptions
 
     /// <summary>Returns whether the user left the number of devices open, so that the plan seeks the most.</summary>
     public static bool SeeksCapacity(ResolvedScenario scenario) =>
-        IsAssumed(scenario, "plan.devices") && scenario.Settings.World.DeviceFile is null;
+        IsAssumed(scenario, "plan.devices") && scenario.Settings.World.DeviceFile is null
+        && scenario.Settings.Plan.Deadline > SimDuration.Zero;
 
     private static AssumedValue AssumeSettling(string episodes, Predicate<ResolvedScenario> when) =>
         new(Flag.Episodes.Key, episodes, "settled queues", when) { Settles = true };

@@ -30,6 +30,9 @@ internal sealed class PlanStudy
 
     private readonly ImmutableArray<(string Key, double Each)> _prices;
 
+    /// <summary>The listed numbers of shards that exceed the sites. They are candidates, but not points.</summary>
+    private readonly int[] _excessShards;
+
     /// <param name="runner">The runner that prepares the candidates; null if the caller only checks them.</param>
     /// <exception cref="InputException">
     /// The plan has no axis or no target, a target or price is malformed, or a candidate cannot be built.
@@ -39,6 +42,7 @@ internal sealed class PlanStudy
         Scenario = scenario;
         _settings = scenario.Settings.Plan;
         Axes = ParseAxes(scenario);
+        _excessShards = [.. ParseWrittenAxes(scenario).SelectMany(axis => ListExcessShards(scenario, axis))];
         _prices = [.. _settings.Prices.Select(ParsePrice)];
         var captures = _settings.Targets.Select(PlanTarget.ParseCaptureLimit).OfType<double>().ToArray();
         AcceptedRisk = captures.Length > 0 ? captures.Min() : null;
@@ -67,7 +71,14 @@ internal sealed class PlanStudy
     /// <summary>The title of the report on an operator's question.</summary>
     public string Title =>
         (SeeksCapacity ? "A plan for the most devices" : $"A plan for {World.DeviceCount:N0} devices")
-        + $" on {World.MecNodes:N0} sites";
+        + $" on {World.MecNodes:N0} {(World.MecNodes == 1 ? "site" : "sites")}";
+
+    /// <summary>True if an operator has too few sites for any chain to tolerate a Byzantine one.</summary>
+    public bool HasFewSites => IsOperatorQuestion && World.MecNodes < PlanSettings.MinSites;
+
+    /// <summary>True if the user has listed the numbers of shards, so that the answer must show each.</summary>
+    public bool HasShardList => IsOperatorQuestion && Axes is [{ Key: "gmuc.shards" }]
+        && Points.Length + _excessShards.Length > 1 && PlanAssumptions.HasChosenAxes(Scenario);
 
     public bool SeeksCapacity => PlanAssumptions.SeeksCapacity(Scenario);
 
@@ -109,7 +120,7 @@ internal sealed class PlanStudy
     {
         _ when !IsOperatorQuestion => SurveyKind.None,
         _ when Scenario.Settings.World.Load.HasUnequalTasks => SurveyKind.Layouts,
-        [{ Key: "gmuc.shards" }] when !HasTargets || HasAttackers || Points.Length > 1 => SurveyKind.Shards,
+        [{ Key: "gmuc.shards" }] when !HasTargets || HasAttackers || Points.Length > 1 || HasShardList => SurveyKind.Shards,
         _ => SurveyKind.None,
     };
 
@@ -146,7 +157,12 @@ internal sealed class PlanStudy
     public int CountCheapRuns(double work) => (int)Math.Clamp(SpareSeconds / work, 1, SurveyDecision.FirstRuns);
 
     /// <summary>Creates all candidates in their state before any run, the cheapest first.</summary>
-    public ImmutableArray<PlanCandidate> Candidates() => [.. Points.Select(CreateCandidate)];
+    public ImmutableArray<PlanCandidate> Candidates() =>
+        [.. Points.Select(CreateCandidate), .. _excessShards.Select(CreateExcessCandidate)];
+
+    /// <summary>Returns whether a survey times a candidate that is too unsafe to be its advice.</summary>
+    public bool SurveysUnsafe(PlanCandidate candidate) =>
+        HasShardList ? candidate.IsUnsafe : candidate.Reason == PlanReason.TooRisky;
 
     public ResolvedScenario ScenarioOf(PlanCandidate candidate)
     {
@@ -212,8 +228,48 @@ internal sealed class PlanStudy
     public static bool IsVaried(ResolvedScenario scenario, string key) =>
         ParseAxes(scenario).SelectMany(axis => axis.Keys).Any(one => (Flag.Find(one)?.Key ?? one) == key);
 
+    /// <summary>Returns the axes without the numbers of shards that exceed an operator's sites.</summary>
     public static ImmutableArray<Axis> ParseAxes(ResolvedScenario scenario) =>
+    [
+        .. from axis in ParseWrittenAxes(scenario)
+           let excess = ListExcessShards(scenario, axis).Select(shards => $"{shards}")
+           select axis with { Values = axis.Values.RemoveRange(excess) },
+    ];
+
+    private static ImmutableArray<Axis> ParseWrittenAxes(ResolvedScenario scenario) =>
         [.. scenario.Settings.Plan.Vary.Select(axis => Axis.Parse(axis, scenario["plan.vary"].Origin, "plan.vary"))];
+
+    private static int[] ListExcessShards(ResolvedScenario scenario, Axis axis)
+    {
+        if (axis.Key != Flag.Shards.Key || !OperatorQuestion.IsAsked(scenario))
+        {
+            return [];
+        }
+
+        var excess = axis.Values.Select(text => int.TryParse(text, out var shards) ? shards : 0)
+            .Where(shards => shards > scenario.Settings.World.MecNodes).ToArray();
+
+        // Without any possible number, the validation of the points reports the error.
+        return excess.Length < axis.Values.Length ? excess : [];
+    }
+
+    private PlanCandidate CreateExcessCandidate(int shards)
+    {
+        var first = Points[0].Key;
+        string Replace(string key, string value) => key == Flag.Shards.Key ? $"{shards}" : value;
+        SweptValue[] swept = [.. first.Swept.Select(one => new SweptValue(one.Key, Replace(one.Key, one.Value)))];
+        var run = new RunKey(first.Scenario, first.Scheme, swept, replication: 0, first.Seed);
+        return new PlanCandidate(run, ComputePrice(Points[0]), Asked: 0)
+        {
+            Verdict = PlanVerdict.LeftOut,
+            Reason = PlanReason.TooFewSites,
+            Shards = shards,
+            Choices = [.. ListChoices(Points[0]).Select(one => (one.Key, Replace(one.Key, one.Value)))],
+        };
+    }
+
+    private IEnumerable<(string Key, string Value)> ListChoices(PlannedRun point) => Axes.SelectMany(axis => axis.Keys)
+        .Select(key => Flag.Find(key)?.Key ?? key).Select(key => (key, point.Scenario[key].Value.Yaml));
 
     private PlanCandidate CreateCandidate(PlannedRun point)
     {
@@ -225,8 +281,7 @@ internal sealed class PlanStudy
             Verdict = PlanVerdict.Open,
             Work = EstimateWork(point),
             Shards = point.Scenario.Settings.World.Shards,
-            Choices = [.. Axes.SelectMany(axis => axis.Keys).Select(key => Flag.Find(key)?.Key ?? key)
-                .Select(key => (key, point.Scenario[key].Value.Yaml))],
+            Choices = [.. ListChoices(point)],
             LimitSeconds = Targets.Select(target => target.LimitSeconds).Append(double.PositiveInfinity).Min(),
             SoleDesign = FindSoleDesign(point),
         };
@@ -276,7 +331,7 @@ internal sealed class PlanStudy
 
     private PlanReason JudgeSafety(ChainSafety? safety, int smallestChain)
     {
-        if (smallestChain < PlanSettings.MinSites)
+        if (smallestChain < (HasFewSites ? World.MecNodes : PlanSettings.MinSites))
         {
             return PlanReason.CommitteeTooSmall;
         }

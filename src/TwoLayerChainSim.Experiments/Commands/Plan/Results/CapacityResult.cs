@@ -5,6 +5,9 @@ internal sealed record CapacityResult(PlanState State, Capacity Capacity) : Plan
 {
     public override PlanCandidate? Limited => Capacity.Doubled ?? Chosen;
 
+    /// <summary>The user's list of shards, timed with the most devices; null without such a list.</summary>
+    public SurveyDecision? Shards { get; init; }
+
     /// <summary>The changes with which twice as many devices fit.</summary>
     public PlanAdvice Doubling { get; init; } = new();
 

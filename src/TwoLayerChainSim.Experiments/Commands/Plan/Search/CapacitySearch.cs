@@ -75,6 +75,14 @@ internal sealed class CapacitySearch(PlanStudy study, VariationRuns runs, int? m
         return sized with { LooksGood = true, Verdict = verdict };
     }
 
+    /// <summary>Times the other safe candidates with the devices of the deployed one.</summary>
+    public SurveyDecision Survey(IEnumerable<PlanCandidate> candidates, PlanCandidate deployed)
+    {
+        var others = candidates.Where(one => one.Key != deployed.Key)
+            .Select(one => one.Verdict == PlanVerdict.LeftOut ? one : Resize(one, deployed.Size!) ?? one);
+        return new SurveyDecision(study, others.Append(deployed).OrderBy(one => one.Shards));
+    }
+
     /// <summary>Adds runs with the fewest devices, half the capacity, the next larger step and twice as many.</summary>
     public Capacity AddCurve(Capacity capacity)
     {

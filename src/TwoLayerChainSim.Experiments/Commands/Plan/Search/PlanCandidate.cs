@@ -44,6 +44,10 @@ internal sealed record PlanCandidate(RunKey Key, double Price, double Asked)
 
     public PlanReason Reason { get; init; }
 
+    /// <summary>True if the candidate could run, but its chains tolerate too few faults.</summary>
+    public bool IsUnsafe =>
+        Reason is PlanReason.TooRisky or PlanReason.CommitteeTooSmall or PlanReason.StoppedByOutages;
+
     /// <summary>The numbers that show an overload before any run; otherwise empty.</summary>
     public string Overload { get; init; } = string.Empty;
 
@@ -111,9 +115,9 @@ internal sealed record PlanCandidate(RunKey Key, double Price, double Asked)
 
     /// <summary>
     /// The duration of the fastest episode, less the time that it waits for shared chains, in seconds. More chains
-    /// cannot make an episode faster than this.
+    /// cannot make an episode faster than this. It is null if no wait is known.
     /// </summary>
-    public double AloneSeconds => Samples.Where(run => !run.Delays.IsEmpty)
+    public double? AloneSeconds => Samples.Where(run => !run.Delays.IsEmpty)
         .Select(run => run.Delays.Min() - run.WaitSeconds).DefaultIfEmpty(0).Min();
 
     /// <summary>The longest stage of an episode and its mean duration in seconds.</summary>

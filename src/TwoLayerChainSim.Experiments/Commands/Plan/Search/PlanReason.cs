@@ -21,4 +21,7 @@ internal enum PlanReason
     TooRisky,
     RiskUnknown,
     StoppedByOutages,
+
+    /// <summary>The candidate has more shards than sites, and so no scenario.</summary>
+    TooFewSites,
 }

@@ -48,9 +48,10 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
     public ImmutableArray<double> Busy { get; init; } = [];
 
     /// <summary>
-    /// The time per episode that a task waits for shared chains, in seconds; 0 without shared chains.
+    /// The time per episode that a task waits for shared chains, in seconds; 0 if tasks share nothing, and null if
+    /// they share sites on which no chain has decided.
     /// </summary>
-    public double WaitSeconds { get; init; }
+    public double? WaitSeconds { get; init; } = 0;
 
     /// <summary>
     /// The loads of the links and sites; null after the first replications, and for a run of an earlier release.
@@ -180,12 +181,13 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
             Stages = [.. DelayStage.All.Select(stage => (stage, stage.Measure(metric => ValueOf(metric))))],
         };
         var hasSharedChains = !double.IsNaN(ValueOf(LoadMetrics.ChainsAtWork));
+
+        // ChainWait is the wait for one chain decision, and PartsPerEpisode the decisions that an episode needs.
+        var wait = ValueOf(LoadMetrics.ChainWait) * ValueOf(LoadMetrics.PartsPerEpisode);
         return !hasSharedChains ? sample : sample with
         {
             Busy = [.. LoadMetrics.Busy.Select(ValueOf)],
-
-            // ChainWait is the wait for one chain decision, and PartsPerEpisode the decisions that an episode needs.
-            WaitSeconds = ValueOf(LoadMetrics.ChainWait) * ValueOf(LoadMetrics.PartsPerEpisode),
+            WaitSeconds = double.IsNaN(wait) ? null : wait,
         };
     }
 }

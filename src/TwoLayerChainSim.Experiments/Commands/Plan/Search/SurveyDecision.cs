@@ -153,10 +153,6 @@ internal sealed class SurveyDecision
         }
     }
 
-    /// <summary>Returns the row that is fastest relative to a measured one, even if it is unsafe.</summary>
-    public PlanCandidate FindFastestMeasured(PlanCandidate reference) =>
-        Rows.Where(IsMeasured).MinBy(row => ComputeRatio(row, reference))!;
-
     /// <summary>Returns whether a row has enough runs for a statement on its delay.</summary>
     public bool IsMeasured(PlanCandidate row) =>
         HasWorked(row) && (Safe.Contains(row) || CountRuns(row) >= CountFirstRuns(_study, row));

@@ -45,6 +45,7 @@ internal enum CaveatKind
     RuinedMean,
 
     // Safety.
+    FewSites,
     Backdoor,
     LoneUpdate,
     CompromisedSite,
