@@ -10,7 +10,7 @@ internal sealed class CapacityForecast(PlanStudy study, PlanCandidate candidate)
     private const int QuickRunsAtCapacity = 40;
 
     /// <summary>The usual runs with twice the devices, for the remedies.</summary>
-    private const int RunsAtDouble = 300;
+    private const int RunsAtDouble = 400;
 
     /// <summary>The same if the remedies are only estimated.</summary>
     private const int QuickRunsAtDouble = 50;

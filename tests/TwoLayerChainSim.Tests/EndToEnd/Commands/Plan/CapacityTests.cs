@@ -22,7 +22,9 @@ public class CapacityTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var devices = int.Parse(Regex.Match(answer, @"^Up to (\d+) devices meet").Groups[1].Value);
         Assert.Contains($"4 sites × {devices / 4} devices", answer);
         Assert.Contains("deadline 80 s", File.ReadAllText(Path.Combine(folder, "figures", "capacity.svg")));
-        var upgrade = Regex.Match(answer, $@", add( --devices {devices * 2} --set \S+)\. ").Groups[1].Value;
+        var change = ResultFolderCheck.Rows(Path.Combine(folder, "changes.csv"))
+            .First(row => row["status"] == "confirmed");
+        var upgrade = $" --devices {devices * 2} --set {change["settings"].Replace(" ", "")}";
         Assert.Contains("(95 % confidence)", Run($"{Lte} --deadline 80s{upgrade}") is (0, var text, _) ? text : "");
         Assert.InRange(CountLate(""), 0, 5);
         Assert.InRange(CountLate($" --devices {devices * 3 / 2}"), 6, 100);
@@ -39,8 +41,22 @@ public class CapacityTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     /// <summary>FLchain is in time in eight runs with twice the devices, but too closely to pass the test.</summary>
     [Fact]
     public void A_doubling_that_leaves_no_room_is_not_offered() => Assert.DoesNotMatch(
-        "probably fit [^!]*FLchain",
+        "Twice as many [^!]*FLchain",
         Run("plan --sites 12 --model-size 3MB --environment public-lte --deadline 90s").Answer);
+
+    [Fact]
+    public void Both_doublings_are_confirmed_and_their_estimates_stay()
+    {
+        var (_, answer, folder) = Run("plan --sites 4 --model-size 2MB --deadline 8s");
+
+        var levers = ResultFolderCheck.Rows(Path.Combine(folder, "changes.csv"))
+            .ToLookup(row => row["status"], row => row["lever"]);
+        Assert.Matches("Twice as many fit with [^!]*, or with FLchain instead", answer);
+        Assert.Equal(["downlink-spectrum", "other-chain"], levers["confirmed"]);
+        Assert.Equal(["downlink-spectrum", "edge-averaging"], levers["estimated"]);
+        Assert.DoesNotContain("other-chain", levers["insufficient"]);
+        Assert.Empty(ResultFolderCheck.Problems(folder));
+    }
 
     [Fact]
     public void The_stored_question_gives_the_same_files_with_other_threads()

@@ -72,7 +72,7 @@ public class LinkBottleneckTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var (answer, _) = Ask("plan --designs flchain --model-size 3MB --deadline 60s --quick", "--network", network);
 
         Assert.Matches(@"Twice as many probably fit with Graz–Hub at [\d.]+ Mbit/s", answer);
-        Assert.Matches(@"--set 'backbone\.link-changes=\['\\''Graz - Hub=[\d.]+ Mbit/s'\\''\]'\.", answer);
+        Assert.Contains("To confirm that, leave out --quick", answer);
     }
 
     [Theory]

@@ -18,8 +18,8 @@ public class PlanOptionTests(TinyStudy study) : IClassFixture<TinyStudy>
 
         Assert.Equal(4, result.ExitCode);
         Assert.Matches(
-            @"^Likely answer, not confirmed: FLchain misses your 8 s deadline\. Two-layer with 1 shard likely meets it"
-                + @".*\(1\) two-layer instead of FLchain",
+            @"^Likely answer, not confirmed: FLchain misses your 8 s deadline for an assumed model of 100 kB\. "
+                + @"Two-layer with 1 shard likely meets it.*\(1\) two-layer instead of FLchain",
             answer);
         Assert.InRange(result.Out.Split('\n').Length, 10, 30);
         var runs = ResultFolderCheck.Rows(Path.Combine(folder, "metrics.csv")).ToLookup(row => row["variation"]);
@@ -81,6 +81,41 @@ public class PlanOptionTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.Equal(2, result.ExitCode);
         Assert.Contains(message, result.Error, StringComparison.Ordinal);
         Assert.False(Directory.Exists(folder));
+    }
+
+    [Theory]
+    [InlineData("--deadline 1h", "deadline for an assumed model of 100 kB. 95 %")]
+    [InlineData("--deadline 1h --environment public-lte", "deadline for a model of 6.65 MB. 95 %")]
+    [InlineData("--environment public-lte", " s for a model of 6.65 MB. More")]
+    [InlineData("--deadline 1h --model-size 100kB", "deadline. 95 %")]
+    public void The_verdict_names_a_model_size_that_the_user_did_not_give(string options, string ending) =>
+        Assert.Contains(ending, Plan($"--sites 4 --devices 4 --quick {options}".Split(' ')).Answer);
+
+    [Theory]
+    [InlineData("--deadline 3s --model-size 1MB --backhaul 20Mbit/s --designs flchain")]
+    [InlineData("--devices 24 --deadline 8s --backhaul 1Mbit/s --designs flchain --compromised 1")]
+    [InlineData("--deadline 3s --model-size 1MB --set aggregation.check=none")]
+    [InlineData("--devices 4 --deadline 9s --designs central --outages 1")]
+    public void Every_hint_can_be_added_to_its_command(string options)
+    {
+        var question = $"--sites 4 --quick --verbose {options}".Split(' ');
+
+        var (result, answer, _) = Plan(question);
+
+        Assert.Equal(4, result.ExitCode);
+        Assert.All(
+            Regex.Matches(answer, @"--(set|designs|voters|model-size) [^ ;)]*[^ ;).,]"),
+            hint => Assert.Equal(0, Plan([.. question, .. hint.Value.Split(' '), "--dry-run"]).Result.ExitCode));
+    }
+
+    [Fact]
+    public void A_late_design_without_a_chain_has_its_times_as_numbers()
+    {
+        var (_, answer, _) =
+            Plan([.. Small, "--designs", "central", "--deadline", "0.1s", "--set", "plan.runs=12", "--verbose"]);
+
+        Assert.Matches(@"Even the fastest episode takes 0\.\d+ s", answer);
+        Assert.DoesNotContain("NaN", answer);
     }
 
     /// <summary>Runs the command. The answer is its output on one line.</summary>

@@ -36,12 +36,54 @@ public class ShardQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("--sites 8 --devices 8 --compromised 1 --outages 1", 0, "Use 1 shard.* and 1 failed site cannot")]
     [InlineData("--sites 8 --devices 8 --compromised 9", 2, "up to 8 sites")]
     [InlineData("--sites 8 --devices 8 --backhaul least", 2, "plan.deadline: is missing")]
+    [InlineData("--sites 16 --shards 4 --compromised 3", 4, "^4 shards are not safe.* is 54 %")] // 1 - 256/560
+    [InlineData("--sites 8 --compromised 1 --quick", 0, "^Use 1 shard.* 8 sites × 10 devices")]
+    [InlineData("--sites 8 --devices 8 --shards 1,4", 0, @" 4 [\d.]+ \(rough\) \S+ 1 unsafe")]
+    [InlineData("--sites 8 --devices 8 --shards 9,10", 2, "network.mec-nodes")]
+    [InlineData("--sites 8 --shards 1,2 --designs central --deadline 1s", 2, "has no shards to compare")]
+    [InlineData("--sites 1 --devices 2", 0, "^Use 1 shard.*! 1 site tolerates no faulty one")]
+    [InlineData("--sites 3 --model-size 1MB --deadline 3s --quick", 4, @"\d devices meet.*3 sites tolerate no faulty")]
+    [InlineData("--sites 3 --devices 3 --set gmuc.consensus=raft", 0, "3 sites tolerate no compromised one")]
+    [InlineData("--sites 3 --devices 3 --compromised 1", 4, "is 100 %.*3 sites tolerate no faulty one")]
+    [InlineData("--sites 2 --devices 2 --outages 1", 2, "tolerate no faulty one; leave --outages out")]
     public void The_answer_follows_from_delay_and_risk(string options, int exitCode, string expected)
     {
         var (result, _) = Plan(options.Split(' '));
 
         Assert.Matches(expected, Regex.Replace(result.Out + result.Error, @"\s+", " "));
         Assert.Equal(exitCode, result.ExitCode);
+    }
+
+    [Theory]
+    [InlineData("--devices 12", "use")]
+    [InlineData("--devices 12 --deadline 1s --model-size 1MB", "")]
+    [InlineData("--deadline 2.8s --model-size 1MB", "use")]
+    public void Every_listed_number_has_a_row_also_in_a_rerun(string options, string adviceOnOne)
+    {
+        var (result, folder) = Plan($"--sites 12 --shards 13,1,6,3 --quick {options}".Split(' '));
+        var again = Plan(Path.Combine(folder, "config.yaml"));
+
+        var rows = ResultFolderCheck.Rows(Path.Combine(folder, "shards.csv"));
+        Assert.Equal(["1", "3", "6", "13"], rows.Select(row => row["shards"]));
+        Assert.Equal(["", "", "unsafe-committee", "impossible"], rows.Select(row => row["reason"].Split(':')[0]));
+        Assert.All([result, again.Result], one => Assert.Matches(
+            $@"With 6 shards, .* With 13 shards, .* 1 [\d., ]+{adviceOnOne} 3 [\d., ]+ 6 [\d., ]+ unsafe 13 impossible",
+            Regex.Replace(one.Out, @"\s+", " ")));
+        Assert.Equal(ResultFolderCheck.Hashes(folder), ResultFolderCheck.Hashes(again.Folder));
+        Assert.Empty(ResultFolderCheck.Problems(folder));
+    }
+
+    [Fact]
+    public void The_saving_is_that_of_the_table_although_its_rows_have_unequal_runs()
+    {
+        var (result, folder) = Plan(
+            "--sites 12 --devices 24 --environment public-5g --model-size 1MB --backhaul 100Mbit/s --seed 1".Split(' '));
+
+        var rows = ResultFolderCheck.Rows(Path.Combine(folder, "shards.csv")).SkipWhile(row => row["advice"] != "use");
+        double[] delays = [.. rows.Select(row => CsvNumbers.TryParse(row["delay_s"])!.Value)];
+
+        Assert.NotEqual(rows.First()["runs"], rows.MinBy(row => CsvNumbers.TryParse(row["delay_s"]))!["runs"]);
+        Assert.Contains($"More shards save at most {100 * (1 - (delays.Min() / delays[0])):0} %", result.Out);
     }
 
     [Fact]

@@ -93,6 +93,17 @@ public class LeverSearchTests
         Assert.Equal(isSufficient ? LeverStatus.Estimated : LeverStatus.Insufficient, result.Status);
     }
 
+    [Theory]
+    [InlineData(20, true, true)]
+    [InlineData(29.9, true, false)]
+    [InlineData(30.1, false, false)]
+    public void A_step_in_time_without_room_is_estimated_but_not_advised(double seconds, bool isInTime, bool isAdvised)
+    {
+        var result = CreateSearch((_, _) => seconds).EstimateWithCloseCall(Lever)!;
+
+        Assert.Equal((isInTime, isAdvised), (result.Status == LeverStatus.Estimated, result.IsAdvisable));
+    }
+
     private static PlanSample CreateRun(int replication, double seconds, int updates) =>
         new([seconds], EpisodesPerSecond: 1, Accuracy: double.NaN) { Replication = replication, Updates = updates };
 
