@@ -40,7 +40,11 @@ internal sealed class TargetAnswer(PlanStudy study, PlanResult result, SurveyDec
             return $"No candidate meets all targets{Setup.ModelSize} so far.";
         }
 
-        var ground = State.Runs == 0 ? DescribeReason(State.Candidates[0]) : "95 % confidence";
-        return $"No candidate meets all targets{Setup.ModelSize} ({ground}).";
+        if (State.Runs == 0)
+        {
+            return $"No candidate meets all targets ({DescribeReason(State.Candidates[0])}).";
+        }
+
+        return $"No candidate meets all targets{Setup.ModelSize} (95 % confidence).";
     }
 }

@@ -167,6 +167,11 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
             return;
         }
 
+        if (question.Sets(flag.Key))
+        {
+            throw new InputException($"{flag.Option} and --set {flag.Key} set the same key; keep one");
+        }
+
         var design = new PlanDesign(Draft);
         if (!design.HasShards && !PlanStudy.IsVaried(Draft, DesignNames.Key))
         {

@@ -120,7 +120,8 @@ internal sealed class PlanStudy
     {
         _ when !IsOperatorQuestion => SurveyKind.None,
         _ when Scenario.Settings.World.Load.HasUnequalTasks => SurveyKind.Layouts,
-        [{ Key: "gmuc.shards" }] when !HasTargets || HasAttackers || Points.Length > 1 || HasShardList => SurveyKind.Shards,
+        [{ Key: "gmuc.shards" }] when !HasTargets || HasAttackers || Points.Length > 1 || HasShardList =>
+            SurveyKind.Shards,
         _ => SurveyKind.None,
     };
 

@@ -54,8 +54,9 @@ public class PlanAdviceTests(TinyStudy study) : IClassFixture<TinyStudy>
 
         Assert.Equal(0, result.ExitCode);
         Assert.Matches(
-            @"^With 1 site down, episodes take [\d.]+ s and miss your 1 s deadline\. With all sites up, it is met by "
-                + "two-layer with 1 shard .*onfirmed ways? to meet it: .*a leader timeout of ",
+            @"^With 1 site down, episodes take [\d.]+ s and miss your 1 s deadline for an assumed model of 100 kB\. "
+                + "With all sites up, it is met by two-layer with 1 shard .*"
+                + "onfirmed ways? to meet it: .*a leader timeout of ",
             answer);
         Assert.Contains(
             "target 1 s", File.ReadAllText(Path.Combine(folder, "figures", "deadline.svg")), StringComparison.Ordinal);

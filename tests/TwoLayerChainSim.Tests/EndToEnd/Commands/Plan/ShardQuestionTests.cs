@@ -41,6 +41,7 @@ public class ShardQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("--sites 8 --devices 8 --shards 1,4", 0, @" 4 [\d.]+ \(rough\) \S+ 1 unsafe")]
     [InlineData("--sites 8 --devices 8 --shards 9,10", 2, "network.mec-nodes")]
     [InlineData("--sites 8 --shards 1,2 --designs central --deadline 1s", 2, "has no shards to compare")]
+    [InlineData("--sites 8 --devices 8 --shards 1,2 --set gmuc.shards=2", 2, "keep one")]
     [InlineData("--sites 1 --devices 2", 0, "^Use 1 shard.*! 1 site tolerates no faulty one")]
     [InlineData("--sites 3 --model-size 1MB --deadline 3s --quick", 4, @"\d devices meet.*3 sites tolerate no faulty")]
     [InlineData("--sites 3 --devices 3 --set gmuc.consensus=raft", 0, "3 sites tolerate no compromised one")]
@@ -76,8 +77,8 @@ public class ShardQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Fact]
     public void The_saving_is_that_of_the_table_although_its_rows_have_unequal_runs()
     {
-        var (result, folder) = Plan(
-            "--sites 12 --devices 24 --environment public-5g --model-size 1MB --backhaul 100Mbit/s --seed 1".Split(' '));
+        const string Links = "--environment public-5g --backhaul 100Mbit/s";
+        var (result, folder) = Plan($"--sites 12 --devices 24 --model-size 1MB {Links} --seed 1".Split(' '));
 
         var rows = ResultFolderCheck.Rows(Path.Combine(folder, "shards.csv")).SkipWhile(row => row["advice"] != "use");
         double[] delays = [.. rows.Select(row => CsvNumbers.TryParse(row["delay_s"])!.Value)];
