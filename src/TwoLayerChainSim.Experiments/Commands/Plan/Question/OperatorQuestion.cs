@@ -21,8 +21,6 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
         + "1 Mbit/s,2 Mbit/s,5 Mbit/s,10 Mbit/s,20 Mbit/s,50 Mbit/s,100 Mbit/s,200 Mbit/s,500 Mbit/s,"
         + "1 Gbit/s,2 Gbit/s,5 Gbit/s,10 Gbit/s,20 Gbit/s,50 Gbit/s,100 Gbit/s']";
 
-    private static readonly int[] ShardCounts = [1, 2, 3, 4, 5, 6, 8, 12, 20, 50];
-
     private readonly FlagTranslator _flags = new(question, layers, question.Sets);
 
     private ResolvedScenario Draft => layers.Draft;
@@ -244,7 +242,8 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
         if (Plan.Vary.IsEmpty)
         {
             var setter = Draft.Former.PlanRecordsAxisAsChosen ? Setter.User : Setter.Assumption;
-            layers.Set(ScenarioOverride.OfList(VaryKey, [WriteAxis(sites)], Origin) with { SetBy = setter });
+            var axis = ShardAxis.WriteDefault(Draft, sites);
+            layers.Set(ScenarioOverride.OfList(VaryKey, [axis], Origin) with { SetBy = setter });
         }
 
         string[] ofTasks = [.. AssignDeadlines()];
@@ -278,28 +277,6 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
 
         _flags.ShardByArea(PlanAssumptions.Origin);
         _flags.ApplyLearning(World.DeviceCount);
-    }
-
-    /// <summary>Returns the axis of the survey.</summary>
-    private string WriteAxis(int sites)
-    {
-        // A shard needs 3f + 1 sites to survive the outage of f of them.
-        var smallestShard = Math.Max(PlanSettings.MinSites, (3 * Plan.Outages) + 1);
-        var design = new PlanDesign(Draft);
-        var maxShards = design.HasShards ? Math.Max(1, sites / smallestShard) : 1;
-        var counts = ShardCounts.Where(count => count <= maxShards);
-        if (!World.Load.HasUnequalTasks || !design.SharesChains)
-        {
-            return $"gmuc.shards={string.Join(',', counts)}";
-        }
-
-        if (Draft.Former.PlanTriesFewLayouts)
-        {
-            counts = counts.Take(2).Union(counts.TakeLast(1));
-        }
-
-        var byArea = counts.Select(count => $"{count}+area");
-        return $"gmuc.shards+gmuc.chains={string.Join(',', byArea)},1+task";
     }
 
     /// <summary>Returns a target for each task if <c>--deadline</c> is a list. A shorter list repeats.</summary>

@@ -42,7 +42,7 @@ internal sealed class PlanStudy
         Scenario = scenario;
         _settings = scenario.Settings.Plan;
         Axes = ParseAxes(scenario);
-        _excessShards = [.. ParseWrittenAxes(scenario).SelectMany(axis => ListExcessShards(scenario, axis))];
+        _excessShards = [.. ParseWrittenAxes(scenario).SelectMany(axis => ShardAxis.ListExcess(scenario, axis))];
         _prices = [.. _settings.Prices.Select(ParsePrice)];
         var captures = _settings.Targets.Select(PlanTarget.ParseCaptureLimit).OfType<double>().ToArray();
         AcceptedRisk = captures.Length > 0 ? captures.Min() : null;
@@ -158,8 +158,11 @@ internal sealed class PlanStudy
     public int CountCheapRuns(double work) => (int)Math.Clamp(SpareSeconds / work, 1, SurveyDecision.FirstRuns);
 
     /// <summary>Creates all candidates in their state before any run, the cheapest first.</summary>
-    public ImmutableArray<PlanCandidate> Candidates() =>
-        [.. Points.Select(CreateCandidate), .. _excessShards.Select(CreateExcessCandidate)];
+    public ImmutableArray<PlanCandidate> Candidates()
+    {
+        PlanCandidate[] possible = [.. Points.Select(CreateCandidate)];
+        return [.. possible, .. _excessShards.Select(shards => ShardAxis.CreateExcessCandidate(possible[0], shards))];
+    }
 
     /// <summary>Returns whether a survey times a candidate that is too unsafe to be its advice.</summary>
     public bool SurveysUnsafe(PlanCandidate candidate) =>
@@ -233,44 +236,12 @@ internal sealed class PlanStudy
     public static ImmutableArray<Axis> ParseAxes(ResolvedScenario scenario) =>
     [
         .. from axis in ParseWrittenAxes(scenario)
-           let excess = ListExcessShards(scenario, axis).Select(shards => $"{shards}")
+           let excess = ShardAxis.ListExcess(scenario, axis).Select(shards => $"{shards}")
            select axis with { Values = axis.Values.RemoveRange(excess) },
     ];
 
     private static ImmutableArray<Axis> ParseWrittenAxes(ResolvedScenario scenario) =>
         [.. scenario.Settings.Plan.Vary.Select(axis => Axis.Parse(axis, scenario["plan.vary"].Origin, "plan.vary"))];
-
-    private static int[] ListExcessShards(ResolvedScenario scenario, Axis axis)
-    {
-        if (axis.Key != Flag.Shards.Key || !OperatorQuestion.IsAsked(scenario))
-        {
-            return [];
-        }
-
-        var excess = axis.Values.Select(text => int.TryParse(text, out var shards) ? shards : 0)
-            .Where(shards => shards > scenario.Settings.World.MecNodes).ToArray();
-
-        // Without any possible number, the validation of the points reports the error.
-        return excess.Length < axis.Values.Length ? excess : [];
-    }
-
-    private PlanCandidate CreateExcessCandidate(int shards)
-    {
-        var first = Points[0].Key;
-        string Replace(string key, string value) => key == Flag.Shards.Key ? $"{shards}" : value;
-        SweptValue[] swept = [.. first.Swept.Select(one => new SweptValue(one.Key, Replace(one.Key, one.Value)))];
-        var run = new RunKey(first.Scenario, first.Scheme, swept, replication: 0, first.Seed);
-        return new PlanCandidate(run, ComputePrice(Points[0]), Asked: 0)
-        {
-            Verdict = PlanVerdict.LeftOut,
-            Reason = PlanReason.TooFewSites,
-            Shards = shards,
-            Choices = [.. ListChoices(Points[0]).Select(one => (one.Key, Replace(one.Key, one.Value)))],
-        };
-    }
-
-    private IEnumerable<(string Key, string Value)> ListChoices(PlannedRun point) => Axes.SelectMany(axis => axis.Keys)
-        .Select(key => Flag.Find(key)?.Key ?? key).Select(key => (key, point.Scenario[key].Value.Yaml));
 
     private PlanCandidate CreateCandidate(PlannedRun point)
     {
@@ -282,7 +253,8 @@ internal sealed class PlanStudy
             Verdict = PlanVerdict.Open,
             Work = EstimateWork(point),
             Shards = point.Scenario.Settings.World.Shards,
-            Choices = [.. ListChoices(point)],
+            Choices = [.. Axes.SelectMany(axis => axis.Keys).Select(key => Flag.Find(key)?.Key ?? key)
+                .Select(key => (key, point.Scenario[key].Value.Yaml))],
             LimitSeconds = Targets.Select(target => target.LimitSeconds).Append(double.PositiveInfinity).Min(),
             SoleDesign = FindSoleDesign(point),
         };

@@ -1,0 +1,63 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
+
+namespace TwoLayerChainSim.Experiments.Studies.Planning;
+
+/// <summary>The numbers of shards that a plan compares.</summary>
+internal static class ShardAxis
+{
+    private static readonly int[] ShardCounts = [1, 2, 3, 4, 5, 6, 8, 12, 20, 50];
+
+    /// <summary>Returns the axis of a survey for which the user lists no numbers.</summary>
+    public static string WriteDefault(ResolvedScenario draft, int sites)
+    {
+        // A shard needs 3f + 1 sites to survive the outage of f of them.
+        var smallestShard = Math.Max(PlanSettings.MinSites, (3 * draft.Settings.Plan.Outages) + 1);
+        var design = new PlanDesign(draft);
+        var maxShards = design.HasShards ? Math.Max(1, sites / smallestShard) : 1;
+        var counts = ShardCounts.Where(count => count <= maxShards);
+        if (!draft.Settings.World.Load.HasUnequalTasks || !design.SharesChains)
+        {
+            return $"gmuc.shards={string.Join(',', counts)}";
+        }
+
+        if (draft.Former.PlanTriesFewLayouts)
+        {
+            counts = counts.Take(2).Union(counts.TakeLast(1));
+        }
+
+        var byArea = counts.Select(count => $"{count}+area");
+        return $"gmuc.shards+gmuc.chains={string.Join(',', byArea)},1+task";
+    }
+
+    /// <summary>Lists the numbers of shards of an axis that exceed an operator's sites.</summary>
+    public static int[] ListExcess(ResolvedScenario scenario, Axis axis)
+    {
+        if (axis.Key != Flag.Shards.Key || !OperatorQuestion.IsAsked(scenario))
+        {
+            return [];
+        }
+
+        var excess = axis.Values.Select(text => int.TryParse(text, out var shards) ? shards : 0)
+            .Where(shards => shards > scenario.Settings.World.MecNodes).ToArray();
+
+        // Without any possible number, the validation of the points reports the error.
+        return excess.Length < axis.Values.Length ? excess : [];
+    }
+
+    /// <summary>Creates the row of a number that exceeds the sites, with the other values of a possible one.</summary>
+    public static PlanCandidate CreateExcessCandidate(PlanCandidate possible, int shards)
+    {
+        var first = possible.Key;
+        string Replace(string key, string value) => key == Flag.Shards.Key ? $"{shards}" : value;
+        SweptValue[] swept = [.. first.Swept.Select(one => new SweptValue(one.Key, Replace(one.Key, one.Value)))];
+        var run = new RunKey(first.Scenario, first.Scheme, swept, replication: 0, first.Seed);
+        return new PlanCandidate(run, possible.Price, possible.Asked)
+        {
+            Verdict = PlanVerdict.LeftOut,
+            Reason = PlanReason.TooFewSites,
+            Shards = shards,
+            Choices = [.. possible.Choices.Select(one => (one.Key, Replace(one.Key, one.Value)))],
+        };
+    }
+}
