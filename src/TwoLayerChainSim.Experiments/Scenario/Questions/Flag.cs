@@ -27,7 +27,7 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
         new("parameters", ModelSize.Key, "n", "The same in parameters of 4 bytes, such as 1.6M");
 
     public static Flag Shards { get; } =
-        new("shards", "gmuc.shards", "n", "Shards of two-layer and FLchain");
+        new("shards", "gmuc.shards", "n", "Shards of two-layer and FLchain, or a list to compare");
 
     public static Flag Voters { get; } =
         new("voters", "two-layer.lmuc-committee", "n|all", "Devices that vote at each site of two-layer");

@@ -102,7 +102,7 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
         var sites = Math.Min(World.MecNodes, table.DeviceCount);
         if (plans && !layers.Draft.IsWritten(Flag.Sites.Key))
         {
-            sites = PlanSettings.MinSites;
+            sites = Math.Min(PlanSettings.MinSites, table.DeviceCount);
         }
 
         Derive(Flag.Sites.Key, table.Sites.IsEmpty ? sites : table.Sites.Length);
