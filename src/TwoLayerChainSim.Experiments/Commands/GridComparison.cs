@@ -48,7 +48,9 @@ internal static class GridComparison
     /// <summary>Warns of the keys that ask for more than the axes.</summary>
     public static ScenarioDiagnostic[] ListWarnings(ResolvedScenario scenario)
     {
-        string[] keys = [.. ReplacedKeys.Where(key => scenario.IsChosen(key) && !scenario.HasDefault(key))];
+        bool IsAsked(string key) =>
+            scenario.IsChosen(key) && !scenario.HasDefault(key) && scenario[key].Origin.Source != "--quick";
+        string[] keys = [.. ReplacedKeys.Where(IsAsked)];
         if (keys.Length == 0)
         {
             return [];

@@ -147,7 +147,8 @@ public class SameDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         "^Two-layer and FLchain stopped.*none is ranked")]
     [InlineData("compare --designs crowdsensing,flchain", "^An episode of FLchain .* do not train")]
     [InlineData("compare --designs central,flchain-edge --compromised 1", "^Central server was captured.*An episode")]
-    [InlineData("sweep --devices 12 --scheme blade-fl --axis blade-fl.block-time=1s,60s", "1 s,.* stopped.* 1 stopped")]
+    [InlineData(
+        "sweep --devices 12 --scheme blade-fl --axis blade-fl.block-time=1s,60s", "1 s,.* stopped.* 1 s stopped")]
     [InlineData("run --parameters 1663370", "dense model of 6.65 MB, trained in up to 12 s")]
     [InlineData("run --designs flchain-tuned", "^An episode of FLchain tuned .* convolutional model of 6.65 MB")]
     public void The_answer_says_what_happened(string command, string pattern) =>

@@ -28,7 +28,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
 
     [Theory]
     [Trait("Category", "LongManual")]
-    [InlineData("How does the delay grow", @"consensus .* Two-layer \(5 shards\)")]
+    [InlineData("How does the delay grow", @"Consensus \d+ 5 [\d.]+ % [\d.]+ %")]
     [InlineData("How many malicious phones", "fall to")]
     [InlineData("What does a blockchain cost", "a server with the same protections .* Central robust falls to")]
     [InlineData("How many shards do I need", "Sites to break one .* An episode of Two-layer takes .* It would take")]

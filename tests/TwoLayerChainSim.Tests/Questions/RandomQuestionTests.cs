@@ -234,7 +234,7 @@ public class RandomQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         }
         else
         {
-            Assert.True(plan.Text.Contains("No number of shards"), $"{plan}");
+            Assert.True(Regex.IsMatch(plan.Text, "No number of shards|^2 shards are not safe"), $"{plan}");
         }
     }
 

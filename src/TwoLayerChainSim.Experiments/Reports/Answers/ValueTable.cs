@@ -11,7 +11,7 @@ internal sealed record ValueCell(string[] Row, string Column, string Text)
     /// <summary>The mean with its confidence interval, if it has one.</summary>
     public string FullText { get; private init; } = Text;
 
-    /// <summary>Formats a design's mean. A cost of a design that failed is replaced by its status.</summary>
+    /// <summary>Formats a design's mean. A cost says if its design failed, and a stopped design has none.</summary>
     public static ValueCell Create(string[] row, string column, DesignResult? result, Metric metric, ReadableUnit unit)
     {
         if (result is null)
@@ -19,14 +19,22 @@ internal sealed record ValueCell(string[] Row, string Column, string Text)
             return new(row, column, CurveTable.Missing);
         }
 
-        if (result.Status.HasFailed() && Swept.IsVoidedByFailure(metric))
+        var isVoided = result.Status.HasFailed() && Swept.IsVoidedByFailure(metric);
+        if (isVoided && result.Status == DesignStatus.Stopped)
         {
             return new(row, column, result.Status.ToWords());
         }
 
         var estimate = unit.Convert(Estimate.OfMean([.. result.Values.Values]).ClipToRange(metric));
         var cell = new ValueCell(row, column, EstimateText.Significant(estimate.Mean!.Value, digits: 3));
-        return estimate.HalfWidth > 0 ? cell with { FullText = EstimateText.Format(estimate) } : cell;
+        if (isVoided)
+        {
+            return new(row, column, $"{cell.Text} (failed)");
+        }
+
+        // An interval far below the last digit of the mean would only add digits.
+        var hasInterval = estimate.HalfWidth > 1e-4 * Math.Abs(estimate.Mean.Value);
+        return hasInterval ? cell with { FullText = EstimateText.Format(estimate) } : cell;
     }
 
     public ValueCell WithoutInterval() => this with { FullText = Text };

@@ -52,7 +52,7 @@ internal static class SetupText
             DescribeEnvironment(scenarios, table),
             DescribeVoters(points),
             new(DescribeMovement(points)),
-            new(FindCommon(points.Select(point => DescribeModel(point.Settings)))),
+            new(FindCommon(points.Select(point => DescribeModel(point.Settings))) ?? DescribeModels(points)),
             new(DescribeTaskLength(points)),
             new(DescribeMasking(points.RemoveAll(point => point.Settings.IsBaseline))),
             DescribeLinks(scenarios),
@@ -309,6 +309,16 @@ internal static class SetupText
         }
 
         return $"{model}, trained in up to {EstimateText.WithUnit(seconds, "s", digits: 2)}";
+    }
+
+    /// <summary>Names the kind of several dense models; null for any other models.</summary>
+    private static string? DescribeModels(ImmutableArray<ObservedPoint> points)
+    {
+        var sizes = points.DistinctBy(point => point.Settings.World.Learning.SizeOfModel().ParameterCount);
+        var kind = FindCommon(points.Select(point => DescribeModelKind(point.Settings)));
+        return sizes.Count() > 1 && kind == "dense "
+            ? "times for dense models, which train far faster than convolutional ones"
+            : null;
     }
 
     /// <summary>Returns the adjective before "model", with a trailing space; empty if the kind is unknown.</summary>

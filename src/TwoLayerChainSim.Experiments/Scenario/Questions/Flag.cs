@@ -20,8 +20,8 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
     public static Flag Environment { get; } =
         new("environment", "environment", "name", "Links, devices and model, such as public-5g; see list environment");
 
-    public static Flag ModelSize { get; } =
-        new("model-size", "learning.parameters", "size", "Size of a dense model, such as 5MB, or one per task");
+    public static Flag ModelSize { get; } = new(
+        "model-size", "learning.parameters", "size", "Size of a dense model, such as 5MB. With --tasks, one per task");
 
     public static Flag Parameters { get; } =
         new("parameters", ModelSize.Key, "n", "The same in parameters of 4 bytes, such as 1.6M");

@@ -94,7 +94,7 @@ internal static class FlagAxes
             : NumberText.FormatShortest((double)Amount.Parse(flag, text.Trim()).Value);
     }
 
-    private static bool ChangesSize(string name) => name is "sites" or "devices" or "tasks";
+    public static bool ChangesSize(string name) => name is "sites" or "devices" or "tasks";
 
     private static IEnumerable<ScenarioOverride> ListTotals(Question question, ResolvedScenario scenario)
     {

@@ -45,7 +45,7 @@ internal sealed class OptionLists
             flags = flags.Add(flag, value);
         }
 
-        return _question with { Flags = flags };
+        return _question with { Flags = flags, HasVariedSize = Flags.Any(flag => FlagAxes.ChangesSize(flag.Name)) };
     }
 
     /// <summary>Returns some axes followed by those of the lists, with the question's totals at each point.</summary>

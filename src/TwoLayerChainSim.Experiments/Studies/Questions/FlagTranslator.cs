@@ -207,7 +207,8 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
         }
 
         var perCell = CountPerCell(devices);
-        if (perCell * cells != devices && question.Has(Flag.Devices) && devices != World.Learning.Table?.DeviceCount)
+        var isAsked = question.Has(Flag.Devices) && !question.HasVariedSize;
+        if (perCell * cells != devices && isAsked && devices != World.Learning.Table?.DeviceCount)
         {
             Warn(Flag.Devices, $"{devices} is rounded up to {perCell * cells}, so that all sites are equal");
         }

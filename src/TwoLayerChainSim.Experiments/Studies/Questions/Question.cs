@@ -25,6 +25,9 @@ internal sealed partial record Question
     /// <summary>The texts of <c>--variant</c>.</summary>
     public ImmutableArray<string> Variants { get; init; } = [];
 
+    /// <summary>True if axes replace its size, so that only the answer can say how devices were rounded.</summary>
+    public bool HasVariedSize { get; init; }
+
     public bool IsQuick { get; init; }
 
     /// <summary>The <see cref="ModelRevision"/> that began the study. A resumed one may be older.</summary>

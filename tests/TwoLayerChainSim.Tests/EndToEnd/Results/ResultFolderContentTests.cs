@@ -14,7 +14,8 @@ public class ResultFolderContentTests(TinyStudy study) : IClassFixture<TinyStudy
         string[] expected =
         [
             "config.yaml", "datapackage.json", .. ResultFolderCheck.FilesOf("figures/accuracy-by-time"),
-            .. ResultFolderCheck.FilesOf("figures/added-delay"), .. ResultFolderCheck.FilesOf("figures/fig5a"),
+            .. ResultFolderCheck.FilesOf("figures/added-delay"),
+            .. ResultFolderCheck.FilesOf("figures/delay-by-devices"), .. ResultFolderCheck.FilesOf("figures/fig5a"),
             .. ResultFolderCheck.FilesOf("figures/fig5b-stages"), .. ResultFolderCheck.FilesOf("figures/fig5b"),
             .. ResultFolderCheck.FilesOf("figures/reputation"), .. ResultFolderCheck.FilesOf("figures/stages"),
             "manifest.json", "metrics.csv", "report.html", "scores.csv", "summary.csv", "table.csv", "table.md",

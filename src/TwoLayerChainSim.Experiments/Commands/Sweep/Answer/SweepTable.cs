@@ -13,6 +13,8 @@ internal sealed class SweepTable(SweptPoints points, IReadOnlyList<string> axes,
     /// <summary>The most values of an axis that become columns. More would not fit side by side.</summary>
     private const int MaxColumns = 6;
 
+    private const int MaxMetricsWithIntervals = 2;
+
     public ResultTable Build()
     {
         var columnAxis = ChooseColumnAxis();
@@ -28,7 +30,8 @@ internal sealed class SweepTable(SweptPoints points, IReadOnlyList<string> axes,
             where result is not null || one.Suffix.Length == 0
             let row = Identify(one.Name, rowAxes.Select(axis => labels.FormatValue(point, axis)))
             let column = columnAxis is null ? one.Name : labels.Describe(point, columnAxis)
-            select ValueCell.Create(row, column, result, one.Metric, unit);
+            let cell = ValueCell.Create(row, column, result, one.Metric, unit)
+            select metrics.Length > MaxMetricsWithIntervals ? cell.WithoutInterval() : cell;
         var headings = Identify(ValueTable.Result, rowAxes.Select(axis => Phrases.Capitalise(labels.Name(axis))));
         return ValueTable.Build("sweep", DescribeNumbers(), headings, [.. cells]);
     }
@@ -36,13 +39,14 @@ internal sealed class SweepTable(SweptPoints points, IReadOnlyList<string> axes,
     /// <summary>Returns the axis whose values are the columns; null if the metrics are.</summary>
     private string? ChooseColumnAxis()
     {
-        var candidates = axes.Where(axis => points.CountValues(axis) is > 1 and <= MaxColumns).ToArray();
         if (axes.Count == 1)
         {
             return null;
         }
 
-        if (candidates.Contains(Scheme))
+        // With more metrics than designs, a column for each metric gives the shorter table.
+        var candidates = axes.Where(axis => points.CountValues(axis) is > 1 and <= MaxColumns).ToArray();
+        if (candidates.Contains(Scheme) && metrics.Length <= points.CountValues(Scheme))
         {
             return Scheme;
         }

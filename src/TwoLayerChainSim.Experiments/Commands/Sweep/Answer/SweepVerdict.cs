@@ -47,7 +47,8 @@ internal sealed class SweepVerdict(SweepDecision decision, SweepLabels labels)
         var claim = $"{subject} is {DescribeWinners(winners)}";
         if (isBrief)
         {
-            return $"{claim}.";
+            // A rival that merely outlasts the others is not the best in a further metric.
+            return decided.Any(place => place.Ranking.Contenders.Length > 1) ? $"{claim}." : string.Empty;
         }
 
         var last = decided[^1];
@@ -88,7 +89,16 @@ internal sealed class SweepVerdict(SweepDecision decision, SweepLabels labels)
     /// <summary>Lists one clause for each reason why some places have no winner.</summary>
     private IEnumerable<string> ListDoubts(IEnumerable<SweepPlace> undecided)
     {
-        foreach (var same in undecided.GroupBy(DescribeDoubt).Where(same => same.Key.Length > 0))
+        var reasons = undecided.GroupBy(DescribeDoubt).Where(same => same.Key.Length > 0).ToArray();
+        if (reasons.Length > 1 && decision.PlaceAxes.Length > 1)
+        {
+            // A list of the places of each reason would be harder to read than the table.
+            var rest = _places.Any(place => place.Leaders.Length > 0) ? "elsewhere" : "anywhere";
+            yield return $"; the runs confirm no winner {rest}";
+            yield break;
+        }
+
+        foreach (var same in reasons)
         {
             var location = same.Count() < _places.Length ? Locate([.. same]) : string.Empty;
             yield return $"; {same.Key}{location}";

@@ -25,10 +25,15 @@ internal static class PlaceText
             return $"with {DescribeValues(some, deciding)}";
         }
 
-        return some.Length == 1 && keys.Length > 0
+        var (count, total) = (ListPlaces(some).Length, ListPlaces(all).Length);
+        return count == 1 && keys.Length > 0
             ? $"with {Phrases.Join(keys.Select(key => DescribeValues(some, key)))}"
-            : $"at {some.Length} of {all.Length} points";
+            : $"in {count} of {total} deployments";
     }
+
+    /// <summary>Lists the points' combinations of swept values, whatever their designs.</summary>
+    public static string[] ListPlaces(IEnumerable<ObservedPoint> points) =>
+        [.. points.Select(point => string.Join(',', point.Run.Key.Swept)).Distinct().Order(StringComparer.Ordinal)];
 
     /// <summary>Returns the name of the points' one design, followed by any place in parentheses.</summary>
     public static string NameDesign(ObservedPoint[] some, IEnumerable<ObservedPoint> study)
@@ -48,7 +53,7 @@ internal static class PlaceText
     private static string DescribeValues(ObservedPoint[] points, string key)
     {
         var values = ListValues(points, key);
-        if (!Flag.IsAmount(key))
+        if (!Flag.IsAmount(key) && key is not ("sites" or "devices" or "shards" or "tasks"))
         {
             return $"{PlainNames.NameKey(key)} {Phrases.Join(values.Select(value => Format(value, key)), "or")}";
         }

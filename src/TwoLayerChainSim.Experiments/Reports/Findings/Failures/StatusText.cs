@@ -24,10 +24,10 @@ internal static class StatusText
             select subject with { Text = $"{subject.Text} {DescribeFailure([.. failed], failed.Key.Cause)}" };
         var sentences =
             from clause in failures.Concat(DescribeHeld(points))
-            group clause.Text by clause.Place into place
-            select place.Key.Length == 0
+            group clause.Text by (Words: clause.Place, clause.PlaceId) into place
+            select place.Key.Words.Length == 0
                 ? $"{string.Join(". ", place)}."
-                : $"{Phrases.Capitalise(place.Key)}, {string.Join("; ", place)}.";
+                : $"{Phrases.Capitalise(place.Key.Words)}, {string.Join("; ", place)}.";
         return string.Join(' ', sentences);
     }
 
@@ -47,8 +47,8 @@ internal static class StatusText
         ObservedPoint[][] designs = [.. failed.GroupBy(point => point.Label).Select(design => design.ToArray())];
         var place = Phrases.FindCommon(designs.Select(design => PlaceText.Describe(design, points)));
         return string.IsNullOrEmpty(place)
-            ? new("", Phrases.JoinFirst(designs.Select(design => PlaceText.NameDesign(design, points)), MaxDesigns))
-            : new(place, Phrases.JoinFirst(failed.Select(point => point.Label), MaxDesigns));
+            ? new("", Phrases.JoinFirst(designs.Select(design => PlaceText.NameDesign(design, points)), MaxDesigns), [])
+            : new(place, Phrases.JoinFirst(failed.Select(point => point.Label), MaxDesigns), failed);
     }
 
     private static string DescribeFailure(ObservedPoint[] failed, FailureCause cause)
@@ -116,13 +116,13 @@ internal static class StatusText
         // The sentence on a chain that broke has given the bound.
         if (place.Length > 0 && points.Any(point => point.FindCause() == FailureCause.TooManyFaultySites))
         {
-            return [new(place, $"{subject} held")];
+            return [new(place, $"{subject} held", held)];
         }
 
         SiteVote[] votes = [.. held.SelectMany(point => point.Counts, (_, run) => run.SiteVotes!.Worst)];
         var reason = CountFaulty(votes, held.Any(HasShards) ? "a shard's" : "its")
             ?? $"no more sites are {NameFault(votes)} than it tolerates";
-        return [new(place, $"{subject} held: {reason}")];
+        return [new(place, $"{subject} held: {reason}", held)];
     }
 
     /// <summary>Returns "2 of its 4 sites are down, and it tolerates 1"; null for unequal committees.</summary>
@@ -155,5 +155,9 @@ internal static class StatusText
         points.DistinctBy(point => point.Label).Count();
 
     /// <param name="Place">The points that it is about; empty for all points of its designs.</param>
-    private sealed record Clause(string Place, string Text);
+    private sealed record Clause(string Place, string Text, ObservedPoint[] Points)
+    {
+        /// <summary>Tells apart the places that have the same words, such as "in 2 of 6 deployments".</summary>
+        public string PlaceId => Place.Length == 0 ? string.Empty : string.Join(' ', PlaceText.ListPlaces(Points));
+    }
 }

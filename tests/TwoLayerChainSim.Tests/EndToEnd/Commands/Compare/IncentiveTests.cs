@@ -57,8 +57,8 @@ public class IncentiveTests(TinyStudy study) : IClassFixture<TinyStudy>
 
         Assert.Equal(
             [
-                "accuracy-by-time.csv", "added-delay.csv", "earnings.csv", "fig5a.csv", "fig5b-stages.csv",
-                "fig5b.csv", "pareto.csv", "reputation.csv", "stages.csv",
+                "accuracy-by-time.csv", "added-delay.csv", "delay-by-devices.csv", "earnings.csv", "fig5a.csv",
+                "fig5b-stages.csv", "fig5b.csv", "pareto.csv", "reputation.csv", "stages.csv",
             ],
             Directory.GetFiles(Path.Combine(folder, "figures"), "*.csv").Select(Path.GetFileName)
                 .Order(StringComparer.Ordinal));

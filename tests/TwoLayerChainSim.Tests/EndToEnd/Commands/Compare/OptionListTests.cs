@@ -178,6 +178,18 @@ public class OptionListTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Ask("compare --sites 4,8 --set compare.target-accuracy=0.5 --dry-run").Accepted.Error);
 
     [Fact]
+    public void Failures_in_a_grid_keep_their_times_and_count_deployments()
+    {
+        var reply = Ask($"compare --sites 4,7 --devices 30 --compromised 0,1,2 --designs flchain --quick {Trained}");
+
+        Assert.Contains("With 2 compromised sites and 4 sites, FLchain stopped", reply.Text);
+        Assert.Contains("In 3 of 6 deployments, FLchain learned nothing", reply.Text);
+        Assert.Equal(3, ReadTable(reply).Count(row => row[^1].EndsWith(" (failed)", StringComparison.Ordinal)));
+        Assert.Contains("30 became 32 or 35", reply.Text);
+        Assert.DoesNotContain("warning", reply.Result.Error);
+    }
+
+    [Fact]
     public void A_list_of_one_value_is_that_value() =>
         Assert.Equal(Ask($"run --sites 5 {Timed}").Config, Ask($"run --sites [5] {Timed}").Config);
 

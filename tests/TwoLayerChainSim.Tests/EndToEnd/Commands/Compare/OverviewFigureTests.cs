@@ -127,7 +127,7 @@ public class OverviewFigureTests(TinyStudy study) : IClassFixture<TinyStudy>
             "--axis", "scheme=flchain,vanilla-ideal", "--axis", "backbone.rate=20 Mbit/s,1 Gbit/s", "--output", folder);
         var svg = File.ReadAllText(Path.Combine(folder, "figures", "delay-by-devices-per-mec.svg"));
 
-        Assert.Contains(">FLchain, backbone rate 1 Gbit/s<", svg, StringComparison.Ordinal);
+        Assert.Contains(">FLchain, backhaul 1 Gbit/s<", svg, StringComparison.Ordinal);
         Assert.Contains(SchemeStyle.Get("flchain").Color, svg, StringComparison.Ordinal);
         Assert.DoesNotContain(SchemeStyle.Get("two-layer").Color, svg, StringComparison.Ordinal);
         Assert.Contains("flchain_rate_1000000000_delay_s", ReadFigure(folder, "delay-by-devices-per-mec").First().Keys);

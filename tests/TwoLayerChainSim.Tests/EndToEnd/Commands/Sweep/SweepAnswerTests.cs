@@ -160,7 +160,7 @@ public class SweepAnswerTests : ResultScratch
 
     [Fact]
     public void A_reversed_order_at_another_point_is_a_caveat() => Assert.Matches(
-        "^With backbone rate 1 Gbit/s, .* With backbone rate 1 Mbit/s, the designs change places in delay",
+        "^With backhaul 1 Gbit/s, .* With backhaul 1 Mbit/s, the designs change places in delay",
         Sweep("--axis", "backbone.rate=1 Mbit/s,1 Gbit/s", "--axis", "scheme=two-layer,flchain"));
 
     [Fact]

@@ -26,7 +26,9 @@ internal sealed class ListedValueTable(ComparisonResult results, PointResult own
         var times = ListMeans("Time (s)", timed, Metrics.Delay, new ReadableUnit("s", 1));
         times = _sizes.Length > 0 ? times : times.Select(cell => cell.WithoutInterval());
         var main = _shares.Length > 0 ? ListScores().Concat(times) : times.Concat(ListScores());
-        ValueCell[] cells = [.. chosen, .. main, .. ListConsensus(timed)];
+
+        // Each number of shards has its own rows, which leaves room for the consensus of only one size.
+        ValueCell[] cells = [.. chosen, .. main, .. ListConsensus(results.ListsShards ? [timed[^1]] : timed)];
         var size = _sizes.Length > 0 ? Phrases.Count([own.Settings.World.MecNodes], "site") : own.Size;
         var scored = own.Designs[0].Trains ? $"; {results.Score.Name} after episode {own.Settings.Episodes}" : "";
         string[] headings = [ValueTable.Result, .. ListKeys(own.Designs[0]).Select(key => key.Heading)];
