@@ -50,7 +50,10 @@ internal static class GridComparison
     {
         bool IsAsked(string key) =>
             scenario.IsChosen(key) && !scenario.HasDefault(key) && scenario[key].Origin.Source != "--quick";
-        string[] keys = [.. ReplacedKeys.Where(IsAsked)];
+
+        // The probe still runs, but only --metric shows what it finds.
+        string[] probe = scenario.Settings.Sweep.Metrics.IsEmpty ? ["privacy.probe"] : [];
+        string[] keys = [.. ReplacedKeys.Concat(probe).Where(IsAsked)];
         if (keys.Length == 0)
         {
             return [];

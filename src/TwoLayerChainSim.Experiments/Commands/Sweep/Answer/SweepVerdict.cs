@@ -71,7 +71,7 @@ internal sealed class SweepVerdict(SweepDecision decision, SweepLabels labels)
         // Their order by mean is chance, and would make equal groups look different.
         var names = place.Leaders.Select(rival => rival.Id).OrderBy(name => name.Length)
             .ThenBy(name => name, StringComparer.Ordinal);
-        return Phrases.Join(names, "or") + (place.Leaders.Length > 1 ? " (too close to rank)" : "");
+        return Phrases.Join(names, "or") + (place.Leaders.Length > 1 ? " (order not confirmed)" : "");
     }
 
     private string DescribeWinners(IGrouping<string, SweepPlace>[] winners)

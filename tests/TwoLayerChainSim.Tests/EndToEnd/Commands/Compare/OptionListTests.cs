@@ -174,8 +174,8 @@ public class OptionListTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     [Fact]
     public void A_warning_names_the_studies_that_a_list_replaces() => Assert.Contains(
-        "leaves out compare.target-accuracy",
-        Ask("compare --sites 4,8 --set compare.target-accuracy=0.5 --dry-run").Accepted.Error);
+        "leaves out compare.target-accuracy, privacy.probe",
+        Ask("compare --sites 4,8 --set compare.target-accuracy=0.5 --set privacy.probe=true --dry-run").Accepted.Error);
 
     [Fact]
     public void Failures_in_a_grid_keep_their_times_and_count_deployments()
