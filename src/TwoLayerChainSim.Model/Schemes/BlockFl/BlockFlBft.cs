@@ -176,6 +176,7 @@ public sealed class BlockFlBft : IScheme, ITracksExposure
         // The colluders have won (captured the block) if it has only as many entries as they have updates.
         var isCaptured = malicious.Length < updates.Length && block.Transactions.Length == malicious.Length;
         episode.Counts = episode.Counts with { Captured = episode.Counts.Captured + (isCaptured ? 1 : 0) };
+        _world.LedgerLog?.FindBlock(block.Digest)?.IsCaptured = isCaptured;
         return isCaptured ? malicious : updates;
     }
 

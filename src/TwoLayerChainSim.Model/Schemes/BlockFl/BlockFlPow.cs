@@ -66,7 +66,8 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
         var updates = episode.ComputeUpdates(Model, _world.DevicesOf(_task));
         var (outcome, collected) = await CollectAndMine(episode, updates.Count);
         episode.Counts = episode.Counts with { Forks = outcome.Forks };
-        if (outcome.Winner is { } miner && IsMalicious(miner))
+        var isCaptured = outcome.Winner is { } miner && IsMalicious(miner);
+        if (isCaptured)
         {
             // The malicious miner cannot forge signed updates, but it omits the honest ones.
             collected = [.. collected.Where(update => _world.IsMalicious[update.Device])];
@@ -82,6 +83,7 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
         var appended = await _chain.AppendMined(episode, block, blockBits, _chain.ListSubmitted(collected));
         if (appended is not null)
         {
+            _world.LedgerLog?.FindBlock(appended.Digest)?.IsCaptured = isCaptured;
             var referencedBits = _world.Options.ProposesDigests ? collected.Sum(episode.SizeOf) : 0;
             episode.Traffic.Storage.AddAtSites(blockBits + referencedBits, _task.Cells.AsSpan());
             episode.NoteMissedBlock(_task.Cells, blockBits, skippedBits: referencedBits);

@@ -6,77 +6,6 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>
-/// The input for one consensus decision on a chain's next block: the committee, its protocol and its links.
-/// </summary>
-internal sealed record DecisionRequest
-{
-    /// <summary>
-    /// The layer (local or global), by which faults select their target. In a scheme with one chain, that chain counts
-    /// as global.
-    /// </summary>
-    public required ChainLayers Layer { get; init; }
-
-    /// <summary>
-    /// Whether an episode's metrics count the block. False if the block holds no model, only transactions of the
-    /// chain's other users. <c>Chain.Decide</c> still needs an episode for such a block, to find the active faults.
-    /// </summary>
-    public bool IsChargedToEpisode { get; init; } = true;
-
-    /// <summary>The bits of the block that belong to other tasks and users, not to the episode.</summary>
-    public long ForeignBits { get; init; }
-
-    /// <summary>
-    /// The block's place among the blocks that are decided concurrently; null if blocks are decided one at a time.
-    /// </summary>
-    public BlockInFlight? InFlight { get; init; }
-
-    /// <summary>
-    /// The pipeline of a protocol that overlaps the voting phases of consecutive blocks (a chained protocol). It is
-    /// null if the block is decided in a separate execution of the protocol.
-    /// </summary>
-    public BlockPipeline? Pipeline { get; init; }
-
-    /// <summary>An additional audit of the decided block, which returns a problem or null. Optional.</summary>
-    public Func<Block, string?>? FurtherCheck { get; init; }
-
-    /// <summary>Protocol, timers and limits.</summary>
-    public required CommitteeOptions Options { get; init; }
-
-    /// <summary>The members in replica order, each with the block that it would propose.</summary>
-    public required IEnumerable<CommitteeMember> Members { get; init; }
-
-    /// <summary>The transport of the consensus messages.</summary>
-    public required ICommitteeTransport Transport { get; init; }
-
-    /// <summary>A transport that is faster to simulate, used if no member or link has a fault. Optional.</summary>
-    public ICommitteeTransport? FaultlessTransport { get; init; }
-
-    /// <summary>The client that requested the block and waits for replies. Optional.</summary>
-    public ChainClient? Client { get; init; }
-
-    /// <summary>
-    /// Builds the poisoned block that colluding malicious members propose, for a given attack strength.
-    /// </summary>
-    public required Func<double, Proposal> Poisoned { get; init; }
-
-    /// <summary>
-    /// A log of the votes that one member receives. If the decision fails, it shows whom to blame. Optional.
-    /// </summary>
-    public VoteRecord? Votes { get; init; }
-
-    /// <summary>
-    /// The entries that nodes submitted for this block. The audit compares the decided block with them.
-    /// </summary>
-    public required ImmutableArray<RelayedEntry> Submitted { get; init; }
-
-    /// <summary>
-    /// The MEC nodes that store the block. If tasks share such a node, the block waits there behind other blocks. By
-    /// default the list is empty, and storing takes its time without any queue.
-    /// </summary>
-    public ImmutableArray<int> StoredAt { get; init; } = [];
-}
-
-/// <summary>
 /// A blockchain in the simulation. It runs the consensus on each block, counts the traffic, the energy and the blocks
 /// that fail, remembers the certifying committees, and audits each block as it is appended.
 /// </summary>
@@ -185,7 +114,7 @@ internal class Chain(SimulatedWorld world, string name, IReadOnlyList<int>? mecN
             episode.Observer?.Invoke(new BlockEnded(name, certified.Header.Height));
         }
 
-        return Append(certified, committeeRun.Committee, request.Submitted, request.FurtherCheck);
+        return Append(episode, certified, committeeRun.Committee, request.Submitted, request.FurtherCheck);
     }
 
     /// <summary>Waits until all blocks proposed before this one have been appended or lost.</summary>
@@ -306,6 +235,7 @@ internal class Chain(SimulatedWorld world, string name, IReadOnlyList<int>? mecN
         else
         {
             _audit.Undecided(_blocks.Blocks.Count, entries: 0, outcome, isOutvoted: hasMaliciousVoters);
+            world.LedgerLog?.AddStall(_blocks, episode.Key);
         }
     }
 
@@ -336,12 +266,12 @@ internal class Chain(SimulatedWorld world, string name, IReadOnlyList<int>? mecN
         await episode.Store();
         episode.Traffic.LedgerBits += sizeBits;
         episode.Observer?.Invoke(new BlockEnded(name, block.Header.Height));
-        return Append(block, committee: null, submitted);
+        return Append(episode, block, committee: null, submitted);
     }
 
     /// <summary>Appends a block on which no simulated committee has voted, and which takes no time to store.</summary>
-    protected void AppendUncertified(Block block, ImmutableArray<RelayedEntry> submitted) =>
-        Append(block, committee: null, submitted);
+    protected void AppendUncertified(Episode episode, Block block, ImmutableArray<RelayedEntry> submitted) =>
+        Append(episode, block, committee: null, submitted);
 
     /// <summary>Records that a block was due but not decided.</summary>
     /// <param name="submitted">The entries submitted for the block, which are lost.</param>
@@ -353,6 +283,7 @@ internal class Chain(SimulatedWorld world, string name, IReadOnlyList<int>? mecN
         bool isOutvoted = false)
     {
         _audit.Undecided(_blocks.Blocks.Count, submitted.Length, outcome, isOutvoted);
+        world.LedgerLog?.AddStall(_blocks, episode.Key);
         episode.Counts = episode.Counts with { Lost = episode.Counts.Lost + 1 };
         episode.Observer?.Invoke(new BlockEnded(name, Height: null));
         return null;
@@ -384,11 +315,12 @@ internal class Chain(SimulatedWorld world, string name, IReadOnlyList<int>? mecN
     }
 
     private Block Append(
-        Block block, Committee? committee, ImmutableArray<RelayedEntry> submitted,
+        Episode episode, Block block, Committee? committee, ImmutableArray<RelayedEntry> submitted,
         Func<Block, string?>? furtherCheck = null)
     {
         _blocks.Append(block);
         _committees.Add(committee);
+        world.LedgerLog?.AddBlock(_blocks, block, episode.Key);
         var problem = CommitAudit.Check(block, committee, world.Keys, submitted) ?? furtherCheck?.Invoke(block);
         _audit.Committed(world.Simulator.Now, block.Header.Height, problem);
         return block;

@@ -194,7 +194,7 @@ internal sealed class ModelChain : Chain, ISharedChain
         {
             foreach (var (part, entries) in SplitEntries(block, parts))
             {
-                part.ReadDecision(entries);
+                part.ReadDecision(block, entries);
                 part.CountStorage(Nodes, block, isFirst: ReferenceEquals(part, parts[0]));
             }
 

@@ -96,8 +96,10 @@ internal sealed record ModelPart(
     /// <summary>
     /// Sets <see cref="Decided"/> from this part's entries in a decided block. The last entry has the model's digest.
     /// </summary>
-    public void ReadDecision(ImmutableArray<Transaction> entries)
+    public void ReadDecision(Block block, ImmutableArray<Transaction> entries)
     {
+        var logged = Episode.World.LedgerLog?.FindBlock(block.Digest);
+        logged?.Origins.AddRange(Enumerable.Repeat(Episode.Key, entries.Length));
         if (!_alternatives.TryGetValue(entries[^1].PayloadDigest, out var alternative))
         {
             Decided = Next;
@@ -105,6 +107,7 @@ internal sealed record ModelPart(
         }
 
         Episode.Counts = Episode.Counts with { Captured = Episode.Counts.Captured + (alternative.IsPoisoned ? 1 : 0) };
+        logged?.IsCaptured |= alternative.IsPoisoned;
         Decided = alternative.Model;
     }
 }

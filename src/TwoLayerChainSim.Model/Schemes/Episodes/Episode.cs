@@ -48,6 +48,8 @@ public sealed class Episode
 
     internal SimulatedWorld World { get; }
 
+    internal TaskEpisode Key => field ??= new(Task.Number, Number);
+
     /// <summary>The receiver of the episode's milestones; null unless the episode is recorded for the player.</summary>
     internal Action<Milestone>? Observer { get; set; }
 

@@ -7,21 +7,30 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <summary>The conversion of token transfers to block entries.</summary>
 internal static class PaymentEntry
 {
-    /// <summary>
-    /// Creates the block entry of a payment. Its digest covers four fields of 8 bytes each, which fill one entry of
-    /// <see cref="Transaction.RecordBits"/>: serial number, payer, payee, and amount in millionths of a token.
-    /// </summary>
+    /// <summary>Creates the block entry of a payment.</summary>
     /// <param name="payment">A transfer with a payer. Only newly minted tokens have none; they get no entry.</param>
     /// <param name="number">A serial number that distinguishes equal payments made at different times.</param>
     public static Transaction CreatePaymentEntry(this SimulatedWorld world, LedgerEntry payment, long number)
     {
+        var content = new PaymentContent(number, payment.From!.Value, payment.To, payment.Amount);
+        var digest = Hash(content);
+        world.LedgerLog?.AddPayment(digest, content);
+        var payerNode = GetNodeNumber(world, content.Payer);
+        return new Transaction(TransactionKind.Payment, payerNode, Transaction.RecordBits, digest);
+    }
+
+    /// <summary>
+    /// Computes the digest of four fields of 8 bytes each, which fill one entry of
+    /// <see cref="Transaction.RecordBits"/>: serial number, payer, payee, and amount in millionths of a token.
+    /// </summary>
+    public static Digest Hash(PaymentContent payment)
+    {
         Span<byte> content = stackalloc byte[Transaction.RecordBits / 8];
-        BinaryPrimitives.WriteInt64BigEndian(content, number);
-        WriteAccount(content[8..], payment.From!.Value);
-        WriteAccount(content[16..], payment.To);
+        BinaryPrimitives.WriteInt64BigEndian(content, payment.Number);
+        WriteAccount(content[8..], payment.Payer);
+        WriteAccount(content[16..], payment.Payee);
         BinaryPrimitives.WriteInt64BigEndian(content[24..], payment.Amount.Micro);
-        var payerNode = GetNodeNumber(world, payment.From.Value);
-        return new Transaction(TransactionKind.Payment, payerNode, Transaction.RecordBits, Digest.Of(content));
+        return Digest.Of(content);
     }
 
     private static void WriteAccount(Span<byte> content, Account account)

@@ -38,6 +38,8 @@ internal sealed class ChainUsage(Episode episode, SmartContractOptions options)
         ],
         Others: []);
 
+    public Episode Episode => episode;
+
     /// <summary>The ledger node through which the requestor reaches the chain.</summary>
     public int RequestorNode => SimulatedWorld.NodeOfMec(episode.Task.Cells[0]);
 

@@ -23,7 +23,8 @@ internal sealed class ContractChain(SimulatedWorld world, string name, SmartCont
     private SimDuration Lead => ApplyWhatIf(options.BlockLead);
 
     /// <summary>Hands a transaction to the chain, and completes when polls can see it.</summary>
-    public async Task Send(ContractTransaction transaction)
+    /// <returns>The block that holds it.</returns>
+    public async Task<Block> Send(ContractTransaction transaction)
     {
         var simulator = World.Simulator;
         var gas = transaction.Call.Gas;
@@ -41,6 +42,7 @@ internal sealed class ContractChain(SimulatedWorld world, string name, SmartCont
         await waiting.Included;
         simulator.Causes?.Ended(since: sendingStep!, ContractCauses.Included);
         await simulator.Delay(options.BlockPeriod * World.Options.Chain.Confirmations, ContractCauses.Confirmed);
+        return waiting.Block!;
     }
 
     private SimDuration ApplyWhatIf(SimDuration duration) =>
@@ -70,10 +72,11 @@ internal sealed class ContractChain(SimulatedWorld world, string name, SmartCont
             Record([.. taken.Select(waiting => waiting.Transaction)]);
         }
 
-        foreach (var (transaction, _, sentAt, included) in taken)
+        foreach (var waiting in taken)
         {
-            transaction.Usage.AddInclusion(block: Certified.Chain.Head!.Header.Height, latency: now - sentAt);
-            included.Complete();
+            waiting.Block = Certified.Chain.Head!;
+            waiting.Transaction.Usage.AddInclusion(waiting.Block.Header.Height, latency: now - waiting.SentAt);
+            waiting.Included.Complete();
         }
 
         _earliestBlock = now + Period;
@@ -109,9 +112,14 @@ internal sealed class ContractChain(SimulatedWorld world, string name, SmartCont
         var submitted = transactions
             .Where(transaction => transaction.Call.Kind is TransactionKind.LocalUpdate or TransactionKind.Reputation)
             .Select(transaction => new RelayedEntry(transaction.SenderNode, transaction.Digest));
-        AppendUncertified(Propose(proposer: transactions[0].Usage.RequestorNode, entries), [.. submitted]);
+        var block = Propose(proposer: transactions[0].Usage.RequestorNode, entries);
+        AppendUncertified(transactions[0].Usage.Episode, block, [.. submitted]);
+        World.LedgerLog?.FindBlock(block.Digest)?.Origins.AddRange(transactions.Select(one => one.Usage.Episode.Key));
     }
 
     /// <param name="Arrival">The transaction's position in the order of arrival.</param>
-    private sealed record Waiting(ContractTransaction Transaction, long Arrival, SimTime SentAt, Completion Included);
+    private sealed record Waiting(ContractTransaction Transaction, long Arrival, SimTime SentAt, Completion Included)
+    {
+        public Block? Block { get; set; }
+    }
 }

@@ -16,11 +16,12 @@ internal sealed class ContractEpisode(ContractSystem system, Episode episode, Ch
     private readonly Dictionary<int, Completion> _committeeDownloads = [];
 
     /// <summary>Lets the requestor notice that its call is due, and waits until polls can see the call.</summary>
-    public async Task CallAsRequestor(ContractCall call, Digest digest = default)
+    public async Task<Block> CallAsRequestor(ContractCall call, Digest digest = default)
     {
         await system.Polling.Notice(Polling.Requestor);
-        await system.Chain.Send(usage.Create(call, usage.RequestorNode, digest));
+        var block = await system.Chain.Send(usage.Create(call, usage.RequestorNode, digest));
         episode.Clock.Count(Stage.GlobalChain, _world.Simulator.Now);
+        return block;
     }
 
     /// <summary>Lets the selected devices fetch the model, and the trainers among them submit their updates.</summary>

@@ -63,7 +63,7 @@ internal sealed class SmartContractScheme(SimulatedWorld world, FederatedTask ta
 
         var aggregate = episode.ComputeAggregate(Model, kept, samplesOf: ValidatingCell);
         var decided = await _vote.Run(episode, usage, submitted, kept, Model, aggregate.Model);
-        await phases.CallAsRequestor(ContractCall.End, (decided ?? Model).Digest);
+        var closingBlock = await phases.CallAsRequestor(ContractCall.End, (decided ?? Model).Digest);
         await system.Polling.Notice(Polling.Requestor);
         episode.Clock.Count(Stage.GlobalChain, world.Simulator.Now);
         _vote.EndEpisode(episode);
@@ -90,6 +90,7 @@ internal sealed class SmartContractScheme(SimulatedWorld world, FederatedTask ta
 
         // The verdicts are on the chain even if the servers did not agree on a model.
         episode.RateAndSelectByOwnRules(Model, isRecorded: _ => true);
+        world.LedgerLog?.FindBlock(closingBlock.Digest)?.IsCaptured |= isCaptured;
         usage.CountCopiesAtSites();
         episode.Own = usage.Summarise();
         episode.Counts = episode.Counts with

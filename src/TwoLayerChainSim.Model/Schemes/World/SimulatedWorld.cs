@@ -17,7 +17,6 @@ namespace TwoLayerChainSim.Model.Schemes;
 public sealed class SimulatedWorld
 {
     private readonly AttackOptions _attacks;
-    private readonly LinkBudget _linkBudget;
     private readonly double _reachMetres;
     private readonly bool _hasUnknownNeighbours;
     private readonly double[] _frequencyHz;
@@ -74,7 +73,7 @@ public sealed class SimulatedWorld
         Processors = new MecProcessors(simulator, options.MecNodes);
 
         Shared = options.Load.Tasks > 0 ? new SharedNodes(simulator, options.MecNodes) : null;
-        _linkBudget = new LinkBudget(Topology, options.Radio, streams, options.D2d.PathLoss, DevicePositions);
+        D2dLinks = new LinkBudget(Topology, options.Radio, streams, options.D2d.PathLoss, DevicePositions);
         Keys = new KeyRing(streams.Key("signing-keys"));
 
         // Attackers, faults and processor speeds.
@@ -117,6 +116,8 @@ public sealed class SimulatedWorld
 
     /// <summary>The radio links between devices and base stations.</summary>
     public CellularNetwork Cellular { get; }
+
+    internal LinkBudget D2dLinks { get; }
 
     /// <summary>The network between MEC nodes.</summary>
     public BackboneNetwork Backbone { get; }
@@ -178,6 +179,9 @@ public sealed class SimulatedWorld
 
     /// <summary>The chains whose members are MEC nodes.</summary>
     internal List<ISharedChain> MecChains { get; } = [];
+
+    /// <summary>The log of all chains; null unless the run's ledger is written to files.</summary>
+    internal LedgerLog? LedgerLog { get; set; }
 
     /// <summary>Runs one simulated process per item concurrently; completes when all have ended.</summary>
     public Task ForEach<T>(IEnumerable<T> items, Func<T, Task> process) =>
@@ -290,41 +294,9 @@ public sealed class SimulatedWorld
 
     /// <summary>Assigns device-to-device (D2D) channels to some of a cell's devices for one episode.</summary>
     public D2dNetwork ScheduleD2d(int cell, ImmutableArray<int> devices, int episode) =>
-        CreateD2d(cell, AssignD2dChannels(cell, devices, episode), episode);
+        this.CreateD2d(cell, this.AssignD2dChannels(cell, devices, episode), episode);
 
-    /// <summary>Returns the D2D settings of one task in a cell, with channels that fit into their band.</summary>
-    /// <remarks>
-    /// D2D has a band of its own or borrows from the uplink's. If overheads count, it cannot borrow the whole
-    /// uplink, and the tasks in a cell divide the band equally.
-    /// </remarks>
-    internal D2dOptions GetD2dOptions(int cell)
-    {
-        var d2d = Options.D2d;
-        var uplinkHz = Options.Radio.UplinkBandwidthHz;
-        var lendableHz = Options.CountsOverheads ? uplinkHz * (1 - RadioChannel.MinimumAvailableFraction) : uplinkHz;
-        var bandHz = d2d.Spectrum == D2dSpectrumUse.Uplink ? lendableHz : d2d.Channels * d2d.ChannelBandwidthHz;
-
-        var tasks = Options.CountsOverheads ? Math.Max(1, _tasksByCell[cell].Length) : 1;
-        return d2d.FitInto(bandHz / tasks);
-    }
-
-    /// <summary>Computes the D2D schedule of some of a cell's devices for one episode.</summary>
-    internal D2dSchedule AssignD2dChannels(int cell, ImmutableArray<int> devices, int episode)
-    {
-        var group = new D2dGroup(devices, Options.D2d.RangeMetres, _linkBudget);
-        return new D2dScheduler(GetD2dOptions(cell)).Assign(group, Streams.Stream("d2d-scheduling", cell, episode));
-    }
-
-    /// <summary>Creates the D2D network that follows a schedule.</summary>
-    internal D2dNetwork CreateD2d(int cell, D2dSchedule schedule, int episode)
-    {
-        var sharedUplink = Options.D2d.Spectrum == D2dSpectrumUse.Uplink ? Cellular.Uplink(cell) : null;
-        return new D2dNetwork(
-            Simulator, Topology, schedule, Options.Radio, GetD2dOptions(cell), Streams, episode, sharedUplink)
-        {
-            Receptions = Cellular.Receptions,
-        };
-    }
+    internal int CountTasks(int cell) => _tasksByCell[cell].Length;
 
     /// <summary>Returns the ledger's node number of a MEC node.</summary>
     public static int NodeOfMec(int cell) => cell;
