@@ -75,6 +75,7 @@ items:
       - href: reference/answers.md
       - href: reference/metrics.md
       - href: reference/result-files.md
+      - href: reference/ledger.md
       - href: reference/input-files.md
       - href: games.md
       - href: reference/csharp.md

@@ -22,6 +22,10 @@ Settings = Mapping[str, Any]
 _EXIT_FAILED = (1, 2)
 _EXIT_INTERRUPTED = (130, 143)
 
+# Columns of the ledger that pandas could misread: texts of only digits, and whole numbers with gaps.
+_LEDGER_TEXTS = ("previous", "merkle_root", "digest", "payload_digest", "signers", "passed", "failed")
+_LEDGER_INTEGERS = ("signatures", "quorum", "site", "device", "task", "opinions", "serial")
+
 _LAUNCHER_HINT = (
     f"set the environment variable {_launcher.VARIABLE} to its path, "
     "or to 'dotnet run -c Release --project PATH/src/TwoLayerChainSim.Cli --'."
@@ -129,6 +133,22 @@ class Result(_Answer):
         path = self.folder / "devices.csv"
         if not path.exists():
             raise FileNotFoundError(f"{path} was not written; set device-table to always, for up to a million rows")
+        return _read_table(path, self._design_names)
+
+    @property
+    def blocks(self) -> pandas.DataFrame:
+        """The decided blocks of the first replication of `run`, in the order of their decisions."""
+        return self._read_ledger("blocks.csv")
+
+    @property
+    def entries(self) -> pandas.DataFrame:
+        """The entries of `blocks`: updates, anchors, opinions and payments."""
+        return self._read_ledger("entries.csv")
+
+    def _read_ledger(self, name: str) -> pandas.DataFrame:
+        path = self.folder / name
+        if not path.exists():
+            raise FileNotFoundError(f"{path} was not written; only run writes it, for a design with a chain")
         return _read_table(path, self._design_names)
 
     @property
@@ -363,6 +383,9 @@ def _read_table(path: Path, design_names: Mapping[str, str]) -> pandas.DataFrame
 
     # Int64 keeps episodes whole although rows that describe a whole run have no episode.
     types = {"episode": "Int64", "device_name": str, "site_name": str}
+    if path.name in ("blocks.csv", "entries.csv"):
+        types.update(dict.fromkeys(_LEDGER_TEXTS, str))
+        types.update(dict.fromkeys(_LEDGER_INTEGERS, "Int64"))
     table = pandas.read_csv(path, keep_default_na=False, na_values=[""], dtype=types)
 
     def name_design(scheme: str) -> str:

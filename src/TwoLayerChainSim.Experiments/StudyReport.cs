@@ -104,6 +104,7 @@ internal sealed class StudyReport(
             ? optional.TryBuild("the episode player", () => RecordEpisodes(content.TimedDesigns), fallback: null)
             : null;
         content = publication.WriteFigures(content with { Map = content.Map ?? map, Player = player });
+        content = publication.WriteLedger(content);
         var tables =
             optional.TryBuild("the tables on the screen", () => analysis.BuildTables(content), OutcomeTables.None);
         content = content with { LeftOut = [.. content.LeftOut, .. optional.LeftOut] };

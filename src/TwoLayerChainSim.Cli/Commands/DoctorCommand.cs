@@ -1,11 +1,12 @@
 using System.Runtime.InteropServices;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 
 namespace TwoLayerChainSim.Cli.Commands;
 
 /// <summary>
 /// The command <c>doctor [DIR]</c>, which checks that this machine can write results and PNG figures. Given a result
-/// folder, it instead verifies the folder's files against its manifest.
+/// folder, it instead verifies the folder's files against its manifest, and any ledger against its digests.
 /// </summary>
 internal sealed class DoctorCommand(Terminal terminal) : ICliCommand
 {
@@ -17,7 +18,8 @@ internal sealed class DoctorCommand(Terminal terminal) : ICliCommand
             Arity = ArgumentArity.ZeroOrOne,
         };
         var command = new CommandWithExample(
-            "doctor", "Checks this machine, or the files of a result folder", example: "doctor", folder, options: []);
+            "doctor", "Checks this machine, or the files and the ledger of a result folder", example: "doctor", folder,
+            options: []);
         command.SetAction(
             parsed => parsed.GetValue(folder) is { } results ? CheckResultFolder(results) : CheckMachine());
         return command;
@@ -25,7 +27,7 @@ internal sealed class DoctorCommand(Terminal terminal) : ICliCommand
 
     private int CheckResultFolder(string folder)
     {
-        var problems = FolderCheck.FindProblems(folder, out var fileCount);
+        var (fileCount, problems, ledger) = FolderCheck.Run(folder);
         foreach (var problem in problems)
         {
             Log.Error(problem);
@@ -34,6 +36,18 @@ internal sealed class DoctorCommand(Terminal terminal) : ICliCommand
         terminal.Out.WriteLine(problems.Count == 0
             ? $"{folder}: all {fileCount} files are intact"
             : $"{folder}: {problems.Count} of {fileCount} files are changed or missing");
+        if (ledger?.Problem is { } alteration)
+        {
+            Log.Error(alteration);
+            return ExitCodes.Failed;
+        }
+
+        if (ledger is { Blocks: > 0 })
+        {
+            var blocks = Phrases.Count([ledger.Blocks], "block");
+            terminal.Out.WriteLine($"ledger: all digests, Merkle roots, links and anchors match ({blocks})");
+        }
+
         return problems.Count == 0 ? ExitCodes.Done : ExitCodes.Failed;
     }
 

@@ -34,6 +34,8 @@ internal static class ResultFileReference
         ("summary.csv", "means and 95 % intervals, cut to what the metric can be"),
         ("verdicts.csv", "whether each ledger was safe and live; of `reproduce`, the verdict on each claim"),
         ("devices.csv", "[each device in each episode](../model/incentives.md#see-every-device)"),
+        ("blocks.csv", "[the decided blocks](ledger.md) of the first replication, if the design has a chain"),
+        ("entries.csv", "their updates, anchors, opinions and payments"),
         ("site-loads.csv", "[each site's shard, traffic and storage](../guides/results.md#loads-of-sites-and-links)"),
         ("link-loads.csv", "[each link's traffic](../guides/results.md#loads-of-sites-and-links), the busiest first"),
         ("rules.log", "[what your rules printed](../extending/device-rules.md#output-and-errors), if anything"),

@@ -30,6 +30,7 @@ internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scen
     public override bool Run(StudyRunner runner, Preparation prepared)
     {
         runner.RecordsLoads = true;
+        runner.RecordsLedger = true;
         if (!SavesModel || runner.Part.Count > 1)
         {
             return base.Run(runner, prepared);

@@ -215,7 +215,8 @@ internal sealed class DeviceCsv : IDisposable
         return names;
     }
 
-    private static string FindSiteName(SimulatedWorld world, int cell)
+    /// <summary>Returns the name of a site in the table or the network file; empty without one.</summary>
+    public static string FindSiteName(SimulatedWorld world, int cell)
     {
         var network = world.Topology.Backbone;
         if (cell >= 0 && world.Options.HasSitesOfTable)

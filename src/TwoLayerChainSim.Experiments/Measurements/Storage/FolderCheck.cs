@@ -4,13 +4,16 @@ using TwoLayerChainSim.Experiments.Scenario.Reading;
 
 namespace TwoLayerChainSim.Experiments.Measurements;
 
+/// <param name="Files">The number of result files that were compared.</param>
+/// <param name="Problems">One line for each changed input file and each missing or changed result file.</param>
+/// <param name="Ledger">Null if the folder has no ledger.</param>
+internal sealed record FolderCheckResult(int Files, IReadOnlyList<string> Problems, LedgerCheckResult? Ledger);
+
 /// <summary>The integrity check of a finished result folder against the hashes in its manifest.</summary>
 internal static class FolderCheck
 {
-    /// <summary>Returns one line for each changed input file and each missing or changed result file.</summary>
-    /// <param name="files">The number of result files that were compared.</param>
     /// <exception cref="ResultFolderException">There is no finished result in the folder.</exception>
-    public static IReadOnlyList<string> FindProblems(string folder, out int files)
+    public static FolderCheckResult Run(string folder)
     {
         var store = new DiskStore();
 
@@ -20,7 +23,6 @@ internal static class FolderCheck
                 $"{folder} has no finished results with a {Manifest.FileName}", isBadInput: true);
         }
 
-        files = manifest.Files.Count;
 
         var problems = ReadInputItems(folder, store)
             .Where(item => InputFiles.IsChanged(folder, item))
@@ -39,7 +41,10 @@ internal static class FolderCheck
             }
         }
 
-        return problems;
+        bool Has(string name) => manifest.Files.Any(file => file.Path == name)
+            && store.GetKind(Path.Combine(folder, name)) == EntryKind.File;
+        var ledger = Has(LedgerFiles.BlocksName) && Has(LedgerFiles.EntriesName) ? LedgerCheck.Run(folder) : null;
+        return new FolderCheckResult(manifest.Files.Count, problems, ledger);
     }
 
     /// <summary>Returns the items of <c>input-files</c> in the folder's config.yaml, each as "HASH NAME".</summary>

@@ -37,7 +37,8 @@ internal static class ReplicationJournal
                     measurement.Task, measurement.Episode, measurement.Metric.Name, measurement.Value)),
             ],
             result.Ledgers, result.Captured, result.Outcome.RemarkPrefix + result.Remark, result.Delays,
-            result.Activity, result.ReadDevices?.Invoke(), result.Printed, result.Loads));
+            result.Activity, result.ReadDevices?.Invoke(), result.Printed, result.Loads,
+            result.RecordedLedger?.Value.Compress()));
     }
 
     /// <summary>Reads the first line; returns null if it is missing or invalid.</summary>
@@ -144,6 +145,7 @@ internal static class ReplicationJournal
             Printed = line.Printed,
             Loads = line.Loads,
             ReadDevices = line.Devices is { } devices ? () => devices : null,
+            RecordedLedger = line.Blocks is { } blocks ? new(() => RecordedLedger.Decompress(blocks)) : null,
         };
     }
 }
@@ -165,7 +167,8 @@ internal sealed record JournalLine(
     RunActivity? Activity = null,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] byte[]? Devices = null,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Printed = null,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] NetworkLoads? Loads = null);
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] NetworkLoads? Loads = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] byte[]? Blocks = null);
 
 /// <summary>The stored form of a <c>Measurement</c>. The episode is null for a value of the whole run.</summary>
 internal readonly record struct JournalValue(string Task, int? Episode, string Metric, double? Value);

@@ -47,6 +47,9 @@ internal sealed record ReplicationResult
     /// <summary>Reads the run's compressed rows of devices.csv; null if it has none.</summary>
     public Func<byte[]>? ReadDevices { get; init; }
 
+    /// <summary>The run's blocks and their entries; null if it did not record them.</summary>
+    public Lazy<RecordedLedger>? RecordedLedger { get; init; }
+
     /// <summary>What the user's rules printed, even if the run failed; null for nothing.</summary>
     public string? Printed { get; init; }
 

@@ -193,7 +193,7 @@ internal sealed class ResultFolder : IDisposable
 
     /// <summary>Returns whether writing a CSV file would destroy one that no earlier command wrote.</summary>
     /// <remarks>A new folder is empty, but a user may move inputs into one before resuming it.</remarks>
-    public bool HasForeignTable(string name, string newText)
+    public bool HasForeignTable(string name, Func<Stream, int> write)
     {
         if (_store.GetKind(GetFullPath(name)) != EntryKind.File)
         {
@@ -205,7 +205,9 @@ internal sealed class ResultFolder : IDisposable
         var dictionary = GetFullPath(DataPackage.FileName);
         var isListed = _store.GetKind(dictionary) == EntryKind.File
             && Encoding.UTF8.GetString(_store.Read(dictionary)).Contains(hash, StringComparison.Ordinal);
-        return !isListed && hash != FileHash.Compute(Encoding.UTF8.GetBytes(newText));
+        using var newText = new MemoryStream();
+        write(newText);
+        return !isListed && hash != FileHash.Compute(newText.ToArray());
     }
 
     /// <summary>Reads back a file that was written here.</summary>

@@ -19,9 +19,7 @@ internal sealed class EpisodePlayer(IReadOnlyList<Recording> recordings, string 
     /// <summary>The maximum number of rows in the table of marked nodes.</summary>
     private const int MaxMarkRows = 100;
 
-    /// <summary>The player's scripts in one scope, in a CDATA section so that the page is also valid XML.</summary>
-    public static Markup Script { get; } =
-        new($"//<![CDATA[\n{{\n{ReadScript("layout.js")}{ReadScript("scene.js")}{ReadScript("player.js")}}}\n//]]>");
+    public static Markup Script { get; } = Markup.EmbedScripts("layout.js", "scene.js", "player.js");
 
     /// <summary>The words of the texts that the script shows.</summary>
     public Vocabulary Vocabulary { get; init; } = Vocabulary.Mobile;
@@ -158,11 +156,5 @@ internal sealed class EpisodePlayer(IReadOnlyList<Recording> recordings, string 
         }
 
         html.Add($"</tbody></table></div>");
-    }
-
-    private static string ReadScript(string name)
-    {
-        using var reader = new StreamReader(typeof(EpisodePlayer).Assembly.GetManifestResourceStream(name)!);
-        return reader.ReadToEnd().ReplaceLineEndings("\n");
     }
 }

@@ -31,4 +31,14 @@ internal readonly record struct Markup(string Text)
 {
     /// <summary>Escapes data whose words must stay, such as a file's content.</summary>
     public static Markup Quote(string text) => new(WebUtility.HtmlEncode(text));
+
+    /// <summary>Joins embedded scripts in one scope, in a CDATA section so that the page is also valid XML.</summary>
+    public static Markup EmbedScripts(params string[] names) =>
+        new($"//<![CDATA[\n{{\n{string.Concat(names.Select(ReadScript))}}}\n//]]>");
+
+    private static string ReadScript(string name)
+    {
+        using var reader = new StreamReader(typeof(Markup).Assembly.GetManifestResourceStream(name)!);
+        return reader.ReadToEnd().ReplaceLineEndings("\n");
+    }
 }

@@ -74,13 +74,13 @@ internal static class AnswerSection
     }
 
     /// <summary>Appends links to the sections, and then each with its numbers folded.</summary>
-    public static void AddAll(Html html, (StudyAnswer Answer, Figure? Figure)[] sections, bool hasPlayer)
+    public static void AddAll(
+        Html html, (StudyAnswer Answer, Figure? Figure)[] sections, IEnumerable<(string, string)> laterLinks)
     {
         sections = [.. sections.Where(section => section.Figure is not null || section.Answer.Sentences.Any())];
         html.Add($"<nav class=\"sections\" aria-label=\"Sections\">");
         var links = sections.Select((one, index) => (Id: $"section-{index + 1}", one.Answer.Question)).ToArray();
-        (string, string)[] player = hasPlayer ? [("player", "Watch an episode")] : [];
-        foreach (var (id, text) in links.Concat(player).Append(("more", "More")))
+        foreach (var (id, text) in links.Concat(laterLinks).Append(("more", "More")))
         {
             html.Add($"<a href=\"#{id}\">{text}</a>");
         }

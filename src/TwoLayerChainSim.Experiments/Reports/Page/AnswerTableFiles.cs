@@ -29,7 +29,7 @@ internal static class AnswerTableFiles
             folder.Write($"{Name}.{document.Extension}", document.Content);
         }
 
-        if (folder.HasForeignTable(CsvName, table.ToCsv()))
+        if (folder.HasForeignTable(CsvName, table.WriteCsv))
         {
             return [];
         }

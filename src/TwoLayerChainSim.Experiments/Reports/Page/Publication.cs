@@ -37,6 +37,21 @@ internal sealed class Publication
     public void WriteTables(IEnumerable<ResultTable> tables) =>
         _tables.AddRange(tables.Select(table => table.WriteTo(_folder, $"{table.Name}.csv")));
 
+    /// <summary>Writes the ledger if a run recorded one. Returns the content with its section and its note.</summary>
+    public ReportContent WriteLedger(ReportContent content)
+    {
+        var recorded = _folder.Results().FirstOrDefault(result => result.RecordedLedger is not null);
+        if (recorded?.RecordedLedger?.Value is not { } ledger)
+        {
+            return content;
+        }
+
+        var written = ledger.Episodes > 0 ? LedgerFiles.WriteTo(_folder, ledger) : [];
+        _tables.AddRange(written);
+        var note = StudyFinding.From("blocks", Importance.Setup, LedgerText.DescribeFiles(ledger, written.Length > 0));
+        return content.With(note) with { Ledger = LedgerSection.Create(ledger) };
+    }
+
     /// <summary>Writes the content's tables and figures. Returns it without the figures that failed.</summary>
     public ReportContent WriteFigures(ReportContent content)
     {
@@ -121,7 +136,7 @@ internal sealed class Publication
         });
         var metrics = new TableDescription(
             metricsFile, "one measured number a row", columns, PrimaryKey: ["run_id", "task", "episode", "metric"]);
-        List<TableDescription> tables = [metrics, summary!, LedgerCsv.WriteTo(folder, facts.Ledgers)];
+        List<TableDescription> tables = [metrics, summary!, LedgerVerdictCsv.WriteTo(folder, facts.Ledgers)];
         return DeviceCsv.WriteTo(folder) is { } devices ? [.. tables, devices] : tables;
     }
 }

@@ -21,6 +21,9 @@ internal sealed record ReportContent(IReadOnlyList<Figure> Figures, StudyAnswer 
     /// <summary>The page's interactive replay of recorded episodes; null if the page has none.</summary>
     public EpisodePlayer? Player { get; init; }
 
+    /// <summary>The drawing of a run's blocks; null if the page has none.</summary>
+    public LedgerSection? Ledger { get; init; }
+
     /// <summary>One run of each design whose time the verdict compares; empty if it compares none.</summary>
     public IReadOnlyList<PlannedRun> TimedDesigns { get; init; } = [];
 

@@ -58,8 +58,21 @@ internal static class ReportPage
         ResultPlan plan, ExperimentFacts facts, MetricTable table, IReadOnlyList<SummaryRow> summary,
         ReportContent content, Vocabulary? vocabulary = null)
     {
-        Markup[] scripts = content.Player is null ? [ReportScript.Text] : [ReportScript.Text, EpisodePlayer.Script];
-        var html = Begin(facts.Title, vocabulary, css: default, scripts);
+        List<Markup> scripts = [ReportScript.Text];
+        List<(string Id, string Text)> links = [];
+        if (content.Ledger is not null)
+        {
+            scripts.Add(LedgerSection.Script);
+            links.Add((LedgerSection.Id, LedgerSection.Title));
+        }
+
+        if (content.Player is not null)
+        {
+            scripts.Add(EpisodePlayer.Script);
+            links.Add(("player", "Watch an episode"));
+        }
+
+        var html = Begin(facts.Title, vocabulary, content.Ledger is null ? default : LedgerSection.Css, [.. scripts]);
         AddHeader(html, plan, facts, table);
         html.Add($"<main>");
         var answer = content.Answer;
@@ -70,8 +83,7 @@ internal static class ReportPage
         var caveats = answer.Verdict.Length > 0
             ? AnswerSection.AddOpening(html, answer, Take(answer.FigureId) ?? Take(figures.FirstOrDefault()?.Id))
             : [.. answer.Caveats.Skip(StudyAnswer.MaxCaveats)];
-        AnswerSection.AddAll(
-            html, [.. answer.Sections.Select(one => (one, Take(one.FigureId)))], content.Player is not null);
+        AnswerSection.AddAll(html, [.. answer.Sections.Select(one => (one, Take(one.FigureId)))], links);
 
         var isMapOpen = content.Map is { ShowsOwnNetwork: true };
         AddFolded(html, "Map", isMapOpen, () => AddMap(html, content.Map!), isOpen: true);
@@ -79,6 +91,7 @@ internal static class ReportPage
         // Without sections, the figures are the rest of the answer.
         var areOpen = answer.Sections.Count == 0;
         AddFolded(html, "Figures", areOpen && figures.Count > 0, () => AddFigures(html, figures), isOpen: true);
+        content.Ledger?.AddTo(html);
         content.Player?.AddSection(html);
         html.Add($"<section><h2 id=\"more\">More</h2>");
         AddFolded(

@@ -42,6 +42,9 @@ internal sealed class RunBatch
     /// <summary>Whether the runs record the loads of their links and sites.</summary>
     public bool RecordsLoads { get; init; }
 
+    /// <summary>Whether replication 0 records its blocks and their entries.</summary>
+    public bool RecordsLedger { get; init; }
+
     /// <param name="store">Gets each result as soon as its run ends. Several threads call it concurrently.</param>
     /// <param name="threads">The maximum number of parallel runs, at least 1.</param>
     /// <exception cref="OperationCanceledException">The user stopped the study.</exception>
@@ -121,6 +124,9 @@ internal sealed class RunBatch
         var planned = runs[0];
         var run = _factories[planned.Scenario].Create(planned.Key.Replication, _threadsPerRun, log: log);
         using var devices = RecordsDevices ? new DeviceCsv(run, SampleDivision.NameDevices(run.World)) : null;
+        var recorder = RecordsLedger && planned.Key.Replication == 0 && run.NetworkLoad.HasLedger
+            ? new LedgerRecorder(run, SampleDivision.NameDevices(run.World))
+            : null;
         ReplicationResult[] results = [];
         Measurement[] setUp = [];
 
@@ -143,8 +149,12 @@ internal sealed class RunBatch
             _threadsPerRun);
         _factories[planned.Scenario].OnFinished?.Invoke(run);
         var readDevices = KeepInMemory(devices?.Finish());
-        return results.Select(result =>
-            result.WithMeasurements([.. setUp, .. result.Measurements]) with { ReadDevices = readDevices });
+        var ledger = recorder is null ? null : new Lazy<RecordedLedger>(recorder.Finish());
+        return results.Select(result => result.WithMeasurements([.. setUp, .. result.Measurements]) with
+        {
+            ReadDevices = readDevices,
+            RecordedLedger = ledger,
+        });
     }
 
     private static Func<byte[]>? KeepInMemory(byte[]? rows) => rows is null ? null : () => rows;

@@ -44,6 +44,9 @@ internal sealed class StudyRunner(
     /// <inheritdoc cref="RunBatch.RecordsLoads"/>
     public bool RecordsLoads { get; set; }
 
+    /// <inheritdoc cref="RunBatch.RecordsLedger"/>
+    public bool RecordsLedger { get; set; }
+
     /// <summary>The runs of earlier studies, which are not repeated; null for none.</summary>
     public RunCache? Cache { get; init; }
 
@@ -175,6 +178,7 @@ internal sealed class StudyRunner(
         {
             RecordsDevices = RecordsDevices,
             RecordsLoads = RecordsLoads,
+            RecordsLedger = RecordsLedger,
         }.Execute(store, Threads, cancellation);
     }
 

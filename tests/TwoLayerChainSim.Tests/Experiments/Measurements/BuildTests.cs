@@ -72,7 +72,7 @@ public sealed class BuildTests : ResultScratch
         ];
         var page = File.ReadAllText(Path.Combine(Output, "report.html"));
         Assert.Equal(missing, content.LeftOut);
-        Assert.Empty(FolderCheck.FindProblems(Output, out _));
+        Assert.Empty(FolderCheck.Run(Output).Problems);
         Assert.All(missing, sentence => Assert.Contains(sentence, page, StringComparison.Ordinal));
     }
 

@@ -1,7 +1,7 @@
 namespace TwoLayerChainSim.Experiments.Measurements;
 
 /// <summary>The file verdicts.csv, with one row for each ledger of each finished run.</summary>
-internal static class LedgerCsv
+internal static class LedgerVerdictCsv
 {
     /// <summary>Writes the file and returns its description for the data dictionary, datapackage.json.</summary>
     public static TableDescription WriteTo(ResultFolder folder, IEnumerable<LedgerRow> ledgers)
