@@ -108,6 +108,8 @@ internal static class ModelRevision
             "privacy.noise!=none and learning.mode=real"),
         new(7, "the probe of leakage", "privacy.probe=true"),
         new(7, "the rates in lists of devices", "devices.trace-file=rates"),
+        new(8, "the payments of a shard that goes down right after its decision",
+            "incentive!=none and faults!=none and gmuc.shards!=1 and gmuc.chains=area"),
     ];
 
     /// <summary>

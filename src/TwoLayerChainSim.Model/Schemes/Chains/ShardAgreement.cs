@@ -30,10 +30,22 @@ internal static class ShardAgreement
     }
 
     /// <summary>Sends the model of an area to the task's other areas.</summary>
+    /// <param name="work">The contributions for which the area's block pays.</param>
     /// <returns>False if the others must go on without it.</returns>
-    public static async Task<bool> SendToOtherAreas(this Episode episode, ShardModel model, ShardPart area) =>
-        area.Cells.Length == episode.Task.Cells.Length
-        || await episode.SendToOtherShards(model, area.Cells, area.Chain.Nodes, episode.Task.Cells.Except(area.Cells));
+    public static async Task<bool> SendToOtherAreas(
+        this Episode episode, ShardModel model, ShardPart area, EpisodeWork work)
+    {
+        var otherCells = episode.Task.Cells.Except(area.Cells);
+        if (area.Cells.Length == episode.Task.Cells.Length
+            || await episode.SendToOtherShards(model, area.Cells, area.Chain.Nodes, otherCells))
+        {
+            return true;
+        }
+
+        // The episode settles only work that is in its model, but the payments of a decided block stand.
+        episode.Rewards.AddRange(episode.Participation.ListDue(work));
+        return false;
+    }
 
     /// <summary>Lets the task's MEC nodes verify, average and store the models of at least one shard.</summary>
     public static async Task<GlobalModel> MergeShards(this Episode episode, IReadOnlyList<ShardModel> models)

@@ -208,7 +208,7 @@ public abstract class FlChainChannel : IScheme
         }
 
         var decided = new ShardModel(model, aggregate.CountSamples(collected), chain.ProofBits, aggregate);
-        return await episode.SendToOtherAreas(decided, channel) ? new(decided, aggregate.Used, selected) : null;
+        return await episode.SendToOtherAreas(decided, channel, work) ? new(decided, aggregate.Used, selected) : null;
     }
 
     /// <summary>Notifies a variant that an episode has ended. Does nothing by default.</summary>

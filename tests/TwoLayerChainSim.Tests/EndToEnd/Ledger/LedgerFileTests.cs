@@ -62,6 +62,22 @@ public class LedgerFileTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Theory]
+    [InlineData("two-layer")]
+    [InlineData("flchain")]
+    public void The_payments_of_a_shard_stand_if_it_crashes_right_after_its_decision(string design)
+    {
+        var command = $"{Once} --scheme {design} --shards 2 --environment feng2022 --incentive contract";
+        var block = Ask(command).ReadRows("blocks.csv").First(row => row["signers"] == "0 1");
+        var start = long.Parse(block["decided_ns"]) - 1000;
+
+        var reply = Ask($"{command} --set faults=[{{kind:~mec-down,nodes:~[0,1],start:~{start}~ns}}]");
+
+        var devices = reply.ReadRows("devices.csv");
+        Assert.Contains(devices, device => device["update"] == "unused" && device["payment"] != "0");
+        Assert.Equal(Sum(reply.ReadRows("entries.csv"), "amount"), Sum(devices, "payment"), 1e-7);
+    }
+
+    [Theory]
     [InlineData("--attackers 80%")]
     [InlineData("--scheme flchain --compromised 3")]
     [InlineData("--scheme blockfl-pow --compromised 3")]

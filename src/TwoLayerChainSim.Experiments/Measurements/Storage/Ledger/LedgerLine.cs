@@ -14,7 +14,7 @@ internal sealed class LedgerLine(string file, int number, Dictionary<string, int
     public string Place => $"line {number} of {file}";
 
     /// <summary>The block to which the line belongs, as messages name it.</summary>
-    public string BlockName => $"block {this["height"]} of {this["chain"]}";
+    public string BlockName => $"block {CsvNumbers.Text(CsvNumbers.TryParse(this["height"]))} of {this["chain"]}";
 
     public string this[string column] => cells[columns[column]];
 
@@ -30,7 +30,8 @@ internal sealed class LedgerLine(string file, int number, Dictionary<string, int
                 throw new FormatException($"line 1 has no column '{missing}' between its commas");
             }
 
-            return [.. rows.Skip(1).Select((cells, index) => new LedgerLine(file, index + 2, columns, cells))];
+            var filled = rows.Index().Skip(1).Where(row => row.Item.Any(cell => cell.Length > 0));
+            return [.. filled.Select(row => new LedgerLine(file, row.Index + 1, columns, row.Item))];
         }
         catch (FormatException error)
         {
