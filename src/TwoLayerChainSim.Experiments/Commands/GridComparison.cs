@@ -17,6 +17,19 @@ internal static class GridComparison
         "compare.stated-delays", "compare.malicious-validators",
     ];
 
+    /// <summary>Gives a question the total of devices of a file's axis that its options replace.</summary>
+    public static Question KeepDevices(Question question, ResolvedScenario file)
+    {
+        if (question.Has(Flag.Devices) || question.Sets(Flag.Devices.Key))
+        {
+            return question;
+        }
+
+        var replaced = Axis.FromSweep(file, Key).Where(axis => question.Flags.Keys.Any(axis.Sets));
+        var totals = replaced.SelectMany(axis => axis.Fixed).Select(ScenarioOverride.Parse);
+        return question.WithFlags(totals.Where(total => total.Key == Flag.Devices.Name));
+    }
+
     /// <summary>Stores the lists of the options, so that the result's config.yaml repeats them.</summary>
     public static void StoreAxes(ScenarioLayers layers, OptionLists lists)
     {

@@ -128,7 +128,9 @@ internal sealed class QuestionResolver
 
         // Errors are reported when the question itself is resolved.
         var single = new OptionLists(question, hasSeveralTasks: true).RemoveLists();
-        var given = Open(single, text, new DiagnosticList()).Draft.Settings;
+        var file = Open(single, text, new DiagnosticList()).Draft;
+        var given = file.Settings;
+        question = terms.Lists == ListUse.Comparison ? GridComparison.KeepDevices(question, file) : question;
         var lists = new OptionLists(question, hasSeveralTasks: (single.Tasks ?? given.World.Load.Tasks) > 1);
         return terms.Lists == ListUse.Axes || lists.NeedsGrid || !given.Compare.Axes.IsEmpty ? lists : null;
     }
@@ -145,7 +147,7 @@ internal sealed class QuestionResolver
         {
             new OperatorQuestion(_question, _layers).Apply();
         }
-        else if (!_question.Flags.IsEmpty)
+        else if (!_question.Flags.IsEmpty || !_question.Varied.IsEmpty)
         {
             _flags.ApplyFlags();
             ShardVariants.Expand(_layers, _question.ShardList);

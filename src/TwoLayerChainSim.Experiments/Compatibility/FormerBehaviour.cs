@@ -22,6 +22,12 @@ internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision
     /// <summary>No run repeats a design without the update check that compare adds.</summary>
     public bool CompareKeepsAddedCheck => ResumedRevision < 8;
 
+    /// <summary>A comparison with a list of shards keeps the layout of its file.</summary>
+    public bool ListedShardsKeepLayout => ResumedRevision < 8;
+
+    /// <summary>A variant with its own sites is timed only with the scenario's devices per site.</summary>
+    public bool CompareSkipsListedTotals => ResumedRevision < 8;
+
     public bool CompareSkipsCheating => ResumedRevision < 5;
 
     /// <summary>Pay for fresh work is not tried, and a user's reward runs under every incentive.</summary>

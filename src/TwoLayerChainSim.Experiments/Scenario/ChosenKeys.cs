@@ -11,7 +11,7 @@ internal enum Setter
     /// <summary>The key has its default, or the value of the environment.</summary>
     Default,
 
-    /// <summary>A command filled in what the user left open. A rerun reads the value.</summary>
+    /// <summary>The user left the value open, or an option's list may replace it. A rerun reads it.</summary>
     Assumption,
 
     /// <summary>A command computed the value from other keys. A rerun computes it again.</summary>

@@ -93,6 +93,8 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
     public static bool IsAmount(string name) =>
         name == Attackers.Name || name == Compromised.Name || name == Crashed.Name;
 
+    public static bool ChangesSize(string name) => name is "sites" or "devices" or "tasks";
+
     public static Flag? Find(string name) => All.FirstOrDefault(flag => flag.Name == name);
 
     /// <summary>Returns the key or flag for which a name simply stands, and any other name as it is.</summary>

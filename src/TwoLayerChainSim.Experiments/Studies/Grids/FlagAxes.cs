@@ -14,7 +14,7 @@ internal static class FlagAxes
     /// <param name="all">All axes of the study. Only the first that changes the size gets the totals.</param>
     public static Axis KeepTotals(Axis axis, Question question, ResolvedScenario scenario, IReadOnlyList<Axis> all)
     {
-        if (axis != all.FirstOrDefault(one => one.Keys.Any(ChangesSize)))
+        if (axis != all.FirstOrDefault(one => one.Keys.Any(Flag.ChangesSize)))
         {
             return axis;
         }
@@ -27,7 +27,7 @@ internal static class FlagAxes
     /// <summary>Adds the question's totals to a variant that changes the size.</summary>
     public static Variant KeepTotals(Variant variant, Question question, ResolvedScenario scenario)
     {
-        if (!variant.Flags.Any(flag => ChangesSize(flag.Key)))
+        if (!variant.Flags.Any(flag => Flag.ChangesSize(flag.Key)))
         {
             return variant;
         }
@@ -94,8 +94,6 @@ internal static class FlagAxes
             : NumberText.FormatShortest((double)Amount.Parse(flag, text.Trim()).Value);
     }
 
-    public static bool ChangesSize(string name) => name is "sites" or "devices" or "tasks";
-
     private static IEnumerable<ScenarioOverride> ListTotals(Question question, ResolvedScenario scenario)
     {
         // The share that gives each compromised site its device is derived anew for each size.
@@ -104,7 +102,7 @@ internal static class FlagAxes
             question = question.With(Flag.Attackers, "0");
         }
 
-        return Relative.Where(question.Has)
+        return Relative.Except(question.Varied).Where(question.Has)
             .Where(flag => flag != Flag.Attackers || question.Has(Flag.Compromised) || !question.Attackers[0].IsShare)
             .Select(flag => new ScenarioOverride(flag.Name, question.Flags[flag], flag.Option));
     }

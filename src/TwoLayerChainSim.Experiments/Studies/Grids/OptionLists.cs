@@ -5,10 +5,6 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// <summary>The options of a question that have several values, such as <c>--sites 4,8</c>, as axes.</summary>
 internal sealed class OptionLists
 {
-    /// <summary>The flags that set further keys, which would stay at the points with another value.</summary>
-    private static readonly Flag[] WithSideEffects =
-        [Flag.Shards, Flag.Tasks, Flag.Attackers, Flag.Compromised, Flag.Crashed];
-
     /// <summary>The flags for whose lists a comparison has curves or variants of its own.</summary>
     private static readonly Flag[] WithOwnStudies = [Flag.Devices, Flag.Attackers, Flag.Shards];
 
@@ -19,7 +15,8 @@ internal sealed class OptionLists
     public OptionLists(Question question, bool hasSeveralTasks)
     {
         _question = question;
-        var listsSizes = !hasSeveralTasks && question.TaskSizes.Distinct().Count() > 1;
+        var hasTaskSizes = hasSeveralTasks && question.ListValues(Flag.Tasks).Length < 2;
+        var listsSizes = !hasTaskSizes && question.TaskSizes.Distinct().Count() > 1;
         Flags =
         [
             .. Flag.Listable.Where(flag => listsSizes || flag.Key != Flag.ModelSize.Key)
@@ -35,17 +32,20 @@ internal sealed class OptionLists
     public bool NeedsGrid => Flags.Except(WithOwnStudies).Any();
 
     /// <summary>Returns the question from which all points start. It has no list.</summary>
+    /// <remarks>
+    /// Each option keeps one value, which replaces a file's keys as a single option does. Attacks and crashes are
+    /// left to the points, because a value of 0 must not have their keys.
+    /// </remarks>
     public Question RemoveLists()
     {
         var flags = _question.Flags.RemoveRange(Flags);
-        foreach (var flag in Flags.Except(WithSideEffects))
+        foreach (var flag in Flags.Where(flag => !Flag.IsAmount(flag.Name)))
         {
-            // The most devices decide whether the study can train.
-            var value = flag == Flag.Devices ? $"{_question.Devices.Max()}" : _question.ListValues(flag)[0];
-            flags = flags.Add(flag, value);
+            // One shard fits any number of sites, which an axis may still change.
+            flags = flags.Add(flag, flag == Flag.Shards ? "1" : ChooseStart(flag));
         }
 
-        return _question with { Flags = flags, HasVariedSize = Flags.Any(flag => FlagAxes.ChangesSize(flag.Name)) };
+        return _question with { Flags = flags, Varied = [.. Flags] };
     }
 
     /// <summary>Returns some axes followed by those of the lists, with the question's totals at each point.</summary>
@@ -69,6 +69,14 @@ internal sealed class OptionLists
         return axes.Where(axis => !Flag.All.Where(_question.Has).Any(axis.Sets))
             .Select(axis => axis with { Fixed = axis.Fixed.RemoveAll(IsReplaced) });
     }
+
+    /// <summary>Returns the largest of some sizes, and the first of other values.</summary>
+    /// <remarks>That size decides whether the study can train, and needs the least share of attackers.</remarks>
+    private string ChooseStart(Flag flag) => _question.ListValues(flag).MaxBy(value =>
+    {
+        var single = new Question().With(flag, value);
+        return single.Sites ?? single.Tasks ?? single.Devices.FirstOrDefault();
+    })!;
 
     private Axis CreateAxis(Flag flag)
     {

@@ -14,6 +14,9 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
     public static readonly (string Key, string Value)[] AreaShards =
         [("gmuc.chains", "area"), ("gmuc.shared-sending", "true")];
 
+    /// <summary>The keys of the layouts that shards by area replace.</summary>
+    private static readonly string[] OtherLayoutKeys = ["gmuc.strategy", "gmuc.shard-mec-nodes"];
+
     /// <summary>A compromised site lets one of its devices send -500 times its update.</summary>
     private static readonly (string Key, string Value)[] Collusion =
     [
@@ -28,11 +31,12 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
     {
         var hadTasks = World.Load.Tasks > 0;
         var devicesOfTable = question.Sets(Flag.Devices.Key) ? null : World.TableDevices?.Sum();
+        var shards = ChooseShards();
         Set(Flag.Sites, question.Sites);
         Set(SizeFlag, question.Parameters);
         SizeTasks();
         Set(Flag.Tasks, question.Tasks);
-        Set(Flag.Shards, question.Shards);
+        Set(Flag.Shards, shards);
         if (question.Has(Flag.Network))
         {
             AssumeNetwork(Flag.Network.Option);
@@ -44,17 +48,18 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
             Imply(Flag.Tasks.Option, hadTasks ? [] : [.. AreaShards, (TaskCellsKey, "0")]);
         }
 
-        if (question.Shards is not null)
+        if (shards is not null)
         {
             ShardByArea(Flag.Shards.Option);
         }
 
         RequireValidValues();
-        Set(Flag.Devices, devicesOfTable is { } total ? CountPerCell(total) : null);
+        Set(Flag.Devices, devicesOfTable is { } total ? CountPerCell(World, total) : null);
         SetAll(Flag.Devices, CompareSettings.SizesKey, question.Devices.Select(one => (double)DivideDevices(one)));
         RequireValidValues();
         ApplyLearning(World.DeviceCount);
         Compromise();
+        YieldAttackToPoints();
         Crash();
     }
 
@@ -108,7 +113,7 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
         Derive(Flag.Sites.Key, table.Sites.IsEmpty ? sites : table.Sites.Length);
         RequireValidValues();
         Derive(Flag.Devices.Key, table.DeviceCount > 0
-            ? CountPerCell(table.DeviceCount)
+            ? CountPerCell(World, table.DeviceCount)
             : Math.Min(World.DevicesPerMec, table.Sites.Min(site => site.Samples.Length)));
         if (plans && question.File is null && table.DeviceCount > 0)
         {
@@ -116,7 +121,8 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
         }
     }
 
-    private int CountPerCell(int devices) => ((devices - 1) / Math.Max(1, World.Tasks * World.CellsPerTask)) + 1;
+    public static int CountPerCell(WorldOptions world, int devices) =>
+        ((devices - 1) / Math.Max(1, world.Tasks * world.CellsPerTask)) + 1;
 
     private Flag SizeFlag => question.Has(Flag.ModelSize) ? Flag.ModelSize : Flag.Parameters;
 
@@ -158,8 +164,7 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
     /// <summary>Lets all shards train the same tasks, in place of a file's other layout.</summary>
     public void ShardByArea(string origin)
     {
-        Reset("gmuc.strategy");
-        Reset("gmuc.shard-mec-nodes");
+        Array.ForEach(OtherLayoutKeys, Reset);
         Imply(origin, World.Load.Tasks > 0 ? AreaShards : [.. AreaShards, (Flag.Tasks.Key, "1"), (TaskCellsKey, "0")]);
     }
 
@@ -206,7 +211,7 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
             });
         }
 
-        var perCell = CountPerCell(devices);
+        var perCell = CountPerCell(World, devices);
         var isAsked = question.Has(Flag.Devices) && !question.HasVariedSize;
         if (perCell * cells != devices && isAsked && devices != World.Learning.Table?.DeviceCount)
         {
@@ -251,6 +256,32 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
         var list = string.Join(", ", all.Distinct().Order().Select(NumberText.FormatShortest));
         Imply(flag.Option, all.Length > 1 ? [(listKey, $"[{list}]")] : []);
     }
+
+    /// <summary>Returns the shards of the deployment; null to leave its layout as it is.</summary>
+    /// <remarks>The variants of a list would keep a file's layout, so one shard by area replaces that here.</remarks>
+    private int? ChooseShards()
+    {
+        if (question.ShardList.Length < 2 || layers.Draft.Former.ListedShardsKeepLayout)
+        {
+            return question.Shards;
+        }
+
+        var keys = AreaShards.Select(one => one.Key).Concat(OtherLayoutKeys).Append(TaskCellsKey);
+        return World.Shards > 1 || keys.Any(IsReplaceable) ? 1 : null;
+    }
+
+    /// <summary>Lets the points of a list of compromised sites replace a file's attack, also in a rerun.</summary>
+    private void YieldAttackToPoints()
+    {
+        if (question.Varied.Contains(Flag.Compromised))
+        {
+            var keys = Collusion.Select(one => one.Key).Where(IsReplaceable);
+            ResolvedValue[] assumed = [.. keys.Select(key => layers.Draft[key] with { SetBy = Setter.Assumption })];
+            layers.Set(assumed);
+        }
+    }
+
+    private bool IsReplaceable(string key) => layers.Draft.IsChosen(key) && !isKept(key);
 
     private void SendAsPublished()
     {

@@ -25,8 +25,11 @@ internal sealed partial record Question
     /// <summary>The texts of <c>--variant</c>.</summary>
     public ImmutableArray<string> Variants { get; init; } = [];
 
+    /// <summary>The flags whose lists became axes.</summary>
+    public ImmutableArray<Flag> Varied { get; init; } = [];
+
     /// <summary>True if axes replace its size, so that only the answer can say how devices were rounded.</summary>
-    public bool HasVariedSize { get; init; }
+    public bool HasVariedSize => Varied.Any(flag => Flag.ChangesSize(flag.Name));
 
     public bool IsQuick { get; init; }
 
