@@ -39,7 +39,7 @@ internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scena
         var controls = Runs.Where(run => run.IsAside).Select(run => run.Key).ToHashSet();
         var isControl = table.Rows.ToLookup(row => controls.Contains(row.Run));
         table = new MetricTable(table.SweptKeys, isControl[false]) { Score = table.Score };
-        var labels = new SweepLabels(runs, Legend) { Axes = study.Axes };
+        var labels = new SweepLabels(runs, Legend);
         var variesAttack = study.Axes.SelectMany(axis => axis.Keys)
             .Any(key => Flag.GetKey(key).StartsWith("attacks.", StringComparison.Ordinal));
         var report = new SweepReport(table, axes, runs.Select(run => run.Key), labels)

@@ -17,6 +17,9 @@ internal sealed record PlannedRun(RunKey Key, ResolvedScenario Scenario, WorkEst
     /// </summary>
     public TrialPoint? Trials { get; init; }
 
+    /// <summary>The axes of its study as the user wrote them, which tell shares from counts.</summary>
+    public ImmutableArray<Axis> Axes { get; init; } = [];
+
     /// <summary>The first episodes, which the means over the run's episodes leave out.</summary>
     public int WarmUpEpisodes { get; init; }
 
@@ -202,6 +205,7 @@ internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, i
             .Select(replication => new RunKey(Base.Name, scheme + ControlSuffix, swept, replication, Base.Seed))
             .Select(key => new PlannedRun(key, point, size)
             {
+                Axes = Axes,
                 Trials = trials,
                 WarmUpEpisodes = warmUp,
                 IsAside = ControlSuffix is not "",

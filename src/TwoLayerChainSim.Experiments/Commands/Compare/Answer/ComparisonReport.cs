@@ -209,7 +209,7 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
     {
         var (study, legend) = (result.Study, results.Legend);
         string[] axes = [.. study.Grid.Axes.Skip(1).Append(study.Designs).Select(axis => axis.Key)];
-        var labels = new SweepLabels(result.Runs, legend) { Axes = study.Grid.Axes };
+        var labels = new SweepLabels(result.Runs, legend);
         var report = new SweepReport(result.Table, axes, result.Runs.Select(run => run.Key), labels)
         {
             Curves = result.Curves,

@@ -1,4 +1,4 @@
-using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
 
 namespace TwoLayerChainSim.Experiments.Reports;
@@ -22,12 +22,12 @@ internal static class PlaceText
             [.. some[0].Run.Key.Swept.Select(swept => swept.Key).Where(key => ListValues(all, key).Length > 1)];
         if (Array.Find(keys, key => Separates(key, some, all)) is { } deciding)
         {
-            return $"with {DescribeValues(some, deciding)}";
+            return $"with {DescribeValues(some, deciding, all)}";
         }
 
         var (count, total) = (ListPlaces(some).Length, ListPlaces(all).Length);
         return count == 1 && keys.Length > 0
-            ? $"with {Phrases.Join(keys.Select(key => DescribeValues(some, key)))}"
+            ? $"with {Phrases.Join(keys.Select(key => DescribeValues(some, key, all)))}"
             : $"in {count} of {total} deployments";
     }
 
@@ -50,22 +50,19 @@ internal static class PlaceText
             && all.Count(point => values.Contains(point.Run.Key.GetSweptValue(key))) == some.Length;
     }
 
-    private static string DescribeValues(ObservedPoint[] points, string key)
+    private static string DescribeValues(ObservedPoint[] some, string key, ObservedPoint[] all)
     {
-        var values = ListValues(points, key);
-        if (!Flag.IsAmount(key) && key is not ("sites" or "devices" or "shards" or "tasks"))
+        // A comparison varies the key for a list in --attackers.
+        if (key == Flag.Attackers.Key)
         {
-            return $"{PlainNames.NameKey(key)} {Phrases.Join(values.Select(value => Format(value, key)), "or")}";
+            var shares = some.Select(point => $"{100 * point.Attacks.MaliciousFraction:0.##} %").Distinct();
+            return PlainNames.NameAmount(Flag.Attackers.Name, Phrases.Join(shares, "or"));
         }
 
-        return PlainNames.NameAmount(key, Phrases.Join(values.Select(FormatAmount), "or"));
+        var labels = new SweepLabels([.. all.Select(point => point.Run)], Legend.OfSchemes);
+        var values = some.Select(point => labels.FormatValue(point.Run.Key, key)).Distinct();
+        return labels.Describe(key, Phrases.Join(values, "or"));
     }
-
-    private static string Format(string value, string key) =>
-        CsvNumbers.TryParse(value) is { } number ? Swept.FormatQuantity(number, Swept.GetUnit(key)) : value;
-
-    private static string FormatAmount(string value) =>
-        CsvNumbers.TryParse(value) is > 0 and < 1 and var share ? EstimateText.Percent(share) : value;
 
     private static string[] ListValues(ObservedPoint[] points, string key) =>
         [.. points.Select(point => point.Run.Key.GetSweptValue(key)).Distinct()];

@@ -8,7 +8,7 @@ using static TwoLayerChainSim.Experiments.Reports.Swept;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>The words and units in which a sweep shows its axes and their values.</summary>
+/// <summary>The words and units in which a study shows its axes and their values.</summary>
 /// <param name="runs">The planned runs, whose settings give the nouns and the total numbers of devices.</param>
 internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
 {
@@ -16,6 +16,8 @@ internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
 
     /// <summary>The keys whose words are names, besides those of protocols.</summary>
     private static readonly string[] KeysOfNames = ["environment", "aggregation.rule"];
+
+    private static readonly ReadableUnit Percent = new("%", 0.01);
 
     private readonly Vocabulary _nouns = Vocabulary.Choose([.. runs.Select(run => run.Scenario.Settings)]);
 
@@ -25,15 +27,14 @@ internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
     private readonly int _protocolAxes =
         runs.Take(1).SelectMany(run => run.Key.Swept).Count(swept => IsProtocol(swept.Key));
 
-    public Legend Legend => legend;
+    private readonly Axis[] _axes = [.. runs.Select(run => run.Axes).Distinct().SelectMany(axes => axes)];
 
-    /// <summary>The axes as the user wrote them, which tell shares from counts.</summary>
-    public ImmutableArray<Axis> Axes { get; init; } = [];
+    public Legend Legend => legend;
 
     /// <summary>Says which asked numbers of devices were not simulated as they are; empty if all were.</summary>
     public string DescribeRounding()
     {
-        var common = Axes.SelectMany(axis => axis.Fixed).Select(ScenarioOverride.Parse)
+        var common = _axes.SelectMany(axis => axis.Fixed).Select(ScenarioOverride.Parse)
             .Where(total => total.Key == Flag.Devices.Name).Select(total => total.Value).FirstOrDefault("");
         string[] changes =
         [
@@ -64,7 +65,8 @@ internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
         }
 
         var number = ShowsTotal(axis) ? _totals[value] : CsvNumbers.TryParse(value);
-        var unit = FindWrittenUnit(axis, GetUnit(axis));
+        var isShare = ListAmounts(axis).Any(amount => amount.IsShare && (double)amount.Value == number);
+        var unit = isShare ? Percent : FindWrittenUnit(axis, GetUnit(axis));
         return number is null ? FormatWord(axis, value) : FormatQuantity(number.Value / unit.Size, unit.Symbol);
     }
 
@@ -152,9 +154,15 @@ internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
         Math.Abs((Math.Round(value) / value) - 1) < 1e-12 ? Math.Round(value) : value;
 
     /// <summary>Returns whether all values of an axis are shares of the devices or of the sites.</summary>
-    private bool ShowsPercent(string axis) => Flag.IsAmount(axis) && Axes.Any(one => one.Key == axis
-        && one.Values.Select(text => Amount.Parse(Flag.Find(axis)!, text.Trim()))
-            .All(amount => amount.IsShare || amount.Value == 0));
+    private bool ShowsPercent(string axis) =>
+        ListAmounts(axis).Any() && ListAmounts(axis).All(amount => amount.IsShare || amount.Value == 0);
+
+    /// <summary>Lists the values of a flag that takes shares and counts; empty for any other axis.</summary>
+    private IEnumerable<Amount> ListAmounts(string name) =>
+        from axis in _axes
+        where Flag.IsAmount(name) && axis.Keys.Contains(name)
+        from value in axis.Values
+        select Amount.Parse(Flag.Find(name)!, axis.SplitValue(value)[axis.Keys.IndexOf(name)].Trim());
 
     /// <summary>Names the column of the x values as they are drawn.</summary>
     private string NameDrawnColumn(string axis)
@@ -172,7 +180,7 @@ internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
     {
         if (ShowsPercent(axis))
         {
-            return new("%", 0.01);
+            return Percent;
         }
 
         var symbol = siUnit == Dimension.Speed.SiUnit ? runs[^1].Scenario[axis].Value.Yaml.Split(' ')[^1] : siUnit;
