@@ -23,7 +23,7 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
         var accuracy = results.IsTrainedApart || results.Trained is null ? string.Empty
             : results.Shares is [.., var (percent, most)] ? DescribeAccuracies(most, $"With {percent} attackers, ")
             : DescribeAccuracies(results.Find(StudyKind.Accuracy)!, opening: string.Empty);
-        var scope = DescribeScope(delays.Point.Settings.World);
+        var scope = DescribeScope(delays.Point);
         var baselines = BaselineAnswer.Create(results);
 
         // If the working designs learn alike, the comparison with the baselines says all about accuracy.
@@ -60,17 +60,17 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
     }
 
     /// <summary>Says which of the listed values the verdict on delay has; empty without a list.</summary>
-    private string DescribeScope(WorldOptions world)
+    private string DescribeScope(PointResult point)
     {
         List<string> values = [];
         if (results.ListedSizes.Length > 0)
         {
-            values.Add(Phrases.Count([world.DeviceCount], "device"));
+            values.Add(Phrases.Count(point.Worlds.Select(world => world.DeviceCount), "device"));
         }
 
         if (results.Shares.Length > 0)
         {
-            values.Add($"{100 * world.Attacks.MaliciousFraction:0.#} % attackers");
+            values.Add($"{100 * point.Settings.World.Attacks.MaliciousFraction:0.#} % attackers");
         }
 
         return values.Count == 0 ? string.Empty : $"With {Phrases.Join(values)}: ";

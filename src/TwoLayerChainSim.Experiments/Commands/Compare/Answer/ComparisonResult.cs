@@ -46,8 +46,7 @@ internal sealed record ComparisonResult(
     ];
 
     /// <summary>The sizes that the user listed for a plain comparison; empty unless there are several.</summary>
-    public PointResult[] ListedSizes => Settings.HasDesigns && Plan.Scenario.IsChosen(CompareSettings.SizesKey)
-        && Find(StudyKind.Delay) is { Points: [_, _, ..] points } ? points : [];
+    public PointResult[] ListedSizes => field ??= FindListedSizes();
 
     public bool ListsShards => Settings.Variants.Any(variant => variant.Family != variant.Name);
 
@@ -115,6 +114,24 @@ internal sealed record ComparisonResult(
         StudyKind.Listed or StudyKind.TradeOff => $"'{study.Name}'",
         _ => null,
     };
+
+    private PointResult[] FindListedSizes()
+    {
+        if (!Settings.HasDesigns || !Plan.Scenario.IsChosen(CompareSettings.SizesKey))
+        {
+            return [];
+        }
+
+        PointResult[] totals =
+        [
+            .. from result in List(StudyKind.ListedTotal)
+               from point in result.Points
+               group point by result.Study.Name into designs
+               select designs.Aggregate((all, next) => all.Complete(next)),
+        ];
+        var points = totals.Length > 0 ? totals : Find(StudyKind.Delay)?.Points ?? [];
+        return points.Length > 1 ? points : [];
+    }
 
     /// <summary>Judges the planned deployment or, if none of its runs finished, the nearest one that has.</summary>
     private DelayVerdict? FindVerdict()

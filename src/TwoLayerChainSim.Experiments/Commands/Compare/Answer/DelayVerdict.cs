@@ -16,7 +16,7 @@ internal sealed class DelayVerdict
     private readonly int _rivals;
 
     /// <summary>The ranking of the rivals at each size, in ascending order.</summary>
-    private readonly (int Size, Ranking Ranking)[] _sizes;
+    private readonly (int[] Size, Ranking Ranking)[] _sizes;
 
     /// <param name="points">At least one point of a study of that kind, the smallest first.</param>
     public DelayVerdict(ComparisonResult results, StudyKind kind, params PointResult[] points)
@@ -107,10 +107,12 @@ internal sealed class DelayVerdict
 
     private static string Format(DesignResult design) => EstimateText.WithUnit(design.Mean, "s");
 
+    /// <summary>Returns the size of each design at a point.</summary>
+    private int[] MeasureSize(PointResult point) => [.. point.Worlds.Select(MeasureSize)];
+
     /// <remarks>A plain comparison counts all devices, as <c>--devices</c> and its figure do.</remarks>
-    private int MeasureSize(PointResult point)
+    private int MeasureSize(WorldOptions world)
     {
-        var world = point.Settings.World;
         if (IsCity)
         {
             return world.MecNodes;
@@ -119,8 +121,9 @@ internal sealed class DelayVerdict
         return _results.Settings.HasDesigns ? world.DeviceCount : world.DevicesPerMec;
     }
 
-    private string DescribeSizes(IEnumerable<int> sizes)
+    private string DescribeSizes(IEnumerable<int[]> points)
     {
+        var sizes = points.SelectMany(designs => designs);
         if (IsCity)
         {
             return Phrases.Count(sizes, "site");
@@ -235,7 +238,7 @@ internal sealed class DelayVerdict
     }
 
     /// <summary>Returns the sentence on the sizes at which the winner of the largest one does not win.</summary>
-    private string DescribeSmallerSizes((int Size, Ranking Ranking)[] sizes, string winner)
+    private string DescribeSmallerSizes((int[] Size, Ranking Ranking)[] sizes, string winner)
     {
         if (sizes.Length == 0)
         {

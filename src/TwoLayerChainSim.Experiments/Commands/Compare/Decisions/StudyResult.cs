@@ -72,6 +72,9 @@ internal sealed class PointResult
     /// <summary>The settings of the first design.</summary>
     public ScenarioSettings Settings => Designs[0].Scenario.Settings;
 
+    /// <summary>The deployment of each design. Variants may have their own sizes.</summary>
+    public IEnumerable<WorldOptions> Worlds => Designs.Select(run => run.Scenario.Settings.World);
+
     public string Size => SizeText.Describe([.. Designs.Select(run => run.Scenario)]);
 
     public string[] Baselines =>

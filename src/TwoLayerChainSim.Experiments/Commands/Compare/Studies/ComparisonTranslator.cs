@@ -127,7 +127,9 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
 
         if (isTimed)
         {
-            studies.Add(CreateTimed(StudyKind.Delay, SelectDelays(Defended, "all")));
+            var delays = SelectDelays(Defended, "all");
+            studies.Add(CreateTimed(StudyKind.Delay, delays));
+            studies.AddRange(ListedTotals.Create(delays));
         }
 
         if (CityStudy.IsPlanned(scenario))

@@ -35,6 +35,9 @@ internal enum StudyKind
     /// <summary>Delay by devices per MEC node.</summary>
     Delay,
 
+    /// <summary>One design at one total of devices; see <see cref="ListedTotals"/>.</summary>
+    ListedTotal,
+
     /// <summary>Delay by devices per MEC node, counting only the delays that the paper states.</summary>
     StatedDelay,
 
@@ -67,7 +70,7 @@ internal sealed class NamedStudy(StudyKind kind, Metric metric, Study grid, Func
 {
     public StudyKind Kind => kind;
 
-    /// <summary>The name that the scenario gives the study; empty for a built-in one.</summary>
+    /// <summary>The name that the scenario gives the study, or its listed total; otherwise empty.</summary>
     public string Name { get; init; } = string.Empty;
 
     public Metric Metric => metric;

@@ -106,6 +106,36 @@ public class OptionListTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
+    public void Variants_with_their_own_sites_are_timed_at_the_listed_devices()
+    {
+        const string Common = $"compare --variant A:~sites=4 --variant B:~sites=8 {Timed}";
+
+        var reply = Ask($"{Common} --devices 16,32,48");
+        var again = CommandReply.Ask("compare", scratch.NewFolder(), reply.GetPath("config.yaml"));
+        var single = Ask($"{Common} --devices 48").Measure("delay", ("scheme", "b"), ("study", "deployment"));
+
+        IEnumerable<string> ReadCurve(string figure, string column) =>
+            reply.ReadRows($"figures/{figure}.csv").Where(row => row["b_delay_s"] != "").Select(row => row[column]);
+        var times = ReadTable(reply).Where(row => row[0] == "Time (s)").ToArray();
+        Assert.Contains("Per episode with 4 to 8 sites", reply.Text);
+        Assert.Equal(["16", "32", "48"], times.Select(row => row[1]));
+        Assert.Equal(1, double.Parse(times[2][3]) / single, tolerance: 0.005);
+        Assert.Contains($"B {times[2][3]} s", reply.Text.Replace("B takes", "B"));
+        Assert.Equal(["16", "32", "48"], ReadCurve("delay-by-devices", "devices"));
+        Assert.Equal(["4", "8", "12"], ReadCurve("fig5b", "devices_per_mec"));
+        Assert.Equal(ResultFolderCheck.Hashes(reply.Folder), ResultFolderCheck.Hashes(again.Folder));
+    }
+
+    [Fact]
+    public void A_verdict_names_the_devices_of_all_its_designs()
+    {
+        var reply = Ask($"compare --variant A:~sites=4 --variant B:~sites=5 --devices 16,32 {Timed}");
+
+        Assert.StartsWith("With 16 to 20 devices", reply.Text);
+        Assert.Contains("with 32 to 35 devices", reply.Text);
+    }
+
+    [Fact]
     public void Rounded_devices_have_their_true_number_and_the_released_column_stays()
     {
         var reply = Ask($"sweep --designs flchain --axis devices=5,12,30 {Timed}");
@@ -134,6 +164,19 @@ public class OptionListTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.All(rows[0], cell => Assert.True(double.Parse(cell) > 0));
         Assert.Equal(["2", "stopped", "stopped"], rows[1]);
     }
+
+    [Theory]
+    [InlineData("compare --crashed 0,100%", "With 100 % crashed sites")]
+    [InlineData("compare --crashed 25,50,100%", "With 50 % or 100 % crashed sites")]
+    [InlineData("sweep --crashed 0,4", "With 4 crashed sites")]
+    [InlineData("sweep --axis crashed=0,2,100%", "With 2 or 100 % crashed sites")]
+    public void A_failure_names_a_share_as_a_share(string command, string opening) =>
+        Assert.StartsWith(opening, Ask($"{command} --designs flchain --devices 8 {Timed}").Text);
+
+    [Fact]
+    public void A_failure_names_the_attackers_as_the_table_does() => Assert.StartsWith(
+        "With 100 % attackers, FLchain learned nothing",
+        Ask($"compare --attackers 0,100% --designs flchain --devices 12 {Trained}").Text);
 
     [Fact]
     public void An_option_replaces_the_axis_of_a_file()

@@ -93,7 +93,11 @@ internal sealed class ComparisonCharts(ComparisonResult results, OptionalSection
         DrawCurves(result, ComparisonFigures.FindLabels(result.Study, results.Score)!));
 
     private Figure[] DrawDelayByAllDevices() => TryDraw("the delay by devices", StudyKind.Delay, result =>
-        DrawCurves(result, ComparisonFigures.LabelByAllDevices(result.Study)).Select(CountAllDevices));
+    {
+        var rows = results.List(StudyKind.ListedTotal).DefaultIfEmpty(result).SelectMany(one => one.Summary).Distinct();
+        return ComparisonFigures.LabelByAllDevices(result.Study).Draw([.. rows])
+            .Select(results.Legend.Apply).Select(CountAllDevices);
+    });
 
     private IEnumerable<Figure> DrawCurves(StudyResult result, CurveLabels labels) =>
         labels.Draw(result.Summary).Select(results.Legend.Apply);
@@ -105,7 +109,8 @@ internal sealed class ComparisonCharts(ComparisonResult results, OptionalSection
     /// <summary>Puts the total number of devices on the x axis, as the option <c>--devices</c> gives it.</summary>
     private Figure CountAllDevices(Figure delay)
     {
-        var totals = results.Find(StudyKind.Delay)!.Runs.DistinctBy(run => run.Key.Point).ToDictionary(
+        var runs = results.List(StudyKind.Delay, StudyKind.ListedTotal).SelectMany(result => result.Runs);
+        var totals = runs.DistinctBy(run => run.Key.Point).ToDictionary(
             run => (run.Key.Scheme, run.Key.GetSweptValue(ComparisonFigures.DevicesPerMec)),
             run => run.Scenario.Settings.World.DeviceCount);
         Curve Convert(Curve curve) => curve with

@@ -29,7 +29,7 @@ internal sealed class ListedValueTable(ComparisonResult results, PointResult own
 
         // Each number of shards has its own rows, which leaves room for the consensus of only one size.
         ValueCell[] cells = [.. chosen, .. main, .. ListConsensus(results.ListsShards ? [timed[^1]] : timed)];
-        var size = _sizes.Length > 0 ? Phrases.Count([own.Settings.World.MecNodes], "site") : own.Size;
+        var size = _sizes.Length > 0 ? Phrases.Count(own.Worlds.Select(world => world.MecNodes), "site") : own.Size;
         var scored = own.Designs[0].Trains ? $"; {results.Score.Name} after episode {own.Settings.Episodes}" : "";
         string[] headings = [ValueTable.Result, .. ListKeys(own.Designs[0]).Select(key => key.Heading)];
         return ValueTable.Build("answer", $"Per episode with {size}{scored}", headings, cells);
