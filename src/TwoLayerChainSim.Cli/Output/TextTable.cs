@@ -167,7 +167,7 @@ internal static class TextTable
         public TextColumn FitHeaderInto(int lines)
         {
             var width = Cells.Concat(Header.Split(' ')).Max(text => text.Length);
-            while (CountHeaderLines(width) > lines)
+            while (Phrases.Wrap(Header, width).Count > lines)
             {
                 width++;
             }
@@ -183,21 +183,6 @@ internal static class TextTable
             var texts = RoundedNumbers.Format(cells);
             var isNumeric = texts.All(text => IsNumber(text) || text == DesignStatus.Stopped.ToWords());
             return new TextColumn(name.Replace('_', ' '), texts, isNumeric);
-        }
-
-        private int CountHeaderLines(int width)
-        {
-            var (lines, length) = (1, -1);
-            foreach (var word in Header.Split(' '))
-            {
-                length += 1 + word.Length;
-                if (length > width)
-                {
-                    (lines, length) = (lines + 1, word.Length);
-                }
-            }
-
-            return lines;
         }
 
         /// <summary>Returns whether a cell has no value or starts with a number, as in "3.1 ± 0.2" or "> 3".</summary>

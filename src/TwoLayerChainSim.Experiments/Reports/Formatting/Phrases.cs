@@ -39,6 +39,25 @@ internal static class Phrases
         return range == "1" ? $"1 {noun}" : $"{range} {noun}s";
     }
 
+    /// <summary>Breaks a text into lines at its spaces. A longer word stays whole.</summary>
+    public static List<string> Wrap(string text, int length)
+    {
+        var lines = new List<string>();
+        foreach (var word in text.Split(' '))
+        {
+            if (lines.Count > 0 && lines[^1].Length + 1 + word.Length <= length)
+            {
+                lines[^1] += $" {word}";
+            }
+            else
+            {
+                lines.Add(word);
+            }
+        }
+
+        return lines;
+    }
+
     /// <summary>Returns the clause that follows two means whose standing is unconfirmed.</summary>
     public static string DescribeDoubt(int replications, string claim = "the difference") => replications == 1
         ? $"one replication cannot confirm {claim}"

@@ -38,11 +38,12 @@ internal static class LatexTable
     private static string FormatHeader(PrintedColumn column)
     {
         var longest = column.Cells.Select(cell => cell.Length).DefaultIfEmpty().Max();
-        return Stack(Wrap(column.Header, Math.Clamp(longest, MinHeaderLength, MaxCellLength)), column, anchor: 'b');
+        var length = Math.Clamp(longest, MinHeaderLength, MaxCellLength);
+        return Stack(Phrases.Wrap(column.Header, length), column, anchor: 'b');
     }
 
     private static string FormatCell(string text, PrintedColumn column) =>
-        Stack(Wrap(text, MaxCellLength), column, anchor: 't');
+        Stack(Phrases.Wrap(text, MaxCellLength), column, anchor: 't');
 
     private static string Stack(List<string> lines, PrintedColumn column, char anchor)
     {
@@ -50,24 +51,6 @@ internal static class LatexTable
         return lines.Count == 1
             ? text
             : $@"\begin{{tabular}}[{anchor}]{{@{{}}{Align(column)}@{{}}}}{text}\end{{tabular}}";
-    }
-
-    private static List<string> Wrap(string text, int length)
-    {
-        var lines = new List<string>();
-        foreach (var word in text.Split(' '))
-        {
-            if (lines.Count > 0 && lines[^1].Length + 1 + word.Length <= length)
-            {
-                lines[^1] += $" {word}";
-            }
-            else
-            {
-                lines.Add(word);
-            }
-        }
-
-        return lines;
     }
 
     private static string Escape(string text)
