@@ -23,6 +23,11 @@ internal static class AddedCheck
 
         var control = compared with { Base = own, ControlSuffix = Suffix };
         var withCheck = (compared with { Replications = 1 }).PlanRuns();
+        if (!withCheck.Any(IsAttacked))
+        {
+            return null;
+        }
+
         var withoutCheck = (control with { Replications = 1 }).PlanRuns();
         var points = withCheck.Zip(withoutCheck)
             .Where(pair => IsAttacked(pair.First) && HasCheck(pair.First) && !HasCheck(pair.Second))
