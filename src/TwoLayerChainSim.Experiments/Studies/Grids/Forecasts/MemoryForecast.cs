@@ -9,6 +9,12 @@ internal sealed class MemoryForecast(IEnumerable<PlannedRun> runs, int threads)
     /// <summary>The smallest estimate that a dry run mentions. The simulator itself needs about as much.</summary>
     private const double NotableBytes = 0.2 * Gigabyte;
 
+    /// <summary>The largest part of the memory that the cache of updates takes.</summary>
+    private const double MaxCacheShare = 1.0 / 8;
+
+    /// <summary>The size of the updates that the cache keeps for further runs, if they fit.</summary>
+    private readonly double _sharedBytes = SharedTraining.CountRepeatedParameters(runs) * sizeof(float);
+
     /// <summary>
     /// The estimates of the largest runs, which start first and therefore execute together. Each is the memory for
     /// images and models (<c>MemoryBytes</c>) plus that for the links and messages of the local chains.
@@ -24,13 +30,14 @@ internal sealed class MemoryForecast(IEnumerable<PlannedRun> runs, int threads)
     /// <summary>Returns a warning if the runs probably need more than the available memory; otherwise null.</summary>
     public string? FindWarning(double availableBytes)
     {
-        var peak = _largestRunBytes.Sum();
+        var cache = Math.Min(_sharedBytes, MaxCacheShare * availableBytes);
+        var peak = _largestRunBytes.Sum() + cache;
         if (peak <= availableBytes)
         {
             return null;
         }
 
-        var oneRunFits = _largestRunBytes[0] <= availableBytes;
+        var oneRunFits = _largestRunBytes[0] + cache <= availableBytes;
         var advice = oneRunFits ? "--threads" : "network.devices-per-mec, network.mec-nodes or the size of the model";
         return $"the runs may need about {FormatBytes(peak)} of memory, but {FormatBytes(availableBytes)} are "
             + $"available; lower {advice}";

@@ -76,6 +76,18 @@ public class WorkEstimateTests
     }
 
     [Fact]
+    public void The_memory_forecast_counts_the_updates_that_runs_share()
+    {
+        Axis rates = new("backbone.rate", ["1 Gbit/s", "2 Gbit/s"]);
+        var runs = new Study(ResolvedScenario.Default, [rates], Replications: 1).PlanRuns();
+        var oneRun = runs[0].Size.MemoryBytes + runs[0].Size.LocalChainBytes;
+
+        Assert.Null(new MemoryForecast(runs.Take(1), threads: 1).FindWarning(oneRun));
+        Assert.NotNull(new MemoryForecast(runs, threads: 1).FindWarning(oneRun));
+        Assert.Null(new MemoryForecast(runs, threads: 1).FindWarning(1.15 * oneRun));
+    }
+
+    [Fact]
     public void Large_cells_are_forecast_with_their_time_and_memory()
     {
         var scenario = SchemeRuns.Scenario("network.mec-nodes=3", "network.devices-per-mec=500", "episodes=5");
