@@ -83,7 +83,7 @@ public class ResourceLimitTests
 
         var world = up.Run.World;
         ImmutableArray<int> devices = [0, 1, 2, 3];
-        var d2dPaths = world.AssignD2dChannels(cell: 0, devices, episode: 1).BroadcastPaths.OfType<RadioPath>();
+        var d2dPaths = world.D2d.AssignChannels(cell: 0, devices, episode: 1).BroadcastPaths.OfType<RadioPath>();
         var uplinkPaths = devices.Select(device => world.Cellular.UplinkPath(device, 0));
         var downlinkPaths = devices.Select(device => world.Cellular.MulticastPath(0, [device]));
 
@@ -107,7 +107,7 @@ public class ResourceLimitTests
     {
         var world = SchemeRuns.World($"environment={environment}", $"load.tasks={tasks}", "load.task-cells=3");
 
-        var d2d = world.GetD2dOptions(cell: 0);
+        var d2d = world.D2d.GetOptions(cell: 0);
 
         Assert.Equal(channels, d2d.Channels);
         Assert.Equal(totalHz, d2d.Channels * d2d.ChannelBandwidthHz, tolerance: 1);

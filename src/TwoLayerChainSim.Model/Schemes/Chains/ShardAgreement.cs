@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Schemes;

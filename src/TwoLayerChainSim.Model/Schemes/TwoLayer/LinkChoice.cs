@@ -37,7 +37,7 @@ internal sealed class LinkChoice
     public LinkChoice(SimulatedWorld world, int cell, CellSelection selection, D2dSchedule schedule)
     {
         var radio = world.Options.Radio;
-        var d2d = world.GetD2dOptions(cell);
+        var d2d = world.D2d.GetOptions(cell);
         var voters = selection.FullDevices;
         _simulator = world.Simulator;
         _d2dLatency = d2d.Propagation.MeanSeconds;

@@ -90,7 +90,7 @@ internal sealed class LocalAgreement(SimulatedWorld world, int cell, TwoLayerOpt
     /// <summary>Returns the rate of a D2D channel at 1 bit/s/Hz, or the slowest voter's share of its trace.</summary>
     private double EstimateRate(ImmutableArray<int> voters)
     {
-        var d2dRate = world.GetD2dOptions(cell).ChannelBandwidthHz;
+        var d2dRate = world.D2d.GetOptions(cell).ChannelBandwidthHz;
         return world.Measured?.Rates is null
             ? d2dRate
             : Math.Min(d2dRate, world.Cellular.EstimateSlowestRate(voters) / voters.Length);
@@ -139,7 +139,7 @@ internal sealed class LocalAgreement(SimulatedWorld world, int cell, TwoLayerOpt
             [.. minerIds.Select(id => world.Streams.Stream(name, id, episode.Number))];
 
         var airtime =
-            SimDuration.FromSeconds(ToProposal(block).SizeBits / world.GetD2dOptions(cell).ChannelBandwidthHz);
+            SimDuration.FromSeconds(ToProposal(block).SizeBits / world.D2d.GetOptions(cell).ChannelBandwidthHz);
         var propagationStreams = CreateStreams("lmuc-propagation");
 
         // The mining share is below 1 if a device divides its power among false (sybil) identities. The mining factor

@@ -52,8 +52,8 @@ internal sealed class LocalRadio
             : selection.Selected;
         if (world.Options.D2d.Enabled)
         {
-            _schedule = world.AssignD2dChannels(cell, _devices, episode.Number);
-            _d2d = world.CreateD2d(cell, _schedule, episode.Number);
+            _schedule = world.D2d.AssignChannels(cell, _devices, episode.Number);
+            _d2d = world.D2d.CreateNetwork(cell, _schedule, episode.Number);
         }
 
         EstimateLinks(selection);

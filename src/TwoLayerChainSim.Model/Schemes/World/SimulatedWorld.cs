@@ -20,7 +20,6 @@ public sealed class SimulatedWorld
     private readonly double _reachMetres;
     private readonly bool _hasUnknownNeighbours;
     private readonly double[] _frequencyHz;
-    private readonly ImmutableArray<ImmutableArray<int>> _tasksByCell;
     private readonly ImmutableArray<int> _taskByDevice;
     private readonly Dictionary<(int Task, ImmutableArray<int> Cells), ImmutableArray<int>> _devicesByTask = [];
 
@@ -36,7 +35,7 @@ public sealed class SimulatedWorld
         Threads = threads;
 
         // Layout.
-        _tasksByCell = FederatedTask.TasksOfCells(options);
+        var tasksByCell = FederatedTask.TasksOfCells(options);
         topology ??= WorldLayout.CreateTopology(options, streams);
         ServerSite = FaultTargets.FindServer(options.Sites, topology);
         _attacks = options.Attacks with { ServerSite = ServerSite };
@@ -48,7 +47,7 @@ public sealed class SimulatedWorld
             : double.PositiveInfinity;
         _hasUnknownNeighbours = options is { BackboneFile: not null, Sites.CellsAtSites: true, HasMap: false }
             && options is { Movement.Moves: false, OutageModel: OutageModel.Detailed };
-        _taskByDevice = WorldLayout.AssignTasks(Topology, _tasksByCell);
+        _taskByDevice = WorldLayout.AssignTasks(Topology, tasksByCell);
         var areas = WorldLayout.CreateMovementAreas(options, Topology, _taskByDevice, AreInReach);
         DevicePositions = new DevicePositions(
             simulator, Topology, WorldLayout.GetPlacement(options), options.Movement, areas, options.Trace, streams);
@@ -73,7 +72,8 @@ public sealed class SimulatedWorld
         Processors = new MecProcessors(simulator, options.MecNodes);
 
         Shared = options.Load.Tasks > 0 ? new SharedNodes(simulator, options.MecNodes) : null;
-        D2dLinks = new LinkBudget(Topology, options.Radio, streams, options.D2d.PathLoss, DevicePositions);
+        var d2dLinks = new LinkBudget(Topology, options.Radio, streams, options.D2d.PathLoss, DevicePositions);
+        D2d = new CellD2d(options, simulator, Topology, streams, Cellular, d2dLinks, tasksByCell);
         Keys = new KeyRing(streams.Key("signing-keys"));
 
         // Attackers, faults and processor speeds.
@@ -117,7 +117,7 @@ public sealed class SimulatedWorld
     /// <summary>The radio links between devices and base stations.</summary>
     public CellularNetwork Cellular { get; }
 
-    internal LinkBudget D2dLinks { get; }
+    internal CellD2d D2d { get; }
 
     /// <summary>The network between MEC nodes.</summary>
     public BackboneNetwork Backbone { get; }
@@ -294,9 +294,7 @@ public sealed class SimulatedWorld
 
     /// <summary>Assigns device-to-device (D2D) channels to some of a cell's devices for one episode.</summary>
     public D2dNetwork ScheduleD2d(int cell, ImmutableArray<int> devices, int episode) =>
-        this.CreateD2d(cell, this.AssignD2dChannels(cell, devices, episode), episode);
-
-    internal int CountTasks(int cell) => _tasksByCell[cell].Length;
+        D2d.CreateNetwork(cell, D2d.AssignChannels(cell, devices, episode), episode);
 
     /// <summary>Returns the ledger's node number of a MEC node.</summary>
     public static int NodeOfMec(int cell) => cell;

@@ -155,7 +155,8 @@ internal sealed class LedgerCheck(List<LedgerLine> blocks, List<LedgerLine> entr
     private string? CheckAnchors(LedgerLine block)
     {
         var anchor = _entriesByBlock[block.BlockName].FirstOrDefault(entry =>
-            entry.ReadTransaction().Kind == TransactionKind.RelayedBlock && !_digests.Contains(entry["payload_digest"]));
+            entry.ReadTransaction().Kind == TransactionKind.RelayedBlock
+            && !_digests.Contains(entry["payload_digest"]));
         if (anchor is null)
         {
             return null;

@@ -8,8 +8,7 @@ internal static class LedgerFiles
     private static readonly Column<BlockRow>[] BlockColumns =
     [
         new("chain", "string", "name of the chain, as in verdicts.csv", row => row.Block.Chain),
-        new("layer", "string", "local or global; a design's only chain is global",
-            row => row.Chain.Site is null ? "global" : "local"),
+        new("layer", "string", "local or global; a design's only chain is global", row => row.Chain.Layer),
         new("height", "integer", "position in the chain, from 0", row => Format(row.Block.Height)),
         new("episode", "integer", "episode; the earliest if it combines several", row => row.Block.Episode),
         new("time_ns", "integer", "simulated time of the proposal", row => Format(row.Block.TimeNs)),

@@ -1,6 +1,7 @@
 using System.IO.Compression;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using TwoLayerChainSim.Model.Consensus;
 
 namespace TwoLayerChainSim.Experiments.Measurements;
 
@@ -35,7 +36,11 @@ internal sealed record RecordedLedger(
 
 /// <param name="Site">The site of a local chain; null for a global chain.</param>
 /// <param name="Shard">The global chain that anchors a local chain's blocks; null for a global chain.</param>
-internal sealed record RecordedChain(string Name, string HeaderName, int? Site, string? SiteName, string? Shard);
+internal sealed record RecordedChain(string Name, string HeaderName, int? Site, string? SiteName, string? Shard)
+{
+    [JsonIgnore]
+    public string Layer => KeyChoice.Word(Site is null ? nameof(ChainLayers.Global) : nameof(ChainLayers.Local));
+}
 
 /// <summary>A row of blocks.csv. <see cref="LedgerFiles"/> describes the members.</summary>
 internal sealed record RecordedBlock(

@@ -39,7 +39,7 @@ internal sealed class LedgerDrawing
         foreach (var chain in _excerpt.Chains)
         {
             var owner = Markup.Quote(NameOwner(chain, html));
-            var layer = chain.Site is null ? "global" : "local";
+            var layer = chain.Layer;
             html.Add($"<li class=\"{layer}\" title=\"{owner}\"><span>{owner}</span><small>{chain.Name}</small></li>");
         }
 
@@ -111,7 +111,7 @@ internal sealed class LedgerDrawing
         foreach (var block in _excerpt.Blocks)
         {
             var box = _blocksByDigest[block.Digest];
-            var style = _excerpt.Chains[box.Lane].Site is null ? "global" : "local";
+            var style = _excerpt.Chains[box.Lane].Layer;
             var (id, title) = (_excerpt.FindId(block)!, BlockViews.GetTitle(block));
             if (block.IsCaptured)
             {
