@@ -76,7 +76,8 @@ internal sealed class IncentiveAnswer(IncentiveDecision decision, Legend legend)
     private (string, ResultTable) DescribePurchase(IncentiveOption paid, IncentiveOption deadline)
     {
         var design = legend.Label(paid.Design);
-        var purchase = $"In {design}, the incentive with the least energy, {Name(paid)}, pays "
+        var subject = decision.HasEnergyWinner ? $"the incentive with the least energy, {Name(paid)}," : Name(paid);
+        var purchase = $"In {design}, {subject} pays "
             + $"{Format(paid, DeviceMetrics.PaymentRatio)} times the cost of honest work and gives "
             + DescribeChanges(paid, decision.Unpaid ?? deadline);
         var verdict = decision.Unpaid is { } unpaid
