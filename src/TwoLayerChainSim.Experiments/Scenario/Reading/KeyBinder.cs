@@ -156,7 +156,9 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
     public void BindOverrides(IEnumerable<ScenarioOverride> overrides)
     {
         var seen = new Dictionary<string, ValueOrigin>();
-        foreach (var change in overrides)
+
+        // The hint for an unknown key depends on the incentive.
+        foreach (var change in overrides.OrderBy(change => change.Key != "incentive"))
         {
             var (path, value, option) = change;
 
@@ -246,7 +248,21 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
     private string? SuggestKey(string path)
     {
         var leaf = path[(path.LastIndexOf('.') + 1)..];
-        return table.Keys.FirstOrDefault(key => key.Leaf == leaf)?.Path
+        return FindKeyOfIncentive(leaf)
+            ?? table.Keys.FirstOrDefault(key => key.Leaf == leaf)?.Path
             ?? Suggestion.FindClosest(path, [.. table.Keys.Select(key => key.Path), .. OtherNames, .. table.Sections]);
+    }
+
+    /// <summary>Finds the key of the chosen incentive that has a name, which other games may have too.</summary>
+    private string? FindKeyOfIncentive(string leaf)
+    {
+        if (_written.ElementAtOrDefault(table.IndexOf("incentive"))?.Node is not TextNode incentive)
+        {
+            return null;
+        }
+
+        string[] sections = incentive.Value == "combined" ? ["stackelberg", "contract"] : [incentive.Value];
+        return sections.SelectMany(section => new[] { $"{section}.{leaf}", $"{section}.{leaf}-per-device" })
+            .FirstOrDefault(path => table.IndexOf(path) >= 0);
     }
 }
