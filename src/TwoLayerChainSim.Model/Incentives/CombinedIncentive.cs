@@ -67,6 +67,7 @@ public sealed class CombinedIncentive : IIncentive, IPublisherUtility, IRemember
             Quote = new Quote(contract.Quote!.Offer + (game.Quote?.Offer ?? default))
             {
                 ContractType = contract.Quote.ContractType,
+                Item = contract.Quote.Item,
                 Prices = game.Quote?.Prices,
             },
         };

@@ -66,6 +66,9 @@ public sealed record DeviceTerms(int Device)
 
     internal Quote? Quote { get; init; }
 
+    /// <summary>The kind of <see cref="Reason"/> for a trusted device that does not take part.</summary>
+    internal Refusal? Refusal { get; init; }
+
     /// <summary>True if the device gets no offer because of its reputation.</summary>
     internal bool IsDistrusted { get; init; }
 

@@ -9,6 +9,9 @@ internal sealed record Quote(Tokens Offer)
     /// <summary>The device's type in a contract, from 1 for the worst data.</summary>
     public int? ContractType { get; init; }
 
+    /// <summary>The item of the contract that the device took.</summary>
+    public (double Hz, Tokens Reward)? Item { get; init; }
+
     /// <summary>The tokens per minute in the Stackelberg game.</summary>
     public (double Training, double Consensus)? Prices { get; init; }
 

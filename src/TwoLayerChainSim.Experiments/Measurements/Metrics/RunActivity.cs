@@ -72,6 +72,14 @@ internal sealed record RunActivity(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public TraceWaits? TraceWaits { get; init; }
 
+    /// <summary>What the game or the contract decided; null without them, or for an earlier release.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public PayReport? Pay { get; init; }
+
+    /// <summary>Whom reputations kept out; null without them or attackers, or for an earlier release.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ExclusionReport? Exclusion { get; init; }
+
     /// <summary>The simulated time at which a run with <see cref="Faults"/> ended.</summary>
     public double? EndSeconds { get; init; }
 
@@ -84,7 +92,9 @@ internal sealed record RunActivity(
     internal LearningScore Score => IsJudgedBalanced ? LearningScore.Balanced : LearningScore.Plain;
 
     /// <summary>Combines the counts of all learning tasks of a run that has ended.</summary>
-    public static RunActivity Count(SchemeRun run, IEnumerable<EpisodeReport> reports)
+    /// <param name="nameDevices">Returns the user's name of each device; null to list no single devices.</param>
+    public static RunActivity Count(
+        SchemeRun run, IEnumerable<EpisodeReport> reports, Func<SimulatedWorld, string[]>? nameDevices = null)
     {
         // Both real and timing-only learning tasks count activity. Tasks may share one counter, and Distinct keeps it
         // from being counted twice.
@@ -125,6 +135,8 @@ internal sealed record RunActivity(
                 : null,
             Outages = run.World.Outages.Report,
             TraceWaits = run.World.Measured?.Waits.Report,
+            Pay = run.Pay.Summarise(run.World, nameDevices),
+            Exclusion = run.Exclusion.Summarise(run.World),
             EndSeconds = hasFaults ? reports.Max(report => (report.EndedAt - SimTime.Zero).TotalSeconds) : null,
             Samples = Enumerable.Range(0, run.World.Topology.PhysicalDeviceCount)
                 .Sum(device => (long)run.LargestTask.Learning.SamplesOf(device)),

@@ -227,7 +227,10 @@ internal sealed class RunBatch
                 HasLeakedState = run.Tasks.Any(entry =>
                     entry.Task.Learning is RealLearning { Trainer: ProgramTrainer { HasLeakedState: true } }),
             },
-            Activity = RunActivity.Count(run, reports) with { IsJudgedBalanced = judging == LearningScore.Balanced },
+            Activity = RunActivity.Count(run, reports, SampleDivision.NameDevices) with
+            {
+                IsJudgedBalanced = judging == LearningScore.Balanced,
+            },
             Captured = reports.Sum(report => report.Counts.Captured),
             Remark = DescribeIncentive(planned.Key.Replication, reports) + TraceFile.DescribeStandstill(run.World),
         };

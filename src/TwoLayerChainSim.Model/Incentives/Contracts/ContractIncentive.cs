@@ -137,8 +137,8 @@ public sealed class ContractIncentive(int task, ContractIncentiveOptions options
         {
             // Frequencies do not decrease with the type, so the first item is the slowest.
             var slowestGhz = ToHertz(contract.Items[0]) / 1e9;
-            return Exclude(job, FormattableString.Invariant(
-                $"no item is as slow as {maxGhz:g3} GHz, the least is {slowestGhz:g3} GHz"));
+            FormattableString reason = $"no item is as slow as {maxGhz:g3} GHz, the least is {slowestGhz:g3} GHz";
+            return Exclude(job, FormattableString.Invariant(reason)) with { Refusal = Refusal.TooSlow };
         }
 
         var best = possible.MaxBy(item => contract.Options.WorkerUtility(type, item));
@@ -158,7 +158,12 @@ public sealed class ContractIncentive(int task, ContractIncentiveOptions options
             TrainingHz = ToHertz(item),
             DeadlineSeconds = options.Patience * (seconds + (job.ConsensusCycles / job.FrequencyMaxHz)),
             Reason = reason,
-            Quote = new Quote(reward) { ContractType = type + 1, Costs = (cost - sendingCost, sendingCost) },
+            Quote = new Quote(reward)
+            {
+                ContractType = type + 1,
+                Item = (ToHertz(item), reward),
+                Costs = (cost - sendingCost, sendingCost),
+            },
         };
     }
 

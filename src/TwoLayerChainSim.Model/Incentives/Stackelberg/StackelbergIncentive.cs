@@ -89,7 +89,7 @@ public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions o
     {
         if (!outcome.TakesPart)
         {
-            return new DeviceTerms(device) { TakesPart = false, Reason = outcome.Reason };
+            return new DeviceTerms(device) { TakesPart = false, Reason = outcome.Reason, Refusal = Classify(outcome) };
         }
 
         var reply = outcome.Reply;
@@ -107,6 +107,24 @@ public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions o
                 Prices = outcome.Prices is { } prices ? (prices.TrainingPerMinute, prices.MiningPerMinute) : null,
             },
         };
+    }
+
+    private Refusal Classify(ClientOutcome absent)
+    {
+        if (absent.Decision == ClientDecision.NotTaken)
+        {
+            return Refusal.Unprofitable;
+        }
+
+        var work = absent.Work;
+        var leastWork = (options.WorkShareMin * work.TrainingGhzMinutes) + work.MiningGhzMinutes;
+        if (leastWork > work.FrequencyMaxGhz * work.DeadlineMinutes)
+        {
+            return Refusal.TooSlow;
+        }
+
+        var hasNoShare = absent.Bounds.Training <= 0 && options.Budget > options.MiningBudget;
+        return hasNoShare ? Refusal.NoShare : Refusal.SmallBudget;
     }
 
     private StackelbergOptions CreateGameOptions(ClientWork[] clients)

@@ -30,6 +30,12 @@ internal sealed class DeviceOutcomes(Episode episode)
 
     public bool Votes(int device) => Voters.Contains(device);
 
+    public bool IsUsed(int device) => Used.Contains(device);
+
+    /// <summary>Returns the cycles of training and of expected consensus work of a device that trains.</summary>
+    public double GetAgreedCycles(int device) =>
+        (Jobs[device].TrainingCycles * _participation.FindTerms(device)!.TrainingShare) + Jobs[device].ConsensusCycles;
+
     public double GetPayment(int device) => new Tokens(MicroTokens[device].Sum()).InTokens;
 
     public double? FindEpsilon(int device) =>

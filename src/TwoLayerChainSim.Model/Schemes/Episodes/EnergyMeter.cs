@@ -12,6 +12,12 @@ internal sealed class EnergyMeter(WorldOptions options)
     /// <summary>Energy used by the devices' processors so far.</summary>
     public double DeviceJoules { get; private set; }
 
+    /// <summary>The part of <see cref="DeviceJoules"/> for training and for checking updates.</summary>
+    public double ComputingJoules { get; private set; }
+
+    /// <summary>The energy that the same training and checks would take at each device's own speed.</summary>
+    public double FullSpeedJoules { get; private set; }
+
     /// <summary>Each device's energy for training and for checking updates; null if nobody reads it.</summary>
     public Dictionary<int, double>? JoulesByDevice { get; set; }
 
@@ -32,9 +38,13 @@ internal sealed class EnergyMeter(WorldOptions options)
     /// <param name="fullSpeedHz">The device's own speed, at which it draws its full measured power.</param>
     public void Compute(int device, double cycles, double frequencyHz, double fullSpeedHz)
     {
-        var joules = UsesMeasuredPower
-            ? GetComputingWatts(frequencyHz / fullSpeedHz) * cycles / frequencyHz
-            : _coefficient * cycles * frequencyHz * frequencyHz;
+        double GetJoules(double hz) => UsesMeasuredPower
+            ? GetComputingWatts(hz / fullSpeedHz) * cycles / hz
+            : _coefficient * cycles * hz * hz;
+
+        var joules = GetJoules(frequencyHz);
+        ComputingJoules += joules;
+        FullSpeedJoules += GetJoules(fullSpeedHz);
         DeviceJoules += joules;
         JoulesByDevice?[device] = JoulesByDevice.GetValueOrDefault(device) + joules;
     }

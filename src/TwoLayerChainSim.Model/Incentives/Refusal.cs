@@ -1,0 +1,17 @@
+namespace TwoLayerChainSim.Model.Incentives;
+
+/// <summary>The reason why a trusted device does not work under an incentive.</summary>
+internal enum Refusal
+{
+    /// <summary>Its highest frequency misses the game's deadline, or is below all items of the contract.</summary>
+    TooSlow,
+
+    /// <summary>Its Shapley value is not positive, so no budget would give it a share.</summary>
+    NoShare,
+
+    /// <summary>Its share of the budget does not cover its cost.</summary>
+    SmallBudget,
+
+    /// <summary>It costs the publisher more than it adds to the model's value.</summary>
+    Unprofitable,
+}
