@@ -14,6 +14,10 @@ internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scena
 
     public override IReadOnlyList<PlannedRun> Runs => study.Runs;
 
+    private Metric[] OpeningMetrics => Scenario.Settings.Sweep.Metrics.IsEmpty
+        ? IncentiveAxes.ListOpening([.. study.Axes.Select(axis => axis.Key)])
+        : [];
+
     public override (string Yaml, string RunIdPrefix) Identify(ResolvedScenario recorded, Preparation prepared) =>
         (StudyFacts.FormatConfig(recorded, study.ConfigComments, prepared.Runs), recorded.Configuration);
 
@@ -27,10 +31,30 @@ internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scena
         }),
     };
 
-    private IEnumerable<Figure> ListNamedFigures(ReportContent content) => content.Figures
-        .Select(figure => figure.Companion ?? figure)
-        .Where(figure => study.DrawnMetrics.Contains(Metrics.TotalEnergy)
-            || !figure.Id.StartsWith(CurveChart.ToSlug(Metrics.TotalEnergy.Name), StringComparison.Ordinal));
+    /// <summary>Lists the figures of the named or the default metrics. The latter begin with the delay.</summary>
+    private IEnumerable<Figure> ListNamedFigures(ReportContent content)
+    {
+        var unnamed = OpeningMetrics.Append(Metrics.TotalEnergy).Except(study.DrawnMetrics)
+            .Select(metric => CurveChart.ToSlug(metric.Name));
+        return content.Figures.Select(figure => figure.Companion ?? figure)
+            .Where(figure => !unnamed.Any(name => figure.Id.StartsWith(name, StringComparison.Ordinal)))
+            .OrderBy(figure => OpeningMetrics.Length > 0 && figure.Y.Column != Metrics.Delay.Name);
+    }
+
+    /// <summary>Says what still defends a model if a threshold of reputation is swept; otherwise empty.</summary>
+    private static string DescribeThreshold(string[] axes, MetricTable table)
+    {
+        var keptOut = table.GetRows(MetricCatalog.Find("malicious_kept_out"))
+            .Where(row => axes.Any(axis => IncentiveAxes.IsThreshold(axis) && IsZero(Swept.GetValue(row.Run, axis))))
+            .Where(row => row.Measurement.Episode is not null)
+            .Average(row => row.Measurement.Value);
+        return keptOut > 0
+            ? $"At a threshold of 0, {EstimateText.Percent(keptOut.Value)} of the attackers' updates still stay out of "
+                + "the model: the threshold does not turn the update check off."
+            : string.Empty;
+
+        static bool IsZero(string values) => values.Split('+').All(value => CsvNumbers.TryParse(value) == 0);
+    }
 
     private ReportContent BuildContent(MetricTable table, LearningCurves curves)
     {
@@ -52,9 +76,11 @@ internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scena
         var designs = Runs.Select(run => run.Scenario).Distinct().Select(DesignNames.Identify).Distinct().ToArray();
         var design = designs is [var only] && !axes.Contains(DesignNames.Key) ? $"Design: {Legend.Label(only)}." : "";
         var metrics = Scenario.Settings.Sweep.Metrics.IsEmpty
-            ? study.DrawnMetrics.Replace(LearningScore.Plain.Metric, table.Score.Metric)
+            ? OpeningMetrics.Union(study.DrawnMetrics).ToImmutableArray()
+                .Replace(LearningScore.Plain.Metric, table.Score.Metric)
             : study.DrawnMetrics;
         return report.Build(metrics, metric => AskedMetrics.GetReported(metric, table))
+            .With(Caveat.From(CaveatKind.IncentiveBaseline, DescribeThreshold(axes, table)))
             .With(StudyFinding.From("design", Importance.Setup, design))
             .With(StudyFinding.From("rounding", Importance.Setup, labels.DescribeRounding()))
             .With(PaymentCaveats.CheckCurrencies(runs, study.DrawnMetrics))

@@ -22,6 +22,9 @@ internal static class PlainNames
         ["consensus.processing"] = "time per consensus message",
         ["consensus.store"] = "time to store a block",
         ["radio.access-mean"] = "mean access delay",
+        ["two-layer.selection-threshold"] = "reputation threshold",
+        ["two-layer.selection-threshold+contract.reputation-min"] = "reputation thresholds",
+        ["stackelberg.budget"] = "Stackelberg budget",
         ["gmuc.shards"] = "shards",
         ["delay_upload"] = "delay of upload and copying",
         ["delay_to_voters"] = "delay of copying to voters",
@@ -65,7 +68,8 @@ internal static class PlainNames
     private static readonly string[] Nouns = ["bytes", "delay", "devices", "energy", "income", "messages", "updates"];
 
     /// <summary>Names a key, such as "mean backbone delay", or several keys that are joined by "+".</summary>
-    public static string NameKey(string key) => Phrases.Join(key.Split('+').Select(NameOneKey));
+    public static string NameKey(string key) =>
+        Exceptions.GetValueOrDefault(key) ?? Phrases.Join(key.Split('+').Select(NameOneKey));
 
     /// <summary>Names the share or count of a flag, such as "20 % attackers" or "1 crashed site".</summary>
     public static string NameAmount(string flag, string amount) =>

@@ -2,16 +2,13 @@ using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Schemes;
+using static TwoLayerChainSim.Experiments.Studies.IncentiveAxes;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>The caveats of studies that compare payments or vary a budget.</summary>
 internal static class PaymentCaveats
 {
-    private const string GameBudget = "stackelberg.budget";
-    private const string MiningBudget = "stackelberg.mining-budget";
-    private const string ContractBudget = "contract.budget-per-device";
-
     /// <summary>Returns a caveat if a report shows the tokens of several incentives.</summary>
     /// <remarks>No exchange rate follows from the settings: the contract's rewards ignore the simulated work.</remarks>
     public static IEnumerable<StudyFinding> CheckCurrencies(IEnumerable<PlannedRun> runs, IEnumerable<Metric> shown)
@@ -30,9 +27,7 @@ internal static class PaymentCaveats
     public static IEnumerable<StudyFinding> CheckBudgets(
         IReadOnlyList<PlannedRun> runs, MetricTable table, string[] axes)
     {
-        var budgets =
-            axes.Where(axis => axis.Split('+').All(key => key is GameBudget or MiningBudget or ContractBudget));
-        foreach (var axis in budgets)
+        foreach (var axis in axes.Where(IsBudget))
         {
             string[] incentives = [axis.Split('.')[0], CombinedIncentive.Entry.Name];
             var affected = runs.Where(run => incentives.Contains(run.Scenario.Settings.Incentive))

@@ -1,0 +1,32 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Studies;
+
+/// <summary>The keys of budgets and of reputation thresholds, and the metrics that a sweep over them shows.</summary>
+internal static class IncentiveAxes
+{
+    public const string GameBudget = "stackelberg.budget";
+    public const string MiningBudget = "stackelberg.mining-budget";
+    public const string ContractBudget = "contract.budget-per-device";
+
+    public static ImmutableArray<string> Thresholds { get; } =
+        ["two-layer.selection-threshold", "contract.reputation-min"];
+
+    public static bool IsBudget(string axis) =>
+        axis.Split('+').All(key => key is GameBudget or MiningBudget or ContractBudget);
+
+    public static bool IsThreshold(string axis) => axis.Split('+').All(Thresholds.Contains);
+
+    /// <summary>Lists the metrics that precede the default ones if the user names none.</summary>
+    public static Metric[] ListOpening(string[] axes)
+    {
+        if (axes.Any(IsBudget))
+        {
+            return [Metrics.Payment, Metrics.TrainingFrequency, MetricCatalog.Find("income_honest")];
+        }
+
+        Metric[] excluded = [MetricCatalog.Find("excluded_malicious"), MetricCatalog.Find("excluded_honest")];
+        return axes.Any(IsThreshold) ? [Metrics.Accuracy, Metrics.Delay, .. excluded] : [];
+    }
+}
