@@ -18,8 +18,8 @@ internal sealed class RunCommand(Terminal terminal, Interruption interruption, I
 
     public override Command Create() => Create(
         name: "run",
-        description: "Runs one design and shows each episode, with means over the replications",
-        example: "run --designs flchain",
+        description: "Runs one design: its delay, accuracy, pay and reputations",
+        example: "run --devices 20 --incentive stackelberg",
         [.. QuestionOptions.All, SharedOptions.Scheme, SaveModel, _metric]);
 
     protected override Experiment CreateExperiment(ResolvedScenario scenario, Question question, ParseResult parsed)

@@ -202,9 +202,9 @@ internal static class AnswerText
     {
         List<string> closing = [.. answer.Caveats.Take(caveats).SelectMany(FormatCaveat)];
         closing.AddRange(setup);
-        if (answer.ScenarioFile is { } file && Path.GetDirectoryName(report) is { } folder)
+        if (Path.GetDirectoryName(report) is { } folder)
         {
-            closing.Add($"Try it: {ShellText.Format("run", Path.Combine(folder, file))}");
+            closing.AddRange(answer.FollowUps.Select(command => command.Format(folder)));
         }
 
         closing.Add(FormatHint(answer.Caveats.Count - caveats, omittedStudies: 0));

@@ -72,7 +72,8 @@ internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scen
             var own = new DeploymentAnswer(points, results.Results, table, Legend);
             var probed = Scenario.Settings.World.Privacy.Probe ? new PointResult(results.Runs, [.. table.Rows]) : null;
             var opening = ReportContent.TryBuild("the verdict", () => LeakageAnswer.Lead(
-                own.Build(RunAnswer.Build(table, point, means, legend, loads)), probed, summary, table.Score, legend));
+                DeviceAnswer.Extend(own.Build(RunAnswer.Build(table, point, means, legend, loads)), point, table),
+                probed, summary, table.Score, legend));
             var curves = ComparisonReport.BuildCurves(table, summary, legend, ComparisonFigures.GetLabels(table.Score));
 
             // More episodes do not mend a model that each episode ruins.

@@ -44,8 +44,8 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
     /// <summary>The id of the figure that belongs beside the verdict; null for the report's first figure.</summary>
     public string? FigureId { get; init; }
 
-    /// <summary>The scenario in the result folder with which <c>run</c> repeats the verdict; null for none.</summary>
-    public string? ScenarioFile { get; init; }
+    /// <summary>The commands that repeat the verdict, or answer the next question.</summary>
+    public IReadOnlyList<FollowUp> FollowUps { get; init; } = [];
 
     /// <summary>All statements besides the verdict, in reading order.</summary>
     public IReadOnlyList<StudyFinding> Findings { get; init; } = [];

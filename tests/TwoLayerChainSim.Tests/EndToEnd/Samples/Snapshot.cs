@@ -31,7 +31,7 @@ internal static class Snapshot
 
         var withoutPaths = study.Input.Aggregate(
             text.ToString(), (all, word) => all.Replace(SampleStudy.Resolve(word), word, StringComparison.Ordinal));
-        withoutPaths = Regex.Replace(withoutPaths, @"(Try it: twolayerchain run ).*[/\\](.*\.yaml).*", "$1$2");
+        withoutPaths = Regex.Replace(withoutPaths, @"(Try it: .*?twolayerchain \w+ ).*[/\\](.*\.yaml)'?", "$1$2");
         return Regex.Replace(withoutPaths, "^Report: .*", "Report: report.html", RegexOptions.Multiline);
     }
 

@@ -105,7 +105,7 @@ internal abstract class PlanAnswer(PlanStudy study, PlanResult result)
         {
             Verdict = Scope + answer.Verdict,
             Explanation = [.. explanation.Where(sentence => sentence.Length > 0)],
-            ScenarioFile = State.Best is null ? null : RecommendedScenario.FileName,
+            FollowUps = State.Best is null ? [] : [new("run", RecommendedScenario.FileName)],
         };
         return answer
             .MoveToSection("What could change?", DeadlineFigure.Id, "remedies", "headroom", "refused-candidate")

@@ -10,6 +10,8 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// </summary>
 internal static class RunAnswer
 {
+    public const string StageHeading = "Stage";
+
     /// <summary>Builds the verdict and the table of stages or faults; null if no run measured a delay.</summary>
     public static StudyAnswer? Build(
         MetricTable table, ObservedPoint? point, RunMeans means, Legend legend, DeploymentLoads? loads)
@@ -42,8 +44,7 @@ internal static class RunAnswer
         verdict = $"{verdict} {DescribeAccuracy(table)}".Trim();
 
         // The accuracy does not reveal a backdoor, so a successful one comes first.
-        var success = GetValues(table, Metrics.BackdoorSuccess).DefaultIfEmpty().Average();
-        if (success > point.Settings.Stress.MaxBackdoorSuccess)
+        if (FindBackdoorSuccess(point, table) is { } success)
         {
             verdict = $"The backdoor succeeds on {EstimateText.Percent(success)} of the marked images. {verdict}";
         }
@@ -52,7 +53,7 @@ internal static class RunAnswer
             "answer",
             delays.Length == 1 ? "Mean episode of one replication" : $"Mean episode of {delays.Length} replications",
             [
-                new("Stage", stage => stage.Name),
+                new(StageHeading, stage => stage.Name),
                 new("Time", stage => EstimateText.WithUnit(stage.Seconds, "s")),
                 new("Share", stage => FormatShare(stage.Seconds)),
             ],
@@ -71,6 +72,17 @@ internal static class RunAnswer
             Explanation = sentences[1..],
             Findings = [.. Caveat.From(CaveatKind.LateUpdates, DescribeCollection(table))],
         };
+    }
+
+    /// <summary>Returns whether the answer opens with a backdoor or the user's metrics.</summary>
+    public static bool HasUrgentOpening(ObservedPoint point, MetricTable table) =>
+        FindBackdoorSuccess(point, table) is not null || AskedMetrics.ListOpening(point.Run.Scenario, table).Length > 0;
+
+    /// <summary>Returns the share of marked images on which a backdoor succeeds; null if it is tolerable.</summary>
+    private static double? FindBackdoorSuccess(ObservedPoint point, MetricTable table)
+    {
+        var success = GetValues(table, Metrics.BackdoorSuccess).DefaultIfEmpty().Average();
+        return success > point.Settings.Stress.MaxBackdoorSuccess ? success : null;
     }
 
     private static string DescribeAccuracy(MetricTable table)

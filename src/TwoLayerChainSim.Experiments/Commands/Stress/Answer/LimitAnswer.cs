@@ -82,7 +82,7 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
         {
             Explanation = [.. ListExplanations()],
             FigureId = LimitTables.Id,
-            ScenarioFile = decision.ShownBreak is { } first ? AttackScenario.GetPath(first) : null,
+            FollowUps = decision.ShownBreak is { } first ? [new("run", AttackScenario.GetPath(first))] : [],
         };
 
     /// <summary>Returns some designs with a verb that agrees with them.</summary>

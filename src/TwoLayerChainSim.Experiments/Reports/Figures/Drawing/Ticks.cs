@@ -128,7 +128,7 @@ internal static class FigureTicks
         }
 
         // An axis that names a second position would suggest that there is a result for it.
-        if (positions is [> 0 and var only] && !hasBars)
+        if (positions is [> 0 and var only] && !hasBars && figure.X.Includes.IsEmpty)
         {
             return new Ticks(only / 2, only * (figure.X.IsLogarithmic ? 2 : 1.5), Major: [only], Minor: []);
         }
@@ -139,7 +139,7 @@ internal static class FigureTicks
         var intervals = positions.All(double.IsInteger)
             ? Math.Clamp(positions[^1] - positions[0], 1, maximumIntervals)
             : maximumIntervals;
-        var ticks = Enclose(positions, figure.X.IsLogarithmic, (int)intervals);
+        var ticks = Enclose([.. positions, .. figure.X.Includes], figure.X.IsLogarithmic, (int)intervals);
         if (figure.X.HasUnitPrefixes && figure.X.IsLogarithmic && ticks.Major.Count > maximumIntervals + 1)
         {
             // The labelled ticks are 1, 2, 5, 10 and so on, or powers of ten. Every second one is enough.

@@ -16,6 +16,7 @@ internal enum FailureCause
     CompromisedServer,
     CompromisedMiner,
     HugeUpdate,
+    NobodyHired,
 }
 
 /// <summary>Finds why a design failed at a point, from what its runs counted.</summary>
@@ -26,6 +27,7 @@ internal static class FailureCauses
 
     public static FailureCause FindCause(this ObservedPoint point) => point.Status switch
     {
+        DesignStatus.Idle when HasHiredNobody(point) => FailureCause.NobodyHired,
         DesignStatus.Stopped => ExplainStop(point),
         DesignStatus.Captured => ExplainCapture(point),
         DesignStatus.LearnedNothing when HasAveragedHugeUpdates(point) => FailureCause.HugeUpdate,
@@ -108,6 +110,9 @@ internal static class FailureCauses
             attacks.UpdateStrength * run.AttackersUsed * run.UpdateFalsifiers > run.Devices - run.MaliciousDevices;
         return isHuge && isPlainMean && IsUsual(point, point.Counts.Count(IsOutweighed));
     }
+
+    private static bool HasHiredNobody(ObservedPoint point) =>
+        IsUsual(point, point.Counts.Count(run => run.Pay is { Hired: 0 }));
 
     private static bool HasColludingSites(ObservedPoint point) =>
         point.Attacks is { MaliciousMecNodes: > 0, MecAttack: MecAttack.Collude };

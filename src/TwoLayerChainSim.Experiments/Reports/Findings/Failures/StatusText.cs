@@ -61,7 +61,8 @@ internal static class StatusText
             DesignStatus.Captured when reason is null => $"{was} captured by attackers",
             DesignStatus.Captured => $"{was} captured: {reason}",
             DesignStatus.Backdoored => "learned the attackers' backdoor",
-            DesignStatus.Idle => "used no update in most episodes",
+            DesignStatus.Idle when reason is null => "used no update in most episodes",
+            DesignStatus.Idle => $"used no update: {reason}",
             _ => $"learned nothing: {reason ?? "the model only guesses"}",
         };
     }
@@ -75,6 +76,7 @@ internal static class StatusText
         FailureCause.TooManyFaultySites => DescribeBrokenVotes(failed),
         FailureCause.CompromisedServer => "the server's site is compromised",
         FailureCause.CompromisedMiner => "a compromised site mined blocks without the honest updates",
+        FailureCause.NobodyHired => "every device declined the incentive or was turned away",
         FailureCause.HugeUpdate => DescribeHugeUpdates(failed),
         _ => null,
     };

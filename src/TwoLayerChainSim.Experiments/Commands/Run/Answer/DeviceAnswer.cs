@@ -1,0 +1,83 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Studies;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The part of the answer of <c>run</c> that says who works, who is paid and who is kept out.</summary>
+internal static class DeviceAnswer
+{
+    /// <summary>Adds pay and exclusions to the answer on delay and accuracy. Own rules have their verdict.</summary>
+    public static ReportContent Extend(ReportContent usual, ObservedPoint? point, MetricTable table)
+    {
+        if (point is null || point.Settings.HasOwnJudgement || point.Settings.HasOwnAllocation)
+        {
+            return usual;
+        }
+
+        var exclusion = new ExclusionText(point);
+        var answer = usual.Answer.With(StudyFinding.From("reputation", Importance.Detail, exclusion.DescribeSwitch()));
+        answer = answer with { FollowUps = [.. exclusion.ListFollowUps()] };
+        string[] told = [answer.Verdict, .. answer.Explanation];
+        if (PayDecision.Create(point.Counts, table) is not { } decision)
+        {
+            var hint = point.Run.Scenario.IsChosen("incentive") ? exclusion.DescribeSwitch() : string.Empty;
+            return usual with { Answer = Retell(answer, [.. told, exclusion.Describe(), hint]) };
+        }
+
+        var pay = new PayText(decision, point);
+        var verdict = $"{pay.Describe()} {exclusion.Describe()}".TrimEnd();
+        if (point.Status.HasFailed())
+        {
+            answer = Retell(answer, [.. told, pay.DescribeRefusals(), verdict]);
+        }
+        else if (RunAnswer.HasUrgentOpening(point, table))
+        {
+            answer = Retell(answer, [$"{answer.Verdict} {verdict}", .. answer.Explanation, pay.DescribeRefusals()]);
+        }
+        else
+        {
+            answer = Retell(answer, [verdict, pay.DescribeRefusals(), pay.DescribeEqualWork(), .. told]);
+        }
+
+        Figure[] figures = [.. WorkFigure.Draw(decision.Devices, hasContract: decision.Items.Length > 0)];
+        answer = AddTables(answer, decision) with
+        {
+            FigureId = figures.FirstOrDefault()?.Id ?? "earnings",
+            FollowUps = [.. pay.ListFollowUps(), .. answer.FollowUps],
+        };
+        return (usual with { Answer = answer, Figures = [.. usual.Figures, .. figures] })
+            .With(pay.ListEnergyFindings());
+    }
+
+    private static StudyAnswer Retell(StudyAnswer answer, string[] sentences) =>
+        answer with { Verdict = sentences[0], Explanation = [.. sentences[1..].Where(text => text.Length > 0)] };
+
+    /// <summary>Lets a table of pay replace that of the stages. The tables that are left become sections.</summary>
+    /// <remarks>A table of faults or tasks stays, because the user asked for those too.</remarks>
+    private static StudyAnswer AddTables(StudyAnswer answer, PayDecision decision)
+    {
+        List<StudyAnswer> sections =
+        [
+            new("Each type takes an item; type 1 has the worst record.", PayTables.BuildTypes(decision))
+            {
+                Question = "What does the contract offer?",
+            },
+            new("A device trains on its samples, for a price per minute.", PayTables.BuildDevices(decision))
+            {
+                Question = "What does each device contribute?",
+            },
+        ];
+        sections.RemoveAll(section => section.Table is null);
+        if (sections.Count == 0 || answer.Table?.Columns[0].Name != RunAnswer.StageHeading)
+        {
+            return answer with { Sections = [.. answer.Sections, .. sections] };
+        }
+
+        var stages = new StudyAnswer("The agreed frequencies set the time for training.", answer.Table)
+        {
+            Question = "How long does each stage take?",
+        };
+        return answer with { Table = sections[0].Table, Sections = [.. answer.Sections, .. sections[1..], stages] };
+    }
+}

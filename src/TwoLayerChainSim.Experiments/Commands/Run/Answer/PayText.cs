@@ -1,0 +1,128 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Incentives;
+using TwoLayerChainSim.Model.Incentives.Contracts;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The words for a <see cref="PayDecision"/>: prices, frequencies, pay, the bill and the energy.</summary>
+internal sealed class PayText(PayDecision decision, ObservedPoint point)
+{
+    /// <summary>The share that rounds to 0 %.</summary>
+    private const double NegligibleShare = 0.005;
+
+    private bool HasGame => point.Settings.Incentive != ContractIncentive.Entry.Name;
+
+    public string Describe()
+    {
+        if (decision.TrainingHz is not { } hz)
+        {
+            return $"Nobody is paid under {NameIncentive()}.";
+        }
+
+        var price = decision.Price is { } prices ? $" for {Format(prices)} tokens a minute" : "";
+        var pay = decision.Pay is { } tokens ? $"and earn {Format(tokens)} tokens per used update" : "but earn nothing";
+        var publisher = point.Settings.World.Tasks > 1 ? "A task's publisher" : "The publisher";
+        return $"Under {NameIncentive()}, devices train at {Format(hz, unit: 1e9)} GHz{price}, {pay}. "
+            + $"{publisher} pays {EstimateText.Significant(decision.Bill, digits: 3)} tokens per episode."
+            + DescribeEnergy();
+    }
+
+    /// <summary>Says why the game treats the devices alike; empty if it does not.</summary>
+    public string DescribeEqualWork()
+    {
+        if (!decision.HasEqualTerms)
+        {
+            return string.Empty;
+        }
+
+        const string Fact = "All get the same price because their work is equal";
+        var canVary = point.Settings.World.Learning.Table is null && !point.ProgramLoadsOwnData
+            && !point.Run.Scenario.IsChosen("learning.partition");
+        return canVary ? $"{Fact}; vary it with --set learning.partition=quantity-skew." : $"{Fact}.";
+    }
+
+    /// <summary>Says how many of the selected devices do not work, and why; empty if nearly all do.</summary>
+    public string DescribeRefusals()
+    {
+        var share = 1 - decision.HiredShare;
+        if (share < NegligibleShare)
+        {
+            return string.Empty;
+        }
+
+        var reason = decision.Refusals[0].Key switch
+        {
+            Refusal.TooSlow => "they are too slow for the terms",
+            Refusal.NoShare => "their few samples earn no share of any budget",
+            Refusal.SmallBudget => "the budget does not cover their cost",
+            _ => "they cost the publisher more than they add",
+        };
+        var because = decision.Refusals.Length > 1 ? "mainly because" : "because";
+        return $"{EstimateText.Percent(share)} of the selected devices do not work, {because} {reason}.";
+    }
+
+    public IEnumerable<StudyFinding> ListEnergyFindings()
+    {
+        if (decision.EnergySaved is null)
+        {
+            yield break;
+        }
+
+        yield return new(
+            "energy", Importance.Detail,
+            "The energy of computing covers training and checks, but not waiting, votes, mining or the radio; "
+            + $"compare --incentive none,{point.Settings.Incentive} measures all of it.");
+        if (point.Settings.World.Devices is { Power: PowerModel.Measured, EnergyCoefficient: 0 })
+        {
+            yield return new Caveat(
+                CaveatKind.OneProfile,
+                "The energy is that of one measured phone, on which a slow clock saves little or nothing. The papers' "
+                + "law is --set devices.energy-coefficient=1e-28.");
+        }
+    }
+
+    public IEnumerable<FollowUp> ListFollowUps()
+    {
+        if (HasGame)
+        {
+            var budget = CsvNumbers.TryParse(point.Run.Scenario[IncentiveAxes.GameBudget].Value.Text)!.Value;
+            var values = $"{CsvNumbers.Text(budget)},{CsvNumbers.Text(2 * budget)}";
+            yield return FollowUp.CreateSweep("with twice the budget", $"{IncentiveAxes.GameBudget}={values}");
+        }
+    }
+
+    private static string Format(Extremes values, double unit = 1)
+    {
+        var low = EstimateText.Significant(values.Low / unit, digits: 2);
+        var high = EstimateText.Significant(values.High / unit, digits: 2);
+        return low == high ? low : $"{low} to {high}";
+    }
+
+    private string NameIncentive()
+    {
+        if (point.Settings.Incentive == CombinedIncentive.Entry.Name)
+        {
+            return "the Stackelberg game and the reputation contract";
+        }
+
+        return HasGame ? "the Stackelberg game" : "the reputation contract";
+    }
+
+    private string DescribeEnergy()
+    {
+        if (decision.EnergySaved is not { } saved)
+        {
+            return string.Empty;
+        }
+
+        if (Math.Abs(saved) < NegligibleShare)
+        {
+            return " Computing takes as much energy as at full speed.";
+        }
+
+        var change = $"{EstimateText.Percent(Math.Abs(saved))} {(saved > 0 ? "less" : "more")}";
+        return $" Computing takes {change} energy than at full speed.";
+    }
+}

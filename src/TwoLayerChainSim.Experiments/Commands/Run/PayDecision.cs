@@ -1,0 +1,82 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Model.Incentives;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Studies;
+
+/// <summary>What the game and the contract decided in all replications of a run.</summary>
+internal sealed class PayDecision
+{
+    /// <summary>The ratio up to which amounts are equal. Sites with fewer voters have a little less to check.</summary>
+    private const double EqualRatio = 1.02;
+
+    private readonly PayReport[] _runs;
+
+    private PayDecision(PayReport[] runs) => _runs = runs;
+
+    /// <summary>The mean of the metric <c>payment</c>: the tokens per episode and task.</summary>
+    public double Bill { get; private init; }
+
+    public int DeviceCount { get; private init; }
+
+    /// <summary>The devices that worked in the replication of <see cref="Devices"/>.</summary>
+    public int WorkerCount => _runs.Where(run => run.Devices.Count > 0).Sum(run => run.Workers);
+
+    public Extremes? TrainingHz => Join(run => run.TrainingHz);
+
+    /// <inheritdoc cref="PayReport.Price"/>
+    public Extremes? Price => Join(run => run.Price);
+
+    /// <inheritdoc cref="PayReport.Pay"/>
+    public Extremes? Pay => Join(run => run.Pay);
+
+    /// <summary>The reasons why selected devices did not work, with their numbers, the most frequent first.</summary>
+    public KeyValuePair<Refusal, long>[] Refusals =>
+    [
+        .. _runs.SelectMany(run => run.Refusals).AggregateBy(one => one.Key, 0L, (sum, one) => sum + one.Value)
+            .OrderByDescending(one => one.Value),
+    ];
+
+    /// <summary>The share of the selected and trusted devices that worked.</summary>
+    public double HiredShare =>
+        (double)_runs.Sum(run => run.Hired) / _runs.Sum(run => run.Hired + run.Refusals.Values.Sum());
+
+    /// <summary>The share of the computing energy at full speed that is saved; null if nobody computed.</summary>
+    public double? EnergySaved => _runs.Any(run => run.FullSpeedJoules > 0)
+        ? 1 - (_runs.Sum(run => run.Joules) / _runs.Sum(run => run.FullSpeedJoules))
+        : null;
+
+    /// <summary>True if the game gave all devices the same price for the same work.</summary>
+    public bool HasEqualTerms => AreEqual(Join(run => run.Cycles)) && AreEqual(Price);
+
+    /// <inheritdoc cref="PayReport.Devices"/>
+    public DeviceTotals[] Devices => [.. _runs.SelectMany(run => run.Devices)];
+
+    /// <inheritdoc cref="PayReport.Items"/>
+    public SignedItem[] Items => [.. _runs.SelectMany(run => run.Items)];
+
+    /// <summary>Returns null if no incentive made offers, or if an earlier release made some of the runs.</summary>
+    public static PayDecision? Create(IReadOnlyList<RunActivity> runs, MetricTable table)
+    {
+        // The run's own mean covers other episodes than devices.csv if tasks share sites.
+        MetricRow[] bills = [.. table.GetRows(Metrics.Payment).Where(row => row.Measurement.Episode > 0)];
+        PayReport[] reports = [.. runs.Select(run => run.Pay).OfType<PayReport>()];
+        if (reports.Length == 0 || reports.Length != bills.DistinctBy(row => row.Run).Count())
+        {
+            return null;
+        }
+
+        return new(reports) { Bill = bills.Average(row => row.Measurement.Value ?? 0), DeviceCount = runs[0].Devices };
+    }
+
+    /// <summary>Returns the worker at a quantile of the pay, from 0 for the lowest to 1 for the highest.</summary>
+    public DeviceTotals GetQuantile(double share)
+    {
+        DeviceTotals[] workers = [.. Devices.Where(device => device.Episodes > 0)];
+        return workers[(int)(share * (workers.Length - 1))];
+    }
+
+    private static bool AreEqual(Extremes? values) => values is { } known && known.High <= EqualRatio * known.Low;
+
+    private Extremes? Join(Func<PayReport, Extremes?> select) => _runs.Select(select).Aggregate(Extremes.Join);
+}

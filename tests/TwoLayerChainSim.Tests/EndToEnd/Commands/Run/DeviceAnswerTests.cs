@@ -1,0 +1,197 @@
+using System.Text.RegularExpressions;
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Tests.Cli;
+using Row = System.Collections.Generic.Dictionary<string, string>;
+
+namespace TwoLayerChainSim.Tests.EndToEnd;
+
+/// <summary>What <c>run</c> says about pay and exclusions, checked against devices.csv and other runs.</summary>
+[Trait("Category", "EndToEnd")]
+public class DeviceAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
+{
+    private const string Timed = "--episodes 4 --replications 2 --set learning.mode=timing-only";
+    private const string Game = $"--devices 20 --incentive stackelberg {Timed}";
+    private const string Skew = "--set learning.partition=quantity-skew";
+    private const string Both = $"--devices 24 --incentive combined --attackers 25% {Skew} {Timed}";
+
+    [Theory]
+    [InlineData("--seed 1", 1)]
+    [InlineData("--seed 2 --designs flchain", 1)]
+    [InlineData("--seed 3 --attackers 20%", 1)]
+    [InlineData("--seed 4 --sites 2 --tasks 2", 2)]
+    public void The_game_has_the_numbers_of_its_devices(string options, int tasks)
+    {
+        var run = Ask($"run {Game} {Skew} {options}");
+        var workers = run.Devices.Where(row => row["selected"] == "1").ToArray();
+        var bill = Sum(run.Devices, "payment") / (2 * 4 * tasks);
+
+        Assert.StartsWith(
+            $"Under the Stackelberg game, devices train at {FormatRange(workers, "frequency_hz", 1e9)} GHz for "
+            + $"{FormatRange(workers, "training_price")} tokens a minute, and earn "
+            + $"{FormatRange(workers.Where(row => row["update"] == "used"), "payment")} tokens", run.Text);
+        Assert.Contains($"publisher pays {EstimateText.Significant(bill, 3)} tokens", run.Text);
+        Assert.Contains("An episode of", run.Text);
+        Assert.DoesNotContain("work is equal", run.Text);
+        Assert.All(workers.Where(row => row["replication"] == "0").GroupBy(row => row["device"]), device =>
+        {
+            var shown = run.Read("table.csv").Single(row => Regex.IsMatch(row["Devices"], $@"\b{device.Key}\b"));
+            Assert.Equal(device.Count(row => row["update"] == "used"), Get(shown, "Updates used"));
+            Assert.Equal(Sum(device, "payment"), Get(shown, "Total pay"), 0.005 * Sum(device, "payment"));
+            Assert.Equal(Sum(device, "frequency_hz") / device.Count() / 1e9, Get(shown, "GHz"), 0.001);
+        });
+        Assert.All(run.Read("figures/work.csv"), row => Assert.Equal("work_Gcycles", row["x_name"]));
+    }
+
+    [Theory]
+    [InlineData("--set devices.energy-coefficient=1e-28", "less")]
+    [InlineData("--set stackelberg.pace=0.3GHz", "more")]
+    public void The_energy_is_compared_with_a_real_run_at_full_speed(string option, string direction)
+    {
+        var paid = Ask($"run {Game} {option}");
+        var unpaid = Ask($"run --devices 20 {Timed} {option}");
+        var ratio = Sum(paid.Devices, "compute_energy_j") / Sum(unpaid.Devices, "compute_energy_j");
+
+        Assert.Contains($"Computing takes {100 * Math.Abs(1 - ratio):0} % {direction} energy", paid.Text);
+        Assert.Contains($"their work is equal; vary it with {Skew}", paid.Text);
+    }
+
+    [Fact]
+    public void Many_devices_have_the_quartiles_of_their_pay()
+    {
+        var run = Ask($"run --devices 240 --designs central --incentive stackelberg {Skew} {Timed}");
+        double[] totals =
+        [
+            .. run.Devices.Where(row => (row["replication"], row["selected"]) == ("0", "1"))
+                .GroupBy(row => row["device"], (_, rows) => Sum(rows, "payment")).Order(),
+        ];
+
+        Assert.Contains($"the {totals.Length} working devices", run.Text);
+        Assert.Equal(
+            Enumerable.Range(0, 5).Select(i => EstimateText.Significant(totals[i * (totals.Length - 1) / 4], 3)),
+            run.Read("table.csv").Select(row => row["Total pay"]));
+    }
+
+    [Fact]
+    public void The_contract_has_a_row_for_each_type()
+    {
+        var run = Ask($"run --devices 40 --incentive contract --attackers 20% {Timed}");
+        var types =
+            from row in run.Devices
+            where (row["replication"], row["episode"], row["selected"]) == ("0", "4", "1")
+            group row by (Type: row["contract_type"], Ghz: Get(row, "frequency_hz") / 1e9) into same
+            orderby same.Key
+            let pay = EstimateText.Significant(Sum(same, "payment") / same.Count(), 3)
+            select $"{same.Key.Type} {same.Key.Ghz:0.000} {same.Count()} {pay}";
+
+        Assert.Equal(types, run.Read("table.csv")
+            .Select(row => $"{row["Type"]} {row["Item: GHz"]} {row["Devices"]} {row["Pay per device"]}"));
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(3)]
+    [InlineData(4)]
+    public void Exclusions_and_returns_follow_the_reputations(int seed)
+    {
+        var run = Ask($"run --devices 40 --attackers 20% --episodes 8 --replications 1 --seed {seed} "
+            + "--set learning.mode=timing-only --set two-layer.probation=1 --set attacks.suspected=0.3");
+
+        // A reputation after one episode decides about the next, and nobody is out of the first.
+        var histories = run.Devices.GroupBy(row => row["device"]).ToLookup(
+            device => device.First()["malicious"],
+            device => device.SkipLast(1).Select(row => Get(row, "reputation") < 0.5).Prepend(false).ToList());
+        foreach (var group in histories)
+        {
+            int[] since = [.. group.Where(isOut => isOut[^1]).Select(isOut => isOut.LastIndexOf(false) + 2)];
+            var last = since.Max() > since.Min() ? $", the last from {since.Max()}" : "";
+            Assert.Matches($" {since.Length} of {group.Count()} [a-z (]+ episode {since.Min()} on{last}", run.Text);
+        }
+
+        var returned = histories["0"].Count(isOut => !isOut[^1] && isOut.Contains(true));
+        Assert.Matches($"Out only for a while:[^.]* {returned} honest device", run.Text);
+    }
+
+    [Theory]
+    [InlineData("--incentive none", "turn that off with --set two-layer.selection-threshold=0")]
+    [InlineData("--set two-layer.selection-threshold=0", "keep out 0 of 4 attackers, and 0 of 16 honest devices")]
+    [InlineData("--set attacks.whitewashing=true", "attackers came back under a new identity")]
+    [InlineData("--incentive contract --designs flchain", "FLchain has no reputations")]
+    [InlineData("--incentive contract --set contract.reputation-min=0.9", "16 of 16 honest devices")]
+    [InlineData("--incentive combined --metric energy,traffic", "^Two-layer needs .* 16 honest .* An episode")]
+    [InlineData("--incentive stackelberg --set stackelberg.budget=100.01", "^[^.]*declined.*budget does not cover")]
+    [InlineData("--incentive stackelberg --set stackelberg.model-value=0.01", "more than they add")]
+    [InlineData("--incentive stackelberg --set stackelberg.pace=1.5GHz", "too slow")]
+    [InlineData($"--incentive stackelberg {Skew} --set stackelberg.budget=1000000", "no share of any budget")]
+    public void The_answer_says_what_happened(string options, string expected) =>
+        Assert.Matches(expected, Ask($"run --devices 20 --attackers 20% {Timed} {options}").Text);
+
+    [Fact]
+    public void The_answer_needs_no_device_table_and_survives_the_journal()
+    {
+        static string GetOpening(Reply reply) => reply.Text.Split("Simulated:")[0];
+        var expected = GetOpening(Ask($"run {Both}"));
+        string[] parts = [Ask($"run {Both} --part 1/2").Folder, Ask($"run {Both} --part 2/2").Folder];
+
+        Assert.Matches("^Under .* Reputations keep out", expected);
+        Assert.Equal(expected, GetOpening(Ask($"run {Both} --set device-table=never")));
+        Assert.Equal(expected, GetOpening(Ask("collect", parts)));
+    }
+
+    [Theory]
+    [InlineData("with twice the budget", "^Payment per episode .* frequency .* never binds")]
+    [InlineData("with and without reputations", @"Share of attackers .* 0\+0 [^a-z]* 0 0 .*At a threshold of 0")]
+    public void The_offered_command_answers_the_next_question(string purpose, string expected)
+    {
+        var run = Ask($"run --devices 24 --incentive combined --attackers 25% {Timed}");
+        var offer = Regex.Match(run.Text, $"{purpose}, twolayerchain sweep '?(.*?yaml)'? --axis '?([^' ]+)").Groups;
+
+        Assert.Matches(expected, Ask("sweep", offer[1].Value, "--axis", offer[2].Value).Text);
+    }
+
+    [Theory]
+    [InlineData("sweep --incentive stackelberg --axis budget=1,2", "stackelberg.budget")]
+    [InlineData("run --incentive combined --set budget=1", "stackelberg.budget")]
+    [InlineData("run --incentive contract --set budget=1", "contract.budget-per-device")]
+    [InlineData("run --set budget=1", "payment-game.budget")]
+    public void A_budget_is_that_of_the_chosen_incentive(string command, string key) =>
+        Assert.Contains($"did you mean '{key}'", InProcessCli.RunAsTyped([.. command.Split(' '), "--dry-run"]).Error);
+
+    [Theory]
+    [InlineData("none,contract", false)]
+    [InlineData("none,stackelberg,contract", false)]
+    [InlineData("none,stackelberg,contract --set devices.energy-coefficient=1e-27", true)]
+    public void Only_an_incentive_that_beats_all_others_has_the_least_energy(string options, bool isNamed)
+    {
+        var answer = Ask($"compare --devices 20 --designs two-layer {Timed} --incentive {options}").Text;
+
+        Assert.Equal(isNamed, answer.Contains("least energy", StringComparison.Ordinal));
+    }
+
+    private static double Get(Row row, string column) => CsvNumbers.TryParse(row[column])!.Value;
+
+    private static double Sum(IEnumerable<Row> rows, string column) => rows.Sum(row => Get(row, column));
+
+    private static string FormatRange(IEnumerable<Row> rows, string column, double unit = 1)
+    {
+        double[] values = [.. rows.Select(row => Get(row, column) / unit)];
+        return $"{EstimateText.Significant(values.Min(), 2)} to {EstimateText.Significant(values.Max(), 2)}";
+    }
+
+    private Reply Ask(string command, params string[] arguments)
+    {
+        var folder = scratch.NewFolder();
+        var result = InProcessCli.RunAsTyped([.. command.Split(' '), .. arguments, "--output", folder]);
+        Assert.True(result.ExitCode == 0, result.Out + result.Error);
+        Assert.DoesNotContain(" ...", result.Out);
+        return new(Regex.Replace(result.Out, @"\s+", " "), folder);
+    }
+
+    private sealed record Reply(string Text, string Folder)
+    {
+        public Row[] Devices => field ??= Read("devices.csv");
+
+        public Row[] Read(string file) => [.. ResultFolderCheck.Rows(Path.Combine(Folder, file))];
+    }
+}
