@@ -36,6 +36,8 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
     [InlineData("Which sites of my backhaul", @"Worst link to lose: .* site \d \(Graz\) catches up in")]
     [InlineData("How do I get curves", "Two-layer, FLchain and BlockFL .* non-IID data from")]
     [InlineData("Is federated learning worth it", "if each site learns alone, .* J more than Central server")]
+    [InlineData("What does each device", "Total pay .* Training .* stackelberg.budget never binds")]
+    [InlineData("When do reputations", "Reputations keep out .* At a threshold of 0")]
     [InlineData("How do I keep free riders", "Paying only for fresh work")]
     [InlineData("How does the delay depend", "130 km/h")]
     public void Every_other_recipe_answers_its_question(string heading, string expected) =>
@@ -71,7 +73,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
     public void The_other_examples_are_valid()
     {
         using var cli = new CliRunner();
-        Assert.Equal(18, Recipes.Length);
+        Assert.Equal(20, Recipes.Length);
         foreach (var command in ListCommands("Other questions"))
         {
             var result = command[0] is "compare" or "plan" or "sweep" or "map"
