@@ -15,7 +15,7 @@ internal sealed class PayDecision
     private PayDecision(PayReport[] runs) => _runs = runs;
 
     /// <summary>The mean of the metric <c>payment</c>: the tokens per episode and task.</summary>
-    public double Bill { get; private init; }
+    public double Bill => _runs.Sum(run => run.Paid) / _runs.Sum(run => run.Episodes);
 
     public int DeviceCount { get; private init; }
 
@@ -56,17 +56,15 @@ internal sealed class PayDecision
     public SignedItem[] Items => [.. _runs.SelectMany(run => run.Items)];
 
     /// <summary>Returns null if no incentive made offers, or if an earlier release made some of the runs.</summary>
-    public static PayDecision? Create(IReadOnlyList<RunActivity> runs, MetricTable table)
+    public static PayDecision? Create(IReadOnlyList<RunActivity> runs)
     {
-        // The run's own mean covers other episodes than devices.csv if tasks share sites.
-        MetricRow[] bills = [.. table.GetRows(Metrics.Payment).Where(row => row.Measurement.Episode > 0)];
         PayReport[] reports = [.. runs.Select(run => run.Pay).OfType<PayReport>()];
-        if (reports.Length == 0 || reports.Length != bills.DistinctBy(row => row.Run).Count())
+        if (reports.Length == 0 || reports.Length != runs.Count)
         {
             return null;
         }
 
-        return new(reports) { Bill = bills.Average(row => row.Measurement.Value ?? 0), DeviceCount = runs[0].Devices };
+        return new(reports) { DeviceCount = runs[0].Devices };
     }
 
     /// <summary>Returns the worker at a quantile of the pay, from 0 for the lowest to 1 for the highest.</summary>

@@ -46,7 +46,7 @@ internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scena
     {
         var keptOut = table.GetRows(MetricCatalog.Find("malicious_kept_out"))
             .Where(row => axes.Any(axis => IncentiveAxes.IsThreshold(axis) && IsZero(Swept.GetValue(row.Run, axis))))
-            .Where(row => row.Measurement.Episode is not null)
+            .Where(row => row.Measurement.Episode is null)
             .Average(row => row.Measurement.Value);
         return keptOut > 0
             ? $"At a threshold of 0, {EstimateText.Percent(keptOut.Value)} of the attackers' updates still stay out of "

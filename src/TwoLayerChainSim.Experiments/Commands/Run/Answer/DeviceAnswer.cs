@@ -19,7 +19,7 @@ internal static class DeviceAnswer
         var answer = usual.Answer.With(StudyFinding.From("reputation", Importance.Detail, exclusion.DescribeSwitch()));
         answer = answer with { FollowUps = [.. exclusion.ListFollowUps()] };
         string[] told = [answer.Verdict, .. answer.Explanation];
-        if (PayDecision.Create(point.Counts, table) is not { } decision)
+        if (PayDecision.Create(point.Counts) is not { } decision)
         {
             var hint = point.Run.Scenario.IsChosen("incentive") ? exclusion.DescribeSwitch() : string.Empty;
             return usual with { Answer = Retell(answer, [.. told, exclusion.Describe(), hint]) };
@@ -29,7 +29,8 @@ internal static class DeviceAnswer
         var verdict = $"{pay.Describe()} {exclusion.Describe()}".TrimEnd();
         if (point.Status.HasFailed())
         {
-            answer = Retell(answer, [.. told, pay.DescribeRefusals(), verdict]);
+            answer = Retell(answer, [.. told, pay.DescribeRefusals(), exclusion.Describe()])
+                .With(StudyFinding.From("pay", Importance.Detail, pay.Describe()));
         }
         else if (RunAnswer.HasUrgentOpening(point, table))
         {

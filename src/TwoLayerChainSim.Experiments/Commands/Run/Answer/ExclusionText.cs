@@ -1,4 +1,3 @@
-using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
@@ -17,9 +16,9 @@ internal sealed class ExclusionText(ObservedPoint point)
     private (string Key, string Value)[] Thresholds =>
     [
         .. from key in IncentiveAxes.Thresholds
-           let value = point.Run.Scenario[key].Value.Text
-           where IsCounted && point.Run.Scenario.Uses(key) && CsvNumbers.TryParse(value) > 0
-           select (key, value),
+           let value = point.Run.Scenario[key].Value
+           where IsCounted && point.Run.Scenario.Uses(key) && value.Number > 0
+           select (key, value.Text),
     ];
 
     /// <summary>Returns the sentences; empty without attackers, or if nobody would expect reputations.</summary>
@@ -66,7 +65,7 @@ internal sealed class ExclusionText(ObservedPoint point)
         if (Thresholds.Length > 0 && (scenario.IsChosen(Flag.Attackers.Key) || scenario.IsChosen("incentive")))
         {
             var axis = $"{Join(one => one.Key)}={Join(one => one.Value)},{Join(_ => "0")}";
-            yield return FollowUp.CreateSweep("with and without reputations", axis);
+            yield return FollowUp.CreateSweep(scenario, "with and without reputations", axis);
         }
     }
 

@@ -87,9 +87,9 @@ internal sealed class PayText(PayDecision decision, ObservedPoint point)
     {
         if (HasGame)
         {
-            var budget = CsvNumbers.TryParse(point.Run.Scenario[IncentiveAxes.GameBudget].Value.Text)!.Value;
-            var values = $"{CsvNumbers.Text(budget)},{CsvNumbers.Text(2 * budget)}";
-            yield return FollowUp.CreateSweep("with twice the budget", $"{IncentiveAxes.GameBudget}={values}");
+            var budget = point.Run.Scenario[IncentiveAxes.GameBudget].Value.Number;
+            var axis = $"{IncentiveAxes.GameBudget}={CsvNumbers.Text(budget)},{CsvNumbers.Text(2 * budget)}";
+            yield return FollowUp.CreateSweep(point.Run.Scenario, "with twice the budget", axis);
         }
     }
 

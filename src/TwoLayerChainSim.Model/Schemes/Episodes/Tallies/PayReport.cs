@@ -33,6 +33,12 @@ internal sealed record SignedItem(
 /// <summary>What an incentive decided in one run. Extremes are over the working devices of all episodes.</summary>
 internal sealed record PayReport
 {
+    /// <summary>The episodes of all tasks.</summary>
+    public int Episodes { get; set; }
+
+    /// <summary>The tokens of all payments.</summary>
+    public double Paid { get; set; }
+
     /// <summary>The selected and trusted devices that did not work, summed over the episodes.</summary>
     public Dictionary<Refusal, long> Refusals { get; set; } = [];
 

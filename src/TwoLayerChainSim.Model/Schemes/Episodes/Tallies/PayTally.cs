@@ -21,6 +21,8 @@ internal sealed class PayTally
         }
 
         KeepContract(episode, outcomes);
+        _sums.Episodes++;
+        _sums.Paid += episode.Participation.Paid.Sum(payment => payment.Amount.InTokens);
         _sums.Joules += episode.Energy.ComputingJoules;
         _sums.FullSpeedJoules += episode.Energy.FullSpeedJoules;
         foreach (var device in outcomes.Devices)

@@ -144,10 +144,13 @@ public class DeviceAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("with and without reputations", @"Share of attackers .* 0\+0 [^a-z]* 0 0 .*At a threshold of 0")]
     public void The_offered_command_answers_the_next_question(string purpose, string expected)
     {
-        var run = Ask($"run --devices 24 --incentive combined --attackers 25% {Timed}");
-        var offer = Regex.Match(run.Text, $"{purpose}, twolayerchain sweep '?(.*?yaml)'? --axis '?([^' ]+)").Groups;
+        var run = Ask(
+            "run --devices 12 --incentive combined --attackers 25% --episodes 2 --replications 1 --metric traffic",
+            "--data", scratch.MakeImages());
+        var offer = Regex.Match(run.Text, $"{purpose}, twolayerchain sweep (.*?) (Try it|Add --verbose)").Groups[1];
+        var words = Regex.Matches(offer.Value, "'[^']*'|[^ ]+").Select(word => word.Value.Trim('\''));
 
-        Assert.Matches(expected, Ask("sweep", offer[1].Value, "--axis", offer[2].Value).Text);
+        Assert.Matches(expected, Ask("sweep", [.. words]).Text);
     }
 
     [Theory]
