@@ -144,13 +144,19 @@ public class DeviceAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("with and without reputations", @"Share of attackers .* 0\+0 [^a-z]* 0 0 .*At a threshold of 0")]
     public void The_offered_command_answers_the_next_question(string purpose, string expected)
     {
+        var run = Ask($"run --devices 24 --incentive combined --attackers 25% --metric traffic {Timed}");
+
+        Assert.Matches(expected, Follow(run, purpose).Text);
+    }
+
+    [Fact]
+    public void The_offered_command_finds_the_data_of_the_user()
+    {
         var run = Ask(
             "run --devices 12 --incentive combined --attackers 25% --episodes 2 --replications 1 --metric traffic",
             "--data", scratch.MakeImages());
-        var offer = Regex.Match(run.Text, $"{purpose}, twolayerchain sweep (.*?) (Try it|Add --verbose)").Groups[1];
-        var words = Regex.Matches(offer.Value, "'[^']*'|[^ ]+").Select(word => word.Value.Trim('\''));
 
-        Assert.Matches(expected, Ask("sweep", [.. words]).Text);
+        Assert.Contains("Payment per episode", Follow(run, "with twice the budget").Text);
     }
 
     [Theory]
@@ -180,6 +186,13 @@ public class DeviceAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         double[] values = [.. rows.Select(row => Get(row, column) / unit)];
         return $"{EstimateText.Significant(values.Min(), 2)} to {EstimateText.Significant(values.Max(), 2)}";
+    }
+
+    private Reply Follow(Reply run, string purpose)
+    {
+        var offer = Regex.Match(run.Text, $"{purpose}, twolayerchain sweep (.*?) (Try it|Add --verbose)").Groups[1];
+        var words = Regex.Matches(offer.Value, "'[^']*'|[^ ]+").Select(word => word.Value.Trim('\''));
+        return Ask("sweep", [.. words]);
     }
 
     private Reply Ask(string command, params string[] arguments)
