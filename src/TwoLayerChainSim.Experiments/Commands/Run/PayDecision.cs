@@ -42,9 +42,10 @@ internal sealed class PayDecision
         (double)_runs.Sum(run => run.Hired) / _runs.Sum(run => run.Hired + run.Refusals.Values.Sum());
 
     /// <summary>The share of the computing energy at full speed that is saved; null if nobody computed.</summary>
-    public double? EnergySaved => _runs.Any(run => run.FullSpeedJoules > 0)
-        ? 1 - (_runs.Sum(run => run.Joules) / _runs.Sum(run => run.FullSpeedJoules))
-        : null;
+    public double? EnergySaved => FindSaving(run => run.Energy);
+
+    /// <summary>The same by the law that the game and the contract assume.</summary>
+    public double? EnergySavedBySquareLaw => FindSaving(run => run.EnergyBySquareLaw);
 
     /// <summary>True if the game gave all devices the same price for the same work.</summary>
     public bool HasEqualTerms => AreEqual(Join(run => run.Cycles)) && AreEqual(Price);
@@ -75,6 +76,12 @@ internal sealed class PayDecision
     }
 
     private static bool AreEqual(Extremes? values) => values is { } known && known.High <= EqualRatio * known.Low;
+
+    private double? FindSaving(Func<PayReport, ComputingEnergy> select)
+    {
+        var total = _runs.Select(select).Aggregate((sum, next) => sum.Add(next));
+        return total.AtFullSpeed > 0 ? 1 - (total.Used / total.AtFullSpeed) : null;
+    }
 
     private Extremes? Join(Func<PayReport, Extremes?> select) => _runs.Select(select).Aggregate(Extremes.Join);
 }

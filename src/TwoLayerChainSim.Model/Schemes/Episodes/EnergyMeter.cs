@@ -13,10 +13,10 @@ internal sealed class EnergyMeter(WorldOptions options)
     public double DeviceJoules { get; private set; }
 
     /// <summary>The part of <see cref="DeviceJoules"/> for training and for checking updates.</summary>
-    public double ComputingJoules { get; private set; }
+    public ComputingEnergy Computing { get; private set; }
 
-    /// <summary>The energy that the same training and checks would take at each device's own speed.</summary>
-    public double FullSpeedJoules { get; private set; }
+    /// <summary>The same, up to a factor, if a cycle's energy grows with the square of the frequency.</summary>
+    public ComputingEnergy ComputingBySquareLaw { get; private set; }
 
     /// <summary>Each device's energy for training and for checking updates; null if nobody reads it.</summary>
     public Dictionary<int, double>? JoulesByDevice { get; set; }
@@ -43,8 +43,9 @@ internal sealed class EnergyMeter(WorldOptions options)
             : _coefficient * cycles * hz * hz;
 
         var joules = GetJoules(frequencyHz);
-        ComputingJoules += joules;
-        FullSpeedJoules += GetJoules(fullSpeedHz);
+        Computing = Computing.Add(new(joules, GetJoules(fullSpeedHz)));
+        ComputingBySquareLaw =
+            ComputingBySquareLaw.Add(new(cycles * frequencyHz * frequencyHz, cycles * fullSpeedHz * fullSpeedHz));
         DeviceJoules += joules;
         JoulesByDevice?[device] = JoulesByDevice.GetValueOrDefault(device) + joules;
     }

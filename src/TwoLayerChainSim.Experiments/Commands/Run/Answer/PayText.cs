@@ -14,6 +14,9 @@ internal sealed class PayText(PayDecision decision, ObservedPoint point)
 
     private bool HasGame => point.Settings.Incentive != ContractIncentive.Entry.Name;
 
+    private bool HasMeasuredPhone =>
+        point.Settings.World.Devices is { Power: PowerModel.Measured, EnergyCoefficient: 0 };
+
     public string Describe()
     {
         if (decision.TrainingHz is not { } hz)
@@ -74,7 +77,7 @@ internal sealed class PayText(PayDecision decision, ObservedPoint point)
             "energy", Importance.Detail,
             "The energy of computing covers training and checks, but not waiting, votes, mining or the radio; "
             + $"compare --incentive none,{point.Settings.Incentive} measures all of it.");
-        if (point.Settings.World.Devices is { Power: PowerModel.Measured, EnergyCoefficient: 0 })
+        if (HasMeasuredPhone)
         {
             yield return new Caveat(
                 CaveatKind.OneProfile,
@@ -117,12 +120,20 @@ internal sealed class PayText(PayDecision decision, ObservedPoint point)
             return string.Empty;
         }
 
-        if (Math.Abs(saved) < NegligibleShare)
+        var than = Math.Abs(saved) < NegligibleShare ? "as" : "than";
+        var sentence = $" Computing takes {DescribeSaving(saved)} energy {than} at full speed";
+        return HasMeasuredPhone && decision.EnergySavedBySquareLaw is { } byLaw
+            ? $"{sentence} on our measured phone, and {DescribeSaving(byLaw)} by the papers' law."
+            : $"{sentence}.";
+    }
+
+    private static string DescribeSaving(double share)
+    {
+        if (Math.Abs(share) < NegligibleShare)
         {
-            return " Computing takes as much energy as at full speed.";
+            return "as much";
         }
 
-        var change = $"{EstimateText.Percent(Math.Abs(saved))} {(saved > 0 ? "less" : "more")}";
-        return $" Computing takes {change} energy than at full speed.";
+        return $"{EstimateText.Percent(Math.Abs(share))} {(share > 0 ? "less" : "more")}";
     }
 }

@@ -39,7 +39,7 @@ internal static class PaymentCaveats
             var episodes = payments.ToLookup(
                 row => (Swept.GetPoint(row.Run, otherAxes), row.Run.Replication, row.Measurement with { Value = null }),
                 row => row.Measurement.Value);
-            var most = payments.Max(row => row.Measurement.Value) ?? 0;
+            var most = payments.Where(row => row.Measurement.Episode is null).Max(row => row.Measurement.Value) ?? 0;
             if (most > 0 && episodes.All(paid => paid.Count() > 1 && paid.Min() == paid.Max()))
             {
                 var hasAbstainers = rows[Metrics.Abstaining.Name].Any(row => row.Measurement.Value > 0);
@@ -54,7 +54,7 @@ internal static class PaymentCaveats
         var (scope, values) =
             hasAbstainers && axis != ContractBudget ? (" for devices that take part", "more widely") : ("", "lower");
         var hint = axis == GameBudget ? $", with a lower {MiningBudget}" : "";
-        return $"{axis} never binds{scope}: all its values pay the same, at most "
+        return $"{axis} never binds{scope}: all its values pay the same, on average at most "
             + $"{EstimateText.Significant(mostTokens, digits: 3)} tokens per episode. Sweep {values}{hint}.";
     }
 }

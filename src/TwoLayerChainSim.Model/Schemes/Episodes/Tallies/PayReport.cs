@@ -59,10 +59,10 @@ internal sealed record PayReport
     public Extremes? Pay { get; set; }
 
     /// <summary>The devices' energy for training and for checking updates.</summary>
-    public double Joules { get; set; }
+    public ComputingEnergy Energy { get; set; }
 
-    /// <summary>The energy of the same computations at each device's highest frequency.</summary>
-    public double FullSpeedJoules { get; set; }
+    /// <inheritdoc cref="EnergyMeter.ComputingBySquareLaw"/>
+    public ComputingEnergy EnergyBySquareLaw { get; set; }
 
     /// <summary>The last contract that devices of the first task signed; only in replication 0.</summary>
     public IReadOnlyList<SignedItem> Items { get; set; } = [];

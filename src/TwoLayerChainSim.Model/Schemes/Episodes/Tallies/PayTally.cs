@@ -23,8 +23,8 @@ internal sealed class PayTally
         KeepContract(episode, outcomes);
         _sums.Episodes++;
         _sums.Paid += episode.Participation.Paid.Sum(payment => payment.Amount.InTokens);
-        _sums.Joules += episode.Energy.ComputingJoules;
-        _sums.FullSpeedJoules += episode.Energy.FullSpeedJoules;
+        _sums.Energy = _sums.Energy.Add(episode.Energy.Computing);
+        _sums.EnergyBySquareLaw = _sums.EnergyBySquareLaw.Add(episode.Energy.ComputingBySquareLaw);
         foreach (var device in outcomes.Devices)
         {
             var terms = episode.Participation.FindTerms(device);

@@ -57,6 +57,16 @@ public class DeviceAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
+    public void The_saving_by_the_papers_law_is_that_of_runs_with_that_law()
+    {
+        const string Law = "--set devices.energy-coefficient=1e-28";
+        var ratio = Sum(Ask($"run {Game} {Law}").Devices, "compute_energy_j")
+            / Sum(Ask($"run --devices 20 {Timed} {Law}").Devices, "compute_energy_j");
+
+        Assert.Contains($"phone, and {100 * (1 - ratio):0} % less by the papers' law", Ask($"run {Game}").Text);
+    }
+
+    [Fact]
     public void Many_devices_have_the_quartiles_of_their_pay()
     {
         var run = Ask($"run --devices 240 --designs central --incentive stackelberg {Skew} {Timed}");
