@@ -39,6 +39,7 @@ internal sealed class DoctorCommand(Terminal terminal) : ICliCommand
         if (ledger?.Problem is { } alteration)
         {
             Log.Error(alteration);
+            terminal.Out.WriteLine("ledger: the check failed");
             return ExitCodes.Failed;
         }
 

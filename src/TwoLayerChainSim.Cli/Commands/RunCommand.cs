@@ -18,7 +18,7 @@ internal sealed class RunCommand(Terminal terminal, Interruption interruption, I
 
     public override Command Create() => Create(
         name: "run",
-        description: "Runs one design: its delay, accuracy, pay and reputations",
+        description: "Runs one design: its delay, accuracy, pay, reputations and ledger",
         example: "run --devices 20 --incentive stackelberg",
         [.. QuestionOptions.All, SharedOptions.Scheme, SaveModel, _metric]);
 

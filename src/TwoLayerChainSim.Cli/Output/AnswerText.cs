@@ -160,6 +160,11 @@ internal static class AnswerText
 
         // The setup gives up its line breaks before any caveat is dropped.
         setup = setup.Length > 1 && IsCrowded() ? [.. TextTable.ToLines(string.Join(' ', setup), Width)] : setup;
+        if (IsCrowded() && answer.Findings.Any(finding => finding.IsOptional))
+        {
+            return FormatVerdict(answer with { Findings = [.. answer.Findings.Where(one => !one.IsOptional)] }, report);
+        }
+
         while (caveats > 1 && IsCrowded())
         {
             caveats--;

@@ -94,7 +94,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.Equal(0, result.ExitCode);
         Assert.StartsWith(shown.Groups[2].Value.TrimEnd(), result.Out);
         var others = Regex.Matches(Read("README.md"), "(?m)^twolayerchain .*\n");
-        Assert.Equal(5, others.Count);
+        Assert.Equal(6, others.Count);
         Assert.All(others, command => Assert.Contains(command.Value, string.Concat(Recipes)));
     }
 

@@ -30,6 +30,9 @@ internal record StudyFinding
     /// <summary>The part of a setup that the short answer keeps, because it could change the verdict.</summary>
     public string Brief { get; init; }
 
+    /// <summary>True for a setup that a short answer omits before it omits a caveat.</summary>
+    public bool IsOptional { get; init; }
+
     /// <summary>The column of the answer's table that a setup defines; null for none.</summary>
     public string? Column { get; init; }
 

@@ -48,8 +48,11 @@ internal sealed class Publication
 
         var written = ledger.Episodes > 0 ? LedgerFiles.WriteTo(_folder, ledger) : [];
         _tables.AddRange(written);
-        var note = StudyFinding.From("blocks", Importance.Setup, LedgerText.DescribeFiles(ledger, written.Length > 0));
-        return content.With(note) with { Ledger = LedgerSection.Create(ledger) };
+        var note = new StudyFinding("blocks", Importance.Setup, LedgerText.DescribeFiles(ledger, written.Length > 0))
+        {
+            IsOptional = written.Length > 0 && !ledger.IsCut,
+        };
+        return content.With([note]) with { Ledger = LedgerSection.Create(ledger) };
     }
 
     /// <summary>Writes the content's tables and figures. Returns it without the figures that failed.</summary>

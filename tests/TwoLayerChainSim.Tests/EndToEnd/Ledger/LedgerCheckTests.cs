@@ -44,8 +44,9 @@ public sealed class LedgerCheckTests : IDisposable
                         ? Name(row)
                         : original.Select(Name).First(name => name == Name(row) || name == Name(changed));
                     var isNamed = problem?.StartsWith($"{first} was altered", StringComparison.Ordinal) ?? false;
+                    var isPayee = column == "device" && row["kind"] == "payment";
                     Assert.True(
-                        uncovered.Contains($"`{column}`") ? problem is null : isNamed,
+                        uncovered.Contains($"`{column}`") && !isPayee ? problem is null : isNamed,
                         $"{column} = '{other}' in line {index + 2}: {problem}");
                 }
             }
@@ -74,6 +75,7 @@ public sealed class LedgerCheckTests : IDisposable
         Write("blocks.csv", _run.ReadRows("blocks.csv").SkipLast(1));
         var cut = InProcessCli.RunFull("doctor", _run.Folder);
         Assert.Equal(1, cut.ExitCode);
+        Assert.Contains("ledger: the check failed", cut.Out);
         Assert.Contains("block 2 of gmuc-shard-0 is missing", cut.Error);
 
         File.WriteAllText(_run.GetPath("entries.csv"), "");

@@ -171,7 +171,7 @@ internal sealed class DeviceReport(
         }
         group $"{FormatMean(totals.Attacker)} against {FormatMean(totals.Honest)}{Locate([design])}"
             by $"{outcome} ({AttackText.Name(design.Point.Attacks)})" into same
-        select $"{same.Key}; tokens kept, attacker against honest device: {Phrases.JoinFirst(same)}.";
+        select $"{same.Key}; total pay less costs, attacker against honest device: {Phrases.JoinFirst(same)}.";
 
     private IEnumerable<string> DescribeUnderpayment(Design[] designs)
     {

@@ -16,6 +16,12 @@ internal static class DeviceAnswer
         }
 
         var exclusion = new ExclusionText(point);
+        if (point.IsAttackedOnlyBySites() && !point.Run.Scenario.IsChosen("incentive"))
+        {
+            // The question is about sites, whose caveats need the room.
+            return usual.With(StudyFinding.From("reputation", Importance.Detail, exclusion.Describe()));
+        }
+
         var answer = usual.Answer.With(StudyFinding.From("reputation", Importance.Detail, exclusion.DescribeSwitch()));
         answer = answer with { FollowUps = [.. exclusion.ListFollowUps()] };
         string[] told = [answer.Verdict, .. answer.Explanation];

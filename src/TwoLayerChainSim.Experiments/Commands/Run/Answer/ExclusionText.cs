@@ -35,8 +35,9 @@ internal sealed class ExclusionText(ObservedPoint point)
         GroupExclusion[] attackers = [.. _runs.Select(run => run.Attackers)];
         GroupExclusion[] honest = [.. _runs.Select(run => run.Honest)];
         var attacker = point.Attacks.SybilIdentities > 1 ? "sybil" : "attacker";
+        var scope = _runs.Length > 1 ? $", over {_runs.Length} replications" : "";
         var atEnd = $"Reputations keep out {DescribeGroup(attackers, attacker)}, and "
-            + $"{DescribeGroup(honest, "honest device")}.";
+            + $"{DescribeGroup(honest, "honest device")}{scope}.";
         if (attackers.Any(run => run.Idle > 0))
         {
             atEnd += $" {Phrases.Count(attackers.Select(run => run.Idle), $"more {attacker}")} never trained.";

@@ -17,7 +17,7 @@ internal static class PayTables
     [
         new("Samples", device => device.Samples),
         new("GHz", device => FormatMean(device.TrainingHz / 1e9, device)),
-        new("Price", device => FormatMean(device.Price, device)),
+        new("Price/min", device => FormatMean(device.Price, device)),
         new("Updates used", device => device.UsedUpdates),
         new("Total pay", device => Format(device.Pay)),
     ];
@@ -35,9 +35,9 @@ internal static class PayTables
             var quantiles =
                 from quantile in Quantiles
                 let device = decision.GetQuantile(quantile.Share)
-                select ($"{quantile.Name}: {Name([device])}", device);
+                select ($"{quantile.Name}: device {Name([device])}", device);
             var workers = Phrases.Count([decision.WorkerCount], "working device");
-            return Build($"Quartiles of pay among the {workers}", "Device", quantiles);
+            return Build($"Quartiles of pay among the {workers}", "Rank", quantiles);
         }
 
         var rows =

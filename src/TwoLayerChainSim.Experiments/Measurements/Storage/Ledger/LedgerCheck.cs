@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Model.Incentives.Payments;
 using TwoLayerChainSim.Model.Ledger;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
@@ -70,9 +71,15 @@ internal sealed class LedgerCheck(List<LedgerLine> blocks, List<LedgerLine> entr
     private static string? CheckContent(LedgerLine entry)
     {
         var digest = entry.ReadDigest("payload_digest");
-        if (entry.ReadPayment() is { } payment && PaymentEntry.Hash(payment) != digest)
+        var payment = entry.ReadPayment();
+        if (payment is not null && PaymentEntry.Hash(payment) != digest)
         {
             return $"the payment in {entry.Place} does not match its digest";
+        }
+
+        if (payment?.Payee.Owner == AccountOwner.Device && entry.ReadInt("device") != payment.Payee.Number)
+        {
+            return $"the device in {entry.Place} is not the payee";
         }
 
         if (entry.ReadOpinions() is { } opinions
