@@ -14,8 +14,11 @@ internal sealed class PayDecision
 
     private PayDecision(PayReport[] runs) => _runs = runs;
 
-    /// <summary>The mean of the metric <c>payment</c>: the tokens per episode and task.</summary>
+    /// <summary>The incentive's tokens per episode and task.</summary>
     public double Bill => _runs.Sum(run => run.Paid) / _runs.Sum(run => run.Episodes);
+
+    /// <summary>The rest of the metric <c>payment</c>, which the design pays by its own rules.</summary>
+    public double DesignBill => _runs.Sum(run => run.PaidByDesign) / _runs.Sum(run => run.Episodes);
 
     public int DeviceCount { get; private init; }
 

@@ -41,21 +41,6 @@ internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scena
             .OrderBy(figure => OpeningMetrics.Length > 0 && figure.Y.Column != Metrics.Delay.Name);
     }
 
-    /// <summary>Says what still defends a model if a threshold of reputation is swept; otherwise empty.</summary>
-    private static string DescribeThreshold(string[] axes, MetricTable table)
-    {
-        var keptOut = table.GetRows(MetricCatalog.Find("malicious_kept_out"))
-            .Where(row => axes.Any(axis => IncentiveAxes.IsThreshold(axis) && IsZero(Swept.GetValue(row.Run, axis))))
-            .Where(row => row.Measurement.Episode is null)
-            .Average(row => row.Measurement.Value);
-        return keptOut > 0
-            ? $"At a threshold of 0, {EstimateText.Percent(keptOut.Value)} of the attackers' updates still stay out of "
-                + "the model: the threshold does not turn the update check off."
-            : string.Empty;
-
-        static bool IsZero(string values) => values.Split('+').All(value => CsvNumbers.TryParse(value) == 0);
-    }
-
     private ReportContent BuildContent(MetricTable table, LearningCurves curves)
     {
         string[] axes = [.. study.Axes.Select(axis => axis.Key)];
@@ -80,7 +65,7 @@ internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scena
                 .Replace(LearningScore.Plain.Metric, table.Score.Metric)
             : study.DrawnMetrics;
         return report.Build(metrics, metric => AskedMetrics.GetReported(metric, table))
-            .With(Caveat.From(CaveatKind.IncentiveBaseline, DescribeThreshold(axes, table)))
+            .With(ThresholdCaveats.List(runs, table, axes))
             .With(StudyFinding.From("design", Importance.Setup, design))
             .With(StudyFinding.From("rounding", Importance.Setup, labels.DescribeRounding()))
             .With(PaymentCaveats.CheckCurrencies(runs, study.DrawnMetrics))

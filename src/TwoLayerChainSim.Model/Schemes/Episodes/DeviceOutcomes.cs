@@ -22,9 +22,9 @@ internal sealed class DeviceOutcomes(Episode episode)
 
     private Dictionary<int, DeviceJob> Jobs => field ??= _participation.Jobs.ToDictionary(job => job.Device);
 
-    private ILookup<int, long> MicroTokens => field ??= _participation.Paid
-        .Where(payment => payment.Payee.Owner == AccountOwner.Device)
-        .ToLookup(payment => payment.Payee.Number, payment => payment.Amount.Micro);
+    private ILookup<int, long> MicroTokens => field ??= GroupByDevice(_participation.Paid);
+
+    private ILookup<int, long> IncentiveMicroTokens => field ??= GroupByDevice(_participation.PaidByIncentive);
 
     public bool Trains(int device) => _participation.FindTerms(device) is { TakesPart: true };
 
@@ -37,6 +37,9 @@ internal sealed class DeviceOutcomes(Episode episode)
         (Jobs[device].TrainingCycles * _participation.FindTerms(device)!.TrainingShare) + Jobs[device].ConsensusCycles;
 
     public double GetPayment(int device) => new Tokens(MicroTokens[device].Sum()).InTokens;
+
+    /// <summary>Returns the payment without the rewards that the design itself pays, as BLADE-FL does.</summary>
+    public double GetIncentivePayment(int device) => new Tokens(IncentiveMicroTokens[device].Sum()).InTokens;
 
     public double? FindEpsilon(int device) =>
         episode.Task.DpSgd?.ComputeEpsilon(device) ?? episode.Task.Privacy.FindEpsilon(device);
@@ -90,6 +93,10 @@ internal sealed class DeviceOutcomes(Episode episode)
             PaymentRatio = honestCost > 0 ? paid / honestCost : null,
         };
     }
+
+    private static ILookup<int, long> GroupByDevice(IEnumerable<Payment> payments) => payments
+        .Where(payment => payment.Payee.Owner == AccountOwner.Device)
+        .ToLookup(payment => payment.Payee.Number, payment => payment.Amount.Micro);
 
     private double ComputeCost(DeviceJob job)
     {

@@ -71,6 +71,9 @@ public sealed class Participation
     /// <summary>The payments of the episode, once it is settled.</summary>
     internal IReadOnlyList<Payment> Paid { get; private set; } = [];
 
+    /// <summary>The incentive's payments so far. Before the settlement, these are those of cut-off shards.</summary>
+    internal List<Payment> PaidByIncentive { get; } = [];
+
     /// <summary>The work of each candidate.</summary>
     internal IReadOnlyList<DeviceJob> Jobs { get; private set; } = [];
 
@@ -273,7 +276,8 @@ public sealed class Participation
 
         // An incentive also updates its records of the devices when it settles.
         var settled = _task.Incentive.Settle(completeWork);
-        var payments = Paid = [.. HasOwnReward ? [] : settled, .. rewards];
+        PaidByIncentive.InsertRange(0, HasOwnReward ? [] : settled);
+        var payments = Paid = [.. PaidByIncentive, .. rewards];
         var frequenciesHz = _agreed.Where(terms => terms.TakesPart)
             .Select(terms => terms.TrainingHz ?? _world.FrequencyHz(terms.Device)).ToArray();
 

@@ -128,7 +128,10 @@ internal static class RuleSteps
         }
 
         // The episode is settled only after the next selection, which must already know its payments.
-        var payments = book.HasOwnRules ? episode.Participation.ListDue(episode.Work).Concat(episode.Rewards) : [];
+        var participation = episode.Participation;
+        Payment[] payments = book.HasOwnRules
+            ? [.. participation.ListDue(episode.Work), .. participation.PaidByIncentive, .. episode.Rewards]
+            : [];
         foreach (var (payee, amount) in payments.Where(payment => payment.Payee.Owner == AccountOwner.Device))
         {
             book[payee.Number].TotalPay += amount;

@@ -29,7 +29,7 @@ internal sealed class PayText(PayDecision decision, ObservedPoint point)
         var publisher = point.Settings.World.Tasks > 1 ? "A task's publisher" : "The publisher";
         return $"Under {NameIncentive()}, devices train at {Format(hz, unit: 1e9)} GHz{price}, {pay}. "
             + $"{publisher} pays {EstimateText.Significant(decision.Bill, digits: 3)} tokens per episode."
-            + DescribeEnergy();
+            + DescribeDesignBill() + DescribeEnergy();
     }
 
     /// <summary>Says why the game treats the devices alike; empty if it does not.</summary>
@@ -112,6 +112,10 @@ internal sealed class PayText(PayDecision decision, ObservedPoint point)
 
         return HasGame ? "the Stackelberg game" : "the reputation contract";
     }
+
+    private string DescribeDesignBill() => decision.DesignBill == 0
+        ? string.Empty
+        : $" {point.Label}'s own rewards add {EstimateText.Significant(decision.DesignBill, digits: 3)} to that.";
 
     private string DescribeEnergy()
     {

@@ -36,8 +36,11 @@ internal sealed record PayReport
     /// <summary>The episodes of all tasks.</summary>
     public int Episodes { get; set; }
 
-    /// <summary>The tokens of all payments.</summary>
+    /// <summary>The tokens that the incentive paid.</summary>
     public double Paid { get; set; }
+
+    /// <summary>The tokens that the design paid apart from the incentive, less its penalties.</summary>
+    public double PaidByDesign { get; set; }
 
     /// <summary>The selected and trusted devices that did not work, summed over the episodes.</summary>
     public Dictionary<Refusal, long> Refusals { get; set; } = [];

@@ -22,7 +22,8 @@ internal sealed class PayTally
 
         KeepContract(episode, outcomes);
         _sums.Episodes++;
-        _sums.Paid += episode.Participation.Paid.Sum(payment => payment.Amount.InTokens);
+        _sums.Paid += episode.Participation.PaidByIncentive.Sum(payment => payment.Amount.InTokens);
+        _sums.PaidByDesign += episode.Rewards.Sum(payment => payment.Amount.InTokens);
         _sums.Energy = _sums.Energy.Add(episode.Energy.Computing);
         _sums.EnergyBySquareLaw = _sums.EnergyBySquareLaw.Add(episode.Energy.ComputingBySquareLaw);
         foreach (var device in outcomes.Devices)
@@ -34,7 +35,7 @@ internal sealed class PayTally
                 Device = device,
                 IsMalicious = episode.World.IsMalicious[device],
                 Samples = episode.Task.Learning.SamplesOf(device),
-                Pay = totals.Pay + outcomes.GetPayment(device),
+                Pay = totals.Pay + outcomes.GetIncentivePayment(device),
             };
             if (terms?.Refusal is { } refusal)
             {
@@ -77,7 +78,7 @@ internal sealed class PayTally
     {
         var cycles = outcomes.GetAgreedCycles(totals.Device);
         var isUsed = outcomes.IsUsed(totals.Device);
-        var pay = outcomes.GetPayment(totals.Device);
+        var pay = outcomes.GetIncentivePayment(totals.Device);
         _sums.Hired++;
         _sums.Workers += totals.Episodes == 0 ? 1 : 0;
         _sums.Cycles = Extremes.Include(_sums.Cycles, cycles);
@@ -119,7 +120,8 @@ internal sealed class PayTally
                orderby same.Key.Type, same.Key.Item.Hz
                select new SignedItem(
                    episode.Number, same.Key.Type, same.Key.Item.Hz, same.Key.Item.Reward.InTokens, same.Count(),
-                   same.Count(device => episode.World.IsMalicious[device]), same.Average(outcomes.GetPayment)),
+                   same.Count(device => episode.World.IsMalicious[device]),
+                   same.Average(outcomes.GetIncentivePayment)),
         ];
         _items = items.Length > 0 ? items : _items;
     }

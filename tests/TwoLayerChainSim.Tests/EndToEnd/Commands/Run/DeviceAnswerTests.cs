@@ -67,6 +67,33 @@ public class DeviceAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
+    public void The_rewards_of_a_design_are_not_those_of_the_game()
+    {
+        var run = Ask($"run {Game} --scheme blade-fl");
+        var own = Sum(Ask($"run --devices 20 {Timed} --scheme blade-fl").Devices, "payment") / (2 * 4);
+        var ofGame = (Sum(run.Devices, "payment") / (2 * 4)) - own;
+
+        Assert.Contains($"publisher pays {EstimateText.Significant(ofGame, 3)} tokens", run.Text);
+        Assert.Contains($"own rewards add {EstimateText.Significant(own, 3)} ", run.Text);
+    }
+
+    [Theory]
+    [InlineData("two-layer.selection-threshold=0.5,0", true, false)]
+    [InlineData("two-layer.selection-threshold=0.5,0.2", false, false)]
+    [InlineData("two-layer.selection-threshold=0.5,0 --incentive contract --set two-layer.quality-check=none",
+        false, false)]
+    [InlineData("contract.reputation-min=0.5,0 --incentive contract", true, true)]
+    [InlineData("contract.reputation-min=0.5,0 --incentive contract --set two-layer.selection-threshold=0",
+        true, false)]
+    public void A_swept_threshold_names_only_the_defences_that_acted(string axis, bool hasCheck, bool hasOther)
+    {
+        var text = Ask($"sweep --devices 20 --attackers 20% {Timed} --verbose --axis {axis}").Text;
+
+        Assert.Equal(hasCheck, text.Contains("the update check stays on", StringComparison.Ordinal));
+        Assert.Equal(hasOther, text.Contains("a second threshold", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public void Many_devices_have_the_quartiles_of_their_pay()
     {
         var run = Ask($"run --devices 240 --designs central --incentive stackelberg {Skew} {Timed}");
