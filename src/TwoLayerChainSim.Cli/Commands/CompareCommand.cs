@@ -26,7 +26,8 @@ internal sealed class CompareCommand(Terminal terminal, Interruption interruptio
         if (_metric.GetNames(parsed).Length > 0)
         {
             var hasFixedMetrics = parsed.GetValue(Assumptions) || scenario.Settings.World.Privacy.Probe
-                || scenario.Settings.Compare is { Incentives.Length: > 1 } or { TradeOff.IsEmpty: false };
+                || scenario.Settings.Compare is { Incentives.Length: > 1 } or { TradeOff.IsEmpty: false }
+                || PaperStudies.IsOnlySubject(scenario);
             if (hasFixedMetrics && scenario.Settings.Compare.Axes.IsEmpty)
             {
                 throw new InputException("--metric: this comparison has fixed metrics; leave it out, or use sweep");
@@ -46,9 +47,15 @@ internal sealed class CompareCommand(Terminal terminal, Interruption interruptio
             return new SweepExperiment(GridComparison.Create(scenario));
         }
 
-        return parsed.GetValue(Assumptions)
-            ? new ReviewExperiment(scenario)
-            : new CompareExperiment(Comparison.Create(
-                question.File is null ? PublicNetwork.AddWhatIf(scenario) : scenario));
+        if (parsed.GetValue(Assumptions))
+        {
+            return new ReviewExperiment(scenario);
+        }
+
+        var comparison = Comparison.Create(question.File is null ? PublicNetwork.AddWhatIf(scenario) : scenario);
+        return new CompareExperiment(comparison)
+        {
+            HasLostPaperVerdict = PaperStudies.IsOnlySubject(scenario) && !new PaperStudies(comparison).StandsAlone,
+        };
     }
 }

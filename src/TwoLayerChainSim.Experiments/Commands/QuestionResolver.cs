@@ -201,7 +201,7 @@ internal sealed class QuestionResolver
             AddOverride(Flag.AsPublished.Key, Flag.AsPublished.Option);
         }
 
-        if (_question.Sets(ScenarioSettings.ReplicationsKey) && hasTradeOff
+        if (_question.Sets(ScenarioSettings.ReplicationsKey) && (hasTradeOff || PaperStudies.IsOnlySubject(Draft))
             && !Draft.Former.TradeOffIgnoresReplications)
         {
             AddOverride(ScenarioSettings.ReplicationsKey, "--replications");

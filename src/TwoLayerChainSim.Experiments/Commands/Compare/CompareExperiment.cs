@@ -23,6 +23,9 @@ internal sealed class CompareExperiment(Comparison comparison) : Experiment(comp
     /// <summary>True to put the figures of <see cref="ComparisonCharts.DrawDeployment"/> first.</summary>
     public bool DrawsDeployment { get; init; }
 
+    /// <summary>True if options have replaced the verdict of Fig. 5b by that of the trained deployment.</summary>
+    public bool HasLostPaperVerdict { get; init; }
+
     /// <summary>The own deployment comes first, then the curves, then the replications of the verdict.</summary>
     public override IEnumerable<PlannedRun[]> ListFirstBatches(IReadOnlyList<PlannedRun> runs)
     {
@@ -76,7 +79,8 @@ internal sealed class CompareExperiment(Comparison comparison) : Experiment(comp
         var explains = results.CanReplay && table.Score == results.Statuses.Score;
         var content = new ComparisonReport(result, rankings => explains ? delays.Explain(rankings) : [])
             .Build(new DeploymentAnswer(points, results.Results, table, Legend), tolerance)
-            .With(UnusedMechanisms.ListWarnings(Scenario, points, [.. result.ObserveStudies()]));
+            .With(UnusedMechanisms.ListWarnings(Scenario, points, [.. result.ObserveStudies()]))
+            .With(HasLostPaperVerdict ? [PaperVerdict.Replaced] : []);
         if (!DrawsDeployment)
         {
             return content;

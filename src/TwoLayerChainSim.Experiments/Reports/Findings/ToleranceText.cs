@@ -45,7 +45,7 @@ internal static class ToleranceText
             ? $"One compromised site can ruin this design's model; try {choice} flchain-robust."
             : "The command stress also attacks the model.";
         return Caveat.From(
-            CaveatKind.ModelSafety,
+            settings.SurvivesBadSite == false ? CaveatKind.UnprotectedModel : CaveatKind.ModelSafety,
             settings.World.Attacks.MaliciousMecNodes == 0 ? $"The risk is that of the ledger. {advice}" : "");
     }
 

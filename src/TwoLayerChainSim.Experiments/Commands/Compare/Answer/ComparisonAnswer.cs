@@ -21,7 +21,7 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
 
         // Accuracies from another deployment have their own section.
         var accuracy = results.IsTrainedApart || results.Trained is null ? string.Empty
-            : results.Shares is [.., var (percent, most)] ? DescribeAccuracies(most, $"With {percent} attackers, ")
+            : results.Shares.Length > 0 ? DescribeMostAttackers()
             : DescribeAccuracies(results.Find(StudyKind.Accuracy)!, opening: string.Empty);
         var scope = DescribeScope(delays.Point);
         var baselines = BaselineAnswer.Create(results);
@@ -33,8 +33,10 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
         var costs = $"{scope}{DescribeDelays(delays)} {baselines?.DescribeCosts()}".TrimEnd();
         string[] sentences = baselines is null ? [] : [baselines.Describe()];
         var chosen = new ChosenMetrics(results, delays.Point);
-        var (first, second) = results.Shares.Length > 0 ? (accuracy, costs) : (costs, accuracy);
-        sentences = [.. chosen.Describe(), .. sentences, $"{first} {second}".Trim(), DescribeAddedCheck()];
+        string[] ranking = results.Shares.Length > 0 && accuracy.Length > 0
+            ? [accuracy, DescribeLoneCheck(), costs]
+            : [$"{costs} {accuracy}".Trim()];
+        sentences = [.. chosen.Describe(), .. sentences, .. ranking, DescribeAddedCheck()];
         var listed = delays.IsCity ? null : new ListedValueTable(results, delays.Point).Build();
         var table = listed ?? new ComparisonTable(results, delays).Build();
         StudyFinding[] consensus = listed is null ? [] : [ComparisonTable.ConsensusMeaning with { Column = null }];
@@ -76,6 +78,26 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
         return values.Count == 0 ? string.Empty : $"With {Phrases.Join(values)}: ";
     }
 
+    /// <summary>Ranks the designs at the largest share. If only one works, it is compared with itself.</summary>
+    private string DescribeMostAttackers()
+    {
+        var (fewest, most) = (results.Shares[0], results.Shares[^1]);
+        var (point, metric) = (most.Result.Points[0], results.Score.Metric);
+        if (results.Shares.Length > 1 && point.Rank(metric, results.SelectRivals(point)).Contenders is [var only]
+            && fewest.Result.Points[0].FindMean(only.Id, metric) is { } start)
+        {
+            return $"{Label(only)} reaches {results.Score.WithArticle} of {Format(only.Mean)} with {most.Percent} "
+                + $"attackers, and {Format(start)} with {fewest.Percent}.";
+        }
+
+        return DescribeAccuracies(most.Result, $"With {most.Percent} attackers, ");
+    }
+
+    /// <summary>Names the only attacked design with an update check; empty if none or several have one.</summary>
+    private string DescribeLoneCheck() => results.Shares[^1].Result.Points[0].FindOnlyChecked() is { } design
+        ? $"Only {results.Legend.Label(design)} has an update check in these runs."
+        : string.Empty;
+
     /// <summary>Gives the scores without the added check for the most attackers; empty without such runs.</summary>
     private string DescribeAddedCheck()
     {
@@ -115,7 +137,20 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
         string Name(RunKey run) => run.GetSweptValue(IncentiveDecision.Key) is { Length: > 0 } incentive
             ? SchemeStyle.Get(incentive).Label
             : results.Legend.Label(run.Scheme);
-        return UnsettledText.List(results.FindUnsettled(), Name);
+        var unsettled = results.FindUnsettled();
+        var (percent, study) = results.Shares.FirstOrDefault(
+            share => unsettled?.Rival is not null && share.Result.Runs.Any(run => run.Key == unsettled.Rising.Run));
+        if (study is null)
+        {
+            return UnsettledText.List(unsettled, Name);
+        }
+
+        // The verdict is about the most attackers, so a gap that closes only with fewer is a lesser caveat.
+        var most = results.Shares[^1].Result;
+        var findings = UnsettledText.List(unsettled, Name, $"with {percent} attackers, ");
+        return study == most || UnsettledTraining.Find(most.Curves.Read(most.Runs)) is { Rival: not null }
+            ? findings
+            : Caveat.From(CaveatKind.ShortTraining, findings.Select(finding => finding.Text));
     }
 
     /// <summary>Ranks the designs at the sizes that the user listed for a plain comparison, if there are any.</summary>

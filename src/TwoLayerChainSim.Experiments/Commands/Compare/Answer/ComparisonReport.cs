@@ -47,6 +47,8 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
         {
             ({ }, _) => cheating,
             (_, { }) => own.Build(costs),
+            _ when paper.BuildAlone() is { } alone =>
+                new(Figures: [], alone with { Explanation = [.. tolerance] }),
             _ when blocks.Length > 0 =>
                 new(Figures: [], StudyAnswer.FromBlocks(blocks) with { Explanation = [.. tolerance] }),
             _ when results.IsTrainedApart => new(Figures: [], BuildRanking()!),
@@ -66,6 +68,7 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
                 FilesOnly = files,
                 LeftOut = [.. scores.LeftOut, .. optional.LeftOut],
             },
+            BuildCurvesOfShares(main),
             TryBuild("the scores of the sites", () => BaselineAnswer.Create(results)?.BuildSites() ?? Empty),
             TryBuild("the claims of the paper", paper.BuildSection),
             TryBuild("the trade-off", () => tradeOff?.BuildSections() ?? BuildStages(results.Verdict?.Point, legend)),
@@ -83,6 +86,12 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
             BuildEach("a further study", result => BuildListed(result, paper.Covers(result)), StudyKind.Listed),
             own.Devices.BuildSections(opening.Answer));
     }
+
+    /// <summary>Gives the curves a section if the accuracy by attackers has taken their place.</summary>
+    private static ReportContent BuildCurvesOfShares(Figure? main) => main?.Id != AttackerFigure.Id
+        ? Empty
+        : new ReportContent([], new("Each share of attackers has a panel.") { FigureId = OverviewFigure.Id })
+            .AsSection("How does the accuracy grow by episode?");
 
     private StudyAnswer AddTargets(StudyAnswer opening)
     {

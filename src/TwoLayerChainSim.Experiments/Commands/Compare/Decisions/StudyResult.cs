@@ -2,6 +2,7 @@ using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Reports;
@@ -88,6 +89,14 @@ internal sealed class PointResult
 
     /// <summary>Returns the id of the built-in variant that a design amounts to, or else its scheme.</summary>
     public string Identify(string design) => DesignNames.Identify(GetScenario(design));
+
+    /// <summary>Returns the only one of several attacked designs that has an update check; otherwise null.</summary>
+    public string? FindOnlyChecked()
+    {
+        var hasCheck = Designs.Where(run => !SchemeCatalog.Find(run.Scenario.Settings.Scheme).IgnoresAttacks)
+            .ToLookup(run => run.Scenario.Settings.Check != QualityCheck.None, run => run.Key.Scheme);
+        return hasCheck[true].Count() == 1 && hasCheck.Contains(false) ? hasCheck[true].First() : null;
+    }
 
     public DesignResult[] Measure(Metric metric) => MetricRanking.Collect(_rows, metric);
 

@@ -53,6 +53,11 @@ internal sealed class Comparison(ResolvedScenario scenario, ImmutableArray<Named
             ];
         }
 
+        if (PaperStudies.IsOnlySubject(scenario))
+        {
+            return [Runs];
+        }
+
         // Without a study of its own, the verdict on delay takes the largest size of the curve.
         var needsCurve = !studies.Any(study => study.Kind == VerdictKind) && !UsesTrainedDelays;
         return [Select(study => study.Kind == VerdictKind || !IsSideStudy(study.Kind) || needsCurve)];

@@ -1,25 +1,31 @@
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.TwoLayer;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
-/// <summary>The studies beside a trade-off that have the conditions of Feng et al. 2022, Fig. 5.</summary>
-/// <remarks>They may be built in or listed.</remarks>
+/// <summary>The studies that have the conditions of Feng et al. 2022, Fig. 5.</summary>
+/// <remarks>They may be built in or listed, and stand alone or beside a trade-off.</remarks>
 internal sealed class PaperStudies
 {
     public PaperStudies(Comparison comparison)
     {
         var compare = comparison.Scenario.Settings.Compare;
-        var studies = comparison.Studies.Where(study => !compare.TradeOff.IsEmpty
+        StandsAlone = IsOnlySubject(comparison.Scenario) && compare.MaliciousFractions.Length < 2;
+        var studies = comparison.Studies.Where(study => (StandsAlone || !compare.TradeOff.IsEmpty)
             && study.Runs.FirstOrDefault()?.Scenario.Settings.Environment == ComparisonTerms.PaperEnvironment).ToList();
         var timed = studies.FindAll(study => study.Kind is StudyKind.StatedDelay or StudyKind.Listed
-            && study.Metric == Metrics.Delay && !study.Runs.First().Scenario.HasDefault("delays"));
+            && study.Metric == Metrics.Delay);
+        var stated = timed.FindAll(study => !study.Runs.First().Scenario.HasDefault("delays"));
         Accuracy = studies.LastOrDefault(study => study.Kind == StudyKind.PaperAccuracy
-            || (study.Kind == StudyKind.Accuracy && JudgesOwnAccuracy(study.Grid.Base)));
-        Curves = [.. timed.Where(study => study.Grid.Axes is [_, { Key: ComparisonFigures.DevicesPerMec }, ..])];
-        Limits = [.. timed.Where(study => Curves.Length > 0 && study.Grid.Axes.Length == 1)];
+            || (study.Kind == StudyKind.Accuracy && (StandsAlone || JudgesOwnAccuracy(study.Grid.Base))));
+        Curves = [.. stated.Where(study => study.Grid.Axes is [_, { Key: ComparisonFigures.DevicesPerMec }, ..])];
+        Limits = [.. (StandsAlone ? timed : stated).Where(study => Curves.Length > 0 && study.Grid.Axes.Length == 1)];
     }
+
+    /// <summary>True if these studies give the whole verdict.</summary>
+    public bool StandsAlone { get; }
 
     public NamedStudy? Accuracy { get; }
 
@@ -28,6 +34,14 @@ internal sealed class PaperStudies
 
     /// <summary>The studies of delay at one point, which show the limits of the claim.</summary>
     public NamedStudy[] Limits { get; }
+
+    /// <summary>Returns whether Fig. 5 is all that a scenario compares, as in the scenario <c>paper</c>.</summary>
+    /// <remarks>No scenario file of release 0.8.0 has the published exchange, so those keep their answers.</remarks>
+    public static bool IsOnlySubject(ResolvedScenario scenario) =>
+        scenario.Settings.Schemes.TwoLayer.CrossChain == CrossChain.Published
+        && scenario[TwoLayerOptions.CrossChainKey].Origin.Line > 0
+        && scenario.Settings.Compare is { TradeOff.IsEmpty: true, DelayReplications: 0 } compare
+        && compare.Studies.Any(entry => entry.Sets("delays") && entry.Sets(SweepStudy.AxesKey));
 
     /// <summary>Returns whether a scenario's own study of accuracy is the one that judges the claim.</summary>
     public static bool JudgesOwnAccuracy(ResolvedScenario scenario) => scenario.Settings is

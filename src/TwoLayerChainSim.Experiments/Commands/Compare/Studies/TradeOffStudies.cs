@@ -18,11 +18,15 @@ internal static class TradeOffStudies
         "learning.train-samples", "learning.samples-per-device",
     ];
 
-    /// <summary>Removes a file's table and its studies if the command line asks a question of its own.</summary>
+    /// <summary>Removes a file's table or Fig. 5b if the command line asks a question of its own.</summary>
     public static ResolvedScenario YieldToOptions(ResolvedScenario scenario)
     {
         var hasLostCity = scenario[CityStudy.SitesKey].Origin.IsCommandLine && !CityStudy.IsPlanned(scenario);
-        var yields = !scenario.Settings.Compare.TradeOff.IsEmpty && scenario[Key].Origin.Line > 0 && (hasLostCity
+        var hasTable = !scenario.Settings.Compare.TradeOff.IsEmpty && scenario[Key].Origin.Line > 0;
+        var isOnlyPaper = PaperStudies.IsOnlySubject(scenario);
+        var yields = (hasTable || isOnlyPaper) && (hasLostCity
+            || (isOnlyPaper && scenario[CompareSettings.SharesKey].Origin.IsCommandLine
+                && scenario.Settings.Compare.MaliciousFractions.Length > 1)
             || scenario.Settings.Compare.Incentives.Length > 1
             || (scenario.Settings.Compare.DelayReplications == 0 && (CityStudy.HasOwnDeployment(scenario)
                 || scenario["compare.delay-replications"].Origin.IsCommandLine || !scenario.Trains))

@@ -33,18 +33,19 @@ internal static class DeviceAnswer
 
         var pay = new PayText(decision, point);
         var verdict = $"{pay.Describe()} {exclusion.Describe()}".TrimEnd();
+        string[] effects = [pay.DescribeRefusals(), pay.DescribeEnergy()];
         if (point.Status.HasFailed())
         {
             answer = Retell(answer, [.. told, pay.DescribeRefusals(), exclusion.Describe()])
-                .With(StudyFinding.From("pay", Importance.Detail, pay.Describe()));
+                .With(StudyFinding.From("pay", Importance.Detail, pay.Describe(), pay.DescribeEnergy()));
         }
         else if (RunAnswer.HasUrgentOpening(point, table))
         {
-            answer = Retell(answer, [$"{answer.Verdict} {verdict}", .. answer.Explanation, pay.DescribeRefusals()]);
+            answer = Retell(answer, [$"{answer.Verdict} {verdict}", .. answer.Explanation, .. effects]);
         }
         else
         {
-            answer = Retell(answer, [verdict, pay.DescribeRefusals(), pay.DescribeEqualWork(), .. told]);
+            answer = Retell(answer, [verdict, .. effects, pay.DescribeEqualWork(), .. told]);
         }
 
         Figure[] figures = [.. WorkFigure.Draw(decision.Devices, hasContract: decision.Items.Length > 0)];

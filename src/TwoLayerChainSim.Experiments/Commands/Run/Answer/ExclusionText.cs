@@ -40,7 +40,10 @@ internal sealed class ExclusionText(ObservedPoint point)
             + $"{DescribeGroup(honest, "honest device")}{scope}.";
         if (attackers.Any(run => run.Idle > 0))
         {
-            atEnd += $" {Phrases.Count(attackers.Select(run => run.Idle), $"more {attacker}")} never trained.";
+            var idle = attackers.All(run => run.KeptOut + run.Idle == run.Devices)
+                ? $"All other {attacker}s"
+                : Phrases.Count(attackers.Select(run => run.Idle), $"more {attacker}");
+            atEnd += $" {idle} never trained.";
         }
 
         if (_runs.Any(run => run.Renamed > 0))

@@ -29,7 +29,7 @@ internal sealed class PayText(PayDecision decision, ObservedPoint point)
         var publisher = point.Settings.World.Tasks > 1 ? "A task's publisher" : "The publisher";
         return $"Under {NameIncentive()}, devices train at {Format(hz, unit: 1e9)} GHz{price}, {pay}. "
             + $"{publisher} pays {EstimateText.Significant(decision.Bill, digits: 3)} tokens per episode."
-            + DescribeDesignBill() + DescribeEnergy();
+            + DescribeDesignBill();
     }
 
     /// <summary>Says why the game treats the devices alike; empty if it does not.</summary>
@@ -63,7 +63,21 @@ internal sealed class PayText(PayDecision decision, ObservedPoint point)
             _ => "they cost the publisher more than they add",
         };
         var because = decision.Refusals.Length > 1 ? "mainly because" : "because";
-        return $"{EstimateText.Percent(share)} of the selected devices do not work, {because} {reason}.";
+        return $"{EstimateText.Percent(share)} of the selected devices do not train, {because} {reason}.";
+    }
+
+    public string DescribeEnergy()
+    {
+        if (decision.TrainingHz is null || decision.EnergySaved is not { } saved)
+        {
+            return string.Empty;
+        }
+
+        var than = Math.Abs(saved) < NegligibleShare ? "as" : "than";
+        var sentence = $"Computing takes {DescribeSaving(saved)} energy {than} at full speed";
+        return HasMeasuredPhone && decision.EnergySavedBySquareLaw is { } byLaw
+            ? $"{sentence} on our measured phone, and {DescribeSaving(byLaw)} by the papers' law."
+            : $"{sentence}.";
     }
 
     public IEnumerable<StudyFinding> ListEnergyFindings()
@@ -116,20 +130,6 @@ internal sealed class PayText(PayDecision decision, ObservedPoint point)
     private string DescribeDesignBill() => decision.DesignBill == 0
         ? string.Empty
         : $" {point.Label}'s own rewards add {EstimateText.Significant(decision.DesignBill, digits: 3)} to that.";
-
-    private string DescribeEnergy()
-    {
-        if (decision.EnergySaved is not { } saved)
-        {
-            return string.Empty;
-        }
-
-        var than = Math.Abs(saved) < NegligibleShare ? "as" : "than";
-        var sentence = $" Computing takes {DescribeSaving(saved)} energy {than} at full speed";
-        return HasMeasuredPhone && decision.EnergySavedBySquareLaw is { } byLaw
-            ? $"{sentence} on our measured phone, and {DescribeSaving(byLaw)} by the papers' law."
-            : $"{sentence}.";
-    }
 
     private static string DescribeSaving(double share)
     {

@@ -21,6 +21,7 @@ internal enum CaveatKind
     ValuesClipped,
     DoubtfulData,
     SlowDevice,
+    PaperConditions,
 
     // A verdict that longer or further runs could change, and the limits of a guarantee.
     Unsettled,
@@ -79,6 +80,7 @@ internal enum CaveatKind
     AssumedModel,
 
     // Conditions under which the answer differs.
+    UnprotectedModel,
     Overhearing,
     PublicNetwork,
     TcpWindow,

@@ -2,7 +2,7 @@ using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
-/// <summary>The main job's verdict follows its runs.</summary>
+/// <summary>The verdict of a trade-off follows its runs.</summary>
 [Trait("Category", "EndToEnd")]
 public class TradeOffTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 {

@@ -65,9 +65,10 @@ internal sealed class ComparisonCharts(ComparisonResult results, OptionalSection
 
         if (plain is not null)
         {
-            Figure[] shown = [plain, .. city, .. stated, .. paper];
+            var byAttackers = AttackerFigure.Draw(results, byShare).Select(NoteStandIn);
+            Figure[] shown = [.. byAttackers, plain, .. city, .. stated, .. paper];
             var files = all.ExceptBy(shown.Select(figure => figure.Id), figure => figure.Id);
-            return (shown, [.. files, .. totals], plain);
+            return (shown, [.. files, .. totals], shown[0]);
         }
 
         // A single size makes no curve, and unequal data fit only their own size.

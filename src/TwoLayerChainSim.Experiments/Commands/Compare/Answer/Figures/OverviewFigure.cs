@@ -25,15 +25,38 @@ internal static class OverviewFigure
             $"{score.Heading} after each episode, and the time of an episode with fewer and more devices.", score);
 
     /// <summary>Builds the two curves of Feng et al. 2022, Fig. 5.</summary>
-    public static Figure BuildPaper(Figure accuracy, Figure delay, LearningScore score) => Combine(
-        [
-            accuracy with { Title = $"(a) {score.Heading}; only two-layer checks updates" },
-            delay with { Title = "(b) Only the paper's delays", Y = delay.Y with { IsLogarithmic = false } },
-        ],
-        "Our runs in the setting of Feng et al. 2022, Fig. 5. The paper's own curves are not drawn.", score) with
+    public static Figure BuildPaper(Figure accuracy, Figure delay, LearningScore score, PaperDecision paper)
     {
-        Id = PaperId,
-    };
+        const string Source =
+            "Our runs in the setting of Feng et al. 2022, Fig. 5. The paper's own curves are not drawn. Its delays are "
+            + "propagation, storage and radio; wired transfers and processors take no time.";
+        var check = paper.IsOnlyTwoLayerChecked ? "; only two-layer checks updates" : "";
+        accuracy = accuracy with { Title = $"(a) {score.Heading}{check}" };
+        delay = delay with { Title = "(b) Only the paper's delays", Y = delay.Y with { IsLogarithmic = false } };
+        var whole = Combine([accuracy, delay], Source, score) with { Id = PaperId };
+
+        // The lead of two-layer is small, so that a far slower design would hide where it ends.
+        var limit = 1.5 * paper.Sizes.Max(point => paper.JudgeDelay(point)?.Own.Mean);
+        string[] omitted =
+        [
+            .. from curve in delay.Curves
+               from point in curve.Points
+               where point.Y > limit
+               select $"{curve.Style.Label} takes {EstimateText.WithUnit(point.Y, "s", digits: 2)} "
+                   + $"with {point.X} devices",
+        ];
+        if (!paper.StandsAlone || omitted.Length == 0)
+        {
+            return whole;
+        }
+
+        var description = $"{Source} Beyond the axis of (b): {Phrases.JoinFirst(omitted)}.";
+        return Combine([accuracy, ShowUpTo(limit!.Value, delay)], description, score) with
+        {
+            Id = PaperId,
+            Tabulated = whole,
+        };
+    }
 
     /// <summary>Builds four panels: the conditions of Feng et al. 2022 above a measured environment.</summary>
     /// <param name="paperAccuracy">The accuracy under the paper's conditions.</param>

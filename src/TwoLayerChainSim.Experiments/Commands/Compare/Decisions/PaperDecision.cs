@@ -1,0 +1,73 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.TwoLayer;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>Two-layer against the best other blockchain in one deployment.</summary>
+/// <param name="Leads">True if two-layer has the better mean, even without a confirmed lead.</param>
+internal sealed record PaperDuel(PointResult Point, DesignResult Own, DesignResult Rival, Standing Standing, bool Leads)
+{
+    public int DevicesPerSite => Point.Settings.World.DevicesPerMec;
+}
+
+/// <summary>The results of the <see cref="PaperStudies"/>, and where two-layer wins in them.</summary>
+internal sealed class PaperDecision
+{
+    private readonly ComparisonResult _results;
+
+    public PaperDecision(ComparisonResult results)
+    {
+        StudyResult[] FindResults(params NamedStudy?[] studies) =>
+            [.. results.Studies.Where(result => studies.Contains(result.Study) && result.Points.Length > 0)];
+        var paper = new PaperStudies(results.Plan);
+        _results = results;
+        StandsAlone = paper.StandsAlone;
+        Accuracy = FindResults(paper.Accuracy).FirstOrDefault();
+        Curves = FindResults(paper.Curves);
+        Limits = FindResults(paper.Limits);
+    }
+
+    /// <inheritdoc cref="PaperStudies.StandsAlone"/>
+    public bool StandsAlone { get; }
+
+    public StudyResult? Accuracy { get; }
+
+    /// <inheritdoc cref="PaperStudies.Curves"/>
+    public StudyResult[] Curves { get; }
+
+    /// <inheritdoc cref="PaperStudies.Limits"/>
+    public StudyResult[] Limits { get; }
+
+    /// <summary>The points of the curves with the designs of all studies, the fewest devices first.</summary>
+    public PointResult[] Sizes => field ??=
+    [
+        .. Curves.SelectMany(study => study.Points).GroupBy(point => point.Size)
+            .Select(same => same.Aggregate((point, other) => point.Complete(other)))
+            .OrderBy(point => point.Settings.World.DevicesPerMec),
+    ];
+
+    /// <summary>The largest size of the first curve, at which the paper's claim on delay is judged.</summary>
+    public PointResult? Claimed => Array.Find(Sizes, point => point.Size == Curves[0].Points[^1].Size);
+
+    /// <summary>True if two-layer, and no other trained design, checks updates.</summary>
+    public bool IsOnlyTwoLayerChecked => Accuracy?.Points[0].FindOnlyChecked() == TwoLayerScheme.Entry.Name;
+
+    public PaperDuel? JudgeAccuracy() => Accuracy is null ? null : Judge(Accuracy.Points[0], Accuracy.Metric);
+
+    public PaperDuel? JudgeDelay(PointResult? point) => point is null ? null : Judge(point, Metrics.Delay);
+
+    private PaperDuel? Judge(PointResult point, Metric metric)
+    {
+        var (own, rivals) = (TwoLayerScheme.Entry.Name, _results.SelectRivals(point));
+        if (rivals.Length < 2 || !rivals.Contains(own))
+        {
+            return null;
+        }
+
+        var rival = point.Rank(metric, rivals).FindBestOther(own);
+        var ranking = point.Rank(metric, [own, rival.Id]);
+        return new(point, ranking.Find(own), rival, ranking.Compare(own, rival.Id), Leads: ranking.Leader == own);
+    }
+}

@@ -1,0 +1,34 @@
+using System.Text.RegularExpressions;
+using TwoLayerChainSim.Tests.Architecture;
+using TwoLayerChainSim.Tests.Cli;
+
+namespace TwoLayerChainSim.Tests.EndToEnd;
+
+/// <summary>The answer of a small copy of the scenario <c>paper</c> follows its settings.</summary>
+[Trait("Category", "EndToEnd")]
+public class PaperVerdictTests(TinyStudy scratch) : IClassFixture<TinyStudy>
+{
+    [Theory]
+    [InlineData("--seed 1", "nowhere clearly the fastest .* Only two-layer checks", "not those of Fig. 5b")]
+    [InlineData("--set compare.defence=same", "! Only the paper's delays", "two-layer checks")]
+    [InlineData("--set two-layer.quality-check=none", "! Only the paper's delays", "two-layer checks")]
+    [InlineData("--designs two-layer,flchain", "not those of Fig. 5b", "devices per site")]
+    [InlineData("--attackers 0,20%", "Only Two-layer has an update check.* Accuracy 20 %", "devices per site")]
+    [InlineData("--attackers 0,20% --set compare.defence=same", "not those of Fig. 5b", "has an update check")]
+    public void It_says_only_what_was_simulated(string options, string expected, string unexpected)
+    {
+        var text = File.ReadAllText(Path.Combine(SourceTree.Root, "topologies/paper.yaml"))
+            .Replace("2,10,20,50", "2").Replace("=100", "=3").Replace("mec: 50", "mec: 2");
+        var file = scratch.NewFolder() + ".yaml";
+        File.WriteAllText(file, Regex.Replace(text, @"replications: [1-9]\d*", "replications: 2"));
+
+        var result = InProcessCli.RunAsTyped(
+        [
+            "compare", file, .. options.Split(' '), "--episodes", "2", "--set", "learning.model=softmax",
+            "--output", scratch.NewFolder(),
+        ]);
+
+        Assert.Matches(expected, Regex.Replace(result.Out + result.Error, @"\s+", " "));
+        Assert.DoesNotContain(unexpected, Regex.Replace(result.Out, @"\s+", " "));
+    }
+}
