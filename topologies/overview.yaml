@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=scenario.schema.json
-# The main job: Fig. 5 of Feng et al. 2022, a city in two networks, and one compromised site.
+# What a blockchain costs and buys: Fig. 5 of Feng et al. 2022, a city in two networks, and one compromised site.
 # Close calls get many replications, and the rest a few. feng2022.yaml is the full study.
 name: overview
 description: Two-layer blockchain against FLchain, BlockFL and a central server

@@ -60,6 +60,6 @@ jobs:
         with:
           global-json-file: global.json
       # One step each, because PowerShell reports only the exit code of a step's last command.
-      - run: dotnet run -c Release --project src/TwoLayerChainSim.Cli -- compare overview
+      - run: dotnet run -c Release --project src/TwoLayerChainSim.Cli -- tour
       - run: dotnet test -c Release
       - run: dotnet test -c Release --filter "Category=EndToEnd&Category!=Soak&Category!~Long&Category!=Linux"

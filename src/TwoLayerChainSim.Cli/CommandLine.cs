@@ -82,7 +82,9 @@ internal sealed class CommandLine(
     {
         lock (SharedOptionsLock)
         {
-            var root = new RootCommand("Simulates blockchain-based federated learning over the mobile edge network.");
+            var root = new RootCommand(
+                "Simulates blockchain-based federated learning. In the two-layer design, devices keep a local chain "
+                + "(LMUC), and sites (MEC nodes) a sharded global chain (GMUC).");
             root.Add(SharedOptions.Quiet);
             var commands = groups.SelectMany(group => group.Commands, (group, command) => (group.Heading, command))
                 .ToLookup(entry => entry.Heading, entry => entry.command.Create());

@@ -11,7 +11,7 @@ internal static class EngineChoice
 {
     private const string Auto = "auto";
     private const string BuiltIn = "built-in";
-    private const string SimSharp = "simsharp";
+    public const string SimSharp = "simsharp";
 
     /// <summary>The number of events up to which Sim# adds no more than a few seconds to a study.</summary>
     private const double FewEvents = 1e7;

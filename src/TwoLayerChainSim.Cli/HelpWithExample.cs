@@ -24,14 +24,15 @@ internal sealed class HelpWithExample(ILookup<string, Command> groups) : Synchro
         }
 
         var root = parseResult.RootCommandResult.Command;
-        output.WriteLine($"{root.Description}\n\nUsage: twolayerchain <command> [options]\n");
+        output.WriteLine(string.Join('\n', TextTable.ToLines(root.Description!, Width)));
+        output.WriteLine("\nUsage: twolayerchain <command> [options]\n");
         foreach (var group in groups)
         {
             WriteSection(output, group.Key, group, CommandWidth);
         }
 
         WriteSection(output, "Options:", root.Options, CommandWidth);
-        output.WriteLine("Example:\n  twolayerchain run");
+        output.WriteLine("Example:\n  twolayerchain tour");
         return ExitCodes.Done;
     }
 

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Reports.Figures;
 
 namespace TwoLayerChainSim.Experiments;
 
@@ -33,4 +34,10 @@ public sealed record ExperimentOutcome
     public bool IsAsExpected { get; init; } = true;
 
     internal StudyAnswer Answer { get; init; } = StudyAnswer.None;
+
+    /// <summary>The figures of report.html.</summary>
+    internal IReadOnlyList<Figure> Figures { get; init; } = [];
+
+    /// <inheritdoc cref="ReportContent.Ledger"/>
+    internal LedgerSection? Ledger { get; init; }
 }

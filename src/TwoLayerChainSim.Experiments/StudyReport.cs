@@ -114,6 +114,8 @@ internal sealed class StudyReport(
         {
             Folder = folder.Path,
             Answer = published.Answer,
+            Figures = published.Figures,
+            Ledger = published.Ledger,
             Tables = tables.Exact,
             Digest = [.. tables.Rounded.Select(Vocabulary.Reword)],
             Failure = analysis.ToleratesFailures

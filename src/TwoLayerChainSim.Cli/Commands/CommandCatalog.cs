@@ -10,6 +10,7 @@ internal static class CommandCatalog
     public static ImmutableArray<CommandGroup> Create(
         Terminal terminal, Interruption interruption, IExperimentRunner runner) =>
     [
+        new("Start here:", new TourCommand(terminal, interruption, runner)),
         new(
             "Compare: where does each design win, and why?",
             new CompareCommand(terminal, interruption, runner),

@@ -20,8 +20,9 @@ internal sealed class DoctorCommand(Terminal terminal) : ICliCommand
         var command = new CommandWithExample(
             "doctor", "Checks this machine, or the files and the ledger of a result folder", example: "doctor", folder,
             options: []);
-        command.SetAction(
-            parsed => parsed.GetValue(folder) is { } results ? CheckResultFolder(results) : CheckMachine());
+        command.SetAction(parsed => parsed.GetValue(folder) is { } results
+            ? TourFolder.ListResults(results).DefaultIfEmpty(results).Max(CheckResultFolder)
+            : CheckMachine());
         return command;
     }
 

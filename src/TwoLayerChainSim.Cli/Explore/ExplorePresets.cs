@@ -1,7 +1,7 @@
 namespace TwoLayerChainSim.Cli.Explore;
 
 /// <summary>The settings of the controls that each show one finding, as query strings.</summary>
-/// <remarks>They are far smaller than the README's city, so that their first answer takes a second or two.</remarks>
+/// <remarks>They are far smaller than the overview's city, so that their first answer takes a second or two.</remarks>
 internal static class ExplorePresets
 {
     /// <summary>The choice of network that stands for <see cref="ApplyPaperSetting"/>.</summary>

@@ -133,7 +133,7 @@ internal static class AnswerText
         }
     }
 
-    private static string[] FormatBlock(StudyAnswer block, IEnumerable<Caveat> caveats) =>
+    public static string[] FormatBlock(StudyAnswer block, IEnumerable<Caveat> caveats) =>
     [
         .. TextTable.ToLines(block.Question, Width),
         .. Wrap(string.Join(' ', block.Explanation.Prepend(block.Verdict)), Width, MaxVerdictLines),

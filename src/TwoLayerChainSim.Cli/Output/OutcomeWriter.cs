@@ -16,6 +16,12 @@ internal static class OutcomeWriter
     public static void WriteOutcome(
         this Terminal terminal, ExperimentOutcome outcome, ParseResult parsed, ResolvedScenario? scenario = null)
     {
+        if (terminal.TakeOutcome is { } take)
+        {
+            take(outcome);
+            return;
+        }
+
         var answer = outcome.Answer;
         var warnings = answer.Findings.OfType<Caveat>().Where(caveat => caveat.IsWarning)
             .DistinctBy(caveat => caveat.Text);
@@ -59,7 +65,7 @@ internal static class OutcomeWriter
     }
 
     /// <summary>Returns the path of report.html, relative if that is shorter; null if the folder has none.</summary>
-    private static string? FindReport(string folder)
+    public static string? FindReport(string folder)
     {
         var path = Path.Combine(folder, ReportPage.FileName);
         var relative = Path.GetRelativePath(Environment.CurrentDirectory, path);

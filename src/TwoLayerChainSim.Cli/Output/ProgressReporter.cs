@@ -58,6 +58,9 @@ internal sealed class ProgressReporter : IProgress<ExperimentProgress>, IDisposa
 
     public bool IsOn => _timer is not null;
 
+    /// <summary>False within a command that prints each answer as soon as it is known.</summary>
+    private bool AllowsInterjections { get; init; } = true;
+
     /// <summary>Creates a reporter that writes to standard error, in the mode of <c>--progress</c>.</summary>
     /// <remarks>With <c>--quiet</c>, the mode <c>auto</c> means <c>off</c>.</remarks>
     public static ProgressReporter Create(Terminal terminal, ParseResult parsed)
@@ -66,7 +69,10 @@ internal sealed class ProgressReporter : IProgress<ExperimentProgress>, IDisposa
         var effectiveMode = mode == "auto" && Log.IsQuiet ? "off" : mode;
         var canRewriteLines = terminal.IsErrorOnScreen && Environment.GetEnvironmentVariable("TERM") != "dumb";
         Func<int>? getTerminalWidth = canRewriteLines ? terminal.GetWidth : null;
-        return new ProgressReporter(effectiveMode, terminal.Error, getTerminalWidth, TimeProvider.System);
+        return new ProgressReporter(effectiveMode, terminal.Error, getTerminalWidth, TimeProvider.System)
+        {
+            AllowsInterjections = terminal.TakeOutcome is null,
+        };
     }
 
     public void Report(ExperimentProgress value)
@@ -93,7 +99,7 @@ internal sealed class ProgressReporter : IProgress<ExperimentProgress>, IDisposa
             .. sentences.SelectMany(sentence => TextTable.ToLines(sentence, MaximumColumns)),
             .. table is null ? [] : TextTable.ToLines(table, MaximumColumns, avoidsWrappedHeaders: true),
         ];
-        if (!IsOn || lines.Length == 0)
+        if (!IsOn || !AllowsInterjections || lines.Length == 0)
         {
             return;
         }

@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Experiments;
+
 namespace TwoLayerChainSim.Cli.Output;
 
 /// <summary>The two streams to which a command writes.</summary>
@@ -19,6 +21,9 @@ internal sealed record Terminal(TextWriter Out, TextWriter Error)
     public bool IsOutOnScreen { get; init; }
 
     public bool IsErrorOnScreen { get; init; }
+
+    /// <summary>The receiver of a study's outcome if another command presents it; null to print it.</summary>
+    public Action<ExperimentOutcome>? TakeOutcome { get; init; }
 
     /// <summary>The number of columns of the screen, which the user may change while a command runs.</summary>
     public Func<int> GetWidth { get; init; } = () => 80;

@@ -82,9 +82,9 @@ public class WordsTests(TinyStudy study) : IClassFixture<TinyStudy>
     public void The_long_example_in_the_help_of_a_command_works(string verb) =>
         The_example_in_the_help_of_a_command_works(verb);
 
-    /// <summary>Skips the commands that install or test, and the README's recipes. They have their own tests.</summary>
+    /// <summary>Skips the commands that have their own tests: installation, tests, the tour and stress.</summary>
     [Theory]
-    [InlineData("README.md", 1, "twolayerchain ")]
+    [InlineData("README.md", 2, "twolayerchain stress ", "dotnet run ")]
     [InlineData("docs/guides/compare.md", 3)]
     [Trait("Category", "Soak")]
     public void The_commands_of_a_page_work(string page, int least, params string[] skipped)
@@ -122,7 +122,7 @@ public class WordsTests(TinyStudy study) : IClassFixture<TinyStudy>
         [
             .. arguments.Select(word => word.StartsWith("topologies/", StringComparison.Ordinal)
                 ? Path.Combine(SourceTree.Root, word)
-                : arguments[0] == "compare" && word == "160" ? "16"
+                : arguments[0] == "compare" && word.Contains("160") ? word.Replace("0", "")
                 : word == "path/to/mnist" ? study.MakeImages() : word),
         ];
         string[] small = arguments[0] switch

@@ -84,18 +84,16 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
     }
 
     [Fact]
-    public void The_README_shows_what_its_command_prints_and_its_others_are_recipes()
+    [Trait("Category", "LongManual")]
+    public void The_stress_test_of_the_README_has_the_breaks_that_it_tells()
     {
         using var cli = new CliRunner();
-        var shown = Assert.Single(Regex.Matches(Read("README.md"), @"(?m)^\$ twolayerchain (.*)\n([^`]+)"));
+        var command = Regex.Match(Read("README.md"), "(?m)^twolayerchain (stress .*)").Groups[1].Value;
 
-        var result = CommandPage.RunInFolder(cli, shown.Groups[1].Value.Split(' '));
+        var answer = CommandPage.RunInFolder(cli, command.Split(' ')).Out;
 
-        Assert.Equal(0, result.ExitCode);
-        Assert.StartsWith(shown.Groups[2].Value.TrimEnd(), result.Out);
-        var others = Regex.Matches(Read("README.md"), "(?m)^twolayerchain .*\n");
-        Assert.Equal(6, others.Count);
-        Assert.All(others, command => Assert.Contains(command.Value, string.Concat(Recipes)));
+        Assert.Matches(@"(?m)^ Two-layer +1\S*: hidden backdoor +1: ", answer);
+        Assert.Matches(@"(?m)^ FLchain robust +\d\d", answer);
     }
 
     private static string Read(string page) => File.ReadAllText(Path.Combine(SourceTree.Root, page));
@@ -128,6 +126,6 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
         .. command.Zip(command.Prepend(""), (word, option) => word == "mnist" ? study.MakeImages()
             : option == "--devices" && word.Contains(',') ? "8,16"
             : SmallValues.GetValueOrDefault(option, word)),
-        .. command[0] is "compare" or "stress" or "sweep" ? TinyStudy.Small(command) : [],
+        .. command is ["compare" or "stress" or "sweep", not "overview", ..] ? TinyStudy.Small(command) : [],
     ];
 }

@@ -10,6 +10,9 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 /// <param name="Build">The build of the simulator that made the journal's runs; null if it was not recorded.</param>
 internal sealed record EarlierStudy(string Basis, Manifest? Finished, ToolBuild? Build = null)
 {
+    public const string TourFileName = "commands.txt";
+    public const string TourSignature = "# The commands of twolayerchain tour";
+
     private Func<IReadOnlyList<KeptRun>> _kept = () => [];
 
     /// <summary>The finished runs in the journal. Each access reads the journal again.</summary>
@@ -75,17 +78,17 @@ internal sealed record EarlierStudy(string Basis, Manifest? Finished, ToolBuild?
     public static bool IsOfAnEarlierVersion(string folder, IResultStore store)
     {
         // The texts are signatures that this program writes, or once wrote, near the beginning of each file.
-        return HasSignature(Manifest.FileName, "\"TwoLayerChainSim\"")
-            || HasSignature(ResultFolder.ConfigName, StoredConfig.Signature)
-            || HasSignature(ReplicationJournal.FileName, "{\"Scenario\":\"");
-
-        bool HasSignature(string fileName, string signature)
-        {
-            var path = Path.Combine(folder, fileName);
-            return store.GetKind(path) == EntryKind.File
-                && ReadPrefix(store, path).AsSpan().IndexOf(Encoding.UTF8.GetBytes(signature)) >= 0;
-        }
+        return HasSignature(store, Path.Combine(folder, Manifest.FileName), "\"TwoLayerChainSim\"")
+            || HasSignature(store, Path.Combine(folder, ResultFolder.ConfigName), StoredConfig.Signature)
+            || HasSignature(store, Path.Combine(folder, ReplicationJournal.FileName), "{\"Scenario\":\"");
     }
+
+    public static bool IsTour(string folder, IResultStore store) =>
+        HasSignature(store, Path.Combine(folder, TourFileName), TourSignature);
+
+    private static bool HasSignature(IResultStore store, string path, string signature) =>
+        store.GetKind(path) == EntryKind.File
+        && ReadPrefix(store, path).AsSpan().IndexOf(Encoding.UTF8.GetBytes(signature)) >= 0;
 
     private static byte[] ReadPrefix(IResultStore store, string path)
     {

@@ -99,6 +99,7 @@ internal static class FolderClaim
             var contents = EarlierStudy.IsOfAnEarlierVersion(path, store)
                 ? "a run that an earlier version began and that cannot be continued; --force moves the folder aside"
                 : "unrelated files; choose another";
+            contents = EarlierStudy.IsTour(path, store) ? "a tour; --force moves the folder aside" : contents;
             throw new ResultFolderException($"the output folder {path} holds {contents}", isBadInput: true);
         }
 
@@ -117,7 +118,8 @@ internal static class FolderClaim
     /// </summary>
     private static void RequireMovable(string path, IResultStore store)
     {
-        if (EarlierStudy.Read(path, store) is null && !EarlierStudy.IsOfAnEarlierVersion(path, store))
+        if (EarlierStudy.Read(path, store) is null && !EarlierStudy.IsOfAnEarlierVersion(path, store)
+            && !EarlierStudy.IsTour(path, store))
         {
             throw new ResultFolderException(
                 $"the output folder {path} holds unrelated files, and --force moves only results; choose another",
@@ -174,7 +176,7 @@ internal static class FolderClaim
         return $"{path}.bak-{number}";
     }
 
-    private static T WrapDiskErrors<T>(string path, Func<T> step)
+    public static T WrapDiskErrors<T>(string path, Func<T> step)
     {
         try
         {

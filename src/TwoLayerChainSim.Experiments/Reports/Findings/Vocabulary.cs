@@ -5,6 +5,7 @@ using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Environments;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes.SmartContract;
+using TwoLayerChainSim.Model.Schemes.TwoLayer;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
@@ -16,6 +17,11 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// </remarks>
 internal sealed record Vocabulary(string Device, string Node)
 {
+    public const string SiteDefinition = "A site is a base station with its edge server (MEC node).";
+
+    public const string ChainDefinition =
+        "In two-layer, the devices of each site keep a local chain (LMUC), and the sites keep the global chain (GMUC).";
+
     private const string MecNode = "MEC node";
 
     /// <summary>The terms for wired access, in the singular. A phrase precedes the words that it contains.</summary>
@@ -38,6 +44,9 @@ internal sealed record Vocabulary(string Device, string Node)
 
     public static Vocabulary Contract { get; } = new("client", "server");
 
+    /// <summary>The sentences that give the papers' words for ours. They must not be reworded.</summary>
+    public string Definitions { get; private init; } = string.Empty;
+
     /// <summary>The pattern of the terms to replace and of the user's texts to keep; null to change nothing.</summary>
     private Regex? Terms { get; init; }
 
@@ -58,7 +67,10 @@ internal sealed record Vocabulary(string Device, string Node)
             ? [.. WiredTerms.Select(term => (term.Mobile, nouns.InsertNouns(term.Wired)))]
             : [(MecNode, Mobile.Node)];
         var terms = CreatePattern(replacements.Select(one => one.Term), kept);
-        return nouns with { Terms = terms, Replacements = replacements };
+        var chosen = nouns with { Terms = terms, Replacements = replacements };
+        var hasTwoLayer = points.Any(point => point.Scheme == TwoLayerScheme.Entry.Name);
+        var chains = hasTwoLayer ? chosen.Reword(ChainDefinition) : string.Empty;
+        return chosen with { Definitions = isWired ? chains : $"{SiteDefinition} {chains}".TrimEnd() };
     }
 
     /// <summary>Replaces the mobile terms in a text. Keys, their values, paths and the user's names stay.</summary>

@@ -35,7 +35,7 @@ internal static class AnswerSection
         return [.. answer.Caveats.Except(answer.GraveCaveats).Except(shown)];
     }
 
-    private static void Add(Html html, StudyAnswer answer, Figure? figure, bool isOpening)
+    public static void Add(Html html, StudyAnswer answer, Figure? figure, bool isOpening)
     {
         var layout = figure is { NeedsFullWidth: false } ? "beside" : "stacked";
         var label = answer.Question is "" ? "Answer" : answer.Question;
@@ -73,19 +73,24 @@ internal static class AnswerSection
         html.Add($"</div></section>");
     }
 
-    /// <summary>Appends links to the sections, and then each with its numbers folded.</summary>
-    public static void AddAll(
-        Html html, (StudyAnswer Answer, Figure? Figure)[] sections, IEnumerable<(string, string)> laterLinks)
+    public static void AddLinks(Html html, IEnumerable<(string Id, string Text)> links)
     {
-        sections = [.. sections.Where(section => section.Figure is not null || section.Answer.Sentences.Any())];
         html.Add($"<nav class=\"sections\" aria-label=\"Sections\">");
-        var links = sections.Select((one, index) => (Id: $"section-{index + 1}", one.Answer.Question)).ToArray();
-        foreach (var (id, text) in links.Concat(laterLinks).Append(("more", "More")))
+        foreach (var (id, text) in links)
         {
             html.Add($"<a href=\"#{id}\">{text}</a>");
         }
 
         html.Add($"</nav>");
+    }
+
+    /// <summary>Appends links to the sections, and then each with its numbers folded.</summary>
+    public static void AddAll(
+        Html html, (StudyAnswer Answer, Figure? Figure)[] sections, IEnumerable<(string, string)> laterLinks)
+    {
+        sections = [.. sections.Where(section => section.Figure is not null || section.Answer.Sentences.Any())];
+        var links = sections.Select((one, index) => (Id: $"section-{index + 1}", one.Answer.Question)).ToArray();
+        AddLinks(html, links.Concat(laterLinks).Append(("more", "More")));
         foreach (var ((answer, figure), link) in sections.Zip(links))
         {
             html.Add($"<h2 id=\"{link.Id}\">{answer.Question}</h2>");

@@ -73,7 +73,7 @@ internal static class ReportPage
         }
 
         var html = Begin(facts.Title, vocabulary, content.Ledger is null ? default : LedgerSection.Css, [.. scripts]);
-        AddHeader(html, plan, facts, table);
+        AddHeader(html, plan, facts, table, vocabulary?.Definitions ?? string.Empty);
         html.Add($"<main>");
         var answer = content.Answer;
         var figures = content.Figures.ToList();
@@ -110,16 +110,20 @@ internal static class ReportPage
         AddFolded(html, "Limitations", limits.Length > 0, () => AddList(html, limits));
         AddFolded(html, "Configuration", hasContent: true, () => AddConfiguration(html, plan, facts, table));
         html.Add($"</section>");
-        return html.Add($"</main>").Add($"<script>{ReportScript.Text}</script>").Add($"</body>").Add($"</html>")
-            .ToString();
+        return End(html);
     }
+
+    /// <summary>Closes the element <c>main</c> and the page, and returns its text.</summary>
+    public static string End(Html html) =>
+        html.Add($"</main>").Add($"<script>{ReportScript.Text}</script>").Add($"</body>").Add($"</html>").ToString();
 
     /// <summary>Appends a figure with its caption and its download links.</summary>
     public static void AddFigure(Html html, Figure figure) => AddDrawing(
         html, figure.WidthMillimetres, figure.Id, figure.Title, figure.Caption, figure.ToSvg(),
         new("csv", "text/csv", figure.ToTable().ToCsv()), new("tex", "text/plain", figure.ToTex()));
 
-    private static void AddHeader(Html html, ResultPlan plan, ExperimentFacts facts, MetricTable table)
+    private static void AddHeader(
+        Html html, ResultPlan plan, ExperimentFacts facts, MetricTable table, string definitions)
     {
         double?[] completed = [.. table.GetRows(Metrics.Completed).Select(row => row.Measurement.Value)];
         var allOrCount = completed.Length > 1 && completed.Sum() == completed.Length ? "All" : $"{completed.Sum()} of";
@@ -132,7 +136,7 @@ internal static class ReportPage
 
         // These are the names of the scenarios that commands create from flags.
         var name = plan.Scenario is "question" or "plan" ? "" : $"Scenario {plan.Scenario}.";
-        html.Add($"<p class=\"soft\">{name}").Add($"{state}</p></header>");
+        html.Add($"<p class=\"soft\">{name}").Add($"{state}").Add($"{Markup.Quote(definitions)}</p></header>");
     }
 
     public static void AddFolded(Html html, string title, bool hasContent, Action addContent, bool isOpen = false)

@@ -44,6 +44,9 @@ internal enum PaidWork
 /// </remarks>
 internal sealed record ScenarioSettings
 {
+    /// <summary>The largest whole number that every reader of JSON keeps exactly.</summary>
+    internal const long MaxSeed = 9_007_199_254_740_991;
+
     public const string ReplicationsKey = "replications";
     public const string MalfunctionsKey = "attacks.malfunctioning-mec-nodes";
 
@@ -55,7 +58,7 @@ internal sealed record ScenarioSettings
 
     // The maximum is 2^53 - 1, because many YAML, CSV and JSON parsers store whole numbers as doubles.
     [Setting("Seed of every random stream; schemes, sweeps and replications derive theirs from it",
-        "[P] one seed a study", 0, 9_007_199_254_740_991)]
+        "[P] one seed a study", 0, MaxSeed)]
     public ulong Seed { get; init; } = 1;
 
     [EnvironmentSetting(

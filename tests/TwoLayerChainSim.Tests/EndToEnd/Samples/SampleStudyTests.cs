@@ -75,8 +75,8 @@ public class SampleStudyTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             .Where(command => command.Options.Contains(SharedOptions.Verbose))
             .Select(command => command.Name);
 
-        // The command collect repeats another command, and its own tests compare the two.
-        Assert.Equal(["collect"], answering.Except(SampleStudy.All.Select(study => study.Command[0])));
+        // These commands repeat others, and their own tests compare them with those.
+        Assert.Equal(["tour", "collect"], answering.Except(SampleStudy.All.Select(study => study.Command[0])));
     }
 
     [Fact]

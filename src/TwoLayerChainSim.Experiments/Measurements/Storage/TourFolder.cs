@@ -1,0 +1,48 @@
+using System.Text;
+
+namespace TwoLayerChainSim.Experiments.Measurements;
+
+/// <summary>The locked folder of a tour: its commands, its page, and a result folder for each command.</summary>
+internal sealed class TourFolder : IDisposable
+{
+    private readonly DiskStore _store = new();
+    private readonly ResultLocation _location;
+    private readonly IDisposable _lock;
+    private readonly string _script;
+
+    /// <exception cref="ResultFolderException">The folder is in use, not empty, or cannot be created.</exception>
+    public TourFolder(ResultLocation location, IEnumerable<string> commands, TimeProvider clock)
+    {
+        _location = location;
+        _script = string.Concat(commands.Prepend(EarlierStudy.TourSignature).Select(line => line + "\n"));
+        var plan = new ResultPlan("tour", _script, [], []);
+        FullPath = FolderClaim.Choose(location, plan, clock.GetUtcNow(), _store);
+        _lock = FolderClaim.Claim(FullPath, location, _store);
+    }
+
+    public string FullPath { get; }
+
+    /// <summary>Lists the result folders of a tour; none for any other folder.</summary>
+    public static string[] ListResults(string folder) => EarlierStudy.IsTour(folder, new DiskStore())
+        ? [.. Directory.GetDirectories(folder).Order(StringComparer.Ordinal)]
+        : [];
+
+    /// <summary>Writes the commands, by which <c>--force</c> recognises even an unfinished tour.</summary>
+    public void Begin() => Write(EarlierStudy.TourFileName, _script);
+
+    /// <exception cref="ResultFolderException">Writing failed; an earlier file of this name is unchanged.</exception>
+    public void Write(string name, string text) => FolderClaim.WrapDiskErrors(FullPath, () =>
+        StoreStream.WriteAtomically(
+            _store, Path.GetFullPath(name, FullPath), file => file.Write(Encoding.UTF8.GetBytes(text))));
+
+    /// <summary>Without <c>--output</c>, writes this folder's path to the file <c>latest</c> beside it.</summary>
+    public void Finish()
+    {
+        if (_location.Output is null)
+        {
+            Write("../latest", FullPath + "\n");
+        }
+    }
+
+    public void Dispose() => _lock.Dispose();
+}

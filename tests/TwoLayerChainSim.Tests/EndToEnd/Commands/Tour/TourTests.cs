@@ -1,0 +1,182 @@
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using TwoLayerChainSim.Cli;
+using TwoLayerChainSim.Experiments;
+using TwoLayerChainSim.Tests.Architecture;
+using TwoLayerChainSim.Tests.Cli;
+using TwoLayerChainSim.Tests.EndToEnd.Browser;
+using TwoLayerChainSim.Tests.Support;
+
+namespace TwoLayerChainSim.Tests.EndToEnd;
+
+/// <summary>The tour at its real size, against its commands and the README.</summary>
+[Trait("Category", "EndToEnd")]
+public class TourTests(TourTests.Tour tour, TinyStudy scratch, Chromium chromium)
+    : IClassFixture<TourTests.Tour>, IClassFixture<TinyStudy>, IClassFixture<Chromium>
+{
+    private static readonly string Readme = File.ReadAllText(Path.Combine(SourceTree.Root, "README.md"));
+
+    [Fact]
+    public void It_gives_four_answers_on_one_screen() => AssertVerdicts(tour.Result);
+
+    [Theory]
+    [Trait("Category", "LongFindings")]
+    [InlineData("2")]
+    [InlineData("3")]
+    [InlineData("4")]
+    [InlineData("5")]
+    public void The_verdicts_hold_for_other_seeds(string seed)
+    {
+        var result = InProcessCli.RunAsTyped("tour", "--seed", seed, "--output", scratch.NewFolder());
+
+        AssertVerdicts(result);
+        Assert.Equal(4, Regex.Count(result.Out, $"(?m) --seed {seed}$"));
+    }
+
+    [Fact]
+    [Trait("Category", "LongFindings")]
+    public void With_the_same_check_the_others_are_almost_as_accurate() => Assert.Matches(
+        @"accuracy of 0\.88, against 0\.8[67] for FLchain and BlockFL",
+        Flatten(InProcessCli.RunAsTyped(
+            "compare", "paper", "--set", "compare.defence=same", "--output", scratch.NewFolder()).Out));
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(3)]
+    public void A_printed_command_gives_its_block(int index)
+    {
+        var (lines, step) = (tour.Result.Out.Split("\n\n")[index].Split('\n'), TourStep.All[index]);
+        var folder = scratch.NewFolder();
+
+        var alone = InProcessCli.RunAsTyped([.. lines[1].Split(' ')[2..], "--threads", "1", "--output", folder]);
+
+        var parts = Flatten(string.Join(' ', lines[2..])).Split(" ! ");
+        Assert.StartsWith(parts[0][..^step.Remark.Length], Flatten(alone.Out));
+        Assert.StartsWith(parts[1], Flatten(alone.Out).Split(" ! ")[1]);
+        Assert.Equal(tour.Read($"{step.Folder}/metrics.csv"), File.ReadAllText(Path.Combine(folder, "metrics.csv")));
+    }
+
+    [Theory]
+    [Trait("Category", "LongManual")]
+    [InlineData(0)]
+    [InlineData(2)]
+    public void A_printed_comparison_gives_its_block(int index) => A_printed_command_gives_its_block(index);
+
+    [Fact]
+    public void Every_number_of_the_README_is_printed_by_its_command()
+    {
+        var shown = Regex.Matches(Readme, "```console\n([^`]+)");
+        var prose = Regex.Replace(Readme, @"```[^`]+```|`[^`]+`|\]\([^)]+\)", "");
+
+        Assert.Equal(2, shown.Count);
+        Assert.All(shown, block => Assert.Contains(Flatten(block.Groups[1].Value), Flatten(tour.Result.Out)));
+        Assert.Equal(
+            ["Network, 2022", "[.NET 10", "Debian 12"],
+            Regex.Matches(prose, @"\S+\s\(?\d+").Select(one => one.Value));
+        Assert.InRange(Flatten(Readme).Split(' ').Length, 1, 799);
+        GoldenFile.AssertHasText(
+            Path.Combine(SourceTree.Root, "docs/images/paper.svg"), tour.Read("designs/figures/paper.svg"));
+    }
+
+    [Fact]
+    public void The_README_and_the_page_have_the_words_of_the_paper()
+    {
+        string[] chains = ["local chain (LMUC)", "global chain (GMUC)", "(MEC node)"];
+        string[] terms = [.. chains, "(D2D)", "(BFT)", "shards", "Stackelberg game", "reputation contract"];
+        string ReadHeader(string page) => tour.Read(page).Split("</header>")[0];
+
+        Assert.All(terms, term => Assert.Contains(term, Readme.Split("\n## ")[0]));
+        Assert.All(terms, term => Assert.Contains(term, ReadHeader("report.html")));
+        Assert.All(chains, term => Assert.Contains(term, ReadHeader("shards/report.html")));
+    }
+
+    [Fact]
+    public void Each_block_links_to_an_intact_study_on_SimSharp()
+    {
+        Assert.All(TourStep.All, step =>
+        {
+            Assert.Contains($"href=\"{step.Folder}/report.html\"", tour.Read("report.html"));
+            Assert.Contains("\"engine\": \"simsharp\"", tour.Read($"{step.Folder}/timing.json"));
+        });
+        Assert.Equal(4, Regex.Count(InProcessCli.RunAsTyped("doctor", tour.Folder).Out, "files are intact"));
+        Assert.Equal(
+            ["paper", "shards", "accuracy-by-attackers", "work", "reputation"],
+            Regex.Matches(tour.Read("report.html"), @"download=""([\w-]+)\.svg").Select(one => one.Groups[1].Value));
+    }
+
+    [Fact]
+    public void The_figure_of_attackers_has_the_accuracies_of_the_table()
+    {
+        var table = ResultFolderCheck.Rows(Path.Combine(tour.Folder, "attackers/table.csv")).Take(4).ToArray();
+        var figure = ResultFolderCheck.Rows(Path.Combine(tour.Folder, "attackers/figures/accuracy-by-attackers.csv"));
+
+        Assert.Equal(table.Select(row => row["Attackers"]), figure.Select(row => $"{row["attackers_percent"]} %"));
+        Assert.All(table.Zip(figure), pair =>
+            Assert.Equal(double.Parse(pair.First["FLchain"]), double.Parse(pair.Second["flchain_accuracy"]), 0.0006));
+    }
+
+    [BrowserFact]
+    public async Task The_page_opens_with_the_two_curves()
+    {
+        await using var page = await chromium.OpenAsync(Path.Combine(tour.Folder, "report.html"));
+
+        string[] parts = [".brief .verdict", ".brief svg", ".ledger .view table"];
+        Assert.Equal([parts[^1]], await page.FindHiddenAsync(width: 1280, height: 800, parts));
+    }
+
+    [Fact]
+    public void A_step_that_fails_ends_the_tour_and_its_folder_can_be_moved_aside()
+    {
+        using var cli = new CliRunner();
+        File.WriteAllText(Path.Combine(cli.Folder, "paper.yaml"), "name: mine\n");
+
+        var failed = cli.Run("tour", "--output", "t", "--format", "json");
+        var refused = cli.Run("tour", "--output", "t");
+        cli.Run("tour", "--output", "t", "--force", "--seed", "7");
+
+        Assert.Equal(ExitCodes.BadInput, failed.ExitCode);
+        Assert.Matches("(?s)paper.yaml.*the tour stopped", failed.Error);
+        Assert.Equal(0, JsonElement.Parse(failed.Out).GetProperty("tables").GetProperty("tour").GetArrayLength());
+        Assert.Contains("holds a tour; --force", refused.Error);
+        Assert.Contains("paper --seed 7", File.ReadAllText(Path.Combine(cli.Folder, "t/commands.txt")));
+        Assert.DoesNotContain("--seed", File.ReadAllText(Path.Combine(cli.Folder, "t.bak-1/commands.txt")));
+        Assert.Contains("unrelated files", cli.Run("tour", "--output", ".", "--force").Error);
+    }
+
+    private static void AssertVerdicts(CliResult result)
+    {
+        var lines = result.Out.TrimEnd().Split('\n').SkipLast(1).ToArray();
+
+        Assert.True(result.ExitCode == 0, result.Error);
+        Assert.InRange(1 + lines.Sum(line => Math.Max(1, (line.Length + 79) / 80)), 30, 45);
+        Assert.DoesNotContain(lines, line => (line.Length > 80 && line[0] != '$') || line.EndsWith(" ..."));
+        Assert.Matches(
+            @"accuracy of 0\.8\d, against 0\.7\d .* is the fastest blockchain with 50 .* FLchain with 100\. ! .* "
+            + @"FLchain is faster .* all delays .* Use 3 shards.* too risky\. ! .* ruin .* learned nothing.* "
+            + @"Two-layer reaches an accuracy of 0\.8.* stress searches .* chose the block .* "
+            + "All other attackers never trained",
+            Flatten(result.Out));
+    }
+
+    private static string Flatten(string text) => Regex.Replace(text, @"\s+", " ").Trim();
+
+    public sealed class Tour : IDisposable
+    {
+        private readonly TinyStudy _scratch = new();
+        private readonly Lazy<(string Folder, CliResult Result)> _run;
+
+        public Tour() => _run = new(() =>
+        {
+            var folder = _scratch.NewFolder();
+            return (folder, InProcessCli.RunAsTyped("tour", "--output", folder));
+        });
+
+        public string Folder => _run.Value.Folder;
+
+        internal CliResult Result => _run.Value.Result;
+
+        public string Read(string file) => File.ReadAllText(Path.Combine(Folder, file));
+
+        public void Dispose() => _scratch.Dispose();
+    }
+}
