@@ -1,12 +1,5 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
-using TwoLayerChainSim.Cli.Hosting;
-using TwoLayerChainSim.Cli.Output;
-using TwoLayerChainSim.Experiments;
-using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
-using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies;
 
 namespace TwoLayerChainSim.Cli.Commands;
 

@@ -1,5 +1,3 @@
-using TwoLayerChainSim.Experiments;
-
 namespace TwoLayerChainSim.Cli.Output;
 
 /// <summary>The two streams to which a command writes.</summary>

@@ -92,7 +92,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
 
         var answer = CommandPage.RunInFolder(cli, command.Split(' ')).Out;
 
-        Assert.Matches(@"(?m)^ Two-layer +1\S*: hidden backdoor +1: ", answer);
+        Assert.Matches(@"(?m)^ Two-layer +1: overstated samples +1: ", answer);
         Assert.Matches(@"(?m)^ FLchain robust +\d\d", answer);
     }
 

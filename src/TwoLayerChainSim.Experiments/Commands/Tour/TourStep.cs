@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace TwoLayerChainSim.Experiments;
 
 /// <summary>One question of the command <c>tour</c>, with the ordinary command that answers it.</summary>

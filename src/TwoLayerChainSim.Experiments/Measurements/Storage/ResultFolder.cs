@@ -205,9 +205,14 @@ internal sealed class ResultFolder : IDisposable
         var dictionary = GetFullPath(DataPackage.FileName);
         var isListed = _store.GetKind(dictionary) == EntryKind.File
             && Encoding.UTF8.GetString(_store.Read(dictionary)).Contains(hash, StringComparison.Ordinal);
+        if (isListed)
+        {
+            return false;
+        }
+
         using var newText = new MemoryStream();
         write(newText);
-        return !isListed && hash != FileHash.Compute(newText.ToArray());
+        return hash != FileHash.Compute(newText.ToArray());
     }
 
     /// <summary>Reads back a file that was written here.</summary>

@@ -46,7 +46,7 @@ public class CommandLineTests
     [InlineData("validate needs a scenario file, or a table", "validate")]
     [InlineData("give one of them", "run", "--resume", "--force", "--output", "results")]
     [InlineData("--resume needs --output DIR", "run", "--resume")]
-    [InlineData("No command given. Available commands: compare, explore, ")]
+    [InlineData("No command given. Available commands: tour, compare, explore, ")]
     [InlineData("seed: found '1,5'", "run", "--seed", "1,5")]
     [InlineData("unknown key; did you mean 'network.mec-nodes'?", "run", "--set", "network.mec-node=3")]
     [InlineData("scheme: found 'twolayer'", "run", "--scheme", "twolayer")]

@@ -145,12 +145,12 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
             return UnsettledText.List(unsettled, Name);
         }
 
-        // The verdict is about the most attackers, so a gap that closes only with fewer is a lesser caveat.
+        // Without baselines, the verdict is about the most attackers. A gap that closes only with fewer matters less.
         var most = results.Shares[^1].Result;
         var findings = UnsettledText.List(unsettled, Name, $"with {percent} attackers, ");
-        return study == most || UnsettledTraining.Find(most.Curves.Read(most.Runs)) is { Rival: not null }
-            ? findings
-            : Caveat.From(CaveatKind.ShortTraining, findings.Select(finding => finding.Text));
+        var concernsVerdict = study == most || study.Points[0].Baselines.Length > 0
+            || UnsettledTraining.Find(most.Curves.Read(most.Runs)) is { Rival: not null };
+        return concernsVerdict ? findings : Caveat.From(CaveatKind.ShortTraining, findings.Select(one => one.Text));
     }
 
     /// <summary>Ranks the designs at the sizes that the user listed for a plain comparison, if there are any.</summary>

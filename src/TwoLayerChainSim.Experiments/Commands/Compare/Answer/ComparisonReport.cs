@@ -56,6 +56,7 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
                 own.Build(BuildRanking()), results.Trained, results.Find(StudyKind.Accuracy)?.Summary ?? [],
                 results.Score, legend),
         });
+        var judged = paper.VerdictPoint ?? results.Verdict?.Point;
         var timed = paper.TimedDesigns ?? tradeOff?.TimedDesigns ?? results.Verdict?.Point.Designs;
         return Join(
             opening with { Answer = AddTargets(opening.Answer), TimedDesigns = timed ?? [] },
@@ -71,7 +72,7 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
             BuildCurvesOfShares(main),
             TryBuild("the scores of the sites", () => BaselineAnswer.Create(results)?.BuildSites() ?? Empty),
             TryBuild("the claims of the paper", paper.BuildSection),
-            TryBuild("the trade-off", () => tradeOff?.BuildSections() ?? BuildStages(results.Verdict?.Point, legend)),
+            TryBuild("the trade-off", () => tradeOff?.BuildSections() ?? BuildStages(judged, legend)),
             BuildEach(
                 "the ranking by accuracy",
                 result => paper.Covers(result) ? Empty : BuildAccuracy(result, scores.Answer, tradeOff is not null),

@@ -18,6 +18,9 @@ internal sealed class PaperAnswer(ComparisonResult results)
     /// <summary>The main designs in the deployment of the claim on delay; null without that claim.</summary>
     public PlannedRun[]? TimedDesigns => _paper.Curves.FirstOrDefault()?.Points[^1].Designs;
 
+    /// <summary>The deployment of the claim on delay if that claim is the verdict; otherwise null.</summary>
+    public PointResult? VerdictPoint => _paper.StandsAlone ? _paper.Claimed : null;
+
     public bool Covers(StudyResult study) => Describe() is not ""
         && (study == _paper.Accuracy || _paper.Curves.Contains(study) || _paper.Limits.Contains(study));
 
