@@ -76,7 +76,7 @@ compare:
     Fig. 5b, the others:
       designs: [blockfl-bft, vanilla-ideal]
       axis: network.devices-per-mec=2,10,20,50
-      replications: 3
+      replications: 40        # BlockFL varies widely between replications
       episodes: 1
       delays: stated
       learning.mode: timing-only

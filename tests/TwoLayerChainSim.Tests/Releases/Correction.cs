@@ -42,6 +42,8 @@ internal sealed record Correction(string ChangelogWords, string Pattern)
                 + @"(?!(\S+/)?(flchain|blockfl|vanilla|central|\S*-tuned|\S*-robust))\S+="),
         new("A central server kept aggregating while its site was down",
             @"\S+ .+mec-down.+: Means of \w+: vanilla-plain="),
+        new("timed BlockFL in Fig. 5b with three replications",
+            @"\S+ compare overview .+: Means of \w+: study-fig\S+the-others/"),
     ];
 
     /// <param name="today">The call of today's program that gave the differences.</param>
