@@ -43,6 +43,14 @@ internal sealed class PaperStudies
         && scenario.Settings.Compare is { TradeOff.IsEmpty: true, DelayReplications: 0 } compare
         && compare.Studies.Any(entry => entry.Sets("delays") && entry.Sets(SweepStudy.AxesKey));
 
+    /// <summary>Returns whether the command line lists attackers, or sets a condition that Fig. 5b fixes.</summary>
+    public static bool IsContradictedByOptions(ResolvedScenario scenario)
+    {
+        bool IsTyped(string key) => scenario[key].Origin.IsCommandLine;
+        return IsTyped("delays") || IsTyped("flchain.transfer")
+            || (IsTyped(CompareSettings.SharesKey) && scenario.Settings.Compare.MaliciousFractions.Length > 1);
+    }
+
     /// <summary>Returns whether a scenario's own study of accuracy is the one that judges the claim.</summary>
     public static bool JudgesOwnAccuracy(ResolvedScenario scenario) => scenario.Settings is
     {

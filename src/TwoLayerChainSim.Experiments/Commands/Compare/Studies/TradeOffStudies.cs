@@ -25,8 +25,7 @@ internal static class TradeOffStudies
         var hasTable = !scenario.Settings.Compare.TradeOff.IsEmpty && scenario[Key].Origin.Line > 0;
         var isOnlyPaper = PaperStudies.IsOnlySubject(scenario);
         var yields = (hasTable || isOnlyPaper) && (hasLostCity
-            || (isOnlyPaper && scenario[CompareSettings.SharesKey].Origin.IsCommandLine
-                && scenario.Settings.Compare.MaliciousFractions.Length > 1)
+            || (isOnlyPaper && PaperStudies.IsContradictedByOptions(scenario))
             || scenario.Settings.Compare.Incentives.Length > 1
             || (scenario.Settings.Compare.DelayReplications == 0 && (CityStudy.HasOwnDeployment(scenario)
                 || scenario["compare.delay-replications"].Origin.IsCommandLine || !scenario.Trains))
