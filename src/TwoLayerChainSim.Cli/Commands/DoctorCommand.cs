@@ -21,10 +21,14 @@ internal sealed class DoctorCommand(Terminal terminal) : ICliCommand
             "doctor", "Checks this machine, or the files and the ledger of a result folder", example: "doctor", folder,
             options: []);
         command.SetAction(parsed => parsed.GetValue(folder) is { } results
-            ? TourFolder.ListResults(results).DefaultIfEmpty(results).Max(CheckResultFolder)
+            ? ListResultFolders(results).Max(CheckResultFolder)
             : CheckMachine());
         return command;
     }
+
+    private static IEnumerable<string> ListResultFolders(string folder) => EarlierStudy.IsTour(folder, new DiskStore())
+        ? TourStep.All.Select(step => Path.Combine(folder, step.Folder))
+        : [folder];
 
     private int CheckResultFolder(string folder)
     {

@@ -79,7 +79,7 @@ internal abstract class ExperimentCommand(Terminal terminal, Interruption interr
         {
             var settings = SharedOptions.GetSettings(parsed, experiment.IsSearch ? null : experiment.Runs);
             settings = settings with { Location = settings.Location with { HasMergedParts = hasMergedParts } };
-            experiment.Show = progress.IsOn ? progress.Interject : null;
+            experiment.Show = progress.CanInterject ? progress.Interject : null;
             outcome = await runner.RunAsync(experiment, settings, progress, interruption.Token);
         }
 

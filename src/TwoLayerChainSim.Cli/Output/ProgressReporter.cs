@@ -56,7 +56,7 @@ internal sealed class ProgressReporter : IProgress<ExperimentProgress>, IDisposa
         }
     }
 
-    public bool IsOn => _timer is not null;
+    public bool CanInterject => _timer is not null && AllowsInterjections;
 
     /// <summary>False within a command that prints each answer as soon as it is known.</summary>
     private bool AllowsInterjections { get; init; } = true;
@@ -99,7 +99,7 @@ internal sealed class ProgressReporter : IProgress<ExperimentProgress>, IDisposa
             .. sentences.SelectMany(sentence => TextTable.ToLines(sentence, MaximumColumns)),
             .. table is null ? [] : TextTable.ToLines(table, MaximumColumns, avoidsWrappedHeaders: true),
         ];
-        if (!IsOn || !AllowsInterjections || lines.Length == 0)
+        if (!CanInterject || lines.Length == 0)
         {
             return;
         }

@@ -15,8 +15,8 @@ internal sealed record TourStep(string Folder, string Question, string Arguments
             "attackers", "3. What do malicious devices do?",
             "compare --environment feng2022 --devices 20 --attackers 0,20%,40%,60% --as-published --replications 3")
         {
-            Remark = "Without --as-published, all get it. This tries one attack, flipped labels; stress searches for "
-                + "worse ones.",
+            Remark = "Without --as-published, all designs get the update check. This tries one attack, flipped labels; "
+                + "stress searches for worse ones.",
         },
         new(
             "pay", "4. Who works how fast, and who is paid?",

@@ -22,11 +22,6 @@ internal sealed class TourFolder : IDisposable
 
     public string FullPath { get; }
 
-    /// <summary>Lists the result folders of a tour; none for any other folder.</summary>
-    public static string[] ListResults(string folder) => EarlierStudy.IsTour(folder, new DiskStore())
-        ? [.. Directory.GetDirectories(folder).Order(StringComparer.Ordinal)]
-        : [];
-
     /// <summary>Writes the commands, by which <c>--force</c> recognises even an unfinished tour.</summary>
     public void Begin() => Write(EarlierStudy.TourFileName, _script);
 

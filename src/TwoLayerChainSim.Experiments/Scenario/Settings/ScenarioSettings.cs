@@ -44,7 +44,7 @@ internal enum PaidWork
 /// </remarks>
 internal sealed record ScenarioSettings
 {
-    /// <summary>The largest whole number that every reader of JSON keeps exactly.</summary>
+    /// <summary>2^53 - 1, because many YAML, CSV and JSON parsers store whole numbers as doubles.</summary>
     internal const long MaxSeed = 9_007_199_254_740_991;
 
     public const string ReplicationsKey = "replications";
@@ -56,7 +56,6 @@ internal sealed record ScenarioSettings
     [Setting("The question the study asks", "[P]", Form = TextForm.Line)]
     public string Description { get; init; } = "";
 
-    // The maximum is 2^53 - 1, because many YAML, CSV and JSON parsers store whole numbers as doubles.
     [Setting("Seed of every random stream; schemes, sweeps and replications derive theirs from it",
         "[P] one seed a study", 0, MaxSeed)]
     public ulong Seed { get; init; } = 1;

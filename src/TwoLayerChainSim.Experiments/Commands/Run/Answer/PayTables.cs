@@ -70,7 +70,7 @@ internal static class PayTables
             columns.Add(new("Attackers", type => type.Attackers));
         }
 
-        var title = $"The contract in episode {types[0].Episode} of replication 0; pay has all rewards, in tokens";
+        var title = $"The contract in episode {types[0].Episode} of replication 0; pay from the incentive, in tokens";
         return ResultTable.Of("answer", title, [.. columns], types);
     }
 

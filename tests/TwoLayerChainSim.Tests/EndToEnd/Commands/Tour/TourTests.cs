@@ -140,6 +140,7 @@ public class TourTests(TourTests.Tour tour, TinyStudy scratch, Chromium chromium
         Assert.Contains("holds a tour; --force", refused.Error);
         Assert.Contains("paper --seed 7", File.ReadAllText(Path.Combine(cli.Folder, "t/commands.txt")));
         Assert.DoesNotContain("--seed", File.ReadAllText(Path.Combine(cli.Folder, "t.bak-1/commands.txt")));
+        Assert.Contains("designs", cli.Run("doctor", "t").Error);
         Assert.Contains("unrelated files", cli.Run("tour", "--output", ".", "--force").Error);
     }
 
