@@ -15,7 +15,7 @@ internal static class ReplacedValues
     /// <summary>The keys that lay out a study, whose own values its name or its title shows.</summary>
     private static readonly string[] LayoutKeys =
     [
-        Flag.Environment.Key, Flag.Sites.Key, Flag.Devices.Key, "gmuc.shard-mec-nodes", "replications", "delays",
+        Flag.Environment.Key, Flag.Sites.Key, Flag.Devices.Key, "gmuc.shard-mec-nodes", "replications",
         "learning.mode", DesignNames.Key,
     ];
 
@@ -47,7 +47,10 @@ internal static class ReplacedValues
         var sentences =
             from chosen in scenario.Values
             let key = chosen.Key.Path
-            where chosen.SetBy == Setter.User && !scenario.HasDefault(key)
+            where chosen.SetBy == Setter.User
+
+            // A file may repeat a default only to show it, but an option asks for it.
+            where chosen.Origin.IsCommandLine || !scenario.HasDefault(key)
             where !LayoutKeys.Contains(key) && !CommandSections.Contains(chosen.Key.Section)
             orderby Flag.All.Any(flag => flag.Key == key) descending
             select Describe(chosen, listPlaces(key).Select(place => (place.Name, place.Scenario[key])));

@@ -174,7 +174,12 @@ internal sealed class PaperAnswer(ComparisonResult results)
 
     private string DescribeDuel(PaperDuel duel, Metric metric, string superlative)
     {
-        var degree = duel.Standing == Standing.Better ? "" : duel.Leads ? "not clearly " : "not ";
+        var degree = duel.Standing switch
+        {
+            Standing.Better => "",
+            Standing.Worse => "not ",
+            _ => "not clearly ",
+        };
         string Format(DesignResult one) =>
             metric.IsShare ? $"{one.Mean:0.00}" : ComparisonTable.FormatResult(one, "s")!;
         return $"{degree}the {superlative} ({Format(duel.Own)}; "
