@@ -90,6 +90,9 @@ internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision
     /// <summary>The numbers of shards that plan chose cannot be told from a list of the user.</summary>
     public bool PlanRecordsAxisAsChosen => OldestRevision < 8;
 
+    /// <summary>A network file changes neither transfers nor routes, also if only an axis names it.</summary>
+    public bool StoresAndForwards => OldestRevision < 8;
+
     private int StoredRevision => Stored?.Revision ?? ModelRevision.Current;
 
     private int OldestRevision => Math.Min(StoredRevision, ResumedRevision);

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
 
@@ -13,5 +14,7 @@ internal sealed record FormerValue(string Key, string Value, string RelatedKey, 
         new(DataFiles.RulesKey, "v1", RelatedKey: DataFiles.LabelKey, Revision: 7),
         new(SharedKeys.ServersFail, "false", RelatedKey: "faults", Revision: 8),
         new(SharedKeys.ServersFail, "false", RelatedKey: "plan.outages", Revision: 8),
+        new(BackboneOptions.TransferKey, "store-and-forward", RelatedKey: "backbone.file", Revision: 8),
+        new(BackboneOptions.RoutesKey, "lowest-delay", RelatedKey: "backbone.file", Revision: 8),
     ];
 }

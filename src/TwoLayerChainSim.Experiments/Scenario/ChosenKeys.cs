@@ -54,7 +54,7 @@ internal static class ChosenKeys
     {
         var layers = ScenarioLayers.CreateEmpty(FormerBehaviour.None);
         layers.Set(values.Where(value => isKept(value.Key.Path)));
-        while (ListMissing(DependentDefaults.Apply(layers.Draft), values) is [var first, ..] missing)
+        while (ListMissing(DependentDefaults.Apply(layers.Draft, FormerBehaviour.None), values) is [var first, ..] missing)
         {
             // Each added key may move dependent defaults, so those are added last, and one by one.
             var independent = missing.Where(value => !DependentDefaults.Keys.Contains(value.Key.Path));

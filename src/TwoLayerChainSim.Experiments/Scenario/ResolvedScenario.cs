@@ -4,6 +4,7 @@ using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
+using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
 
@@ -33,7 +34,7 @@ internal sealed class ResolvedScenario
     public StoredConfig? Stored => Former.Stored;
 
     /// <summary>True if <c>backbone.file</c> has links, so that messages may pass through other sites.</summary>
-    public bool HasNetworkOfLinks => new KeyCondition("backbone.file!=none and backbone.file!=site-list").HoldsIn(this);
+    public bool HasNetworkOfLinks => new KeyCondition(BackboneOptions.WhenFileHasLinks).HoldsIn(this);
 
     public FormerBehaviour Former { get; }
 

@@ -128,6 +128,11 @@ internal static class FaultTimeline
         var missed = runs.Count(run => run.FirstEpisode == 0);
         var cutsLinks = !kind.First().Fault.Between.IsEmpty;
         var places = cutsLinks ? DescribeLinks(runs) : DescribeSites(runs);
+        if (kind.All(one => one.Fault.Parallel is not null))
+        {
+            places += $" (only no. {Phrases.JoinFirst(kind.Select(one => $"{one.Fault.Parallel}"))})";
+        }
+
         if (places.Length == 0 && kind.All(one => one.Fault.Name == Flag.Crashed.Name))
         {
             places = $" at {Phrases.Count(kind.Select(one => one.Fault.Select.Nodes.Length), "site")}";

@@ -15,11 +15,20 @@ internal static class LinkText
         var file = Path.GetFileName(world.BackboneFile);
         var changes = world.Backbone.LinkChanges.Length;
         return BackboneFile.CountUnratedLinks(scenario) is { } unrated
-            ? DescribeNetwork(scenario, file!, unrated)
+            ? DescribeNetwork(scenario, file!, unrated) + DescribeAssumedDelay(scenario)
                 + (changes > 0 ? $"; {Phrases.Count([changes], "change")} of links" : "")
                 + (RunFactory.LoadWorld(scenario).HasCellsAtSites ? "; cells at their sites" : "; cells on a grid")
             : $"{rate} per {(world.Backbone.Port == PortSharing.Pair ? "link" : "site")}"
                 + (file is null ? "" : $" of {file}");
+    }
+
+    private static string DescribeAssumedDelay(ResolvedScenario scenario)
+    {
+        var links = BackboneFile.CountLinksWithoutDelay(scenario);
+        var milliseconds = 1000 * scenario[LinkChanges.DelayKey].Value.Number;
+        return links == 0
+            ? string.Empty
+            : Invariant($"; {milliseconds:0.###} ms assumed for {Phrases.Count([links], "link")} without a delay");
     }
 
     /// <summary>Describes a network file, and tells the rates in the file apart from the assumed one.</summary>
@@ -30,7 +39,7 @@ internal static class LinkText
         var assumedRate = scenario["backbone.rate"].Value.Yaml;
 
         // In the graph, an unrated link has the scenario's rate. Removing these leaves the rates of the file.
-        var rates = graph.Links.Select(link => link.RateBitsPerSecond).ToList();
+        var rates = graph.Links.Select(link => link.LowerRate).ToList();
         for (var removed = 0; removed < unratedLinks; removed++)
         {
             rates.Remove(scenario.Settings.World.Backbone.RateBitsPerSecond);

@@ -90,8 +90,9 @@ internal static class SetupText
             return new("only the delays that Feng et al. state");
         }
 
-        var backbones = scenarios.DistinctBy(one =>
-            (one[Flag.Network.Key].Value.Text, one[Flag.Backhaul.Key].Value.Number, one["backbone.port"].Value.Text));
+        var backbones = scenarios.DistinctBy(one => (
+            one[Flag.Network.Key].Value.Text, one[Flag.Backhaul.Key].Value.Number, one["backbone.port"].Value.Text,
+            one[LinkChanges.DelayKey].Value.Number));
         var clause = new Clause(FindCommon(backbones.Select(LinkText.Describe)));
 
         // Without a file, the rate of the links is the user's or that of the named environment.

@@ -111,7 +111,7 @@ internal sealed class DeploymentLoads(WorldOptions world, NetworkLoads loads)
                 new("to", "string", "name of the other end", load => _graph.Names[GetLink(load).To]),
                 new("parallel", "integer", "number among the links with these ends, from 0",
                     load => GetLink(load).Parallel),
-                new("rate_bit_per_s", "number", "rate of each direction in bit/s",
+                new("rate_bit_per_s", "number", "rate in bit/s from the first end to the second",
                     load => GetLink(load).RateBitsPerSecond),
                 new("traffic_bytes", "number", "bytes per episode in both directions", load => load.Bytes),
                 new("forward_bytes", "number", "the part of that traffic that goes from the first end to the second",
@@ -119,6 +119,8 @@ internal sealed class DeploymentLoads(WorldOptions world, NetworkLoads loads)
                 new("busy_share", "number", "share of the time in which the busier direction sends",
                     load => load.BusyShare),
                 new("replications", "integer", "number of runs in the means", _ => loads.OmitsLinks ? 1 : loads.Runs),
+                new("backward_rate_bit_per_s", "number", "rate in bit/s of the other direction",
+                    load => GetLink(load).GetRate(GetLink(load).To)),
             ],
             loads.Links.Concat(idle));
         return table with { KeyColumns = 3 };

@@ -45,13 +45,19 @@ internal sealed class DependentDefaults
         HotSpotRadius, MinDistance, HotSpotDistanceMin, HotSpotDistanceMax, TrainSamples,
         "reputation.success-probability-min", "reputation.success-probability-max",
         StackelbergPace, ContractFrequencyUnit, BladeBlockTime, ViewsMax, "radio.fading",
+        BackboneOptions.TransferKey, BackboneOptions.RoutesKey,
         .. EnvironmentCatalog.Entries.SelectMany(entry => entry.Values)
             .SelectMany(value => value.Unless.Add(value.Key)),
     ];
 
     /// <summary>Returns the scenario with its conflicting defaults adjusted.</summary>
-    public static ResolvedScenario Apply(ResolvedScenario scenario)
+    public static ResolvedScenario Apply(ResolvedScenario scenario, FormerBehaviour former)
     {
+        if (scenario.HasNetworkOfLinks && !former.StoresAndForwards)
+        {
+            scenario = AssumeRouters(scenario);
+        }
+
         scenario = RestorePortOfEnvironment(scenario);
         var changed = new DependentDefaults(scenario).FitAll();
         return changed.Count == 0 ? scenario : new ResolvedScenario([.. scenario.Values.Select(Adjust)]);
@@ -140,6 +146,21 @@ internal sealed class DependentDefaults
                 _changed[TrainSamples] = needed;
             }
         }
+    }
+
+    /// <summary>Gives a network of links the transfers and routes of real routers.</summary>
+    private static ResolvedScenario AssumeRouters(ResolvedScenario scenario)
+    {
+        var values = scenario.Values;
+        (string Key, string Word)[] defaults =
+            [(BackboneOptions.TransferKey, "flows"), (BackboneOptions.RoutesKey, "fastest")];
+        foreach (var (key, word) in defaults.Where(one => !scenario.IsWritten(one.Key)))
+        {
+            var value = new ScenarioValue(Yaml: word, Text: word, Number: 0, Items: []);
+            values = values.SetItem(ScenarioKeys.IndexOf(key), scenario[key] with { Value = value });
+        }
+
+        return new ResolvedScenario(values);
     }
 
     /// <summary>

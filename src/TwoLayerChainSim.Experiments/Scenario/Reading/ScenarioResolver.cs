@@ -25,9 +25,9 @@ internal static class ScenarioResolver
     {
         var failed = new HashSet<string>();
         var defaults = new ScenarioDefaults(ScenarioKeys.Table, written, former);
-        var scenario = new ResolvedScenario(ParseValues(ScenarioKeys.All, written, diagnostics, failed, defaults));
+        var values = ParseValues(ScenarioKeys.All, written, diagnostics, failed, defaults);
 
-        scenario = DependentDefaults.Apply(scenario);
+        var scenario = DependentDefaults.Apply(new ResolvedScenario(values), former);
         new ScenarioRules(scenario, failed, diagnostics).Check();
         new NetworkRules(scenario, failed, diagnostics).Check();
         new NameRules(scenario, failed, diagnostics).Check();

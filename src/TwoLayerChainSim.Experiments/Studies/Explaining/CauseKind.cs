@@ -42,6 +42,8 @@ internal sealed record CauseKind(Activity Activity, string Noun, params Immutabl
         new(Activity.Downlink, "transfers from sites to devices", "MEC node {1} sent to"),
         new(Activity.Backbone, "transfers between sites", "{b0} sent to", "{b0} received from"),
         new(Activity.Backbone, "latency between sites", "travelled from {b0}"),
+        new(Activity.Backbone, "TCP's slow start", "started slowly"),
+        new(Activity.Backbone, "the TCP window", "waited for acknowledgements"),
         new(Activity.Backbone, "lost messages", "was lost"),
         new(Activity.Votes, "vote processing", "processed messages"),
         new(Activity.Votes, "votes in transit", "travelled from {n0}", "held a message"),
@@ -74,7 +76,8 @@ internal sealed record CauseKind(Activity Activity, string Noun, params Immutabl
         ("the radio link", "cellular links"), ("the access network", "cellular access"),
         ("the D2D link", "D2D propagation"),
         ("the D2D radio", "D2D transfers"), ("the link from", "backbone links"),
-        ("the transmitter", "backbone transfers"),
+        ("the transmitter", "backbone transfers"), ("the slow start", "TCP starts"),
+        ("the TCP window", "acknowledgements"),
         ("the port", "backbone transfers"), ("the relay", "relaying"),
         ("the stor", "block storage"), // Matches "the store" and "the storing".
         ("the checker", "entry checks"),

@@ -26,7 +26,9 @@ internal static class BackboneFile
         }
         else if (world.HasNetwork)
         {
-            graph = world.Backbone.HasPlaces ? LoadLatencyTable(scenario) : Import(scenario)!.Graph;
+            graph = world.Backbone.HasPlaces
+                ? LoadLatencyTable(scenario)
+                : ChooseRoutes(Import(scenario)!.Graph, world);
             ValidateSites(scenario, graph);
         }
         else
@@ -89,6 +91,10 @@ internal static class BackboneFile
     /// <summary>Counts the links that the file gives no rate; null unless it is a network with links.</summary>
     /// <exception cref="InputException">The file is invalid.</exception>
     public static int? CountUnratedLinks(ResolvedScenario scenario) => Import(scenario)?.Notes.DefaultedRates;
+
+    /// <summary>Counts the links for which the file gives no delay, length or positions.</summary>
+    /// <exception cref="InputException">The file is invalid.</exception>
+    public static int CountLinksWithoutDelay(ResolvedScenario scenario) => Import(scenario)?.Notes.DefaultedDelays ?? 0;
 
     /// <summary>
     /// Returns, for each scenario key whose value the network file or the round-trip table replaces, a remark that says
@@ -163,24 +169,38 @@ internal static class BackboneFile
             scenario, Key, ofNetwork, HeadingHint.ListForNetwork(import.Notes), KnownAttributes);
     }
 
-    /// <summary>Returns a warning if links of a table get a delay that the user did not choose; else null.</summary>
+    /// <summary>Returns a warning if links get a delay that the user did not choose; else null.</summary>
     private static string? WarnOfAssumedDelays(ResolvedScenario scenario, BackboneImport import)
     {
         var assumed = import.Notes.DefaultedDelays;
-        if (assumed == 0 || !Read(scenario)!.Graph!.IsTable || scenario.IsChosen("backbone.delay-mean"))
+        if (assumed == 0 || scenario.IsChosen("backbone.delay-mean"))
         {
             return null;
         }
 
         var milliseconds = scenario["backbone.delay-mean"].Value.Number * 1000;
+        var advice = Read(scenario)!.Graph!.IsTable
+            ? "give them a column 'delay (ms)', or give all links a 'length (km)'"
+            : "give them an attribute latency_ms, or give all links a length_km";
         return FormattableString.Invariant(
             $"{import.Report.Location}: {assumed} of {import.Graph.Links.Length} links have no delay, and get ")
-            + FormattableString.Invariant($"backbone.delay-mean, {milliseconds:0.###} ms; give them a column ")
-            + "'delay (ms)', or give all links a 'length (km)'";
+            + FormattableString.Invariant($"backbone.delay-mean, {milliseconds:0.###} ms; {advice}");
     }
 
     public static NamedNodes CreateNameCheck(ResolvedScenario scenario, BackboneGraph graph) =>
         new(scenario, graph, () => Read(scenario)?.ListNodes() ?? graph);
+
+    /// <remarks>Compression is ignored, so that all designs of a comparison have the same routes.</remarks>
+    private static BackboneGraph ChooseRoutes(BackboneGraph graph, WorldOptions world)
+    {
+        if (world.Backbone.Routes == RouteChoice.LowestDelay)
+        {
+            return graph;
+        }
+
+        var parameters = world.Load.Parameters.DefaultIfEmpty(ScenarioWork.Parameters(world.Learning)).Max();
+        return new BackboneGraph(graph.Nodes, graph.Links) { RoutedBits = ChainOptions.ModelBits(parameters) };
+    }
 
     /// <summary>Checks the settings that select the sites, the backbone nodes that host MEC nodes.</summary>
     private static void ValidateSites(ResolvedScenario scenario, BackboneGraph graph)

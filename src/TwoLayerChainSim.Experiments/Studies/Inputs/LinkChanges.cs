@@ -13,15 +13,17 @@ internal static class LinkChanges
     /// <summary>The keys whose units and ranges the items have.</summary>
     public const string RateKey = "backbone.rate", DelayKey = "backbone.delay-mean";
 
+    /// <summary>The sign between two names if an item changes only the direction from the first.</summary>
+    public const char OneWay = '>';
+
     private const string Form = "two nodes and a rate or delay, such as Graz-Linz=10 Gbit/s or Graz-Linz=2 ms";
 
+    /// <param name="sender">The node at which the changed direction begins; null for both directions.</param>
+    private delegate BackboneLink Change(BackboneLink link, int? sender);
+
     /// <summary>Returns the change that adds items to those of a scenario.</summary>
-    public static ScenarioOverride Add(
-        ResolvedScenario scenario, IEnumerable<(string From, string To, string Value)> items) =>
-        ScenarioOverride.OfList(
-            Key,
-            scenario.Settings.World.Backbone.LinkChanges.Concat(
-                items.Select(item => $"{item.From} - {item.To}={item.Value}")));
+    public static ScenarioOverride Add(ResolvedScenario scenario, IEnumerable<string> items) =>
+        ScenarioOverride.OfList(Key, scenario.Settings.World.Backbone.LinkChanges.Concat(items));
 
     /// <exception cref="InputException">An item is invalid, or the file has no links.</exception>
     public static BackboneGraph Apply(ResolvedScenario scenario, BackboneGraph graph)
@@ -47,17 +49,22 @@ internal static class LinkChanges
                 throw CreateError(scenario, $"found '{item}'", Form);
             }
 
-            foreach (var index in FindLinks(scenario, graph, item[..separator]))
+            var (indices, sender) = FindLinks(scenario, graph, item[..separator]);
+            foreach (var index in indices)
             {
-                links[index] = change(links[index]);
+                links[index] = change(links[index], sender);
             }
         }
 
-        return new BackboneGraph(graph.Nodes, links.ToImmutable()) { Routing = graph.Routing };
+        return new BackboneGraph(graph.Nodes, links.ToImmutable())
+        {
+            Routing = graph.Routing,
+            RoutedBits = graph.RoutedBits,
+        };
     }
 
     /// <returns>Null if the text is neither a valid rate nor a valid delay.</returns>
-    private static Func<BackboneLink, BackboneLink>? ParseValue(ResolvedScenario scenario, string text)
+    private static Change? ParseValue(ResolvedScenario scenario, string text)
     {
         var parser = new ValueParser(new DiagnosticList())
         {
@@ -68,29 +75,43 @@ internal static class LinkChanges
 
         if (ParseAs(RateKey) is { } rate)
         {
-            return link => link with { RateBitsPerSecond = rate };
+            return (link, sender) => SetRate(link, sender, rate);
         }
 
         if (ParseAs(DelayKey) is { } seconds)
         {
             var delay = new DelayDistribution(new NormalDistribution(seconds, sigma: 0), SimDuration.FromSeconds(1));
-            return link => link with { Delay = delay };
+            return (link, sender) => sender is null
+                ? link with { Delay = delay }
+                : throw CreateError(scenario, $"a link has one delay for both directions; write - for {OneWay}");
         }
 
         return null;
     }
 
-    /// <remarks>A name may contain a dash, so every dash is tried as the one between the names.</remarks>
-    private static int[] FindLinks(ResolvedScenario scenario, BackboneGraph graph, string ends)
+    private static BackboneLink SetRate(BackboneLink link, int? sender, double rate)
     {
-        (string From, string To)[] readings =
+        var forward = sender == link.To ? link.GetRate(link.From) : rate;
+        var backward = sender == link.From ? link.GetRate(link.To) : rate;
+        return link with
+        {
+            RateBitsPerSecond = forward,
+            BackwardRateBitsPerSecond = backward == forward ? null : backward,
+        };
+    }
+
+    /// <remarks>A name may contain a dash, so every dash is tried as the one between the names.</remarks>
+    private static (int[] Links, int? Sender) FindLinks(ResolvedScenario scenario, BackboneGraph graph, string ends)
+    {
+        (int[] Links, int? Sender)[] found =
         [
             .. from index in Enumerable.Range(0, ends.Length)
-               where ends[index] is '-' or '–'
-               select (ends[..index].Trim(), ends[(index + 1)..].Trim()),
+               where ends[index] is '-' or '–' or OneWay or '→'
+               let first = ends[..index].Trim()
+               let links = ListLinks(graph, first, ends[(index + 1)..].Trim())
+               where links.Length > 0
+               select (links, ends[index] is OneWay or '→' ? graph.Names.Find(first) : null),
         ];
-        int[][] found =
-            [.. readings.Select(one => ListLinks(graph, one.From, one.To)).Where(links => links.Length > 0)];
         if (found.Length == 1)
         {
             return found[0];

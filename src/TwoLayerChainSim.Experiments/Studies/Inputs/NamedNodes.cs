@@ -147,9 +147,17 @@ internal sealed class NamedNodes(ResolvedScenario scenario, BackboneGraph graph,
         {
             Report(field, "backbone.sites random gives the numbers to other nodes in each replication; use names");
         }
-        else if (FaultTargets.FindLinks(fault.Spec, graph, Hosts).IsEmpty)
+        else if (graph.FindLinks(one, other).IsEmpty)
         {
             Report(field, $"{found}, which have no direct link; {ListNeighbours(one[0])}; {ListNeighbours(other[0])}");
+        }
+        else if (FaultTargets.FindLinks(fault.Spec, graph, Hosts).IsEmpty)
+        {
+            var known = graph.FindLinks(one, other).Take(MaximumListed).Select(index => graph.Links[index]).Select(
+                link => FormattableString.Invariant($"{link.Parallel} ({link.RateBitsPerSecond / 1e6:0.###} Mbit/s)"));
+            Report(
+                LocateField(fault, "parallel") with { Allowed = $"all, {string.Join(", ", known)}" },
+                $"found {fault.Spec.Parallel}, but no link between these ends has that number");
         }
     }
 

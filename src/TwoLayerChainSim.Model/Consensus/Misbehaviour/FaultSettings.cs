@@ -26,6 +26,11 @@ public sealed record FaultSpec
         AllowsAnyOrder = true)]
     public ImmutableArray<string> Between { get; init; } = [];
 
+    /// <summary>The number of the one link that <c>link-down</c> cuts between its ends; null for all.</summary>
+    [Setting("Which of several parallel links link-down cuts, by its number in link-loads.csv", "[P]", 0, 100_000,
+        Unset = "all")]
+    public int? Parallel { get; init; }
+
     /// <summary>The period in which the fault is active. Default: always.</summary>
     [Section]
     public FaultWindow Window { get; init; } = FaultWindow.Always;

@@ -10,6 +10,7 @@ internal static class LinkOutage
     {
         Targets = [FaultTarget.Links],
         Needs = ["between"],
+        Takes = ["parallel"],
         LastsEpisodes = true,
     };
 }

@@ -37,6 +37,7 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
     private const double MinimumRateHz = 1e-6;
 
     private readonly SimulatedWorld _world;
+    private readonly Dictionary<(int Finder, BackboneRoutes Routes), double[]> _sharingDelays = [];
     private readonly FederatedTask _task;
     private readonly BlockFlOptions _options;
     private readonly Chain _chain;
@@ -231,22 +232,34 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
         return Math.Min(rateHz, maximumRateHz);
     }
 
-    /// <summary>
-    /// Draws a block's delay between two miners. If overheads count, copies queue at the port.
-    /// </summary>
-    private SimDuration SampleDelay(int finder, int receiver, long blockBits, RandomStream stream)
+    /// <summary>Draws a block's delay between two miners.</summary>
+    private SimDuration SampleDelay(int finder, int receiver, long blockBits, RandomStream stream) =>
+        SimDuration.FromSeconds(ComputeWaitForCopies(finder, receiver, blockBits))
+        + _world.Backbone.SampleTime(
+            _world.BackboneNode(_task.Cells[finder]), _world.BackboneNode(_task.Cells[receiver]), blockBits, stream);
+
+    /// <summary>Returns the seconds that a copy of a block loses to those for the other miners.</summary>
+    private double ComputeWaitForCopies(int finder, int receiver, long blockBits)
     {
-        var miners = _task.Cells.Length;
         var backbone = _world.Options.Backbone;
+        if (backbone.Transfer == TransferModel.Flows)
+        {
+            var key = (finder, _world.Backbone.Routes);
+            if (!_sharingDelays.TryGetValue(key, out var secondsPerBit))
+            {
+                int[] nodes = [.. _task.Cells.Select(_world.BackboneNode)];
+                secondsPerBit = _sharingDelays[key] = _world.Backbone.EstimateSharingDelays(nodes[finder], nodes);
+            }
+
+            return blockBits * secondsPerBit[receiver];
+        }
 
         // The finder serves the miners in order, starting with its successor.
+        var miners = _task.Cells.Length;
         var earlierCopies = _world.Options.CountsOverheads && backbone.Port == PortSharing.Shared
             ? (receiver - finder - 1 + miners) % miners
             : 0;
-        return SimDuration.FromSeconds(earlierCopies * blockBits / backbone.RateBitsPerSecond)
-            + _world.Backbone.SampleTime(
-                _world.BackboneNode(_task.Cells[finder]), _world.BackboneNode(_task.Cells[receiver]), blockBits,
-                stream);
+        return earlierCopies * blockBits / backbone.RateBitsPerSecond;
     }
 
     /// <summary>Returns each miner's block rate and random stream, and the propagation delays among them.</summary>

@@ -63,6 +63,7 @@ internal static class ChainTransports
             || !world.Topology.Backbone.IsFullMesh
             || world.Shared is not null
             || world.Options.Transactions.Rate > 0
+            || backbone.Transfer == TransferModel.Flows
             || backbone.TcpWindowBits > 0
             || backbone.Port == PortSharing.Shared;
         if (hasQueues)

@@ -23,7 +23,13 @@ public static class StatedDelays
     /// </summary>
     public static WorldOptions In(WorldOptions world) => world with
     {
-        Backbone = world.Backbone with { RateBitsPerSecond = 1e13, TcpWindowBits = 0 },
+        Backbone = world.Backbone with
+        {
+            RateBitsPerSecond = 1e13,
+            TcpWindowBits = 0,
+            UsableShare = 1,
+            SlowStart = false,
+        },
         WiredRateBitsPerSecond = world.IsWired ? 1e13 : 0,
         Devices = world.Devices with { CyclesPerOperation = 1e-6, HashRateBitsPerSecond = 0 },
         Radio = world.Radio with

@@ -67,7 +67,7 @@ internal static class FaultTargets
     public static int FindServer(MecSites sites, BackboneGraph graph, ImmutableArray<int> hosts) =>
         sites.ServerSite.Length == 0 ? 0 : FindSites(sites.ServerSite, graph, hosts).FirstOrDefault();
 
-    /// <summary>Returns the indices of all links between the two ends of a fault <c>link-down</c>.</summary>
+    /// <summary>Returns the indices of the links that a fault <c>link-down</c> cuts.</summary>
     public static ImmutableArray<int> FindLinks(FaultSpec fault, Topology topology) =>
         FindLinks(fault, topology.Backbone, GetHosts(topology));
 
@@ -75,6 +75,7 @@ internal static class FaultTargets
     public static ImmutableArray<int> FindLinks(FaultSpec fault, BackboneGraph graph, ImmutableArray<int> hosts) =>
         fault.Between is [var one, var other]
             ? graph.FindLinks(FindNodes(one, graph, hosts), FindNodes(other, graph, hosts))
+                .RemoveAll(link => fault.Parallel is { } only && graph.Links[link].Parallel != only)
             : [];
 
     /// <summary>Returns the backbone node of the MEC node with a number, or the nodes at a named place.</summary>

@@ -66,6 +66,7 @@ public sealed class SimulatedWorld
         };
         Backbone = new BackboneNetwork(simulator, Topology.Backbone, streams, options.Backbone.Port)
         {
+            Flows = options.Backbone.Flows,
             LimitsReceiving = options.CountsOverheads,
             WindowBits = options.Backbone.TcpWindowBits,
         };

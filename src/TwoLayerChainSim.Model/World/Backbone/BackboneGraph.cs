@@ -26,7 +26,7 @@ public sealed record BackboneNode(string Name, GeoLocation? Location = null)
 /// <summary>A link of the backbone; it carries both directions independently.</summary>
 /// <param name="From">The index of the node at one end.</param>
 /// <param name="To">The index of the node at the other end.</param>
-/// <param name="RateBitsPerSecond">Rate of each direction in bit/s, positive.</param>
+/// <param name="RateBitsPerSecond">Rate in bit/s, positive. By default, both directions have it.</param>
 public sealed record BackboneLink(int From, int To, double RateBitsPerSecond, DelayDistribution Delay)
 {
     /// <summary>
@@ -63,11 +63,24 @@ public sealed record BackboneLink(int From, int To, double RateBitsPerSecond, De
     /// <summary>Tells apart several links between the same two nodes: they are numbered 0, 1, 2, ...</summary>
     public int Parallel { get; init; }
 
+    /// <summary>The rate in bit/s from <see cref="To"/> to <see cref="From"/>; null if it is the same.</summary>
+    public double? BackwardRateBitsPerSecond { get; init; }
+
+    /// <summary>The rate of the slower direction in bit/s.</summary>
+    internal double LowerRate => Math.Min(GetRate(From), GetRate(To));
+
+    /// <summary>The mean delay in seconds, or the minimum if that is larger.</summary>
+    internal double MeanDelaySeconds => Math.Max(Delay.MeanSeconds, MinimumDelay.TotalSeconds);
+
     /// <summary>The time that a message needs at least, whatever is drawn from the distribution. Default 0.</summary>
     internal SimDuration MinimumDelay { get; init; }
 
     /// <summary>Draws the propagation delay of one message.</summary>
     internal SimDuration SampleDelay(RandomStream stream) => SimDuration.Max(Delay.Sample(stream), MinimumDelay);
+
+    /// <summary>Returns the rate in bit/s of the direction that leaves a node.</summary>
+    internal double GetRate(int sender) =>
+        sender == From ? RateBitsPerSecond : BackwardRateBitsPerSecond ?? RateBitsPerSecond;
 
     /// <summary>Returns the end of the link opposite to <paramref name="node"/>.</summary>
     public int OtherEnd(int node) => node == From ? To : From;
@@ -91,7 +104,7 @@ public sealed class BackboneGraph
             Require.That(
                 hasValidEnds && link.From != link.To,
                 $"link {index} joins {link.From} and {link.To} of {nodes.Length} nodes");
-            Require.That(link.RateBitsPerSecond > 0, $"link {index} has rate {link.RateBitsPerSecond} bit/s");
+            Require.That(link.LowerRate > 0, $"link {index} has rate {link.LowerRate} bit/s");
             edges.AddEdge(new TaggedEdge<int, int>(link.From, link.To, index));
         }
 
@@ -120,6 +133,9 @@ public sealed class BackboneGraph
 
     /// <summary>The cost that message routes minimise. Default: delay.</summary>
     public RouteMetric Routing { get; init; }
+
+    /// <summary>The size of the message for which routes are chosen; 0 if they ignore rates.</summary>
+    internal long RoutedBits { get; init; }
 
     /// <summary>The graph for QuikGraph algorithms: vertices are node indices, edge tags are link indices.</summary>
     public IUndirectedGraph<int, TaggedEdge<int, int>> Edges { get; }

@@ -13,6 +13,31 @@ public enum PortSharing
     Shared,
 }
 
+/// <summary>The way in which messages cross the links between sites.</summary>
+public enum TransferModel
+{
+    /// <summary>Each link sends one whole message after another.</summary>
+    [Choice("Each link sends one whole message after another, at its full rate", "[P]")]
+    StoreAndForward,
+
+    /// <summary>A transfer uses its whole route at once, and shares each link fairly.</summary>
+    [Choice("Like TCP, a transfer uses its whole route at once and shares links fairly; votes do not wait",
+        "Bertsekas & Gallager 1992, Sec. 6.5.2: max-min fairness")]
+    Flows,
+}
+
+/// <summary>The choice of a route in a network from a file.</summary>
+public enum RouteChoice
+{
+    /// <summary>Rates are ignored, and only one of several parallel links is used.</summary>
+    [Choice("The lowest delay, whatever the rates; only one of several parallel links is used", "[P]")]
+    LowestDelay,
+
+    /// <summary>Rates count as well as delays, and parallel links share the traffic.</summary>
+    [Choice("The shortest time for the model, from delays and rates; parallel links share the traffic", "[P]")]
+    Fastest,
+}
+
 /// <summary>Settings of the backbone, the wired links between MEC nodes.</summary>
 /// <remarks>
 /// The backbone is read from the graph in backbone.file, or built from measured round-trip times between places such as
@@ -21,6 +46,13 @@ public enum PortSharing
 /// </remarks>
 public sealed record BackboneOptions
 {
+    internal const string TransferKey = "backbone.transfer", RoutesKey = "backbone.routes";
+
+    /// <summary>The condition under which the backbone is a network of links from a file.</summary>
+    internal const string WhenFileHasLinks = "backbone.file!=none and backbone.file!=site-list";
+
+    private const string WhenTcpActs = TransferKey + "=flows and delays=all";
+
     /// <summary>The source of the default delay, a normal distribution with mean 2t and deviation 1.1t.</summary>
     private const string Feng = "Feng 2022, Simulation setting: N(2t, 1.1t)";
 
@@ -50,9 +82,31 @@ public sealed record BackboneOptions
     public double RateBitsPerSecond { get; init; } = 1e9;
 
     /// <summary>Rates and delays that replace those of some links of the network file.</summary>
-    [Setting("Other rates or delays for links of backbone.file, such as Graz-Linz=10 Gbit/s or Graz-Linz=2 ms",
+    [Setting("Other rates or delays for links of backbone.file, such as Graz-Linz=10 Gbit/s or Graz-Linz=2 ms; "
+        + "Graz>Linz=1 Gbit/s changes one direction",
         "[P]", When = "backbone.file!=none", Before = "[]", SinceRevision = 7)]
     public ImmutableArray<string> LinkChanges { get; init; } = [];
+
+    /// <summary>The way in which messages cross links.</summary>
+    [Setting("How messages cross links; flows by default if backbone.file has links", "[P]",
+        Before = "store-and-forward", SinceRevision = 8)]
+    public TransferModel Transfer { get; init; }
+
+    /// <summary>The share of a link's rate that flows can use.</summary>
+    [Setting("Share of a link's rate that is left after headers, acknowledgements and losses",
+        "[P] fitted to Linux's TCP; headers alone leave 0.94", 0.01, 1, When = WhenTcpActs, Before = "0.9",
+        SinceRevision = 8)]
+    public double UsableShare { get; init; } = 0.9;
+
+    /// <summary>True if a flow starts slowly after a pause.</summary>
+    [Setting("Whether TCP starts slowly after a pause, as CUBIC does; BBR mostly keeps its rate", "RFC 5681; RFC 6928",
+        When = WhenTcpActs, Before = "true", SinceRevision = 8)]
+    public bool SlowStart { get; init; } = true;
+
+    /// <summary>The choice of routes in a network from a file.</summary>
+    [Setting("Which route a message takes; fastest by default if backbone.file has links", "[P]",
+        When = WhenFileHasLinks, Before = "lowest-delay", SinceRevision = 8)]
+    public RouteChoice Routes { get; init; }
 
     /// <summary>The most data that one site sends to another per round trip; 0 for no limit.</summary>
     [Setting("Most data that one site sends to another per round trip; 0 B for no limit",
@@ -89,6 +143,9 @@ public sealed record BackboneOptions
         get => field ?? DelayIn(DelayDistribution.UsualUnit);
         init;
     }
+
+    /// <summary>The settings of flows; null for store and forward.</summary>
+    internal FlowOptions? Flows => Transfer == TransferModel.Flows ? new(UsableShare, SlowStart) : null;
 
     /// <summary>Returns the delay distribution that the settings describe.</summary>
     /// <param name="timeUnit">The unit t.</param>

@@ -1,6 +1,3 @@
-using QuikGraph;
-using QuikGraph.Algorithms.ShortestPath;
-
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>The cost that a shortest route minimises.</summary>
@@ -20,45 +17,39 @@ public enum RouteMetric
 /// <remarks>
 /// Among routes of equal cost, the one with fewer links wins. If they are still tied, each route's link indices are
 /// sorted in descending order, and the lexicographically smaller list wins. This rule ignores the direction of travel,
-/// so a route is the same in both directions, and a route contains the route between any two of its nodes.
+/// so a route is the same in both directions, and a route contains the route between any two of its nodes. Neither
+/// need hold in a scenario whose routes weigh rates (<see cref="RouteChoice.Fastest"/>).
 /// </remarks>
 public sealed class BackboneRoutes(BackboneGraph graph, RouteMetric metric = RouteMetric.Delay)
 {
-    private const int None = -1;
-
-    /// <summary>Compares lists of link indices lexicographically; the lists are sorted highest first.</summary>
-    private static readonly Comparer<int[]> ByHighestLink =
-        Comparer<int[]>.Create((a, b) => a.AsSpan().SequenceCompareTo(b));
     private readonly long[] _costs = [.. graph.Links.Select(link => ComputeCost(link, metric))];
 
-    /// <summary>
-    /// The shortest-route tree of each destination; null until needed. A tree holds each node's next link towards the
-    /// destination.
-    /// </summary>
-    private readonly int[]?[] _trees = new int[]?[graph.Nodes.Length];
-    private long? _minimumCost;
+    /// <summary>The routes to each destination; null until needed.</summary>
+    private readonly RouteTree?[] _trees = new RouteTree?[graph.Nodes.Length];
 
     /// <summary>The indices of the links that no route may use.</summary>
     internal IReadOnlySet<int> CutLinks { get; init; } = new HashSet<int>();
 
-    private IUndirectedGraph<int, TaggedEdge<int, int>> Edges =>
-        field ??= CutLinks.Count == 0 ? graph.Edges : RemoveCutLinks();
+    internal LinkBundles Bundles => field ??= new LinkBundles(graph, CutLinks);
+
+    private RouteSearch Search =>
+        field ??= new RouteSearch(graph, Bundles, _costs, metric == RouteMetric.Delay ? graph.RoutedBits : 0);
 
     /// <summary>
-    /// Returns the next link from a node towards a destination; -1 at the destination or if there is no route.
+    /// Returns the first link from a node towards a destination; -1 at the destination or if there is no route.
     /// </summary>
-    public int NextLink(int node, int destination) => (_trees[destination] ??= BuildTree(destination))[node];
+    public int NextLink(int node, int destination) => GetTree(destination).GetFirstLink(node);
 
     /// <summary>True when there is a route.</summary>
-    public bool AreConnected(int from, int to) => from == to || NextLink(from, to) != None;
+    public bool AreConnected(int from, int to) => from == to || NextLink(from, to) != RouteTree.None;
 
     /// <summary>Returns the link indices of a route, in travel order.</summary>
     public IEnumerable<int> Route(int from, int to)
     {
         Require.That(AreConnected(from, to), $"there is no route between nodes {from} and {to}");
-        for (var node = from; node != to; node = graph.Links[NextLink(node, to)].OtherEnd(node))
+        foreach (var hop in Walk(from, to))
         {
-            yield return NextLink(node, to);
+            yield return hop.Link;
         }
     }
 
@@ -72,84 +63,31 @@ public sealed class BackboneRoutes(BackboneGraph graph, RouteMetric metric = Rou
         where AreConnected(a, b)
         select Cost(a, b)).DefaultIfEmpty(0).Max();
 
+    /// <summary>Enumerates the hops of a route; none if there is no route.</summary>
+    internal RouteWalk Walk(int from, int to) => GetTree(to).Walk(from);
+
+    /// <summary>Returns the rate in bit/s of a route's slowest hop; infinite without a hop.</summary>
+    internal double FindSlowestRate(int from, int to)
+    {
+        var rate = double.PositiveInfinity;
+        foreach (var hop in Walk(from, to))
+        {
+            rate = Math.Min(rate, Bundles.GetRate(hop));
+        }
+
+        return rate;
+    }
+
+    /// <summary>Returns twice the mean delay of a route, in seconds.</summary>
+    internal double ComputeRoundTrip(int from, int to) =>
+        2 * Route(from, to).Sum(link => graph.Links[link].MeanDelaySeconds);
+
     /// <summary>Returns the rate in bit/s of a connection that sends one window per mean round trip.</summary>
-    internal double ComputeWindowRate(int from, int to, long windowBits) => windowBits / (2 * Route(from, to)
-        .Sum(link => Math.Max(graph.Links[link].Delay.MeanSeconds, graph.Links[link].MinimumDelay.TotalSeconds)));
+    /// <param name="windowBits">The window; 0 for no limit.</param>
+    internal double ComputeWindowRate(int from, int to, long windowBits) =>
+        windowBits > 0 ? windowBits / ComputeRoundTrip(from, to) : double.PositiveInfinity;
 
-    private UndirectedGraph<int, TaggedEdge<int, int>> RemoveCutLinks()
-    {
-        var remaining = new UndirectedGraph<int, TaggedEdge<int, int>>();
-        remaining.AddVertexRange(graph.Edges.Vertices);
-        remaining.AddEdgeRange(graph.Edges.Edges.Where(edge => !CutLinks.Contains(edge.Tag)));
-        return remaining;
-    }
-
-    /// <summary>Returns the next link of every node towards a destination.</summary>
-    private int[] BuildTree(int destination)
-    {
-        var tree = new int[graph.Nodes.Length];
-        Array.Fill(tree, None);
-
-        // Shortcut for a uniform mesh: a direct link of minimum cost is always the best route. If every other node has
-        // one, no search is needed.
-        _minimumCost ??= _costs.DefaultIfEmpty().Min();
-        var cheapestEdges = Edges.AdjacentEdges(destination).Where(edge => _costs[edge.Tag] == _minimumCost);
-
-        // An edge's Tag is its link index. If several links join the same two nodes, the lowest index must win. The
-        // loop therefore runs in reverse order, so that this link is written last.
-        foreach (var edge in cheapestEdges.Reverse())
-        {
-            tree[edge.GetOtherVertex(destination)] = edge.Tag;
-        }
-
-        var onlyDestinationLacksLink = tree.Count(link => link == None) == 1;
-        return onlyDestinationLacksLink ? tree : Search(destination);
-    }
-
-    /// <summary>Builds the tree with Dijkstra's algorithm and applies the tie-breaking rule.</summary>
-    private int[] Search(int destination)
-    {
-        var tree = new int[graph.Nodes.Length];
-        Array.Fill(tree, None);
-        var search = new UndirectedDijkstraShortestPathAlgorithm<int, TaggedEdge<int, int>>(Edges, Weight);
-        search.FinishVertex += node =>
-        {
-            // All nodes nearer to the destination already have their link. Of the edges that begin a shortest route
-            // through one of them, take the one that wins the tie.
-            if (node != destination)
-            {
-                tree[node] = Edges.AdjacentEdges(node)
-                    .Where(edge => BeginsShortestRoute(edge, node, edge.GetOtherVertex(node)))
-                    .Select(edge => edge.Tag)
-                    .MinBy(link => GetLinksDescending(tree, node, link), ByHighestLink);
-            }
-        };
-        search.Compute(destination);
-        return tree;
-
-        bool BeginsShortestRoute(TaggedEdge<int, int> edge, int node, int next) =>
-            (next == destination || tree[next] != None)
-            && search.GetDistance(next) + Weight(edge) == search.GetDistance(node);
-    }
-
-    /// <summary>Returns the link indices of the route that leaves a node by a given link, highest first.</summary>
-    private int[] GetLinksDescending(int[] tree, int node, int first)
-    {
-        var links = new List<int>();
-        for (var link = first; link != None; link = tree[node])
-        {
-            links.Add(link);
-            node = graph.Links[link].OtherEnd(node);
-        }
-
-        return [.. links.OrderDescending()];
-    }
-
-    /// <summary>
-    /// Returns a weight that orders routes by cost, then by hops: the cost times the number of nodes, plus 1 for the
-    /// hop. A route has fewer hops than the graph has nodes, so the hops never outweigh one unit of cost.
-    /// </summary>
-    private double Weight(TaggedEdge<int, int> edge) => ((double)_costs[edge.Tag] * graph.Nodes.Length) + 1;
+    private RouteTree GetTree(int destination) => _trees[destination] ??= Search.BuildTree(destination);
 
     private static long ComputeCost(BackboneLink link, RouteMetric metric) => metric switch
     {

@@ -10,30 +10,30 @@ internal sealed class BackboneTraffic(BackboneGraph graph)
     /// <summary>The bits of each direction of each link; see <see cref="GetSlot"/>.</summary>
     private long[] LinkBits => field ??= new long[graph.IsFullMesh ? _nodes * _nodes : 2 * graph.Links.Length];
 
-    /// <summary>Counts one hop of a message, which leaves <paramref name="node"/> over a link.</summary>
+    /// <summary>Counts one hop of a message. The links of a bundle get parts in proportion to their rates.</summary>
     /// <param name="from">The node at which the message started.</param>
     /// <param name="to">The node at which it ends.</param>
-    public void AddHop(int link, int node, int from, int to, long sizeBits)
+    public void AddHop(BackboneRoutes routes, Hop hop, int from, int to, long sizeBits)
     {
-        var next = graph.Links[link].OtherEnd(node);
-        LinkBits[GetSlot(link, node, next)] += sizeBits;
-        _sentBits[from] += node == from ? sizeBits : 0;
-        _receivedBits[to] += next == to ? sizeBits : 0;
-    }
-
-    /// <summary>Counts a message whose hops are not simulated. One without a route does not count.</summary>
-    public void AddRoute(BackboneRoutes routes, int from, int to, long sizeBits)
-    {
-        if (!routes.AreConnected(from, to))
+        var restBits = sizeBits;
+        foreach (var other in routes.Bundles.ListOthers(hop.Link))
         {
-            return;
+            var partBits = (long)(sizeBits * graph.Links[other].GetRate(hop.From) / routes.Bundles.GetRate(hop));
+            LinkBits[GetSlot(other, hop.From, hop.To)] += partBits;
+            restBits -= partBits;
         }
 
-        for (var node = from; node != to;)
+        LinkBits[GetSlot(hop.Link, hop.From, hop.To)] += restBits;
+        _sentBits[from] += hop.From == from ? sizeBits : 0;
+        _receivedBits[to] += hop.To == to ? sizeBits : 0;
+    }
+
+    /// <summary>Counts all hops of a message. One without a route does not count.</summary>
+    public void AddRoute(BackboneRoutes routes, int from, int to, long sizeBits)
+    {
+        foreach (var hop in routes.Walk(from, to))
         {
-            var link = routes.NextLink(node, to);
-            AddHop(link, node, from, to, sizeBits);
-            node = graph.Links[link].OtherEnd(node);
+            AddHop(routes, hop, from, to, sizeBits);
         }
     }
 
@@ -56,5 +56,5 @@ internal sealed class BackboneTraffic(BackboneGraph graph)
 
     /// <summary>A full mesh has one row per sender, so that a broadcast writes to adjacent slots.</summary>
     private int GetSlot(int link, int node, int next) =>
-        graph.IsFullMesh ? (node * _nodes) + next : (2 * link) + (node < next ? 0 : 1);
+        graph.IsFullMesh ? (node * _nodes) + next : new Hop(link, node, next).Direction;
 }

@@ -31,8 +31,11 @@ internal static class LinkRegions
     /// <summary>Returns the neighbours of each node in the tree, ordered by name.</summary>
     private static ILookup<int, int> BuildSpanningTree(BackboneGraph graph)
     {
+        var bundles = new LinkBundles(graph, cutLinks: new HashSet<int>());
+        double GetLowerRate(int index, BackboneLink link) => Math.Min(
+            bundles.GetRate(new Hop(index, link.From, link.To)), bundles.GetRate(new Hop(index, link.To, link.From)));
         var rankByLink = graph.Links.Index()
-            .OrderByDescending(link => link.Item.RateBitsPerSecond)
+            .OrderByDescending(link => GetLowerRate(link.Index, link.Item))
             .ThenBy(link => link.Item.Delay.MeanSeconds)
             .ThenBy(link => graph.Names.GetEnds(link.Item).First, StringComparer.Ordinal)
             .ThenBy(link => graph.Names.GetEnds(link.Item).Second, StringComparer.Ordinal)

@@ -47,7 +47,7 @@ public sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Not
         [
             .. connected.Edges.Select(edge => ReadLink(edge, numberOf, attributes, lengths.FindSeconds(edge, options))),
         ];
-        FileLink[] edges = [.. DirectedEdges.MergeOpposites(unmerged, errors)];
+        FileLink[] edges = [.. DirectedEdges.MergeOpposites(unmerged)];
 
         var locations = nodes.Select(node => lengths.ReplacePositions ? null : attributes.ReadLocation(node)).ToArray();
         var estimatedPositions = options.MissingPosition == MissingPosition.MedianOfNeighbours
@@ -210,6 +210,7 @@ public sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Not
                     ? new(new NormalDistribution(mu: latency, sigma: 0), Unit: second)
                     : options.DefaultDelay)
             {
+                BackwardRateBitsPerSecond = edge.BackwardRate,
                 LengthMetres = LengthMetres(edge, locations),
                 LossProbability = edge.Loss ?? 0,
             })
@@ -217,6 +218,7 @@ public sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Not
             .ThenBy(link => link.To)
             .ThenBy(link => link.Delay.MeanSeconds)
             .ThenByDescending(link => link.RateBitsPerSecond)
+            .ThenByDescending(link => link.GetRate(link.To))
             .ThenBy(link => link.LossProbability)
             .ToArray();
         for (var i = 1; i < links.Length; i++)

@@ -12,6 +12,9 @@ internal sealed record FileLink(int From, int To, int Direction, int Line)
 {
     public double? Rate { get; init; }
 
+    /// <summary>The rate from the higher to the lower node number, if it differs.</summary>
+    public double? BackwardRate { get; init; }
+
     public double? Latency { get; init; }
 
     public double? Loss { get; init; }
@@ -28,7 +31,7 @@ internal sealed record FileLink(int From, int To, int Direction, int Line)
 internal static class DirectedEdges
 {
     /// <summary>Returns the links in file order, with each pair of opposite edges merged into one.</summary>
-    public static IEnumerable<FileLink> MergeOpposites(IReadOnlyList<FileLink> edges, GraphMlErrors errors)
+    public static IEnumerable<FileLink> MergeOpposites(IReadOnlyList<FileLink> edges)
     {
         // Edges are compared by reference, because two parallel edges can be equal as records.
         var partners = new Dictionary<FileLink, FileLink>(ReferenceEqualityComparer.Instance);
@@ -47,28 +50,17 @@ internal static class DirectedEdges
         }
 
         return edges.Where(edge => !reverseEdges.Contains(edge)).Select(
-            edge => partners.TryGetValue(edge, out var back) ? Join(edge, back, errors) : edge);
+            edge => partners.TryGetValue(edge, out var back) ? Join(edge, back) : edge);
     }
 
-    /// <summary>
-    /// Merges an edge with its reverse. Latency and loss are averaged; two different rates are reported as an error.
-    /// </summary>
-    private static FileLink Join(FileLink there, FileLink back, GraphMlErrors errors)
+    /// <summary>Merges an edge with its reverse. Each keeps its rate; latency and loss are averaged.</summary>
+    private static FileLink Join(FileLink there, FileLink back) => there with
     {
-        if (there.Rate is { } rate && back.Rate is { } other && rate != other)
-        {
-            errors.Add(
-                there.Line,
-                $"{rate} bit/s one way and {other} bit/s back (line {back.Line}); a link has one speed for both ways");
-        }
-
-        return there with
-        {
-            Rate = there.Rate ?? back.Rate,
-            Latency = Mean(there.Latency, back.Latency),
-            Loss = Mean(there.Loss, back.Loss),
-        };
-    }
+        Rate = there.Rate ?? back.Rate,
+        BackwardRate = there.Rate is null || there.Rate == back.Rate ? null : back.Rate,
+        Latency = Mean(there.Latency, back.Latency),
+        Loss = Mean(there.Loss, back.Loss),
+    };
 
     /// <summary>Returns the mean of the non-null values; null if both are null.</summary>
     private static double? Mean(double? one, double? other) =>

@@ -107,21 +107,21 @@ internal sealed class FailureScreen
         cuts.BeginEpisode(task: 0, episode: 1);
         var routes = cuts.FindRoutes(SimTime.Zero);
         var cutOff = sites.Where(site => cuts.IsCutOff(site, episode: 1, SimTime.Zero)).ToHashSet();
-        var updates = new double[Graph.Links.Length];
+        var updates = new Dictionary<Hop, int>();
         var longestRoute = 0.0;
         foreach (var (from, to) in _pairs.Where(pair => !cutOff.Contains(pair.From) && !cutOff.Contains(pair.To)))
         {
             var seconds = 0.0;
-            foreach (var link in routes.Route(_topology.Cells[from].BackboneNode, _topology.Cells[to].BackboneNode))
+            foreach (var hop in routes.Walk(_topology.Cells[from].BackboneNode, _topology.Cells[to].BackboneNode))
             {
-                updates[link] += _topology.DevicesOf(from).Length;
-                seconds += Graph.Links[link].Delay.MeanSeconds;
+                updates[hop] = updates.GetValueOrDefault(hop) + _topology.DevicesOf(from).Length;
+                seconds += Graph.Links[hop.Link].Delay.MeanSeconds;
             }
 
             longestRoute = Math.Max(longestRoute, seconds);
         }
 
-        var longestQueue = updates.Select((count, link) => count / Graph.Links[link].RateBitsPerSecond).Max();
+        var longestQueue = updates.Max(queue => (double?)queue.Value / routes.Bundles.GetRate(queue.Key)) ?? 0;
         var (devicesCutOff, longestMove) = MoveDevices(cutOff);
         return new(failure, devicesCutOff, longestQueue, longestRoute, longestMove);
     }

@@ -102,8 +102,11 @@ internal sealed record LinkResource(UsedLink[] Links, bool IsDelay)
     public static LinkResource OfRates(UsedLink[] links) =>
         new([.. links.OrderByDescending(link => link.SendingSeconds).Take(MaxLinks)], IsDelay: false);
 
-    public static LinkResource OfDelays(UsedLink[] links) =>
-        new([.. links.OrderByDescending(link => link.DelaySeconds).Take(MaxLinks)], IsDelay: true);
+    public static LinkResource OfDelays(UsedLink[] links)
+    {
+        var twoWay = links.Select(link => link.JoinDirections()).DistinctBy(link => (link.From, link.To));
+        return new([.. twoWay.OrderByDescending(link => link.DelaySeconds).Take(MaxLinks)], IsDelay: true);
+    }
 
     public override PlanVariation CreateUpgrade(ResolvedScenario scenario)
     {

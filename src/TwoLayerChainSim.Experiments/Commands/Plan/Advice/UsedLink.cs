@@ -6,11 +6,18 @@ using TwoLayerChainSim.Model.World;
 namespace TwoLayerChainSim.Experiments.Studies.Planning;
 
 /// <summary>A link of a network file that carried traffic in a candidate's runs.</summary>
+/// <remarks>Parallel links count as one. If the rates of its directions differ, each counts on its own.</remarks>
 /// <param name="SendingSeconds">The mean time per episode that its busier direction spent sending.</param>
 internal sealed record UsedLink(
     string From, string To, double RateBitsPerSecond, double DelaySeconds, double SendingSeconds)
 {
-    public string Name => $"{From}{NodeNames.LinkSeparator}{To}";
+    /// <summary>The number of parallel links whose rates add up.</summary>
+    public int Lines { get; init; } = 1;
+
+    /// <summary>True if it is only the direction that leaves <see cref="From"/>.</summary>
+    public bool IsOneWay { get; init; }
+
+    public string Name => IsOneWay ? $"{From}→{To}" : $"{From}{NodeNames.LinkSeparator}{To}";
 
     private static double MaxBitsPerSecond =>
         SettingText.Parse(LinkChanges.RateKey, ScenarioKeys.Get(LinkChanges.RateKey).Maximum);
@@ -28,21 +35,49 @@ internal sealed record UsedLink(
         // Replications may draw other sites, so the links of all runs count.
         var graph = BackboneFile.Load(scenario);
         NetworkLoads[] runs = [.. candidate.Samples.Select(sample => sample.Loads).OfType<NetworkLoads>()];
-        var used =
-            from load in runs.SelectMany(run => run.Links)
-            group 8 * Math.Max(load.ForwardBytes, load.BackwardBytes) by load.Link into bits
-            let link = graph.Links[bits.Key]
-            let ends = graph.Names.GetEnds(link)
-            let seconds = bits.Sum() / runs.Length / link.RateBitsPerSecond
-            select new UsedLink(ends.First, ends.Second, link.RateBitsPerSecond, link.Delay.MeanSeconds, seconds);
+        var used = runs.SelectMany(run => run.Links)
+            .GroupBy(load => (graph.Links[load.Link].From, graph.Links[load.Link].To))
+            .SelectMany(loads => Summarise(graph, [.. loads], runs.Length));
         return [.. used.OrderBy(link => link.Name, StringComparer.Ordinal)];
     }
 
     /// <summary>Returns the item of <see cref="LinkChanges"/> that gives the link another rate.</summary>
-    public (string From, string To, string Value) SetRate(double bitsPerSecond) =>
-        (From, To, SettingText.Format(LinkChanges.RateKey, Math.Min(bitsPerSecond, MaxBitsPerSecond)));
+    public string SetRate(double bitsPerSecond)
+    {
+        var rate = SettingText.Format(LinkChanges.RateKey, Math.Min(bitsPerSecond / Lines, MaxBitsPerSecond));
+        return $"{From} {(IsOneWay ? LinkChanges.OneWay : '-')} {To}={rate}";
+    }
 
     /// <summary>Returns the item of <see cref="LinkChanges"/> that gives the link another delay.</summary>
-    public (string From, string To, string Value) SetDelay(double seconds) =>
-        (From, To, SettingText.Format(LinkChanges.DelayKey, seconds < 1e-9 ? 0 : seconds));
+    public string SetDelay(double seconds) =>
+        $"{From} - {To}={SettingText.Format(LinkChanges.DelayKey, seconds < 1e-9 ? 0 : seconds)}";
+
+    /// <summary>Returns the link with both directions, which have the same delay.</summary>
+    public UsedLink JoinDirections() => IsOneWay && string.CompareOrdinal(From, To) > 0
+        ? this with { From = To, To = From, IsOneWay = false }
+        : this with { IsOneWay = false };
+
+    /// <param name="loads">The loads of all links between two nodes, in all runs.</param>
+    private static UsedLink[] Summarise(BackboneGraph graph, LinkLoad[] loads, int runs)
+    {
+        BackboneLink[] lines = [.. loads.Select(load => load.Link).Distinct().Select(index => graph.Links[index])];
+        var fastest = lines.MaxBy(line => line.LowerRate)!;
+        UsedLink Measure(int sender, Func<LinkLoad, double> getBytes)
+        {
+            var rate = lines.Sum(line => line.GetRate(sender));
+            var (from, to) = (graph.Names[sender], graph.Names[fastest.OtherEnd(sender)]);
+            return new UsedLink(from, to, rate, fastest.Delay.MeanSeconds, 8 * loads.Sum(getBytes) / runs / rate)
+            {
+                Lines = lines.Length,
+                IsOneWay = true,
+            };
+        }
+
+        if (lines.Any(line => line.BackwardRateBitsPerSecond is not null))
+        {
+            return [Measure(fastest.From, load => load.ForwardBytes), Measure(fastest.To, load => load.BackwardBytes)];
+        }
+
+        return [Measure(fastest.From, load => Math.Max(load.ForwardBytes, load.BackwardBytes)).JoinDirections()];
+    }
 }

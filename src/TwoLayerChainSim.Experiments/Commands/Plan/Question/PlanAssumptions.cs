@@ -98,7 +98,7 @@ internal static class PlanAssumptions
         var start = scenario.Name == "plan" ? ScenarioTemplate.Write("plan") : "{}";
         var ofRun = ScenarioReader.OpenText(start, "plan", ".", [], new DiagnosticList());
         ofRun.Set(scenario.Values.ExceptBy(assumed.Select(one => one.Key), value => value.Key.Path));
-        var draft = DependentDefaults.Apply(ofRun.Draft);
+        var draft = DependentDefaults.Apply(ofRun.Draft, ofRun.Draft.Former);
         var limitsVoters = SeeksCapacity(scenario) || scenario.FewerVoters is not null;
         return
             from one in assumed

@@ -49,7 +49,7 @@ internal static class NetworkCaveats
             from sender in sites
             where sender != receiver && routes.AreConnected(sender, receiver)
             let rate = routes.ComputeWindowRate(sender, receiver, LinuxWindowBits)
-            where rate < BindingShare * routes.Route(sender, receiver).Min(link => graph.Links[link].RateBitsPerSecond)
+            where rate < BindingShare * routes.FindSlowestRate(sender, receiver)
             select (double?)rate).Min();
         return slowest is null
             ? string.Empty

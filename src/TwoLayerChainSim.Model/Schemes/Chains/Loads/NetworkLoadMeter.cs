@@ -48,9 +48,9 @@ internal sealed class NetworkLoadMeter(SimulatedWorld world, int tasks, bool has
             var backward = Traffic.GetLinkBits(index, link.To);
             if (forward + backward > 0)
             {
-                sendingSeconds[link.From] += forward / link.RateBitsPerSecond;
-                sendingSeconds[link.To] += backward / link.RateBitsPerSecond;
-                var busy = ToShare(Math.Max(forward, backward) / link.RateBitsPerSecond);
+                sendingSeconds[link.From] += forward / GetPortRate(link, link.From);
+                sendingSeconds[link.To] += backward / GetPortRate(link, link.To);
+                var busy = ToShare(Math.Max(forward / link.GetRate(link.From), backward / link.GetRate(link.To)));
                 links.Add(new LinkLoad(index, ToBytesPerEpisode(forward), ToBytesPerEpisode(backward), busy));
             }
         }
@@ -82,8 +82,13 @@ internal sealed class NetworkLoadMeter(SimulatedWorld world, int tasks, bool has
         }
     }
 
+    /// <summary>Returns the rate at which a shared port sends to a link. Flows use several links at once.</summary>
+    private double GetPortRate(BackboneLink link, int node) =>
+        world.Backbone is { Flows: not null, SharesPorts: true } ? world.Backbone.PortRates[node] : link.GetRate(node);
+
     private double ToBytesPerEpisode(long bits) => bits / 8.0 / Episodes;
 
     /// <summary>A message counts when it joins a queue, so an overloaded link has more work than time.</summary>
-    private double ToShare(double busySeconds) => _seconds > 0 ? Math.Min(1, busySeconds / _seconds) : 0;
+    private double ToShare(double secondsAtFullRate) =>
+        _seconds > 0 ? Math.Min(1, secondsAtFullRate / world.Backbone.UsableShare / _seconds) : 0;
 }

@@ -93,9 +93,7 @@ internal sealed class CatchUp(Simulator simulator, Topology topology, BackboneNe
         return holders
             .Where(holder => holder != site && routes.AreConnected(GetNode(holder), node))
             .OrderBy(IsBehind)
-            .ThenByDescending(holder => routes.Route(GetNode(holder), node)
-                .Select(link => topology.Backbone.Links[link].RateBitsPerSecond)
-                .Append(double.PositiveInfinity).Min())
+            .ThenByDescending(holder => routes.FindSlowestRate(GetNode(holder), node))
             .ThenBy(holder => routes.Cost(GetNode(holder), node))
             .Cast<int?>()
             .FirstOrDefault();

@@ -1,0 +1,102 @@
+namespace TwoLayerChainSim.Model.World;
+
+internal enum FlowState
+{
+    Idle,
+
+    /// <summary>It waits for the time that TCP's slow start costs.</summary>
+    SlowStart,
+
+    /// <summary>It waits for the next update of the rates.</summary>
+    Starting,
+
+    Sending,
+
+    /// <summary>It has sent all messages, but still has its share.</summary>
+    Ending,
+}
+
+/// <summary>The messages from one node to another over one route. They leave in order.</summary>
+/// <param name="number">The order among flows with events at the same time.</param>
+internal sealed class Flow(int number, FlowLimit[] limits)
+{
+    /// <summary>The bits of the first message that were left at <see cref="_updatedAt"/>.</summary>
+    private double _bitsLeft;
+    private SimTime _updatedAt;
+    private QueuedMessage? _last;
+
+    /// <summary>The value of <see cref="DueAt"/> while no event is pending.</summary>
+    public static SimTime Never => new(long.MaxValue);
+
+    public int Number => number;
+
+    public FlowLimit[] Limits => limits;
+
+    public FlowState State { get; set; }
+
+    /// <summary>The time at which its state ends, or its first message has left.</summary>
+    public SimTime DueAt { get; set; } = Never;
+
+    /// <summary>The time at which its latest message left; null before the first.</summary>
+    public SimTime? LastSentAt { get; private set; }
+
+    /// <summary>Its fair rate in bit/s; 0 while it has none.</summary>
+    public double Rate { get; private set; }
+
+    /// <summary>True while <see cref="FairShares"/> computes its rate.</summary>
+    public bool AwaitsRate { get; set; }
+
+    /// <summary>The message that it is sending; null if it has none.</summary>
+    public QueuedMessage? First { get; private set; }
+
+    /// <summary>Null unless causes are recorded.</summary>
+    public FlowExplanation? Explanation { get; init; }
+
+    /// <summary>The time at which the first message has left if the rate stays.</summary>
+    public SimTime FinishesAt => _updatedAt + SimDuration.FromSeconds(Math.Max(0, _bitsLeft) / Rate);
+
+    public void Enqueue(QueuedMessage message, SimTime now)
+    {
+        if (_last is null)
+        {
+            Begin(message, now);
+        }
+        else
+        {
+            _last.Next = message;
+        }
+
+        _last = message;
+    }
+
+    public QueuedMessage Dequeue(SimTime now)
+    {
+        var sent = First!;
+        Begin(sent.Next, now);
+        _last = First is null ? null : _last;
+        LastSentAt = now;
+        return sent;
+    }
+
+    public void SetRate(double rate, SimTime now)
+    {
+        _bitsLeft -= Rate * (now - _updatedAt).TotalSeconds;
+        _updatedAt = now;
+        Rate = rate;
+    }
+
+    private void Begin(QueuedMessage? message, SimTime now)
+    {
+        First = message;
+        _bitsLeft = message?.Message.SizeBits ?? 0;
+        _updatedAt = now;
+    }
+}
+
+/// <summary>A message in the queue of a flow. A linked list is the smallest queue for a million flows.</summary>
+internal sealed class QueuedMessage(BackboneMessage message)
+{
+    public BackboneMessage Message => message;
+
+    public QueuedMessage? Next { get; set; }
+}

@@ -1,0 +1,30 @@
+namespace TwoLayerChainSim.Model.World;
+
+/// <summary>The way in which messages cross the links of a <see cref="BackboneNetwork"/>.</summary>
+internal interface ITransferModel
+{
+    /// <summary>Carries a message between two different, connected nodes until it arrives or is lost.</summary>
+    void Send(in BackboneMessage message);
+
+    /// <summary>Returns the time of a message on an idle route, without propagation.</summary>
+    SimDuration EstimateSending(BackboneRoutes routes, int from, int to, long sizeBits);
+
+    /// <summary>Returns the time that a node's shared port needs to send its current queue.</summary>
+    SimDuration GetBacklog(int node);
+
+    /// <summary>Returns the time for which each link direction or port has sent, always in the same order.</summary>
+    IEnumerable<SimDuration> ListSendingTimes();
+}
+
+/// <summary>A message between two backbone nodes.</summary>
+/// <param name="Routes">The routes at the time of sending, which the message keeps.</param>
+internal readonly record struct BackboneMessage(
+    int From, int To, long SizeBits, IEventHandler Done, long Token, BackboneRoutes Routes, SimTime SentAt)
+{
+    /// <summary>The payload of an Ethernet frame. A vote fits into it.</summary>
+    public const long PacketBits = 12_000;
+
+    public bool IsOnePacket => SizeBits <= PacketBits;
+
+    public RouteWalk Hops => Routes.Walk(From, To);
+}
