@@ -209,6 +209,7 @@ internal sealed class StudyReport(
             .. Caveat.From(CaveatKind.RealLimit, _schemeWarnings),
             .. NetworkCaveats.List(_networks.Where(
                 network => !experiment.IsSearch || points.Any(point => point.Run.Scenario == network.Scenario))),
+            .. TransferError.List(experiment.IsSearch ? [] : _runs, _ended, legend),
             .. MaskingCaveats.List(points, _ended),
             .. RejectionCaveat.List(ObservedPoint.Collect(trained, _ended, legend)),
             .. Caveat.From(CaveatKind.Overhearing, ReportLimitations.DescribeOverhearing(points)),

@@ -54,7 +54,7 @@ internal static class ChosenKeys
     {
         var layers = ScenarioLayers.CreateEmpty(FormerBehaviour.None);
         layers.Set(values.Where(value => isKept(value.Key.Path)));
-        while (ListMissing(DependentDefaults.Apply(layers.Draft, FormerBehaviour.None), values) is [var first, ..] missing)
+        while (ListMissing(layers, values) is [var first, ..] missing)
         {
             // Each added key may move dependent defaults, so those are added last, and one by one.
             var independent = missing.Where(value => !DependentDefaults.Keys.Contains(value.Key.Path));
@@ -64,8 +64,12 @@ internal static class ChosenKeys
         return layers.Draft;
     }
 
-    private static ResolvedValue[] ListMissing(ResolvedScenario draft, ResolvedValue[] values) =>
-        [.. values.Where(one => !draft.IsWritten(one.Key.Path) && draft[one.Key.Path].Value.Yaml != one.Value.Yaml)];
+    private static ResolvedValue[] ListMissing(ScenarioLayers layers, ResolvedValue[] values)
+    {
+        var draft = DependentDefaults.Apply(layers.Draft, FormerBehaviour.None);
+        return Array.FindAll(
+            values, one => !draft.IsWritten(one.Key.Path) && draft[one.Key.Path].Value.Yaml != one.Value.Yaml);
+    }
 
     private static string FormatAssumption(string key) => $"# The {key} was assumed.";
 }

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
@@ -74,6 +75,15 @@ public sealed class TinyStudy : IDisposable
             ]);
         Assert.True(result.ExitCode == 0, $"exit code {result.ExitCode}: {result.Error}");
         return folder;
+    }
+
+    /// <summary>Runs a command as a user types it, and returns its answer on one line and its result folder.</summary>
+    public (string Answer, string Folder) Ask(string command, params string[] more)
+    {
+        var folder = NewFolder();
+        var result = InProcessCli.RunAsTyped([.. command.Split(' '), .. more, "--output", folder]);
+        Assert.True(result.ExitCode is 0 or 4, result.Error);
+        return (Regex.Replace(result.Out, @"\s+", " "), folder);
     }
 
     /// <summary>A folder with random images in the layout of MNIST.</summary>

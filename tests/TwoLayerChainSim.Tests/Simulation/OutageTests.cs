@@ -112,7 +112,7 @@ public sealed class OutageTests : IDisposable
         var run = Run(design, Cut, UseLinks(Ring), "consensus.early-broadcast=true");
 
         // B and C send their updates, or their mean, to D and to A over the link of 10 Mbit/s.
-        var expected = 2 * 2 * updatesPerSite * ModelBits / 10e6;
+        var expected = 2 * 2 * updatesPerSite * ModelBits / (0.9 * 10e6);
         double[] seconds = [.. run.Reports.Select(report => report.Delay.CrossChain.TotalSeconds)];
         Assert.All(seconds[1..3], cut => Assert.InRange(cut / expected, 0.95, 1.05));
         Assert.All([seconds[0], seconds[3]], intact => Assert.InRange(intact, 0, 1));
@@ -175,7 +175,7 @@ public sealed class OutageTests : IDisposable
 
         // Full blocks take so long that the model queues behind the next episode's block and model.
         var queuedBits = hasDigests ? 0 : 2 * 17 * ModelBits;
-        var seconds = catchUp.FetchedBits / 100e6;
+        var seconds = catchUp.FetchedBits / (0.9 * 100e6);
         Assert.InRange(catchUp.Seconds, seconds, seconds + (queuedBits / 100e6) + 0.01);
     }
 

@@ -34,7 +34,7 @@ internal enum Standing
     /// <summary>The whole interval of the lead lies within the margin.</summary>
     Same,
 
-    /// <summary>The runs are too few for any other standing.</summary>
+    /// <summary>The runs are too few, or the model is too rough, for any other standing.</summary>
     Unconfirmed,
 }
 
@@ -73,6 +73,9 @@ internal sealed class Ranking
 
     public int Comparisons { get; }
 
+    /// <summary>Returns the gap between the means of two designs that the model's own error can explain.</summary>
+    public Func<string, string, double>? BoundModelError { get; init; }
+
     public int Replications => Designs[0].Values.Count;
 
     /// <summary>The id of the design that is better than every other one; null if there is none.</summary>
@@ -107,13 +110,23 @@ internal sealed class Ranking
 
     /// <summary>Returns the ranking by the first replications only.</summary>
     public Ranking Take(int replications) =>
-        new(Designs.Select(design => design.Only(number => number < replications)), _scale, Comparisons, _margin);
+        new(Designs.Select(design => design.Only(number => number < replications)), _scale, Comparisons, _margin)
+        {
+            BoundModelError = BoundModelError,
+        };
 
     public bool IsBetter(string id, string otherId) => Compare(id, otherId) == Standing.Better;
 
     /// <summary>Returns whether the runs show that the first of some designs is equal to each other one.</summary>
     public bool AreSame(IReadOnlyList<DesignResult> designs) =>
         designs.Skip(1).All(other => Compare(designs[0].Id, other.Id) == Standing.Same);
+
+    /// <summary>Returns whether two designs are so close that no number of replications would rank them.</summary>
+    public bool IsWithinModelError(string id, string otherId) =>
+        Math.Abs(Find(id).Mean - Find(otherId).Mean) < BoundModelError?.Invoke(id, otherId);
+
+    /// <summary>Returns whether the model's own error can explain the first design's lead over some other.</summary>
+    public bool IsLeadWithinModelError() => Contenders.Any(other => IsWithinModelError(Designs[0].Id, other.Id));
 
     public Standing Compare(string id, string otherId)
     {
@@ -130,7 +143,7 @@ internal sealed class Ranking
         var isChance = _scale.IsShare && estimate.Mean != 0 && CompareValues(id, otherId).Difference.Low is null;
         return estimate switch
         {
-            _ when isChance => Standing.Unconfirmed,
+            _ when isChance || IsWithinModelError(id, otherId) => Standing.Unconfirmed,
             { Low: > 0 } when lead > _margin => Standing.Better,
             { High: < 0 } when lead < -_margin => Standing.Worse,
             _ when estimate.Low >= -_margin && estimate.High <= _margin => Standing.Same,

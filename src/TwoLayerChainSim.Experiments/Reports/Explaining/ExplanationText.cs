@@ -106,14 +106,15 @@ internal static class ExplanationText
     /// <summary>Returns whether a segment has a note. An absent note is a default value, whose text is null.</summary>
     private static bool HasNote(PathSegment segment) => segment.Note.What is not null;
 
-    /// <summary>Describes a segment, including the time lost to radio contention and the runner-up.</summary>
+    /// <summary>Describes a segment, including the time lost to contention and the runner-up.</summary>
     private static string DescribeInFull(PathSegment segment, CauseNames names)
     {
         var text = DescribeSegment(segment, names);
         var contentionSeconds = segment.Shared.TotalSeconds;
         if (contentionSeconds >= ResolutionSeconds)
         {
-            text += FormattableString.Invariant($"; {contentionSeconds:0.000} s of it due to others on the band");
+            var medium = CauseKind.Find(segment.Cause)?.Activity == Activity.Backbone ? "link" : "band";
+            text += FormattableString.Invariant($"; {contentionSeconds:0.000} s of it due to others on the {medium}");
         }
 
         if (segment.Next is { } runnerUp)

@@ -32,11 +32,11 @@ internal sealed class DeploymentLoads(WorldOptions world, NetworkLoads loads)
     public static bool HasOwnLinks(WorldOptions world) =>
         world.BackboneFile is not null && world.BackboneGraph is { IsMeshOfSites: false };
 
-    /// <summary>Names a link by its ends, and by its number if other links have the same ends.</summary>
+    /// <summary>Names a link by its ends, and by its number if parallel links do not share traffic.</summary>
     public static string NameLink(BackboneGraph graph, int index)
     {
         var link = graph.Links[index];
-        var hasTwins = graph.Edges.AdjacentEdges(link.From)
+        var hasTwins = graph.RoutedBits == 0 && graph.Edges.AdjacentEdges(link.From)
             .Any(edge => edge.Tag != index && graph.Links[edge.Tag].OtherEnd(link.From) == link.To);
         var (first, second) = graph.Names.GetEnds(link);
         return $"{first}{NodeNames.LinkSeparator}{second}" + (hasTwins ? $" (no. {link.Parallel})" : "");

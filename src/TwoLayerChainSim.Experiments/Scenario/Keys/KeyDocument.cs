@@ -68,7 +68,7 @@ internal static class KeyDocument
 
         `backbone.file` is GraphML, plain or gzipped, as the Internet Topology Zoo, yEd, networkx, igraph, Gephi, Cytoscape and
         Neo4j write it. GML, node-link JSON and [lists of sites](../docs/reference/input-files.md) work too.
-        A link carries both directions: a directed edge makes one link, with or without its reverse.
+        A link carries both directions: a directed edge makes one link, with or without its reverse, and keeps its own rate.
         Self-loops are ignored. Names are case-insensitive. Besides the attributes below, links may have
         [delays, rates and lengths](../docs/reference/input-files.md#attributes-of-links) such as `latency_ms`.
         A message names all others.

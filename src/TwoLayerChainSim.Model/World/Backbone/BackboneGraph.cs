@@ -89,6 +89,8 @@ public sealed record BackboneLink(int From, int To, double RateBitsPerSecond, De
 /// <summary>The graph of the backbone: nodes and undirected links, parallel links allowed. Immutable.</summary>
 public sealed class BackboneGraph
 {
+    private readonly Lazy<double> _requiredGain;
+
     /// <summary>Creates a graph and validates its node names, link ends and rates.</summary>
     public BackboneGraph(ImmutableArray<BackboneNode> nodes, ImmutableArray<BackboneLink> links)
     {
@@ -109,6 +111,7 @@ public sealed class BackboneGraph
         }
 
         Edges = edges;
+        _requiredGain = new Lazy<double>(() => DetourGain.Choose(this));
     }
 
     /// <summary>The nodes.</summary>
@@ -136,6 +139,9 @@ public sealed class BackboneGraph
 
     /// <summary>The size of the message for which routes are chosen; 0 if they ignore rates.</summary>
     internal long RoutedBits { get; init; }
+
+    /// <inheritdoc cref="DetourGain"/>
+    internal double RequiredGain => _requiredGain.Value;
 
     /// <summary>The graph for QuikGraph algorithms: vertices are node indices, edge tags are link indices.</summary>
     public IUndirectedGraph<int, TaggedEdge<int, int>> Edges { get; }

@@ -32,8 +32,11 @@ public sealed class BackboneRoutes(BackboneGraph graph, RouteMetric metric = Rou
 
     internal LinkBundles Bundles => field ??= new LinkBundles(graph, CutLinks);
 
-    private RouteSearch Search =>
-        field ??= new RouteSearch(graph, Bundles, _costs, metric == RouteMetric.Delay ? graph.RoutedBits : 0);
+    /// <summary>The <see cref="DetourGain"/>; null for that of the graph.</summary>
+    internal double? RequiredGain { get; init; }
+
+    private RouteSearch Search => field ??= new RouteSearch(
+        graph, Bundles, _costs, metric == RouteMetric.Delay ? graph.RoutedBits : 0, RequiredGain ?? graph.RequiredGain);
 
     /// <summary>
     /// Returns the first link from a node towards a destination; -1 at the destination or if there is no route.

@@ -8,15 +8,10 @@ namespace TwoLayerChainSim.Model.World;
 /// </remarks>
 /// <param name="costs">The cost of each link; nanoseconds if rates count.</param>
 /// <param name="messageBits">The size of the message; 0 to ignore rates.</param>
-internal sealed class RouteSearch(BackboneGraph graph, LinkBundles bundles, long[] costs, long messageBits)
+/// <param name="requiredGain">See <see cref="DetourGain"/>.</param>
+internal sealed class RouteSearch(
+    BackboneGraph graph, LinkBundles bundles, long[] costs, long messageBits, double requiredGain)
 {
-    /// <summary>The factor by which a route's rate must exceed that of a route with less delay to replace it.</summary>
-    /// <remarks>
-    /// Otherwise, small differences between measured rates would draw all traffic of a mesh onto its few best links.
-    /// A detour that meets one other transfer gets half its rate, so √2 minimises the worst loss of either choice.
-    /// </remarks>
-    internal const double MinimumRateGain = 1.4;
-
     private static readonly Comparer<Candidate> ByCost = Comparer<Candidate>.Create(Compare);
 
     private readonly long _minimumCost = costs.DefaultIfEmpty().Min();
@@ -83,7 +78,7 @@ internal sealed class RouteSearch(BackboneGraph graph, LinkBundles bundles, long
                 steps.Add(new RouteStep(route.Link, rest.Node, rest.Step));
             }
 
-            if (chosen[route.Node] is not { } earlier || route.Rate >= MinimumRateGain * earlier.Rate)
+            if (chosen[route.Node] is not { } earlier || route.Rate >= requiredGain * earlier.Rate)
             {
                 chosen[route.Node] = route;
             }

@@ -62,6 +62,21 @@ public class StoredConfigTests
 
     [Theory]
     [MemberData(nameof(ReleasedRevisions))]
+    public void A_released_study_keeps_its_transfers_and_routes_on_a_network_file(int revision)
+    {
+        var network = Path.Combine(AppContext.BaseDirectory, "Data", "graphml", "towns.graphml");
+        string Read(string yaml)
+        {
+            var scenario = ScenarioReader.ReadText(yaml, "config.yaml", [new("backbone.file", network)]).Scenario!;
+            return $"{scenario["backbone.transfer"].Value.Text}, {scenario["backbone.routes"].Value.Text}";
+        }
+
+        Assert.Equal("store-and-forward, lowest-delay", Read(ReadReleasedConfig(revision)));
+        Assert.Equal("flows, fastest", Read("{}"));
+    }
+
+    [Theory]
+    [MemberData(nameof(ReleasedRevisions))]
     public void A_released_study_with_faults_keeps_its_model_of_outages(int revision)
     {
         var read = ScenarioReader.ReadText(

@@ -49,6 +49,7 @@ public class FaultListTests
                 ["pause"] = "true",
                 ["one-way"] = "true",
                 ["between"] = "[0, 1]",
+                ["parallel"] = "0",
             };
             var parameters = string.Concat(entry.Needs.Concat(entry.Takes).Select(name => $", {name}: {values[name]}"));
             var victims = entry.Needs.Contains("between") ? "" : ", fraction: 0.5";

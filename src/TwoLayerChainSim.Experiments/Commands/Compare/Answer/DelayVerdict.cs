@@ -107,6 +107,10 @@ internal sealed class DelayVerdict
 
     private static string Format(DesignResult design) => EstimateText.WithUnit(design.Mean, "s");
 
+    private static string DescribeDoubt(Ranking ranking, string claim) => ranking.IsLeadWithinModelError()
+        ? "they are too close to rank"
+        : Phrases.DescribeDoubt(ranking.Replications, claim);
+
     /// <summary>Returns the size of each design at a point.</summary>
     private int[] MeasureSize(PointResult point) => [.. point.Worlds.Select(MeasureSize)];
 
@@ -176,7 +180,7 @@ internal sealed class DelayVerdict
             return $"{times}; none is faster by more than {Ranking.DefaultMargin} %.";
         }
 
-        return $"{times}; {Phrases.DescribeDoubt(Ranking.Replications, NameFirstPlace())}.";
+        return $"{times}; {DescribeDoubt(Ranking, NameFirstPlace())}.";
     }
 
     private string DescribeWinner()
@@ -254,7 +258,7 @@ internal sealed class DelayVerdict
         var lost = sizes.Where(size => size.Ranking.Leader is { } leader && leader != winner).ToArray();
         if (lost.Length == 0)
         {
-            return $" At smaller sizes, {Phrases.DescribeDoubt(Ranking.Replications, "a winner")}.";
+            return $" At smaller sizes, {DescribeDoubt(sizes[^1].Ranking, "a winner")}.";
         }
 
         var widest = lost.MinBy(size => size.Ranking.ComputeLead(winner)).Ranking;
@@ -272,7 +276,7 @@ internal sealed class DelayVerdict
             return $"{claim}.";
         }
 
-        return $"{claim}; {Phrases.DescribeDoubt(widest.Replications, "that")}.";
+        return $"{claim}; {DescribeDoubt(widest, "that")}.";
     }
 
     /// <summary>Returns the clause after "because": the stage in which the winner gains the most time.</summary>

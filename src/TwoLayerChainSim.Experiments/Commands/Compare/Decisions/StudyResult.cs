@@ -115,7 +115,10 @@ internal sealed class PointResult
 
     /// <param name="designs">The ids of the designs to rank; null for all.</param>
     public Ranking Rank(Metric metric, IEnumerable<string>? designs = null) => new(
-        Measure(metric).Where(design => designs?.Contains(design.Id) ?? true), MetricRanking.GetScale(metric));
+        Measure(metric).Where(design => designs?.Contains(design.Id) ?? true), MetricRanking.GetScale(metric))
+    {
+        BoundModelError = metric == Metrics.Delay ? BoundTransferError : null,
+    };
 
     public PointResult Only(IEnumerable<string> designs) =>
         new(designs.Select(id => Designs.First(run => run.Key.Scheme == id)), _rows);
@@ -123,4 +126,12 @@ internal sealed class PointResult
     /// <summary>Adds the designs that only another result for the same deployment has.</summary>
     public PointResult Complete(PointResult other) =>
         new([.. Designs, .. other.Designs], [.. _rows, .. other._rows.Where(row => !Has(row.Run.Scheme))]);
+
+    private double BoundTransferError(string design, string other)
+    {
+        var exchange = DelayStage.Exchange.Metric;
+        return Has(design) && Has(other) && TransferError.Applies(GetSettings(design), GetSettings(other))
+            ? TransferError.Bound(FindMean(design, exchange), FindMean(other, exchange))
+            : 0;
+    }
 }

@@ -69,7 +69,7 @@ internal sealed class FailureScreen
     {
         Estimate[] estimates =
         [
-            .. failures.OrderByDescending(failure => SumLoads(failure, load => load.Bytes))
+            .. failures.OrderByDescending(failure => ListLoads(failure).Sum(load => load.Bytes))
                 .ThenBy(failure => failure.Name, StringComparer.Ordinal)
                 .Take(Math.Max(MinScreened, MaxRouteTrees / _topology.Cells.Length))
                 .Select(EstimateHarm),
@@ -87,12 +87,17 @@ internal sealed class FailureScreen
 
     /// <summary>Returns the failure whose links are busy for the largest share of the time.</summary>
     public NetworkFailure FindBusiest(IEnumerable<NetworkFailure> failures) => failures
-        .OrderByDescending(failure => SumLoads(failure, load => load.BusyShare))
+        .OrderByDescending(SumBusyShares)
         .ThenBy(failure => failure.Name, StringComparer.Ordinal)
         .First();
 
-    private double SumLoads(NetworkFailure failure, Func<LinkLoad, double> measure) =>
-        failure.Links.Sum(link => _loads.TryGetValue(link, out var load) ? measure(load) : 0);
+    private IEnumerable<LinkLoad> ListLoads(NetworkFailure failure) =>
+        failure.Links.Where(_loads.ContainsKey).Select(link => _loads[link]);
+
+    /// <remarks>Parallel links are busy at the same time, so they count once.</remarks>
+    private double SumBusyShares(NetworkFailure failure) => ListLoads(failure)
+        .GroupBy(load => Graph.Names.GetEnds(Graph.Links[load.Link]))
+        .Sum(parallel => parallel.Max(load => load.BusyShare));
 
     private Estimate EstimateHarm(NetworkFailure failure)
     {

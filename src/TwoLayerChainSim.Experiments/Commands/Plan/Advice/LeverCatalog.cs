@@ -213,7 +213,7 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLi
                    where link.SendingSeconds > limit
                    select (link, RoundUp(link.RateBitsPerSecond / 1e6 * link.SendingSeconds / limit)),
             ];
-            string[] rates = [.. raised.Select(one => Invariant($"{one.Link.Name} at {one.Megabits:#,0.###} Mbit/s"))];
+            string[] rates = [.. raised.Select(one => one.Link.DescribeRate(one.Megabits))];
             var words = rates.Length <= MaxNamedLinks
                 ? string.Join(" and ", rates)
                 : $"{rates.Length} faster links, such as {rates[0]}";

@@ -52,6 +52,9 @@ internal sealed record UsedLink(
     public string SetDelay(double seconds) =>
         $"{From} - {To}={SettingText.Format(LinkChanges.DelayKey, seconds < 1e-9 ? 0 : seconds)}";
 
+    public string DescribeRate(double megabits) =>
+        FormattableString.Invariant($"{Name} at {megabits:#,0.###} Mbit/s{(Lines > 1 ? " in total" : "")}");
+
     /// <summary>Returns the link with both directions, which have the same delay.</summary>
     public UsedLink JoinDirections() => IsOneWay && string.CompareOrdinal(From, To) > 0
         ? this with { From = To, To = From, IsOneWay = false }

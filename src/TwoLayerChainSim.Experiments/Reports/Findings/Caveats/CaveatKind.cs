@@ -27,6 +27,7 @@ internal enum CaveatKind
     Unsettled,
     Unconfirmed,
     ChangedVerdict,
+    TransferError,
     FitQuality,
     BeyondEpsilon,
 

@@ -117,11 +117,5 @@ public class LinkBottleneckTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             .Average(row => CsvNumbers.TryParse(row["value"])!.Value);
     }
 
-    private (string Answer, string Folder) Ask(string command, params string[] more)
-    {
-        var folder = scratch.NewFolder();
-        var result = InProcessCli.RunAsTyped([.. command.Split(' '), .. more, "--output", folder]);
-        Assert.True(result.ExitCode is 0 or 4, result.Error);
-        return (Regex.Replace(result.Out, @"\s+", " "), folder);
-    }
+    private (string Answer, string Folder) Ask(string command, params string[] more) => scratch.Ask(command, more);
 }

@@ -7,10 +7,16 @@ namespace TwoLayerChainSim.Tests.Model.World.Backbone;
 /// <summary>A backbone on its own, with a record of what it delivered.</summary>
 internal sealed class BackboneProbe : IEventHandler
 {
-    public BackboneProbe(BackboneGraph graph)
+    public BackboneProbe(
+        BackboneGraph graph, FlowOptions? flows = null, PortSharing port = PortSharing.Pair, long windowBits = 0)
     {
         Simulator = new();
-        Network = new(Simulator, graph, new RandomStreams(1, 0));
+        Network = new(Simulator, graph, new RandomStreams(1, 0), port)
+        {
+            Flows = flows,
+            WindowBits = windowBits,
+            LimitsReceiving = true,
+        };
     }
 
     public Simulator Simulator { get; }
@@ -21,6 +27,25 @@ internal sealed class BackboneProbe : IEventHandler
     public List<(long Token, SimTime At)> Delivered { get; } = [];
 
     public void Handle(long token) => Delivered.Add((token, Simulator.Now));
+
+    /// <summary>Sends messages, and returns the seconds at which each arrives.</summary>
+    public double[] Time(params (double At, int From, int To, long Bits)[] messages)
+    {
+        foreach (var (index, (at, from, to, bits)) in messages.Index())
+        {
+            Simulator.After(SimDuration.FromSeconds(at), () => Network.Send(from, to, bits, this, index));
+        }
+
+        Simulator.Run();
+        return [.. Delivered.OrderBy(one => one.Token).Select(one => (one.At - SimTime.Zero).TotalSeconds)];
+    }
+
+    public static BackboneLink Link(int from, int to, double megabits, double milliseconds) =>
+        new(from, to, 1e6 * megabits, Fixed((long)(1e6 * milliseconds)));
+
+    /// <summary>Builds a network whose routes are chosen for 1 MB.</summary>
+    public static BackboneGraph Join(params BackboneLink[] links) =>
+        new(Nodes(1 + links.Max(link => Math.Max(link.From, link.To))), [.. links]) { RoutedBits = 8_000_000 };
 
     public SimTime TimeOf(long token) => Delivered.Single(entry => entry.Token == token).At;
 

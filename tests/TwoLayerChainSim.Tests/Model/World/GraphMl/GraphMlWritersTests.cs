@@ -113,15 +113,13 @@ public class GraphMlWritersTests
     }
 
     [Fact]
-    public void Two_speeds_of_one_link_are_rejected()
+    public void Each_direction_keeps_its_speed()
     {
         var nodes = Node("a") + Node("b", "1");
         const string There = """<edge directed="true" source="a" target="b"><data key="speed">5</data></edge>""";
         const string Back = """<edge directed="true" source="b" target="a"><data key="speed">7</data></edge>""";
-        Assert.Contains(
-            "5 bit/s one way and 7 bit/s back",
-            Assert.Throws<GraphMlException>(() => Import(Graph(nodes + There + Back))).Message,
-            StringComparison.Ordinal);
+        var link = Assert.Single(Import(Graph(nodes + Back + There)).Graph.Links);
+        Assert.Equal((5, 7), (link.GetRate(sender: 0), link.GetRate(sender: 1)));
         Assert.Equal(2, Import(Graph(nodes + There + There)).Graph.Links.Length);
     }
 }

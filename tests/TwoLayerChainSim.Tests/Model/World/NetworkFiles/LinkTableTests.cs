@@ -92,7 +92,6 @@ public sealed class LinkTableTests : IDisposable
     [InlineData($"{Plain}\n#REF!,Graz,5,1", ":4: the column 'from' names no site")]
     [InlineData($"{Plain}\nWels,Graz,5,1,5", ":4: found 5 cells below 4 headings")]
     [InlineData($"{Plain}\nWels,Graz,fast,1", ":4: rate (Mbit/s) is 'fast'")]
-    [InlineData($"{Plain}\nWels,Linz,5,1", "a link has one speed for both ways")]
     [InlineData($"{Plain}\nWels,Graz,5,", ":4: 1 of 3 links have no delay; give them a column 'delay (ms)'")]
     [InlineData("a;b;bw_mbps;delay_ms\nA;B;1.800;1\nB;C;950;1", ":2: bw_mbps is '1.800': its point may separate")]
     [InlineData("a,b,lat a,lon a,lat b,lon b\nA,B,1,2,3,4\nB,C,5,4,7,8", ":3: the latitude of B is '5', but '3'")]

@@ -1,0 +1,118 @@
+using System.Text.RegularExpressions;
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Tests.Cli;
+
+namespace TwoLayerChainSim.Tests.EndToEnd;
+
+/// <summary>The commands on a user's network with spare, parallel and unequal links.</summary>
+[Trait("Category", "EndToEnd")]
+public class BackhaulTests(TinyStudy scratch) : IClassFixture<TinyStudy>
+{
+    private const string Silos = "--environment cross-silo --model-size 5MB";
+    private const string Timed = $"{Silos} --episodes 1 --set learning.mode=timing-only";
+    private const string Server = $"run --designs central {Timed}";
+    private const string Others = "A,C,1000,2 A,D,1000,2";
+    private const string TwoLines = $"A,B,10,1 A,B,30,2 {Others}";
+
+    /// <summary>The megabits of the ten updates of a site, with the overhead of TCP.</summary>
+    private const double Updates = 10 * 40 / 0.9;
+
+    [Theory]
+    [InlineData(TwoLines, "seed=1", 40)]
+    [InlineData(TwoLines, "backbone.routes=lowest-delay", 10)]
+    [InlineData(TwoLines, "backbone.usable-share=0.45", 20)]
+    [InlineData(TwoLines, "backbone.transfer=store-and-forward", 40 / 0.9)]
+    [InlineData(TwoLines, "faults=[{kind: link-down, between: [A, B], parallel: 0}]", 30)]
+    [InlineData(TwoLines, "faults=[{kind: link-down, between: [A, B], parallel: 1}]", 10)]
+    [InlineData($"{TwoLines} B,C,5,1", "faults=[{kind: link-down, between: [A, B]}]", 5)]
+    [InlineData($"A,B,2,1 B,C,50,5 {Others}", "seed=1", 50)]
+    [InlineData($"A,B,100,1 B,A,20,1 {Others}", "seed=1", 20)]
+    [InlineData($"A,B,100,1 {Others}", "backbone.link-changes=[B>A=20 Mbit/s]", 20)]
+    [InlineData($"A,B,20,1 {Others}", "backbone.link-changes=[A>B=100 Mbit/s]", 20)]
+    public void Updates_reach_the_server_at_the_rate_of_their_route(string links, string setting, double megabits)
+    {
+        var (_, folder) = Ask(Server, "--network", Write(links), "--set", setting);
+
+        Assert.Equal(1, ReadExchange(folder) / (Updates / megabits), tolerance: 0.01);
+    }
+
+    [Theory]
+    [InlineData("faults=[{kind: link-down, between: [A, B], parallel: 2}]", "0 (10 Mbit/s), 1 (30 Mbit/s)")]
+    [InlineData("backbone.link-changes=[A>B=2 ms]", "one delay for both directions")]
+    public void A_line_or_direction_that_does_not_exist_is_refused(string setting, string message)
+    {
+        var result = InProcessCli.RunAsTyped(["run", "--network", Write(TwoLines), "--set", setting, "--dry-run"]);
+
+        Assert.Equal(2, result.ExitCode);
+        Assert.Contains(message, Regex.Replace(result.Error, @"\s+", " "));
+    }
+
+    [Theory]
+    [InlineData($"A,B,1000,1 B,A,20,1 {Others}", @"\(1\) B→A at \d+ Mbit/s;.* the link B→A; ten times")]
+    [InlineData(TwoLines, @"\(1\) A–B at \d+ Mbit/s in total;.* the link A–B; ten times")]
+    public void A_plan_upgrades_one_direction_or_all_lines(string links, string advice)
+    {
+        var (answer, folder) = Ask($"plan {Silos} --devices 16 --deadline 2s", "--network", Write(links));
+
+        double Time(string scenario) => ReadExchange(Ask("run", $"{folder}/{scenario}.yaml").Folder);
+        Assert.Matches(advice, answer);
+        Assert.Equal(10, Time("recommended") / Time("upgraded"), tolerance: 1.5);
+    }
+
+    [Fact]
+    public void Why_names_the_slow_link_in_the_middle_of_a_route()
+    {
+        var network = Write("A,B,1000,1 B,C,20,1 C,D,1000,1");
+
+        var result = InProcessCli.RunAsTyped(
+            [.. $"why --designs central {Timed} --verbose --network".Split(' '), network]);
+
+        var answer = Regex.Replace(result.Out, @"\s+", " ");
+        Assert.Matches(@"44\.4\d+ s site 2 \(C\) sent to site 1 \(B\).{0,15} 22\.2\d+ s .{20,25} the link", answer);
+    }
+
+    [Theory]
+    [InlineData("A,B,10,1 A,C,10,1", true)]
+    [InlineData("A,B,10,1 A,C,10,1 A,D,10,1", false)]
+    public void A_server_and_a_blockchain_are_not_ranked_within_the_error_of_flows(string links, bool isClose)
+    {
+        var (answer, _) = Ask(
+            $"compare --designs central,flchain {Timed} --set aggregation.at-edge=true", "--network", Write(links));
+
+        Assert.Equal(isClose, answer.Contains("too close to rank"));
+        Assert.Equal(isClose, answer.Contains("With real TCP, either"));
+        Assert.Equal(!isClose, answer.Contains("is the fastest"));
+    }
+
+    [Fact]
+    public void A_graph_without_delays_names_the_assumed_one()
+    {
+        var path = Path.Combine(scratch.NewFolder(), "net.gml");
+        File.WriteAllText(path, "graph [ node [ id 0 ] node [ id 1 ] edge [ source 0 target 1 distance 12000 ] ]");
+
+        Assert.Contains("0.79 ms assumed for 1 link without a delay", Ask(Server, "--network", path).Answer);
+    }
+
+    [Fact]
+    public void Many_flows_give_the_same_bytes_for_any_number_of_threads()
+    {
+        var tree = Write(string.Join(' ', Enumerable.Range(1, 23).Select(node => $"s{node / 3},s{node},100,1")));
+        string Run(int threads) => File.ReadAllText(Path.Combine(
+            Ask($"run --designs flchain {Timed} --replications 2 --threads {threads}", "--network", tree).Folder,
+            "metrics.csv"));
+
+        Assert.Equal(Run(1), Run(4));
+    }
+
+    private static double ReadExchange(string folder) => ResultFolderCheck.Rows($"{folder}/metrics.csv")
+        .Where(row => row["metric"] == "delay_cross_chain").Average(row => CsvNumbers.TryParse(row["value"])!.Value);
+
+    private string Write(string links)
+    {
+        var path = Path.Combine(scratch.NewFolder(), "links.csv");
+        File.WriteAllLines(path, ["from,to,rate (Mbit/s),delay (ms)", .. links.Split(' ')]);
+        return path;
+    }
+
+    private (string Answer, string Folder) Ask(string command, params string[] more) => scratch.Ask(command, more);
+}
