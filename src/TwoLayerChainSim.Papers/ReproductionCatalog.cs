@@ -31,6 +31,7 @@ public static class ReproductionCatalog
         new Deployments.DagLatencies(),
         new Deployments.FabricBlockCutter(),
         new Deployments.ContractTestbed(),
+        new Deployments.TcpBackhaul(),
         new Ns3.Lte(),
         new Ma2022.Fig2(),
         new Ma2022.Fig3(),

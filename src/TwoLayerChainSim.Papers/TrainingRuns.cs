@@ -65,13 +65,18 @@ internal static class TrainingRuns
         ParallelLoop.For(variants.Count * replications, i =>
         {
             var (variant, replication) = Math.DivRem(i, replications);
-            var run = new RunFactory(scenarios[variant], images).Create(replication);
-            var reports = new List<EpisodeReport>();
-            run.EpisodeCompleted += reports.Add;
-            run.Execute(CancellationToken.None);
-            runs[variant][replication] = [.. reports];
+            runs[variant][replication] = new RunFactory(scenarios[variant], images).Create(replication).RunEpisodes();
         }, settings.Threads);
         return runs;
+    }
+
+    /// <summary>Executes a run and returns the report of each episode.</summary>
+    public static EpisodeReport[] RunEpisodes(this SchemeRun run)
+    {
+        var reports = new List<EpisodeReport>();
+        run.EpisodeCompleted += reports.Add;
+        run.Execute(CancellationToken.None);
+        return [.. reports];
     }
 
     /// <summary>Returns a metric of the last episode of each replication.</summary>

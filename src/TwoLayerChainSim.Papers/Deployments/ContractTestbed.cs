@@ -70,21 +70,15 @@ internal sealed class ContractTestbed() : Reproduction(
             new ScenarioOverride("smart-contract.scorers", row["scorers"]));
         var factory = new RunFactory(point, data: null);
         var topology = CreateTopology(point.Settings.World, clients: (int)row.GetNumber("clients"));
-        var reports = settings.Replicate(streams => RunEpisodes(streams.Replication), MaxReplications)
+        var reports = settings.Replicate(RunEpisodes, MaxReplications)
             .SelectMany(ofRun => ofRun.Skip(1))
             .ToArray();
         return new Outcome(row, Quantities.ToDictionary(
             quantity => quantity,
             quantity => reports.Average(((Metric<EpisodeReport>)MetricCatalog.Find(quantity.Metric)).Of)!.Value));
 
-        List<EpisodeReport> RunEpisodes(int replication)
-        {
-            var episodes = new List<EpisodeReport>();
-            var run = factory.Create(replication, topology: topology);
-            run.EpisodeCompleted += episodes.Add;
-            run.Execute(CancellationToken.None);
-            return episodes;
-        }
+        EpisodeReport[] RunEpisodes(RandomStreams streams) =>
+            factory.Create(streams.Replication, topology: topology).RunEpisodes();
     }
 
     /// <summary>Spreads any number of clients over the servers, with evenly spaced speeds.</summary>

@@ -1,4 +1,3 @@
-using MathNet.Numerics.Statistics;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Model.World;
 
@@ -42,13 +41,10 @@ internal sealed class Lte() : Reproduction(
     {
         Finding Check(string reading, Func<Outcome, double> ours)
         {
-            double[] errors = [.. outcomes.Select(one => 100 * ((ours(one) / one.Ns3) - 1))];
-            double[] sizes = [.. errors.Select(Math.Abs)];
-            var verdict = sizes.Median() <= TolerancePercent ? ClaimVerdict.Reproduced
-                : errors.Min() > 0 ? ClaimVerdict.LowerBound : ClaimVerdict.Contradicted;
-            var extremes = showsSigns ? $"from {errors.Min():+0;−0} to {errors.Max():+0;−0}" : $"worst {sizes.Max():0}";
-            return new Finding(reading, verdict, $"median {sizes.Median():0} %, {extremes} %; "
-                + $"{sizes.Count(size => size <= TolerancePercent)} of {sizes.Length} within {TolerancePercent} %");
+            var errors = new RelativeErrors(outcomes.Select(one => (one.Ns3, ours(one))));
+            var verdict = errors.Median <= TolerancePercent ? ClaimVerdict.Reproduced
+                : errors.Signed.Min() > 0 ? ClaimVerdict.LowerBound : ClaimVerdict.Contradicted;
+            return new Finding(reading, verdict, errors.Describe(TolerancePercent, showsSigns));
         }
 
         return new Claim(
@@ -58,18 +54,13 @@ internal sealed class Lte() : Reproduction(
 
     private static Figure DrawFigure(Outcome[] outcomes)
     {
-        static Curve Mark(string label, int color, IEnumerable<(double, double)> points) =>
-            CurveChart.Curve(label, color, CurveLine.Solid, points.Order()) with { HasLine = false };
         var practical = outcomes.ToLookup(one => one.Layout.IsFitted, one => (one.Ns3, one.Practical));
-        double[] ends = [outcomes.Min(one => one.Ns3), outcomes.Max(one => one.Ns3)];
-        return CurveChart.Create(
+        return ParityChart.Create(
             "ns3-lte", "Throughput of a saturated LTE cell", "Each point is the uplink or the downlink of one layout.",
-            new FigureAxis("ns3", "ns-3", "Mbit/s") { IsLogarithmic = true },
-            new FigureAxis("throughput", "This simulator", "Mbit/s") { IsLogarithmic = true },
-            Mark("practical, not fitted", color: 0, practical[false]),
-            Mark("practical, fitted", color: 2, practical[true]),
-            Mark("shannon", color: 1, outcomes.Select(one => (one.Ns3, one.Shannon))),
-            CurveChart.Curve("equal", color: 4, CurveLine.Dashed, ends.Zip(ends)) with { HasMarkers = false });
+            new FigureAxis("ns3", "ns-3", "Mbit/s"), new FigureAxis("throughput", "This simulator", "Mbit/s"),
+            ParityChart.Mark("practical, not fitted", color: 0, practical[false]),
+            ParityChart.Mark("practical, fitted", color: 2, practical[true]),
+            ParityChart.Mark("shannon", color: 1, outcomes.Select(one => (one.Ns3, one.Shannon))));
     }
 
     /// <summary>The throughputs of one layout in Mbit/s.</summary>

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Papers.Ns3;
@@ -15,12 +14,9 @@ internal sealed record LteLayout(
 {
     public const string File = "examples/ns3/lte.json";
 
-    private static readonly JsonSerializerOptions Json =
-        new() { PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower };
-
     public bool IsFitted => Split == "fit";
 
-    public static LteLayout[] ReadAll() => JsonSerializer.Deserialize<LteLayout[]>(BuiltInFile.Read(File), Json)!;
+    public static LteLayout[] ReadAll() => BuiltInFile.ReadJson<LteLayout[]>(File);
 
     /// <summary>Returns the cell's throughput in Mbit/s from values like those of <see cref="Ns3"/>.</summary>
     public double ToThroughput(double[] values) =>
