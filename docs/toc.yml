@@ -33,6 +33,7 @@ items:
   - name: Model
     items:
       - href: model/overview.md
+      - href: model/sites.md
       - href: model/devices.md
       - href: model/chains.md
       - href: model/attacks.md
@@ -70,6 +71,7 @@ items:
     items:
       - href: reference/commands.md
       - href: reference/studies.md
+      - href: reference/plan.md
       - href: reference/keys.md
       - href: ../topologies/README.md
       - href: reference/answers.md
