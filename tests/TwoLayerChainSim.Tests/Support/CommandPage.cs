@@ -8,14 +8,15 @@ namespace TwoLayerChainSim.Tests.Support;
 /// <summary>Pages of <c>docs</c> that show what their commands print. UPDATE_GOLDEN=1 writes them anew.</summary>
 internal static class CommandPage
 {
-    /// <summary>Runs the first command, and compares its output with the generated section.</summary>
+    /// <summary>Runs the last command before the generated section, and compares its output with that.</summary>
     /// <param name="options">What a test needs beside the command, such as a folder for its results.</param>
     public static void AssertIsTrue(string page, params string[] options)
     {
         var path = Path.Combine(SourceTree.Root, "docs", page);
         var text = File.ReadAllText(path);
-        var command = text.Split('\n').First(line => line.StartsWith("dotnet run ", StringComparison.Ordinal));
-        var arguments = command[(command.IndexOf(" -- ", StringComparison.Ordinal) + 4)..].Split(' ')
+        var command = text.Split('\n').TakeWhile(line => !line.StartsWith("<!--", StringComparison.Ordinal))
+            .Last(line => line.StartsWith("twolayerchain ", StringComparison.Ordinal));
+        var arguments = command.Split(' ').Skip(1)
             .Select(word => word.StartsWith("topologies/", StringComparison.Ordinal)
                 ? Path.Combine(SourceTree.Root, word)
                 : word);

@@ -43,7 +43,7 @@ internal sealed record PlanSettings
     [Setting("Unit prices, as key=price for numeric keys (quantities in SI units)", "[P]")]
     public ImmutableArray<string> Prices { get; init; } = ["network.mec-nodes=1"];
 
-    [Setting("Targets to meet, such as delay p95 <= 5 s or throughput >= 2; see docs/guides/plan.md", "[P]")]
+    [Setting("Targets to meet, such as delay p95 <= 5 s or throughput >= 2; see docs/reference/plan.md", "[P]")]
     public ImmutableArray<string> Targets { get; init; } = [];
 
     // The target "capture" limits the probability that a shard gets more Byzantine validators than it tolerates.

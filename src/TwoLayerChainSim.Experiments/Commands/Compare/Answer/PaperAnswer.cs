@@ -39,7 +39,7 @@ internal sealed class PaperAnswer(ComparisonResult results)
             {
                 Question = $"{Question} (Feng et al. 2022, in their setting)",
                 FigureId = OverviewFigure.PaperId,
-                Explanation = [.. DescribeEndOfLead()],
+                Explanation = [.. DescribeEndOfLead(), .. DescribeIgnoredOptions()],
                 Findings = [.. Caveat.From(CaveatKind.UnequalChecks, DescribeChoices())],
             };
         }
@@ -139,6 +139,16 @@ internal sealed class PaperAnswer(ComparisonResult results)
         if (losses.Length > 0 && _paper.JudgeDelay(_paper.Claimed) is { Leads: true })
         {
             yield return $"That lead is gone with {Phrases.Join(losses, "or")}.";
+        }
+    }
+
+    /// <remarks>An answer of several blocks has no room for the caveat on replaced values.</remarks>
+    private IEnumerable<string> DescribeIgnoredOptions()
+    {
+        var keys = PaperStudies.ListIgnoredKeys(results.Plan.Scenario, TimedDesigns ?? []);
+        if (keys.Length > 0)
+        {
+            yield return $"These times ignore your {Phrases.Join(keys.Select(key => $"--set {key}"))}.";
         }
     }
 

@@ -9,6 +9,9 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// <remarks>They may be built in or listed, and stand alone or beside a trade-off.</remarks>
 internal sealed class PaperStudies
 {
+    /// <summary>The conditions that Fig. 5b fixes, and that its verdict does not name.</summary>
+    private static readonly string[] FixedKeys = ["delays", "flchain.transfer"];
+
     public PaperStudies(Comparison comparison)
     {
         var compare = comparison.Scenario.Settings.Compare;
@@ -47,9 +50,18 @@ internal sealed class PaperStudies
     public static bool IsContradictedByOptions(ResolvedScenario scenario)
     {
         bool IsTyped(string key) => scenario[key].Origin.IsCommandLine;
-        return IsTyped("delays") || IsTyped("flchain.transfer")
+        return FixedKeys.Any(IsTyped)
             || (IsTyped(CompareSettings.SharesKey) && scenario.Settings.Compare.MaliciousFractions.Length > 1);
     }
+
+    /// <summary>Lists the conditions of Fig. 5b that the command line sets, but that some of its runs lack.</summary>
+    public static string[] ListIgnoredKeys(ResolvedScenario scenario, PlannedRun[] runs) =>
+    [
+        .. from key in FixedKeys
+           where scenario[key].Origin.IsCommandLine
+           where runs.Any(run => run.Scenario[key].Value.Text != scenario[key].Value.Text)
+           select key,
+    ];
 
     /// <summary>Returns whether a scenario's own study of accuracy is the one that judges the claim.</summary>
     public static bool JudgesOwnAccuracy(ResolvedScenario scenario) => scenario.Settings is

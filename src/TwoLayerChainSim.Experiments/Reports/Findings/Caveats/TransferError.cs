@@ -38,17 +38,36 @@ internal static class TransferError
             return new(run, Average(Metrics.Delay), Average(DelayStage.Exchange.Metric));
         }
 
-        var sentences =
-            from place in places
-            let designs = place.Select(Measure).Where(one => one.Delay is not null).OrderBy(one => one.Delay).ToArray()
-            from rival in designs
-            let best = designs[0]
-            where Applies(best.Run.Scenario.Settings, rival.Run.Scenario.Settings)
-            where rival.Delay - best.Delay < Bound(best.Exchange, rival.Exchange)
-            select $"With real TCP, either {legend.Label(best.Run.Key.Scheme)} or {legend.Label(rival.Run.Key.Scheme)} "
-                + $"may be faster{(places.Length > 1 ? " where they are closest" : "")}: our time between sites can be "
-                + $"off by {EstimateText.Percent(Share)}.";
-        return Caveat.From(CaveatKind.TransferError, sentences.Take(1));
+        (PlannedRun Best, PlannedRun Rival)[] close =
+        [
+            .. from place in places
+               let designs = place.Select(Measure).Where(one => one.Delay > 0).OrderBy(one => one.Delay).ToList()
+               from rival in designs.Where(other => AreClose(designs[0], other)).Take(1)
+               select (designs[0].Run, rival.Run),
+        ];
+        if (close.Length == 0)
+        {
+            return [];
+        }
+
+        var (best, next) = close[0];
+        var location = close.Length == places.Length ? "" : Locate(best, places.Select(place => place.First()));
+        return Caveat.From(
+            CaveatKind.TransferError,
+            $"With real TCP, either {legend.Label(best.Key.Scheme)} or {legend.Label(next.Key.Scheme)} may be faster"
+                + $"{location}: our time between sites can be off by {EstimateText.Percent(Share)}.");
+    }
+
+    private static bool AreClose(TimedDesign best, TimedDesign rival) =>
+        Applies(best.Run.Scenario.Settings, rival.Run.Scenario.Settings)
+        && rival.Delay - best.Delay < Bound(best.Exchange, rival.Exchange);
+
+    private static string Locate(PlannedRun run, IEnumerable<PlannedRun> places)
+    {
+        var hasSeveralSizes = places.DistinctBy(place => place.Scenario.Settings.World.DeviceCount).Count() > 1;
+        return hasSeveralSizes
+            ? $" at some sizes, such as {SizeText.Describe([run.Scenario])}"
+            : " where they are closest";
     }
 
     private static bool HasFlows(ScenarioSettings settings) =>
