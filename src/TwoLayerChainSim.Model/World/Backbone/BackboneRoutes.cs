@@ -32,11 +32,8 @@ public sealed class BackboneRoutes(BackboneGraph graph, RouteMetric metric = Rou
 
     internal LinkBundles Bundles => field ??= new LinkBundles(graph, CutLinks);
 
-    /// <summary>The <see cref="DetourGain"/>; null for that of the graph.</summary>
-    internal double? RequiredGain { get; init; }
-
-    private RouteSearch Search => field ??= new RouteSearch(
-        graph, Bundles, _costs, metric == RouteMetric.Delay ? graph.RoutedBits : 0, RequiredGain ?? graph.RequiredGain);
+    internal RouteSearch Search =>
+        field ??= new RouteSearch(graph, Bundles, _costs, metric == RouteMetric.Delay ? graph.RoutedBits : 0);
 
     /// <summary>
     /// Returns the first link from a node towards a destination; -1 at the destination or if there is no route.
@@ -90,7 +87,8 @@ public sealed class BackboneRoutes(BackboneGraph graph, RouteMetric metric = Rou
     internal double ComputeWindowRate(int from, int to, long windowBits) =>
         windowBits > 0 ? windowBits / ComputeRoundTrip(from, to) : double.PositiveInfinity;
 
-    private RouteTree GetTree(int destination) => _trees[destination] ??= Search.BuildTree(destination);
+    private RouteTree GetTree(int destination) =>
+        _trees[destination] ??= Search.BuildTrees(destination, graph.RequiredGain)[0];
 
     private static long ComputeCost(BackboneLink link, RouteMetric metric) => metric switch
     {

@@ -13,8 +13,10 @@ internal static class DetourGain
     /// <summary>The factor on the load of the busiest link that faster routes may cost.</summary>
     private const double ToleratedLoad = 1.25;
 
-    /// <summary>The most destinations whose routes are examined. Each costs one search per gain.</summary>
-    private const int MaxDestinations = 64;
+    /// <summary>The links that all searches may visit together. Large networks get a sample of destinations.</summary>
+    private const int MaxVisitedLinks = 50_000;
+
+    private const int MinDestinations = 4;
 
     private static readonly double[] Gains = [Any, 1.5, 2, 3, 5, 10];
 
@@ -27,28 +29,34 @@ internal static class DetourGain
             return Any;
         }
 
-        var loads = Array.ConvertAll(Gains, gain => MeasureBusiestLink(graph, gain));
+        var loads = MeasureBusiestLinks(graph);
         return Gains[Array.FindIndex(loads, load => load <= ToleratedLoad * loads.Min())];
     }
 
-    /// <summary>Returns the seconds that the busiest link needs if each place sends one bit to each other.</summary>
-    private static double MeasureBusiestLink(BackboneGraph graph, double gain)
+    /// <summary>Returns the seconds of the busiest link for each gain, if all places send one bit to all.</summary>
+    private static double[] MeasureBusiestLinks(BackboneGraph graph)
     {
-        var routes = new BackboneRoutes(graph) { RequiredGain = gain };
-        var seconds = new double[2 * graph.Links.Length];
+        var routes = graph.IntactRoutes;
+        var secondsByGain = Array.ConvertAll(Gains, _ => new double[2 * graph.Links.Length]);
         int[] places = [.. graph.Places];
-        var step = (places.Length + MaxDestinations - 1) / MaxDestinations;
-        for (var index = 0; index < places.Length; index += step)
+        var destinations = Math.Min(places.Length, Math.Max(MinDestinations, MaxVisitedLinks / graph.Links.Length));
+        for (var index = 0; index < destinations; index++)
         {
-            foreach (var sender in places)
+            var trees = routes.Search.BuildTrees(places[index * places.Length / destinations], Gains);
+            foreach (var (tree, seconds) in trees.Zip(secondsByGain))
             {
-                foreach (var hop in routes.Walk(sender, places[index]))
-                {
-                    seconds[hop.Direction] += 1 / routes.Bundles.GetRate(hop);
-                }
+                Array.ForEach(places, sender => AddLoad(tree.Walk(sender), seconds));
             }
         }
 
-        return seconds.Max();
+        return Array.ConvertAll(secondsByGain, seconds => seconds.Max());
+
+        void AddLoad(RouteWalk route, double[] seconds)
+        {
+            foreach (var hop in route)
+            {
+                seconds[hop.Direction] += 1 / routes.Bundles.GetRate(hop);
+            }
+        }
     }
 }

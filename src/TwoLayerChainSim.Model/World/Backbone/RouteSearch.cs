@@ -8,9 +8,7 @@ namespace TwoLayerChainSim.Model.World;
 /// </remarks>
 /// <param name="costs">The cost of each link; nanoseconds if rates count.</param>
 /// <param name="messageBits">The size of the message; 0 to ignore rates.</param>
-/// <param name="requiredGain">See <see cref="DetourGain"/>.</param>
-internal sealed class RouteSearch(
-    BackboneGraph graph, LinkBundles bundles, long[] costs, long messageBits, double requiredGain)
+internal sealed class RouteSearch(BackboneGraph graph, LinkBundles bundles, long[] costs, long messageBits)
 {
     private static readonly Comparer<Candidate> ByCost = Comparer<Candidate>.Create(Compare);
 
@@ -20,11 +18,27 @@ internal sealed class RouteSearch(
     private Hop[][] Arrivals =>
         field ??= [.. Enumerable.Range(0, graph.Nodes.Length).Select(node => ListArrivals(node).ToArray())];
 
-    public RouteTree BuildTree(int destination) => FindDirectRoutes(destination) ?? Search(destination);
+    /// <summary>Returns one tree for each <see cref="DetourGain"/>, from a single search.</summary>
+    public RouteTree[] BuildTrees(int destination, params double[] gains)
+    {
+        if (FindDirectRoutes(destination) is { } direct)
+        {
+            return Array.ConvertAll(gains, _ => direct);
+        }
+
+        var routes = Search(destination);
+        RouteStep[] steps = [.. routes.Select(route => new RouteStep(route.Link, route.Rest!.Node, route.Rest.Step))];
+        return Array.ConvertAll(gains, gain => new RouteTree(ChooseFirstSteps(routes, gain), steps));
+    }
 
     private static int Compare(Candidate one, Candidate other)
     {
-        var order = (one.Cost, one.Hops, one.Node).CompareTo((other.Cost, other.Hops, other.Node));
+        if (one.Cost != other.Cost)
+        {
+            return one.Cost.CompareTo(other.Cost);
+        }
+
+        var order = (one.Hops, one.Node).CompareTo((other.Hops, other.Node));
         return order != 0 ? order : one.LinksDescending.AsSpan().SequenceCompareTo(other.LinksDescending);
     }
 
@@ -54,12 +68,26 @@ internal sealed class RouteSearch(
         return steps.Count == firstSteps.Length - 1 ? new RouteTree(firstSteps, [.. steps]) : null;
     }
 
-    private RouteTree Search(int destination)
+    private int[] ChooseFirstSteps(List<Candidate> routes, double gain)
+    {
+        var chosen = new Candidate?[graph.Nodes.Length];
+        foreach (var route in routes)
+        {
+            if (chosen[route.Node] is not { } earlier || route.Rate >= gain * earlier.Rate)
+            {
+                chosen[route.Node] = route;
+            }
+        }
+
+        return Array.ConvertAll(chosen, route => route?.Step ?? RouteTree.None);
+    }
+
+    /// <summary>Returns the kept routes of all other nodes, in the order of their costs.</summary>
+    private List<Candidate> Search(int destination)
     {
         var shortestTimes = Enumerable.Repeat(double.PositiveInfinity, graph.Nodes.Length).ToArray();
         var nearest = new Candidate?[graph.Nodes.Length];
-        var chosen = new Candidate?[graph.Nodes.Length];
-        var steps = new List<RouteStep>();
+        var kept = new List<Candidate>();
         var pending = new PriorityQueue<Candidate, Candidate>(ByCost);
         var start = new Candidate(destination, RouteTree.None, rest: null, cost: 0, double.PositiveInfinity);
         pending.Enqueue(start, start);
@@ -72,15 +100,10 @@ internal sealed class RouteSearch(
             }
 
             shortestTimes[route.Node] = time;
-            if (route.Rest is { } rest)
+            if (route != start)
             {
-                route.Step = steps.Count;
-                steps.Add(new RouteStep(route.Link, rest.Node, rest.Step));
-            }
-
-            if (chosen[route.Node] is not { } earlier || route.Rate >= requiredGain * earlier.Rate)
-            {
-                chosen[route.Node] = route;
+                route.Step = kept.Count;
+                kept.Add(route);
             }
 
             foreach (var hop in Arrivals[route.Node])
@@ -89,7 +112,7 @@ internal sealed class RouteSearch(
             }
         }
 
-        return new RouteTree(Array.ConvertAll(chosen, route => route?.Step ?? RouteTree.None), [.. steps]);
+        return kept;
 
         // Routes that cannot win stay out of the queue, which would otherwise hold every link of a mesh.
         void Extend(Candidate route, Hop hop)

@@ -42,7 +42,7 @@ internal static class NetworkCaveats
         }
 
         var graph = world.BackboneGraph!;
-        var routes = new BackboneRoutes(graph, graph.Routing);
+        var routes = graph.IntactRoutes;
         var sites = world.Sites.In(graph, world.MecNodes, new RandomStreams(scenario.Seed, 0)).Distinct().ToArray();
         var slowest = (
             from receiver in sites.Take(CheckedSites)

@@ -13,10 +13,17 @@ public class FastestRouteTests
     {
         foreach (var graph in DrawGraphs(rateStep))
         {
-            var routes = new BackboneRoutes(graph) { RequiredGain = allowed };
+            var tree = graph.IntactRoutes.Search.BuildTrees(destination: 0, allowed)[0];
             for (var from = 1; from < graph.Nodes.Length; from++)
             {
-                var seconds = (routes.Cost(from, 0) / 1e9) + (graph.RoutedBits / routes.FindSlowestRate(from, 0));
+                var (delay, rate) = (0.0, double.PositiveInfinity);
+                foreach (var hop in tree.Walk(from))
+                {
+                    delay += graph.Links[hop.Link].Delay.MeanSeconds;
+                    rate = Math.Min(rate, graph.Links[hop.Link].GetRate(hop.From));
+                }
+
+                var seconds = delay + (graph.RoutedBits / rate);
                 Assert.InRange(seconds / TryAllPaths(graph, [from], double.PositiveInfinity), 1 - 1e-9, allowed + 1e-9);
             }
         }
