@@ -7,6 +7,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 public class SurpriseTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 {
     private const string Timed = "--episodes 2 --replications 2 --set learning.mode=timing-only";
+    private const string Queues = "--set backbone.transfer=store-and-forward";
     private const string Shards = $"run --devices 80 --model-size 2MB --shards 2 --designs flchain {Timed}";
 
     /// <summary>Two towns whose names alternate in the alphabet, with one slow link between them.</summary>
@@ -35,8 +36,8 @@ public class SurpriseTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData($"{Shards} --seed 1")]
-    [InlineData($"{Shards} --seed 2 --set flchain.consensus=hotstuff --set consensus.view-timeout=1s")]
+    [InlineData($"{Shards} --seed 1 {Queues}")]
+    [InlineData($"{Shards} {Queues} --seed 2 --set flchain.consensus=hotstuff --set consensus.view-timeout=1s")]
     [InlineData($"{Shards} --seed 3 --tasks 2 --set consensus.view-timeout=1s")]
     public void A_healthy_chain_behind_other_traffic_names_a_timeout_that_is_enough(string command) =>
         AssertAdviceWorks(command, "consensus.view-timeout", Towns);

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Model.World;
@@ -5,8 +6,8 @@ using TwoLayerChainSim.Model.World;
 namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>The key that gives some links of a network file another rate or delay.</summary>
-/// <remarks>An item changes all links between its two nodes. A later item replaces an earlier one.</remarks>
-internal static class LinkChanges
+/// <remarks>An item changes all links between its nodes, or the numbered one. A later item wins.</remarks>
+internal static partial class LinkChanges
 {
     public const string Key = "backbone.link-changes";
 
@@ -49,7 +50,7 @@ internal static class LinkChanges
                 throw CreateError(scenario, $"found '{item}'", Form);
             }
 
-            var (indices, sender) = FindLinks(scenario, graph, item[..separator]);
+            var (indices, sender) = FindLines(scenario, graph, item[..separator]);
             foreach (var index in indices)
             {
                 links[index] = change(links[index], sender);
@@ -99,6 +100,24 @@ internal static class LinkChanges
             BackwardRateBitsPerSecond = backward == forward ? null : backward,
         };
     }
+
+    private static (int[] Links, int? Sender) FindLines(ResolvedScenario scenario, BackboneGraph graph, string name)
+    {
+        var suffix = LineNumber().Match(name);
+        if (!suffix.Success)
+        {
+            return FindLinks(scenario, graph, name);
+        }
+
+        var (links, sender) = FindLinks(scenario, graph, name[..suffix.Index]);
+        var named = Array.FindAll(links, index => $"{graph.Links[index].Parallel}" == suffix.Groups[1].Value);
+        return named.Length > 0
+            ? (named, sender)
+            : throw CreateError(scenario, $"there is no link '{name}'", NamedNodes.ListLines(graph, links));
+    }
+
+    [GeneratedRegex(@"\(no\. *([0-9]+)\) *\z")]
+    private static partial Regex LineNumber();
 
     /// <remarks>A name may contain a dash, so every dash is tried as the one between the names.</remarks>
     private static (int[] Links, int? Sender) FindLinks(ResolvedScenario scenario, BackboneGraph graph, string ends)

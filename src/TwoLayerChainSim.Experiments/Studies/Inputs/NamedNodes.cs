@@ -27,6 +27,12 @@ internal sealed class NamedNodes(ResolvedScenario scenario, BackboneGraph graph,
         }
     }
 
+    /// <summary>Lists the numbers of parallel links with their rates.</summary>
+    public static string ListLines(BackboneGraph graph, IEnumerable<int> links) => string.Join(", ", links
+        .Take(MaximumListed)
+        .Select(index => graph.Links[index])
+        .Select(link => FormattableString.Invariant($"{link.Parallel} ({link.RateBitsPerSecond / 1e6:0.###} Mbit/s)")));
+
     /// <summary>Checks <c>backbone.site-names</c>, which the other checks depend on.</summary>
     /// <exception cref="InputException">A name is unknown or ambiguous.</exception>
     public void CheckSiteNames()
@@ -153,10 +159,8 @@ internal sealed class NamedNodes(ResolvedScenario scenario, BackboneGraph graph,
         }
         else if (FaultTargets.FindLinks(fault.Spec, graph, Hosts).IsEmpty)
         {
-            var known = graph.FindLinks(one, other).Take(MaximumListed).Select(index => graph.Links[index]).Select(
-                link => FormattableString.Invariant($"{link.Parallel} ({link.RateBitsPerSecond / 1e6:0.###} Mbit/s)"));
             Report(
-                LocateField(fault, "parallel") with { Allowed = $"all, {string.Join(", ", known)}" },
+                LocateField(fault, "parallel") with { Allowed = ListLines(graph, graph.FindLinks(one, other)) },
                 $"found {fault.Spec.Parallel}, but no link between these ends has that number");
         }
     }

@@ -83,7 +83,7 @@ public sealed record BackboneOptions
 
     /// <summary>Rates and delays that replace those of some links of the network file.</summary>
     [Setting("Other rates or delays for links of backbone.file, such as Graz-Linz=10 Gbit/s or Graz-Linz=2 ms; "
-        + "Graz>Linz=1 Gbit/s changes one direction",
+        + "Graz>Linz=1 Gbit/s changes one direction, and Graz-Linz (no. 1)=1 Gbit/s one parallel link",
         "[P]", When = "backbone.file!=none", Before = "[]", SinceRevision = 7)]
     public ImmutableArray<string> LinkChanges { get; init; } = [];
 

@@ -20,6 +20,7 @@ public class BackhaulTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Theory]
     [InlineData(TwoLines, "seed=1", 40)]
     [InlineData(TwoLines, "backbone.routes=lowest-delay", 10)]
+    [InlineData(TwoLines, "backbone.link-changes=[A-B (no. 0)=50 Mbit/s]", 80)]
     [InlineData(TwoLines, "backbone.usable-share=0.45", 20)]
     [InlineData(TwoLines, "backbone.transfer=store-and-forward", 40 / 0.9)]
     [InlineData(TwoLines, "faults=[{kind: link-down, between: [A, B], parallel: 0}]", 30)]
@@ -38,6 +39,7 @@ public class BackhaulTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     [Theory]
     [InlineData("faults=[{kind: link-down, between: [A, B], parallel: 2}]", "0 (10 Mbit/s), 1 (30 Mbit/s)")]
+    [InlineData("backbone.link-changes=[A-B (no. 2)=2 ms]", "0 (10 Mbit/s), 1 (30 Mbit/s)")]
     [InlineData("backbone.link-changes=[A>B=2 ms]", "one delay for both directions")]
     public void A_line_or_direction_that_does_not_exist_is_refused(string setting, string message)
     {
@@ -57,6 +59,20 @@ public class BackhaulTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         double Time(string scenario) => ReadExchange(Ask("run", $"{folder}/{scenario}.yaml").Folder);
         Assert.Matches(advice, answer);
         Assert.Equal(10, Time("recommended") / Time("upgraded"), tolerance: 1.5);
+    }
+
+    [Theory]
+    [InlineData("3.6s", true)]
+    [InlineData("4.2s", false)]
+    public void A_plan_warns_of_a_margin_within_the_error_of_flows(string deadline, bool isClose)
+    {
+        // B sends three copies of 40 Mbit at 36 Mbit/s, which takes 3.3 s.
+        var (answer, folder) = Ask(
+            $"plan {Silos} --devices 4 --designs flchain --deadline {deadline}", "--network", Write(TwoLines));
+
+        Assert.Equal(isClose, answer.Contains("Leave a margin"));
+        Assert.Matches(
+            @"\(no\. 0\)=100 Mbit/s.+\(no\. 1\)=300 Mbit/s", File.ReadAllText($"{folder}/upgraded.yaml"));
     }
 
     [Fact]

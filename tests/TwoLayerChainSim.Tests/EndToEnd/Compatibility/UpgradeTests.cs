@@ -123,9 +123,12 @@ public class UpgradeTests(TinyStudy study) : IClassFixture<TinyStudy>
         CopyPart("revision-2-sweep", hasScenario: true);
         var typed = JsonDocument.Parse(File.ReadAllText(PathOf("part/part.json"))).RootElement.GetProperty("arguments");
         string[] words = [.. typed.EnumerateArray().Select(word => word.GetString()!)];
-        Run([.. words, "--set", "network.servers-fail=false", "--quiet", "--output", PathOf("typed")]);
 
-        var result = Run("sweep", PathOf("part/config.yaml"), "--output", PathOf("stored"));
+        // A stored study fixes these two defaults, which a new one writes as comments.
+        string[] links = ["--set", "backbone.transfer=store-and-forward", "--set", "backbone.routes=lowest-delay"];
+        Run([.. words, .. links, "--set", "network.servers-fail=false", "--quiet", "--output", PathOf("typed")]);
+
+        var result = Run(["sweep", PathOf("part/config.yaml"), .. links, "--output", PathOf("stored")]);
 
         Assert.True(result.ExitCode == 0, result.Error);
         Assert.Equal(ResultFolderCheck.Hashes(PathOf("typed")), ResultFolderCheck.Hashes(PathOf("stored")));

@@ -31,7 +31,7 @@ public class LoadFileTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         var means = Read(folder, "metrics.csv").Where(row => row["episode"].Length == 0);
         var delay = Parse(means.Single(row => row["metric"] == "delay")["value"]);
-        Assert.Equal(4 * update * 8 / 10e6 / delay, Parse(links[0]["busy_share"]), tolerance: 1e-9);
+        Assert.Equal(4 * update * 8 / (0.9 * 10e6) / delay, Parse(links[0]["busy_share"]), tolerance: 1e-9);
         Assert.Contains("The busiest link, =Wels<b>–Linz, is busy", result.Out.ReplaceLineEndings(" "));
 
         // Linz only forwards the traffic of the third site.

@@ -217,7 +217,7 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLi
             var words = rates.Length <= MaxNamedLinks
                 ? string.Join(" and ", rates)
                 : $"{rates.Length} faster links, such as {rates[0]}";
-            var change = LinkChanges.Add(scenario, raised.Select(one => one.Link.SetRate(1e6 * one.Megabits)));
+            var change = LinkChanges.Add(scenario, raised.SelectMany(one => one.Link.SetRate(1e6 * one.Megabits)));
             return new PlanVariation(Invariant($"links-{factor}"), words, change);
         }
 

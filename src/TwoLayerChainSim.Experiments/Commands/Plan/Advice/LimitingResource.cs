@@ -99,8 +99,12 @@ internal sealed record LinkResource(UsedLink[] Links, bool IsDelay)
     /// <summary>A list in a scenario has at most 1,000 items, of which the user may need some.</summary>
     private const int MaxLinks = 500;
 
-    public static LinkResource OfRates(UsedLink[] links) =>
-        new([.. links.OrderByDescending(link => link.SendingSeconds).Take(MaxLinks)], IsDelay: false);
+    public static LinkResource OfRates(UsedLink[] links)
+    {
+        var mostLines = links.Select(link => link.Lines.Length).Append(1).Max();
+        var busiest = links.OrderByDescending(link => link.SendingSeconds).Take(MaxLinks / mostLines);
+        return new([.. busiest], IsDelay: false);
+    }
 
     public static LinkResource OfDelays(UsedLink[] links)
     {
@@ -110,8 +114,8 @@ internal sealed record LinkResource(UsedLink[] Links, bool IsDelay)
 
     public override PlanVariation CreateUpgrade(ResolvedScenario scenario)
     {
-        var items = Links.Select(link => IsDelay
-            ? link.SetDelay(link.DelaySeconds / SpeedUp)
+        var items = Links.SelectMany(link => IsDelay
+            ? [link.SetDelay(link.DelaySeconds / SpeedUp)]
             : link.SetRate(link.RateBitsPerSecond * SpeedUp));
         var words = IsDelay ? "a tenth of the delay" : "ten times the rate";
         return new("bottleneck", words, LinkChanges.Add(scenario, items));

@@ -11,8 +11,8 @@ namespace TwoLayerChainSim.Experiments.Studies.Planning;
 internal sealed record UsedLink(
     string From, string To, double RateBitsPerSecond, double DelaySeconds, double SendingSeconds)
 {
-    /// <summary>The number of parallel links whose rates add up.</summary>
-    public int Lines { get; init; } = 1;
+    /// <summary>The used parallel links, with their shares of the rate; empty if the file has only one.</summary>
+    public (int Number, double Share)[] Lines { get; init; } = [];
 
     /// <summary>True if it is only the direction that leaves <see cref="From"/>.</summary>
     public bool IsOneWay { get; init; }
@@ -41,19 +41,27 @@ internal sealed record UsedLink(
         return [.. used.OrderBy(link => link.Name, StringComparer.Ordinal)];
     }
 
-    /// <summary>Returns the item of <see cref="LinkChanges"/> that gives the link another rate.</summary>
-    public string SetRate(double bitsPerSecond)
+    /// <summary>Returns the items of <see cref="LinkChanges"/> that raise all its lines by one factor.</summary>
+    public string[] SetRate(double bitsPerSecond)
     {
-        var rate = SettingText.Format(LinkChanges.RateKey, Math.Min(bitsPerSecond / Lines, MaxBitsPerSecond));
-        return $"{From} {(IsOneWay ? LinkChanges.OneWay : '-')} {To}={rate}";
+        var ends = $"{From} {(IsOneWay ? LinkChanges.OneWay : '-')} {To}";
+        string Format(double share) =>
+            SettingText.Format(LinkChanges.RateKey, Math.Min(Math.Round(share * bitsPerSecond), MaxBitsPerSecond));
+        return Lines.Length == 0
+            ? [$"{ends}={Format(1)}"]
+            : Array.ConvertAll(Lines, line => $"{ends} (no. {line.Number})={Format(line.Share)}");
     }
 
     /// <summary>Returns the item of <see cref="LinkChanges"/> that gives the link another delay.</summary>
     public string SetDelay(double seconds) =>
         $"{From} - {To}={SettingText.Format(LinkChanges.DelayKey, seconds < 1e-9 ? 0 : seconds)}";
 
-    public string DescribeRate(double megabits) =>
-        FormattableString.Invariant($"{Name} at {megabits:#,0.###} Mbit/s{(Lines > 1 ? " in total" : "")}");
+    public string DescribeRate(double megabits)
+    {
+        var line = Lines.Length == 1 ? $" (no. {Lines[0].Number})" : "";
+        var total = Lines.Length > 1 ? " in total" : "";
+        return FormattableString.Invariant($"{Name}{line} at {megabits:#,0.###} Mbit/s{total}");
+    }
 
     /// <summary>Returns the link with both directions, which have the same delay.</summary>
     public UsedLink JoinDirections() => IsOneWay && string.CompareOrdinal(From, To) > 0
@@ -63,15 +71,17 @@ internal sealed record UsedLink(
     /// <param name="loads">The loads of all links between two nodes, in all runs.</param>
     private static UsedLink[] Summarise(BackboneGraph graph, LinkLoad[] loads, int runs)
     {
-        BackboneLink[] lines = [.. loads.Select(load => load.Link).Distinct().Select(index => graph.Links[index])];
+        BackboneLink[] lines =
+            [.. loads.Select(load => load.Link).Distinct().Order().Select(index => graph.Links[index])];
         var fastest = lines.MaxBy(line => line.LowerRate)!;
+        var isBundle = graph.FindLinks([fastest.From], [fastest.To]).Length > 1;
         UsedLink Measure(int sender, Func<LinkLoad, double> getBytes)
         {
             var rate = lines.Sum(line => line.GetRate(sender));
             var (from, to) = (graph.Names[sender], graph.Names[fastest.OtherEnd(sender)]);
             return new UsedLink(from, to, rate, fastest.Delay.MeanSeconds, 8 * loads.Sum(getBytes) / runs / rate)
             {
-                Lines = lines.Length,
+                Lines = isBundle ? Array.ConvertAll(lines, line => (line.Parallel, line.GetRate(sender) / rate)) : [],
                 IsOneWay = true,
             };
         }

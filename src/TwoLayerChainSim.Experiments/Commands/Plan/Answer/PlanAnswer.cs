@@ -98,6 +98,7 @@ internal abstract class PlanAnswer(PlanStudy study, PlanResult result)
             .Append(BottleneckText.DescribeScenario(result))
             .Append(FailureText.Describe(result.Failures));
         answer = answer.With(Caveat.From(CaveatKind.FewSites, Findings.DescribeFewSites()));
+        answer = answer.With(Caveat.From(CaveatKind.TransferError, TransferMargin.Describe(Study, result)));
         var method = FailureText.DescribeMethod(result.Failures);
         answer = answer.With(StudyFinding.From("failures", Importance.Detail, method))
             .With(Caveat.From(CaveatKind.Failures, FailureText.DescribeStall(result)));

@@ -12,7 +12,7 @@ namespace TwoLayerChainSim.Experiments.Reports;
 internal static class TransferError
 {
     /// <summary>The error as a share of the exchange between sites.</summary>
-    private const double Share = 0.15;
+    public const double Share = 0.15;
 
     public static bool Applies(ScenarioSettings one, ScenarioSettings other) =>
         HasFlows(one) && HasFlows(other) && one.HasServer != other.HasServer;
@@ -70,7 +70,7 @@ internal static class TransferError
             : " where they are closest";
     }
 
-    private static bool HasFlows(ScenarioSettings settings) =>
+    public static bool HasFlows(ScenarioSettings settings) =>
         !settings.IsBaseline && settings.World.Backbone.Transfer == TransferModel.Flows;
 
     private sealed record TimedDesign(PlannedRun Run, double? Delay, double? Exchange);
