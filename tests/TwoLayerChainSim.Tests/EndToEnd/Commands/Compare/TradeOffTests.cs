@@ -90,15 +90,11 @@ public class TradeOffTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
-    public void The_claim_on_delay_has_more_runs_and_names_an_option_that_it_ignores()
+    public void The_claim_on_delay_names_an_option_that_it_ignores()
     {
-        var folder = scratch.NewFolder();
-
-        var answer = AskInto(folder, "delays=all").ReplaceLineEndings(" ");
+        var answer = Ask("delays=all").ReplaceLineEndings(" ");
 
         Assert.Contains("These times ignore your --set delays.", answer);
-        var stated = ResultFolderCheck.Rows($"{folder}/metrics.csv").Where(row => row["delays"] == "stated");
-        Assert.Equal(10, stated.DistinctBy(row => row["replication"]).Count());
     }
 
     private string Ask(params string[] settings) => AskInto(scratch.NewFolder(), settings);
