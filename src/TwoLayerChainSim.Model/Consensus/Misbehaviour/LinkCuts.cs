@@ -40,14 +40,16 @@ internal sealed class LinkCuts(Topology topology, ImmutableArray<(FaultSpec Faul
         _current = null;
     }
 
-    public BackboneRoutes FindRoutes(SimTime now)
+    /// <summary>Returns the current routes, and the next time at which a timed cut begins or ends.</summary>
+    public (BackboneRoutes Routes, SimTime ValidUntil) FindRoutes(SimTime now)
     {
         if (_current is not { } current || now >= current.ValidUntil)
         {
-            _current = current = (FindRemainder(episode: 0, now).Routes, _changes.First(time => time > now));
+            var next = _changes.FirstOrDefault(time => time > now && time < FaultWindow.Never, SimTime.MaxValue);
+            _current = current = (FindRemainder(episode: 0, now).Routes, next);
         }
 
-        return current.Routes;
+        return current;
     }
 
     /// <summary>Returns true if a site has no route to its server or, without one, to the largest part.</summary>

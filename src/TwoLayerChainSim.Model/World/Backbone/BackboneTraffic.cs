@@ -28,7 +28,7 @@ internal sealed class BackboneTraffic(BackboneGraph graph)
         _receivedBits[to] += hop.To == to ? sizeBits : 0;
     }
 
-    /// <summary>Counts all hops of a message. One without a route does not count.</summary>
+    /// <summary>Counts all hops of a message. One without a route does not count; a negative size undoes it.</summary>
     public void AddRoute(BackboneRoutes routes, int from, int to, long sizeBits)
     {
         foreach (var hop in routes.Walk(from, to))

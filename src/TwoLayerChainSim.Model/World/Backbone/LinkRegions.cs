@@ -31,7 +31,7 @@ internal static class LinkRegions
     /// <summary>Returns the neighbours of each node in the tree, ordered by name.</summary>
     private static ILookup<int, int> BuildSpanningTree(BackboneGraph graph)
     {
-        var bundles = new LinkBundles(graph, cutLinks: new HashSet<int>());
+        var bundles = graph.IntactRoutes.Bundles;
         double GetLowerRate(int index, BackboneLink link) => Math.Min(
             bundles.GetRate(new Hop(index, link.From, link.To)), bundles.GetRate(new Hop(index, link.To, link.From)));
         var rankByLink = graph.Links.Index()

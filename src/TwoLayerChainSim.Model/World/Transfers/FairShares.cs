@@ -56,6 +56,25 @@ internal sealed class FairShares(Action<Flow> onRateChanged)
         }
     }
 
+    /// <summary>Moves a flow that was added to other limits. It keeps its rate until the next update.</summary>
+    public void Move(Flow flow, FlowLimit[] limits, SimTime now)
+    {
+        CountOnLimits(-1);
+        flow.Limits = limits;
+        CountOnLimits(1);
+        Invalidate();
+
+        void CountOnLimits(int sign)
+        {
+            foreach (var limit in flow.Limits)
+            {
+                limit.UpdateBusySeconds(now);
+                limit.FlowCount += sign;
+                limit.UsedRate += sign * flow.Rate;
+            }
+        }
+    }
+
     /// <summary>Makes the next update compute every rate, as it must after a change of capacity.</summary>
     public void Invalidate() => _lowestAffectedRate = 0;
 

@@ -16,7 +16,7 @@ internal enum FlowState
     Ending,
 }
 
-/// <summary>The messages from one node to another over one route. They leave in order.</summary>
+/// <summary>The messages from one node to another. They leave in order.</summary>
 /// <param name="number">The order among flows with events at the same time.</param>
 internal sealed class Flow(int number, FlowLimit[] limits)
 {
@@ -30,7 +30,8 @@ internal sealed class Flow(int number, FlowLimit[] limits)
 
     public int Number => number;
 
-    public FlowLimit[] Limits => limits;
+    /// <summary>The limits on its current route.</summary>
+    public FlowLimit[] Limits { get; set; } = limits;
 
     public FlowState State { get; set; }
 
@@ -78,12 +79,22 @@ internal sealed class Flow(int number, FlowLimit[] limits)
         return sent;
     }
 
+    public IEnumerable<(QueuedMessage Queued, long BitsLeft)> ListUnsent(SimTime now)
+    {
+        for (var queued = First; queued is not null; queued = queued.Next)
+        {
+            yield return (queued, queued == First ? (long)Math.Max(0, CountBitsLeft(now)) : queued.Message.SizeBits);
+        }
+    }
+
     public void SetRate(double rate, SimTime now)
     {
-        _bitsLeft -= Rate * (now - _updatedAt).TotalSeconds;
+        _bitsLeft = CountBitsLeft(now);
         _updatedAt = now;
         Rate = rate;
     }
+
+    private double CountBitsLeft(SimTime now) => _bitsLeft - (Rate * (now - _updatedAt).TotalSeconds);
 
     private void Begin(QueuedMessage? message, SimTime now)
     {
@@ -96,7 +107,7 @@ internal sealed class Flow(int number, FlowLimit[] limits)
 /// <summary>A message in the queue of a flow. A linked list is the smallest queue for a million flows.</summary>
 internal sealed class QueuedMessage(BackboneMessage message)
 {
-    public BackboneMessage Message => message;
+    public BackboneMessage Message { get; set; } = message;
 
     public QueuedMessage? Next { get; set; }
 }

@@ -80,6 +80,25 @@ internal sealed class FlowScheduler : IEventHandler
         limit.Capacity = capacity;
     }
 
+    /// <summary>Puts a flow on the limits of its current route.</summary>
+    public void SetLimits(Flow flow, ReadOnlySpan<FlowLimit> limits)
+    {
+        if (limits.SequenceEqual(flow.Limits))
+        {
+            return;
+        }
+
+        if (flow.State is FlowState.Sending or FlowState.Ending)
+        {
+            _shares.Move(flow, [.. limits], Now);
+            WakeAt(Now);
+        }
+        else
+        {
+            flow.Limits = [.. limits];
+        }
+    }
+
     public void Handle(long token)
     {
         _wakeUps.Pop();

@@ -8,24 +8,19 @@ internal sealed class FlowTransfers(
     Simulator simulator, BackboneGraph graph, BackboneNetwork network, LinkDraws draws, FlowOptions options)
     : ITransferModel, IEventHandler
 {
-    /// <summary>The factor on durations that stands for an instant resource, because rates must be finite.</summary>
-    private const double MinSlowness = 1e-9;
-
-    private readonly FlowLimit?[] _links = new FlowLimit?[2 * graph.Links.Length];
-    private readonly FlowLimit?[] _sendingPorts = new FlowLimit?[graph.Nodes.Length];
-    private readonly FlowLimit?[] _receivingPorts = new FlowLimit?[graph.Nodes.Length];
-    private readonly Dictionary<(int From, int To), FlowLimit> _windows = [];
     private readonly Dictionary<(int From, int To), Flow> _flows = [];
     private readonly SlotPool<BackboneMessage> _travelling = new();
 
     /// <summary>For each node, the size of its messages that have not left completely.</summary>
     private readonly long[] _queuedBits = new long[graph.Nodes.Length];
-
-    /// <summary>A buffer for the limits of the message that is being sent.</summary>
-    private readonly List<FlowLimit> _limits = [];
     private int _createdFlows;
 
+    /// <summary>The latest change of the routes for which an event was scheduled.</summary>
+    private SimTime _awaitedChange = SimTime.MaxValue;
+
     private FlowScheduler Scheduler => field ??= new(simulator, FinishSending);
+
+    private RouteLimits Limits => field ??= new(simulator, graph, network, Scheduler);
 
     public void Send(in BackboneMessage message)
     {
@@ -37,25 +32,30 @@ internal sealed class FlowTransfers(
         }
 
         var roundTrip = ComputeRoundTrip(message);
-        CollectLimits(message, roundTrip);
-
-        // After a change of route, the earlier messages finish on theirs.
+        var limits = Limits.Collect(message, roundTrip);
         var ends = (message.From, message.To);
-        if (!_flows.TryGetValue(ends, out var flow) || !_limits.SequenceEqual(flow.Limits))
+        if (_flows.TryGetValue(ends, out var flow))
         {
-            flow = _flows[ends] = CreateFlow();
+            Scheduler.SetLimits(flow, limits);
+        }
+        else
+        {
+            flow = _flows[ends] = CreateFlow([.. limits]);
         }
 
         var slowStart = ComputeSlowStart(flow, message, roundTrip);
         if (slowStart > SimDuration.Zero && flow.State == FlowState.Ending)
         {
             // The share that it keeps until a round time must not spare it the slow start.
-            flow = _flows[ends] = CreateFlow();
+            flow = _flows[ends] = CreateFlow(flow.Limits);
         }
 
         _queuedBits[message.From] += message.SizeBits;
         Scheduler.Send(flow, message, slowStart);
+        AwaitRouteChange();
     }
+
+    public void FollowCuts() => simulator.After(SimDuration.Zero, RerouteFlows);
 
     public SimDuration EstimateSending(BackboneRoutes routes, int from, int to, long sizeBits)
     {
@@ -71,10 +71,10 @@ internal sealed class FlowTransfers(
     }
 
     public SimDuration GetBacklog(int node) =>
-        _sendingPorts[node] is { } port ? SimDuration.FromSeconds(_queuedBits[node] / port.Capacity) : SimDuration.Zero;
+        SimDuration.FromSeconds(Limits.FindSendingPort(node) is { } port ? _queuedBits[node] / port.Capacity : 0);
 
-    public IEnumerable<SimDuration> ListSendingTimes() => _links.Concat(_sendingPorts)
-        .Select(limit => SimDuration.FromSeconds(limit?.UpdateBusySeconds(simulator.Now) ?? 0));
+    public IEnumerable<SimDuration> ListSendingTimes() =>
+        Limits.Senders.Select(limit => SimDuration.FromSeconds(limit?.UpdateBusySeconds(simulator.Now) ?? 0));
 
     /// <summary>Delivers the message in a slot.</summary>
     public void Handle(long token)
@@ -84,10 +84,53 @@ internal sealed class FlowTransfers(
         network.Deliver(message);
     }
 
-    private Flow CreateFlow() => new(_createdFlows++, [.. _limits])
+    private Flow CreateFlow(FlowLimit[] limits) => new(_createdFlows++, limits)
     {
         Explanation = simulator.Causes is { Remembers: true } causes ? new FlowExplanation(causes) : null,
     };
+
+    private void AwaitRouteChange()
+    {
+        var change = network.NextRouteChange;
+        if (change != _awaitedChange && change != SimTime.MaxValue)
+        {
+            _awaitedChange = change;
+            simulator.After(change - simulator.Now, RerouteFlows);
+        }
+    }
+
+    /// <remarks>
+    /// A flow without a route keeps its old one, like a flow to a site that is down. If it ended instead, the briefest
+    /// cut would spare the others their wait for a slow site.
+    /// </remarks>
+    private void RerouteFlows()
+    {
+        var routes = network.Routes;
+        foreach (var ((from, to), flow) in _flows.Where(entry => entry.Value.First is not null))
+        {
+            if (routes.AreConnected(from, to))
+            {
+                Reroute(flow, routes);
+            }
+
+            AwaitRouteChange();
+        }
+    }
+
+    /// <summary>Moves the bits of a flow that have not left yet to other routes.</summary>
+    private void Reroute(Flow flow, BackboneRoutes routes)
+    {
+        foreach (var (queued, bitsLeft) in flow.ListUnsent(simulator.Now))
+        {
+            var message = queued.Message;
+            network.Traffic.AddRoute(message.Routes, message.From, message.To, -bitsLeft);
+            network.Traffic.AddRoute(routes, message.From, message.To, bitsLeft);
+            queued.Message = message with { Routes = routes };
+        }
+
+        var first = flow.First!.Message;
+        Scheduler.SetLimits(flow, Limits.Collect(first, ComputeRoundTrip(first)));
+    }
 
     private void FinishSending(BackboneMessage message)
     {
@@ -166,53 +209,6 @@ internal sealed class FlowTransfers(
         var seconds = options.ComputeSlowStart(message.SizeBits, roundTrip, flow.Limits.Min(limit => limit.Capacity));
         var slowness = GetSlowness(BackboneCauses.DescribeSlowStart(message.From, message.To));
         return SimDuration.FromSeconds(slowness * seconds);
-    }
-
-    private void CollectLimits(in BackboneMessage message, double roundTrip)
-    {
-        _limits.Clear();
-        foreach (var hop in message.Hops)
-        {
-            CollectLimits(hop, message.Routes.Bundles);
-        }
-
-        if (network.WindowBits > 0 && roundTrip > 0)
-        {
-            var (from, to) = (message.From, message.To);
-            if (!_windows.TryGetValue((from, to), out var window))
-            {
-                window = _windows[(from, to)] = new FlowLimit(BackboneCauses.DescribeWindow(from, to));
-            }
-
-            AddLimit(window, network.WindowBits / roundTrip);
-        }
-    }
-
-    private void CollectLimits(Hop hop, LinkBundles bundles)
-    {
-        var rate = bundles.GetRate(hop);
-        if (network.SharesPorts)
-        {
-            var sender = _sendingPorts[hop.From] ??= new(BackboneCauses.DescribeSendingPort(hop.From));
-            AddLimit(sender, options.UsableShare * network.PortRates[hop.From]);
-            if (network.LimitsReceiving)
-            {
-                var receiver = _receivingPorts[hop.To] ??= new(BackboneCauses.DescribeReceivingPort(hop.To));
-                AddLimit(receiver, options.UsableShare * network.PortRates[hop.To]);
-            }
-        }
-
-        if (!network.SharesPorts || rate < network.PortRates[hop.From])
-        {
-            var link = _links[bundles.IdentifyDirection(hop)] ??= new(BackboneCauses.DescribeSending(hop));
-            AddLimit(link, options.UsableShare * rate);
-        }
-    }
-
-    private void AddLimit(FlowLimit limit, double rate)
-    {
-        Scheduler.SetCapacity(limit, rate / Math.Max(GetSlowness(limit.Cause), MinSlowness));
-        _limits.Add(limit);
     }
 
     private double GetSlowness(Cause cause) => simulator.Causes?.Slowness(cause) ?? 1;

@@ -6,6 +6,9 @@ internal interface ITransferModel
     /// <summary>Carries a message between two different, connected nodes until it arrives or is lost.</summary>
     void Send(in BackboneMessage message);
 
+    /// <summary>Reacts to links that are cut or restored now because an episode begins.</summary>
+    void FollowCuts();
+
     /// <summary>Returns the time of a message on an idle route, without propagation.</summary>
     SimDuration EstimateSending(BackboneRoutes routes, int from, int to, long sizeBits);
 
@@ -17,7 +20,7 @@ internal interface ITransferModel
 }
 
 /// <summary>A message between two backbone nodes.</summary>
-/// <param name="Routes">The routes at the time of sending, which the message keeps.</param>
+/// <param name="Routes">The routes at the time of sending. Only a flow replaces them after a cut.</param>
 internal readonly record struct BackboneMessage(
     int From, int To, long SizeBits, IEventHandler Done, long Token, BackboneRoutes Routes, SimTime SentAt)
 {

@@ -24,6 +24,11 @@ internal sealed class StoreAndForward(
         EarliestArrival = network.WindowBits > 0 ? ReserveWindow(message) : default,
     }));
 
+    public void FollowCuts()
+    {
+        // A message keeps the route on which it was sent.
+    }
+
     public SimDuration EstimateSending(BackboneRoutes routes, int from, int to, long sizeBits)
     {
         var sending = SimDuration.Zero;

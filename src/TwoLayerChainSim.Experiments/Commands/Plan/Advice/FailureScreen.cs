@@ -110,7 +110,7 @@ internal sealed class FailureScreen
         }
 
         cuts.BeginEpisode(task: 0, episode: 1);
-        var routes = cuts.FindRoutes(SimTime.Zero);
+        var routes = cuts.FindRoutes(SimTime.Zero).Routes;
         var cutOff = sites.Where(site => cuts.IsCutOff(site, episode: 1, SimTime.Zero)).ToHashSet();
         var updates = new Dictionary<Hop, int>();
         var longestRoute = 0.0;

@@ -7,9 +7,12 @@ namespace TwoLayerChainSim.Tests.Model.World.Backbone;
 /// <summary>A backbone on its own, with a record of what it delivered.</summary>
 internal sealed class BackboneProbe : IEventHandler
 {
+    private readonly BackboneGraph _graph;
+
     public BackboneProbe(
         BackboneGraph graph, FlowOptions? flows = null, PortSharing port = PortSharing.Pair, long windowBits = 0)
     {
+        _graph = graph;
         Simulator = new();
         Network = new(Simulator, graph, new RandomStreams(1, 0), port)
         {
@@ -27,6 +30,20 @@ internal sealed class BackboneProbe : IEventHandler
     public List<(long Token, SimTime At)> Delivered { get; } = [];
 
     public void Handle(long token) => Delivered.Add((token, Simulator.Now));
+
+    /// <summary>Cuts a link between two times in seconds.</summary>
+    public BackboneProbe Cut(int link, double start, double stop)
+    {
+        var remaining = new BackboneRoutes(_graph) { CutLinks = new HashSet<int> { link } };
+        var (begin, end) = (SimTime.Zero + SimDuration.FromSeconds(start), SimTime.Zero + SimDuration.FromSeconds(stop));
+        Network.FindRoutes = () => Simulator.Now switch
+        {
+            var now when now < begin => (_graph.IntactRoutes, begin),
+            var now when now < end => (remaining, end),
+            _ => (_graph.IntactRoutes, SimTime.MaxValue),
+        };
+        return this;
+    }
 
     /// <summary>Sends messages, and returns the seconds at which each arrives.</summary>
     public double[] Time(params (double At, int From, int To, long Bits)[] messages)
