@@ -40,6 +40,26 @@ internal static class BackboneFile
         return LinkChanges.Apply(scenario, graph);
     }
 
+    /// <summary>Loads the backbone, with routes that suit the traffic of the scenario's design.</summary>
+    /// <exception cref="InputException">A file is invalid, or lacks nodes that the scenario needs.</exception>
+    public static BackboneGraph LoadForRuns(ResolvedScenario scenario)
+    {
+        var (world, graph) = (scenario.Settings.World, Load(scenario));
+        if (graph.RoutedBits == 0 || world.Sites.Rule == SiteRule.Random)
+        {
+            return graph;
+        }
+
+        var hosts = world.Sites.In(graph, world.MecNodes, new RandomStreams(scenario.Seed, 0));
+        int[] receivers =
+            scenario.Settings.HasServer ? [hosts[FaultTargets.FindServer(world.Sites, graph, hosts)]] : [.. hosts];
+        return new BackboneGraph(graph.Nodes, graph.Links)
+        {
+            RoutedBits = graph.RoutedBits,
+            RoutedTraffic = new RoutedTraffic([.. hosts], receivers),
+        };
+    }
+
     /// <summary>Loads the backbone, with the backbone node of each MEC node in the first replication.</summary>
     public static (BackboneGraph Graph, ImmutableArray<int> Hosts) LoadSites(ResolvedScenario scenario)
     {
@@ -190,7 +210,7 @@ internal static class BackboneFile
     public static NamedNodes CreateNameCheck(ResolvedScenario scenario, BackboneGraph graph) =>
         new(scenario, graph, () => Read(scenario)?.ListNodes() ?? graph);
 
-    /// <remarks>Compression is ignored, so that all designs of a comparison have the same routes.</remarks>
+    /// <remarks>Compression is ignored, so that all designs of a comparison route the same size.</remarks>
     private static BackboneGraph ChooseRoutes(BackboneGraph graph, WorldOptions world)
     {
         if (world.Backbone.Routes == RouteChoice.LowestDelay)

@@ -236,7 +236,7 @@ internal sealed class RunFactory(
     internal static WorldOptions LoadWorld(ResolvedScenario scenario)
     {
         DeviceTraceFile.Validate(scenario);
-        var world = scenario.Settings.World with { BackboneGraph = BackboneFile.Load(scenario) };
+        var world = scenario.Settings.World with { BackboneGraph = BackboneFile.LoadForRuns(scenario) };
         return DeviceFile.Validate(scenario, world with { Trace = TraceFile.Load(scenario, world) });
     }
 

@@ -140,6 +140,9 @@ public sealed class BackboneGraph
     /// <summary>The size of the message for which routes are chosen; 0 if they ignore rates.</summary>
     internal long RoutedBits { get; init; }
 
+    /// <summary>The traffic for which the <see cref="DetourGain"/> is chosen; null for all places to all.</summary>
+    internal RoutedTraffic? RoutedTraffic { get; init; }
+
     /// <summary>The routes without cuts, which all runs share. Threads that race compute equal ones.</summary>
     internal BackboneRoutes IntactRoutes => field ??= new BackboneRoutes(this, Routing);
 

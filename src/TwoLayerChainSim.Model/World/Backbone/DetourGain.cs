@@ -1,5 +1,8 @@
 namespace TwoLayerChainSim.Model.World;
 
+/// <summary>The backbone nodes of the sites that send updates, and of those that receive each update.</summary>
+internal sealed record RoutedTraffic(int[] Senders, int[] Receivers);
+
 /// <summary>The factor by which a route's rate must exceed that of a route with less delay to replace it.</summary>
 /// <remarks>
 /// Each route is chosen as if the network were idle. In a mesh of measured rates, all would then take the few best
@@ -10,8 +13,8 @@ internal static class DetourGain
     /// <summary>The gain with which every message takes its fastest route.</summary>
     public const double Any = 1;
 
-    /// <summary>The factor on the load of the busiest link that faster routes may cost.</summary>
-    private const double ToleratedLoad = 1.25;
+    /// <summary>The relative difference up to which two loads differ only by rounding.</summary>
+    private const double RoundingError = 1e-9;
 
     /// <summary>The links that all searches may visit together. Large networks get a sample of destinations.</summary>
     private const int MaxVisitedLinks = 50_000;
@@ -20,7 +23,8 @@ internal static class DetourGain
 
     private static readonly double[] Gains = [Any, 1.5, 2, 3, 5, 10];
 
-    /// <summary>Returns the smallest gain that does not crowd the traffic of all places onto a few links.</summary>
+    /// <summary>Returns the smallest of the gains that load the busiest link least.</summary>
+    /// <remarks>Any tolerance would make the time jump at the rate where it ends.</remarks>
     public static double Choose(BackboneGraph graph)
     {
         var hasCycle = graph.Links.Length >= graph.Nodes.Length;
@@ -30,22 +34,22 @@ internal static class DetourGain
         }
 
         var loads = MeasureBusiestLinks(graph);
-        return Gains[Array.FindIndex(loads, load => load <= ToleratedLoad * loads.Min())];
+        return Gains[Array.FindIndex(loads, load => load <= (1 + RoundingError) * loads.Min())];
     }
 
-    /// <summary>Returns the seconds of the busiest link for each gain, if all places send one bit to all.</summary>
+    /// <summary>Returns the seconds of the busiest link for each gain, if each update has one bit.</summary>
     private static double[] MeasureBusiestLinks(BackboneGraph graph)
     {
         var routes = graph.IntactRoutes;
         var secondsByGain = Array.ConvertAll(Gains, _ => new double[2 * graph.Links.Length]);
-        int[] places = [.. graph.Places];
-        var destinations = Math.Min(places.Length, Math.Max(MinDestinations, MaxVisitedLinks / graph.Links.Length));
+        var (senders, receivers) = graph.RoutedTraffic ?? new RoutedTraffic([.. graph.Places], [.. graph.Places]);
+        var destinations = Math.Min(receivers.Length, Math.Max(MinDestinations, MaxVisitedLinks / graph.Links.Length));
         for (var index = 0; index < destinations; index++)
         {
-            var trees = routes.Search.BuildTrees(places[index * places.Length / destinations], Gains);
+            var trees = routes.Search.BuildTrees(receivers[index * receivers.Length / destinations], Gains);
             foreach (var (tree, seconds) in trees.Zip(secondsByGain))
             {
-                Array.ForEach(places, sender => AddLoad(tree.Walk(sender), seconds));
+                Array.ForEach(senders, sender => AddLoad(tree.Walk(sender), seconds));
             }
         }
 

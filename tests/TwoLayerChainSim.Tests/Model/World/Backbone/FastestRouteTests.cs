@@ -41,9 +41,9 @@ public class FastestRouteTests
     }
 
     [Theory]
-    [InlineData(90, 1)]
-    [InlineData(60, 2)]
-    public void Only_a_much_slower_link_is_avoided(double megabits, int hops)
+    [InlineData(51, 1)]
+    [InlineData(49, 2)]
+    public void A_link_is_avoided_if_it_offers_less_than_a_share_of_the_detour(double megabits, int hops)
     {
         var routes = new BackboneRoutes(Join(Link(0, 1, megabits, 1), Link(0, 2, 100, 1), Link(1, 2, 100, 1)));
 
