@@ -62,7 +62,7 @@ internal sealed class StudyReport(
         return content with
         {
             Figures = [.. content.Figures.Select(Vocabulary.Reword)],
-            Answer = CompleteAnswer(content, analysis, points, DescribeRuns(points), tables: []),
+            Answer = CompleteAnswer(content, analysis, points, DescribeRuns(points, results.Statuses), tables: []),
         };
     }
 
@@ -74,7 +74,7 @@ internal sealed class StudyReport(
         var results = new StudyResults(folder, _runs, Ledgers, canReplay, threads);
         var analysis = experiment.Analyse(results);
         var points = Observe(results, analysis);
-        StudyFinding[] aboutRuns = [.. DescribeRuns(points)];
+        StudyFinding[] aboutRuns = [.. DescribeRuns(points, results.Statuses)];
         var facts = analysis.AdjustFacts(_facts with
         {
             Title = _facts.Title is "question" or "recommended" && !points.IsEmpty
@@ -186,7 +186,7 @@ internal sealed class StudyReport(
     }
 
     /// <summary>Lists the ways in which the runs differ from what the scenario asks for.</summary>
-    private IEnumerable<StudyFinding> DescribeRuns(ImmutableArray<ObservedPoint> points)
+    private IEnumerable<StudyFinding> DescribeRuns(ImmutableArray<ObservedPoint> points, PointStatuses statuses)
     {
         var legend = experiment.Legend;
 
@@ -209,7 +209,7 @@ internal sealed class StudyReport(
             .. Caveat.From(CaveatKind.RealLimit, _schemeWarnings),
             .. NetworkCaveats.List(_networks.Where(
                 network => !experiment.IsSearch || points.Any(point => point.Run.Scenario == network.Scenario))),
-            .. TransferError.List(experiment.IsSearch ? [] : _runs, _ended, legend),
+            .. TransferError.List(experiment.IsSearch ? [] : _runs, _ended, statuses, legend),
             .. MaskingCaveats.List(points, _ended),
             .. RejectionCaveat.List(ObservedPoint.Collect(trained, _ended, legend)),
             .. Caveat.From(CaveatKind.Overhearing, ReportLimitations.DescribeOverhearing(points)),

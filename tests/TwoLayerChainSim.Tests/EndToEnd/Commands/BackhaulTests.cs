@@ -37,6 +37,35 @@ public class BackhaulTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Equal(1, ReadExchange(folder) / (Updates / megabits), tolerance: 0.01);
     }
 
+    /// <remarks>The detour has half of A–C. The other rates would have other best routes if all sent to all.</remarks>
+    [Theory]
+    [InlineData(100)]
+    [InlineData(400)]
+    public void A_faster_direct_link_shortens_the_exchange_without_a_jump(double megabitsOfOtherLink)
+    {
+        foreach (var megabits in new[] { 10, 49, 51, 62, 63, 99, 101 })
+        {
+            var links = Write($"A,B,{megabits},1 A,C,100,1 B,C,{megabitsOfOtherLink},1");
+
+            var (_, folder) = Ask(Server, "--network", links);
+
+            Assert.Equal(1, ReadExchange(folder) / (Updates / Math.Clamp(megabits, 50, 100)), tolerance: 0.01);
+        }
+    }
+
+    /// <remarks>The server is at A, and B's updates need 11.1 s at 40 Mbit/s, or four times as long at 10.</remarks>
+    [Theory]
+    [InlineData(TwoLines, "parallel: 1, start: 1 s, stop: 5 s", 3)]
+    [InlineData(TwoLines, "parallel: 1, start: 1 ms, stop: 1 s", 0.75)]
+    [InlineData($"A,B,40,1 B,C,10,1 {Others}", "start: 1 s, stop: 5 s", 3)]
+    public void A_timed_cut_slows_the_running_transfers_until_it_ends(string links, string cut, double lostSeconds)
+    {
+        var (_, folder) = Ask(
+            Server, "--network", Write(links), "--set", $"faults=[{{kind: link-down, between: [A, B], {cut}}}]");
+
+        Assert.Equal((Updates / 40) + lostSeconds, ReadExchange(folder), tolerance: 0.1);
+    }
+
     [Theory]
     [InlineData("faults=[{kind: link-down, between: [A, B], parallel: 2}]", "0 (10 Mbit/s), 1 (30 Mbit/s)")]
     [InlineData("backbone.link-changes=[A-B (no. 2)=2 ms]", "0 (10 Mbit/s), 1 (30 Mbit/s)")]
@@ -62,17 +91,39 @@ public class BackhaulTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData("3.6s", true)]
-    [InlineData("4.2s", false)]
-    public void A_plan_warns_of_a_margin_within_the_error_of_flows(string deadline, bool isClose)
+    [InlineData("3.6s", "An episode would then take 3.9")]
+    [InlineData("4.2s", "An episode with a model of 1,400,000 parameters would then take 4.3")]
+    public void A_plan_warns_of_a_margin_within_the_error_of_flows(string deadline, string warning)
     {
         // B sends three copies of 40 Mbit at 36 Mbit/s, which takes 3.3 s.
         var (answer, folder) = Ask(
             $"plan {Silos} --devices 4 --designs flchain --deadline {deadline}", "--network", Write(TwoLines));
 
-        Assert.Equal(isClose, answer.Contains("Leave a margin"));
+        Assert.Contains($"Leave a margin: real TCP can take 15 % longer between sites. {warning}", answer);
         Assert.Matches(
             @"\(no\. 0\)=100 Mbit/s.+\(no\. 1\)=300 Mbit/s", File.ReadAllText($"{folder}/upgraded.yaml"));
+    }
+
+    [Fact]
+    public void A_plan_needs_no_margin_if_the_links_take_little_time()
+    {
+        var (answer, _) = Ask(
+            "plan --devices 12 --model-size 100kB --deadline 10min --quick", "--network", Write(Others));
+
+        Assert.Contains("meets your", answer);
+        Assert.DoesNotContain("Leave a margin", answer);
+    }
+
+    [Theory]
+    [InlineData(0, true)]
+    [InlineData(2, false)]
+    public void Only_designs_that_worked_may_be_faster_with_real_TCP(int compromised, bool haveWorked)
+    {
+        var (answer, _) = Ask(
+            $"sweep --designs central,flchain {Timed} --set aggregation.at-edge=true --compromised {compromised}",
+            "--axis", "backbone.slow-start=true,false", "--network", Write("A,B,10,1 A,C,10,1"), "--verbose");
+
+        Assert.Equal(haveWorked, answer.Contains("With real TCP, either"));
     }
 
     [Fact]

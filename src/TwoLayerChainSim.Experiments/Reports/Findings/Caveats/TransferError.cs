@@ -21,13 +21,14 @@ internal static class TransferError
     public static double Bound(double? oneExchange, double? otherExchange) =>
         Share * Math.Max(oneExchange ?? 0, otherExchange ?? 0);
 
-    /// <summary>Returns a caveat if the fastest design at some point leads another by less than the error.</summary>
+    /// <summary>Returns a caveat if the fastest working design at some point leads by less than the error.</summary>
     public static IEnumerable<StudyFinding> List(
-        IEnumerable<PlannedRun> runs, IEnumerable<ReplicationResult> results, Legend legend)
+        IEnumerable<PlannedRun> runs, IEnumerable<ReplicationResult> results, PointStatuses statuses, Legend legend)
     {
         var finished = results.Where(result => result.IsFinished).ToLookup(result => result.Run.Point);
         var places = runs.Where(run => run.Trials is null && HasFlows(run.Scenario.Settings))
             .DistinctBy(run => run.Key.Point)
+            .Where(run => statuses[run.Key] == DesignStatus.Worked)
             .GroupBy(run => (run.Purpose, Values: string.Join(", ", run.Key.Swept)))
             .Where(place => place.DistinctBy(run => run.Scenario.Settings.HasServer).Count() > 1)
             .ToArray();
