@@ -81,6 +81,9 @@ internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision
     /// <summary>Two-layer keeps its means in the studies of the paper, and on an axis <c>as-published</c>.</summary>
     public bool StudiesSendMeans => OldestRevision < 8;
 
+    /// <summary>The study of the stated delays has only <c>compare.delay-replications</c>.</summary>
+    public bool JudgesPaperByFewRuns => OldestRevision < 8;
+
     /// <summary>A design with a server has the same sites as one with shards.</summary>
     public bool PlanRenumbersServer => ResumedRevision < 8;
 

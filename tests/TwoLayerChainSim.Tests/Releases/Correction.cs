@@ -44,6 +44,7 @@ internal sealed record Correction(string ChangelogWords, string Pattern)
             @"\S+ .+mec-down.+: Means of \w+: vanilla-plain="),
         new("timed BlockFL in Fig. 5b with three replications",
             @"\S+ compare overview .+: Means of \w+: study-fig\S+the-others/"),
+        new("took four, and now takes 40 too", @"\S+ compare feng2022 .+: Means of \w+: (delay-|stated)"),
     ];
 
     /// <param name="today">The call of today's program that gave the differences.</param>

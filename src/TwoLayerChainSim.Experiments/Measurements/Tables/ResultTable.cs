@@ -68,6 +68,25 @@ public sealed record ResultTable(
         return Encoding.UTF8.GetString(text.GetBuffer(), 0, (int)text.Length);
     }
 
+    /// <summary>Returns the table with those of some columns that it has first, and the others after them.</summary>
+    internal ResultTable MoveToFront(ImmutableArray<Column> leading)
+    {
+        if (leading.IsEmpty)
+        {
+            return this;
+        }
+
+        var names = Columns.Select(column => column.Name).ToList();
+        int[] order = [.. leading.Select(column => column.Name).Intersect(names).Union(names).Select(Locate)];
+        return this with
+        {
+            Columns = [.. order.Select(index => Columns[index])],
+            Rows = [.. Rows.Select(row => order.Select(index => row[index]).ToImmutableArray())],
+        };
+
+        int Locate(string name) => names.IndexOf(name);
+    }
+
     /// <summary>Writes the table as CSV, without rounding, and returns the number of rows.</summary>
     internal int WriteCsv(Stream text) => Csv.Write(text, Columns, Rows.Select(row => row.AsEnumerable()));
 }

@@ -77,7 +77,10 @@ internal sealed record CompareSettings
     [Setting("Size of the local (LMUC) committee in two-layer-capped", "[P]", 1, 10_000)]
     public int CappedCommittee { get; init; } = new SchemeOptions().CappedCommittee;
 
-    [Setting("Independent runs per point of the delay figure; 0 switches the delay study off", "[P]", 0, 100_000)]
+    [Setting(
+        "Independent runs per point of the delay figure; 0 switches the delay study off. Beside compare.trade-off, "
+            + "the stated delays get ten times as many, up to 40",
+        "[P]", 0, 100_000)]
     public int DelayReplications { get; init; } = 30;
 
     [Setting("Episodes per run of the delay figure", "[P]", 1, MaxDelayEpisodes)]

@@ -201,8 +201,19 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
         }
     }
 
-    private NamedStudy CreateStatedDelay() => CreateTimed(
-        StudyKind.StatedDelay, SelectDelays(_compare.HasEdge ? ApplyPaperConditions(scenario) : Defended, "stated"));
+    private NamedStudy CreateStatedDelay()
+    {
+        const int Factor = 10, SufficientReplications = 40;
+        var grid = SelectDelays(_compare.HasEdge ? ApplyPaperConditions(scenario) : Defended, "stated");
+        if (!_compare.TradeOff.IsEmpty && !scenario.Former.JudgesPaperByFewRuns)
+        {
+            // These runs judge the paper's claim. They are cheap, and BlockFL varies by a quarter between them.
+            var raised = Math.Min(Factor * grid.Replications, SufficientReplications);
+            grid = grid with { Replications = Math.Max(grid.Replications, raised) };
+        }
+
+        return CreateTimed(StudyKind.StatedDelay, grid);
+    }
 
     /// <summary>Times the deployment. Beside training, that serves only what-ifs and added delay schemes.</summary>
     private NamedStudy CreateDeployment()

@@ -40,9 +40,10 @@ internal static class StageFigures
     /// <summary>Builds a chart for the last x value of each delay figure, with one bar per design.</summary>
     /// <param name="delays">Figures of delay against a swept key.</param>
     /// <param name="schemeOfDesign">The scheme of each design. A design that is not listed is itself a scheme.</param>
+    /// <param name="formerCharts">Charts of fewer runs, whose stages and CSV columns stay; null for none.</param>
     public static IEnumerable<Figure> Build(
         IReadOnlyList<Figure> delays, IReadOnlyList<SummaryRow> summary,
-        IReadOnlyDictionary<string, string> schemeOfDesign, Legend legend)
+        IReadOnlyDictionary<string, string> schemeOfDesign, Legend legend, IEnumerable<Figure>? formerCharts = null)
     {
         foreach (var delay in delays)
         {
@@ -58,9 +59,11 @@ internal static class StageFigures
                 select new Bar(
                     design.Scheme, schemeOfDesign.GetValueOrDefault(design.Scheme, design.Scheme),
                     design.At(x)!.Value.Y, stage => points.GetValueOrDefault((design.Scheme, stage)));
-            if (Draw($"{delay.Id}-stages", delay.Words!.DescribePlace(x), [.. bars], legend) is { } chart)
+            var id = $"{delay.Id}-stages";
+            var former = formerCharts?.FirstOrDefault(chart => chart.Id == id);
+            if (Draw(id, delay.Words!.DescribePlace(x), [.. bars], legend, former) is { } chart)
             {
-                yield return chart;
+                yield return chart with { LeadingColumns = former?.ToTable().Columns ?? [] };
             }
         }
     }
@@ -104,11 +107,13 @@ internal static class StageFigures
         return chart with { Curves = [.. curves], Tabulated = unsplit };
     }
 
-    private static Figure? Draw(string id, string place, Bar[] bars, Legend legend)
+    private static Figure? Draw(string id, string place, Bar[] bars, Legend legend, Figure? former = null)
     {
         double[] totals = [.. bars.Select(bar => bar.TotalSeconds)];
         string[] schemes = [.. bars.Select(bar => bar.Scheme)];
-        Curve[] stages = [.. BuildStages(bars).Where(stage => IsVisible(stage, totals))];
+        bool IsShown(Curve stage, Figure? formerPart) =>
+            IsVisible(stage, totals) || formerPart?.Curves.Any(curve => curve.Scheme == stage.Scheme) == true;
+        Curve[] stages = [.. BuildStages(bars).Where(stage => IsShown(stage, former?.Companion))];
 
         // A stage that the schemes use for different work is split, and a part may then be too small to show.
         var labelled = stages.SelectMany(stage => SplitByLabel(stage, schemes));
@@ -122,7 +127,7 @@ internal static class StageFigures
             Form = FigureForm.Stacks,
             X = legend.CreateAxis("scheme", [.. bars.Select(bar => bar.Design)]),
             Y = new FigureAxis("time", "Time", Unit: "s") { Lowest = 0 },
-            Curves = [.. labelled.Where(stage => IsVisible(stage, totals))],
+            Curves = [.. labelled.Where(stage => IsShown(stage, former))],
         };
         var disjoint = stages.Where(stage => stage.Scheme != Metrics.ToVoters.Name);
         var shares = chart with

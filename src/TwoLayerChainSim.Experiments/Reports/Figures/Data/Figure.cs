@@ -143,6 +143,9 @@ public sealed record Figure
     /// <summary>The figure whose table the CSV file holds, if that has released data that are not drawn.</summary>
     internal Figure? Tabulated { get; init; }
 
+    /// <summary>The released columns of the CSV file, which come first and in this order. Default: none.</summary>
+    internal ImmutableArray<Column> LeadingColumns { get; init; } = [];
+
     /// <summary>The same figure with plain instead of balanced accuracy. Only tables have its values.</summary>
     internal Figure? WithPlainAccuracy { get; init; }
 
@@ -199,6 +202,7 @@ public sealed record Figure
         var table = Tabulated?.ToTable()
             ?? Matrix?.Data
             ?? (Subplots.IsEmpty ? FigureTable.Build(this) : GridSource.BuildTable(this));
+        table = table.MoveToFront(LeadingColumns);
         return WithPlainAccuracy is { } plain ? PlainAccuracyTable.Join(table, plain.ToTable()) : table;
     }
 

@@ -90,11 +90,29 @@ public class TradeOffTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
-    public void The_claim_on_delay_names_an_option_that_it_ignores()
+    public void The_claim_on_delay_has_more_runs_and_names_an_option_that_it_ignores()
     {
-        var answer = Ask("delays=all").ReplaceLineEndings(" ");
+        var folder = scratch.NewFolder();
+
+        var answer = AskInto(folder, "delays=all").ReplaceLineEndings(" ");
 
         Assert.Contains("These times ignore your --set delays.", answer);
+        var stated = ResultFolderCheck.Rows($"{folder}/metrics.csv").Where(row => row["delays"] == "stated");
+        Assert.Equal(10, stated.DistinctBy(row => row["replication"]).Count());
+    }
+
+    [Fact]
+    public void A_stage_that_only_the_further_runs_meet_gets_the_last_columns()
+    {
+        const string Command = "compare feng2022 --seed 3 --replications 1 --set learning.mode=timing-only "
+            + "--set compare.city-sites=[4] --set compare.city-devices=3 --set compare.delay-devices=[3]";
+        string ReadHeadings(params string[] options) =>
+            File.ReadLines($"{scratch.Ask(Command, options).Folder}/figures/fig5b-stages.csv").First();
+
+        var ofFewRuns = ReadHeadings("--set", "compare.trade-off={}", "--set", "compare.studies={}");
+        var ofAllRuns = ReadHeadings();
+
+        Assert.StartsWith($"{ofFewRuns},delay_restart_share,", ofAllRuns);
     }
 
     private string Ask(params string[] settings) => AskInto(scratch.NewFolder(), settings);

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
@@ -105,7 +106,22 @@ internal sealed class ComparisonCharts(ComparisonResult results, OptionalSection
 
     private Figure[] DrawStages(StudyKind kind, Figure[] delays) =>
         TryDraw("the stages of the delay", kind, result =>
-            StageFigures.Build(delays, result.Summary, _schemeOfDesign, results.Legend));
+            StageFigures.Build(delays, result.Summary, _schemeOfDesign, results.Legend, DrawFormerStages(result)));
+
+    /// <summary>Draws the stages from the runs that release 0.8.0 made; null if the study has no further ones.</summary>
+    /// <remarks>More runs may meet a rare stage, such as a restart. Its columns must not move the others.</remarks>
+    private Figure[]? DrawFormerStages(StudyResult result)
+    {
+        var replications = results.Settings.DelayReplications;
+        if (result.Study.Grid.Replications <= replications)
+        {
+            return null;
+        }
+
+        SummaryRow[] summary = [.. Summary.Compute(result.Table.Rows.Where(row => row.Run.Replication < replications))];
+        var delays = ComparisonFigures.FindLabels(result.Study, results.Score)!.Draw(summary);
+        return [.. StageFigures.Build([.. delays], summary, _schemeOfDesign, results.Legend)];
+    }
 
     /// <summary>Puts the total number of devices on the x axis, as the option <c>--devices</c> gives it.</summary>
     private Figure CountAllDevices(Figure delay)
