@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Schemes;
 
@@ -130,7 +131,7 @@ internal static class FaultTimeline
         var places = cutsLinks ? DescribeLinks(runs) : DescribeSites(runs);
         if (kind.All(one => one.Fault.Parallel is not null))
         {
-            places += $" (only no. {Phrases.JoinFirst(kind.Select(one => $"{one.Fault.Parallel}"))})";
+            places += $" (only no. {Phrases.JoinFirst(kind.Select(one => NameLine(one.Point, one.Fault)))})";
         }
 
         if (places.Length == 0 && kind.All(one => one.Fault.Name == Flag.Crashed.Name))
@@ -139,6 +140,15 @@ internal static class FaultTimeline
         }
 
         return kind.Key + places + (missed == 0 ? "" : $" (in {runs.Length - missed} of {runs.Length} runs)");
+    }
+
+    /// <summary>Gives the number of a parallel link with its rate, because that number is not the file's row.</summary>
+    private static string NameLine(ObservedPoint point, FaultSpec fault)
+    {
+        var (graph, hosts) = BackboneFile.LoadSites(point.Run.Scenario);
+        var rates = FaultTargets.FindLinks(fault, graph, hosts)
+            .Select(link => $" with {Swept.FormatQuantity(graph.Links[link].RateBitsPerSecond, "bit/s")}");
+        return $"{fault.Parallel}{rates.FirstOrDefault()}";
     }
 
     private static string DescribeLinks(FaultHits[] runs)

@@ -122,7 +122,7 @@ internal sealed class FairShares(Action<Flow> onRateChanged)
         if (isRemoved)
         {
             flow.SetRate(0, now);
-            flow.Explanation?.SetBottleneck(null);
+            flow.Explanation?.SetRate(flow, rate: 0, bottleneck: null);
         }
     }
 
@@ -184,7 +184,7 @@ internal sealed class FairShares(Action<Flow> onRateChanged)
 
             _rated.Add(flow);
             flow.AwaitsRate = false;
-            flow.Explanation?.SetBottleneck(bottleneck);
+            flow.Explanation?.SetRate(flow, rate, bottleneck);
             if (rate != flow.Rate)
             {
                 flow.SetRate(rate, now);

@@ -144,7 +144,7 @@ internal sealed class FlowScheduler : IEventHandler
     private void FinishMessage(Flow flow)
     {
         var message = flow.Dequeue(Now).Message;
-        flow.Explanation?.EndMessage(message.SizeBits, flow);
+        flow.Explanation?.EndMessage(flow);
         _onSent(message);
         if (flow.First is null)
         {

@@ -138,6 +138,24 @@ public class BackhaulTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Matches(@"44\.4\d+ s site 2 \(C\) sent to site 1 \(B\).{0,15} 22\.2\d+ s .{20,25} the link", answer);
     }
 
+    [Fact]
+    public void Why_names_the_cut_line_and_does_not_blame_its_loss_on_other_traffic()
+    {
+        const string Cut = "faults=[{kind: link-down, between: [A, B], parallel: 1, start: 0.5 s, stop: 2 s}]";
+
+        var result = InProcessCli.RunAsTyped(
+        [
+            .. $"why --designs central {Timed} --devices 2 --verbose --network".Split(' '),
+            Write("A,B,10,1 A,B,30,2"), "--set", Cut,
+        ]);
+
+        // Of the 40 Mbit, 18 leave before the cut and 13.5 during it. The rest takes 0.24 s.
+        var answer = Regex.Replace(result.Out, @"\s+", " ");
+        Assert.Matches(@"2\.2\d+ s site 1 \(B\) sent to site 0 \(A\)", answer);
+        Assert.DoesNotContain("due to others on the link", answer);
+        Assert.Contains("between A and B (only no. 1 with 30 Mbit/s)", answer);
+    }
+
     [Theory]
     [InlineData("A,B,10,1 A,C,10,1", true)]
     [InlineData("A,B,10,1 A,C,10,1 A,D,10,1", false)]
