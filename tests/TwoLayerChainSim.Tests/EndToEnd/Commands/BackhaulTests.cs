@@ -37,7 +37,7 @@ public class BackhaulTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Equal(1, ReadExchange(folder) / (Updates / megabits), tolerance: 0.01);
     }
 
-    /// <remarks>The detour has half of A–C. The other rates would have other best routes if all sent to all.</remarks>
+    /// <remarks>On the detour, B's updates share the link A–C with those of C, and get 50 Mbit/s.</remarks>
     [Theory]
     [InlineData(100)]
     [InlineData(400)]

@@ -35,7 +35,8 @@ internal sealed class BackboneProbe : IEventHandler
     public BackboneProbe Cut(int link, double start, double stop)
     {
         var remaining = new BackboneRoutes(_graph) { CutLinks = new HashSet<int> { link } };
-        var (begin, end) = (SimTime.Zero + SimDuration.FromSeconds(start), SimTime.Zero + SimDuration.FromSeconds(stop));
+        var begin = SimTime.Zero + SimDuration.FromSeconds(start);
+        var end = SimTime.Zero + SimDuration.FromSeconds(stop);
         Network.FindRoutes = () => Simulator.Now switch
         {
             var now when now < begin => (_graph.IntactRoutes, begin),

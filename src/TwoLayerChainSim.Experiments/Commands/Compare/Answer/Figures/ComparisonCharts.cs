@@ -108,7 +108,7 @@ internal sealed class ComparisonCharts(ComparisonResult results, OptionalSection
         TryDraw("the stages of the delay", kind, result =>
             StageFigures.Build(delays, result.Summary, _schemeOfDesign, results.Legend, DrawFormerStages(result)));
 
-    /// <summary>Draws the stages from the runs that release 0.8.0 made; null if the study has no further ones.</summary>
+    /// <summary>Draws the stages from as many runs as release 0.8.0 made; null if the study has no more.</summary>
     /// <remarks>More runs may meet a rare stage, such as a restart. Its columns must not move the others.</remarks>
     private Figure[]? DrawFormerStages(StudyResult result)
     {
