@@ -12,8 +12,8 @@ from numpy.typing import NDArray
 from . import _calls, _pipe
 from ._task import task
 
-# The flag in the answer to the `H` frame that announces an attack.
-_FLAG = 1 << 16
+# The flags in the answer to the `H` frame that announce an attack, and ask for the ids of the honest rows.
+_FLAGS = 1 << 16 | 1 << 18
 
 _HEADER = struct.Struct("<d7i")
 
@@ -25,7 +25,7 @@ class Attacker:
         if attack is not None and not callable(attack):
             raise SystemExit(f"serve: attack is {attack!r:.80}; pass a function that takes the honest updates")
         self._attack = _calls.Instances(attack)
-        self.flags = 0 if attack is None else _FLAG
+        self.flags = 0 if attack is None else _FLAGS
 
     def answer(self, pipe: _pipe.Pipe, body: bytearray) -> None:
         """Answers a `K` frame."""
@@ -37,8 +37,9 @@ class Attacker:
         task.strength, run, task_number, task.episode, site, seed, honest, attackers = _HEADER.unpack_from(body)
         _pipe.seed(seed, on_cpu=True)
         task.site = None if site < 0 else site
-        task.devices = np.frombuffer(body, np.int32, attackers, offset=_HEADER.size)
-        vectors = np.frombuffer(body, np.float32, offset=_HEADER.size + task.devices.nbytes)
+        ids = np.frombuffer(body, np.int32, attackers + honest, offset=_HEADER.size)
+        task.devices, task.honest_devices = ids[:attackers], ids[attackers:]
+        vectors = np.frombuffer(body, np.float32, offset=_HEADER.size + ids.nbytes)
         rows = vectors.reshape(1 + honest + attackers, -1)
         task.model, task.own_updates = rows[0], rows[1 + honest :]
         result = self._attack.get(run, task_number)(rows[1 : 1 + honest])

@@ -94,7 +94,8 @@ def serve(
     allocate(devices): returns each device's training frequency in Hz, or a pair of those and the ones for consensus.
         These four rules may also return a dictionary by id or a pandas Series, whose index is followed.
     attack(honest): returns one update for all malicious devices, or one row for each. It gets one row per honest
-        update that they know. `task` has the global `model`, their `own_updates`, the `episode` and `score`.
+        update that they know. `task` has the ids of those (`honest_devices`), the global `model`, the attackers'
+        `own_updates`, the `episode` and `score`.
         It replaces the default label flips. A class keeps state, as for `aggregate`.
 
     The rules and the attack run in another process than `train` and `score`, and share no variables with them.

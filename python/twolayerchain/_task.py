@@ -29,6 +29,8 @@ class Task:
 
     All rules see the same ids. The result of site n has the id -1 - n.
     """
+    honest_devices: Any = None
+    """In `attack`, the ascending ids of the rows of `honest`. Devices that are away or drop out have no row."""
     call: str = ""
     """In `aggregate`, which call this is: "at-site", "over-sites" or, where sites do not combine, "over-devices"."""
     site: int | None = None

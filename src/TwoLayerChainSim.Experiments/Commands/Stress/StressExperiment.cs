@@ -19,16 +19,17 @@ internal sealed class StressExperiment : Experiment
     /// <summary>Creates the attack suite if the scenario names one, the limits for a plain one, or else this.</summary>
     public static Experiment Create(ResolvedScenario scenario) => scenario switch
     {
+        _ when SearchesLimits(scenario) => new LimitExperiment(scenario),
         { Settings.Stress.Suite: not SuiteVersion.None } =>
             new SuiteExperiment(new SuitePlan(StressDefence.Apply(scenario))),
-
-        // A search cannot write devices.csv.
-        { Settings: { Compare.HasDesigns: true, DeviceTable: not DeviceTable.Always } }
-            when !scenario.Former.StressRunsOnlyTrials =>
-            new LimitExperiment(scenario),
         _ => new StressExperiment(StressDefence.Apply(scenario)),
     };
 
+    /// <remarks>A search cannot write devices.csv.</remarks>
+    public static bool SearchesLimits(ResolvedScenario scenario) => !scenario.Former.StressRunsOnlyTrials
+        && scenario.Settings is
+        { Stress.Suite: SuiteVersion.None, Compare.HasDesigns: true, DeviceTable: not DeviceTable.Always };
+
     public override StudyAnalysis Analyse(StudyResults results) =>
-        new((_, summary) => StressAnswer.BuildReport(summary, Runs, Legend, Scenario.Settings));
+        new((_, summary) => StressAnswer.BuildReport(summary, results.Runs, Legend, Scenario.Settings));
 }

@@ -44,6 +44,7 @@ internal sealed record ProgramHello(
     private const int ReportsStartupFlag = 2048;
     private const int AttacksFlag = 1 << 16;
     private const int AggregatesAtSitesFlag = 1 << 17;
+    private const int ReadsHonestIdsFlag = 1 << 18;
     private const int ScoresTestSamplesFlag = 1 << 20;
 
     /// <summary>The position of the four bits of <see cref="RuleKinds"/> among the flags.</summary>
@@ -52,6 +53,9 @@ internal sealed record ProgramHello(
 
     /// <summary>The flags of the functions that need no model of the program's own.</summary>
     private const int FunctionFlags = AggregatesFlag | RuleFlags | AttacksFlag;
+
+    /// <summary>The further flags that a program without a model may have.</summary>
+    private const int OptionFlags = MakesCopiesFlag | ReportsStartupFlag | AggregatesAtSitesFlag | ReadsHonestIdsFlag;
 
     /// <summary>Whether the process has no model and answers only the request <c>C</c>.</summary>
     public bool IsTemplate { get; private init; }
@@ -87,7 +91,7 @@ internal sealed record ProgramHello(
         var ownerBytes = (flags & HasOwnersFlag) != 0 ? (long)trainCount * sizeof(int) : 0;
         var expectedBytes = HeaderBytes + ((long)parameterCount * sizeof(float)) + trainCount + testCount + ownerBytes;
         var hasOnlyRules = parameterCount == 0 && (flags & FunctionFlags) != 0
-            && (flags & ~(MakesCopiesFlag | ReportsStartupFlag | AggregatesAtSitesFlag | FunctionFlags)) == 0;
+            && (flags & ~(OptionFlags | FunctionFlags)) == 0;
         var isTemplate = parameterCount == 0 && flags == MakesCopiesFlag;
         var hasValidCounts = (parameterCount > 0 || hasOnlyRules || isTemplate) && trainCount >= 0 && testCount >= 0;
         var extraBytes = answer.Length - expectedBytes;
@@ -121,6 +125,7 @@ internal sealed record ProgramHello(
             ReadsMaliciousFlag = (flags & ReadsMaliciousFlag) != 0,
             Rules = (RuleKinds)((flags & RuleFlags) >> RulesShift),
             Attacks = (flags & (AttacksFlag | KeepsStateFlag)) == AttacksFlag,
+            ReadsHonestIds = (flags & ReadsHonestIdsFlag) != 0,
             AggregatesAtSites = (flags & (AggregatesAtSitesFlag | KeepsStateFlag)) == AggregatesAtSitesFlag,
             KeepsState = (flags & KeepsStateFlag) != 0,
             Trainable = ReadStatistics(process, answer.AsSpan((int)expectedBytes), parameterCount),

@@ -56,10 +56,11 @@ internal sealed class ProgramLearningRules(
         var activity = $"attack in episode {input.Episode}";
         var (model, honest, own) = (input.Knowledge.GlobalModel, input.Knowledge.Observed, input.Knowledge.Accomplices);
         ReadOnlyMemory<float>[] updates = [.. honest.Concat(own).Select(update => update.Parameters)];
+        var named = world.Learning.ProgramFacts!.ReadsHonestIds ? own.Concat(honest) : own;
         int[] numbers =
         [
             reserved.Run, task, input.Episode, input.Site ?? -1, input.Random.NextInt(int.MaxValue), honest.Count,
-            own.Count, .. own.Select(update => update.Device),
+            own.Count, .. named.Select(update => update.Device),
         ];
         byte[] header = [.. BitConverter.GetBytes(world.Attacks.UpdateStrength), .. ProgramRequests.Encode(numbers)];
         process.Send('K', activity, header, [model, .. updates]);
@@ -75,9 +76,14 @@ internal sealed class ProgramLearningRules(
 
         float[][] rows = [.. MemoryMarshal.Cast<byte, float>(answer).ToArray().Chunk(model.Length)];
         var invalid = rows.FirstOrDefault(row => !TensorPrimitives.IsFiniteAll<float>(row));
-        return invalid is null || HasDiverged(input.Model, updates)
-            ? rows
-            : throw new RuleException(ProgramTrainer.DescribeNonFinite(invalid));
+        if (invalid is null || HasDiverged(input.Model, updates))
+        {
+            return rows;
+        }
+
+        // The sample deviation of a single row is the usual cause.
+        var given = honest.Count == 1 ? "1 row" : $"{honest.Count} rows";
+        throw new RuleException($"{ProgramTrainer.DescribeNonFinite(invalid)}; it got {given}");
     });
 
     private T Call<T>(string name, int episode, GlobalModel model, Func<ProgramProcess, T> request)

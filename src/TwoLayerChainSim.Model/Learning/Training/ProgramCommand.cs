@@ -73,6 +73,9 @@ public sealed record ProgramFacts(
     /// <summary>True if the program computes the updates of malicious devices.</summary>
     internal bool Attacks { get; init; }
 
+    /// <summary>True if a request for an attack must also name the devices behind the honest updates.</summary>
+    internal bool ReadsHonestIds { get; init; }
+
     /// <summary>True if the program expects each training request to say whether the device is malicious.</summary>
     internal bool ReadsMaliciousFlag { get; init; }
 

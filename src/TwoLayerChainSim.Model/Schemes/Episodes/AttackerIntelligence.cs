@@ -11,7 +11,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// about the attackers. Getting it takes no simulated time.
 /// </remarks>
 /// <param name="model">The global model from which the updates start.</param>
-/// <param name="updates">The updates of all devices of the task, before any attack on them.</param>
+/// <param name="updates">The updates of the task's devices that finish training, before any attack.</param>
 /// <param name="isAttacker">Returns whether a device attacks in this episode.</param>
 internal sealed class AttackerIntelligence(
     SimulatedWorld world,

@@ -72,12 +72,12 @@ internal sealed class DeviceAttacks(
     /// Returns the updates after the striking devices have falsified theirs. An attacker may also send no update.
     /// </summary>
     /// <param name="updates">The honestly computed updates.</param>
-    /// <param name="trainingTime">Returns the duration of a device's training.</param>
+    /// <param name="participation">The duration of each device's training, and whether it finishes.</param>
     /// <param name="model">The global model from which the updates start.</param>
     /// <param name="check">The check that the updates must pass.</param>
     public IReadOnlyList<LocalUpdate> Tamper(
         IReadOnlyList<LocalUpdate> updates,
-        Func<int, SimDuration> trainingTime,
+        Participation participation,
         ILearningTask learning,
         GlobalModel model,
         QualityCheck check)
@@ -94,7 +94,10 @@ internal sealed class DeviceAttacks(
         }
 
         var attack = MisbehaviourCatalog.FindAttack(_options.UpdateAttack);
-        var attackerKnowledge = new AttackerIntelligence(world, learning, model, episode, updates, Strikes)
+
+        // The update of a device that drops out or is late never exists, so no attacker can know it.
+        LocalUpdate[] finished = [.. updates.Where(update => !participation.GivesUp(update.Device))];
+        var attackerKnowledge = new AttackerIntelligence(world, learning, model, episode, finished, Strikes)
         {
             Check = check,
         };
@@ -109,7 +112,11 @@ internal sealed class DeviceAttacks(
             float[]? falsified;
             if (attack.InformedUpdate is not { } informedAttack)
             {
-                falsified = attack.Update!(CreateInput(attack, update, updates, trainingTime, stream));
+                falsified = attack.Update!(CreateInput(attack, update, finished, participation.TrainingTime, stream));
+            }
+            else if (participation.GivesUp(update.Device))
+            {
+                return update;
             }
             else
             {

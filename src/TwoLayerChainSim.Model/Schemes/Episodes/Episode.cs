@@ -223,7 +223,7 @@ public sealed class Episode
         var trained = Task.Learning.Train(model, [.. trainees], Number);
         check ??= World.Options.Aggregation.Check;
         var prepared = SentUpdates.Prepare(World, Task, Number, check.Value, trained, Attacks.OmitsNoise);
-        var sent = Attacks.Tamper(prepared, Participation.TrainingTime, Task.Learning, model, check.Value);
+        var sent = Attacks.Tamper(prepared, Participation, Task.Learning, model, check.Value);
         sent = Groups is null
             ? SentUpdates.Compress(World, Task, Number, sent)
             : SentUpdates.RoundForMasking(World, Task, Number, sent, Groups, Attacks.Strikes);

@@ -33,7 +33,7 @@ internal static class StressAnswer
     /// <summary>Builds the verdict and its table; null if the study has neither accuracies nor shard trials.</summary>
     private static StudyAnswer? Conclude(StressResults results, IEnumerable<PlannedRun> runs, ScenarioSettings settings)
     {
-        var (attacks, maxLoss) = (settings.World.Attacks, settings.Stress.MaxAccuracyLoss);
+        var maxLoss = settings.Stress.MaxAccuracyLoss;
         FailurePoint[] shards = [.. FindShardsAtLimit(results).Select(pair => pair.Shard)];
         var legend = results.Legend;
         var accuracies = results.CommonAccuracies.SelectMany(rows => rows).OrderBy(row => legend.Rank(row.Scheme));
@@ -42,8 +42,13 @@ internal static class StressAnswer
         var sentences = new List<string>();
         if (decision is { Percentages.Length: > 1, Designs.Eligible.IsEmpty: false })
         {
+            // Only the runs know whether a program has replaced the scenario's attack.
+            var attacks = runs.Where(run => run.Trains).Select(run => run.Scenario.Settings.World.Attacks)
+                .MaxBy(one => one.MaliciousFraction)!;
             sentences.Add($"Against one attack only ({AttackText.Name(attacks)}), {DescribeLimits(decision, legend)}");
-            sentences.Add("Stronger attacks need far fewer devices: stress without a file searches for them.");
+            sentences.Add(attacks.AsksProgram
+                ? "To find the fewest devices that it needs, add compare.designs to the file."
+                : "Stronger attacks need far fewer devices: stress without a file searches for them.");
         }
 
         if (shards.MaxBy(shard => shard.Probability.Mean) is { } worst)

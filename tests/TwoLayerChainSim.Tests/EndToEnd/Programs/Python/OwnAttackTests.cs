@@ -68,6 +68,35 @@ public sealed class OwnAttackTests : IDisposable
     }
 
     [PythonFact]
+    public void The_attack_gets_the_finished_updates_with_the_ids_of_their_devices()
+    {
+        const string Program = """
+            def train(net, images, labels):
+                net[0] += task.device + 1
+            def attack(honest):
+                assert (honest[:, 0] - 1).round().tolist() == task.honest_devices.tolist()
+                print("seen", len(honest) + len(task.own_updates))
+                return task.own_updates
+            serve(np.zeros(2, "f4"), train, lambda net, images, labels: (0.5, 1.0), attack=attack)
+            """;
+
+        _study.Run("own", Program, $"{Undefended} --attackers 8 --set collection.drop-out=0.4");
+
+        var seen = File.ReadLines(_study.PathOf("own/rules.log")).Where(line => line.StartsWith("seen"));
+        double[] used = [.. _study.Read("own", "updates_aggregated")];
+        Assert.Equal(used.Take(3).Select(count => $"seen {count}"), seen.Take(3));
+        Assert.All(used, count => Assert.InRange(count, 1, 19));
+    }
+
+    [PythonFact]
+    public void The_trials_name_the_attack_of_the_program() => Assert.Contains(
+        "Against one attack only (your attack)",
+        _study.Run(
+            "own", Reverse,
+            "stress --designs flchain --set device-table=always --set stress.trials=1 "
+                + "--set stress.malicious-devices=[0,50] --set stress.byzantine-mec-nodes=[0]"));
+
+    [PythonFact]
     public void It_attacks_the_trainable_parameters_of_a_model_of_the_program()
     {
         using var study = new ToyStudy("""
@@ -89,7 +118,7 @@ public sealed class OwnAttackTests : IDisposable
     [InlineData("honest", "attack in episode 1: it returned an array of shape (17, 7850); return one update of shape")]
     [InlineData("honest.mean()", "attack in episode 1: it returned the single value")]
     [InlineData("None", "one row for each attacker: (3, 7850)")]
-    [InlineData("honest[0] * np.nan", "attack in episode 1: parameter 0 of its answer is NaN")]
+    [InlineData("honest[0] * np.nan", "attack in episode 1: parameter 0 of its answer is NaN; it got 17 rows")]
     [InlineData("honest[0] * (1 // (2 - task.episode))", "episode 2: ZeroDivisionError")]
     public void A_mistake_is_named(string formula, string message)
     {
