@@ -135,7 +135,9 @@ internal sealed class StudyReport(
         ReportContent.TryBuild("the figures and the answer", () => ReportContent.Join(
             analysis.BuildContent(results.Statuses.Mark(table), results.Statuses.Mark(summary))
                 .WithLegend(experiment.Legend),
-            analysis.CoversBackdoors ? ReportContent.Empty : new BackdoorReport(summary, experiment.Legend).Build()));
+            analysis.CoversBackdoors
+                ? ReportContent.Empty
+                : new BackdoorReport(summary, experiment.Legend, results.Results).Build()));
 
     private static ReportContent BuildPlainContent(StudyResults results, StudyAnalysis analysis, Publication written)
     {

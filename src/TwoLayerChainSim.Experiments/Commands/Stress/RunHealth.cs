@@ -43,6 +43,10 @@ internal sealed record RunHealth(
     /// <summary>The lowest accuracy, for the CSV columns of that name.</summary>
     public double PlainAccuracy { get; private init; }
 
+    /// <summary>The most that the backdoor adds to the success of a clean model; null without one.</summary>
+    /// <remarks>A run that was not repeated without its backdoor has only the success, an upper bound.</remarks>
+    public double? BackdoorGain { get => field ?? BackdoorSuccess; init; }
+
     /// <summary>The score after the last episode, or the lowest such score of several tasks.</summary>
     public double FinalAccuracy { get; private init; }
 
@@ -51,10 +55,8 @@ internal sealed record RunHealth(
     {
         var byMetric =
             result.Measurements.Where(number => number.Episode is not null).ToLookup(number => number.Metric);
-        IEnumerable<double?> GetLastValues(Metric metric, int episodes = LastEpisodes) => byMetric[metric]
-            .GroupBy(number => number.Task)
-            .SelectMany(task => task.OrderBy(number => number.Episode).TakeLast(episodes))
-            .Select(number => number.Value);
+        IEnumerable<double?> GetLastValues(Metric metric, int episodes = LastEpisodes) =>
+            PointStatuses.SelectLast(byMetric[metric], metric, episodes).Select(number => number.Value);
 
         // An undefined accuracy means that the model's parameters overflowed, so it counts as 0.
         double GetLowest(Metric score, int episodes = LastEpisodes) =>
@@ -69,6 +71,7 @@ internal sealed record RunHealth(
             DelaySeconds: byMetric[Metrics.Delay].Average(delay => delay.Value) ?? 0,
             IsUnsafe: result.Captured > 0 || result.Ledgers.Any(ledger => ledger.Kind == VerdictKind.Diverged))
         {
+            BackdoorGain = result.Activity?.Backdoor?.LargestGain,
             PlainAccuracy = GetLowest(Metrics.Accuracy),
             FinalAccuracy = GetLowest(judged, episodes: 1),
         };
@@ -89,7 +92,7 @@ internal sealed record RunHealth(
             return AttackOutcome.Stalled;
         }
 
-        if (BackdoorSuccess > thresholds.MaxBackdoorSuccess + Tolerance)
+        if (BackdoorGain > thresholds.MaxBackdoorSuccess + Tolerance)
         {
             return AttackOutcome.Backdoored;
         }

@@ -4,6 +4,11 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Measurements;
 
+/// <summary>A run's backdoor, compared with the same run without it.</summary>
+/// <param name="LargestGain">The most that the backdoor adds to the success in one of the judged episodes.</param>
+/// <param name="FinalCleanSuccess">The success after the last episode of the run without the backdoor.</param>
+internal sealed record BackdoorEffect(double LargestGain, double FinalCleanSuccess);
+
 /// <summary>Counts of the attacks and defences that acted in one finished run. The journal stores them.</summary>
 /// <param name="Devices">The number of all devices.</param>
 /// <param name="MaliciousDevices">The number of devices drawn as malicious, whether or not they acted.</param>
@@ -37,6 +42,10 @@ internal sealed record RunActivity(
     /// <summary>The largest share of the attackers whose updates entered one model; 0 for an earlier release.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public double AttackersUsed { get; init; }
+
+    /// <summary>The effect of a backdoor; null if none came near to succeeding, or for an earlier release.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public BackdoorEffect? Backdoor { get; init; }
 
     /// <summary>The replacements of leaders; null for none, or for a run of an earlier release.</summary>
     public LeaderChanges? LeaderChanges { get; init; }

@@ -10,7 +10,9 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// </summary>
 /// <param name="summary">The rows of summary.csv. They must include the backdoor's success in every episode.</param>
 /// <param name="legend">The display names of schemes and variants.</param>
-internal sealed class BackdoorReport(IReadOnlyList<SummaryRow> summary, Legend legend)
+/// <param name="results">The runs, of which some were repeated without their backdoor.</param>
+internal sealed class BackdoorReport(
+    IReadOnlyList<SummaryRow> summary, Legend legend, IEnumerable<ReplicationResult> results)
 {
     /// <summary>
     /// The maximum number of points that a sentence lists. With more points, it gives only the highest and the lowest
@@ -33,7 +35,7 @@ internal sealed class BackdoorReport(IReadOnlyList<SummaryRow> summary, Legend l
             return new(Figures: [], answer);
         }
 
-        var text = $"Final backdoor success: {List(finalRows, EstimateText.Percent)}.";
+        var text = $"Final backdoor success: {List(finalRows, EstimateText.Percent)}.{DescribeCleanRuns()}";
         var caveat = new Caveat(CaveatKind.Backdoor, text);
         return new([DrawFigure(worst: finalRows[0])], answer.With(caveat));
     }
@@ -42,6 +44,19 @@ internal sealed class BackdoorReport(IReadOnlyList<SummaryRow> summary, Legend l
 
     /// <summary>Returns a row's swept values and its task, joined by ", ".</summary>
     private static string GetPanel(SummaryRow row) => FigureRows.GetPanel(xKey: null, row.Swept, row.Task);
+
+    /// <summary>Gives the success in the runs without the backdoor; empty if there were none.</summary>
+    private string DescribeCleanRuns()
+    {
+        double[] percentages =
+        [
+            .. from result in results
+               where result.Activity?.Backdoor is not null
+               group 100 * result.Activity!.Backdoor!.FinalCleanSuccess by result.Run.Point into point
+               select point.Average(),
+        ];
+        return percentages is [] ? "" : $" A clean model has {Phrases.FormatRange(percentages, format: "0")} %.";
+    }
 
     /// <summary>Returns the last row with a value for each point and task, the highest value first.</summary>
     private SummaryRow[] GetFinalRows(Metric metric) =>

@@ -70,13 +70,20 @@ internal sealed class PointStatuses
     }
 
     /// <summary>Returns whether a built-in model only guesses, or obeys a backdoor, in a judged episode.</summary>
-    public static bool IsRuined(EpisodeReport report, ResolvedScenario scenario)
+    public static bool IsRuined(EpisodeReport report, ResolvedScenario scenario, BackdoorControl control)
     {
         var (score, settings) = (LearningScore.Choose(scenario), scenario.Settings);
         var guesses = score.Metric.Of(report) is { } value && score.IsGuessing(value, settings.World.Learning.Profile);
         return report.Episode > Math.Max(1, settings.Episodes - JudgedEpisodes)
-            && (guesses || Metrics.BackdoorSuccess.Of(report) > CertainBackdoor);
+            && (guesses || (report.BackdoorSuccess > CertainBackdoor && control.HasSucceededIn(report)));
     }
+
+    /// <summary>Selects the values of a metric in the last episodes of each task.</summary>
+    public static IEnumerable<Measurement> SelectLast(
+        IEnumerable<Measurement> run, Metric metric, int episodes = JudgedEpisodes) => run
+        .Where(number => number.Metric == metric)
+        .GroupBy(number => number.Task)
+        .SelectMany(task => task.OrderBy(number => number.Episode).TakeLast(episodes));
 
     public MetricTable Mark(MetricTable table) =>
         Score == table.Score && _byPoint.Values.All(status => status == DesignStatus.Worked)
@@ -105,10 +112,11 @@ internal sealed class PointStatuses
             && score.IsGuessing(Measurement.GetFinal(numbers[score.Metric], score.Metric) ?? 0, learning.Profile);
     }
 
-    /// <remarks>Without attackers, a weak model may give their label to many images by mistake.</remarks>
+    /// <remarks>A clean model may give the attackers' label to many images by mistake.</remarks>
     private static bool HasBackdoor(ReplicationResult run, ScenarioSettings? settings) =>
         settings is { World.Attacks.MaliciousFraction: > 0 } && !SchemeCatalog.Find(settings.Scheme).IgnoresAttacks
-        && Measurement.GetFinal(run.Measurements, Metrics.BackdoorSuccess) > settings.Stress.MaxBackdoorSuccess;
+        && Measurement.GetFinal(run.Measurements, Metrics.BackdoorSuccess)
+            - (run.Activity?.Backdoor?.FinalCleanSuccess ?? 0) > settings.Stress.MaxBackdoorSuccess;
 
     /// <summary>Returns a text that is equal for a point's runs and its rows of summary.csv.</summary>
     public static string Locate(string design, IEnumerable<SweptValue> swept) =>

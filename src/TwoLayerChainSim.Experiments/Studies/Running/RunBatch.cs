@@ -90,6 +90,7 @@ internal sealed class RunBatch
         var (planned, stored) = (runs[0], 0);
         var factory = _factories[planned.Scenario];
         var log = new RuleLog();
+        var control = new BackdoorControl(planned, factory, _threadsPerRun, cancellation);
         try
         {
             IEnumerable<ReplicationResult> results =
@@ -97,8 +98,8 @@ internal sealed class RunBatch
                 : factory.OverloadReason is { } capacity
                     ? runs.Select(run => ReplicationResult.Censored(run.Key, new(RunStatus.Overloaded, capacity)))
                 : _measure is not null ? [_measure(planned.Key, factory, cancellation)]
-                : RunScheme(runs, log, cancellation);
-            foreach (var result in results)
+                : RunScheme(runs, log, control, cancellation);
+            foreach (var result in results.Select(control.Complete))
             {
                 store(result with { Printed = log.Read() });
                 stored++;
@@ -119,7 +120,8 @@ internal sealed class RunBatch
         }
     }
 
-    private IEnumerable<ReplicationResult> RunScheme(PlannedRun[] runs, RuleLog log, CancellationToken cancellation)
+    private IEnumerable<ReplicationResult> RunScheme(
+        PlannedRun[] runs, RuleLog log, BackdoorControl control, CancellationToken cancellation)
     {
         var planned = runs[0];
         var run = _factories[planned.Scenario].Create(planned.Key.Replication, _threadsPerRun, log: log);
@@ -139,7 +141,7 @@ internal sealed class RunBatch
             {
                 if (index == 0)
                 {
-                    results = RunEpisodes(run, runs, cancellation);
+                    results = RunEpisodes(run, runs, control, cancellation);
                 }
                 else
                 {
@@ -160,7 +162,8 @@ internal sealed class RunBatch
     private static Func<byte[]>? KeepInMemory(byte[]? rows) => rows is null ? null : () => rows;
 
     /// <summary>Executes the longest of some runs, and takes the result of each where its episodes end.</summary>
-    private ReplicationResult[] RunEpisodes(SchemeRun run, PlannedRun[] served, CancellationToken cancellation)
+    private ReplicationResult[] RunEpisodes(
+        SchemeRun run, PlannedRun[] served, BackdoorControl control, CancellationToken cancellation)
     {
         var reports = new List<EpisodeReport>();
         var results = new Dictionary<RunKey, ReplicationResult>();
@@ -177,7 +180,7 @@ internal sealed class RunBatch
                 Conclude(report.Episode, run.VerifyLedgers());
             }
 
-            if (mayStop && !stop.IsCancellationRequested && PointStatuses.IsRuined(report, served[0].Scenario))
+            if (mayStop && !stop.IsCancellationRequested && PointStatuses.IsRuined(report, served[0].Scenario, control))
             {
                 Conclude(run.Episodes, run.VerifyLedgers());
                 stop.Cancel();

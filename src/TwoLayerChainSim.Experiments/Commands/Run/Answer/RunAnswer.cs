@@ -82,7 +82,8 @@ internal static class RunAnswer
     private static double? FindBackdoorSuccess(ObservedPoint point, MetricTable table)
     {
         var success = GetValues(table, Metrics.BackdoorSuccess).DefaultIfEmpty().Average();
-        return success > point.Settings.Stress.MaxBackdoorSuccess ? success : null;
+        var clean = point.Counts.Select(run => run.Backdoor?.FinalCleanSuccess ?? 0).DefaultIfEmpty().Average();
+        return success - clean > point.Settings.Stress.MaxBackdoorSuccess ? success : null;
     }
 
     private static string DescribeAccuracy(MetricTable table)

@@ -16,7 +16,7 @@ internal static class SuiteWords
     public static string DescribeThresholds(StressSettings stress, LearningScore score) => string.Create(
         CultureInfo.InvariantCulture,
         $"Inaccurate: the worst of the last {RunHealth.LastEpisodes} episodes loses over {stress.MaxAccuracyLoss} of "
-        + $"{score.Name}. Backdoored: success above {stress.MaxBackdoorSuccess}. Stalled: over "
+        + $"{score.Name}. Backdoored: success over {stress.MaxBackdoorSuccess} above a clean model's. Stalled: over "
         + $"{100 * stress.MaxUndecided:0.#} % of episodes without a decision, or over {stress.MaxSlowdown} times the "
         + $"delay. Unsafe: a ledger diverged, or attackers chose a block, a cell's mean or the model.");
 }
