@@ -64,7 +64,7 @@ internal static class SharedOptions
     /// <summary>The option that shortens a study by capping its replications and trials.</summary>
     public static Option<bool> Quick { get; } = new("--quick")
     {
-        Description = "At most 2 replications (5 in curves of delay); in stress 1, and 50 trials",
+        Description = "At most 2 replications (5 in curves of delay); in stress 1, 50 trials and unconfirmed limits",
     };
 
     public static Option<long?> Threads { get; } = CreateIntegerOption(

@@ -36,7 +36,8 @@ internal static class TextTable
 
         var columns = CreateColumns(table);
         var title = table.Title.Length > 0 ? Render(new Text(table.Title), width) : [];
-        if (avoidsWrappedHeaders && FitHeaders(columns, width) is { } fitted)
+        TextColumn[] withRemarksBelow = [.. columns.Select(column => column.MoveRemarksDown())];
+        if (avoidsWrappedHeaders && (FitHeaders(columns, width) ?? FitHeaders(withRemarksBelow, width)) is { } fitted)
         {
             return title.Concat(Render(CreateGrid(fitted, width), width));
         }
@@ -57,7 +58,7 @@ internal static class TextTable
         }
 
         int CountFitting(TextColumn[] columns) => SplitIntoBlocks(columns, table.KeyColumns, width).First().Count;
-        var narrowest = CreateColumns(table);
+        TextColumn[] narrowest = [.. CreateColumns(table).Select(column => column.MoveRemarksDown())];
         var required = narrowest.Length - table.OptionalColumns;
         if (!table.ListsAskedValues)
         {
@@ -154,25 +155,33 @@ internal static class TextTable
     {
         /// <summary>The minimum width in characters. Numbers never wrap; headers and texts may.</summary>
         public int MinimumWidth { get; init; } = IsNumeric
-            ? Math.Max(Cells.Max(cell => cell.Length), Header.Split(' ').Max(word => word.Length))
+            ? Math.Max(MeasureLines(Cells), Header.Split(' ').Max(word => word.Length))
             : Math.Min(MinimumTextWidth, Cells.Append(Header).Max(cell => cell.Length));
 
         /// <summary>True if the column has exactly its minimum width.</summary>
         public bool IsFixed { get; init; } = IsNumeric;
 
         /// <summary>The width in characters at which neither the header nor any cell wraps.</summary>
-        public int FullWidth => Cells.Append(Header).Max(text => text.Length);
+        public int FullWidth => MeasureLines(Cells.Append(Header));
 
         /// <summary>Returns the narrowest column whose cells do not wrap, given the lines of its header.</summary>
         public TextColumn FitHeaderInto(int lines)
         {
-            var width = Cells.Concat(Header.Split(' ')).Max(text => text.Length);
+            var width = MeasureLines(Cells.Concat(Header.Split(' ')));
             while (Phrases.Wrap(Header, width).Count > lines)
             {
                 width++;
             }
 
             return this with { MinimumWidth = width, IsFixed = true };
+        }
+
+        /// <summary>Gives a remark in brackets its own line, if it would widen the column.</summary>
+        public TextColumn MoveRemarksDown()
+        {
+            var width = Cells.SelectMany(cell => cell.Split(" (", count: 2)).Max(part => part.Length);
+            string Break(string cell) => cell.Length > width ? string.Join("\n(", cell.Split(" (", count: 2)) : cell;
+            return new TextColumn(Header, [.. Cells.Select(Break)], IsNumeric);
         }
 
         public TextColumn Widen() =>
@@ -184,6 +193,9 @@ internal static class TextTable
             var isNumeric = texts.All(text => IsNumber(text) || text == DesignStatus.Stopped.ToWords());
             return new TextColumn(name.Replace('_', ' '), texts, isNumeric);
         }
+
+        private static int MeasureLines(IEnumerable<string> texts) =>
+            texts.SelectMany(text => text.Split('\n')).Max(line => line.Length);
 
         /// <summary>Returns whether a cell has no value or starts with a number, as in "3.1 ± 0.2" or "> 3".</summary>
         private static bool IsNumber(string cell)

@@ -374,9 +374,11 @@ internal sealed class QuestionResolver
         var sites = Draft.Settings.Compare.CitySites;
         var kept = sites.RemoveAll(count => count > QuickSites);
         var city = new ScenarioOverride(CityStudy.SitesKey, $"[{string.Join(", ", kept)}]", "--quick");
+        var searchesLimits = _terms == CommandTerms.Stress && StressExperiment.SearchesLimits(Draft);
         var limits = QuickLimits.Where(limit => Draft[limit.Key].Value.Number > limit.Maximum)
             .Select(limit => new ScenarioOverride(limit.Key, $"{limit.Maximum}", "--quick"))
-            .Concat(kept.IsEmpty || kept.Length == sites.Length ? [] : [city]);
+            .Concat(kept.IsEmpty || kept.Length == sites.Length ? [] : [city])
+            .Concat(searchesLimits ? [new("stress.confirm", "false", "--quick")] : []);
         _layers.Set(limits.Where(limit => !Draft[limit.Key].Origin.IsCommandLine));
     }
 }

@@ -57,6 +57,9 @@ internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision
     /// <summary>Only attacks of the suite are searched, each in its own placement and with fewer runs.</summary>
     public bool StressTriesFewerAttacks => ResumedRevision < 7;
 
+    /// <summary>Each design is searched alone and at full size, with the attacks of 0.8.0, one at a time.</summary>
+    public bool StressSharesNoRuns => ResumedRevision < 8;
+
     /// <summary>A number of attackers becomes a share of the devices before those are rounded up.</summary>
     public bool PlanSharesUnroundedDevices => ResumedRevision < 6;
 

@@ -110,6 +110,10 @@ internal static class ModelRevision
         new(7, "the rates in lists of devices", "devices.trace-file=rates"),
         new(8, "the payments of a shard that goes down right after its decision",
             "incentive!=none and faults!=none and gmuc.shards!=1 and gmuc.chains=area"),
+        new(8, "the judgement of backdoors", "attacks.label-attack=backdoor and attacks.malicious-fraction!=0"),
+        new(8, "the attackers' knowledge of updates that were never finished",
+            "attacks.update-attack!=none and attacks.malicious-fraction!=0 "
+                + "and collection.drop-out!=0 or learning.deadline!=0 or incentive!=none"),
     ];
 
     /// <summary>

@@ -38,6 +38,7 @@ public class SensitivityTests
         ["compare.edge"] = "chooses the environment of the compared runs; see WhatIfTests",
         ["compare.defence"] = "says which checks the compared schemes have; see ComparisonTermsTests",
         ["stress.suite"] = "chooses the study of stress; see AttackSuiteTests",
+        ["stress.confirm"] = "says when the search stops; see StressLimitTests",
         ["stress.attacks"] = "chooses the suite's attacks; see SuitePlanTests",
         ["stress.partitions"] = "chooses the suite's data; see SuitePlanTests",
         ["stress.max-accuracy-loss"] = "is a threshold of the suite; see BreakingSearchTests",

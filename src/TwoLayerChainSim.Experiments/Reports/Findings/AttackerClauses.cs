@@ -76,6 +76,7 @@ internal static class AttackerClauses
     {
         MecAttack.Collude => "colluding",
         MecAttack.Lie => "lying",
+        MecAttack.Omit => "lying and omitting",
         MecAttack.PoisonReference => "poisoning the reference",
         _ => "malfunctioning",
     };

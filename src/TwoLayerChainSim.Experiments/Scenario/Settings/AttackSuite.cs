@@ -200,6 +200,6 @@ internal sealed class SuiteAttackSettingAttribute(string meaning, string source)
     public override ImmutableArray<KeyChoice> Choices { get; } =
     [
         .. AttackSuite.Attacks.Select(
-            attack => new KeyChoice(attack.Name, attack.Meaning, "[P] docs/guides/attack-suite.md")),
+            attack => new KeyChoice(attack.Name, attack.Meaning, "[P] docs/reference/attack-suite.md")),
     ];
 }

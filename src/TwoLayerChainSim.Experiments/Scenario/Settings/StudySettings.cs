@@ -267,6 +267,11 @@ internal sealed record StressSettings
     public int Replications { get; init; } = 3;
 
     [Setting(
+        "Whether longer runs confirm the limits; false (--quick) makes few, and ends each curve at its break", "[P]",
+        When = "compare.designs!=none and stress.suite=none", Before = "true", SinceRevision = 8)]
+    public bool Confirm { get; init; } = true;
+
+    [Setting(
         "Attack suite to run on stress.schemes and the variants, at the shares of stress.malicious-devices", "[P]",
         Before = "none", SinceRevision = 2)]
     public SuiteVersion Suite { get; init; }
@@ -286,8 +291,8 @@ internal sealed record StressSettings
     public double MaxAccuracyLoss { get; init; } = 0.05;
 
     [Setting(
-        "A design is backdoored if backdoor_success exceeds this in one of its last 5 episodes", "[P]", 0, 1,
-        When = InSearch, Before = "0.2", SinceRevision = 2)]
+        "A design is backdoored if the backdoor adds more than this to backdoor_success in one of its last 5 episodes",
+        "[P]", 0, 1, When = InSearch, Before = "0.2", SinceRevision = 2)]
     public double MaxBackdoorSuccess { get; init; } = 0.2;
 
     [Setting(

@@ -38,7 +38,7 @@ internal static class FixedSettings
             "stress.byzantine-mec-nodes",
             "stress.malicious-devices", "stress.misbehaviours", "stress.targets", "stress.taken", "stress.trials",
             "stress.suite", "stress.attacks", "stress.partitions", "stress.max-accuracy-loss",
-            "stress.max-backdoor-success", "stress.max-undecided", "stress.max-slowdown",
+            "stress.max-backdoor-success", "stress.max-undecided", "stress.max-slowdown", "stress.confirm",
             "stress.schemes", "stress.replications", "consensus.client", "consensus.replies",
         ]),
         ("describes the user's own network, devices, data or model",

@@ -25,6 +25,9 @@ internal sealed record TrialPoint(
     /// </summary>
     public int? Members { get; init; }
 
+    /// <summary>The outcomes of local chains that this point shares with others; null for none.</summary>
+    public LocalTrialCache? LocalOutcomes { get; init; }
+
     /// <summary>
     /// Creates the point from the scenario's <c>stress</c> section. The study has already narrowed each list that it
     /// varies to this point's value, so the first item of each list is used.
@@ -136,8 +139,10 @@ internal sealed class TrialRunner(WorldOptions options, TwoLayerOptions twoLayer
         {
             foreach (var cell in draw.Shard)
             {
-                var outcome = trials.OfCell(
+                TrialEnd Simulate() => trials.OfCell(
                     streams, cell, IsByzantine, device => draw.IsMaliciousDevice(device, point.MaliciousDevices));
+                var trial = new LocalTrial(streams.Replication, cell, IsByzantine(cell), point.MaliciousDevices);
+                var outcome = point.LocalOutcomes?.GetOrAdd(trial, Simulate) ?? Simulate();
                 worst = (TrialEnd)Math.Max((int)worst, (int)outcome); // TrialEnd is ordered from best to worst.
             }
         }

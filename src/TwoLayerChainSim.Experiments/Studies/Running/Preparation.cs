@@ -59,7 +59,8 @@ internal sealed record Preparation(
             .ToDictionary(DataSource.GetIdentity, point => earlier?.FindData(point) ?? LoadData(point));
 
         var sharing = SelectPointsThatShareTraining(runs);
-        var cache = CommonTraining.CreateForStudy(SharedTraining.CountRepeatedParameters(runs));
+        var triesAttacks = runs.Any(run => run.StopsWhenRuined);
+        var cache = CommonTraining.CreateForStudy(SharedTraining.CountRepeatedParameters(runs), triesAttacks);
         RunFactory CreateFactory(ResolvedScenario point) => new(
             point, data.GetValueOrDefault(DataSource.GetIdentity(point))?.Images, calendar,
             sharing.Contains(point) ? cache : null, programs);

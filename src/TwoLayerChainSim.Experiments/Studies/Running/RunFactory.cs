@@ -33,7 +33,7 @@ internal sealed class RunFactory(
     private readonly WorldOptions _world = LoadWorld(scenario);
 
     /// <summary>The scenario's world, with its files loaded.</summary>
-    internal WorldOptions World => _world;
+    internal WorldOptions World { get => _world; init => _world = value; }
 
     /// <summary>The warnings and notes about the input files.</summary>
     internal IEnumerable<ScenarioDiagnostic> FileWarnings => TraceFile.Warnings(scenario, _world)

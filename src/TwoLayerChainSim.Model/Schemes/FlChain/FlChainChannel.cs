@@ -175,6 +175,7 @@ public abstract class FlChainChannel : IScheme
         // Only a device's own MEC node has seen its original update, so a corrupted copy enters the block unnoticed.
         var chain = channel.Chain;
         int[] members = [.. chain.Nodes.Where(episode.IsUp)];
+        collected = OmittingLeader.SelectUpdates(World, chain, leader, members.Length, collected);
         episode.Exposure?.RevealToNodes(collected, members);
         var aggregate = AveragesAtEdge
             ? await episode.AggregateMeansAt(members, Model, collected, selected)

@@ -18,6 +18,9 @@ public sealed class CommonTraining(long mostParameters = 1 << 24)
     /// <summary>The least size of a cache for a study, unless memory is scarce.</summary>
     private const long StudyBytes = 256 << 20;
 
+    /// <summary>The same for runs that share little: about the updates of 100 devices in a short run.</summary>
+    private const long SmallBytes = 32 << 20;
+
     /// <summary>The limit for tiny models, whose keys take more memory than their parameters.</summary>
     private const int MaxEntries = 50_000;
 
@@ -32,12 +35,13 @@ public sealed class CommonTraining(long mostParameters = 1 << 24)
     internal long Additions => Interlocked.Read(ref _additions);
 
     /// <param name="repeatedParameters">The parameters in all updates of a run that further runs repeat.</param>
-    internal static CommonTraining CreateForStudy(double repeatedParameters)
+    /// <param name="sharesLittle">True if most runs diverge from each other after their first episode.</param>
+    internal static CommonTraining CreateForStudy(double repeatedParameters, bool sharesLittle = false)
     {
         // The next run begins before the last repeat has ended.
         const double Overlap = 1.5;
         var available = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
-        var usualBytes = Math.Min(StudyBytes, available / 16);
+        var usualBytes = Math.Min(sharesLittle ? SmallBytes : StudyBytes, available / 16);
         var repeatedBytes = Math.Min(Overlap * repeatedParameters * sizeof(float), available / 8);
         return new((long)Math.Max(usualBytes, repeatedBytes) / sizeof(float));
     }

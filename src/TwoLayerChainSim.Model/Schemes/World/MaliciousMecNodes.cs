@@ -13,7 +13,11 @@ internal sealed class MaliciousMecNodes(AttackOptions options, int mecNodes, Ran
     private readonly bool[] _isMalicious = options.DrawMaliciousMecNodes(mecNodes, streams);
 
     /// <summary>Returns true if a node reports attackers' updates as valid and all others as invalid.</summary>
-    public bool Lies(int mec) => _isMalicious[mec] && options.MecAttack is (MecAttack.Lie or MecAttack.Collude);
+    public bool Lies(int mec) =>
+        _isMalicious[mec] && options.MecAttack is (MecAttack.Lie or MecAttack.Collude or MecAttack.Omit);
+
+    /// <summary>Returns true if a node leaves other sites' updates out of the blocks that it proposes.</summary>
+    public bool Omits(int mec) => _isMalicious[mec] && options.MecAttack == MecAttack.Omit;
 
     /// <summary>Returns true if a node poisons the samples on which its reference update is trained.</summary>
     public bool PoisonsReference(int mec) =>

@@ -40,7 +40,8 @@ public sealed class SimulatedWorld
         ServerSite = FaultTargets.FindServer(options.Sites, topology);
         _attacks = options.Attacks with { ServerSite = ServerSite };
         var isMalicious = _attacks.DrawMalicious(
-            topology.PhysicalDeviceCount, id => topology.Devices[id].Cell, options.MecNodes, streams);
+            topology.PhysicalDeviceCount, id => topology.Devices[id].Cell, options.MecNodes,
+            options.CountToleratedInCell, streams);
         Topology = SybilIdentities.Add(topology, isMalicious, options.Attacks);
         _reachMetres = options.HasCellsAtSites
             ? options.Sites.ReachRadii * options.Placement.CellRadiusMetres // ReachRadii is the reach in cell radii.

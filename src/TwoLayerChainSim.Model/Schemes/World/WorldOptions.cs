@@ -240,6 +240,20 @@ public sealed record WorldOptions
 
     internal bool HasOwnAggregation => HasOwnGlobalRule || HasOwnSiteRule;
 
+    /// <summary>Returns how many of a cell's updates cannot move its result beyond the others.</summary>
+    /// <remarks>No rule tolerates more than the median, so that stands for the user's rule.</remarks>
+    internal int CountToleratedInCell(int updates)
+    {
+        var minority = (updates - 1) / 2;
+        return Aggregation.CellRule switch
+        {
+            _ when HasOwnSiteRule => minority,
+            CellRule.Median => minority,
+            CellRule.TrimmedMean => Math.Min(minority, Aggregation.Assumed(updates)),
+            _ => 0,
+        };
+    }
+
     /// <summary>Returns the transmitted size of one update in bits, including its signature.</summary>
     public long UpdateBits(int parameterCount) => Compression.SizeBits(parameterCount) + Chain.SignatureSizeBits;
 

@@ -21,7 +21,7 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
         var attacks = decision.Rows.SelectMany(design => design.Limits).SelectMany(limit => limit.Samples)
             .Select(sample => sample.Attack.Definition).DistinctBy(attack => attack.Name).ToArray();
         var backdoor = attacks.Any(attack => attack.PlantsBackdoor)
-            ? $", or if a backdoor then succeeds above {_stress.MaxBackdoorSuccess}"
+            ? $", or if a backdoor then succeeds over {_stress.MaxBackdoorSuccess} more often than in a clean model"
             : string.Empty;
         var meaning = $"A model is broken if it loses over {_stress.MaxAccuracyLoss} of {_plan.Score.Name} in its last "
             + $"{RunHealth.LastEpisodes} episodes{backdoor}. "
@@ -29,7 +29,8 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
             + $"{EstimateText.Percent(_stress.MaxUndecided)} of its episodes stall or are censored. For devices, a "
             + "local chain counts. Each site that attacks the model has a malicious device of its own.";
         var meanings = attacks.Select(one => $"{one.Name}: {one.Meaning}.")
-            .Concat(HasModels ? LimitAttacks.Excluded.Select(one => $"{one.Name} was not tried: {one.Reason}.") : []);
+            .Concat(HasModels ? LimitAttacks.Excluded.Select(one => $"{one.Name} was not tried: {one.Reason}.") : [])
+            .Concat(ListStoppedLeaders());
         var definitions = new StudyAnswer(meaning, tables.Exact) { Question = "What counts as broken?" }
             .With(StudyFinding.From("attacks", Importance.Detail, meanings));
         var answer = BuildBuiltInVerdict() with
@@ -165,7 +166,7 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
         foreach (var design in decision.Designs.Eligible)
         {
             if (design.Find(ofSites: false) is { Question.IsOfModel: false, Count: { } count }
-                && design.Find(one => one.Kind == LimitKind.DevicesModel) is { IsConfirmed: true } model)
+                && design.Find(one => one.Kind == LimitKind.DevicesModel) is { HasHeldInLongRuns: true } model)
             {
                 yield return $"{legend.Label(design.Id)} loses a chain to "
                     + $"{Phrases.Count([count], "device")}, but its model holds against {model.Held}.";
@@ -175,6 +176,23 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
         if (_plan.Given.Sites > 0 && _plan.Questions.Any(question => !question.IsOfSites))
         {
             yield return "The compromised sites also help the malicious devices.";
+        }
+    }
+
+    /// <summary>Says where the protocol stops a leader that omits the updates of other sites.</summary>
+    private IEnumerable<string> ListStoppedLeaders()
+    {
+        string[] designs =
+        [
+            .. from question in _plan.Questions
+               where question is { Kind: LimitKind.SitesModel, IsAside: false, IsCensored: false, Bound: > 1 }
+               where !LimitAttacks.CanLeaderOmit(question.System.Settings)
+               select legend.Label(question.Design),
+        ];
+        if (designs is [_, ..])
+        {
+            yield return $"omitting-leader was not tried on {Phrases.Join(designs)}: every voting site receives all "
+                + "updates itself, and refuses a block that lacks one.";
         }
     }
 

@@ -108,15 +108,14 @@ internal sealed class LimitFigures(LimitDecision decision, Legend legend)
     }
 
     private string Describe(Limit[] limits) => $"Harm is the {Score.Name} that an attack costs"
-        + (HasBackdoor(limits) ? ", or the success of its backdoor if that is larger" : "")
+        + (HasBackdoor(limits) ? ", or the success that its backdoor adds if that is larger" : "")
         + ". A point shows the worst attack that ran with that many or fewer, often once.";
 
     /// <summary>Draws one broken run over its episodes, beside the same run without attackers.</summary>
     private ReportContent BuildBreak(Limit limit, ResultFolder folder)
     {
         var (question, sample) = (limit.Question, limit.Break!);
-        var attacked = sample.Typical.Key;
-        var unattacked = question.GetKey(sample.Trial.Baseline).WithReplication(attacked.Replication);
+        var (attacked, unattacked) = (sample.Typical.Key, sample.Typical.Partner);
         var (metric, y) = question.IsOfModel
             ? (Score.Metric, new FigureAxis("share", "Share of the test samples", "1") { Includes = [0, 1] })
             : (Metrics.Aggregated, new FigureAxis("updates", "Updates", "1") { Includes = [0] });

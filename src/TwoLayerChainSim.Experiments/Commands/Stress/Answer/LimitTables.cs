@@ -49,7 +49,7 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
             new("attack", "string", "the attack that broke it", one => one.Break?.Attack.Name),
             new("harm", "string", "what it did", one => NameHarm(one)),
             new("uncertain", "integer", "1 if the runs disagree", one => one.IsUncertain ? 1 : 0),
-            new("confirmed", "integer", "1 if holds_up_to also stood in longer runs with new random numbers",
+            new("confirmed", "integer", "1 if the runs agree, also longer ones with new random numbers",
                 one => one.IsConfirmed && FindHeld(one) is not null ? 1 : 0),
             new("scenario", "string", "the file with which run repeats the attack",
                 one => decision.Breaks.Contains(one) ? AttackScenario.GetPath(one) : null),
@@ -59,6 +59,11 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
                 one => FindParts(one) is { } parts ? FindHeld(parts.Own) : null),
             new("built_in_breaks_at", "integer", "beside your own attack, breaks_at of the built-in ones alone",
                 one => FindParts(one)?.BuiltIn.Count),
+            new("disputed_at", "integer", "attackers with which runs disagree; empty if they agree",
+                one => one.Dispute?.Trial.Count),
+            new("broken_runs", "integer", "the runs that those attackers broke", one => one.Dispute?.Broken.Length),
+            new("disputed_runs", "integer", "all runs of that attack with those attackers",
+                one => one.Dispute?.Runs.Length),
         ],
         decision.Rows.SelectMany(design => design.Limits)) with
     {
@@ -81,6 +86,18 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
         limit.Held + 1 < limit.Count ? $"{limit.Held + 1} to {limit.Count}" : $"{limit.Count}";
 
     private static string GetMark(Limit limit) => limit.IsUncertain ? SuiteWords.UncertainMark : "";
+
+    /// <summary>Gives the share of broken runs where they disagree; empty if they agree.</summary>
+    private static string DescribeDispute(Limit limit)
+    {
+        if (limit.Dispute is not { } sample)
+        {
+            return string.Empty;
+        }
+
+        var attackers = sample == limit.Break ? "" : $" with {sample.Trial.Count}";
+        return $" ({sample.Broken.Length} of {sample.Runs.Length} runs{attackers})";
+    }
 
     private static string? NameHarm(Limit limit) => limit.Break switch
     {
@@ -112,17 +129,21 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
     private string FormatOwn(DesignLimits design)
     {
         var limit = design.OwnAttack?.Own;
-        var count = Format(design, limit, one => $"{FormatRange(one)}{GetMark(one)}");
+        var count = FormatCount(design, limit, one => $"{FormatRange(one)}{GetMark(one)}");
         if (!design.Status.IsEligible() || limit is not { IsUnknown: false, Decisive: { } sample })
         {
             return count;
         }
 
         var loss = sample.BreaksMostRuns ? sample.Broken.Average(run => run.Harm) : sample.Harm;
-        return $"{count}: loses {Math.Max(0, loss):0.00}";
+        return $"{count}: loses {Math.Max(0, loss):0.00}{DescribeDispute(limit)}";
     }
 
-    private string Format(DesignLimits design, Limit? limit, Func<Limit, string> describeBreak) => limit switch
+    private string Format(DesignLimits design, Limit? limit, Func<Limit, string> describeBreak) =>
+        FormatCount(design, limit, describeBreak)
+        + (design.Status.IsEligible() && limit is { IsUnknown: false } ? DescribeDispute(limit) : "");
+
+    private string FormatCount(DesignLimits design, Limit? limit, Func<Limit, string> describeBreak) => limit switch
     {
         null => CurveTable.Missing,
         _ when !design.Status.IsEligible() => design.Status.ToWords(),

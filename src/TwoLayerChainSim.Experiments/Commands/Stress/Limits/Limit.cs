@@ -3,9 +3,12 @@ using TwoLayerChainSim.Experiments.Measurements;
 namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>An attacked run, judged against the same run without attackers.</summary>
-/// <param name="Harm">The accuracy that the run lost, or the success of its backdoor if that is larger.</param>
-internal sealed record JudgedRun(RunKey Key, AttackOutcome Outcome, double Harm)
+/// <param name="Partner">The run without attackers.</param>
+/// <param name="Harm">The accuracy that the run lost, or the success that its backdoor adds if that is larger.</param>
+internal sealed record JudgedRun(RunKey Key, RunKey Partner, AttackOutcome Outcome, double Harm)
 {
+    public RunLikeness Likeness { get; init; }
+
     public bool IsBroken => Outcome is not (AttackOutcome.Holds or AttackOutcome.Unknown);
 
     /// <summary>True if the model stayed within half of the harm that would break it.</summary>
@@ -68,10 +71,19 @@ internal sealed record Limit(LimitQuestion Question, TrialSample[] Samples)
 
     public bool IsUnknown => Samples is [] || Samples.Any(sample => sample.IsUnknown && !(sample.Trial.Count >= Count));
 
-    /// <summary>True if runs up to the limit disagree with each other, or with the protocol's bound.</summary>
-    public bool IsUncertain => (Question.Bound <= MostTried && Break?.Trial.Count != Question.Bound)
-        || Samples.Any(sample => sample.IsDisputed && (sample == Break || sample.Trial.Count <= Held));
+    /// <summary>The trial that came closest to a lower limit, or else the break if some of its runs held.</summary>
+    /// <value>Null if the runs up to the limit agree.</value>
+    public TrialSample? Dispute => Samples
+        .Where(sample => sample.IsDisputed && (sample == Break || sample.Trial.Count <= Held))
+        .MaxBy(sample => (sample != Break, (double)sample.Broken.Length / sample.Runs.Length, sample.Runs.Length));
 
-    /// <summary>True if longer runs with new random numbers withstood <see cref="Held"/> attackers.</summary>
-    public bool IsConfirmed => Held > 0 && Samples.Any(sample => sample.Trial.IsLong);
+    /// <summary>True if runs up to the limit disagree with each other, or with the protocol's bound.</summary>
+    public bool IsUncertain =>
+        Dispute is not null || (Question.Bound <= MostTried && Break?.Trial.Count != Question.Bound);
+
+    /// <summary>True if longer runs with new random numbers were made, and no run broke below the limit.</summary>
+    public bool HasHeldInLongRuns =>
+        Held > 0 && Samples.Any(sample => sample.Trial.IsLong) && (Dispute is null || Dispute == Break);
+
+    public bool IsConfirmed => Question.Confirms && HasHeldInLongRuns && !IsUncertain;
 }

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
@@ -8,6 +9,9 @@ namespace TwoLayerChainSim.Experiments.Studies;
 internal sealed record LimitAttack(SuiteAttack Definition, string Words)
 {
     public string Name => Definition.Name;
+
+    /// <summary>The attack's own choice of <c>attacks.placement</c>; null for none.</summary>
+    public string? Placement { get; init; }
 
     /// <summary>True if it is tried with one attacker before the search, because that often suffices.</summary>
     public bool IsTriedAlone { get; init; }
@@ -73,17 +77,54 @@ internal static class LimitAttacks
     private static readonly LimitAttack LyingSite =
         Extend(BadSite with { Words = "lying site" }, "lying-site", "attacks.mec-attack=lie");
 
+    private static readonly LimitAttack OmittingLeader =
+        Extend(BadSite with { Words = "omitting leader" }, "omitting-leader", "attacks.mec-attack=omit");
+
     private static readonly LimitAttack Sites = Get("mec-nodes", "false votes");
 
     /// <remarks>Sites that are together can stall the shard that would carry their poison.</remarks>
     public static LimitAttack[] List(LimitKind kind, ResolvedScenario system) => kind switch
     {
         LimitKind.DevicesModel when system.Former.StressTriesFewerAttacks => OfSuiteOnModel,
-        LimitKind.DevicesModel => [.. ListOwn(system), .. OfSuiteOnModel, .. ListBeyondSuite(system)],
+        LimitKind.DevicesModel =>
+            AddFewestPerSite([.. ListOwn(system), .. OfSuiteOnModel, .. ListBeyondSuite(system)], system),
         LimitKind.DevicesLedger => OnLocalLedger,
-        LimitKind.SitesModel => [BadSite, Place(BadSite, "spread", suffix: "spread"), .. ListLies(system)],
-        _ => [Place(Sites, "together"), Place(Sites, "spread", suffix: "spread")],
+        LimitKind.SitesModel => ListOfSitesOnModel(system),
+        _ => [Place(Sites, "together"), Spread(Sites)],
     };
+
+    /// <summary>Returns whether a design's leader alone receives the sites' updates, and so can omit some.</summary>
+    public static bool CanLeaderOmit(ScenarioSettings settings) =>
+        SchemeCatalog.Find(settings.Scheme).Reads("flchain.transfer") && !settings.World.Chain.EarlyBroadcast;
+
+    /// <summary>Repeats the attacks with several identities in the places that need the fewest devices.</summary>
+    /// <remarks>A mean follows attackers wherever they are.</remarks>
+    private static LimitAttack[] AddFewestPerSite(LimitAttack[] attacks, ResolvedScenario system)
+    {
+        var world = system.Settings.World;
+        var hasRobustSites = world.CountToleratedInCell(world.DevicesPerMec + 1) > 0;
+        var placed =
+            from attack in hasRobustSites && !system.Former.StressSharesNoRuns ? attacks : []
+            where attack.Definition.Settings.Contains(AttackSuite.Sybils) && attack.Placement is null
+            select Place(attack with { IsTriedAlone = false }, "fewest-per-cell", suffix: "fewest");
+        return [.. attacks, .. placed];
+    }
+
+    private static LimitAttack[] ListOfSitesOnModel(ResolvedScenario system)
+    {
+        var (settings, former) = (system.Settings, system.Former);
+
+        // Where the sites do not average, a colluding site passes the huge update on.
+        var colluding = settings.AveragesAtSites ? BadSite with { Words = "reversed mean" } : BadSite;
+        LimitAttack[] lying = settings.AveragesAtSites && !former.StressTriesFewerAttacks ? [LyingSite] : [];
+        if (former.StressSharesNoRuns)
+        {
+            return [colluding, Spread(colluding), .. lying];
+        }
+
+        LimitAttack[] all = [colluding, .. lying, .. CanLeaderOmit(settings) ? new[] { OmittingLeader } : []];
+        return [.. all.SelectMany(attack => new[] { attack, Spread(attack) })];
+    }
 
     private static LimitAttack[] ListBeyondSuite(ResolvedScenario system)
     {
@@ -127,10 +168,6 @@ internal static class LimitAttacks
         }
     }
 
-    /// <remarks>Where the sites do not average, a colluding site lies too.</remarks>
-    private static LimitAttack[] ListLies(ResolvedScenario system) =>
-        system.Settings.AveragesAtSites && !system.Former.StressTriesFewerAttacks ? [LyingSite] : [];
-
     private static LimitAttack Get(string name, string words) =>
         new(AttackSuite.Attacks.First(attack => attack.Name == name), words);
 
@@ -142,7 +179,10 @@ internal static class LimitAttacks
             words);
 
     private static LimitAttack Place(LimitAttack attack, string placement, string suffix = "placed") =>
-        Extend(attack, $"{attack.Name}-{suffix}", $"{AttackSuite.PlacementKey}={placement}");
+        Extend(attack, $"{attack.Name}-{suffix}", $"{AttackSuite.PlacementKey}={placement}")
+            with { Placement = placement };
+
+    private static LimitAttack Spread(LimitAttack attack) => Place(attack, "spread", suffix: "spread");
 
     private static LimitAttack AddSybils(LimitAttack attack) =>
         Extend(attack, $"sybil-{attack.Name}", AttackSuite.Sybils);

@@ -62,7 +62,7 @@ internal sealed class LimitExperiment : Experiment
         }
 
         var part = runner.Part;
-        var own = _plan.Questions.GroupBy(question => question.Design)
+        var own = _plan.Questions.GroupBy(question => _plan.GetLeadingDesign(question.Design))
             .Where((_, index) => index % part.Count == part.Number - 1).SelectMany(design => design).ToArray();
         var searches = own.SelectMany(question => question.Parts)
             .ToLookup(one => one.IsAside, one => new LimitSearch(one, runner.Folder.Find));
@@ -84,6 +84,7 @@ internal sealed class LimitExperiment : Experiment
         [
             baselines[true],
             searches[true].SelectMany(search => search.PlanRound()),
+            searches.SelectMany(group => group).SelectMany(search => search.PlanChart()),
             part.Count == 1 ? _trials : part.SelectRuns(_trials),
         ];
         ImmutableArray<PlannedRun> PlanRound(IEnumerable<PlannedRun>[] stages) =>

@@ -8,6 +8,7 @@ using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.BlockFl;
 using TwoLayerChainSim.Model.Schemes.FlChain;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
+using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
@@ -48,7 +49,8 @@ internal sealed class LimitPlan
         LimitQuestion[] all = [.. rows.SelectMany(row => Ask(row, isAside: aside.Contains(row.Key.Scheme)))];
         Baselines =
             [.. all.Where(one => one.IsOfSites).Select(one => one.PlanBaseline() with { IsAside = one.IsAside })];
-        Questions = [.. all.Where(question => question.Counts is not [])];
+        LimitQuestion[] asked = [.. all.Where(question => question.Counts is not [])];
+        Questions = [.. scenario.Former.StressSharesNoRuns ? asked : SharedRuns.AddGuides(asked)];
     }
 
     private static string[] Blockchains =>
@@ -78,6 +80,12 @@ internal sealed class LimitPlan
     public IEnumerable<PlannedRun> ListBaselines(string design) =>
         Baselines.Where(run => run.Key.Scheme == DesignNames.LimitPrefix + design);
 
+    /// <summary>Returns the first of the designs whose runs a design shares, or else the design itself.</summary>
+    public string GetLeadingDesign(string design) =>
+        Questions.FirstOrDefault(one => one.Design == design && one.Guide is not null)?.Guide is { } guide
+            ? GetLeadingDesign(guide.Design)
+            : design;
+
     /// <summary>Returns the fewest sites that break a committee by its protocol; null without committees.</summary>
     public static int? FindBound(ResolvedScenario timed)
     {
@@ -105,6 +113,19 @@ internal sealed class LimitPlan
         var few = Enumerable.Range(0, 30).Select(power => 1 << power).TakeWhile(count => count < counts[1]);
         return few.Append(1).Union(counts);
     }
+
+    /// <summary>Returns whether all sites are alike, and nothing but the global chain connects them.</summary>
+    private static bool AreSitesIndependent(ResolvedScenario timed) =>
+        !timed.Former.StressSharesNoRuns
+        && timed.Settings is { IsBuiltIn: true, HasUnequalData: false }
+        && timed.Settings.World is
+        {
+            Shards: 1, Tasks: 1, Load.Tasks: 0, DeviceFile: null, BackboneFile: null, Devices.TraceFile: null,
+            Faults.Faults: [], Attacks.MalfunctioningMecNodes: 0, Movement.Model: MovementModel.None,
+        }
+        && timed.Values.Where(value => value.Key.Section == "collection").All(value => timed.HasDefault(value.Key.Path))
+        && timed.HasDefault("incentive")
+        && timed.With(new($"{Flag.Sites.Key}", "2"), new("gmuc.shard-mec-nodes", "all")).Scenario is not null;
 
     private ImmutableArray<string> ListDefaultDesigns(ResolvedScenario scenario)
     {
@@ -173,6 +194,7 @@ internal sealed class LimitPlan
             Create(LimitKind.DevicesLedger, timed, haveDevicesVotes ? devices : []) with
             {
                 Replications = drawsVoters ? FewVotersFactor * replications : replications,
+                HasIndependentSites = haveDevicesVotes && Given.Sites == 0 && AreSitesIndependent(timed),
             },
             Create(LimitKind.SitesModel, trained, sites),
             Create(LimitKind.SitesLedger, timed, sites) with { Bound = bound, IsCensored = isMined },

@@ -22,7 +22,10 @@ internal sealed record AttackTrial(LimitAttack? Attack, int Count, bool IsLong =
     /// <summary>The factor by which a confirmation is longer.</summary>
     public const int LongFactor = 5;
 
-    public AttackTrial Baseline => new(Attack: null, Count: 0, IsLong);
+    public static AttackTrial Unattacked { get; } = new(Attack: null, Count: 0);
+
+    /// <summary>For runs without attackers, the number of sites if not all are simulated; otherwise null.</summary>
+    public int? Sites { get; init; }
 }
 
 /// <summary>The question of how many attackers of one kind a design takes, and the runs that can answer it.</summary>
@@ -50,6 +53,15 @@ internal sealed record LimitQuestion(
 
     /// <summary>The number of runs of which most must break.</summary>
     public int Replications { get; init; }
+
+    /// <summary>The same question about a design that learns alike, and whose runs can count here too.</summary>
+    public LimitQuestion? Guide { get; init; }
+
+    /// <summary>True if an attack on single local chains needs no run of the whole deployment.</summary>
+    public bool HasIndependentSites { get; init; }
+
+    /// <summary>True if longer runs confirm the limit.</summary>
+    public bool Confirms => System.Settings.Stress.Confirm;
 
     public bool IsOfModel => Kind is LimitKind.DevicesModel or LimitKind.SitesModel;
 
@@ -82,13 +94,32 @@ internal sealed record LimitQuestion(
         ? this
         : this with { Attacks = [.. Attacks.DistinctBy(attack => string.Join(' ', ListSettings(attack.Definition)))] };
 
-    public PlannedRun PlanBaseline() => Plan(new(Attack: null, Count: 0));
+    public PlannedRun PlanBaseline() => Plan(AttackTrial.Unattacked);
+
+    /// <summary>Returns the trial without attackers against which another is judged.</summary>
+    public AttackTrial GetPartner(AttackTrial trial) =>
+        AttackTrial.Unattacked with { IsLong = trial.IsLong, Sites = CountSimulatedSites(trial) };
+
+    /// <summary>Returns the number of sites in a trial's runs; null if they have all.</summary>
+    public int? CountSimulatedSites(AttackTrial trial)
+    {
+        if (!HasIndependentSites || KeepsPlacement || trial.Attack?.Placement != "together")
+        {
+            return trial.Sites;
+        }
+
+        // One more site keeps the global chain going while the attacked ones stall.
+        var world = System.Settings.World;
+        var sites = Rounding.Up((double)trial.Count / world.DevicesPerMec) + 1;
+        return sites < world.MecNodes ? sites : null;
+    }
 
     /// <summary>Returns the key of a trial's first run.</summary>
     public RunKey GetKey(AttackTrial trial)
     {
         var (share, sites) = CountAttackers(trial);
         var name = trial.Attack?.Name ?? SuitePlan.NoAttack + (System.Trains ? "" : "-without-training");
+        name += trial.Sites is { } fewer ? $"-{fewer}-sites" : "";
         SweptValue[] swept =
         [
             new(TrialPoint.MisbehavioursKey, trial.IsLong ? $"{name}-long" : name),
@@ -104,12 +135,18 @@ internal sealed record LimitQuestion(
         var (share, sites) = CountAttackers(trial);
         var episodes = System.Settings.Episodes * (trial.IsLong ? AttackTrial.LongFactor : 1);
         var placement = KeepsPlacement ? System[AttackSuite.PlacementKey].Value.Yaml : "random";
+        string[] size = [];
+        if (CountSimulatedSites(trial) is { } fewer)
+        {
+            share = (double)trial.Count / (fewer * System.Settings.World.DevicesPerMec);
+            size = [$"{Flag.Sites.Key}={fewer}", "gmuc.shard-mec-nodes=all"];
+        }
 
         // The first two undo the attack that --compromised brings. A later setting replaces an earlier one.
         string[] settings =
         [
             $"{AttackSuite.PlacementKey}={placement}", "attacks.update-strength=1", $"episodes={episodes}",
-            $"{Flag.Attackers.Key}={share}", $"{Flag.Compromised.Key}={sites}",
+            $"{Flag.Attackers.Key}={share}", $"{Flag.Compromised.Key}={sites}", .. size,
             .. trial.Attack is null ? [] : ListSettings(trial.Attack.Definition),
         ];
         var point = System.Changed(settings.Select(ScenarioOverride.Parse).Reverse().DistinctBy(one => one.Key)

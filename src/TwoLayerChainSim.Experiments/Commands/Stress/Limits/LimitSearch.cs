@@ -16,11 +16,21 @@ internal sealed class LimitSearch(LimitQuestion question, Func<RunKey, Replicati
     /// <summary>The number of backdoors, and of other attacks, that get longer runs.</summary>
     private const int ConfirmedAttacks = 2;
 
+    /// <summary>The independent trials of one round. More would keep more processors busy, but waste runs.</summary>
+    private const int ParallelTrials = 8;
+
     private readonly LimitJudge _judge = new(question, find);
+
+    /// <summary>A copy of the guide's search, which tells when that has ended.</summary>
+    private readonly LimitSearch? _guide = question.Guide is { } guide ? new(guide, find) : null;
+
+    private bool _hasChart;
 
     public LimitQuestion Question => question;
 
     public bool HasEnded { get; private set; }
+
+    private int Width => question.System.Former.StressSharesNoRuns ? 1 : ParallelTrials;
 
     /// <summary>Estimates the runs of a search, from those of the default designs with 10 sites × 10 devices.</summary>
     public static int CountTypicalRuns(LimitQuestion question)
@@ -28,50 +38,80 @@ internal sealed class LimitSearch(LimitQuestion question, Func<RunKey, Replicati
         // A mean falls to the first attacker, which leaves nothing to refute or confirm.
         return question.Replications * question.Kind switch
         {
-            LimitKind.DevicesModel => question.TakesMean ? 5 : 14,
+            LimitKind.DevicesModel when question.Guide is not null => 2,
+            LimitKind.DevicesModel => question.TakesMean ? 5 : 19,
             LimitKind.SitesModel => question.TakesMean ? 2 : 5,
             LimitKind.DevicesLedger => 9,
             _ => 5,
         };
     }
 
-    /// <summary>Returns the next runs, with their unattacked partners; none once the search has ended.</summary>
+    /// <summary>Returns the next runs that the limit needs, with their partners; none once it is known.</summary>
     public PlannedRun[] PlanRound()
     {
-        var needs = HasEnded ? [] : ListNeeds(_judge.Conclude());
-        foreach (var (sample, runs) in needs.Where(need => need.Sample.Runs.Length < need.Runs))
+        _guide?.PlanRound();
+        if (HasEnded || _guide is { HasEnded: false })
         {
-            return
-            [
-                .. from first in new[] { question.Plan(sample.Trial), question.Plan(sample.Trial.Baseline) }
-                   from replication in Enumerable.Range(first.Key.Replication, runs)
-                   select first.WithReplication(replication),
-            ];
+            return [];
         }
 
-        HasEnded = true;
-        return [];
+        var limit = _judge.Conclude();
+        PlannedRun[] spotChecks =
+            [.. _judge.SpotChecks.SelectMany(check => Plan(check.Trial, done: 0, runs: 1)).Where(IsMissing)];
+        var runs = spotChecks is [] ? PlanFirstOpen(ListSteps(limit)) : spotChecks;
+        HasEnded = runs is [];
+        return runs;
     }
 
-    /// <summary>Lists the trials with the runs that each needs, in the order in which they are tried.</summary>
-    private IEnumerable<(TrialSample Sample, int Runs)> ListNeeds(Limit limit)
+    /// <summary>Returns the runs with more attackers than the limit, which only the chart needs.</summary>
+    public PlannedRun[] PlanChart()
+    {
+        _guide?.PlanChart();
+        if (_hasChart || !question.Confirms || _guide is { _hasChart: false })
+        {
+            return [];
+        }
+
+        var limit = _judge.Conclude();
+        var runs = limit.IsUnknown ? [] : PlanFirstOpen([new(TryOnce(SelectForChart(limit), question.Counts), Width)]);
+        _hasChart = runs is [];
+        return runs;
+    }
+
+    private bool IsMissing(PlannedRun run) => find(run.Key) is null;
+
+    private PlannedRun[] PlanFirstOpen(IEnumerable<SearchStep> steps) => steps
+        .Select(step => step.Needs.Where(need => need.Sample.Runs.Length < need.Runs).Take(step.Width)
+            .SelectMany(need => Plan(need.Sample.Trial, need.Sample.Runs.Length, need.Runs)).ToArray())
+        .FirstOrDefault(runs => runs is [_, ..], []);
+
+    /// <param name="done">The number of the trial's first runs that are known.</param>
+    private IEnumerable<PlannedRun> Plan(AttackTrial trial, int done, int runs) =>
+        from first in new[] { question.Plan(trial), question.Plan(question.GetPartner(trial)) }
+        from replication in Enumerable.Range(first.Key.Replication + done, runs - done)
+        select first.WithReplication(replication);
+
+    /// <summary>Lists the steps of the search, in the order in which they are taken.</summary>
+    private IEnumerable<SearchStep> ListSteps(Limit limit)
     {
         var reached = question.Counts.Where(count => !(count > limit.Count));
         var held = question.Counts.Where(count => count <= limit.Held);
         var alone = question.Attacks.Where(attack => attack.IsTriedAlone);
+        var unsettled = limit.Samples.Where(one => one.Broken is [_, ..] && reached.Contains(one.Trial.Count))
+            .Where(one => one == limit.Break || one.Trial.Count != limit.Break?.Trial.Count);
 
         // More sites can do less harm, because they stall the chain, so each attack gets all of their counts.
         var climbing = question.IsOfSites ? question.Attacks : question.Attacks[..1];
-        IEnumerable<(TrialSample, int)>[] steps =
+        SearchStep[] steps =
         [
-            limit.Samples.Where(one => one.Broken.Length > 0 && reached.Contains(one.Trial.Count)).Select(Settle),
-            TryOnce(alone, held.Take(1)),
-            TryOnce(climbing, limit.Break is null ? reached : held),
-            ListUnrefuted(limit, question.Attacks, isLong: false),
-            ListUnrefuted(limit, SelectForConfirmation(limit), isLong: true),
-            TryOnce(SelectForChart(limit), question.Counts),
+            new(unsettled.Select(Settle)),
+            new(TryOnce(alone, held.Take(1))),
+            new(TryOnce(climbing, limit.Break is null ? reached : held)),
+            new(ListUnrefuted(limit, question.Attacks, isLong: false), question.IsOfModel ? Width : 1),
+            new(ListUnrefuted(limit, SelectForConfirmation(limit), isLong: true)),
+            new(TryOnce(SelectForChart(limit), reached)),
         ];
-        return limit is { IsUnknown: true, Samples: not [] } ? [] : steps.SelectMany(step => step);
+        return limit is { IsUnknown: true, Samples: not [] } ? [] : steps;
     }
 
     private IEnumerable<(TrialSample, int)> TryOnce(IEnumerable<LimitAttack> attacks, IEnumerable<int> counts) =>
@@ -106,8 +146,11 @@ internal sealed class LimitSearch(LimitQuestion question, Func<RunKey, Replicati
             .DistinctBy(one => one.Attack)
             .OrderByDescending(one => (one.Attack == limit.Break?.Attack, one.Harm))
             .GroupBy(one => one.Attack.Definition.PlantsBackdoor, one => one.Attack)
-            .SelectMany(kind => kind.Take(ConfirmedAttacks));
-        return question.IsAside || question.IsCensored || hasFallen ? [] : mostHarmful;
+            .SelectMany(kind => kind.Take(question.Confirms ? ConfirmedAttacks : 1));
+
+        // Devices may need many episodes to do their harm, so even a quick search gives them some.
+        var isSkipped = question.IsAside || question.IsCensored || (question.IsOfSites && !question.Confirms);
+        return isSkipped || hasFallen ? [] : mostHarmful;
     }
 
     /// <summary>The chart follows the breaking attack over all counts, which also tries it with fewer.</summary>
@@ -130,4 +173,8 @@ internal sealed class LimitSearch(LimitQuestion question, Func<RunKey, Replicati
         var missingToHold = Rounding.Up(question.Replications / 2.0) - (sample.Runs.Length - sample.Broken.Length);
         return (sample, sample.Runs.Length + Math.Min(missingToBreak, missingToHold));
     }
+
+    /// <param name="Needs">Trials with the number of runs that each needs.</param>
+    /// <param name="Width">The most trials in one round.</param>
+    private sealed record SearchStep(IEnumerable<(TrialSample Sample, int Runs)> Needs, int Width = 1);
 }

@@ -68,9 +68,14 @@ internal sealed class StressPlan(ResolvedScenario scenario)
     }
 
     /// <summary>Plans a single run per point, because that run performs all trials of the point.</summary>
-    private ImmutableArray<PlannedRun> PlanTrials(string committee, params ImmutableArray<Axis> axes) =>
-        new Study(scenario, axes, Replications: 1) { Trials = point => TrialPoint.Create(committee, point.Settings) }
-            .PlanRuns();
+    private ImmutableArray<PlannedRun> PlanTrials(string committee, params ImmutableArray<Axis> axes)
+    {
+        // The trials with local chains have only one misbehaviour.
+        var outcomes = committee == TrialCommittees.Episode ? new LocalTrialCache() : null;
+        TrialPoint Create(ResolvedScenario point) =>
+            TrialPoint.Create(committee, point.Settings) with { LocalOutcomes = outcomes };
+        return new Study(scenario, axes, Replications: 1) { Trials = Create }.PlanRuns();
+    }
 
     /// <summary>
     /// Plans training under attack. The first scheme runs with every requested number of malfunctioning MEC nodes, and

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Tests.Architecture;
 using TwoLayerChainSim.Tests.Cli;
+using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
@@ -31,6 +32,20 @@ public class StressAttackTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.Contains("attackers only slow the learning of FLchain robust", text);
         var figure = File.ReadAllText(Path.Combine(folder, "figures", "limits.svg"));
         Assert.All(["accuracy limit 0.05", "backdoor limit 0.2"], label => Assert.Contains(label, figure));
+    }
+
+    [Fact]
+    [Trait("Category", "LongManual")]
+    public void The_guide_shows_the_verdicts_and_tables_of_its_commands()
+    {
+        var page = File.ReadAllText(Path.Combine(SourceTree.Root, "docs", "guides", "stress.md"));
+
+        CommandPage.AssertTranscriptIsTrue("guides/stress.md", arguments =>
+        {
+            var isShown = page.Contains($"$ twolayerchain {string.Join(' ', arguments)}");
+            var result = InProcessCli.RunAsTyped(isShown ? [.. arguments, "--output", study.NewFolder()] : ["list"]);
+            return result with { Out = string.Join("\n\n", result.Out.Split("\n\n").Take(2)) };
+        });
     }
 
     private (string Text, string Folder) Stress(params string[] options)

@@ -281,6 +281,18 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
     }
 
     [Fact]
+    public void A_quick_search_confirms_no_limit_and_ends_each_curve_at_its_break()
+    {
+        var (full, quick) = (Stress(Trained).Folder, Stress([.. Trained, "--quick"]).Folder);
+
+        string[] Read(string folder, string file, string column) =>
+            [.. ResultFolderCheck.Rows(Path.Combine(folder, file)).Select(row => row[column]).Distinct()];
+        Assert.Contains("1", Read(full, "limits.csv", "confirmed"));
+        Assert.Equal(["0"], Read(quick, "limits.csv", "confirmed"));
+        Assert.InRange(Read(quick, "metrics.csv", "run_id").Length, 1, Read(full, "metrics.csv", "run_id").Length - 10);
+    }
+
+    [Fact]
     public void A_study_that_ignores_the_given_attackers_says_so() => Assert.Contains(
         "--attackers and --compromised have no effect",
         InProcessCli.RunAsTyped("stress", "classroom", "--attackers", "2", "--dry-run").Error);

@@ -57,6 +57,41 @@ public class LimitAttackTests
         Assert.Single(question.OwnPart!.Attacks);
     }
 
+    [Theory]
+    [InlineData("true", "collude lie")]
+    [InlineData("false", "collude lie omit")]
+    public void A_leader_omits_updates_only_where_the_protocol_lets_it(string hasBroadcast, string expected)
+    {
+        var question = Plan([$"consensus.early-broadcast={hasBroadcast}"]).Questions
+            .Single(one => one.Kind == LimitKind.SitesModel);
+
+        var tried = ListAttacks(question).Select(attack => $"{attack.MecAttack}".ToLowerInvariant()).Distinct();
+
+        Assert.Equal(expected.Split(' '), tried);
+    }
+
+    /// <summary>Two attackers get 14 long runs, and three attackers 3 short ones.</summary>
+    [Theory]
+    [InlineData(0, 3, true, null)]
+    [InlineData(6, 3, false, 2)]
+    [InlineData(0, 2, false, 3)]
+    [InlineData(6, 2, false, 2)]
+    public void A_limit_is_confirmed_only_if_its_runs_agree(int longBroken, int broken, bool isConfirmed, int? disputed)
+    {
+        var question = Plan([]).Questions.First() with { Counts = [1, 2, 3] };
+        TrialSample Create(int count, bool isLong, int breaks, int runs)
+        {
+            var trial = new AttackTrial(question.Attacks[0], count, isLong);
+            var key = question.GetKey(trial);
+            JudgedRun Judge(int run) => new(key, key, run < breaks ? AttackOutcome.Inaccurate : AttackOutcome.Holds, 0);
+            return new(trial, [.. Enumerable.Range(0, runs).Select(Judge)]);
+        }
+
+        var limit = new Limit(question, [Create(2, true, longBroken, runs: 14), Create(3, false, broken, runs: 3)]);
+
+        Assert.Equal((3, isConfirmed, disputed), (limit.Count, limit.IsConfirmed, limit.Dispute?.Trial.Count));
+    }
+
     private static LimitPlan Plan(string[] settings)
     {
         var question = settings.Select(ScenarioOverride.Parse).Aggregate(

@@ -17,6 +17,27 @@ public class AttackerPlacementTests
                 .Select(cell => cell.Count(device => world.IsMalicious[device.Id])));
     }
 
+    /// <summary>Of 10 devices, 3 have 9 identities against 7. A trimmed mean drops 3 of 12, but 4 of 14.</summary>
+    [Theory]
+    [InlineData("median", 3, new[] { 3, 3, 0 })]
+    [InlineData("median", 1, new[] { 5, 1, 0 })]
+    [InlineData("median", 9, new[] { 1, 1, 1 })]
+    [InlineData("trimmed-mean", 3, new[] { 2, 2, 2 })]
+    [InlineData("trimmed-mean", 1, new[] { 4, 2, 0 })]
+    [InlineData("fedavg", 1, new[] { 1, 1, 1 })]
+    public void The_fewest_devices_outweigh_the_rule_of_a_cell(string rule, int identities, int[] expected)
+    {
+        var world = SchemeRuns.World(
+            "attacks.placement=fewest-per-cell", "network.devices-per-mec=10", $"aggregation.cell-rule={rule}",
+            $"attacks.sybil-identities={identities}",
+            FormattableString.Invariant($"attacks.malicious-fraction={expected.Sum() / 30.0}"));
+
+        Assert.Equal(
+            expected,
+            world.Topology.Devices.Where(device => device.SybilOwner is null).GroupBy(device => device.Cell)
+                .Select(cell => cell.Count(device => world.IsMalicious[device.Id])));
+    }
+
     [Fact]
     public void Attackers_beyond_half_of_every_cell_keep_their_number()
     {

@@ -25,6 +25,22 @@ public class MaliciousMecNodeTests
     public void A_lying_node_shuts_out_the_honest_devices_of_its_cell(string scheme) =>
         Assert.Equal(8, SchemeRuns.Run(scheme, OneNode, "attacks.mec-attack=lie").Last.Counts.Aggregated);
 
+    /// <summary>Five of seven sites are a quorum. The liar passes on one of its four devices.</summary>
+    [Theory]
+    [InlineData("flchain", "false", 17)]
+    [InlineData("flchain-edge", "false", 17)]
+    [InlineData("flchain-edge", "true", 25)]
+    public void A_leader_omits_the_sites_that_the_quorum_can_spare_unless_all_have_their_updates(
+        string scheme, string hasBroadcast, int used)
+    {
+        var run = SchemeRuns.Run(
+            scheme, OneNode, "attacks.mec-attack=omit", "attacks.placement=with-sites", "network.mec-nodes=7",
+            "attacks.malicious-fraction=0.01", "episodes=7", $"consensus.early-broadcast={hasBroadcast}");
+
+        // The first site leads last.
+        Assert.Equal([25, 25, 25, 25, 25, 25, used], run.Reports.Select(report => report.Counts.Aggregated));
+    }
+
     [Fact]
     public void A_node_cannot_lie_about_certified_verdicts()
     {

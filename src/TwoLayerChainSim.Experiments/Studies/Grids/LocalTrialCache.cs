@@ -1,0 +1,33 @@
+using System.Collections.Concurrent;
+using TwoLayerChainSim.Model.Schemes.TwoLayer;
+
+namespace TwoLayerChainSim.Experiments.Studies;
+
+/// <summary>All inputs of a local chain's trial, among points that differ only in their numbers of attackers.</summary>
+/// <param name="MaliciousDevices">The number of malicious devices in the whole network.</param>
+internal readonly record struct LocalTrial(int Number, int Cell, bool IsSiteByzantine, int MaliciousDevices);
+
+/// <summary>The outcomes of local chains' trials, which do not depend on the other Byzantine sites.</summary>
+internal sealed class LocalTrialCache
+{
+    private const int MaxEntries = 500_000;
+
+    private readonly ConcurrentDictionary<LocalTrial, TrialEnd> _outcomes = new();
+    private int _entries;
+
+    public TrialEnd GetOrAdd(LocalTrial trial, Func<TrialEnd> simulate)
+    {
+        if (_outcomes.TryGetValue(trial, out var outcome))
+        {
+            return outcome;
+        }
+
+        outcome = simulate();
+        if (_entries < MaxEntries && _outcomes.TryAdd(trial, outcome))
+        {
+            Interlocked.Increment(ref _entries);
+        }
+
+        return outcome;
+    }
+}
