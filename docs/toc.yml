@@ -13,7 +13,6 @@ items:
       - href: guides/compare.md
       - href: guides/plan.md
       - href: guides/stress.md
-      - href: guides/attack-suite.md
       - href: guides/explore.md
       - href: guides/why.md
       - href: guides/assumptions.md
@@ -37,6 +36,7 @@ items:
       - href: model/devices.md
       - href: model/chains.md
       - href: model/attacks.md
+      - href: model/faults.md
       - href: model/privacy.md
       - href: model/incentives.md
       - name: Designs
@@ -72,6 +72,8 @@ items:
       - href: reference/commands.md
       - href: reference/studies.md
       - href: reference/plan.md
+      - href: reference/stress.md
+      - href: reference/attack-suite.md
       - href: reference/keys.md
       - href: ../topologies/README.md
       - href: reference/answers.md
