@@ -13,6 +13,9 @@ internal sealed record LimitAttack(SuiteAttack Definition, string Words)
     /// <summary>The attack's own choice of <c>attacks.placement</c>; null for none.</summary>
     public string? Placement { get; init; }
 
+    /// <summary>The attacks of which one must come near a break before this is tried; empty for none.</summary>
+    public ImmutableArray<string> FollowsUp { get; init; } = [];
+
     /// <summary>True if it is tried with one attacker before the search, because that often suffices.</summary>
     public bool IsTriedAlone { get; init; }
 
@@ -87,7 +90,7 @@ internal static class LimitAttacks
     {
         LimitKind.DevicesModel when system.Former.StressTriesFewerAttacks => OfSuiteOnModel,
         LimitKind.DevicesModel =>
-            AddFewestPerSite([.. ListOwn(system), .. OfSuiteOnModel, .. ListBeyondSuite(system)], system),
+            AddPlacements([.. ListOwn(system), .. OfSuiteOnModel, .. ListBeyondSuite(system)], system),
         LimitKind.DevicesLedger => OnLocalLedger,
         LimitKind.SitesModel => ListOfSitesOnModel(system),
         _ => [Place(Sites, "together"), Spread(Sites)],
@@ -97,17 +100,22 @@ internal static class LimitAttacks
     public static bool CanLeaderOmit(ScenarioSettings settings) =>
         SchemeCatalog.Find(settings.Scheme).Reads("flchain.transfer") && !settings.World.Chain.EarlyBroadcast;
 
-    /// <summary>Repeats the attacks with several identities in the places that need the fewest devices.</summary>
+    /// <summary>Repeats the attacks with several identities in the places that suit a robust rule.</summary>
     /// <remarks>A mean follows attackers wherever they are.</remarks>
-    private static LimitAttack[] AddFewestPerSite(LimitAttack[] attacks, ResolvedScenario system)
+    private static LimitAttack[] AddPlacements(LimitAttack[] attacks, ResolvedScenario system)
     {
         var world = system.Settings.World;
         var hasRobustSites = world.CountToleratedInCell(world.DevicesPerMec + 1) > 0;
-        var placed =
+        var placed = (
             from attack in hasRobustSites && !system.Former.StressSharesNoRuns ? attacks : []
             where attack.Definition.Settings.Contains(AttackSuite.Sybils) && attack.Placement is null
-            select Place(attack with { IsTriedAlone = false }, "fewest-per-cell", suffix: "fewest");
-        return [.. attacks, .. placed];
+            let unplaced = attack with { IsTriedAlone = false }
+            let fewest = Place(unplaced, "fewest-per-cell", suffix: "fewest")
+
+            // A device that cannot hold its site still moves the median to the edge of the honest updates.
+            let thin = Place(unplaced, "one-per-cell", suffix: "thin") with { FollowsUp = [attack.Name, fewest.Name] }
+            select (Fewest: fewest, Thin: thin)).ToArray();
+        return [.. attacks, .. placed.Select(forms => forms.Fewest), .. placed.Select(forms => forms.Thin)];
     }
 
     private static LimitAttack[] ListOfSitesOnModel(ResolvedScenario system)

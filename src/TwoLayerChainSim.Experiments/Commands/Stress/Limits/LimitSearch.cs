@@ -99,6 +99,9 @@ internal sealed class LimitSearch(LimitQuestion question, Func<RunKey, Replicati
         var alone = question.Attacks.Where(attack => attack.IsTriedAlone);
         var unsettled = limit.Samples.Where(one => one.Broken is [_, ..] && reached.Contains(one.Trial.Count))
             .Where(one => one == limit.Break || one.Trial.Count != limit.Break?.Trial.Count);
+        var nearBreak = limit.Samples.Where(one => one.Runs.Any(run => !run.IsFarFromBreak))
+            .Where(one => reached.Contains(one.Trial.Count)).Select(one => one.Attack.Name).ToHashSet();
+        var promising = question.Attacks.Where(one => one.FollowsUp.IsEmpty || nearBreak.Overlaps(one.FollowsUp));
 
         // More sites can do less harm, because they stall the chain, so each attack gets all of their counts.
         var climbing = question.IsOfSites ? question.Attacks : question.Attacks[..1];
@@ -107,7 +110,7 @@ internal sealed class LimitSearch(LimitQuestion question, Func<RunKey, Replicati
             new(unsettled.Select(Settle)),
             new(TryOnce(alone, held.Take(1))),
             new(TryOnce(climbing, limit.Break is null ? reached : held)),
-            new(ListUnrefuted(limit, question.Attacks, isLong: false), question.IsOfModel ? Width : 1),
+            new(ListUnrefuted(limit, promising, isLong: false), question.IsOfModel ? Width : 1),
             new(ListUnrefuted(limit, SelectForConfirmation(limit), isLong: true)),
             new(TryOnce(SelectForChart(limit), reached)),
         ];

@@ -6,6 +6,7 @@ public class AttackerPlacementTests
     [Theory]
     [InlineData("together", 0.5, new[] { 4, 2, 0 })]
     [InlineData("half-cells", 0.42, new[] { 2, 2, 1 })]
+    [InlineData("one-per-cell", 0.17, new[] { 1, 1, 0 })]
     public void Devices_take_one_cell_after_the_other(string placement, double share, int[] expected)
     {
         var world = SchemeRuns.World(
