@@ -28,7 +28,9 @@ def format_options(settings: Mapping[str, Any], options: Mapping[str, Any]) -> l
             flag = f"--{name.replace('_', '-')}"
             if _is_boolean(item):
                 words += [flag] if item else []
-            elif name == "ignore" and is_list(item):
+            elif name == "columns" and isinstance(item, Mapping):
+                words += format_options({}, {name: [f"{old}={new}" for old, new in item.items()]})
+            elif name in ("ignore", "categories", "columns") and is_list(item):
                 # A heading may contain anything that YAML would read otherwise.
                 words += [flag, f"[{', '.join(_quote(str(heading)) for heading in item)}]"]
             elif item is not None:

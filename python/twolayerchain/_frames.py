@@ -12,7 +12,7 @@ from typing import Any
 
 from . import _arguments
 
-_COLUMN_OPTIONS = ("label", "device_column", "site_column", "ignore")
+_COLUMN_OPTIONS = ("label", "device_column", "site_column", "ignore", "categories")
 
 
 class UnknownColumnError(Exception):
@@ -45,7 +45,17 @@ class FrameFile:
             for name in names if option.replace("-", "_") in _COLUMN_OPTIONS else []:
                 if str(name).isdigit() and str(name) not in headings:
                     raise UnknownColumnError(f"{option}: data has no column {name!r}; its columns are {headings[:30]}")
-        return {**options, "data": self._path}
+        named = options.get("categories") or []
+        categories = [*map(str, named if _arguments.is_list(named) else [named]), *self._list_coded_columns()]
+        return {**options, "categories": list(dict.fromkeys(categories)) or None, "data": self._path}
+
+    def _list_coded_columns(self) -> list[str]:
+        """Returns the columns of type category that the file would show as numbers."""
+        return [
+            str(position + 2) if list(self._frame.columns).count(heading) > 1 else heading
+            for position, (heading, kind) in enumerate(self._frame.dtypes.items())
+            if kind.name == "category" and heading and any(map(_is_number, kind.categories))
+        ]
 
     def rewrite_message(self, message: str) -> str:
         """Names the DataFrame's row in place of the file's line."""
@@ -69,7 +79,10 @@ def _flatten(frame: Any) -> Any:
     flat = (frame.reset_index(named) if named else frame).reset_index(drop=True)
     flat.columns = [_format_heading(name) for name in flat.columns]
     for position, kind in enumerate(flat.dtypes):
-        if kind.kind == "O":
+        if kind.name == "category":
+            cells = flat.iloc[:, position].astype(object).map(_join_lines)
+            flat.isetitem(position, cells.astype("category"))
+        elif kind.kind == "O":
             flat.isetitem(position, flat.iloc[:, position].map(_join_lines))
     return flat
 
@@ -77,6 +90,10 @@ def _flatten(frame: Any) -> Any:
 def _format_heading(name: Any) -> str:
     parts = name if isinstance(name, tuple) else (name,)
     return " ".join(" ".join(map(str, parts)).split())
+
+
+def _is_number(value: Any) -> bool:
+    return re.fullmatch(r"[-+]?[\d.,]+", str(value)) is not None
 
 
 def _join_lines(cell: Any) -> Any:

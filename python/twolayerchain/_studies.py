@@ -387,6 +387,9 @@ def _read_table(path: Path, design_names: Mapping[str, str]) -> pandas.DataFrame
         types.update(dict.fromkeys(_LEDGER_TEXTS, str))
         types.update(dict.fromkeys(_LEDGER_INTEGERS, "Int64"))
     table = pandas.read_csv(path, keep_default_na=False, na_values=[""], dtype=types)
+    for column in table.columns.intersection(["device_name", "site_name"]):
+        # An apostrophe keeps a spreadsheet from running such a name as a formula.
+        table[column] = table[column].str.replace(r"\A'(?='*\s*[=+@-])", "", regex=True)
 
     def name_design(scheme: str) -> str:
         # The search of stress marks its runs with this prefix.

@@ -12,6 +12,9 @@ internal static class QuestionOptions
         .. SharedOptions.DataOptions, SharedOptions.Set,
     ];
 
+    /// <summary>The options that name files of measurements.</summary>
+    public static Option[] Files => [ByFlag[Flag.Network], ByFlag[Flag.Traces]];
+
     public static Question Read(string? file, ParseResult parsed) => new()
     {
         File = file,

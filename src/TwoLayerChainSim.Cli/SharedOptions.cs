@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Model.Tables;
+
 namespace TwoLayerChainSim.Cli;
 
 /// <summary>
@@ -29,11 +31,18 @@ internal static class SharedOptions
         (CreateTextOption("--site-column", "Column that names the sites", "name"), DataFiles.SiteKey),
     ];
 
-    private static Option<string[]> Ignore { get; } =
-        new("--ignore") { Description = "Columns to leave out", HelpName = "a,b" };
+    private static ImmutableArray<(Option<string[]> Option, string Key)> ColumnListOptions { get; } =
+    [
+        (new("--ignore") { Description = "Columns to leave out", HelpName = "a,b" }, DataFiles.IgnoreKey),
+        (new("--categories") { Description = "Columns whose numbers are codes", HelpName = "a,b" },
+            DataFiles.CategoriesKey),
+        (new(ColumnNames.Option) { Description = "Rename columns of --traces or --network", HelpName = "old=new" },
+            ScenarioSettings.ColumnsKey),
+    ];
 
     /// <summary>The options that name the data and the columns of a table.</summary>
-    public static Option[] DataOptions => [Data, .. ColumnOptions.Select(column => column.Option), Ignore];
+    public static Option[] DataOptions =>
+        [Data, .. ColumnOptions.Select(one => one.Option), .. ColumnListOptions.Select(one => one.Option)];
 
     public static Option<string?> Scheme { get; } = WithCompletions(
         CreateTextOption("--scheme", "The one design to simulate; see list", "name"), GetChoices("scheme"));
@@ -191,8 +200,13 @@ internal static class SharedOptions
             }
         }
 
-        if (parsed.GetValue(Ignore) is [_, ..] lists)
+        foreach (var (option, key) in ColumnListOptions)
         {
+            if (parsed.GetValue(option) is not [_, ..] lists)
+            {
+                continue;
+            }
+
             // The key has no duplicates, so values that share a piece, as "Weight" and "Weight, kg" do, stay whole.
             string[] pieces = [.. lists.SelectMany(list => list.Split(',', StringSplitOptions.RemoveEmptyEntries))];
             var names = pieces.Distinct().Count() == pieces.Length ? pieces : lists.Distinct();
@@ -201,8 +215,8 @@ internal static class SharedOptions
             var isList = lists is [['[', .. var items, ']']]
                 && (items.AsSpan().ContainsAny('"', '\'') || !items.Contains(']'));
             yield return isList
-                ? new ScenarioOverride(DataFiles.IgnoreKey, lists[0], Ignore.Name)
-                : ScenarioOverride.OfList(DataFiles.IgnoreKey, names, Ignore.Name);
+                ? new ScenarioOverride(key, lists[0], option.Name)
+                : ScenarioOverride.OfList(key, names, option.Name);
         }
 
         if (DataOption.GetFolder(parsed.GetValue(Data)) is { } folder)

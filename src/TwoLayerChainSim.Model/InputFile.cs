@@ -13,6 +13,9 @@ internal static class InputFile
     /// <summary>The maximum content of a file that is held in memory as one text, in bytes.</summary>
     public const long MaximumTextBytes = 250 * Megabyte;
 
+    /// <summary>Excel's workbooks are ZIP archives too.</summary>
+    private const string ZipSignature = "PK\u0003\u0004";
+
     private const int Megabyte = 1_000_000;
 
     /// <summary>The maximum content of a gzip file, in bytes. A small gzip file can expand a thousand times.</summary>
@@ -85,8 +88,7 @@ internal static class InputFile
         using var copy = new MemoryStream();
         content.CopyTo(copy);
         var bytes = copy.ToArray();
-        var hasZipSignature = bytes is [(byte)'P', (byte)'K', 3, 4, ..]; // Excel workbooks are ZIP archives too.
-        if (hasZipSignature)
+        if (bytes.AsSpan().StartsWith(Encoding.ASCII.GetBytes(ZipSignature)))
         {
             throw new IOException(ArchiveProblem);
         }
@@ -102,30 +104,23 @@ internal static class InputFile
         }
     });
 
-    /// <summary>Reads a file in the encoding that <see cref="ReadText(string)"/> would take, but as a stream.</summary>
-    /// <param name="read">It is called a second time if the file turns out not to be UTF-8.</param>
-    /// <exception cref="IOException">The file cannot be read, is damaged, or is too large.</exception>
-    public static T ReadAsText<T>(string path, Func<TextReader, T> read)
-    {
-        T ReadIn(Encoding encoding) => Read(path, content =>
+    /// <summary>Lets a reader open a file several times, in the encoding of <see cref="ReadText(string)"/>.</summary>
+    /// <exception cref="IOException">The file cannot be read, is damaged, is too large, or is no text.</exception>
+    public static T ReadRepeatedly<T>(string path, long maximumBytes, Func<Func<TextReader>, T> read) =>
+        Read(path, maximumBytes, content =>
         {
-            using var text = new StreamReader(content, encoding, bufferSize: 1 << 16);
-            return read(text);
-        });
+            if (ReadBeginning(path, ZipSignature.Length) == ZipSignature)
+            {
+                throw new IOException($"{path}: {ArchiveProblem}");
+            }
 
-        try
-        {
-            return ReadIn(StrictUtf8);
-        }
-        catch (DecoderFallbackException)
-        {
-            return ReadIn(Encoding.Latin1);
-        }
-    }
+            var encoding = FindEncoding(content);
+            return read(() => new StreamReader(Open(path), encoding, bufferSize: 1 << 16));
+        });
 
     /// <summary>Counts line breaks without storing the content, and stops as soon as they exceed a number.</summary>
     /// <exception cref="IOException">The file cannot be read or is damaged.</exception>
-    public static bool HasMoreLinesThan(string path, long maximum) => Read(path, maximumBytes: null, content =>
+    public static long CountLinesUpTo(string path, long maximum) => Read(path, maximumBytes: null, content =>
     {
         var buffer = new byte[1 << 16];
         long feeds = 0, returns = 0, totalBytes = 0;
@@ -138,7 +133,7 @@ internal static class InputFile
             totalBytes += content is GZipStream ? count : 0;
         }
 
-        return Math.Max(feeds, returns) > maximum;
+        return Math.Max(feeds, returns);
     });
 
     private static T Read<T>(string path, long? maximumBytes, Func<Stream, T> read)
@@ -161,6 +156,25 @@ internal static class InputFile
         catch (OutOfMemoryException)
         {
             throw new IOException($"{path}: the file does not fit into memory; keep only the part that you need");
+        }
+    }
+
+    private static Encoding FindEncoding(Stream content)
+    {
+        using var text = new StreamReader(content, StrictUtf8, bufferSize: 1 << 16, leaveOpen: true);
+        var buffer = new char[1 << 16];
+        try
+        {
+            while (text.Read(buffer) > 0)
+            {
+                // Decoding alone finds the bytes that are not UTF-8.
+            }
+
+            return StrictUtf8;
+        }
+        catch (DecoderFallbackException)
+        {
+            return Encoding.Latin1;
         }
     }
 

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using TwoLayerChainSim.Experiments.Studies.Programs;
 using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Tables;
 
 namespace TwoLayerChainSim.Cli.Commands;
 
@@ -14,20 +15,26 @@ internal sealed class ValidateCommand(Terminal terminal) : ICliCommand
     public Command Create()
     {
         var file = SharedOptions.CreateFileArgument(
-            "Scenario file or built-in name; a table in --data needs none", isRequired: false);
+            "Scenario file or built-in name; a file in --data, --network or --traces needs none", isRequired: false);
         var command = new CommandWithExample(
             "validate", "Checks a scenario or a table, and lists what is wrong with it",
             example: "validate topologies/feng2022.yaml",
-            file, [SharedOptions.Scheme, .. SharedOptions.ScenarioOptions]);
+            file, [SharedOptions.Scheme, .. QuestionOptions.Files, .. SharedOptions.ScenarioOptions]);
         command.SetAction(parsed => Validate(parsed.GetValue(file), parsed));
         return command;
     }
 
     private int Validate(string? scenarioFile, ParseResult parsed)
     {
-        var file = scenarioFile ?? parsed.GetValue(SharedOptions.Data)
-            ?? throw new InputException("validate needs a scenario file, or a table with --data and --label");
+        var question = QuestionOptions.Read(scenarioFile, parsed);
+        var file = scenarioFile ?? parsed.GetValue(SharedOptions.Data) ?? question.Flags.Values.Order().FirstOrDefault()
+            ?? throw new InputException(
+                "validate needs a scenario file, a table with --data and --label, or --network or --traces");
         var read = ScenarioSource.Read(scenarioFile, parsed);
+        if (scenarioFile is null && !question.Sets(Flag.Devices.Key) && read.Scenario is { } own)
+        {
+            read = read with { Scenario = SampleShares.FitDevicesToTable(own) };
+        }
 
         var result = DryRun.Check(read);
         var table = CreateDiagnosticsTable(result);
@@ -44,9 +51,19 @@ internal sealed class ValidateCommand(Terminal terminal) : ICliCommand
             document["columns"] = TableWriter.ToJson(CreateColumnTable(data));
         }
 
+        ReadReport[] reports = result.Scenario is { } valid ? [.. new RunFactory(valid, data: null).FileReports] : [];
+        if (reports.Length > 0)
+        {
+            document["files"] = new JsonArray([.. reports.Select(report => new JsonObject
+            {
+                ["file"] = report.Location,
+                ["columns"] = TableWriter.ToJson(CreateUseTable(report)),
+            })]);
+        }
+
         terminal.Write(
             parsed.GetValue(SharedOptions.Format)!, document, csvTable: table,
-            writeText: () => PrintSummary(scenarioFile, file, result, data));
+            writeText: () => PrintSummary(scenarioFile, file, result, data, reports));
 
         // These lines go to standard error whatever the output format is, as they do when a study runs.
         foreach (var warning in data?.AllWarnings ?? [])
@@ -67,8 +84,15 @@ internal sealed class ValidateCommand(Terminal terminal) : ICliCommand
         return result.Scenario is null ? ExitCodes.BadInput : ExitCodes.Done;
     }
 
-    private void PrintSummary(string? scenarioFile, string file, ScenarioReadResult result, EncodedTable? data)
+    private void PrintSummary(
+        string? scenarioFile, string file, ScenarioReadResult result, EncodedTable? data, ReadReport[] reports)
     {
+        foreach (var table in reports.Select(CreateUseTable).Where(table => table.Rows.Any()))
+        {
+            terminal.WriteAsText([table]);
+            terminal.Out.WriteLine();
+        }
+
         if (data is not null)
         {
             PrintTable(data);
@@ -105,6 +129,12 @@ internal sealed class ValidateCommand(Terminal terminal) : ICliCommand
             new("why", column => column.Item.Reason),
         ],
         data.Columns.Index());
+
+    private static ResultTable CreateUseTable(ReadReport report) => ResultTable.Of(
+        "columns",
+        title: Path.GetFileName(report.Location),
+        [new("column", field => InputFile.Quote(field.Name)), new("use", field => field.Use)],
+        report.Used.Concat(report.Ignored.Select(field => new UsedField(field.Name, "ignored"))));
 
     private static ResultTable CreateDiagnosticsTable(ScenarioReadResult result) => ResultTable.Of(
         "diagnostics",

@@ -1,4 +1,6 @@
 using System.Security.Cryptography;
+using System.Text;
+using TwoLayerChainSim.Model.Tables;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
 
@@ -57,7 +59,7 @@ internal static class InputFiles
             Directory.Exists(copies) ? Directory.GetDirectories(copies, "*", new EnumerationOptions()) : [];
         return keyFolders.Order(StringComparer.Ordinal)
             .Select(keyFolder => Path.Combine(keyFolder, Path.GetFileName(name)))
-            .Where(File.Exists);
+            .Where(Path.Exists);
     }
 
     /// <summary>Lists the existing files with this name in the folder and in the folders above it.</summary>
@@ -67,7 +69,7 @@ internal static class InputFiles
         for (var level = 0; level < MaxLevels && above is not null; level++)
         {
             var path = Path.GetFullPath(name, above);
-            if (File.Exists(path))
+            if (Path.Exists(path))
             {
                 yield return path;
             }
@@ -76,8 +78,15 @@ internal static class InputFiles
         }
     }
 
+    /// <summary>Hashes a file, or the names and contents of the logs in a folder.</summary>
     public static string HashFile(string path)
     {
+        if (Directory.Exists(path))
+        {
+            var logs = InputFolder.ListFiles(path).Select(log => $"{HashFile(log)} {InputFolder.GetName(path, log)}\n");
+            return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Concat(logs))));
+        }
+
         using var file = new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
         return Convert.ToHexStringLower(SHA256.HashData(file));
     }

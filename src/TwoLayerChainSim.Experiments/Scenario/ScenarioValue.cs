@@ -29,6 +29,9 @@ internal sealed record ScenarioValue(string Yaml, string Text, double Number, Im
     /// </summary>
     public string FileName { get; init; } = "";
 
+    /// <summary>The items of the key <c>columns</c>, with which the file is read; empty for other values.</summary>
+    public ImmutableArray<string> Columns { get; init; } = [];
+
     /// <summary>
     /// Converts a choice to the enumeration member of the same name (<c>hot-spot</c> to <c>HotSpot</c>).
     /// </summary>

@@ -22,12 +22,14 @@ public class LayeringTests
 
     private static readonly Dictionary<string, string[]> MayUse = new()
     {
-        ["Model.World"] = [],
+        ["Model.Tables"] = [],
+        ["Model.World"] = ["Model.Tables"],
         ["Model.Ledger"] = [],
         ["Model.Learning"] = [],
         ["Model.Consensus"] = ["Model.World", "Model.Ledger"],
         ["Model.Incentives"] = ["Model.Ledger", "Model.Learning"],
-        ["Model.Schemes"] = ["Model.World", "Model.Ledger", "Model.Learning", "Model.Consensus", "Model.Incentives"],
+        ["Model.Schemes"] =
+            ["Model.Tables", "Model.World", "Model.Ledger", "Model.Learning", "Model.Consensus", "Model.Incentives"],
         ["Experiments.Scenario"] = InExperiments(),
         ["Experiments.Measurements"] = InExperiments("Scenario"),
         ["Experiments.Studies"] = InExperiments("Scenario", "Measurements"),

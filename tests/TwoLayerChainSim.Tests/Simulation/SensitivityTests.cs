@@ -53,6 +53,7 @@ public class SensitivityTests
     [
         // See TableReaderTests and UnequalDataTests:
         "learning.label", "learning.device-column", "learning.site-column", "learning.ignore", "learning.table-rules",
+        "learning.categories", "columns",
 
         // And programs, in the folder Programs:
         "learning.data", "learning.data-directory", "learning.data-sha256", "learning.split",

@@ -1,10 +1,10 @@
 using System.Text.RegularExpressions;
-using CsvHelper;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Tables;
 using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Studies.Calibration;
@@ -44,9 +44,6 @@ internal sealed partial class MeasuredFile
     private const double MinValue = 1e-15;
     private const double MaxValue = 1e18;
 
-    /// <summary>The words that R, pandas and spreadsheets write for a missing value.</summary>
-    private static readonly string[] MissingValues = ["NA", "N/A", "#N/A", "<NA>", "NaN", "nan"];
-
     private readonly string[] _columns;
 
     /// <summary>The number parser, which infers from the whole file whether decimals have a point or a comma.</summary>
@@ -56,24 +53,17 @@ internal sealed partial class MeasuredFile
     public MeasuredFile(string path)
     {
         Path = path;
-        var (lines, separator) = ReadLines();
-        var header = lines.FindIndex(line => line.Cells.Contains("metric", StringComparer.OrdinalIgnoreCase));
-        if (header < 0)
-        {
-            throw Error(line: 1, column: "", "found no header; start the file with metric,value,unit");
-        }
-
-        _columns = [.. lines[header].Cells.Select(name => ScenarioKeys.GetCurrentName(name.ToLowerInvariant()))];
-        CheckColumns(lines[header].Number);
-        var body = lines[(header + 1)..];
+        var (table, body) = ReadTable();
+        var headingLine = table.FirstRow.Line;
+        _columns = [.. table.Headings.Select(name => ScenarioKeys.GetCurrentName(name.ToLowerInvariant()))];
+        CheckColumns(headingLine);
         if (body.Count is 0 or > MaxRows)
         {
             throw Error(
-                lines[header].Number, "", $"found {(body.Count == 0 ? "no" : "too many")} measurements",
-                $"1 to {MaxRows} rows");
+                headingLine, "", $"found {(body.Count == 0 ? "no" : "too many")} measurements", $"1 to {MaxRows} rows");
         }
 
-        _numbers = new CellNumbers(separator);
+        _numbers = table.Numbers;
         foreach (var (column, cell) in body.SelectMany(line => line.Cells.Index()))
         {
             if (IsNumberColumn(_columns.ElementAtOrDefault(column) ?? ""))
@@ -85,8 +75,8 @@ internal sealed partial class MeasuredFile
         var ignored = IgnoredField.ListColumns(
             _columns, column => MeasuredColumns.IsKnown(_columns[column]), body.Select(line => line.Cells));
         var message = ReadDiagnostics.DescribeIgnored(ignored, hints: [], "only scenario keys change the setup");
-        Warnings = message is null ? [] : [message with { Origin = new ValueOrigin($"{Path}:{lines[header].Number}") }];
-        var rows = body.ConvertAll(line => ReadRow(line.Number, line.Cells));
+        Warnings = message is null ? [] : [message with { Origin = new ValueOrigin(table.Location) }];
+        var rows = body.ConvertAll(line => ReadRow(line.Line, line.Cells));
         var marksFittedRows = rows.Exists(row => row.IsFitted);
         HasMarks = marksFittedRows;
 
@@ -114,43 +104,29 @@ internal sealed partial class MeasuredFile
         int line, string column, string problem, string? allowed = null, string? suggestion = null) =>
             new([new ScenarioDiagnostic(Severity.Error, new($"{Path}:{line}"), column, problem, allowed, suggestion)]);
 
-    private (List<(int Number, string[] Cells)> Lines, char Separator) ReadLines()
+    /// <summary>Returns the headings and at most one row beyond the limit. Gaps become empty cells.</summary>
+    private (UserTable Table, List<TableRow> Rows) ReadTable()
     {
+        (UserTable, List<TableRow>) Read(TableSource source)
+        {
+            var table = UserTable.ListReadings(source).FirstOrDefault(one => one.FindColumn("metric") is not null)
+                ?? throw Error(line: 1, column: "", "found no header; start the file with metric,value,unit");
+            var rows = table.ReadRows(allowsExtraCells: true)
+                .Select(row => row with { Cells = Array.ConvertAll(row.Cells, cell => Gaps.IsGap(cell) ? "" : cell) });
+            return (table, [.. rows.Where(row => row.Length > 0).Take(MaxRows + 1)]);
+        }
+
         try
         {
-            var text = File.Exists(Path) ? InputFile.ReadText(Path) : throw new IOException("there is no such file");
-
-            // Data cells may hold lists with commas, so the separator is detected from the header alone.
-            var header = text.Split('\n', '\r').FirstOrDefault(
-                line => !line.StartsWith('#') && line.Contains("metric", StringComparison.OrdinalIgnoreCase), "");
-            var separator = ",;\t|".MaxBy(sign => header.Count(character => character == sign));
-
-            // SpreadsheetText keeps a row that starts with an error such as #DIV/0! from being skipped as a comment.
-            using var table = new SpreadsheetText(new StringReader(text));
-            using var csv = CsvReader.Create(table, new()
-            {
-                HasHeader = false,
-                CommentPrefix = '#',
-                Separator = separator,
-                TrackLineNumbers = true,
-                TrimWhitespace = true,
-            });
-            var lines = new List<(int, string[])>();
-
-            // Stop well beyond the row limit, which the constructor reports. Missing values become empty cells.
-            while (lines.Count < 2 * MaxRows && csv.Read())
-            {
-                var cells = Array.ConvertAll(
-                    csv.Current.ToArray(), cell => MissingValues.Contains(cell.Trim()) ? "" : cell.Trim());
-                if (Array.Exists(cells, cell => cell.Length > 0))
-                {
-                    lines.Add(((int)csv.LineNumber, cells));
-                }
-            }
-
-            return (lines, separator);
+            return File.Exists(Path)
+                ? TableSource.Read(Path, names: null, Read)
+                : throw new IOException("there is no such file");
         }
-        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or CsvFormatException)
+        catch (TableException exception)
+        {
+            throw new InputException(exception.Message, exception);
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
             throw new InputException($"{Path} cannot be read: {exception.Message}", exception);
         }

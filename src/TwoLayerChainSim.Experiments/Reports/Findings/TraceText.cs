@@ -62,7 +62,9 @@ internal static class TraceText
         if (scaled.Length > 0)
         {
             var (down, up) = (traces.Downlinks, traces.Uplinks);
-            var uplink = isBrief ? "" : $" (uplink: {FormatRate(up.Median)} and {FormatRate(up.Slowest)})";
+            var uplink = isBrief && up == down
+                ? ""
+                : $" (uplink: {FormatRate(up.Median)} and {FormatRate(up.Slowest)})";
             facts.Add(
                 $"median downlink {FormatRate(down.Median)} Mbit/s, slowest {FormatRate(down.Slowest)} Mbit/s{uplink}");
             if (scaled.Any(devices => devices is not { UplinkFactor: 1, DownlinkFactor: 1 }))
@@ -86,6 +88,7 @@ internal static class TraceText
 
         var source = traces.BelongTo(worlds[0].DeviceList)
             ? $"Each device replays its own trace of {traces.FileName}"
+            : traces.All.Length == 1 ? $"All devices replay the one trace of {traces.FileName}"
             : $"Devices draw at random from the {Phrases.Count([traces.All.Length], "trace")} of {traces.FileName}";
         return facts.Count == 0 ? $"{source}." : $"{source}: {string.Join("; ", facts)}.";
     }

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using TwoLayerChainSim.Model.Tables;
 using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
@@ -6,13 +7,8 @@ namespace TwoLayerChainSim.Experiments.Scenario;
 /// <summary>The meaning of single cells of a table.</summary>
 internal static partial class CellValues
 {
-    private static readonly HashSet<string> Gaps =
-        new(["", "?", "NA", "N/A", "n.a.", "#N/A", "<NA>", "NaN", "null", @"\N"], StringComparer.OrdinalIgnoreCase);
-
-    public static bool IsGap(string cell) => Gaps.Contains(cell);
-
     /// <summary>Returns true for any gap among numbers. Among words, some of these are categories.</summary>
-    public static bool IsMissingNumber(string cell) => IsGap(cell) || NoNumber().IsMatch(cell);
+    public static bool IsMissingNumber(string cell) => Gaps.IsMissing(cell) || NoNumber().IsMatch(cell);
 
     /// <summary>Returns true for a number with a unit or a bound, such as "12 kg" or "&lt;0.5".</summary>
     public static bool IsQuantity(string cell) => Quantity().IsMatch(cell);
@@ -24,7 +20,7 @@ internal static partial class CellValues
     /// <returns>NaN for a cell that is no number.</returns>
     public static double[] ParseNumbers(string[] cells, Func<int, CellNumbers> getFormat)
     {
-        var first = cells.FirstOrDefault(cell => !IsGap(cell), "");
+        var first = cells.FirstOrDefault(cell => !Gaps.IsGap(cell), "");
         var unit = Unit().Match(first).Groups[1].Value;
         var values = new double[cells.Length];
         for (var i = 0; i < cells.Length; i++)
@@ -50,7 +46,7 @@ internal static partial class CellValues
     }
 
     [GeneratedRegex(
-        @"\A([-–—.]+|none|missing|[-+]?inf(inity)?|#\D.*)\z", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+        @"\A([-–—.]+|missing|[-+]?inf(inity)?|#\D.*)\z", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex NoNumber();
 
     [GeneratedRegex(@"\A[-+0-9.,]+ ([^0-9]{1,6})\z")]

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Tables;
 using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
@@ -42,8 +43,9 @@ internal sealed class ColumnReader
         _formats = Array.ConvertAll(rows.Indices, row => formats[GetSeparator(row)]);
     }
 
+    /// <param name="isCategory">True if the user said that the column has categories.</param>
     /// <exception cref="DataFormatException">A column of numbers has a stray word or an ambiguous number.</exception>
-    public InputColumn Read(int column)
+    public InputColumn Read(int column, bool isCategory)
     {
         var heading = _text.Headings[column];
         var cells = _rows.ReadCells(column);
@@ -53,11 +55,12 @@ internal sealed class ColumnReader
             .. Enumerable.Range(0, cells.Length)
                 .Where(index => double.IsNaN(numbers[index]) && !CellValues.IsMissingNumber(cells[index])),
         ];
-        if (HasCategories(heading, cells, numbers, Array.ConvertAll(words, index => cells[index])))
+        var texts = Array.ConvertAll(words, index => cells[index]);
+        if (HasCategories(heading, cells, numbers, texts) || (isCategory && texts.Length > 0))
         {
             return cells.Distinct().Skip(MaximumSpellings).Any()
                 ? InputColumn.FromFreeTexts(heading, cells)
-                : InputColumn.FromTexts(heading, cells, CellValues.IsGap, _rules);
+                : InputColumn.FromTexts(heading, cells, Gaps.IsGap, _rules);
         }
 
         if (words.Length > 0)
@@ -74,8 +77,8 @@ internal sealed class ColumnReader
             }
         }
 
-        return IsNumberedCategory(heading, numbers)
-            ? InputColumn.FromTexts(heading, Array.ConvertAll(numbers, FormatCode), CellValues.IsGap, _rules)
+        return isCategory || IsNumberedCategory(heading, numbers)
+            ? InputColumn.FromTexts(heading, Array.ConvertAll(numbers, FormatCode), Gaps.IsGap, _rules)
             : new InputColumn(heading, numbers, Categories: []);
     }
 

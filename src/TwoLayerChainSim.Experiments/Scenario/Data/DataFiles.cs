@@ -14,6 +14,7 @@ internal sealed class DataFiles
     public const string DeviceKey = "learning.device-column";
     public const string SiteKey = "learning.site-column";
     public const string IgnoreKey = "learning.ignore";
+    public const string CategoriesKey = "learning.categories";
     public const string RulesKey = "learning.table-rules";
     public const string SamplesKey = "learning.samples-per-device";
 
@@ -92,7 +93,7 @@ internal sealed class DataFiles
         string[] reading =
         [
             learning.Split, $"{columns.Rules}", columns.Label, columns.DeviceColumn, columns.SiteColumn,
-            .. columns.Ignore,
+            .. columns.Ignore, CategoriesKey, .. columns.Categories,
         ];
         return Known.GetOrCreateValue(path).GetOrAdd(string.Join('\n', reading), _ => new DataFiles(learning));
     }

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Tables;
 using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
@@ -40,7 +41,7 @@ internal sealed record InputColumn(string Heading, double[] Values, string[] Cat
         var indices = new Dictionary<string, int>();
         double Encode(string cell) => indices.TryAdd(cell, indices.Count) ? indices.Count - 1 : indices[cell];
 
-        var values = Array.ConvertAll(cells, cell => CellValues.IsGap(cell) ? double.NaN : Encode(cell));
+        var values = Array.ConvertAll(cells, cell => Gaps.IsGap(cell) ? double.NaN : Encode(cell));
         return new InputColumn(heading, values, [.. indices.Keys]);
     }
 

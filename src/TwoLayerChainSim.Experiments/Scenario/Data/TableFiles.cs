@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Tables;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
 
@@ -53,7 +54,7 @@ internal sealed partial class TableFiles
         }
 
         var subfolders = Directory.EnumerateDirectories(path).Order(StringComparer.Ordinal)
-            .Where(folder => !IsHidden(folder) && HoldsTables(folder));
+            .Where(folder => !InputFolder.IsIncidental(folder) && HoldsTables(folder));
         string[] unread = [.. files.Except(Paths), .. subfolders];
         if (unread.Length > 0)
         {
@@ -76,7 +77,7 @@ internal sealed partial class TableFiles
     /// <summary>Returns true for a text file, and for a folder that has nothing else.</summary>
     public static bool MayBeTable(string path) => Directory.Exists(path)
         ? Directory.EnumerateFileSystemEntries(path, "*", new EnumerationOptions())
-            .All(entry => HasTextExtension(entry) || IsHidden(entry) || Documentation().IsMatch(GetName(entry)))
+            .All(entry => HasTextExtension(entry) || InputFolder.IsIncidental(entry))
         : HasTextExtension(path);
 
     public static string GetSiteName(string path) => TextExtension().Replace(GetName(path), "");
@@ -126,16 +127,13 @@ internal sealed partial class TableFiles
     [
         .. Directory.EnumerateFiles(folder, "*", new EnumerationOptions())
             .Where(file => HasTextExtension(file) || OtherExtension().IsMatch(file))
-            .Where(file => !IsHidden(file) && !Documentation().IsMatch(GetName(file)))
+            .Where(file => !InputFolder.IsIncidental(file))
             .Order(StringComparer.Ordinal),
     ];
 
     /// <summary>Returns whether a folder has tables that are no results.</summary>
     private static bool HoldsTables(string folder) =>
         ListDataFiles(folder).Length > 0 && !File.Exists(System.IO.Path.Combine(folder, "config.yaml"));
-
-    /// <summary>Returns true for hidden files, and for the lock files of office programs.</summary>
-    private static bool IsHidden(string path) => GetName(path)[0] is '.' or '~';
 
     private static string QuoteNames(IEnumerable<string> paths) => TableText.Quote(paths.Select(GetName));
 
@@ -146,7 +144,4 @@ internal sealed partial class TableFiles
 
     [GeneratedRegex(@"\.(xlsx?|ods|parquet|feather|arff)\z", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex OtherExtension();
-
-    [GeneratedRegex(@"\A(readme|licen[cs]e)", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
-    private static partial Regex Documentation();
 }

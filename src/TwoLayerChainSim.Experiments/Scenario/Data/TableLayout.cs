@@ -1,11 +1,8 @@
-using CsvHelper;
 using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Tables;
 using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
-
-/// <summary>A line of a table that is not empty.</summary>
-internal readonly record struct TextRow(int Line, string[] Cells);
 
 /// <summary>The separator and the headings of one file, as its first rows show them.</summary>
 /// <param name="Line">The line of the headings; without them, that of the first row.</param>
@@ -14,7 +11,7 @@ internal sealed record TableLayout(char Separator, int Line, string[] Headings, 
 {
     public const int OpeningRows = 60;
 
-    private const char Space = ' ';
+    private const char Space = RowReader.Space;
 
     /// <summary>The share of the first rows that must have equally many words in a table with spaces.</summary>
     private const double RegularShare = 0.9;
@@ -50,8 +47,8 @@ internal sealed record TableLayout(char Separator, int Line, string[] Headings, 
         cells.Length == width ? cells : Array.FindAll(cells, cell => cell.Length > 0);
 
     /// <summary>Returns the rows below the headings.</summary>
-    /// <exception cref="CsvFormatException">A quotation mark is not closed.</exception>
-    public IEnumerable<TextRow> ReadRows(string text) =>
+    /// <exception cref="CsvHelper.CsvFormatException">A quotation mark is not closed.</exception>
+    public IEnumerable<TableRow> ReadRows(string text) =>
         Split(text, Separator).Where(row => HasHeadings ? row.Line > Line : row.Line >= Line);
 
     /// <summary>Counts the rows below the headings much faster than reading them would.</summary>
@@ -98,7 +95,7 @@ internal sealed record TableLayout(char Separator, int Line, string[] Headings, 
 
         // The first rows may have more gaps than most.
         var width = rows[first].Cells.Length;
-        var start = rows.Find(row => row.Cells.Length == width && CountTexts(row) >= 2);
+        var start = rows.First(row => row.Cells.Length == width && CountTexts(row) >= 2);
         return CreateWithoutHeadings(separator, start.Line, width);
     }
 
@@ -107,7 +104,12 @@ internal sealed record TableLayout(char Separator, int Line, string[] Headings, 
         var padded = ReadOpening(text, Space);
         var width = FindUsualWidth(padded);
         var rows = padded.ConvertAll(row => row with { Cells = RemovePadding(row.Cells, width) });
-        var first = rows.FindIndex(row => row.Cells.Length == width && !row.Cells[0].StartsWith('#'));
+        bool IsFull(TableRow row) => row.Cells.Length == width && !row.Cells[0].StartsWith('#');
+
+        // A title may have as many words as the table has columns.
+        var hasName = IsWord(options.Label) && options.Label != TableOptions.NoColumn;
+        var named = hasName ? rows.FindIndex(row => IsFull(row) && ContainsName(row.Cells, options.Label)) : -1;
+        var first = named >= 0 ? named : rows.FindIndex(IsFull);
         if (width < 2 || first < 0)
         {
             return None;
@@ -137,12 +139,17 @@ internal sealed record TableLayout(char Separator, int Line, string[] Headings, 
         separator, line, [.. Enumerable.Range(1, width).Select(position => $"{position}")], HasHeadings: false);
 
     /// <summary>Returns whether a row differs from the rows below it as headings do.</summary>
-    private static bool IsHeadingRow(TextRow row, List<TextRow> below, TableOptions options)
+    private static bool IsHeadingRow(TableRow row, List<TableRow> below, TableOptions options)
     {
         var label = ColumnHeading.NormaliseSpaces(options.Label);
         var position = FindPosition(label, row.Cells.Length);
         var namesLabel = label != TableOptions.NoColumn && ContainsName(row.Cells, label);
         if (options.Rules == TableRules.V1 || (namesLabel && position is null) || HasNumberedHeadings(row, below))
+        {
+            return true;
+        }
+
+        if (namesLabel && HasAscendingHeadings(row, below))
         {
             return true;
         }
@@ -177,13 +184,13 @@ internal sealed record TableLayout(char Separator, int Line, string[] Headings, 
         return namesLabel && row.Cells[position!.Value] != label && recurring == 0 && MayNumberItsColumns(row);
     }
 
-    private static bool MayNumberItsColumns(TextRow row) =>
+    private static bool MayNumberItsColumns(TableRow row) =>
         row.Cells.Any(IsWord)
         && row.Cells.Where(IsNumber).All(cell => cell.All(char.IsAsciiDigit))
         && row.Cells.Distinct().Count() == row.Cells.Length;
 
     /// <summary>Returns true for the numbers that pandas writes as headings, or above its row numbers.</summary>
-    private static bool HasNumberedHeadings(TextRow row, List<TextRow> below)
+    private static bool HasNumberedHeadings(TableRow row, List<TableRow> below)
     {
         static bool CountsUp(IEnumerable<string> cells) => cells.Index().All(cell => cell.Item == $"{cell.Index}");
 
@@ -191,48 +198,32 @@ internal sealed record TableLayout(char Separator, int Line, string[] Headings, 
         return hasRowNumbers || (row.Cells.Length > 2 && CountsUp(row.Cells));
     }
 
-    private static bool IsWord(string cell) => !IsNumber(cell) && !CellValues.IsGap(cell);
+    /// <summary>Returns true for the numbers that pandas leaves as headings after columns were dropped.</summary>
+    private static bool HasAscendingHeadings(TableRow row, List<TableRow> below)
+    {
+        static bool Ascends(TableRow one)
+        {
+            var numbers = Array.ConvertAll(one.Cells, cell => int.TryParse(cell, out var number) ? number : -1);
+            return numbers[0] >= 0 && numbers.Zip(numbers.Skip(1)).All(pair => pair.First < pair.Second);
+        }
 
-    private static int CountTexts(TextRow row) => row.Cells.Count(cell => cell.Length > 0);
+        // A row of values may ascend by chance, but then the classes and most other values recur below it.
+        var recurring = row.Cells.Index().Count(cell => below.Any(one => one[cell.Index] == cell.Item));
+        return row.Cells.Length > 2 && Ascends(row) && !below.Any(Ascends) && 2 * recurring < row.Cells.Length;
+    }
 
-    private static int FindUsualWidth(List<TextRow> rows) =>
+    private static bool IsWord(string cell) => !IsNumber(cell) && !Gaps.IsGap(cell);
+
+    private static int CountTexts(TableRow row) => row.Cells.Count(cell => cell.Length > 0);
+
+    private static int FindUsualWidth(List<TableRow> rows) =>
         rows.Select(CountTexts).Order().ElementAtOrDefault(rows.Count / 2);
 
-    private static List<TextRow> ReadOpening(string text, char separator)
-    {
-        var rows = new List<TextRow>();
-        try
-        {
-            rows.AddRange(Split(text, separator).Take(OpeningRows));
-        }
-        catch (CsvFormatException)
-        {
-            // Another separator may fit. If this one does, reading all rows reports the error.
-        }
+    private static List<TableRow> ReadOpening(string text, char separator) =>
+        RowReader.TakeOpening(Split(text, separator), OpeningRows);
 
-        return rows;
-    }
-
-    private static IEnumerable<TextRow> Split(string text, char separator)
-    {
-        var options = new CsvReaderOptions
-        {
-            HasHeader = false,
-            Separator = separator,
-            TrackLineNumbers = true,
-            TrimWhitespace = true,
-        };
-        var characters = new StringReader(separator == Space ? text.Replace('\t', Space) : text);
-        using var csv = CsvReader.Create(characters, options);
-        while (csv.Read())
-        {
-            var cells = Array.ConvertAll(csv.Current.ToArray(), ColumnHeading.NormaliseSpaces);
-            if (Array.Exists(cells, cell => cell.Length > 0))
-            {
-                yield return new TextRow((int)csv.LineNumber, cells);
-            }
-        }
-    }
+    private static IEnumerable<TableRow> Split(string text, char separator) => RowReader.Split(
+        () => new StringReader(separator == Space ? text.Replace('\t', Space) : text), separator, skipsComments: false);
 
     private static bool ContainsName(string[] cells, string name) =>
         cells.Contains(ColumnHeading.NormaliseSpaces(name), StringComparer.OrdinalIgnoreCase);

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Tables;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
 
@@ -20,7 +21,7 @@ internal static class TableReader
         var text = Open(path, options);
         var ignored = text.FindColumns(options.Ignore, "--ignore");
         var rows = new TableRows(text, options);
-        var columns = ReadColumns(text, rows, ignored, options.Rules);
+        var columns = ReadColumns(text, rows, ignored, options);
         var report = new TableReport(text, rows, columns);
         var inputs = report.Inputs;
 
@@ -95,7 +96,7 @@ internal static class TableReader
         var likely =
             from column in Enumerable.Range(0, text.Headings.Count)
             let cells = Enumerable.Range(0, text.RowCount).Select(row => text.GetCell(row, column))
-            let classes = cells.Where(cell => !CellValues.IsGap(cell)).Distinct()
+            let classes = cells.Where(cell => !Gaps.IsGap(cell)).Distinct()
                 .Take(InputColumn.MaximumCategories).Count()
             where classes is > 1 and < InputColumn.MaximumCategories
             orderby ImageCsvReader.IsLabelHeading(text.Headings[column]) descending, classes
@@ -116,8 +117,9 @@ internal static class TableReader
     }
 
     private static SortedDictionary<int, (InputColumn Column, Omission? Omission)> ReadColumns(
-        TableText text, TableRows rows, int[] ignored, TableRules rules)
+        TableText text, TableRows rows, int[] ignored, TableOptions options)
     {
+        var (rules, categories) = (options.Rules, text.FindColumns(options.Categories, "--categories"));
         int[] positions = [.. Enumerable.Range(0, text.Headings.Count).Except(rows.Columns).Except(ignored)];
         var reader = new ColumnReader(text, rows, positions, rules);
         var columns = new SortedDictionary<int, (InputColumn, Omission?)>();
@@ -125,7 +127,7 @@ internal static class TableReader
         // A column without a heading has row numbers or remarks.
         foreach (var position in positions.Where(position => text.Headings[position].Length > 0))
         {
-            var column = reader.Read(position);
+            var column = reader.Read(position, isCategory: categories.Contains(position));
             var omission = UselessColumns.FindOmission(column, rows, rules);
             columns[position] = (omission is null ? column : new InputColumn(column.Heading, [], []), omission);
         }

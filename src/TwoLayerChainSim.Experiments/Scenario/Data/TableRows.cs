@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Tables;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
 
@@ -144,7 +145,7 @@ internal sealed class TableRows
     }
 
     private bool IsMissingLabel(string cell) =>
-        CellValues.IsGap(cell) || (_rules != TableRules.V1 && CellValues.IsGap(cell.TrimEnd('.')));
+        Gaps.IsGap(cell) || (_rules != TableRules.V1 && Gaps.IsGap(cell.TrimEnd('.')));
 
     private void Drop(string kind, Predicate<int> isDropped)
     {

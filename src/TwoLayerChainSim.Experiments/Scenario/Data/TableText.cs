@@ -2,6 +2,7 @@ using System.Runtime.InteropServices;
 using CsvHelper;
 using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Tables;
 using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
@@ -209,7 +210,7 @@ internal sealed class TableText
     {
         _rows.Add((part, line));
         var width = part.Headings.Length;
-        if (SpreadsheetText.DescribeExtraCells(cells, width) is { } problem)
+        if (new TableRow(line, cells).DescribeExtraCells(width) is { } problem)
         {
             throw CreateError(problem, row: RowCount - 1);
         }

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Tables;
 using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
@@ -78,11 +79,11 @@ internal static class UselessColumns
 
     /// <summary>Returns true for a heading that ends in "id", whose numbers have no order.</summary>
     public static bool NamesKey(string heading) =>
-        PositionColumns.SplitWords(heading).LastOrDefault() is "id" or "uid" or "uuid";
+        ColumnHeading.SplitWords(heading).LastOrDefault() is "id" or "uid" or "uuid";
 
     public static bool NamesIdentifier(string heading)
     {
-        var words = PositionColumns.SplitWords(heading);
+        var words = ColumnHeading.SplitWords(heading);
         return NamesKey(heading)
             || words.SequenceEqual(["index"])
             || words.FirstOrDefault() is "unnamed" or "serial" or "id";
@@ -111,7 +112,7 @@ internal static class UselessColumns
             return 2 * column.Categories.Count(CellValues.IsDateOrTime) > column.Categories.Length;
         }
 
-        var words = PositionColumns.SplitWords(column.Heading);
+        var words = ColumnHeading.SplitWords(column.Heading);
         var namesStamp = words.Contains("timestamp") || words.Contains("datetime");
         var namesDate = words.Contains("date");
         var namesTime = words.Contains("time") || words.Contains("ts");

@@ -117,12 +117,17 @@ internal sealed record ScenarioKey
 
         // A spreadsheet would read a text that starts with one of these four characters as a formula.
         KeyKind.Text => "one line of at most 200 characters that does not start with = + - @",
-        KeyKind.File => "none, or an existing file",
+        KeyKind.File => $"none, or an existing file{(AcceptsFolder ? " or folder" : "")}",
         KeyKind.Command => "a list [program, argument, ...], or []",
         KeyKind.Variants => "names with the keys that each changes, such as {No D2D: {d2d.enabled: false}}, or {}",
         KeyKind.FaultList => "a list of faults such as {kind: crash, count: 1}, or []",
         _ => "none, or an existing folder or file",
     };
+
+    private bool AcceptsFolder => Path == Flag.Traces.Key;
+
+    /// <summary>Returns true if a path leads to something that this key of a file can read.</summary>
+    public bool Finds(string path) => File.Exists(path) || (AcceptsFolder && Directory.Exists(path));
 
     /// <summary>True if the numbers lie between 0 and 1, and so may be written as percentages.</summary>
     public bool IsShare => Kind is KeyKind.Number or KeyKind.NumberList && Maximum == "1" && !Minimum.StartsWith('-');

@@ -55,7 +55,7 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
         "backhaul", "backbone.rate", "rate", "Rate between sites, such as 100Mbit/s. Plan also finds the 'least'");
 
     public static Flag Traces { get; } =
-        new("traces", "devices.trace-file", "file", "CSV of devices' rates, speeds and online times");
+        new("traces", "devices.trace-file", "file", "Devices' rates, speeds and online times; also a folder of logs");
 
     public static Flag Episodes { get; } =
         new("episodes", "episodes", "n", "Episodes per run, also --rounds") { Alias = "rounds" };

@@ -20,7 +20,7 @@ internal static class PositionFiles
 
     public const string DeviceKey = "network.device-file";
 
-    private static readonly FileCache<NetworkFile> Networks = new(path => NetworkFile.Read(path));
+    private static readonly FileCache<NetworkFile> Networks = new(NetworkFile.Read);
     private static readonly FileCache<DeviceList> DeviceLists = new(DeviceList.ReadFile);
     private static readonly FileCache<DeviceTraces> Traces = new(DeviceTraceTable.ReadFile);
 

@@ -49,6 +49,7 @@ internal static class ScenarioResolver
     {
         var parser = new ValueParser(diagnostics);
         var values = ImmutableArray.CreateBuilder<ResolvedValue>(keys.Length);
+        ImmutableArray<string> columns = [];
         foreach (var (key, given) in keys.Zip(written))
         {
             var alreadyParsed = given?.Known;
@@ -59,6 +60,11 @@ internal static class ScenarioResolver
             }
 
             value ??= ParseDefault(parser, key, defaults?.GetText(key) ?? key.Default);
+            if (value.FileName.Length > 0 && !value.Columns.SequenceEqual(columns))
+            {
+                value = value with { Columns = columns };
+            }
+
             values.Add(new ResolvedValue(key, value, given?.Origin ?? ValueOrigin.Default)
             {
                 Environment = given is null ? defaults?.FindEnvironmentValue(key) : null,
@@ -73,6 +79,10 @@ internal static class ScenarioResolver
             else if (key.Path == InputFiles.Key)
             {
                 parser.RecordedFiles = value.Items;
+            }
+            else if (key.Path == ScenarioSettings.ColumnsKey)
+            {
+                columns = value.Items;
             }
         }
 

@@ -283,7 +283,7 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
 
         if (key.Kind == KeyKind.File)
         {
-            return ParseFile(key, node, full, folder);
+            return ParseFile(key, node, Path.TrimEndingDirectorySeparator(full), folder);
         }
 
         // The data set in a folder may also be named by its file.
@@ -306,7 +306,7 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
             var found = InputFiles.Find(Path.GetDirectoryName(path)!, Path.GetFileName(path), sha256)
                 ?? InputFiles.Find(scenarioFolder, node.Value, sha256);
             var recordedItem = $"{sha256} {node.Value}";
-            if (found is null && (File.Exists(path) || InputFiles.IsChanged(scenarioFolder, recordedItem)))
+            if (found is null && (key.Finds(path) || InputFiles.IsChanged(scenarioFolder, recordedItem)))
             {
                 // The file exists, but its hash differs from the recorded one. The message says that emptying the list
                 // input-files makes the simulator accept ("take") the changed file.
@@ -324,7 +324,7 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
         }
 
         // Results record the machine-independent name. The simulator opens the full path, which Text holds.
-        return File.Exists(path)
+        return key.Finds(path)
             ? Quoted(name) with { Text = path, FileName = name }
             : Reject(key, node, "no such file");
     }

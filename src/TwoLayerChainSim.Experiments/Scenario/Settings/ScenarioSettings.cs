@@ -48,6 +48,7 @@ internal sealed record ScenarioSettings
     internal const long MaxSeed = 9_007_199_254_740_991;
 
     public const string ReplicationsKey = "replications";
+    public const string ColumnsKey = "columns";
     public const string MalfunctionsKey = "attacks.malfunctioning-mec-nodes";
 
     [Setting("Name of the study and its result folder; defaults to the file name", "[P]")]
@@ -108,6 +109,10 @@ internal sealed record ScenarioSettings
     [Setting(
         "SHA-256 and name of each input file, recorded by a run; changed files are refused; [] accepts any", "[P]")]
     public ImmutableArray<string> InputFiles { get; init; } = [];
+
+    [Setting("Other headings for the columns of traces, links, sites and devices, each as old=new or position=new",
+        "[P]", Form = TextForm.Heading, Before = "[]", SinceRevision = 8)]
+    public ImmutableArray<string> Columns { get; init; } = [];
 
     [Section]
     public WorldOptions World { get; init; } = new();

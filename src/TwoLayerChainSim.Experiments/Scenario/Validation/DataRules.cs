@@ -1,8 +1,9 @@
 using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Tables;
 
 namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 
-/// <summary>The rules between a user's table and the other keys.</summary>
+/// <summary>The rules between a user's tables and the other keys.</summary>
 internal sealed class DataRules(ResolvedScenario scenario, IReadOnlySet<string> failed, DiagnosticList diagnostics)
     : Rules(scenario, failed, diagnostics)
 {
@@ -10,6 +11,14 @@ internal sealed class DataRules(ResolvedScenario scenario, IReadOnlySet<string> 
 
     public override void Check()
     {
+        foreach (var item in Settings.Columns)
+        {
+            Demand(
+                ColumnNames.Split(item) is not null, ScenarioSettings.ColumnsKey,
+                $"{TableText.Quote([item])} lacks a name",
+                "old=new, such as \"DL=downlink (kbit/s)\" or \"1=time (s)\"");
+        }
+
         var (world, learning) = (Settings.World, Settings.World.Learning);
         var isTable = learning.Columns.Label != TableOptions.NoColumn;
         Demand(
@@ -22,12 +31,14 @@ internal sealed class DataRules(ResolvedScenario scenario, IReadOnlySet<string> 
         if (!isTable)
         {
             var namesNoColumn = learning.Columns
-                is { DeviceColumn: TableOptions.NoColumn, SiteColumn: TableOptions.NoColumn, Ignore.IsEmpty: true };
+                is { DeviceColumn: TableOptions.NoColumn, SiteColumn: TableOptions.NoColumn, Ignore.IsEmpty: true }
+                and { Categories.IsEmpty: true };
 
             var hint = namesNoColumn || learning.DataDirectory is not { } path ? null : TableReader.AskForLabel(path);
             Demand(
                 namesNoColumn, DataFiles.LabelKey, hint ?? "other columns of a table are named",
-                "the column to predict", DataFiles.DeviceKey, DataFiles.SiteKey, DataFiles.IgnoreKey);
+                "the column to predict", DataFiles.DeviceKey, DataFiles.SiteKey, DataFiles.IgnoreKey,
+                DataFiles.CategoriesKey);
             return;
         }
 

@@ -51,6 +51,7 @@ internal static class FixedSettings
             "learning.data-directory", "learning.split", "learning.program", "learning.model", "learning.hidden-units",
             "network.device-file", "devices.trace-file", "device-rules", "learning.validation-source",
             DataFiles.LabelKey, DataFiles.DeviceKey, DataFiles.SiteKey, DataFiles.IgnoreKey, DataFiles.RulesKey,
+            DataFiles.CategoriesKey, ScenarioSettings.ColumnsKey,
         ]),
         ("changes the work that an episode does, so that delays would not be comparable",
         [

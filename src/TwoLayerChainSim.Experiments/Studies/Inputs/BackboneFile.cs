@@ -3,6 +3,7 @@ using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Tables;
 using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Studies;
@@ -168,14 +169,8 @@ internal static class BackboneFile
             return ReadDiagnostics.List(scenario, Key, list.Report, HeadingHint.Sites);
         }
 
-        if (scenario.Settings.World.Backbone.RoundTripsFile is { } path)
+        if (FindRoundTripReport(scenario) is { } report)
         {
-            var report = ReadLatencyMatrix(scenario).Report;
-            report = report with
-            {
-                Location = $"{path}:{report.Location}",
-                Warnings = [.. report.Warnings.Select(warning => $"{path}:{warning}")],
-            };
             return ReadDiagnostics.List(scenario, "backbone.round-trips", report, HeadingHint.RoundTrips);
         }
 
@@ -187,6 +182,25 @@ internal static class BackboneFile
         var ofNetwork = import.Report.AddWarning(WarnOfAssumedDelays(scenario, import));
         return ReadDiagnostics.List(
             scenario, Key, ofNetwork, HeadingHint.ListForNetwork(import.Notes), KnownAttributes);
+    }
+
+    /// <summary>Returns what the reader of the sites, round trips or links reports; null without a file.</summary>
+    public static ReadReport? FindReport(ResolvedScenario scenario) =>
+        FindSiteList(scenario)?.Report ?? FindRoundTripReport(scenario) ?? Import(scenario)?.Report;
+
+    private static ReadReport? FindRoundTripReport(ResolvedScenario scenario)
+    {
+        if (scenario.Settings.World.Backbone.RoundTripsFile is not { } path)
+        {
+            return null;
+        }
+
+        var report = ReadLatencyMatrix(scenario).Report;
+        return report with
+        {
+            Location = $"{path}:{report.Location}",
+            Warnings = [.. report.Warnings.Select(warning => $"{path}:{warning}")],
+        };
     }
 
     /// <summary>Returns a warning if links get a delay that the user did not choose; else null.</summary>

@@ -9,9 +9,6 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// <summary>The validation of the measurements in <c>devices.trace-file</c>, and the warnings about them.</summary>
 internal static class DeviceTraceFile
 {
-    private const string KnownColumns =
-        "traces may have 'time (s)', 'uplink (Mbit/s)', 'downlink (Mbit/s)', 'cpu (GHz)' and 'available'";
-
     private static string Key => Flag.Traces.Key;
 
     /// <exception cref="InputException">The file is invalid, or has rates although the devices have cables.</exception>
@@ -44,16 +41,11 @@ internal static class DeviceTraceFile
 
         var report = ListProblems(traces, scenario.Settings.World.DeviceList).Aggregate(
             traces.Report, (sum, problem) => sum.AddWarning($"{traces.Report.Location}: {problem}"));
-        return ReadDiagnostics.List(scenario, Key, report, HeadingHint.DeviceTraces, KnownColumns);
+        return ReadDiagnostics.List(scenario, Key, report, HeadingHint.DeviceTraces, DeviceTraceColumns.KnownHeadings);
     }
 
     private static IEnumerable<string> ListProblems(DeviceTraces traces, DeviceList? list)
     {
-        if (traces is { HasRates: false, HasOnlineTimes: false, SpeedsHz.IsEmpty: true })
-        {
-            yield return $"the file changes nothing; {KnownColumns}";
-        }
-
         if (traces is { HasAllSpeeds: false, SpeedsHz.IsEmpty: false })
         {
             var first = traces.All.First(trace => trace.CpuHz is null);

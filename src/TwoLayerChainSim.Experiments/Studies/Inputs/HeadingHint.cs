@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Scenario.Reading;
+using TwoLayerChainSim.Model.Tables;
 using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Studies;
@@ -93,7 +94,7 @@ internal sealed record HeadingHint(string Kind, string Words, string Advice)
     /// <summary>Returns true if a word of a field's name is one of the hint's words, or nearly so.</summary>
     public bool AppliesTo(IgnoredField field)
     {
-        var written = PositionColumns.SplitWords(field.Name);
+        var written = ColumnHeading.SplitWords(field.Name);
         return field.Kind == Kind && Words.Split(' ').Any(known => written.Any(word => Resembles(word, known)));
     }
 

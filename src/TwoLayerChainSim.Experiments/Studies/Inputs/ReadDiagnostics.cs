@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model;
+using TwoLayerChainSim.Model.Tables;
 using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Studies;
@@ -41,6 +42,17 @@ internal static class ReadDiagnostics
             : warnings;
     }
 
+    /// <summary>Warns of each item of the key <c>columns</c> that no file has.</summary>
+    public static IEnumerable<ScenarioDiagnostic> ListUnusedColumns(
+        ResolvedScenario scenario, IEnumerable<ReadReport> reports) =>
+        from item in scenario.Settings.Columns
+        let old = ColumnNames.Split(item)!.Value.Old
+        where !reports.Any(report => report.Renamed.Contains(old, StringComparer.OrdinalIgnoreCase))
+        select new ScenarioDiagnostic(
+            Severity.Warning, scenario[ScenarioSettings.ColumnsKey].Origin, ScenarioSettings.ColumnsKey,
+            $"no table of traces, links, sites or devices has the column '{InputFile.Quote(old)}'; give its heading, "
+            + "or its position if the table has no headings");
+
     /// <summary>Returns one message, without an origin, that names the fields; null if there are none.</summary>
     public static ScenarioDiagnostic? DescribeIgnored(
         IEnumerable<IgnoredField> fields, ImmutableArray<HeadingHint> hints, string? numbersAdvice)
@@ -66,7 +78,7 @@ internal static class ReadDiagnostics
             }
 
             var isDescriptive = field.Kind == IgnoredField.NodeAttribute
-                || DescriptiveWords.Overlaps(PositionColumns.SplitWords(field.Name));
+                || DescriptiveWords.Overlaps(ColumnHeading.SplitWords(field.Name));
             return field.HasNumbers && !isDescriptive ? numbersAdvice : null;
         }
     }

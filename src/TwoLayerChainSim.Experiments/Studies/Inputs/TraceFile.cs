@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Tables;
 using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Studies;
@@ -30,10 +31,11 @@ internal static class TraceFile
         try
         {
             var map = world.HasMap ? SiteLayout.CreateProjection(world.BackboneGraph!) : null;
-            var trace = MovementTrace.ReadFile(path, map);
+            var names = new ColumnNames(scenario.Settings.Columns);
+            var trace = MovementTrace.ReadFile(path, map, names);
             if (trace.IsOnMap && MeasureShareOutOfReach(trace, world, scenario.Seed) == 1)
             {
-                trace = MovementTrace.ReadFile(path);
+                trace = MovementTrace.ReadFile(path, map: null, names);
             }
 
             return FindProblem(trace, world) is { } problem ? throw new TraceException($"{path}: {problem}") : trace;

@@ -81,7 +81,7 @@ internal static class PartScenario
         var key = ScenarioKeys.GetCurrentName(option.Key);
         return ScenarioKeys.IsKey(key) && ScenarioKeys.Get(key).Kind switch
         {
-            KeyKind.File => File.Exists(option.Value),
+            KeyKind.File => ScenarioKeys.Get(key).Finds(option.Value),
             KeyKind.Folder => Path.Exists(option.Value),
             KeyKind.Command => true,
             _ => false,

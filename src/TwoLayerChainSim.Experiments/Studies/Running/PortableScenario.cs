@@ -3,6 +3,7 @@ using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Experiments.Studies.Programs;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Tables;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
@@ -44,7 +45,12 @@ internal static class PortableScenario
         string Copy(ScenarioKey key, string path)
         {
             var copy = $"{InputFiles.CopyFolder}/{key.Leaf}/{Path.GetFileName(path)}";
-            folder.Write(parent + copy, File.ReadAllBytes(path));
+            foreach (var file in InputFolder.ListFiles(path))
+            {
+                var inner = file == path ? "" : $"/{InputFolder.GetName(path, file)}";
+                folder.Write(parent + copy + inner, File.ReadAllBytes(file));
+            }
+
             return copy;
         }
 

@@ -6,6 +6,7 @@ using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Learning.Aggregation;
 using TwoLayerChainSim.Model.Learning.Privacy;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Tables;
 using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Studies;
@@ -39,7 +40,25 @@ internal sealed class RunFactory(
     internal IEnumerable<ScenarioDiagnostic> FileWarnings => TraceFile.Warnings(scenario, _world)
         .Concat(BackboneFile.Warnings(scenario))
         .Concat(DeviceFile.Warnings(scenario, _world))
-        .Concat(DeviceTraceFile.Warnings(scenario));
+        .Concat(DeviceTraceFile.Warnings(scenario))
+        .Concat(ReadDiagnostics.ListUnusedColumns(scenario, FileReports));
+
+    /// <summary>The use that the readers made of each input file. They run only when the list is enumerated.</summary>
+    internal IEnumerable<ReadReport> FileReports
+    {
+        get
+        {
+            ReadReport?[] reports =
+            [
+                BackboneFile.FindReport(scenario), _world.DeviceList?.Report, _world.DeviceTraces?.Report,
+                _world.Trace?.Report,
+            ];
+            foreach (var report in reports.OfType<ReadReport>())
+            {
+                yield return report;
+            }
+        }
+    }
 
     /// <summary>The warnings about the input files, the scheme and heavily loaded links.</summary>
     internal IEnumerable<ScenarioDiagnostic> Warnings

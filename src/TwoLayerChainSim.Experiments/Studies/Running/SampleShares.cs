@@ -12,6 +12,16 @@ internal static class SampleShares
 
     private const string ValidationKey = "learning.validation-samples";
 
+    /// <summary>Lowers the default number of devices until each has a row of a small table.</summary>
+    public static ResolvedScenario FitDevicesToTable(ResolvedScenario scenario)
+    {
+        var world = scenario.Settings.World;
+        var rows = world.Learning.Table?.Data.Train.Count;
+        return rows < world.DeviceCount && rows >= world.MecNodes
+            ? scenario.Changed([new(Flag.Devices.Key, $"{rows / world.MecNodes}", Origin)])
+            : scenario;
+    }
+
     /// <summary>Lowers the samples of devices and validation sets by one factor, unless the user set them.</summary>
     /// <param name="points">The scenarios that will run. The largest decides, so that all have equal shares.</param>
     public static ResolvedScenario Fit(ResolvedScenario scenario, IEnumerable<ResolvedScenario> points)

@@ -35,6 +35,11 @@ public sealed record TableOptions
     [Setting("Columns that the model must not see", "[P]", Form = TextForm.Heading, Before = "[]", SinceRevision = 6)]
     public ImmutableArray<string> Ignore { get; init; } = [];
 
+    /// <summary>The columns whose numbers are codes without an order.</summary>
+    [Setting("Columns whose numbers are categories, such as postcodes", "[P]", Form = TextForm.Heading, Before = "[]",
+        SinceRevision = 8)]
+    public ImmutableArray<string> Categories { get; init; } = [];
+
     [Setting("Rules for reading a table and for its rare classes", "[P]", When = "learning.label!=none",
         Name = "table-rules")]
     public TableRules Rules { get; init; }

@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Model.Tables;
+
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>Round-trip times between places, such as the regions of a cloud.</summary>

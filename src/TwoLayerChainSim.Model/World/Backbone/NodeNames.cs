@@ -1,4 +1,5 @@
 using System.Text;
+using TwoLayerChainSim.Model.Tables;
 
 namespace TwoLayerChainSim.Model.World;
 
@@ -67,6 +68,9 @@ internal sealed class NodeNames
             .Select(character => char.IsWhiteSpace(character) || char.IsPunctuation(character) ? ' ' : character);
         return JoinWords(string.Concat(characters).Replace("ß", "ss", StringComparison.Ordinal));
     }
+
+    /// <summary>Returns a text that is equal for the usual ways to type one name of a site or a device.</summary>
+    public static string Identify(string name) => Standardise(name).TrimEnd('.');
 
     /// <summary>Returns a name in lower case and in narrow letters, with one sign after each accented letter.</summary>
     public static string Standardise(string name)

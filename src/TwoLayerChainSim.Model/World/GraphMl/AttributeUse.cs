@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Model.Tables;
+
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>The attributes that the nodes or the links of a network have, and which of them were read.</summary>
@@ -11,6 +13,7 @@ internal sealed class AttributeUse
 
     private readonly string _kind;
     private readonly OrderedDictionary<GraphMlKey, List<string>> _samples = [];
+    private readonly Dictionary<string, string> _quantities = [];
     private readonly HashSet<string> _usedNames = new(Structure, StringComparer.OrdinalIgnoreCase);
 
     /// <param name="domain">"node" or "edge".</param>
@@ -31,7 +34,7 @@ internal sealed class AttributeUse
         var defaults = keyById.Values.Select(key => KeyValuePair.Create(key.Id, key.Default ?? ""));
         foreach (var (id, value) in elements.SelectMany(data => data).Concat(defaults))
         {
-            if (!LatencyCells.IsMissing(value.Trim()) && keyById.TryGetValue(id, out var key))
+            if (!Gaps.IsMissing(value.Trim()) && keyById.TryGetValue(id, out var key))
             {
                 _samples.TryAdd(key, []);
                 if (_samples[key].Count < SampleSize)
@@ -50,7 +53,16 @@ internal sealed class AttributeUse
     public bool HasUnit(GraphMlKey key, NamedQuantity quantity) =>
         _samples[key].Exists(value => quantity.FindFactor(key.Name, value) is not null);
 
-    public void MarkUsed(string name) => _usedNames.Add(name);
+    public void MarkUsed(string name, NamedQuantity quantity)
+    {
+        _usedNames.Add(name);
+        _quantities[name] = quantity.Name;
+    }
+
+    public IEnumerable<UsedField> ListUsed() =>
+        from key in _samples.Keys
+        where _usedNames.Contains(key.Name)
+        select new UsedField(key.Name, _quantities.GetValueOrDefault(key.Name, _kind));
 
     public IEnumerable<IgnoredField> ListIgnored() =>
         from entry in _samples

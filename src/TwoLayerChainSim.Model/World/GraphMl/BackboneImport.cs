@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Model.Tables;
+
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>Counts of the assumptions made where a network file lacks data.</summary>

@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Model.Tables;
+
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>A GraphML attribute that the backbone import supports.</summary>
@@ -82,7 +84,12 @@ internal sealed class GraphMlAttributes
 
     public GraphMlAttributes(GraphMlDocument document, GraphMlErrors errors)
     {
-        _report = new ReadReport(document.FileName) { Warnings = document.Warnings };
+        _report = new ReadReport(document.FileName)
+        {
+            Warnings = document.Warnings,
+            Used = document.TableReport?.Used ?? [],
+            Renamed = document.TableReport?.Renamed ?? [],
+        };
         _errors = errors;
         _keys = NetworkAttribute.All.ToDictionary(attribute => attribute, attribute => attribute.FindKeys(document));
         _nodes = new AttributeUse(document, "node");
@@ -106,8 +113,13 @@ internal sealed class GraphMlAttributes
 
     public bool HasLengthUnit { get; }
 
-    /// <summary>Reports the attributes that have not been read so far.</summary>
-    public ReadReport CreateReport() => _report with { Ignored = [.. Links.ListIgnored(), .. _nodes.ListIgnored()] };
+    /// <summary>Reports the attributes that have been read so far, and the others.</summary>
+    /// <remarks>A table has named the columns of its nodes itself.</remarks>
+    public ReadReport CreateReport() => _report with
+    {
+        Used = [.. _report.Used.IsEmpty ? _nodes.ListUsed() : _report.Used, .. Links.ListUsed()],
+        Ignored = [.. Links.ListIgnored(), .. _nodes.ListIgnored()],
+    };
 
     public string? ReadLabel(GraphMlNode node) => Value(NetworkAttribute.Label, node.Data);
 
@@ -149,7 +161,7 @@ internal sealed class GraphMlAttributes
         }
 
         var unit = Value(NetworkAttribute.SpeedUnit, edge.Data)?.Trim() ?? "";
-        if (NamedQuantity.ParseRateUnit(unit, needsEnding: false) is not { } factor)
+        if (Units.ParseBitRate(unit, needsEnding: false) is not { } factor)
         {
             var found = unit.Length == 0 ? "has no LinkSpeedUnits" : $"is in '{unit}', which is not a known unit";
             _errors.Add(
@@ -184,7 +196,7 @@ internal sealed class GraphMlAttributes
     {
         foreach (var key in keys)
         {
-            if (GraphMlDocument.Value(key, edge.Data)?.Trim() is { } text && !LatencyCells.IsMissing(text))
+            if (GraphMlDocument.Value(key, edge.Data)?.Trim() is { } text && !Gaps.IsMissing(text))
             {
                 return (key.Name, text);
             }
@@ -201,7 +213,7 @@ internal sealed class GraphMlAttributes
             return null;
         }
 
-        Links.MarkUsed(name);
+        Links.MarkUsed(name, quantity);
         return Convert(quantity, name, text, edge.Line, minimum, maximum);
     }
 

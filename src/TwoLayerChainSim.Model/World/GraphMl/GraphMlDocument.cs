@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Model.Tables;
+
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
@@ -46,6 +48,9 @@ public sealed record GraphMlDocument
 
     /// <summary>True if the file is a table of links, whose nodes are only the ends of its rows.</summary>
     internal bool IsTable { get; init; }
+
+    /// <summary>The use of the columns that describe the ends of a table's links; null for another file.</summary>
+    internal ReadReport? TableReport { get; init; }
 
     /// <inheritdoc cref="ReadReport.Warnings"/>
     internal ImmutableArray<string> Warnings { get; init; } = [];

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Model.Tables;
 using static System.FormattableString;
 
 namespace TwoLayerChainSim.Model.World;
@@ -50,7 +51,7 @@ internal sealed class LinkLengths
         Warning = conflict is null || ReplacePositions ? null : Describe(conflict);
         if (attributes.LengthName is { } name && (ReplacePositions || (areDegrees && _links.Length > 0)))
         {
-            attributes.Links.MarkUsed(name);
+            attributes.Links.MarkUsed(name, NamedQuantity.Length);
         }
     }
 

@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Model.Tables;
+
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
@@ -65,7 +67,7 @@ public sealed class MovementTrace
     /// <exception cref="TraceException">The file has another format or is invalid.</exception>
     public static MovementTrace ReadFile(string path) => ReadFile(path, map: null);
 
-    internal static MovementTrace ReadFile(string path, Func<GeoLocation, Position>? map)
+    internal static MovementTrace ReadFile(string path, Func<GeoLocation, Position>? map, ColumnNames? names = null)
     {
         var first = InputFile.Read(path, content => ReadFirstContentLine(new StreamReader(content)));
         var (nodes, report) = InputFile.Read(path, content =>
@@ -83,7 +85,7 @@ public sealed class MovementTrace
 
             if (TraceTable.IsRow(first))
             {
-                return TraceTable.Read(text, path, first);
+                return TableSource.Read(path, names, TraceTable.Read, maximumBytes: long.MaxValue);
             }
 
             // BonnMotion files begin with a number. An empty file also takes this branch and is rejected later, because

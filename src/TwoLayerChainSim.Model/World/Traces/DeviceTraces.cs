@@ -1,4 +1,5 @@
 using MathNet.Numerics.Statistics;
+using TwoLayerChainSim.Model.Tables;
 
 namespace TwoLayerChainSim.Model.World;
 
@@ -36,6 +37,9 @@ internal sealed class DeviceTraces(string fileName, ImmutableArray<DeviceTrace> 
     /// <summary>True if the first rows of the traces have different times.</summary>
     public bool StartsDiffer { get; init; }
 
+    /// <summary>True for a file of Mahimahi, which has only one direction.</summary>
+    public bool HasPacketTimes { get; init; }
+
     /// <summary>The traces by their lines if they stand in the list of devices, which needs no ids.</summary>
     public IReadOnlyDictionary<int, DeviceTrace>? ByLine { get; init; }
 
@@ -57,6 +61,8 @@ internal sealed class DeviceTraces(string fileName, ImmutableArray<DeviceTrace> 
 
     private Dictionary<string, DeviceTrace> ById => field ??= traces.ToDictionary(trace => trace.Id);
 
+    private ILookup<string, DeviceTrace> ByAnySpelling => field ??= traces.ToLookup(one => NodeNames.Identify(one.Id));
+
     /// <summary>Returns the first listed device whose id has no trace; null if each has its own.</summary>
     public ListedDevice? FindDeviceWithoutTrace(DeviceList list) =>
         list.Devices.FirstOrDefault(device => Find(device) is null);
@@ -64,7 +70,10 @@ internal sealed class DeviceTraces(string fileName, ImmutableArray<DeviceTrace> 
     /// <summary>Returns true if there is a list of devices, and each of them has its own trace.</summary>
     public bool BelongTo(DeviceList? list) => list is not null && FindDeviceWithoutTrace(list) is null;
 
-    public DeviceTrace? Find(ListedDevice device) => ByLine?[device.Line] ?? ById.GetValueOrDefault(device.Id ?? "");
+    public DeviceTrace? Find(ListedDevice device) => ByLine?[device.Line] ?? (device.Id is { } id ? Find(id) : null);
+
+    private DeviceTrace? Find(string id) =>
+        ById.GetValueOrDefault(id) ?? (ByAnySpelling[NodeNames.Identify(id)].ToArray() is [var only] ? only : null);
 
     private RateSummary Summarise(Func<DeviceTrace, StepCurve> getCurve)
     {

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Model.Tables;
 using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Tests.Model.World;
@@ -76,7 +77,8 @@ public sealed class CellNumbersTests : IDisposable
         File.WriteAllText(_path, "time,id,x,y,lat,lon,cpu (MHz)\n0,a,\"1,800\",0,48,16,\"1,800\"");
 
         Assert.Equal(
-            $"{_path}:2: cpu (MHz) {Advice}", Assert.Throws<FormatException>(() => DeviceList.ReadFile(_path)).Message);
+            $"{_path}:2: cpu (MHz) {Advice}",
+            Assert.ThrowsAny<FormatException>(() => DeviceList.ReadFile(_path)).Message);
         Assert.Equal(
             $"{_path}:2: x {Advice}", Assert.Throws<TraceException>(() => MovementTrace.ReadFile(_path)).Message);
     }

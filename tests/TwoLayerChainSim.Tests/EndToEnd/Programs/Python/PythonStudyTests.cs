@@ -192,6 +192,28 @@ public sealed class PythonStudyTests : IDisposable
             output);
     }
 
+    [PythonFact("numpy, pandas")]
+    public void A_DataFrame_keeps_its_categories_and_the_spelling_of_its_names()
+    {
+        _cli.Environment["TWOLAYERCHAIN"] = $"dotnet {_cli.Program}";
+
+        var output = Execute(
+            """
+            import numpy as np, pandas as pd
+            rows = range(200)
+            codes = pd.Categorical([1010 + 70 * (row % 5) for row in rows])
+            frame = pd.DataFrame({"user": ["@ann", "+49 1", "-5", "'=x"] * 50, "code": codes})
+            frame["y"] = [row % 3 > 0 for row in rows]
+            result = t.run(
+                None, {"device-table": "always"}, data=frame, label="y", device_column="user", sites=2, episodes=1,
+                replications=1, progress="off", save_model=True, output="out")
+            print(set(result.devices.device_name) == set(frame.user), len(np.load("out/model.npz")["columns"]))
+            """,
+            modules: "numpy, pandas");
+
+        Assert.Equal("True 5\n", output);
+    }
+
     public void Dispose() => _cli.Dispose();
 
     /// <summary>Uses a script that appends its arguments to the file <c>calls</c> and prints a JSON object.</summary>

@@ -73,7 +73,7 @@ public class LatencyMatrixTests
     [InlineData("ms,a,b\na,,\nb,,", "3: expected a round trip from b to a")]
     [InlineData(
         "ms,a,b\n# a comment\n#REF!,,1\nb,1,", "3: expected the name of a place above the columns, found '#REF!'")]
-    [InlineData("ms,from,to\n3,a,b\n#N/A,b,a\n4,a,c", "3: expected 0 to 1000000 ms, found '#N/A'")]
+    [InlineData("ms,from,to\n3,a,b\n#REF!,b,a\n4,a,c", "3: expected 0 to 1000000 ms, found '#REF!'")]
     [InlineData("from,ms,to\na,3,b\nb,about 3,a\na,4,c", "3: expected 0 to 1000000 ms, found 'about 3'")]
     [InlineData("from,to,ms\na,b,3\na,c,4", "3: expected a round trip from c to b")]
     [InlineData(",a (s),b (ms)\na,,1\nb,,", "1: expected one unit for all round trips")]

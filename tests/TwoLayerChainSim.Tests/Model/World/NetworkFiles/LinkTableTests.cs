@@ -1,4 +1,5 @@
 using System.Text;
+using TwoLayerChainSim.Model.Tables;
 using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Tests.Model.World.NetworkFiles;
@@ -113,7 +114,7 @@ public sealed class LinkTableTests : IDisposable
     {
         var rows = Enumerable.Range(0, LinkTable.MaximumLinks + 1).Select(site => $"{site},{site + 1}");
 
-        var error = Assert.Throws<GraphMlException>(() => Import($"from,to\n{string.Join('\n', rows)}"));
+        var error = Assert.Throws<TableException>(() => Import($"from,to\n{string.Join('\n', rows)}"));
 
         Assert.Contains("more than 100,000 rows of links", error.Message, StringComparison.Ordinal);
     }

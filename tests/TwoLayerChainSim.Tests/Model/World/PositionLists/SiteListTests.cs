@@ -43,7 +43,7 @@ public sealed class SiteListTests : IDisposable
     {
         File.WriteAllText(_path, text);
 
-        var message = Assert.Throws<FormatException>(() => NetworkFile.Read(_path)).Message;
+        var message = Assert.ThrowsAny<FormatException>(() => NetworkFile.Read(_path)).Message;
 
         Assert.StartsWith(_path + start, message, StringComparison.Ordinal);
         Assert.Contains(advice, message, StringComparison.Ordinal);

@@ -1,0 +1,46 @@
+using System.Text.RegularExpressions;
+
+namespace TwoLayerChainSim.Model.Tables;
+
+/// <summary>
+/// A text reader that passes CSV text through, but puts quotation marks around a spreadsheet error value, such as
+/// <c>#DIV/0!</c>, at the start of a line. The CSV parser then reads it as a cell, which is reported as invalid,
+/// instead of silently skipping the row as a <c>#</c> comment.
+/// </summary>
+internal sealed partial class SpreadsheetText(TextReader text) : TextReader
+{
+    private ReadOnlyMemory<char> _restOfLine;
+
+    /// <summary>Returns true for a spreadsheet's error value.</summary>
+    public static bool IsError(string cell) => LeadingError().IsMatch($"{cell} ");
+
+    public override int Read(char[] buffer, int index, int count) => Read(buffer.AsSpan(index, count));
+
+    public override int Read(Span<char> buffer)
+    {
+        var filled = 0;
+        while (filled < buffer.Length && TryFillLine())
+        {
+            var count = Math.Min(buffer.Length - filled, _restOfLine.Length);
+            _restOfLine.Span[..count].CopyTo(buffer[filled..]);
+            _restOfLine = _restOfLine[count..];
+            filled += count;
+        }
+
+        return filled;
+    }
+
+    private bool TryFillLine()
+    {
+        if (_restOfLine.IsEmpty && text.ReadLine() is { } line)
+        {
+            _restOfLine = $"{LeadingError().Replace(line, "\"$0\"")}\n".AsMemory();
+        }
+
+        return !_restOfLine.IsEmpty;
+    }
+
+    /// <summary>Matches error values in several languages, such as #N/A, #NV, #REF! and #¡VALOR!.</summary>
+    [GeneratedRegex(@"\A#(N/[AD]|NV|[¡¿]?[\p{Lu}/0]+[!?])(?=[,;|\s])")]
+    private static partial Regex LeadingError();
+}

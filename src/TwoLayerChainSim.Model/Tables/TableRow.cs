@@ -1,0 +1,21 @@
+namespace TwoLayerChainSim.Model.Tables;
+
+/// <summary>A row of a user's table.</summary>
+/// <param name="Line">The line in the file, from 1.</param>
+internal sealed record TableRow(int Line, string[] Cells)
+{
+    /// <summary>The number of cells, not counting empty ones at the end.</summary>
+    public int Length => Array.FindLastIndex(Cells, cell => cell.Length > 0) + 1;
+
+    /// <summary>The cell in a column; empty for no column, and beyond the end of the row.</summary>
+    public string this[int? column] => column >= 0 && column < Cells.Length ? Cells[column.Value] : "";
+
+    public bool HasSameCells(TableRow other) =>
+        Cells.AsSpan(0, Length).SequenceEqual(other.Cells.AsSpan(0, other.Length));
+
+    /// <summary>Returns the problem of a row that has more cells than headings; null if it has not.</summary>
+    public string? DescribeExtraCells(int headings) => Cells.Length > headings && Length > headings
+        ? $"found {Cells.Length} cells below {headings} headings; "
+            + "put quotation marks around a cell that contains the separator"
+        : null;
+}

@@ -1,0 +1,264 @@
+using System.Text.RegularExpressions;
+using CsvHelper;
+
+namespace TwoLayerChainSim.Model.Tables;
+
+/// <summary>The most rows of a format, and what a user with more can do.</summary>
+internal sealed record RowLimit(int Rows, string Advice);
+
+/// <summary>A user's table with the habits that all formats share. A format only says which columns it wants.</summary>
+/// <remarks>
+/// It finds the separator, skips titles and repeated headings, joins a row of units to the headings, learns the decimal
+/// sign, and locates errors. The rows are streamed.
+/// </remarks>
+internal sealed partial class UserTable
+{
+    public const int MaximumTitleRows = 20;
+
+    /// <summary>The number of rows from which the content of the columns is inferred.</summary>
+    public const int SampleSize = 100;
+
+    private const string Separators = ",;\t| ";
+
+    /// <summary>The number of rows that are read ahead to learn how the table writes numbers.</summary>
+    private const int LookAhead = 1000;
+
+    private readonly TableSource _source;
+
+    /// <summary>The position of <see cref="FirstRow"/> among the rows that are not empty.</summary>
+    private readonly int _position;
+
+    /// <summary>The headings before <see cref="TableSource.Names"/> replaced any.</summary>
+    private readonly string[] _ownHeadings;
+
+    private bool _hasRowOfUnits;
+    private List<TableRow>? _sample;
+
+    private UserTable(TableSource source, char separator, int position, TableRow first, string[]? impliedHeadings)
+    {
+        (_source, Separator, _position, FirstRow) = (source, separator, position, first);
+        HasHeadings = impliedHeadings is null;
+        string[] written = [.. first.Cells.Select(ColumnHeading.MakeNarrow)];
+        _ownHeadings = impliedHeadings ?? (separator == RowReader.Space ? JoinUnits(written) : written);
+        Headings = [.. _ownHeadings.Select(heading => source.Names.Find(heading) ?? heading)];
+    }
+
+    public string Path => _source.Path;
+
+    public char Separator { get; }
+
+    /// <summary>The row of headings as it is written, or else the first row of values.</summary>
+    public TableRow FirstRow { get; }
+
+    public bool HasHeadings { get; }
+
+    public bool HasTitles => _position > 0;
+
+    /// <summary>The headings in narrow letters. <see cref="ReadUnits"/> adds the units below them.</summary>
+    public string[] Headings { get; private set; }
+
+    /// <summary>The parser of the numbers. It must observe cells before it reads any.</summary>
+    public CellNumbers Numbers => field ??= new(Separator);
+
+    /// <summary>The first rows of values.</summary>
+    public IReadOnlyList<TableRow> Sample => _sample ??= RowReader.TakeOpening(ListValues(), SampleSize);
+
+    /// <summary>The file and the line of the headings.</summary>
+    public string Location => Locate(FirstRow.Line);
+
+    /// <summary>Lists the readings of a text: with each separator, and each early row as the headings.</summary>
+    /// <remarks>A format takes the first reading with its columns. The rows above the headings are titles.</remarks>
+    public static IEnumerable<UserTable> ListReadings(TableSource source)
+    {
+        var readings =
+            from separator in Separators
+            let rows = Split(() => new StringReader(source.Opening), separator)
+            from row in RowReader.TakeOpening(rows, MaximumTitleRows).Index()
+            select new UserTable(source, separator, row.Index, row.Item, impliedHeadings: null);
+        var width = source.Names.LastPosition;
+        var unheaded = width == 0 ? null : FindUnheaded(readings, width);
+        return unheaded is null ? readings : readings.Prepend(unheaded);
+    }
+
+    /// <summary>Returns the reading of a table that begins with numbers; null if it begins with words.</summary>
+    /// <param name="width">The fewest columns.</param>
+    public static UserTable? FindUnheaded(TableSource source, int width) => FindUnheaded(ListReadings(source), width);
+
+    /// <summary>Returns the same table with its first row as values.</summary>
+    public UserTable WithHeadings(string[] implied) => new(_source, Separator, _position, FirstRow, implied);
+
+    /// <summary>Returns the column of the first name that occurs as a heading; null if none does.</summary>
+    /// <param name="names">Lower-case names without spaces or underscores: "siteid" matches "SITE_ID".</param>
+    public int? FindColumn(params string[] names)
+    {
+        string[] joined = [.. Headings.Select(ColumnHeading.JoinWords)];
+        return Array.Find(names, joined.Contains) is { } name ? Array.IndexOf(joined, name) : null;
+    }
+
+    /// <summary>Returns the name by which <c>--columns</c> would rename a column.</summary>
+    public string GetOwnHeading(int column) => _ownHeadings[column];
+
+    /// <summary>Joins the row below the headings to them if it has their units. Call it before reading rows.</summary>
+    /// <param name="nameColumns">The columns in which each row of values has a name.</param>
+    /// <exception cref="TableException">A heading has another unit than the row.</exception>
+    public void ReadUnits(params int[] nameColumns)
+    {
+        if (!HasHeadings || RowReader.TakeOpening(ListValues(), count: 1) is not [var row])
+        {
+            return;
+        }
+
+        string[] units =
+            [.. Headings.Select((_, column) => ColumnHeading.MakeNarrow(row[column]).Trim("()[]").ToString())];
+        var lacksValues = !row.Cells.Any(Number().IsMatch) && !nameColumns.Any(column => Gaps.IsName(row[column]));
+        if (lacksValues && (nameColumns.Length > 0 || units.Any(Units.IsKnown)))
+        {
+            Headings = [.. Headings.Zip(units, (heading, unit) => AddUnit(heading, unit, row.Line))];
+            (_hasRowOfUnits, _sample) = (true, null);
+        }
+    }
+
+    /// <summary>Streams the rows of values.</summary>
+    /// <param name="allowsExtraCells">True if a row may have more cells than there are headings.</param>
+    /// <exception cref="TableException">A row is malformed, or beyond the limit.</exception>
+    public IEnumerable<TableRow> ReadRows(RowLimit? limit = null, bool allowsExtraCells = false)
+    {
+        using var rows = ListValues().GetEnumerator();
+        for (var count = 0; MoveNext(rows); count++)
+        {
+            if (count == limit?.Rows)
+            {
+                throw CreateError(
+                    rows.Current.Line, FormattableString.Invariant($"more than {count:N0} {limit.Advice}"));
+            }
+
+            if (!allowsExtraCells && rows.Current.DescribeExtraCells(Headings.Length) is { } problem)
+            {
+                throw CreateError(rows.Current.Line, problem);
+            }
+
+            yield return rows.Current;
+        }
+    }
+
+    /// <summary>Streams rows after <see cref="Numbers"/> has observed them and some that follow.</summary>
+    public IEnumerable<TableRow> ObserveAhead(IEnumerable<TableRow> rows, Action<TableRow> observe)
+    {
+        foreach (var chunk in rows.Chunk(LookAhead))
+        {
+            for (var i = 0; i < chunk.Length && !Numbers.ShowsDecimalSign; i++)
+            {
+                observe(chunk[i]);
+            }
+
+            foreach (var row in chunk)
+            {
+                yield return row;
+            }
+        }
+    }
+
+    /// <summary>Returns the file and a line, with which a message begins.</summary>
+    public string Locate(int line) => FormattableString.Invariant($"{Path}:{line}");
+
+    public TableException CreateError(int line, string problem) => new(Locate(line), problem);
+
+    /// <summary>Creates an error that quotes a cell. The problem begins with its punctuation.</summary>
+    public TableException CreateError(TableRow row, int column, string problem)
+    {
+        var cell = row[column].Length == 0 ? "empty" : $"'{InputFile.Quote(row[column])}'";
+        return CreateError(row.Line, $"{InputFile.Quote(Headings[column])} is {cell}{problem}");
+    }
+
+    /// <summary>Reports how each column is used. A column without a use is ignored.</summary>
+    public ReadReport CreateReport(params IEnumerable<(int? Column, string Use)> uses)
+    {
+        var byColumn = uses.Where(use => use.Column is not null).ToLookup(use => use.Column!.Value, use => use.Use);
+        return new ReadReport(Location)
+        {
+            Used =
+            [
+                .. from column in byColumn.OrderBy(column => column.Key)
+                   select new UsedField(Headings[column.Key], string.Join(" and ", column.Distinct())),
+            ],
+            Ignored = [.. IgnoredField.ListColumns(Headings, byColumn.Contains, Sample.Select(row => row.Cells))],
+            Renamed = [.. _ownHeadings.Where(heading => _source.Names.Find(heading) is not null)],
+        };
+    }
+
+    private static UserTable? FindUnheaded(IEnumerable<UserTable> readings, int width)
+    {
+        var table = readings.Where(one => !one.HasTitles && one.FirstRow.Length >= width)
+            .MaxBy(one => one.FirstRow.Cells.Count(cell => CellNumbers.ReadBelowThousand(cell) is not null));
+        var cells = table?.FirstRow.Cells ?? [];
+
+        // A title may have a number too, but the rows below it are not like it.
+        var hasValues = cells.Any(cell => CellNumbers.ReadBelowThousand(cell) is not null)
+            && table!.Sample.Take(1).All(row => row.Cells.Length == cells.Length);
+        return hasValues ? table!.WithHeadings([.. cells.Select((_, column) => $"{column + 1}")]) : null;
+    }
+
+    /// <remarks>Several spaces in a row align the columns; they do not enclose empty cells.</remarks>
+    private static IEnumerable<TableRow> Split(Func<TextReader> open, char separator) => separator == RowReader.Space
+        ? RowReader.Split(open, separator).Select(row => row with { Cells = Array.FindAll(row.Cells, IsFilled) })
+        : RowReader.Split(open, separator);
+
+    private static bool IsFilled(string cell) => cell.Length > 0;
+
+    /// <summary>Restores headings such as "rate (Mbit/s)", which a separating space has divided.</summary>
+    private static string[] JoinUnits(string[] words)
+    {
+        List<string> headings = [];
+        foreach (var word in words)
+        {
+            if (headings.Count > 0 && word is ['(', .., ')'] or ['[', .., ']'])
+            {
+                headings[^1] += $" {word}";
+            }
+            else
+            {
+                headings.Add(word);
+            }
+        }
+
+        return [.. headings];
+    }
+
+    private string AddUnit(string heading, string unit, int line)
+    {
+        var own = ColumnHeading.Parse(heading);
+        var lastWord = ColumnHeading.SplitWords(InputFile.Quote(heading)).Skip(1).LastOrDefault("");
+        if (Gaps.IsMissing(unit) || (own.Unit.Length == 0 && !Units.IsKnown(lastWord)))
+        {
+            return Gaps.IsMissing(unit) ? heading : $"{heading} ({unit})";
+        }
+
+        var differs = own.Seconds / Units.ParseTime(unit) is not (null or 1)
+            || own.Metres / Units.ParseLength(unit) is not (null or 1);
+        return differs
+            ? throw CreateError(line, $"found the unit {unit} below '{InputFile.Quote(heading)}'; keep one unit")
+            : heading;
+    }
+
+    /// <remarks>Headings repeat where files were concatenated.</remarks>
+    private IEnumerable<TableRow> ListValues() => HasHeadings
+        ? Split(_source.Open, Separator).Skip(_position + 1).Where(row => !row.HasSameCells(FirstRow))
+            .Skip(_hasRowOfUnits ? 1 : 0)
+        : Split(_source.Open, Separator).Skip(_position);
+
+    private bool MoveNext(IEnumerator<TableRow> rows)
+    {
+        try
+        {
+            return rows.MoveNext();
+        }
+        catch (CsvFormatException failure)
+        {
+            throw CreateError((int)failure.LineNumber, "a quotation mark is not closed; close it");
+        }
+    }
+
+    /// <summary>Matches a cell that begins with a number, other than a unit such as "1/s".</summary>
+    [GeneratedRegex(@"\A[-+]?[.,]?\d(?!/)")]
+    private static partial Regex Number();
+}

@@ -1,0 +1,76 @@
+using TwoLayerChainSim.Model.Tables;
+
+namespace TwoLayerChainSim.Model.World;
+
+/// <summary>The rules for a table whose rows are measurements between cloud regions, and not cables.</summary>
+internal static class RegionMeasurements
+{
+    private static readonly string[] RateWords = ["throughput", "bitrate", "bandwidth", "rate", "bw"];
+    private static readonly string[] DelayWords = ["rtt", "ping", "latency"];
+
+    /// <summary>Refuses a table whose measurements would all be ignored for lack of a name or a unit.</summary>
+    /// <exception cref="TableException">The message has the option that supplies them.</exception>
+    public static void RequireUnits(UserTable table, string[] headings)
+    {
+        var first = table.Sample.FirstOrDefault(row => row.Length == headings.Length, table.Sample[0]);
+        NamedQuantity[] quantities = [NamedQuantity.Rate, NamedQuantity.Delay];
+        if (headings.Index().Any(heading => quantities.Any(
+            one => one.IsNamedBy(heading.Item) && one.FindFactor(heading.Item, first[heading.Index]) is not null)))
+        {
+            return;
+        }
+
+        // Of several columns, that with a mean is taken.
+        int? Find(string[] words) => headings.Index()
+            .Where(heading => words.Any(ColumnHeading.JoinWords(heading.Item).Contains))
+            .OrderByDescending(heading => heading.Item.Contains("avg", StringComparison.OrdinalIgnoreCase))
+            .Select(heading => (int?)heading.Index).FirstOrDefault();
+        List<(string, string)> names = [];
+        if (Find(RateWords) is { } rate)
+        {
+            var unit = ColumnNames.GuessRateUnit(table.Sample.Select(row => row[rate]));
+            names.Add((table.GetOwnHeading(rate), $"rate ({unit})"));
+        }
+
+        if (Find(DelayWords) is { } delay)
+        {
+            names.Add((table.GetOwnHeading(delay), "rtt (ms)"));
+        }
+
+        if (names.Count > 0)
+        {
+            throw table.CreateError(
+                table.FirstRow.Line,
+                $"no rate or delay has a known name and unit; give them, such as {ColumnNames.Format(names)}");
+        }
+    }
+
+    /// <summary>Joins the rows of each direction, which would otherwise be parallel links that add up.</summary>
+    /// <param name="quantities">The keys whose values are averaged, if they are in one unit.</param>
+    public static List<GraphMlEdge> Average(List<GraphMlEdge> edges, string[] quantities) =>
+    [
+        .. from edge in edges
+           group edge by (edge.Source, edge.Target) into repeats
+           let values = repeats.SelectMany(edge => edge.Data).GroupBy(value => value.Key, value => value.Value)
+           select repeats.First() with
+           {
+               Data = values.ToDictionary(
+                   value => value.Key, value => quantities.Contains(value.Key) ? Average([.. value]) : value.First()),
+           },
+    ];
+
+    /// <remarks>A text that is no number is kept, so that its error is reported.</remarks>
+    private static string Average(string[] cells)
+    {
+        var parts = Array.ConvertAll(cells, CellNumbers.SplitUnit);
+        var invalid = Array.FindIndex(parts, part => CellNumbers.ReadWithPoint(part.Number) is null);
+        if (invalid >= 0)
+        {
+            return cells[invalid];
+        }
+
+        var mean = parts.Where(part => part.Unit == parts[0].Unit)
+            .Average(part => CellNumbers.ReadWithPoint(part.Number));
+        return FormattableString.Invariant($"{mean:0.#########} {parts[0].Unit}").TrimEnd();
+    }
+}

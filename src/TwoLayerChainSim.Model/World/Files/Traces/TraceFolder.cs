@@ -1,0 +1,90 @@
+using TwoLayerChainSim.Model.Tables;
+
+namespace TwoLayerChainSim.Model.World;
+
+/// <summary>The combination of the files of traces that a path names: a single one, or one log per device.</summary>
+internal static class TraceFolder
+{
+    /// <param name="read">Reads a file, given the id of its trace if it has no ids.</param>
+    /// <exception cref="FormatException">There is no file, or the files do not fit together.</exception>
+    public static DeviceTraces Join(string path, string[] files, Func<string, string, DeviceTraces> read)
+    {
+        if (files is [])
+        {
+            throw new FormatException($"{path}: the folder has no logs; {InputFolder.KnownFiles}");
+        }
+
+        Log[] logs = [.. files.Select(file => new Log(file, read(file, InputFolder.GetStem(path, file))))];
+        RequireSameColumns(logs);
+        var pairs = logs.Where(log => log.Traces.HasPacketTimes).ToLookup(log => log.Traces.All[0].Id);
+        var tables = logs.Where(log => !log.Traces.HasPacketTimes).ToArray();
+        RequireDistinctIds([.. tables, .. pairs.SelectMany(pair => IsPair([.. pair]) ? pair.Take(1) : pair)]);
+
+        ImmutableArray<DeviceTrace> traces =
+            [.. tables.SelectMany(log => log.Traces.All), .. pairs.Select(pair => JoinDirections([.. pair]))];
+        var report = logs[0].Traces.Report with
+        {
+            Ignored = [.. logs.SelectMany(log => log.Traces.Report.Ignored).DistinctBy(field => field.Name)],
+            Renamed = [.. logs.SelectMany(log => log.Traces.Report.Renamed).Distinct()],
+            Warnings = [.. logs.Select(log => log.Traces.Report.Warnings).FirstOrDefault(some => !some.IsEmpty, [])],
+        };
+        if (traces.All(trace => trace.Online?.Mean == 0))
+        {
+            throw new TableException(
+                report.Location, "no device is ever online; write 1 under 'available' while a device is");
+        }
+
+        if (pairs.FirstOrDefault(pair => pair.Count() == 1)?.First() is { } single)
+        {
+            report = report.AddWarning(
+                $"{single.File}:1: these packet times serve both directions; for separate ones, give a folder with "
+                + "NAME.up and NAME.down");
+        }
+
+        return new DeviceTraces(Path.GetFileName(Path.TrimEndingDirectorySeparator(path)), traces)
+        {
+            Report = report,
+            StartsDiffer = logs.Any(log => log.Traces.StartsDiffer),
+        };
+    }
+
+    private static bool IsPair(Log[] logs) => logs is [var down, var up] && down.Has(".down") && up.Has(".up");
+
+    /// <param name="logs">One file, or a pair in the order of their names.</param>
+    private static DeviceTrace JoinDirections(Log[] logs) =>
+        logs[0].Traces.All[0] with { Uplink = logs[^1].Traces.All[0].Uplink };
+
+    private static void RequireSameColumns(Log[] logs)
+    {
+        static string Describe(DeviceTraces traces) =>
+            $"{(traces.HasRates ? "rates" : "no rates")} and {(traces.HasOnlineTimes ? "" : "no ")}online times";
+        var first = Describe(logs[0].Traces);
+        if (logs.FirstOrDefault(log => Describe(log.Traces) != first) is { } other)
+        {
+            throw new TableException(
+                other.Traces.Report.Location,
+                $"found {Describe(other.Traces)}, but {Path.GetFileName(logs[0].File)} has {first}; give all files the "
+                + "same measurements, or move this one away");
+        }
+    }
+
+    private static void RequireDistinctIds(Log[] logs)
+    {
+        var fileById = new Dictionary<string, string>();
+        foreach (var log in logs.Length > 1 ? logs : [])
+        {
+            if (log.Traces.All.FirstOrDefault(trace => !fileById.TryAdd(trace.Id, log.File)) is { } repeated)
+            {
+                throw new TableException(
+                    $"{log.File}:{repeated.Line}",
+                    $"device {InputFile.Quote(repeated.Id)} is already in {fileById[repeated.Id]}; keep one file for "
+                    + "each device, or give them different ids");
+            }
+        }
+    }
+
+    private sealed record Log(string File, DeviceTraces Traces)
+    {
+        public bool Has(string extension) => File.Replace(".gz", "").EndsWith(extension, StringComparison.Ordinal);
+    }
+}

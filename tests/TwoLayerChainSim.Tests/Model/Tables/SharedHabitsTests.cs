@@ -1,0 +1,108 @@
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies.Calibration;
+using TwoLayerChainSim.Model;
+using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Tables;
+using TwoLayerChainSim.Model.World;
+
+namespace TwoLayerChainSim.Tests.Model.Tables;
+
+/// <summary>Every reader of a table gets the same values from every habit of writing it.</summary>
+public sealed class SharedHabitsTests : IDisposable
+{
+    private static readonly Dictionary<string, (Func<string, string> Read, string[] Rows)> Formats = new()
+    {
+        ["traces"] = (ReadTraces,
+        [
+            "device_id,time (s),uplink (Mbit/s),downlink (Mbit/s),cpu (GHz)", "Anna,0,27.5,157.1,1.8",
+            "Anna,60,0,12.5,", "Bo,0,4,1200,2.25", "Cy,0,3,9,",
+        ]),
+        ["devices"] = (ReadDevices,
+        [
+            "device_id,latitude,longitude,cpu (GHz),speed (km/h)", "p1,48.2004,16.371,1.8,0", "p2,48.2047,16.3655,,5",
+            "p3,48.21,16.36,1.25,12.5",
+        ]),
+        ["sites"] = (ReadSites,
+            ["site_id,latitude,longitude", "a,48.2001,16.3701", "b,,", "c,48.205,16.365", "d,48.3,16.4"]),
+        ["links"] = (ReadLinks,
+        [
+            "from,to,rate (Mbit/s),delay (ms)", "Madrid,Valencia,1000,3.5", "Valencia,Bilbao,,3",
+            "Bilbao,Málaga,2500,12.25",
+        ]),
+        ["movement"] = (ReadMovement,
+            ["time (s),id,x (m),y (m)", "0,car,10.5,20", "10,car,110.25,1200", "0,bus,5,7.5"]),
+        ["round trips"] = (ReadRoundTrips,
+            ["from,to,rtt (ms)", "north,south,80.5", "south,north,", "north,east,120", "south,east,15.25"]),
+        ["measurements"] = (ReadMeasurements,
+            ["metric,value,unit,network.mec-nodes", "delay,1.5,s,4", "delay,250.25,ms,", "delay,3,s,8"]),
+        ["training"] = (ReadTraining,
+        [
+            "mass (kg),kind,y",
+            .. Enumerable.Range(0, 30).Select(row => $"{(row == 7 ? "" : $"{row * 7 % 13}.5")},k{row % 3},{row % 2}"),
+        ]),
+    };
+
+    private readonly string _path = Path.GetTempFileName();
+
+    public static TheoryData<string> Names => [.. Formats.Keys];
+
+    public void Dispose() => File.Delete(_path);
+
+    [Theory]
+    [MemberData(nameof(Names))]
+    public void A_table_in_any_habit_has_the_values_of_the_clean_one(string format)
+    {
+        var (read, rows) = Formats[format];
+        new TableHabits(Habit.None).Write(_path, rows);
+        var expected = read(_path);
+
+        var differences = TableHabits.List(seed: 123, combinations: 200).Select(habits =>
+        {
+            habits.Write(_path, rows);
+            var actual = "";
+            var failure = Record.Exception(() => actual = read(_path));
+            return actual == expected ? null : $"{habits}: {failure?.Message ?? actual}";
+        });
+
+        string[] failures = [.. differences.OfType<string>()];
+        Assert.True(
+            failures is [], $"{failures.Length} differ from {expected}:\n{string.Join('\n', failures.Take(6))}");
+    }
+
+    private static string Join<T>(IEnumerable<T> items) => string.Join("; ", items);
+
+    private static string ReadTraces(string path) => Join(DeviceTraceTable.ReadFile(path).All.Select(
+        trace => (trace.Id, trace.PeriodNanoseconds, trace.Uplink!.Mean, trace.Downlink!.Mean, trace.CpuHz)));
+
+    private static string ReadDevices(string path) => Join(DeviceList.ReadFile(path).Devices.Select(
+        device => (device.Id, device.Location, device.CpuHz, device.MetresPerSecond)));
+
+    private static string ReadSites(string path) =>
+        Join(NetworkFile.Read(path).Sites!.Unlinked.Nodes.Select(node => (node.Name, node.Location)));
+
+    private static string ReadLinks(string path) =>
+        Join(BackboneImport.From(NetworkFile.Read(path).Graph!, new BackboneImportOptions()).Graph.Links);
+
+    private static string ReadMovement(string path) => Join(
+        TableSource.Read(path, names: null, TraceTable.Read).Nodes.Select(Join))
+        + MovementTrace.ReadFile(path).WidthMetres;
+
+    private static string ReadRoundTrips(string path)
+    {
+        var table = LatencyTable.Read(InputFile.ReadText(path));
+        return Join(
+            from one in table.Places.Index()
+            from other in table.Places.Index()
+            select (one.Item, other.Item, table.GetRoundTripMs(one.Index, other.Index)));
+    }
+
+    private static string ReadMeasurements(string path) =>
+        Join(new MeasuredFile(path).Rows.Select(row => (row.Metric.Name, row.Value, row.Setup)));
+
+    private static string ReadTraining(string path)
+    {
+        var table = TableReader.Read(path, new TableOptions { Label = "y" });
+        return Join(table.Features.Select(feature => (feature.Category, feature.Mean, feature.Scale)))
+            + (table.Data.Train.Count, table.Data.Test.Count);
+    }
+}
