@@ -1,5 +1,6 @@
 using System.CommandLine.Invocation;
 using System.CommandLine.Parsing;
+using TwoLayerChainSim.Experiments.Commands;
 
 namespace TwoLayerChainSim.Cli;
 

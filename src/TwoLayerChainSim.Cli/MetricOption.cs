@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Experiments.Commands.Sweep;
+
 namespace TwoLayerChainSim.Cli;
 
 /// <summary>The option <c>--metric</c>, which takes lists of known metrics.</summary>

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging;
+using TwoLayerChainSim.Experiments.Commands;
 
 namespace TwoLayerChainSim.Cli;
 

@@ -1,4 +1,5 @@
-using TwoLayerChainSim.Experiments.Studies.Calibration;
+
+using TwoLayerChainSim.Experiments.Commands.Calibrate;
 
 namespace TwoLayerChainSim.Cli.Commands;
 

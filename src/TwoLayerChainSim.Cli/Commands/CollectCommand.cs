@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Experiments.Commands;
+
 namespace TwoLayerChainSim.Cli.Commands;
 
 /// <summary>The command <c>collect DIR...</c>, which merges the parts of a study into one result folder.</summary>

@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using TwoLayerChainSim.Experiments.Commands.Tour;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 

@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Experiments.Commands;
+
 namespace TwoLayerChainSim.Cli.Commands;
 
 /// <summary>The base class of the commands that read a scenario, run a study on it and print the outcome.</summary>

@@ -1,3 +1,6 @@
+using TwoLayerChainSim.Experiments.Commands;
+using TwoLayerChainSim.Experiments.Commands.Sweep;
+
 namespace TwoLayerChainSim.Cli.Commands;
 
 /// <summary>

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Commands;
 using TwoLayerChainSim.Experiments.Studies.Programs;
 
 namespace TwoLayerChainSim.Cli.Commands;

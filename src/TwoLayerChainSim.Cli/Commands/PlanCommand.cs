@@ -1,5 +1,7 @@
+using TwoLayerChainSim.Experiments.Commands;
+using TwoLayerChainSim.Experiments.Commands.Plan;
+using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
-using TwoLayerChainSim.Experiments.Studies.Planning;
 using TwoLayerChainSim.Experiments.Studies.Programs;
 
 namespace TwoLayerChainSim.Cli.Commands;

@@ -1,3 +1,6 @@
+using TwoLayerChainSim.Experiments.Commands;
+using TwoLayerChainSim.Experiments.Commands.Run;
+
 namespace TwoLayerChainSim.Cli.Commands;
 
 /// <summary>

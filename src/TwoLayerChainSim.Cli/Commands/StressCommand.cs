@@ -1,3 +1,7 @@
+using TwoLayerChainSim.Experiments.Commands;
+using TwoLayerChainSim.Experiments.Commands.Stress;
+using TwoLayerChainSim.Experiments.Commands.Stress.Limits;
+
 namespace TwoLayerChainSim.Cli.Commands;
 
 /// <summary>

@@ -1,4 +1,6 @@
 using System.Text.Json.Nodes;
+using TwoLayerChainSim.Experiments.Commands.Tour;
+using TwoLayerChainSim.Experiments.Commands.Tour.Answer;
 using TwoLayerChainSim.Experiments.Reports;
 
 namespace TwoLayerChainSim.Cli.Commands;

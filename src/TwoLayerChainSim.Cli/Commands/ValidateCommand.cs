@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using TwoLayerChainSim.Experiments.Commands;
 using TwoLayerChainSim.Experiments.Studies.Programs;
 using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Model.Learning;

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using TwoLayerChainSim.Experiments.Commands;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Model;

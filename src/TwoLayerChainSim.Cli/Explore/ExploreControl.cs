@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Studies.Assumptions;
 using TwoLayerChainSim.Model.Schemes.BladeFl;

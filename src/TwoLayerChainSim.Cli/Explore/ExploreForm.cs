@@ -1,6 +1,8 @@
 using System.Collections.Specialized;
+using TwoLayerChainSim.Experiments.Commands;
+using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
+using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
 using TwoLayerChainSim.Experiments.Reports;
-using TwoLayerChainSim.Experiments.Studies.Planning;
 using TwoLayerChainSim.Model.Schemes.FlChain;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
 

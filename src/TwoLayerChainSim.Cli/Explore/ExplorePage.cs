@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Commands.Plan.Answer;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 

@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
+
 namespace TwoLayerChainSim.Cli.Explore;
 
 /// <summary>The settings of the controls that each show one finding, as query strings.</summary>

@@ -1,7 +1,13 @@
+using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
+using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
+using TwoLayerChainSim.Experiments.Commands.Stress;
+using TwoLayerChainSim.Experiments.Commands.Stress.Suite;
+using TwoLayerChainSim.Experiments.Commands.Stress.Trials;
+using TwoLayerChainSim.Experiments.Commands.Sweep;
 using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies.Planning;
+using TwoLayerChainSim.Experiments.Studies;
 
-namespace TwoLayerChainSim.Experiments.Studies;
+namespace TwoLayerChainSim.Experiments.Commands;
 
 /// <summary>
 /// The checks of the command <c>validate</c>. It prepares, without running, the study of <c>run</c> and the study of

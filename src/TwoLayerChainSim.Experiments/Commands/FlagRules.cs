@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 
-namespace TwoLayerChainSim.Experiments.Studies;
+namespace TwoLayerChainSim.Experiments.Commands;
 
 /// <summary>The combinations of flags that a command refuses, whatever the scenario.</summary>
 internal static class FlagRules

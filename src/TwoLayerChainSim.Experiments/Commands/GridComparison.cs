@@ -1,7 +1,10 @@
+using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
+using TwoLayerChainSim.Experiments.Commands.Sweep;
 using TwoLayerChainSim.Experiments.Scenario;
-using static TwoLayerChainSim.Experiments.Studies.ComparisonTerms;
+using TwoLayerChainSim.Experiments.Studies;
+using static TwoLayerChainSim.Experiments.Commands.Compare.Studies.ComparisonTerms;
 
-namespace TwoLayerChainSim.Experiments.Studies;
+namespace TwoLayerChainSim.Experiments.Commands;
 
 /// <summary>A comparison with <c>compare.axes</c>: a sweep whose designs meet on the terms of compare.</summary>
 internal static class GridComparison

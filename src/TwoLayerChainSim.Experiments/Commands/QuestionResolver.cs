@@ -1,10 +1,13 @@
+using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
+using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
+using TwoLayerChainSim.Experiments.Commands.Stress;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Environments;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
-using TwoLayerChainSim.Experiments.Studies.Planning;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Learning;
 
-namespace TwoLayerChainSim.Experiments.Studies;
+namespace TwoLayerChainSim.Experiments.Commands;
 
 /// <summary>The one way from a question to its scenario.</summary>
 /// <remarks>

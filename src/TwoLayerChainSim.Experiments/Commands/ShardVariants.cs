@@ -1,7 +1,8 @@
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
+using TwoLayerChainSim.Experiments.Studies;
 
-namespace TwoLayerChainSim.Experiments.Studies;
+namespace TwoLayerChainSim.Experiments.Commands;
 
 /// <summary>The variants for a list in <c>--shards</c>: one per number, for each design that has shards.</summary>
 internal static class ShardVariants

@@ -1,8 +1,8 @@
 using MathNet.Numerics.Statistics;
+using TwoLayerChainSim.Experiments.Commands.Calibrate;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
-using TwoLayerChainSim.Experiments.Studies.Calibration;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Papers.Deployments;

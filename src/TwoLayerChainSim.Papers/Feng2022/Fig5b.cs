@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Experiments.Commands.Compare.Answer.Figures;
+using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;

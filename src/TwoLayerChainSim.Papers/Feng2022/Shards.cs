@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Commands.Compare.Answer.Figures;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Studies;

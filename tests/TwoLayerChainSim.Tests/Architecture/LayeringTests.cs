@@ -8,6 +8,9 @@ namespace TwoLayerChainSim.Tests.Architecture;
 /// <summary>Dependencies point one way: between projects, and between the folders of a project.</summary>
 public class LayeringTests
 {
+    /// <summary>The folder whose uses <see cref="CommandFolderTests"/> checks, with a list of exceptions.</summary>
+    private const string Commands = "Experiments.Commands";
+
     private static readonly Dictionary<string, string[]> References = new()
     {
         ["Engine"] = [],
@@ -153,7 +156,7 @@ public class LayeringTests
         let own = GetLayer(file.Key)!
         from used in file.Value.Select(path => GetLayer(path)!).Distinct()
         where used != own && !MayUse[own].Contains(used)
-        where used != "Experiments.Commands" // CommandFolderTests checks these uses, and lists the exceptions.
+        where used != Commands
         select $"{file.Key}: {own} must not use {used}",
     ];
 
@@ -174,7 +177,8 @@ public class LayeringTests
         text = Regex.Replace(text, "^namespace .*;", "", RegexOptions.Multiline);
         foreach (Match match in Regex.Matches(text, $@"{own.Split('.')[0]}\.[A-Z]\w+"))
         {
-            if (match.Value != own && MayUse.ContainsKey(match.Value) && !allowed.Contains(match.Value))
+            if (match.Value != own && match.Value != Commands
+                && MayUse.ContainsKey(match.Value) && !allowed.Contains(match.Value))
             {
                 yield return $"{path}: {own} must not use {match.Value}";
             }

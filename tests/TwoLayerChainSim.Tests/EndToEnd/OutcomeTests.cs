@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Cli.Hosting;
 using TwoLayerChainSim.Cli.Output;
 using TwoLayerChainSim.Experiments;
+using TwoLayerChainSim.Experiments.Commands.Run;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Tests.Cli;

@@ -1,4 +1,4 @@
-using TwoLayerChainSim.Experiments;
+using TwoLayerChainSim.Experiments.Commands.Run;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Tests.Model.Schemes;

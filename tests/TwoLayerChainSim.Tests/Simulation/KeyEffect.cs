@@ -1,5 +1,7 @@
 using System.Collections.Concurrent;
 using System.Globalization;
+using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
+using TwoLayerChainSim.Experiments.Commands.Stress.Trials;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;

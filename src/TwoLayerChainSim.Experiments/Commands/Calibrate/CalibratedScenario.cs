@@ -1,7 +1,8 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 
-namespace TwoLayerChainSim.Experiments.Studies.Calibration;
+namespace TwoLayerChainSim.Experiments.Commands.Calibrate;
 
 /// <summary>The writer of calibrated.yaml: the user's scenario with the fitted values.</summary>
 internal static class CalibratedScenario

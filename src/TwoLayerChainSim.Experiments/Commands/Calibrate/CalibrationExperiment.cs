@@ -1,11 +1,10 @@
 using System.Text;
+using TwoLayerChainSim.Experiments.Commands.Calibrate.Answer;
 using TwoLayerChainSim.Experiments.Measurements;
-using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
-using TwoLayerChainSim.Experiments.Studies.Calibration;
 
-namespace TwoLayerChainSim.Experiments;
+namespace TwoLayerChainSim.Experiments.Commands.Calibrate;
 
 /// <summary>
 /// The command <c>calibrate</c>. It fits constants of a scenario to some rows of measurements, and tests them on the

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 
-namespace TwoLayerChainSim.Experiments.Studies.Calibration;
+namespace TwoLayerChainSim.Experiments.Commands.Calibrate;
 
 /// <summary>The options of a calibration. The result's config.yaml records them in a comment.</summary>
 /// <param name="Keys">The scenario keys to fit. If empty, the fit chooses the keys that affect the rows.</param>

@@ -1,7 +1,8 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 
-namespace TwoLayerChainSim.Experiments.Studies.Calibration;
+namespace TwoLayerChainSim.Experiments.Commands.Calibrate;
 
 /// <summary>The runs that predict the rows of a measurements file, for each set of constants that is tried.</summary>
 /// <remarks>Rows with the same setup share their runs. All trials use the same random numbers.</remarks>

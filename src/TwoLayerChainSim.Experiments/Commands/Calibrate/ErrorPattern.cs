@@ -2,7 +2,7 @@ using MathNet.Numerics.Distributions;
 using MathNet.Numerics.Statistics;
 using TwoLayerChainSim.Experiments.Scenario;
 
-namespace TwoLayerChainSim.Experiments.Studies.Calibration;
+namespace TwoLayerChainSim.Experiments.Commands.Calibrate;
 
 /// <summary>A diagnosis of calibration errors: random scatter, or a pattern that points to a wrong model.</summary>
 /// <remarks>

@@ -2,12 +2,11 @@ using System.Text.RegularExpressions;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
-using TwoLayerChainSim.Model;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Tables;
-using TwoLayerChainSim.Model.World;
 
-namespace TwoLayerChainSim.Experiments.Studies.Calibration;
+namespace TwoLayerChainSim.Experiments.Commands.Calibrate;
 
 /// <summary>One measurement of a real system.</summary>
 /// <param name="Value">The measured value in the metric's unit; positive.</param>

@@ -1,9 +1,13 @@
+using TwoLayerChainSim.Experiments.Commands.Compare.Answer;
+using TwoLayerChainSim.Experiments.Commands.Compare.Answer.Figures;
+using TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
+using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 
-namespace TwoLayerChainSim.Experiments;
+namespace TwoLayerChainSim.Experiments.Commands.Compare;
 
 /// <summary>The command <c>compare</c>: accuracy and delay of several designs or incentives.</summary>
 internal sealed class CompareExperiment(Comparison comparison) : Experiment(comparison.Scenario)

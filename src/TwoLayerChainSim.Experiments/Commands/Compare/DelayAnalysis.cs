@@ -1,10 +1,10 @@
+using TwoLayerChainSim.Experiments.Commands.Compare.Answer;
 using TwoLayerChainSim.Experiments.Measurements;
-using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 
-namespace TwoLayerChainSim.Experiments;
+namespace TwoLayerChainSim.Experiments.Commands.Compare;
 
 /// <summary>
 /// The analysis of the largest delay gap between two compared schemes. It simulates one episode of each scheme again

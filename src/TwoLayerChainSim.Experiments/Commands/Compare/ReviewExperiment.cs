@@ -1,10 +1,12 @@
+using TwoLayerChainSim.Experiments.Commands.Compare.Answer;
+using TwoLayerChainSim.Experiments.Commands.Compare.Assumptions;
+using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
-using TwoLayerChainSim.Experiments.Studies.Assumptions;
 
-namespace TwoLayerChainSim.Experiments;
+namespace TwoLayerChainSim.Experiments.Commands.Compare;
 
 /// <summary>The command <c>compare --assumptions</c>: the alternative settings that change the winner.</summary>
 /// <remarks>

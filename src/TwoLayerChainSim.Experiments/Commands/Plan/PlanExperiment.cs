@@ -1,10 +1,13 @@
+using TwoLayerChainSim.Experiments.Commands.Plan.Advice;
+using TwoLayerChainSim.Experiments.Commands.Plan.Answer;
+using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
+using TwoLayerChainSim.Experiments.Commands.Plan.Results;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
-using TwoLayerChainSim.Experiments.Studies.Planning;
 
-namespace TwoLayerChainSim.Experiments;
+namespace TwoLayerChainSim.Experiments.Commands.Plan;
 
 /// <summary>The command <c>plan</c>: finds the cheapest configuration that meets the targets of a scenario.</summary>
 /// <param name="clock">The wall clock, for progress and forecasts. No result depends on it.</param>

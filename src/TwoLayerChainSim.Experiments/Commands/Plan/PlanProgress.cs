@@ -1,9 +1,11 @@
+using TwoLayerChainSim.Experiments.Commands.Plan.Answer;
+using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
+using TwoLayerChainSim.Experiments.Commands.Plan.Results;
+using TwoLayerChainSim.Experiments.Commands.Plan.Search;
 using TwoLayerChainSim.Experiments.Measurements;
-using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Studies;
-using TwoLayerChainSim.Experiments.Studies.Planning;
 
-namespace TwoLayerChainSim.Experiments;
+namespace TwoLayerChainSim.Experiments.Commands.Plan;
 
 /// <summary>The display of a running plan: the time left, the likely answer and the candidates.</summary>
 /// <param name="show">Shows sentences and an optional table.</param>

@@ -2,7 +2,7 @@ using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Schemes;
 
-namespace TwoLayerChainSim.Experiments.Studies;
+namespace TwoLayerChainSim.Experiments.Commands.Run;
 
 /// <summary>What the game and the contract decided in all replications of a run.</summary>
 internal sealed class PayDecision

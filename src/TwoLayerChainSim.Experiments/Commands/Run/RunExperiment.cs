@@ -1,3 +1,7 @@
+using TwoLayerChainSim.Experiments.Commands.Compare.Answer;
+using TwoLayerChainSim.Experiments.Commands.Compare.Answer.Figures;
+using TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
+using TwoLayerChainSim.Experiments.Commands.Run.Answer;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
@@ -5,7 +9,7 @@ using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 
-namespace TwoLayerChainSim.Experiments;
+namespace TwoLayerChainSim.Experiments.Commands.Run;
 
 /// <summary>The command <c>run</c>: the replications of one scheme, episode by episode.</summary>
 internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scenario)

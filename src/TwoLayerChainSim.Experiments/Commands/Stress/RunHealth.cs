@@ -1,8 +1,9 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 
-namespace TwoLayerChainSim.Experiments.Studies;
+namespace TwoLayerChainSim.Experiments.Commands.Stress;
 
 /// <summary>The effect of an attack on a run. The four ways to break are ordered by increasing severity.</summary>
 internal enum AttackOutcome

@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 
-namespace TwoLayerChainSim.Experiments.Studies;
+namespace TwoLayerChainSim.Experiments.Commands.Stress;
 
 /// <summary>The rule by which the command <c>stress</c> gives all designs the same check of updates.</summary>
 internal static class StressDefence

@@ -1,8 +1,11 @@
-using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Commands.Stress.Answer;
+using TwoLayerChainSim.Experiments.Commands.Stress.Limits;
+using TwoLayerChainSim.Experiments.Commands.Stress.Suite;
+using TwoLayerChainSim.Experiments.Commands.Stress.Trials;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 
-namespace TwoLayerChainSim.Experiments;
+namespace TwoLayerChainSim.Experiments.Commands.Stress;
 
 /// <summary>The command <c>stress</c>: consensus failures and accuracy as more nodes misbehave.</summary>
 internal sealed class StressExperiment : Experiment

@@ -1,7 +1,8 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 
-namespace TwoLayerChainSim.Experiments.Studies;
+namespace TwoLayerChainSim.Experiments.Commands.Stress;
 
 /// <summary>The status with which a design enters every decision of <c>stress</c>.</summary>
 internal static class StressStatus

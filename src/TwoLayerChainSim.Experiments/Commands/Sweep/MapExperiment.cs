@@ -1,9 +1,9 @@
-using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Commands.Sweep.Answer;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Experiments.Studies;
 
-namespace TwoLayerChainSim.Experiments;
+namespace TwoLayerChainSim.Experiments.Commands.Sweep;
 
 /// <summary>The command <c>map</c>: the best design at each combination of two keys' values.</summary>
 internal sealed class MapExperiment : Experiment

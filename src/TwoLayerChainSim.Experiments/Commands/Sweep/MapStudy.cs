@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 
-namespace TwoLayerChainSim.Experiments.Studies;
+namespace TwoLayerChainSim.Experiments.Commands.Sweep;
 
 /// <summary>
 /// The run plan of the command <c>map</c>, which shows the design that wins at each combination of the values of two

@@ -2,7 +2,7 @@ using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Model.Schemes;
 using static TwoLayerChainSim.Experiments.Reports.Swept;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Sweep;
 
 /// <summary>One combination of the values that do not compete, with the ranking of those that do.</summary>
 /// <param name="Run">Any run at the place.</param>

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Commands.Sweep.Answer;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
@@ -5,7 +6,7 @@ using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 
-namespace TwoLayerChainSim.Experiments;
+namespace TwoLayerChainSim.Experiments.Commands.Sweep;
 
 /// <summary>The command <c>sweep</c>: the scenario at every combination of the axes' values.</summary>
 internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scenario)

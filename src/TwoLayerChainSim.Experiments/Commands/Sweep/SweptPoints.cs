@@ -1,8 +1,9 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Sweep;
 
 /// <summary>The points of a sweep with their rows of metrics.csv.</summary>
 internal sealed class SweptPoints(IEnumerable<RunKey> planned, IEnumerable<MetricRow> rows)

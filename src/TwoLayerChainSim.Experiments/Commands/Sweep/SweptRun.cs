@@ -1,7 +1,8 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Model.Schemes;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Sweep;
 
 /// <summary>A run of a sweep with its value of one metric, which is null if it was not measured.</summary>
 /// <param name="X">The position on the first axis.</param>

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Experiments;
+namespace TwoLayerChainSim.Experiments.Commands.Tour;
 
 /// <summary>One question of the command <c>tour</c>, with the ordinary command that answers it.</summary>
 /// <param name="Folder">The name of the subfolder for its results.</param>

@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using TwoLayerChainSim.Model.Tables;
-using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
 

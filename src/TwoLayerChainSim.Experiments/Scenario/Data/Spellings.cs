@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Tables;
-using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
 

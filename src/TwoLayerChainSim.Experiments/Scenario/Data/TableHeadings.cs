@@ -1,5 +1,4 @@
 using TwoLayerChainSim.Model.Tables;
-using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
 

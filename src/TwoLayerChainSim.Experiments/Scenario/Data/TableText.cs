@@ -3,7 +3,6 @@ using CsvHelper;
 using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Tables;
-using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
 

@@ -1,6 +1,5 @@
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Tables;
-using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
 

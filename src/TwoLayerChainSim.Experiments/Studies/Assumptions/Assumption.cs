@@ -63,7 +63,7 @@ internal sealed record Assumption(string Key, string Reason)
     /// </summary>
     public SlowerWhen SlowerWhen { get; init; }
 
-    /// <summary>The setting in words, if a <see cref="DrawnWorld"/> has a value of it; otherwise null.</summary>
+    /// <summary>The setting in words, if a drawn world has a value of it; otherwise null.</summary>
     public string? WorldTitle { get; init; }
 
     /// <summary>A condition for the setting to have an effect, in addition to its key's <c>When</c>.</summary>

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Learning;

@@ -18,13 +18,13 @@ internal sealed record RunPurpose(string Label)
     /// <summary>The scenario's own deployment without training, where the delay study does not cover it.</summary>
     public static RunPurpose Deployment { get; } = new("deployment");
 
-    /// <summary>Delay by the size of a <see cref="CityStudy"/>.</summary>
+    /// <summary>Delay by the size of a city.</summary>
     public static RunPurpose City { get; } = new("city");
 
     /// <summary>The time that malfunctioning MEC nodes cost.</summary>
     public static RunPurpose Malfunctions { get; } = new("malfunctions");
 
-    /// <summary>The consensus trials of a <see cref="ToleranceStudy"/>.</summary>
+    /// <summary>The consensus trials of the study of tolerance.</summary>
     public static RunPurpose Tolerance { get; } = new("tolerance");
 
     /// <summary>Accuracy under the conditions of Feng et al. 2022. No id of a what-if has a dot.</summary>

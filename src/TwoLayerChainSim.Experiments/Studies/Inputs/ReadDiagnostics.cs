@@ -1,7 +1,6 @@
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Model.Tables;
-using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 

@@ -1,5 +1,4 @@
 using TwoLayerChainSim.Model.Consensus;
-using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Schemes.FlChain;

@@ -1,8 +1,8 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Tests.Cli;
 

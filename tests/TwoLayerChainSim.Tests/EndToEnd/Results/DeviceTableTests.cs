@@ -1,5 +1,5 @@
 using System.Text;
-using TwoLayerChainSim.Experiments;
+using TwoLayerChainSim.Experiments.Commands.Run;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Tests.Cli;
 

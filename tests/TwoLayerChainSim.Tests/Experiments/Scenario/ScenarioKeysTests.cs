@@ -1,5 +1,5 @@
+using TwoLayerChainSim.Experiments.Commands;
 using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Tests.Architecture;
 using TwoLayerChainSim.Tests.Support;
 

@@ -1,5 +1,5 @@
+using TwoLayerChainSim.Experiments.Commands.Calibrate;
 using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies.Calibration;
 using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Tables;

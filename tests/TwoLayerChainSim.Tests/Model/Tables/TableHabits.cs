@@ -1,7 +1,6 @@
 using System.IO.Compression;
 using System.Text;
 using System.Text.RegularExpressions;
-using TwoLayerChainSim.Model.Tables;
 
 namespace TwoLayerChainSim.Tests.Model.Tables;
 

@@ -1,8 +1,8 @@
 using TwoLayerChainSim.Engine;
+using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
-using TwoLayerChainSim.Experiments.Studies.Planning;
 using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Model.World;

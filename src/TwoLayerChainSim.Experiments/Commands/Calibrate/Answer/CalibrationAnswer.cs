@@ -1,9 +1,9 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies.Calibration;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Calibrate.Answer;
 
 /// <summary>
 /// The report of the command <c>calibrate</c>: the fitted constants and how well they predict the held-out rows.

@@ -1,9 +1,11 @@
+using TwoLayerChainSim.Experiments.Commands.Compare.Assumptions;
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies.Assumptions;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Compare.Answer;
 
 /// <summary>The report of <c>compare --assumptions</c>: the winner, and the alternatives that change it.</summary>
 /// <param name="reviews">One review for delay and, if the scenario trains, one for accuracy.</param>

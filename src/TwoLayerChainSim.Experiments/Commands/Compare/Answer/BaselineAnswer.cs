@@ -1,11 +1,13 @@
+using TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
+using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Learning.Privacy;
 using TwoLayerChainSim.Model.Schemes;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Compare.Answer;
 
 /// <summary>The words for a <see cref="BaselineDecision"/>.</summary>
 internal sealed class BaselineAnswer(ComparisonResult results, PointResult point, BaselineDecision decision)

@@ -1,9 +1,11 @@
+using TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Schemes;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Compare.Answer;
 
 /// <summary>The sentences on what a blockchain costs and buys against a server.</summary>
 /// <param name="isOfLastEpisode">True if the answer's table has the traffic of the last episode, not the mean.</param>

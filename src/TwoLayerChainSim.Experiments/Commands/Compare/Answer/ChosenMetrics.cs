@@ -1,8 +1,10 @@
+using TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Compare.Answer;
 
 /// <summary>The sentences and columns of a comparison for the metrics of <c>--metric</c>.</summary>
 internal sealed class ChosenMetrics(ComparisonResult results, PointResult point)

@@ -1,7 +1,9 @@
+using TwoLayerChainSim.Experiments.Commands.Compare.Answer.Tables;
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Compare.Answer;
 
 /// <summary>The ranking of one task's designs at one place of a study's axis, and the statistics behind it.</summary>
 internal sealed class CurveRanking

@@ -1,6 +1,7 @@
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Studies;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Compare.Answer;
 
 /// <summary>The main reason why one scheme's episode takes longer than another's, in words.</summary>
 internal static class DelayReason

@@ -1,10 +1,12 @@
+using TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
+using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Compare.Answer;
 
 /// <summary>The verdict on delay: which design is the fastest and, for several sizes, from which size on.</summary>
 internal sealed class DelayVerdict

@@ -1,8 +1,10 @@
+using TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Model.Schemes;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Compare.Answer;
 
 /// <summary>The words for each <see cref="OwnRuleDecision"/> of a study.</summary>
 internal static class OwnRuleVerdict

@@ -1,10 +1,15 @@
+using TwoLayerChainSim.Experiments.Commands.Compare.Answer.Figures;
+using TwoLayerChainSim.Experiments.Commands.Compare.Answer.Tables;
+using TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
+using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Compare.Answer;
 
 /// <summary>The verdict of the <see cref="PaperStudies"/> on the two claims of Feng et al. 2022, Fig. 5.</summary>
 internal sealed class PaperAnswer(ComparisonResult results)

@@ -1,9 +1,12 @@
+using TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
+using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Compare.Answer;
 
 /// <summary>The statements of a comparison about what its timing runs covered.</summary>
 /// <param name="verdict">The deployment for which the verdict is.</param>

@@ -1,8 +1,10 @@
+using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Studies;
 using static System.FormattableString;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Compare.Answer;
 
 /// <summary>The sentences of a comparison on how many validators tolerate malicious ones.</summary>
 /// <param name="malicious">The number of malicious validators; 0 if the scenario does not ask.</param>

@@ -1,4 +1,9 @@
+using TwoLayerChainSim.Experiments.Commands.Compare.Answer.Figures;
+using TwoLayerChainSim.Experiments.Commands.Compare.Answer.Tables;
+using TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
+using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
@@ -6,7 +11,7 @@ using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
 using TwoLayerChainSim.Model.Schemes.Vanilla;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Compare.Answer;
 
 /// <summary>The blocks and the sections of the answer for <c>compare.trade-off</c>.</summary>
 /// <remarks>It compares the rows in pairs: the first with the second, the third with the fourth.</remarks>

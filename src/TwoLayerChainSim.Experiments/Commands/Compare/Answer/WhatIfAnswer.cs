@@ -1,8 +1,11 @@
+using TwoLayerChainSim.Experiments.Commands.Compare.Answer.Tables;
+using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Compare.Answer;
 
 /// <summary>
 /// The part of a comparison's report that says whether the ranking depends on the seed or on a what-if.

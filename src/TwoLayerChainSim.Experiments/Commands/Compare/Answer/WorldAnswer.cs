@@ -1,10 +1,12 @@
+using TwoLayerChainSim.Experiments.Commands.Compare.Assumptions;
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies.Assumptions;
 using TwoLayerChainSim.Model;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Compare.Answer;
 
 /// <summary>The part of <c>--assumptions</c> that says who wins how many worlds, and which settings decide.</summary>
 internal sealed class WorldAnswer(WorldSearch search, Legend legend)

@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Studies.Assumptions;
 
-namespace TwoLayerChainSim.Experiments.Studies.Assumptions;
+namespace TwoLayerChainSim.Experiments.Commands.Compare.Assumptions;
 
 /// <summary>The search for the alternatives that change which design wins.</summary>
 /// <remarks>

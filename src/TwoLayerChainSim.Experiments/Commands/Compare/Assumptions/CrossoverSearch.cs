@@ -1,7 +1,9 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Experiments.Studies.Assumptions;
 
-namespace TwoLayerChainSim.Experiments.Studies.Assumptions;
+namespace TwoLayerChainSim.Experiments.Commands.Compare.Assumptions;
 
 /// <summary>The value of a numeric setting at which the baseline's winner loses its lead.</summary>
 /// <param name="Number">

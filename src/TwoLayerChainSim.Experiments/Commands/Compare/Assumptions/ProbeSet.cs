@@ -1,8 +1,10 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Experiments.Studies.Assumptions;
 using TwoLayerChainSim.Model.Schemes;
 
-namespace TwoLayerChainSim.Experiments.Studies.Assumptions;
+namespace TwoLayerChainSim.Experiments.Commands.Compare.Assumptions;
 
 /// <summary>A request to rank at least two designs under an alternative, or in the baseline if that is null.</summary>
 internal sealed record Probe(Alternative? Alternative, ImmutableArray<string> Designs, int Replications)

@@ -1,9 +1,12 @@
 using System.Text.RegularExpressions;
+using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Experiments.Studies.Assumptions;
 using TwoLayerChainSim.Model.Schemes;
 
-namespace TwoLayerChainSim.Experiments.Studies.Assumptions;
+namespace TwoLayerChainSim.Experiments.Commands.Compare.Assumptions;
 
 /// <summary>A question that <c>--assumptions</c> examines: which design is the fastest, or the most accurate.</summary>
 internal sealed partial class RankingQuestion(

@@ -1,8 +1,9 @@
 using MathNet.Numerics.LinearRegression;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies.Assumptions;
 
-namespace TwoLayerChainSim.Experiments.Studies.Assumptions;
+namespace TwoLayerChainSim.Experiments.Commands.Compare.Assumptions;
 
 /// <summary>The values of one setting from which worlds draw, uniformly on a logarithmic scale.</summary>
 internal sealed record WorldRange(Assumption Assumption, double Low, double High)

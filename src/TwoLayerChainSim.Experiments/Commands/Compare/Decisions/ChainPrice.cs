@@ -1,7 +1,7 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Model.Schemes;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
 
 /// <summary>Blockchains, and the design without one against which their cost is stated.</summary>
 /// <param name="Server">The delays of the design without a blockchain.</param>

@@ -1,7 +1,7 @@
-using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
 using TwoLayerChainSim.Model.Incentives;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
 
 /// <summary>What an attack earns in comparison with honest work.</summary>
 internal enum CheatingOutcome

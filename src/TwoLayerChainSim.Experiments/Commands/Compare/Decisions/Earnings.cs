@@ -1,6 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
 
 /// <summary>The utilities of an attacker and of an honest device in the same runs, and what they show.</summary>
 /// <param name="Attacker">For each run, the utility of all identities of one attacker.</param>

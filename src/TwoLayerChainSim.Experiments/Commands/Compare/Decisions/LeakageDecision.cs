@@ -3,7 +3,7 @@ using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Learning.Privacy;
 using TwoLayerChainSim.Model.Schemes;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
 
 /// <summary>Whether updates give away a device's commonest class, and which protection to choose.</summary>
 /// <param name="point">A deployment in which at least one design was probed.</param>

@@ -1,8 +1,8 @@
 using TwoLayerChainSim.Experiments.Measurements;
-using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Model.Schemes;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
 
 /// <summary>The standing of a design with own rules against the built-in one, in one metric.</summary>
 internal sealed record RuleStanding(Metric Metric, Standing Standing, DesignResult Own, DesignResult BuiltIn);

@@ -1,9 +1,10 @@
+using TwoLayerChainSim.Experiments.Commands.Compare.Answer;
+using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
 using TwoLayerChainSim.Experiments.Measurements;
-using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
 
 /// <summary>Two-layer against the best other blockchain in one deployment.</summary>
 /// <param name="Leads">True if two-layer has the better mean, even without a confirmed lead.</param>

@@ -2,7 +2,7 @@ using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.Vanilla;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
 
 /// <summary>A robust blockchain, a central server, and the settings in which they differ.</summary>
 /// <param name="HasOtherCheck">True if the two apply different update checks.</param>

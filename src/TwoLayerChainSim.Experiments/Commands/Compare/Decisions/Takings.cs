@@ -1,7 +1,8 @@
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Schemes;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
 
 /// <summary>The pay and utility in each run of a design, in multiples of the cost of an honest device's work.</summary>
 internal sealed record Takings(ScenarioSettings Settings, double[] HonestPay, double[] AttackerPay, Earnings Kept)

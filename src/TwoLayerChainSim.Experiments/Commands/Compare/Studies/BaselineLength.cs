@@ -1,7 +1,7 @@
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Schemes;
 
-namespace TwoLayerChainSim.Experiments.Studies;
+namespace TwoLayerChainSim.Experiments.Commands.Compare.Studies;
 
 /// <summary>The default number of episodes of a comparison with the baselines.</summary>
 /// <remarks>A baseline takes more steps per episode than a federation, so a short run would favour it.</remarks>

@@ -1,7 +1,8 @@
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes.FlChain;
 
-namespace TwoLayerChainSim.Experiments.Studies;
+namespace TwoLayerChainSim.Experiments.Commands.Compare.Studies;
 
 /// <summary>The delay of one task in a city that grows by sites, each with the same number of devices.</summary>
 internal static class CityStudy

@@ -1,7 +1,8 @@
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 
-namespace TwoLayerChainSim.Experiments.Studies;
+namespace TwoLayerChainSim.Experiments.Commands.Compare.Studies;
 
 /// <summary>The studies of the command <c>compare</c>.</summary>
 internal sealed class Comparison(ResolvedScenario scenario, ImmutableArray<NamedStudy> studies)

@@ -1,9 +1,11 @@
+using TwoLayerChainSim.Experiments.Commands.Sweep;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
-using static TwoLayerChainSim.Experiments.Studies.ComparisonTerms;
-using static TwoLayerChainSim.Experiments.Studies.TimingStudies;
+using static TwoLayerChainSim.Experiments.Commands.Compare.Studies.ComparisonTerms;
+using static TwoLayerChainSim.Experiments.Commands.Compare.Studies.TimingStudies;
 
-namespace TwoLayerChainSim.Experiments.Studies;
+namespace TwoLayerChainSim.Experiments.Commands.Compare.Studies;
 
 /// <summary>The translation of the keys of the section <c>compare</c> into named studies.</summary>
 /// <param name="scenario">A result of <see cref="DeriveKeys"/>.</param>

@@ -1,7 +1,8 @@
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 
-namespace TwoLayerChainSim.Experiments.Studies;
+namespace TwoLayerChainSim.Experiments.Commands.Compare.Studies;
 
 /// <summary>The studies that time variants with their own sites or tasks at the totals of <c>--devices</c>.</summary>
 /// <remarks>The study of delay gives all designs the same devices per site. Equal runs are shared with it.</remarks>

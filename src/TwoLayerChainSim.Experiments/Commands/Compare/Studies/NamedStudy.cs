@@ -1,6 +1,7 @@
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 
-namespace TwoLayerChainSim.Experiments.Studies;
+namespace TwoLayerChainSim.Experiments.Commands.Compare.Studies;
 
 /// <summary>The question that a study of a comparison answers. "The paper" is Feng et al. 2022.</summary>
 internal enum StudyKind

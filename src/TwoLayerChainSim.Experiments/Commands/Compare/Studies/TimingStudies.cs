@@ -1,8 +1,9 @@
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
-using static TwoLayerChainSim.Experiments.Studies.ComparisonTerms;
+using static TwoLayerChainSim.Experiments.Commands.Compare.Studies.ComparisonTerms;
 
-namespace TwoLayerChainSim.Experiments.Studies;
+namespace TwoLayerChainSim.Experiments.Commands.Compare.Studies;
 
 /// <summary>The studies of a comparison that time episodes without training, and the limit on their cost.</summary>
 internal static class TimingStudies

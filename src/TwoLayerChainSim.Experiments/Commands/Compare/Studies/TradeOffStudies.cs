@@ -1,7 +1,9 @@
+using TwoLayerChainSim.Experiments.Commands.Sweep;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 
-namespace TwoLayerChainSim.Experiments.Studies;
+namespace TwoLayerChainSim.Experiments.Commands.Compare.Studies;
 
 /// <summary>The studies that try the designs of <c>compare.trade-off</c> under several conditions.</summary>
 internal static class TradeOffStudies

@@ -1,7 +1,10 @@
+using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
+using TwoLayerChainSim.Experiments.Commands.Plan.Results;
+using TwoLayerChainSim.Experiments.Commands.Plan.Search;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 
-namespace TwoLayerChainSim.Experiments.Studies.Planning;
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Advice;
 
 /// <summary>The resource that limits a plan's advice, as shown by runs in which it is ten times as fast.</summary>
 /// <param name="Candidate">The advice or, if there is none, the fastest; for a capacity, twice its devices.</param>

@@ -1,10 +1,13 @@
 using MathNet.Numerics.Statistics;
+using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
+using TwoLayerChainSim.Experiments.Commands.Plan.Results;
+using TwoLayerChainSim.Experiments.Commands.Plan.Search;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Schemes;
 using static TwoLayerChainSim.Experiments.Scenario.ScenarioWriter;
 
-namespace TwoLayerChainSim.Experiments.Studies.Planning;
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Advice;
 
 /// <summary>What the loss of one link or site does to a plan's advice.</summary>
 /// <param name="Variation">The changes with which the first replication of the advice repeats this.</param>

@@ -2,7 +2,7 @@ using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.World;
 
-namespace TwoLayerChainSim.Experiments.Studies.Planning;
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Advice;
 
 /// <summary>The loss of all links between two nodes, or of one node with all its links.</summary>
 /// <param name="Ends">The name of the node, or the names of the link's two ends.</param>

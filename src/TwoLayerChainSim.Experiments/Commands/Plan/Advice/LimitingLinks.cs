@@ -1,4 +1,6 @@
-namespace TwoLayerChainSim.Experiments.Studies.Planning;
+using TwoLayerChainSim.Experiments.Commands.Plan.Search;
+
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Advice;
 
 /// <summary>The few links of a network file whose upgrade saves nearly as much as that of all links.</summary>
 /// <param name="Links">The most suspect first.</param>

@@ -1,7 +1,9 @@
+using TwoLayerChainSim.Experiments.Commands.Plan.Search;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Experiments.Studies.Assumptions;
 
-namespace TwoLayerChainSim.Experiments.Studies.Planning;
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Advice;
 
 /// <summary>Something that can be a <see cref="Bottleneck"/>, with its tenfold upgrade.</summary>
 /// <param name="Quantity">The quantity that an upgrade multiplies.</param>

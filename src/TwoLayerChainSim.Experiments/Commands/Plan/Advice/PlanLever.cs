@@ -1,4 +1,6 @@
-namespace TwoLayerChainSim.Experiments.Studies.Planning;
+using TwoLayerChainSim.Experiments.Commands.Plan.Search;
+
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Advice;
 
 /// <summary>A lever, such as the size of the model, with the values to try.</summary>
 /// <param name="Name">The identifier in tables, such as <c>compression</c>.</param>

@@ -1,7 +1,10 @@
+using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
+using TwoLayerChainSim.Experiments.Commands.Plan.Search;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 
-namespace TwoLayerChainSim.Experiments.Studies.Planning;
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Advice;
 
 /// <summary>The effect of one changed assumption on the result of the command <c>plan</c>.</summary>
 /// <param name="Seconds">The estimated delay of the recommended candidate after the change.</param>

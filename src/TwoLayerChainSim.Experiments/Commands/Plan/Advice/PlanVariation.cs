@@ -1,10 +1,13 @@
+using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
+using TwoLayerChainSim.Experiments.Commands.Plan.Search;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Experiments.Studies.Assumptions;
 using TwoLayerChainSim.Model.Schemes;
 using static System.FormattableString;
 
-namespace TwoLayerChainSim.Experiments.Studies.Planning;
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Advice;
 
 /// <summary>One change to the scenario of an operator's question, for its advice or sensitivity analysis.</summary>
 /// <param name="Name">The label of its runs in the column <see cref="Column"/>.</param>

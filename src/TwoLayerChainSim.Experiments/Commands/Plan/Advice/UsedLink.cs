@@ -1,9 +1,12 @@
+using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
+using TwoLayerChainSim.Experiments.Commands.Plan.Search;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Experiments.Studies.Assumptions;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.World;
 
-namespace TwoLayerChainSim.Experiments.Studies.Planning;
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Advice;
 
 /// <summary>A link of a network file that carried traffic in a candidate's runs.</summary>
 /// <remarks>Parallel links count as one. If the rates of its directions differ, each counts on its own.</remarks>

@@ -1,7 +1,9 @@
-using TwoLayerChainSim.Experiments.Studies.Planning;
-using static TwoLayerChainSim.Experiments.Reports.PlanWords;
+using TwoLayerChainSim.Experiments.Commands.Plan.Advice;
+using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
+using TwoLayerChainSim.Experiments.Reports;
+using static TwoLayerChainSim.Experiments.Commands.Plan.Answer.PlanWords;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Answer;
 
 /// <summary>The sentences on the remedies for a missed deadline, and on the headroom of one that is met.</summary>
 internal sealed class AdviceText(PlanStudy study, PlanAdvice advice)

@@ -1,9 +1,12 @@
+using TwoLayerChainSim.Experiments.Commands.Plan.Advice;
+using TwoLayerChainSim.Experiments.Commands.Plan.Results;
+using TwoLayerChainSim.Experiments.Commands.Plan.Search;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Studies;
-using TwoLayerChainSim.Experiments.Studies.Planning;
+using static TwoLayerChainSim.Experiments.Commands.Plan.Answer.PlanWords;
 using static TwoLayerChainSim.Experiments.Reports.EstimateText;
-using static TwoLayerChainSim.Experiments.Reports.PlanWords;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Answer;
 
 /// <summary>The sentences on a plan's <see cref="Bottleneck"/>.</summary>
 internal static class BottleneckText

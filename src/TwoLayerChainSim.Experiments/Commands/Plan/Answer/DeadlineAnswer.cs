@@ -1,12 +1,15 @@
+using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
+using TwoLayerChainSim.Experiments.Commands.Plan.Results;
+using TwoLayerChainSim.Experiments.Commands.Plan.Search;
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
-using TwoLayerChainSim.Experiments.Studies.Planning;
 using static System.FormattableString;
-using static TwoLayerChainSim.Experiments.Reports.PlanWords;
+using static TwoLayerChainSim.Experiments.Commands.Plan.Answer.PlanWords;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Answer;
 
 /// <summary>The report of a <see cref="DeadlineResult"/>: the verdict, the remedies and the headroom.</summary>
 internal sealed class DeadlineAnswer : PlanAnswer

@@ -1,8 +1,10 @@
+using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
+using TwoLayerChainSim.Experiments.Commands.Plan.Search;
 using TwoLayerChainSim.Experiments.Measurements;
-using TwoLayerChainSim.Experiments.Studies.Planning;
+using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Model;
 
-namespace TwoLayerChainSim.Experiments.Reports.Figures;
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Answer;
 
 /// <summary>One way to run an operator's system, such as "as planned" or "4-bit updates", with its runs.</summary>
 /// <param name="Label">Its words. They also identify its row in the figure's CSV file, so they must stay.</param>

@@ -1,8 +1,12 @@
+using TwoLayerChainSim.Experiments.Commands.Plan.Advice;
+using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
+using TwoLayerChainSim.Experiments.Commands.Plan.Results;
+using TwoLayerChainSim.Experiments.Commands.Plan.Search;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies.Planning;
-using static TwoLayerChainSim.Experiments.Reports.PlanWords;
+using static TwoLayerChainSim.Experiments.Commands.Plan.Answer.PlanWords;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Answer;
 
 /// <summary>The words for a <see cref="DeadlineDecision"/>: which design meets the deadline, and how surely.</summary>
 /// <param name="chosen">The recommended candidate or, if there is none, the one that the advice is for.</param>

@@ -1,7 +1,9 @@
-using TwoLayerChainSim.Experiments.Studies.Planning;
+using TwoLayerChainSim.Experiments.Commands.Plan.Advice;
+using TwoLayerChainSim.Experiments.Commands.Plan.Results;
+using TwoLayerChainSim.Experiments.Reports;
 using static TwoLayerChainSim.Experiments.Reports.EstimateText;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Answer;
 
 /// <summary>The sentences on a plan's <see cref="WorstFailures"/>.</summary>
 internal static class FailureText

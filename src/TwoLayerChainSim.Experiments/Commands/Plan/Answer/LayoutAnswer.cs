@@ -1,11 +1,14 @@
+using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
+using TwoLayerChainSim.Experiments.Commands.Plan.Results;
+using TwoLayerChainSim.Experiments.Commands.Plan.Search;
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
-using TwoLayerChainSim.Experiments.Studies.Planning;
+using static TwoLayerChainSim.Experiments.Commands.Plan.Answer.PlanWords;
 using static TwoLayerChainSim.Experiments.Reports.EstimateText;
-using static TwoLayerChainSim.Experiments.Reports.PlanWords;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Answer;
 
 /// <summary>The report of a <see cref="LayoutResult"/>: which chains to use for tasks with unequal models.</summary>
 internal sealed class LayoutAnswer : PlanAnswer

@@ -1,9 +1,13 @@
+using TwoLayerChainSim.Experiments.Commands.Plan.Advice;
+using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
+using TwoLayerChainSim.Experiments.Commands.Plan.Results;
+using TwoLayerChainSim.Experiments.Commands.Plan.Search;
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies.Planning;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Answer;
 
 /// <summary>The report of a <see cref="PlanResult"/>. Each question has a subclass; this has what they share.</summary>
 internal abstract class PlanAnswer(PlanStudy study, PlanResult result)

@@ -1,8 +1,12 @@
+using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
+using TwoLayerChainSim.Experiments.Commands.Plan.Search;
+using TwoLayerChainSim.Experiments.Commands.Sweep.Answer;
 using TwoLayerChainSim.Experiments.Measurements;
-using TwoLayerChainSim.Experiments.Studies.Planning;
+using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Model.Schemes;
 
-namespace TwoLayerChainSim.Experiments.Reports.Figures;
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Answer;
 
 /// <summary>
 /// The figures of the command <c>plan</c>: delay and throughput of the candidate deployments, utilisation of their

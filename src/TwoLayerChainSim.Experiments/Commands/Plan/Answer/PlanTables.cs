@@ -1,10 +1,13 @@
+using TwoLayerChainSim.Experiments.Commands.Plan.Advice;
+using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
+using TwoLayerChainSim.Experiments.Commands.Plan.Search;
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Studies;
-using TwoLayerChainSim.Experiments.Studies.Planning;
+using static TwoLayerChainSim.Experiments.Commands.Plan.Answer.PlanWords;
 using static TwoLayerChainSim.Experiments.Reports.EstimateText;
-using static TwoLayerChainSim.Experiments.Reports.PlanWords;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Answer;
 
 /// <summary>
 /// The tables of the command <c>plan</c>: plan.csv, assumptions.csv, changes.csv and their displayed forms.

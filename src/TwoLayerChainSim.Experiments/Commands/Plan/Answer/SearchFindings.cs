@@ -1,9 +1,13 @@
-using TwoLayerChainSim.Experiments.Studies.Planning;
+using TwoLayerChainSim.Experiments.Commands.Plan.Advice;
+using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
+using TwoLayerChainSim.Experiments.Commands.Plan.Results;
+using TwoLayerChainSim.Experiments.Commands.Plan.Search;
+using TwoLayerChainSim.Experiments.Reports;
 using static System.FormattableString;
-using static TwoLayerChainSim.Experiments.Reports.CandidateCaveats;
-using static TwoLayerChainSim.Experiments.Reports.PlanWords;
+using static TwoLayerChainSim.Experiments.Commands.Plan.Answer.CandidateCaveats;
+using static TwoLayerChainSim.Experiments.Commands.Plan.Answer.PlanWords;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Answer;
 
 /// <summary>The findings of a search for targets: on the best, the refused and the open candidates.</summary>
 internal sealed class SearchFindings(PlanStudy study, PlanResult result)

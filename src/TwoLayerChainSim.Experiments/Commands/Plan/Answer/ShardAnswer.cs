@@ -1,10 +1,14 @@
+using TwoLayerChainSim.Experiments.Commands.Plan.Advice;
+using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
+using TwoLayerChainSim.Experiments.Commands.Plan.Results;
+using TwoLayerChainSim.Experiments.Commands.Plan.Search;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Studies;
-using TwoLayerChainSim.Experiments.Studies.Planning;
+using static TwoLayerChainSim.Experiments.Commands.Plan.Answer.PlanWords;
 using static TwoLayerChainSim.Experiments.Reports.EstimateText;
-using static TwoLayerChainSim.Experiments.Reports.PlanWords;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Answer;
 
 /// <summary>The report of a <see cref="ShardResult"/>: how many shards to use, and what they gain and risk.</summary>
 internal sealed class ShardAnswer(PlanStudy study, ShardResult result) : PlanAnswer(study, result)

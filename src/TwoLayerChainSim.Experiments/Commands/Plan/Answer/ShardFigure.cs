@@ -1,6 +1,8 @@
-using TwoLayerChainSim.Experiments.Studies.Planning;
+using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
+using TwoLayerChainSim.Experiments.Commands.Plan.Search;
+using TwoLayerChainSim.Experiments.Reports.Figures;
 
-namespace TwoLayerChainSim.Experiments.Reports.Figures;
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Answer;
 
 /// <summary>The chart of a <see cref="SurveyDecision"/>: delay and risk against the number of shards.</summary>
 internal static class ShardFigure

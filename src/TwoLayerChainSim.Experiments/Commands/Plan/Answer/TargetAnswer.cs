@@ -1,8 +1,11 @@
+using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
+using TwoLayerChainSim.Experiments.Commands.Plan.Results;
+using TwoLayerChainSim.Experiments.Commands.Plan.Search;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
-using TwoLayerChainSim.Experiments.Studies.Planning;
-using static TwoLayerChainSim.Experiments.Reports.PlanWords;
+using static TwoLayerChainSim.Experiments.Commands.Plan.Answer.PlanWords;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Answer;
 
 /// <summary>The report of a <see cref="TargetResult"/>: the cheapest candidate that meets all targets.</summary>
 /// <param name="shards">The survey that preceded the search; null for none.</param>

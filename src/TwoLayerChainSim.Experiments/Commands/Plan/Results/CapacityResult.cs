@@ -1,4 +1,7 @@
-namespace TwoLayerChainSim.Experiments.Studies.Planning;
+using TwoLayerChainSim.Experiments.Commands.Plan.Advice;
+using TwoLayerChainSim.Experiments.Commands.Plan.Search;
+
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Results;
 
 /// <summary>The most devices that meet a deadline. The state's only candidate has that many.</summary>
 internal sealed record CapacityResult(PlanState State, Capacity Capacity) : PlanResult(State)

@@ -1,4 +1,7 @@
-namespace TwoLayerChainSim.Experiments.Studies.Planning;
+using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
+using TwoLayerChainSim.Experiments.Commands.Plan.Search;
+
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Results;
 
 /// <summary>Whether a deadline is met, and how certain that is.</summary>
 internal enum DeadlineOutcome

@@ -1,4 +1,7 @@
-namespace TwoLayerChainSim.Experiments.Studies.Planning;
+using TwoLayerChainSim.Experiments.Commands.Plan.Advice;
+using TwoLayerChainSim.Experiments.Commands.Plan.Search;
+
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Results;
 
 /// <summary>Whether a deployment meets a deadline, what would meet it, and how much room there is.</summary>
 /// <param name="Shards">The survey that preceded the search; null if the plan does not choose the shards.</param>

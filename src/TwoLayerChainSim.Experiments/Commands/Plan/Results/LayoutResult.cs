@@ -1,4 +1,6 @@
-namespace TwoLayerChainSim.Experiments.Studies.Planning;
+using TwoLayerChainSim.Experiments.Commands.Plan.Search;
+
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Results;
 
 /// <summary>The chains to use for tasks with unequal models, with or without deadlines.</summary>
 internal sealed record LayoutResult(PlanState State, SurveyDecision Survey) : PlanResult(State)

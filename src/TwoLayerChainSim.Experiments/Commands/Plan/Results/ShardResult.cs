@@ -1,4 +1,7 @@
-namespace TwoLayerChainSim.Experiments.Studies.Planning;
+using TwoLayerChainSim.Experiments.Commands.Plan.Advice;
+using TwoLayerChainSim.Experiments.Commands.Plan.Search;
+
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Results;
 
 /// <summary>The delay and the safety of each number of shards, and the number to use.</summary>
 internal sealed record ShardResult(PlanState State, SurveyDecision Survey) : PlanResult(State)

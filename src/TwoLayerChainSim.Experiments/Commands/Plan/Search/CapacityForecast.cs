@@ -1,4 +1,8 @@
-namespace TwoLayerChainSim.Experiments.Studies.Planning;
+using TwoLayerChainSim.Experiments.Commands.Plan.Advice;
+using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
+using TwoLayerChainSim.Experiments.Studies;
+
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Search;
 
 /// <summary>A forecast of the work of a <see cref="CapacitySearch"/>, whose runs grow with the capacity.</summary>
 internal sealed class CapacityForecast(PlanStudy study, PlanCandidate candidate)

@@ -1,7 +1,8 @@
 using MathNet.Numerics.Statistics;
+using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
 using TwoLayerChainSim.Experiments.Measurements;
 
-namespace TwoLayerChainSim.Experiments.Studies.Planning;
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Search;
 
 /// <summary>The test that confirms a deadline from the times of a few runs that are far below it.</summary>
 /// <remarks>

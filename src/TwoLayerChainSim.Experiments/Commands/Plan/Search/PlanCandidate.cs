@@ -1,7 +1,10 @@
+using TwoLayerChainSim.Experiments.Commands.Plan.Advice;
+using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 
-namespace TwoLayerChainSim.Experiments.Studies.Planning;
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Search;
 
 /// <summary>
 /// The outcome for one candidate in the search for the cheapest configuration that meets all targets.

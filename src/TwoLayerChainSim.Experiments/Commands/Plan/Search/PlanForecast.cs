@@ -1,6 +1,7 @@
 using MathNet.Numerics.Statistics;
+using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
 
-namespace TwoLayerChainSim.Experiments.Studies.Planning;
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Search;
 
 /// <summary>A forecast of the runs and the time that the command <c>plan</c> needs.</summary>
 /// <remarks>

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Experiments.Studies.Planning;
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Search;
 
 /// <summary>The reason why a candidate of a plan was refused or left out.</summary>
 internal enum PlanReason

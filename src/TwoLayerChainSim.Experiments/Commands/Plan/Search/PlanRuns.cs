@@ -1,4 +1,6 @@
-namespace TwoLayerChainSim.Experiments.Studies.Planning;
+using TwoLayerChainSim.Experiments.Studies;
+
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Search;
 
 /// <summary>The limit on the number of runs, shared by all phases of the command <c>plan</c>.</summary>
 internal sealed class PlanBudget(int runs)

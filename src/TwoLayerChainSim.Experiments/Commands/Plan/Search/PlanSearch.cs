@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Experiments.Studies.Planning;
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Search;
 
 /// <summary>
 /// A requirement on the mean score of a candidate's runs. A score, at most 1, says how well one run meets one target,

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Experiments.Studies.Planning;
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Search;
 
 /// <summary>A snapshot of the candidates of a plan, whichever question it answers.</summary>
 /// <param name="Candidates">The candidates, the cheapest first.</param>

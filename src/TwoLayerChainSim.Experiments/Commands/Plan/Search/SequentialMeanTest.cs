@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Experiments.Studies.Planning;
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Search;
 
 /// <summary>A sequential test of whether the mean of scores in [0, 1] is above or below a required mean.</summary>
 /// <remarks>

@@ -1,6 +1,8 @@
+using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Studies;
 
-namespace TwoLayerChainSim.Experiments.Studies.Planning;
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Search;
 
 /// <summary>The rows that a plan times before it tests any target.</summary>
 internal enum SurveyKind

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Experiments.Studies.Planning;
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Search;
 
 /// <summary>The sequential test of whether one candidate meets all targets.</summary>
 /// <remarks>

@@ -1,8 +1,8 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
-using TwoLayerChainSim.Experiments.Studies;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Run.Answer;
 
 /// <summary>The part of the answer of <c>run</c> that says who works, who is paid and who is kept out.</summary>
 internal static class DeviceAnswer

@@ -1,8 +1,9 @@
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Run.Answer;
 
 /// <summary>The sentences of <c>run</c> on whom reputations keep out, and from when.</summary>
 /// <remarks>A count that differs between the replications is given as a range.</remarks>

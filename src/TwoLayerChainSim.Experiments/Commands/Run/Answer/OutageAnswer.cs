@@ -1,8 +1,9 @@
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Schemes;
 using static TwoLayerChainSim.Experiments.Reports.EstimateText;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Run.Answer;
 
 /// <summary>The sentences of <c>run</c> on what outages of sites and links did, and on the return of a site.</summary>
 internal static class OutageAnswer

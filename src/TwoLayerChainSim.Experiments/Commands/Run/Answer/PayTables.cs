@@ -1,8 +1,8 @@
 using TwoLayerChainSim.Experiments.Measurements;
-using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Model.Schemes;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Run.Answer;
 
 /// <summary>The tables of a <see cref="PayDecision"/>: the game's devices, and the contract's types.</summary>
 internal static class PayTables

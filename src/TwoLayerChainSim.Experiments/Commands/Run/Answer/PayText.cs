@@ -1,10 +1,11 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Incentives.Contracts;
 using TwoLayerChainSim.Model.Schemes;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Run.Answer;
 
 /// <summary>The words for a <see cref="PayDecision"/>: prices, frequencies, pay, the bill and the energy.</summary>
 internal sealed class PayText(PayDecision decision, ObservedPoint point)

@@ -1,7 +1,7 @@
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Model.Schemes;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Run.Answer;
 
 /// <summary>The figure of each device's frequency and pay against its work, which decides both in the game.</summary>
 internal static class WorkFigure

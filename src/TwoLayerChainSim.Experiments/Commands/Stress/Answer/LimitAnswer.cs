@@ -1,9 +1,10 @@
+using TwoLayerChainSim.Experiments.Commands.Stress.Limits;
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Stress.Answer;
 
 /// <summary>The answer on how many malicious devices and compromised sites each design can take.</summary>
 internal sealed class LimitAnswer(LimitDecision decision, Legend legend)

@@ -1,8 +1,9 @@
+using TwoLayerChainSim.Experiments.Commands.Stress.Limits;
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
-using TwoLayerChainSim.Experiments.Studies;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Stress.Answer;
 
 /// <summary>The opening of the answer of <c>stress</c> if the user has an attack: how many devices it needs.</summary>
 internal sealed class OwnAttackAnswer(LimitDecision decision, Legend legend)

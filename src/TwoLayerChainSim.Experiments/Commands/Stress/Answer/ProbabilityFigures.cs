@@ -1,8 +1,8 @@
+using TwoLayerChainSim.Experiments.Commands.Stress.Suite;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Stress.Answer;
 
 /// <summary>The figures of the probability of breaking, with a panel per design and a curve per attack.</summary>
 internal static class ProbabilityFigures

@@ -1,9 +1,11 @@
+using TwoLayerChainSim.Experiments.Commands.Stress.Trials;
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Stress.Answer;
 
 /// <summary>The answer of the command <c>stress</c>: the share of attackers that each design withstands.</summary>
 /// <remarks>

@@ -1,8 +1,8 @@
+using TwoLayerChainSim.Experiments.Commands.Stress.Suite;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
-using TwoLayerChainSim.Experiments.Studies;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Stress.Answer;
 
 /// <summary>
 /// The chart of the attack suite: the breaking points, with a row per design and a column per attack.

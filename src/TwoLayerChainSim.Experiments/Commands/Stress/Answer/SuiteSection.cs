@@ -1,7 +1,8 @@
+using TwoLayerChainSim.Experiments.Commands.Stress.Suite;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Stress.Answer;
 
 /// <summary>The attacks that the suite shows together, on one partition of the data.</summary>
 /// <param name="Id">The end of the file name of the section's figure.</param>

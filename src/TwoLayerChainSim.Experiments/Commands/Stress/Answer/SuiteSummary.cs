@@ -1,9 +1,10 @@
+using TwoLayerChainSim.Experiments.Commands.Stress.Suite;
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Stress.Answer;
 
 /// <summary>The small table in the answer of the attack suite, with a row per design.</summary>
 internal sealed class SuiteSummary(

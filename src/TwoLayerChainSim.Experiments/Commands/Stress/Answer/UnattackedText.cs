@@ -1,7 +1,8 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Stress.Answer;
 
 /// <summary>The caveat of every answer of <c>stress</c> on the designs that attackers never reach.</summary>
 internal static class UnattackedText

@@ -1,7 +1,8 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 
-namespace TwoLayerChainSim.Experiments.Studies;
+namespace TwoLayerChainSim.Experiments.Commands.Stress.Limits;
 
 /// <summary>The scenario with which <c>run</c> repeats the attack that broke a design.</summary>
 internal static class AttackScenario

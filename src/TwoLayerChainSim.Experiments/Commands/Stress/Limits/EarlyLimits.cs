@@ -1,9 +1,10 @@
+using TwoLayerChainSim.Experiments.Commands.Stress.Answer;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Studies;
 
-namespace TwoLayerChainSim.Experiments;
+namespace TwoLayerChainSim.Experiments.Commands.Stress.Limits;
 
 /// <summary>The display of a running <c>stress</c>: each design as its searches end, and then the verdict.</summary>
 /// <param name="show">Shows sentences and an optional table.</param>

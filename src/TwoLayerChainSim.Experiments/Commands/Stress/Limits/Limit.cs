@@ -1,6 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 
-namespace TwoLayerChainSim.Experiments.Studies;
+namespace TwoLayerChainSim.Experiments.Commands.Stress.Limits;
 
 /// <summary>An attacked run, judged against the same run without attackers.</summary>
 /// <param name="Partner">The run without attackers.</param>

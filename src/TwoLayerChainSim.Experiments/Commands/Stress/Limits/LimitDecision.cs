@@ -1,8 +1,9 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 
-namespace TwoLayerChainSim.Experiments.Studies;
+namespace TwoLayerChainSim.Experiments.Commands.Stress.Limits;
 
 /// <summary>The devices that the user's attacks need to poison a model, and those that built-in ones need.</summary>
 internal sealed record OwnAttackLimits(Limit Own, Limit BuiltIn)

@@ -1,9 +1,11 @@
+using TwoLayerChainSim.Experiments.Commands.Stress.Answer;
+using TwoLayerChainSim.Experiments.Commands.Stress.Trials;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 
-namespace TwoLayerChainSim.Experiments;
+namespace TwoLayerChainSim.Experiments.Commands.Stress.Limits;
 
 /// <summary>The command <c>stress</c> for a plain scenario: the limits of each design, beside the trials.</summary>
 internal sealed class LimitExperiment : Experiment

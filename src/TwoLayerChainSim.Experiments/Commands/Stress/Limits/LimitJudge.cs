@@ -1,8 +1,9 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 
-namespace TwoLayerChainSim.Experiments.Studies;
+namespace TwoLayerChainSim.Experiments.Commands.Stress.Limits;
 
 /// <summary>The judge of one question's stored runs, whichever search made them.</summary>
 /// <param name="find">Returns the result of a run; null if the run has not been executed.</param>

@@ -1,9 +1,12 @@
+using TwoLayerChainSim.Experiments.Commands.Stress.Suite;
+using TwoLayerChainSim.Experiments.Commands.Stress.Trials;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.Vanilla;
 
-namespace TwoLayerChainSim.Experiments.Studies;
+namespace TwoLayerChainSim.Experiments.Commands.Stress.Limits;
 
 /// <summary>Who attacks, and what is to break.</summary>
 internal enum LimitKind

@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Studies;
 
-namespace TwoLayerChainSim.Experiments.Studies;
+namespace TwoLayerChainSim.Experiments.Commands.Stress.Limits;
 
 /// <summary>The choice of the runs that one question needs next. It follows from the stored runs alone.</summary>
 /// <remarks>
@@ -92,7 +93,7 @@ internal sealed class LimitSearch(LimitQuestion question, Func<RunKey, Replicati
         select first.WithReplication(replication);
 
     /// <summary>Lists the steps of the search, in the order in which they are taken.</summary>
-    private IEnumerable<SearchStep> ListSteps(Limit limit)
+    private SearchStep[] ListSteps(Limit limit)
     {
         var reached = question.Counts.Where(count => !(count > limit.Count));
         var held = question.Counts.Where(count => count <= limit.Held);

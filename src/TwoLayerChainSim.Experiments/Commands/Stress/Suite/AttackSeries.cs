@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 
-namespace TwoLayerChainSim.Experiments.Studies;
+namespace TwoLayerChainSim.Experiments.Commands.Stress.Suite;
 
 /// <summary>A run under attack.</summary>
 /// <param name="Percent">The attackers' share of the devices or MEC nodes.</param>

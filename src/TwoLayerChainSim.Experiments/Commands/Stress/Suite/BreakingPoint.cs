@@ -1,6 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 
-namespace TwoLayerChainSim.Experiments.Studies;
+namespace TwoLayerChainSim.Experiments.Commands.Stress.Suite;
 
 /// <summary>The breaking point of one <c>SuiteCase</c>.</summary>
 /// <param name="Result">The replication whose share and outcome are reported.</param>

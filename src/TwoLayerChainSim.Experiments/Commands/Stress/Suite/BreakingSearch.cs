@@ -1,7 +1,8 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 
-namespace TwoLayerChainSim.Experiments.Studies;
+namespace TwoLayerChainSim.Experiments.Commands.Stress.Suite;
 
 /// <summary>
 /// The result of the search in one series. It describes one run: the first in which the design is not known to hold, or

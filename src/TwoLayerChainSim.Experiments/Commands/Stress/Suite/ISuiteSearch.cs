@@ -1,4 +1,6 @@
-namespace TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Experiments.Studies;
+
+namespace TwoLayerChainSim.Experiments.Commands.Stress.Suite;
 
 /// <summary>The way in which a version of the attack suite finds breaking points.</summary>
 /// <remarks>

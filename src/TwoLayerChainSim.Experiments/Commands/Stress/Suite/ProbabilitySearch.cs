@@ -1,4 +1,6 @@
-namespace TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Experiments.Studies;
+
+namespace TwoLayerChainSim.Experiments.Commands.Stress.Suite;
 
 /// <summary>The search of version 2, for the smallest share of attackers that breaks most runs.</summary>
 /// <remarks>

@@ -1,6 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 
-namespace TwoLayerChainSim.Experiments.Studies;
+namespace TwoLayerChainSim.Experiments.Commands.Stress.Suite;
 
 /// <param name="Status">The worst status of the design without attackers.</param>
 internal sealed record SuiteDesign(string Id, DesignStatus Status, WeakestPoint Weakest) : IOption;

@@ -1,9 +1,9 @@
+using TwoLayerChainSim.Experiments.Commands.Stress.Answer;
 using TwoLayerChainSim.Experiments.Measurements;
-using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 
-namespace TwoLayerChainSim.Experiments;
+namespace TwoLayerChainSim.Experiments.Commands.Stress.Suite;
 
 /// <summary>The attack suite of the command <c>stress</c>, which executes only the runs that it needs.</summary>
 /// <remarks>Each round of the search executes, in parallel, the next runs of every open series.</remarks>

@@ -1,9 +1,11 @@
+using TwoLayerChainSim.Experiments.Commands.Stress.Trials;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Schemes;
 
-namespace TwoLayerChainSim.Experiments.Studies;
+namespace TwoLayerChainSim.Experiments.Commands.Stress.Suite;
 
 /// <summary>The runs that the attack suite may need. An <see cref="ISuiteSearch"/> chooses among them.</summary>
 /// <remarks>Version 2 plans only the first replication, and its search adds the others.</remarks>

@@ -1,6 +1,6 @@
 using TwoLayerChainSim.Experiments.Scenario;
 
-namespace TwoLayerChainSim.Experiments.Studies;
+namespace TwoLayerChainSim.Experiments.Commands.Stress.Suite;
 
 /// <summary>The worst of some breaking points of one design.</summary>
 internal sealed class WeakestPoint(IEnumerable<BreakingPoint> points)

@@ -1,8 +1,9 @@
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Keys;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
-namespace TwoLayerChainSim.Experiments.Studies;
+namespace TwoLayerChainSim.Experiments.Commands.Stress.Trials;
 
 /// <summary>
 /// The run plan of the command <c>stress</c>: consensus trials with Byzantine members, and training under attack.

@@ -1,7 +1,8 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Studies;
 
-namespace TwoLayerChainSim.Experiments.Reports.Figures;
+namespace TwoLayerChainSim.Experiments.Commands.Stress.Trials;
 
 /// <summary>The trial outcomes of one kind of committee at one point of the <c>stress</c> sweep.</summary>
 /// <param name="Committee">

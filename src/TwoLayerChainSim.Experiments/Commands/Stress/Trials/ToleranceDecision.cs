@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Studies;
 
-namespace TwoLayerChainSim.Experiments.Studies;
+namespace TwoLayerChainSim.Experiments.Commands.Stress.Trials;
 
 /// <summary>A design's final accuracy under the scenario's own attack, by the percentage of attackers.</summary>
 /// <param name="Status">The status with the fewest attackers.</param>

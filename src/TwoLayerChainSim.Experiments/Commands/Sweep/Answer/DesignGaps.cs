@@ -1,9 +1,10 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 using static TwoLayerChainSim.Experiments.Reports.Swept;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Sweep.Answer;
 
 /// <summary>The sentences that say why the designs of a comparison with axes differ, or why they do not.</summary>
 internal sealed class DesignGaps(SweptPoints points, IReadOnlyList<string> axes, SweepLabels labels)

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
@@ -6,7 +7,7 @@ using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Model.Schemes;
 using static TwoLayerChainSim.Experiments.Reports.Swept;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Sweep.Answer;
 
 /// <summary>
 /// The report of the command <c>map</c>: the winner in each cell of a grid over two keys, its lead over the runner-up,

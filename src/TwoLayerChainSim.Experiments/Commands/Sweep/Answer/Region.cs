@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Sweep.Answer;
 
 /// <summary>
 /// An axis of a winner map. A place is a position on the axis; <c>Places</c> has the display text of each, in order.

@@ -1,8 +1,9 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using static TwoLayerChainSim.Experiments.Reports.Swept;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Sweep.Answer;
 
 /// <summary>The names of a sweep's curves in CSV files. <see cref="SweepLabels"/> has the displayed words.</summary>
 /// <param name="axes">The swept keys, the horizontal axis first.</param>

@@ -1,11 +1,12 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Model.Schemes;
 using static TwoLayerChainSim.Experiments.Reports.Swept;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Sweep.Answer;
 
 /// <summary>
 /// The report of the command <c>sweep</c>. It plots each metric over the first swept key (axis), with one curve for

@@ -1,9 +1,10 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Model.Schemes;
 using static TwoLayerChainSim.Experiments.Reports.PlainNames;
 using static TwoLayerChainSim.Experiments.Reports.Swept;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Sweep.Answer;
 
 /// <summary>The verdict of a sweep with two designs and several metrics.</summary>
 /// <param name="metrics">The metrics that were measured at some point.</param>

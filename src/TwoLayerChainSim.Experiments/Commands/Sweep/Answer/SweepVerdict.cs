@@ -1,8 +1,9 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Model.Schemes;
 using static TwoLayerChainSim.Experiments.Reports.Swept;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Sweep.Answer;
 
 /// <summary>The words for a <see cref="SweepDecision"/>: which swept value is best, and where that changes.</summary>
 internal sealed class SweepVerdict(SweepDecision decision, SweepLabels labels)

@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Tour.Answer;
 
 /// <summary>A step of the tour with the outcome of its command.</summary>
 internal sealed record TourBlock(TourStep Step, ExperimentOutcome Outcome)

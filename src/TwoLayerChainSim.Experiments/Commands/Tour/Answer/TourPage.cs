@@ -1,6 +1,7 @@
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Tour.Answer;
 
 /// <summary>The writer of the tour's report.html, which joins the answers of its commands.</summary>
 internal static class TourPage

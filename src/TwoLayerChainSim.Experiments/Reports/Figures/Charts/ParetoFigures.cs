@@ -1,5 +1,5 @@
+using TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
 using TwoLayerChainSim.Experiments.Measurements;
-using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Model.Schemes;
 

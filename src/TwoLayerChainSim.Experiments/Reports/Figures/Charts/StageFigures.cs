@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Model.Schemes;

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments;
+using TwoLayerChainSim.Experiments.Commands.Compare;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
 using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
@@ -74,7 +75,7 @@ public class CheatingTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Fact]
     public void Attackers_that_lose_less_than_honest_devices_have_not_gained()
     {
-        var earnings = new TwoLayerChainSim.Experiments.Reports.Earnings([-3.1, -3, -3.2], [-8.5, -8.4, -8.6], 11.6);
+        var earnings = new Earnings([-3.1, -3, -3.2], [-8.5, -8.4, -8.6], 11.6);
 
         Assert.False(earnings.HasAttackPaid);
         Assert.True(earnings.IsWorkUnderpaid);

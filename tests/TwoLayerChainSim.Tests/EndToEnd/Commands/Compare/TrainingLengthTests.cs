@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using TwoLayerChainSim.Experiments.Commands;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Tests.Architecture;

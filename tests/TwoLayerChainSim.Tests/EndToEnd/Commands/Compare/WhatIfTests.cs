@@ -1,5 +1,5 @@
+using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
 using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 

@@ -1,9 +1,11 @@
 using System.Text.RegularExpressions;
 using TwoLayerChainSim.Experiments;
+using TwoLayerChainSim.Experiments.Commands.Plan;
+using TwoLayerChainSim.Experiments.Commands.Plan.Advice;
+using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
-using TwoLayerChainSim.Experiments.Studies.Planning;
 using TwoLayerChainSim.Tests.Cli;
 using TwoLayerChainSim.Tests.Simulation;
 

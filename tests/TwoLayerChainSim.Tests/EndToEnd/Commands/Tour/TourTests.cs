@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using TwoLayerChainSim.Cli;
-using TwoLayerChainSim.Experiments;
+using TwoLayerChainSim.Experiments.Commands.Tour;
 using TwoLayerChainSim.Tests.Architecture;
 using TwoLayerChainSim.Tests.Cli;
 using TwoLayerChainSim.Tests.EndToEnd.Browser;

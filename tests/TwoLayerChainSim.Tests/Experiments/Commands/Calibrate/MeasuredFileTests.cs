@@ -1,5 +1,5 @@
+using TwoLayerChainSim.Experiments.Commands.Calibrate;
 using TwoLayerChainSim.Experiments.Studies;
-using TwoLayerChainSim.Experiments.Studies.Calibration;
 using TwoLayerChainSim.Tests.Experiments.Measurements;
 
 namespace TwoLayerChainSim.Tests.Experiments.Studies.Inputs;

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Commands.Compare.Assumptions;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;

@@ -1,4 +1,4 @@
-using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
 using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Tests.Model.Schemes;

@@ -1,4 +1,5 @@
 using System.Globalization;
+using TwoLayerChainSim.Experiments.Commands.Compare.Assumptions;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;

@@ -1,8 +1,9 @@
+using TwoLayerChainSim.Experiments.Commands.Compare.Answer;
+using TwoLayerChainSim.Experiments.Commands.Compare.Assumptions;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies.Assumptions;
 
 namespace TwoLayerChainSim.Tests.Experiments.Studies.Assumptions;
 

@@ -1,5 +1,5 @@
 using TwoLayerChainSim.Engine;
-using TwoLayerChainSim.Experiments.Studies.Planning;
+using TwoLayerChainSim.Experiments.Commands.Plan.Search;
 
 namespace TwoLayerChainSim.Tests.Experiments.Studies.Planning;
 

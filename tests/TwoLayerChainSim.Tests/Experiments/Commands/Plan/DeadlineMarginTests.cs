@@ -1,7 +1,8 @@
 using MathNet.Numerics.Distributions;
 using TwoLayerChainSim.Engine;
+using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
+using TwoLayerChainSim.Experiments.Commands.Plan.Search;
 using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies.Planning;
 
 namespace TwoLayerChainSim.Tests.Experiments.Studies;
 

@@ -1,6 +1,8 @@
 using TwoLayerChainSim.Engine;
+using TwoLayerChainSim.Experiments.Commands.Plan.Advice;
+using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
+using TwoLayerChainSim.Experiments.Commands.Plan.Search;
 using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies.Planning;
 
 namespace TwoLayerChainSim.Tests.Experiments.Studies;
 

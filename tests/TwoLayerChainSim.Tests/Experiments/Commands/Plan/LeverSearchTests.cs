@@ -1,6 +1,8 @@
 using System.Globalization;
 using TwoLayerChainSim.Engine;
-using TwoLayerChainSim.Experiments.Studies.Planning;
+using TwoLayerChainSim.Experiments.Commands.Plan.Advice;
+using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
+using TwoLayerChainSim.Experiments.Commands.Plan.Search;
 
 namespace TwoLayerChainSim.Tests.Experiments.Studies.Planning;
 

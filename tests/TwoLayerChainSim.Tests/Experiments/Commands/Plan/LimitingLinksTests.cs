@@ -1,4 +1,5 @@
-using TwoLayerChainSim.Experiments.Studies.Planning;
+
+using TwoLayerChainSim.Experiments.Commands.Plan.Advice;
 
 namespace TwoLayerChainSim.Tests.Experiments.Studies.Planning;
 

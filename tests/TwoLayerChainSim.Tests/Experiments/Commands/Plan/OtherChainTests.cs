@@ -1,5 +1,6 @@
+using TwoLayerChainSim.Experiments.Commands.Plan.Advice;
+using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
 using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies.Planning;
 
 namespace TwoLayerChainSim.Tests.Experiments.Studies.Planning;
 

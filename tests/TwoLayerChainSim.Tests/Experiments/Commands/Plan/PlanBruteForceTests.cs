@@ -1,8 +1,12 @@
 using TwoLayerChainSim.Engine;
+using TwoLayerChainSim.Experiments.Commands;
+using TwoLayerChainSim.Experiments.Commands.Plan;
+using TwoLayerChainSim.Experiments.Commands.Plan.Advice;
+using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
+using TwoLayerChainSim.Experiments.Commands.Plan.Search;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
-using TwoLayerChainSim.Experiments.Studies.Planning;
 using TwoLayerChainSim.Model.Schemes;
 using Xunit.Abstractions;
 

@@ -1,5 +1,5 @@
-using TwoLayerChainSim.Experiments.Reports;
-using TwoLayerChainSim.Experiments.Studies.Planning;
+using TwoLayerChainSim.Experiments.Commands.Plan.Answer;
+using TwoLayerChainSim.Experiments.Commands.Plan.Search;
 
 namespace TwoLayerChainSim.Tests.Experiments.Studies.Planning;
 

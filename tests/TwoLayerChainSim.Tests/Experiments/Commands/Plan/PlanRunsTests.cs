@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
+using TwoLayerChainSim.Experiments.Commands.Plan.Search;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
-using TwoLayerChainSim.Experiments.Studies.Planning;
 using TwoLayerChainSim.Tests.Experiments.Measurements;
 
 namespace TwoLayerChainSim.Tests.Experiments.Studies.Planning;

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using TwoLayerChainSim.Engine;
-using TwoLayerChainSim.Experiments.Studies.Planning;
+using TwoLayerChainSim.Experiments.Commands.Plan.Search;
 using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Experiments.Studies.Planning;

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using TwoLayerChainSim.Experiments.Studies.Planning;
+using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
+using TwoLayerChainSim.Experiments.Commands.Plan.Search;
 
 namespace TwoLayerChainSim.Tests.Experiments.Studies.Planning;
 

@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Experiments.Commands.Stress;
+using TwoLayerChainSim.Experiments.Commands.Stress.Suite;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;

@@ -1,3 +1,6 @@
+using TwoLayerChainSim.Experiments.Commands;
+using TwoLayerChainSim.Experiments.Commands.Stress;
+using TwoLayerChainSim.Experiments.Commands.Stress.Limits;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;

@@ -1,5 +1,5 @@
+using TwoLayerChainSim.Experiments.Commands.Stress.Limits;
 using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies;
 
 namespace TwoLayerChainSim.Tests.Experiments.Studies;
 

@@ -1,9 +1,11 @@
 using System.Globalization;
 using TwoLayerChainSim.Engine;
+using TwoLayerChainSim.Experiments.Commands.Stress;
+using TwoLayerChainSim.Experiments.Commands.Stress.Answer;
+using TwoLayerChainSim.Experiments.Commands.Stress.Suite;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
-using TwoLayerChainSim.Experiments.Studies;
 
 namespace TwoLayerChainSim.Tests.Experiments.Studies.Stress;
 

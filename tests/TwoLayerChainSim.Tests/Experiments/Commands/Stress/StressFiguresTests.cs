@@ -1,7 +1,8 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using TwoLayerChainSim.Experiments.Commands.Stress.Answer;
+using TwoLayerChainSim.Experiments.Commands.Stress.Trials;
 using TwoLayerChainSim.Experiments.Measurements;
-using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;

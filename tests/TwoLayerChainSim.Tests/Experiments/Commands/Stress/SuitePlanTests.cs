@@ -1,4 +1,5 @@
-using TwoLayerChainSim.Experiments;
+using TwoLayerChainSim.Experiments.Commands.Stress;
+using TwoLayerChainSim.Experiments.Commands.Stress.Suite;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Experiments.Studies;

@@ -1,6 +1,7 @@
+using TwoLayerChainSim.Experiments.Commands.Sweep;
+using TwoLayerChainSim.Experiments.Commands.Sweep.Answer;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
-using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Experiments.Reports;

@@ -1,4 +1,4 @@
-using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Commands.Sweep.Answer;
 
 namespace TwoLayerChainSim.Tests.Experiments.Reports;
 

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
+using TwoLayerChainSim.Experiments.Commands.Compare.Answer.Figures;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Model.Schemes;

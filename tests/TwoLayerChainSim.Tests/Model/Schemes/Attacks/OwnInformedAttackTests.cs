@@ -1,6 +1,8 @@
 using System.Reflection;
 using System.Runtime.Loader;
 using TwoLayerChainSim.Engine;
+using TwoLayerChainSim.Experiments.Commands;
+using TwoLayerChainSim.Experiments.Commands.Stress.Limits;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;

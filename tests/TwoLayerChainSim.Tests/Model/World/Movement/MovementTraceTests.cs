@@ -1,5 +1,6 @@
 using System.IO.Compression;
 using TwoLayerChainSim.Engine;
+using TwoLayerChainSim.Experiments.Commands;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.World;

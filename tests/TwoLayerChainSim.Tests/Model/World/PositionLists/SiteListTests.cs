@@ -1,6 +1,6 @@
+using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
-using TwoLayerChainSim.Experiments.Studies.Planning;
 using TwoLayerChainSim.Model.World;
 using TwoLayerChainSim.Tests.Model.Schemes;
 

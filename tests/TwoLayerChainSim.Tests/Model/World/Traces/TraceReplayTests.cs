@@ -1,6 +1,6 @@
 using TwoLayerChainSim.Engine;
+using TwoLayerChainSim.Experiments.Commands.Plan.Advice;
 using TwoLayerChainSim.Experiments.Studies;
-using TwoLayerChainSim.Experiments.Studies.Planning;
 using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Model.World.Traces;

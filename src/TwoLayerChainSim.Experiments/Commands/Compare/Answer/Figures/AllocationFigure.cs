@@ -1,7 +1,7 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Compare.Answer.Figures;
 
 /// <summary>One run of a design in the <see cref="AllocationFigure"/>.</summary>
 /// <param name="Curve">The design's name and style, without points.</param>

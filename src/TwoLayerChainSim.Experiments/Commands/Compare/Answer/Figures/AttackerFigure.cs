@@ -1,4 +1,6 @@
-namespace TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Reports.Figures;
+
+namespace TwoLayerChainSim.Experiments.Commands.Compare.Answer.Figures;
 
 /// <summary>The figure of each design's final accuracy against the listed shares of attackers.</summary>
 internal static class AttackerFigure

@@ -1,8 +1,9 @@
+using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
 using TwoLayerChainSim.Experiments.Measurements;
-using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Model.Schemes;
 
-namespace TwoLayerChainSim.Experiments.Reports.Figures;
+namespace TwoLayerChainSim.Experiments.Commands.Compare.Answer.Figures;
 
 /// <summary>One value of the setting <c>delays</c>, with the words that figures use for it.</summary>
 /// <param name="Value">The value of the setting.</param>

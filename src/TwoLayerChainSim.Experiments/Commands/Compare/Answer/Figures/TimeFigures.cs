@@ -1,7 +1,8 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Model.Schemes;
 
-namespace TwoLayerChainSim.Experiments.Reports.Figures;
+namespace TwoLayerChainSim.Experiments.Commands.Compare.Answer.Figures;
 
 /// <summary>
 /// Figures that combine a comparison's curves with the delays of single runs: accuracy by simulated time, and the time

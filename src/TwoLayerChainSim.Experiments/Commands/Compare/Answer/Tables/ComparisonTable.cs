@@ -1,9 +1,11 @@
+using TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 using static TwoLayerChainSim.Experiments.Reports.ReadableUnit;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Compare.Answer.Tables;
 
 /// <summary>The table under the verdict of a comparison: all designs in one deployment, the rivals first.</summary>
 internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict verdict)

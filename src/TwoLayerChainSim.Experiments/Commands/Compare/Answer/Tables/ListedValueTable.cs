@@ -1,8 +1,10 @@
+using TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 
-namespace TwoLayerChainSim.Experiments.Reports;
+namespace TwoLayerChainSim.Experiments.Commands.Compare.Answer.Tables;
 
 /// <summary>The table of a comparison with lists of attackers or devices, which has a column per design.</summary>
 /// <param name="own">The deployment of the verdict.</param>

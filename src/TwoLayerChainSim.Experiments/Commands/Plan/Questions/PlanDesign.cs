@@ -8,7 +8,7 @@ using TwoLayerChainSim.Model.Schemes.FlChain;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
 using TwoLayerChainSim.Model.Schemes.Vanilla;
 
-namespace TwoLayerChainSim.Experiments.Studies.Planning;
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Questions;
 
 /// <summary>The design for which an operator plans, and the other chain that could replace it.</summary>
 internal sealed class PlanDesign(ResolvedScenario scenario)

@@ -1,7 +1,8 @@
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 
-namespace TwoLayerChainSim.Experiments.Studies.Planning;
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Questions;
 
 /// <summary>The question of how many shards a deployment needs, and whether it meets a deadline.</summary>
 /// <remarks>

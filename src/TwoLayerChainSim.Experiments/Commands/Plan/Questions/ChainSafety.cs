@@ -2,7 +2,7 @@ using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Schemes;
 
-namespace TwoLayerChainSim.Experiments.Studies.Planning;
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Questions;
 
 /// <summary>The fault tolerance of the chains of MEC nodes in one configuration.</summary>
 /// <param name="Members">The number of MEC nodes of each chain.</param>

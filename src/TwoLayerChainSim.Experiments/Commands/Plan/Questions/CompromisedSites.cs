@@ -1,6 +1,6 @@
 using TwoLayerChainSim.Experiments.Scenario;
 
-namespace TwoLayerChainSim.Experiments.Studies.Planning;
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Questions;
 
 /// <summary>The Byzantine MEC nodes against which a plan must be safe.</summary>
 internal static class CompromisedSites

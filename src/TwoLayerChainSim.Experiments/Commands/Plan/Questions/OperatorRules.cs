@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 
-namespace TwoLayerChainSim.Experiments.Studies.Planning;
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Questions;
 
 /// <summary>The validation of an <see cref="OperatorQuestion"/> against the rest of its scenario.</summary>
 internal static class OperatorRules

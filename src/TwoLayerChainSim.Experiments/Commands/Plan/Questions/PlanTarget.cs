@@ -1,9 +1,10 @@
 using System.Text.RegularExpressions;
+using TwoLayerChainSim.Experiments.Commands.Plan.Search;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Schemes;
 
-namespace TwoLayerChainSim.Experiments.Studies.Planning;
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Questions;
 
 /// <summary>
 /// A target, such as <c>delay p95 &lt;= 5 s</c>, that the command <c>plan</c> requires of a candidate.
