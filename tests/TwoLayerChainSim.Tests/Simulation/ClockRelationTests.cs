@@ -15,7 +15,7 @@ public class ClockRelationTests
 
     [Theory]
     [MemberData(nameof(Schemes))]
-    public void M3_a_run_that_starts_late_is_the_same_run_later(string scheme) => Compare(
+    public void A_run_that_starts_late_is_the_same_run_later(string scheme) => Compare(
         scheme,
         run =>
         {
@@ -27,7 +27,7 @@ public class ClockRelationTests
 
     [Theory]
     [MemberData(nameof(Schemes))]
-    public void M5_events_that_do_nothing_change_nothing(string scheme) => Compare(scheme, run =>
+    public void Events_that_do_nothing_change_nothing(string scheme) => Compare(scheme, run =>
     {
         var stream = new RandomStreams(5, 0).Stream("no-operations");
         for (var i = 0; i < 300; i++)
@@ -39,12 +39,12 @@ public class ClockRelationTests
 
     [Theory]
     [MemberData(nameof(Schemes))]
-    public void M8_a_horizon_after_the_last_event_is_as_good_as_none(string scheme) => Compare(scheme, run =>
+    public void A_horizon_after_the_last_event_is_as_good_as_none(string scheme) => Compare(scheme, run =>
         run.World.Simulator.After(SimDuration.FromSeconds(1e5), () => { }));
 
     [Theory]
     [MemberData(nameof(Schemes))]
-    public void M13_another_consumer_of_random_numbers_changes_no_other_draws(string scheme) => Compare(scheme, run =>
+    public void Another_consumer_of_random_numbers_changes_no_other_draws(string scheme) => Compare(scheme, run =>
     {
         var stream = run.World.Streams.Stream("consumer-that-is-new");
         run.EpisodeCompleted += _ => stream.NextNormal();

@@ -21,7 +21,7 @@ public class ExecutionRelationTests
 
     [Theory]
     [MemberData(nameof(Schemes))]
-    public void M4_another_event_calendar_gives_the_same_run(string scheme)
+    public void Another_event_calendar_gives_the_same_run(string scheme)
     {
         foreach (var settings in RandomScenario.Some(20))
         {
@@ -39,7 +39,7 @@ public class ExecutionRelationTests
 
     [Theory]
     [MemberData(nameof(Schemes))]
-    public void M6_observing_a_run_does_not_change_it(string scheme)
+    public void Observing_a_run_does_not_change_it(string scheme)
     {
         foreach (var settings in RandomScenario.Some(20))
         {
@@ -55,7 +55,7 @@ public class ExecutionRelationTests
 
     [Theory]
     [MemberData(nameof(Schemes))]
-    public void M7_the_number_of_training_threads_changes_no_bit(string scheme)
+    public void The_number_of_training_threads_changes_no_bit(string scheme)
     {
         var one = Trained(scheme, threads: 1);
         foreach (var threads in (int[])[2, 8])
@@ -71,7 +71,7 @@ public class ExecutionRelationTests
     [InlineData("vanilla-plain")]
     [InlineData("flchain")]
     [InlineData("blockfl-pow")]
-    public void M7_the_number_of_cells_that_run_at_the_same_time_changes_nothing(string scheme)
+    public void The_number_of_cells_that_run_at_the_same_time_changes_nothing(string scheme)
     {
         string[] large =
             ["network.mec-nodes=12", "network.devices-per-mec=100", "network.placement=uniform", "episodes=2"];
@@ -83,7 +83,7 @@ public class ExecutionRelationTests
     }
 
     [Fact]
-    public void M7_runs_side_by_side_are_the_same_as_one_after_another()
+    public void Runs_side_by_side_are_the_same_as_one_after_another()
     {
         var alone = SchemeRuns.AllSchemes.Select(scheme => Trained(scheme, threads: 1).Reports).ToArray();
         var together = new ConcurrentDictionary<int, IReadOnlyList<EpisodeReport>>();

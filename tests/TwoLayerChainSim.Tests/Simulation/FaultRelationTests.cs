@@ -40,7 +40,7 @@ public class FaultRelationTests
 
     [Theory]
     [MemberData(nameof(Schemes))]
-    public void M24_faults_of_strength_0_change_nothing(string scheme)
+    public void Faults_of_strength_0_change_nothing(string scheme)
     {
         var plan = new FaultPlan(
             [.. Nothings.SelectMany(nothing => MisbehaviourCatalog.Entries.Select(entry => nothing(Strong(entry))))]);
@@ -52,7 +52,7 @@ public class FaultRelationTests
 
     [Theory]
     [MemberData(nameof(Kinds))]
-    public void M24_every_way_to_configure_no_faults_gives_the_same_run(string kind)
+    public void Every_way_to_configure_no_faults_gives_the_same_run(string kind)
     {
         string[] settings = ["network.mec-nodes=4", "episodes=1"];
         var plain = Run("two-layer", settings);
@@ -76,7 +76,7 @@ public class FaultRelationTests
     [Theory]
     [InlineData("two-layer")]
     [InlineData("flchain")]
-    public void M25_crashed_and_silent_MEC_nodes_are_the_same_to_the_others(string scheme)
+    public void Crashed_and_silent_MEC_nodes_are_the_same_to_the_others(string scheme)
     {
         foreach (var settings in RandomScenario.Some(10))
         {

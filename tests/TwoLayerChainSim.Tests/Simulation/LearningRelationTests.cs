@@ -14,7 +14,7 @@ public class LearningRelationTests
 
     [Theory]
     [MemberData(nameof(Schemes))]
-    public void M24_a_malfunction_of_strength_0_or_without_nodes_has_no_effect(string scheme)
+    public void A_malfunction_of_strength_0_or_without_nodes_has_no_effect(string scheme)
     {
         foreach (var settings in RandomScenario.Some(20))
         {
@@ -28,7 +28,7 @@ public class LearningRelationTests
 
     [Theory]
     [MemberData(nameof(Schemes))]
-    public void M24_attacks_of_no_strength_change_no_bit_of_what_is_learned(string scheme)
+    public void Attacks_of_no_strength_change_no_bit_of_what_is_learned(string scheme)
     {
         var honest = SchemeRuns.Run(scheme, SchemeRuns.Training);
         string[] powerless =
@@ -45,7 +45,7 @@ public class LearningRelationTests
     [InlineData("flip")]
     [InlineData("random")]
     [InlineData("targeted")]
-    public void M24_a_label_attack_changes_the_updates_of_malicious_devices_only(string attack)
+    public void A_label_attack_changes_the_updates_of_malicious_devices_only(string attack)
     {
         // 60 samples hold the label of the targeted attack almost surely.
         string[] settings = [SchemeRuns.Training, "learning.samples-per-device=60"];
@@ -59,7 +59,7 @@ public class LearningRelationTests
     }
 
     [Fact]
-    public void M24_attacks_do_not_affect_the_upper_reference()
+    public void Attacks_do_not_affect_the_upper_reference()
     {
         string[] attacks =
             [SchemeRuns.Training, "attacks.malicious-fraction=0.4", "attacks.malfunctioning-mec-nodes=2"];
@@ -69,7 +69,7 @@ public class LearningRelationTests
     }
 
     [Fact]
-    public void M46_the_order_in_which_updates_arrive_does_not_reach_the_model()
+    public void The_order_in_which_updates_arrive_does_not_reach_the_model()
     {
         var run = SchemeRuns.Create("vanilla-plain", Small);
         var learning = run.Tasks[0].Task.Learning;
@@ -80,7 +80,7 @@ public class LearningRelationTests
     }
 
     [Fact]
-    public void M44_an_empty_aggregate_leaves_the_model_unchanged()
+    public void An_empty_aggregate_leaves_the_model_unchanged()
     {
         var learning = SchemeRuns.Create("vanilla-plain", Small).Tasks[0].Task.Learning;
         Assert.Equal(learning.InitialModel.Parameters, learning.Aggregate(learning.InitialModel, []).Model.Parameters);
@@ -99,7 +99,7 @@ public class LearningRelationTests
 
     [Theory]
     [MemberData(nameof(Schemes))]
-    public void M51_without_feedback_real_training_has_the_event_times_of_a_run_for_timing_only(string scheme)
+    public void Without_feedback_real_training_has_the_event_times_of_a_run_for_timing_only(string scheme)
     {
         // The one feedback is the update check: who is refused is not selected again.
         foreach (var settings in RandomScenario.Some(6))

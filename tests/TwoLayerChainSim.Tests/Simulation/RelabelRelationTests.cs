@@ -24,7 +24,7 @@ public class RelabelRelationTests
 
     [Theory]
     [MemberData(nameof(SchemesOfShards))]
-    public void M10_shards_in_another_order_are_the_same_shards(string scheme)
+    public void Shards_in_another_order_are_the_same_shards(string scheme)
     {
         foreach (var settings in RandomScenario.Some(20))
         {
@@ -43,7 +43,7 @@ public class RelabelRelationTests
     [Theory]
     [InlineData("two-layer")]
     [InlineData("two-layer-capped")]
-    public void M10_cooperating_shards_in_another_order_wait_for_each_other_as_long(string scheme)
+    public void Cooperating_shards_in_another_order_wait_for_each_other_as_long(string scheme)
     {
         foreach (var settings in RandomScenario.Some(20))
         {
@@ -61,7 +61,7 @@ public class RelabelRelationTests
 
     [Theory]
     [MemberData(nameof(SchemesOfCells))]
-    public void M10_local_chains_in_another_order_are_the_same_local_chains(string scheme)
+    public void Local_chains_in_another_order_are_the_same_local_chains(string scheme)
     {
         foreach (var settings in RandomScenario.Some(20))
         {

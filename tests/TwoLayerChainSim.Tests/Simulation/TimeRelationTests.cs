@@ -37,7 +37,7 @@ public class TimeRelationTests
 
     [Theory]
     [MemberData(nameof(Schemes))]
-    public void M1_twice_as_slow_in_everything_takes_twice_as_long_and_counts_the_same(string scheme)
+    public void Twice_as_slow_in_everything_takes_twice_as_long_and_counts_the_same(string scheme)
     {
         // Not exact to the bit: every delay is rounded to whole nanoseconds after it is scaled.
         var tolerance = SimDuration.FromMilliseconds(0.02);
@@ -62,7 +62,7 @@ public class TimeRelationTests
 
     [Theory]
     [MemberData(nameof(Schemes))]
-    public void M2_another_way_to_write_a_quantity_changes_no_bit(string scheme)
+    public void Another_way_to_write_a_quantity_changes_no_bit(string scheme)
     {
         foreach (var settings in RandomScenario.Some(20))
         {
@@ -74,7 +74,7 @@ public class TimeRelationTests
 
     [Theory]
     [MemberData(nameof(Schemes))]
-    public void M16_twice_the_bandwidth_at_the_same_signal_to_noise_ratio_halves_every_transfer(string scheme)
+    public void Twice_the_bandwidth_at_the_same_signal_to_noise_ratio_halves_every_transfer(string scheme)
     {
         // One cell and one device: nothing else is on the air. Power +10 log10(2) dB keeps the ratio.
         string[] settings =
@@ -95,7 +95,7 @@ public class TimeRelationTests
     }
 
     [Fact]
-    public void M16_twice_the_rate_of_the_backbone_halves_transfers_and_keeps_propagation()
+    public void Twice_the_rate_of_the_backbone_halves_transfers_and_keeps_propagation()
     {
         string[] settings = ["network.mec-nodes=2", "network.devices-per-mec=1", "episodes=1", .. SchemeRuns.Constant];
         var (slow, fast) = (CrossChain(settings), CrossChain([.. settings, "backbone.rate=2 Gbit/s"]));
@@ -107,7 +107,7 @@ public class TimeRelationTests
 
     [Theory]
     [MemberData(nameof(SchemeRuns.SchemesThatTrainAtOnce), MemberType = typeof(SchemeRuns))]
-    public void M52_processors_twice_as_fast_halve_training_and_validation_only(string scheme)
+    public void Processors_twice_as_fast_halve_training_and_validation_only(string scheme)
     {
         // Without fading nothing depends on when it happens, so everything after the training is only earlier.
         var tolerance = SimDuration.FromMilliseconds(0.001);

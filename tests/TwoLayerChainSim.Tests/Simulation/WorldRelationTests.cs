@@ -22,7 +22,7 @@ public class WorldRelationTests
 
     [Theory]
     [MemberData(nameof(SchemesOfAShard))]
-    public void M12_an_idle_MEC_node_changes_nothing(string scheme)
+    public void An_idle_MEC_node_changes_nothing(string scheme)
     {
         foreach (var settings in RandomScenario.Some(20))
         {
@@ -32,7 +32,7 @@ public class WorldRelationTests
     }
 
     [Fact]
-    public void M12_FLchain_synchronises_with_the_idle_node_too()
+    public void FLchain_synchronises_with_the_idle_node_too()
     {
         // Majeed and Hong 2019 as told by Feng et al. 2022: the global model goes to all MEC nodes.
         var (alone, withIdle) = WithAndWithoutIdleNode(["network.mec-nodes=3"]);
@@ -41,7 +41,7 @@ public class WorldRelationTests
 
     [Theory]
     [MemberData(nameof(SchemesOfAShard))]
-    public void M14_M38_M40_an_isolated_shard_behaves_as_if_it_were_alone(string scheme)
+    public void An_isolated_shard_behaves_as_if_it_were_alone(string scheme)
     {
         foreach (var settings in RandomScenario.Some(20))
         {
@@ -62,7 +62,7 @@ public class WorldRelationTests
 
     [Theory]
     [MemberData(nameof(Schemes))]
-    public void M18_M19_a_given_mesh_whose_links_lose_nothing_is_the_mesh_of_the_scenario(string scheme)
+    public void A_given_mesh_whose_links_lose_nothing_is_the_mesh_of_the_scenario(string scheme)
     {
         foreach (var settings in RandomScenario.Some(20))
         {
@@ -90,7 +90,7 @@ public class WorldRelationTests
 
     [Theory]
     [MemberData(nameof(Schemes))]
-    public void M37_one_shard_is_the_unsharded_scheme(string scheme)
+    public void One_shard_is_the_unsharded_scheme(string scheme)
     {
         foreach (var settings in RandomScenario.Some(20))
         {
@@ -101,7 +101,7 @@ public class WorldRelationTests
     }
 
     [Fact]
-    public void M41_without_delay_above_two_layers_take_as_long_as_the_slowest_local_chain()
+    public void Without_delay_above_two_layers_take_as_long_as_the_slowest_local_chain()
     {
         foreach (var settings in RandomScenario.Some(20))
         {

@@ -18,7 +18,7 @@ public class OnePlaceTests
 
     [Theory]
     [MemberData(nameof(Protocols))]
-    public void M23_colocated_nodes_are_interchangeable(string protocol)
+    public void Colocated_nodes_are_interchangeable(string protocol)
     {
         for (var replication = 0; replication < 50; replication++)
         {
