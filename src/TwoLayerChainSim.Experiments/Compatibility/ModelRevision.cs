@@ -114,6 +114,7 @@ internal static class ModelRevision
         new(8, "the attackers' knowledge of updates that were never finished",
             "attacks.update-attack!=none and attacks.malicious-fraction!=0 "
                 + "and collection.drop-out!=0 or learning.deadline!=0 or incentive!=none"),
+        new(8, "ids in two spellings and day numbers in traces", "devices.trace-file!=none"),
     ];
 
     /// <summary>

@@ -179,7 +179,9 @@ internal sealed partial class UserTable
             Used =
             [
                 .. from column in byColumn.OrderBy(column => column.Key)
-                   select new UsedField(Headings[column.Key], string.Join(" and ", column.Distinct())),
+                   let own = _ownHeadings[column.Key]
+                   let name = _source.Names.Find(own) is { } renamed ? $"{own}={renamed}" : Headings[column.Key]
+                   select new UsedField(name, string.Join(" and ", column.Distinct())),
             ],
             Ignored = [.. IgnoredField.ListColumns(Headings, byColumn.Contains, Sample.Select(row => row.Cells))],
             Renamed = [.. _ownHeadings.Where(heading => _source.Names.Find(heading) is not null)],

@@ -9,6 +9,9 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// <summary>The validation of the measurements in <c>devices.trace-file</c>, and the warnings about them.</summary>
 internal static class DeviceTraceFile
 {
+    /// <summary>The ratio of the two directions above which one was probably idle during the measurement.</summary>
+    private const double IdleRatio = 100;
+
     private static string Key => Flag.Traces.Key;
 
     /// <exception cref="InputException">The file is invalid, or has rates although the devices have cables.</exception>
@@ -46,6 +49,16 @@ internal static class DeviceTraceFile
 
     private static IEnumerable<string> ListProblems(DeviceTraces traces, DeviceList? list)
     {
+        if (traces.HasRates && traces.Downlinks.Median / traces.Uplinks.Median is > IdleRatio or < 1 / IdleRatio)
+        {
+            var (slow, test) = traces.Uplinks.Median < traces.Downlinks.Median
+                ? ("uplink", "a download")
+                : ("downlink", "an upload");
+            yield return $"the {slow} is over {IdleRatio} times slower than the other direction, and will decide the "
+                + $"times. In the log of {test} test, it carries only acknowledgements; then scale it with "
+                + $"devices.{slow}-factor, or use a log that loads both directions";
+        }
+
         if (traces is { HasAllSpeeds: false, SpeedsHz.IsEmpty: false })
         {
             var first = traces.All.First(trace => trace.CpuHz is null);

@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 using TwoLayerChainSim.Tests.Architecture;
 using TwoLayerChainSim.Tests.Cli;
 using TwoLayerChainSim.Tests.EndToEnd;
+using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
 
@@ -50,6 +51,19 @@ public class OwnDataTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.Equal((601, 31), (Sum(1), Sum(2)));
         Assert.DoesNotMatch("Accuracy|(Test|Final) accuracy", page);
     }
+
+    [Fact]
+    [Trait("Category", "LongManual")]
+    public void The_guide_shows_the_answers_of_its_commands() => CommandPage.AssertTranscriptIsTrue(
+        "guides/table.md",
+        arguments =>
+        {
+            string[] output = arguments[0] == "compare" ? ["--output", study.NewFolder()] : [];
+            var result = InProcessCli.RunAsTyped(
+                [.. arguments.Select(word => word == "sensors.csv" ? Sensors : word), .. output]);
+            var blocks = result.Out.Replace($"{Sensors}: valid", "").Split("\n\n");
+            return result with { Out = string.Join("\n\n", blocks.Take(2)) };
+        });
 
     [PythonFact]
     public void The_manuals_code_gets_the_reported_accuracy_from_a_saved_model()

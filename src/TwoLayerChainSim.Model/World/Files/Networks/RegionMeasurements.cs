@@ -41,7 +41,8 @@ internal static class RegionMeasurements
         {
             throw table.CreateError(
                 table.FirstRow.Line,
-                $"no rate or delay has a known name and unit; give them, such as {ColumnNames.Format(names)}");
+                "no rate or delay has a known name and unit; give them, and check the guessed units in "
+                + ColumnNames.Format(names));
         }
     }
 

@@ -228,8 +228,9 @@ public sealed class TraceReplayTests : IDisposable
     [InlineData("id,available\nd0,1\nx,1", "no trace belongs to line 3 of network.device-file, which has the id 'd1'")]
     [InlineData("id,time,available\nd0,0,1\nd1,5,1", "the traces begin at different times")]
     [InlineData("id,cpu (GHz)\nd0,1\nd1,", "the cpu is missing in 1 of 2 traces, first in line 3")]
+    [InlineData("id,up (Mbit/s),down (Mbit/s)\nd0,0.1,40\nd1,0.1,40", "the uplink is over 100 times slower")]
     [InlineData("id,status,cpu_ghz\nd0,up,1\nd1,up,1", "call the column 'available'")]
-    public void Measurements_that_are_not_used_get_a_warning(string traces, string problem)
+    public void Doubtful_or_unused_measurements_get_a_warning(string traces, string problem)
     {
         var scenario = SchemeRuns.Scenario([_files.Set(traces), .. _files.ListDevices(2, perSite: 1)]);
 
