@@ -22,7 +22,8 @@ public sealed class TraceAnswerTests(TinyStudy scratch) : IClassFixture<TinyStud
     [InlineData("plan --sites 4 --devices 16 --model-size 2MB --quick")]
     [InlineData($"why {Timed}")]
     public void An_answer_names_the_file_its_rates_and_the_assumption(string command) => Assert.Matches(
-        "3 traces of traces.csv: median downlink 50 Mbit/s, slowest 20 Mbit/s. .* gets 1/n of its rate",
+        @"3 traces of traces.csv: median downlink 50 Mbit/s, slowest 20 Mbit/s \(uplink: 30 and 10\). "
+            + ".* gets 1/n of its rate",
         Ask(command, Constant));
 
     [Theory]
