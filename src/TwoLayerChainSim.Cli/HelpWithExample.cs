@@ -81,7 +81,7 @@ internal sealed class HelpWithExample(ILookup<string, Command> groups) : Synchro
             : "Deployment:";
 
     private static string NameBriefly(Option option) =>
-        option == SharedOptions.Output ? $"{option.Name} (has table.csv, table.md, table.tex for LaTeX)" : option.Name;
+        option == SharedOptions.Output ? $"{option.Name} (table.csv, table.md, LaTeX table.tex)" : option.Name;
 
     private static string Name(Symbol symbol) => symbol switch
     {

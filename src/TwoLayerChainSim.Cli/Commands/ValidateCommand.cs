@@ -30,7 +30,7 @@ internal sealed class ValidateCommand(Terminal terminal) : ICliCommand
         var question = QuestionOptions.Read(scenarioFile, parsed);
         var file = scenarioFile ?? parsed.GetValue(SharedOptions.Data) ?? question.Flags.Values.Order().FirstOrDefault()
             ?? throw new InputException(
-                "validate needs a scenario file, a table with --data and --label, or --network or --traces");
+                "validate needs a scenario file, or a table in --data, --network or --traces");
         var read = ScenarioSource.Read(scenarioFile, parsed);
         if (scenarioFile is null && !question.Sets(Flag.Devices.Key) && read.Scenario is { } own)
         {
