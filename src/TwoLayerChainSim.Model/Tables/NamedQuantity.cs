@@ -20,6 +20,10 @@ internal sealed partial record NamedQuantity(string Name, Regex Names, Func<stri
     /// <summary>The length in metres.</summary>
     public static NamedQuantity Length { get; } = new("length", LengthNames(), Units.ParseLength);
 
+    /// <summary>Returns the quantity of a link that an attribute names; null for none.</summary>
+    public static NamedQuantity? FindOfLink(string name) =>
+        Array.Find([Delay, Rate, Length], quantity => quantity.IsNamedBy(name));
+
     /// <summary>Returns true if an attribute names this quantity, with a known unit or without any.</summary>
     public bool IsNamedBy(string name) =>
         FindUnitInName(name) is { } unit && (unit.Length == 0 || ParseUnit(unit) is not null);

@@ -80,8 +80,7 @@ internal sealed partial class LinkTable
     }
 
     private static bool IsQuantity(string heading) =>
-        NamedQuantity.Delay.IsNamedBy(heading) || NamedQuantity.Rate.IsNamedBy(heading)
-        || NamedQuantity.Length.IsNamedBy(heading)
+        NamedQuantity.FindOfLink(heading) is not null
         || NetworkAttribute.All.Any(
             known => known.Domain == "edge" && known.Names.Contains(heading, StringComparer.OrdinalIgnoreCase));
 
@@ -174,7 +173,8 @@ internal sealed partial class LinkTable
         _errors.ThrowIfAny();
         if (_columns.JoinsRegions)
         {
-            edges = RegionMeasurements.Average(edges, [.. quantities.Select(column => keyIds[column])]);
+            edges = RegionMeasurements.Average(
+                edges, quantities.ToDictionary(column => keyIds[column], column => _headings[column]));
         }
 
         if (_skippedLines.Count > 0)

@@ -47,8 +47,8 @@ internal static class RegionMeasurements
     }
 
     /// <summary>Joins the rows of each direction, which would otherwise be parallel links that add up.</summary>
-    /// <param name="quantities">The keys whose values are averaged, if they are in one unit.</param>
-    public static List<GraphMlEdge> Average(List<GraphMlEdge> edges, string[] quantities) =>
+    /// <param name="headingByKey">The attributes whose values are averaged.</param>
+    public static List<GraphMlEdge> Average(List<GraphMlEdge> edges, Dictionary<string, string> headingByKey) =>
     [
         .. from edge in edges
            group edge by (edge.Source, edge.Target) into repeats
@@ -56,22 +56,27 @@ internal static class RegionMeasurements
            select repeats.First() with
            {
                Data = values.ToDictionary(
-                   value => value.Key, value => quantities.Contains(value.Key) ? Average([.. value]) : value.First()),
+                   value => value.Key,
+                   value => headingByKey.TryGetValue(value.Key, out var heading)
+                       ? Average([.. value], heading)
+                       : value.First()),
            },
     ];
 
-    /// <remarks>A text that is no number is kept, so that its error is reported.</remarks>
-    private static string Average(string[] cells)
+    /// <summary>Returns the mean in the unit of the first cell.</summary>
+    /// <remarks>A text without a number or a known unit is kept, so that it is reported.</remarks>
+    private static string Average(string[] cells, string heading)
     {
-        var parts = Array.ConvertAll(cells, CellNumbers.SplitUnit);
-        var invalid = Array.FindIndex(parts, part => CellNumbers.ReadWithPoint(part.Number) is null);
-        if (invalid >= 0)
-        {
-            return cells[invalid];
-        }
-
-        var mean = parts.Where(part => part.Unit == parts[0].Unit)
-            .Average(part => CellNumbers.ReadWithPoint(part.Number));
-        return FormattableString.Invariant($"{mean:0.#########} {parts[0].Unit}").TrimEnd();
+        var quantity = NamedQuantity.FindOfLink(heading);
+        double? FindFactor(string cell) => quantity is null ? 1 : quantity.FindFactor(heading, cell);
+        var values = Array.ConvertAll(
+            cells,
+            cell => CellNumbers.ReadWithPoint(CellNumbers.SplitUnit(cell).Number)
+                * (FindFactor(cell) / FindFactor(cells[0])));
+        var invalid = Array.IndexOf(values, null);
+        var unit = CellNumbers.SplitUnit(cells[0]).Unit;
+        return invalid >= 0
+            ? cells[invalid]
+            : FormattableString.Invariant($"{values.Average():0.#########} {unit}").TrimEnd();
     }
 }

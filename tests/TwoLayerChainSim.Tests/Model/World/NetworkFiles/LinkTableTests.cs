@@ -109,6 +109,26 @@ public sealed class LinkTableTests : IDisposable
         Assert.Contains(":3: skipped this row", Assert.Single(report.Warnings), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("rate (Mbit/s),rtt (ms)", "1000,10", "200,30")]
+    [InlineData("rate,rtt", "1 Gbit/s,10 ms", "200 Mbit/s,0.03 s")]
+    [InlineData("rate (Mbit/s),rtt (ms)", "1 Gbit/s,10", "200,0.03 s")]
+    public void Repeated_measurements_between_regions_are_averaged(string headings, string first, string second)
+    {
+        var link = Assert.Single(Import($"src_region,dst_region,{headings}\na,b,{first}\na,b,{second}").Graph.Links);
+
+        Assert.Equal(600e6, link.RateBitsPerSecond);
+        Assert.Equal(0.01, link.Delay.MeanSeconds, precision: 9);
+    }
+
+    [Fact]
+    public void A_square_of_round_trips_has_a_link_for_each_measured_pair()
+    {
+        var links = Import(",north,south,east\nnorth,0,80,\nsouth,80,0,20\neast,,20,0").Graph.Links;
+
+        Assert.Equal([0.01, 0.04], links.Select(link => Math.Round(link.Delay.MeanSeconds, digits: 9)).Order());
+    }
+
     [Fact]
     public void A_table_beyond_the_limit_is_refused()
     {
