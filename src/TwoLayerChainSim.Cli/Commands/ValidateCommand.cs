@@ -52,7 +52,7 @@ internal sealed class ValidateCommand(Terminal terminal) : ICliCommand
             document["columns"] = TableWriter.ToJson(CreateColumnTable(data));
         }
 
-        ReadReport[] reports = result.Scenario is { } valid ? [.. new RunFactory(valid, data: null).FileReports] : [];
+        var reports = result.Scenario is { } valid ? new RunFactory(valid, data: null).ListReports() : [];
         if (reports.Length > 0)
         {
             document["files"] = new JsonArray([.. reports.Select(report => new JsonObject

@@ -35,6 +35,9 @@ internal sealed partial class CellNumbers(char separator, string suffix = "")
     /// <summary>Parses a number that cannot reach a thousand, such as a latitude; null for any other text.</summary>
     public static double? ReadBelowThousand(string number) => Parse(number.Replace(',', '.'));
 
+    /// <summary>Returns true for a number with either decimal sign, and without separators of thousands.</summary>
+    public static bool IsNumber(string cell) => ReadBelowThousand(cell) is not null;
+
     /// <summary>Parses a number of a format that prescribes the decimal point; null for any other text.</summary>
     public static double? ReadWithPoint(string? number) => number is null || number.Contains(',')
         ? null

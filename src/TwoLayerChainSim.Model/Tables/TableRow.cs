@@ -10,6 +10,9 @@ internal sealed record TableRow(int Line, string[] Cells)
     /// <summary>The cell in a column; empty for no column, and beyond the end of the row.</summary>
     public string this[int? column] => column >= 0 && column < Cells.Length ? Cells[column.Value] : "";
 
+    /// <summary>Removes the empty cells that arise where several spaces align the columns.</summary>
+    public TableRow RemoveEmptyCells() => this with { Cells = Array.FindAll(Cells, cell => cell.Length > 0) };
+
     public bool HasSameCells(TableRow other) =>
         Cells.AsSpan(0, Length).SequenceEqual(other.Cells.AsSpan(0, other.Length));
 

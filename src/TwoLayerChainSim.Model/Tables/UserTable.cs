@@ -191,21 +191,18 @@ internal sealed partial class UserTable
     private static UserTable? FindUnheaded(IEnumerable<UserTable> readings, int width)
     {
         var table = readings.Where(one => !one.HasTitles && one.FirstRow.Length >= width)
-            .MaxBy(one => one.FirstRow.Cells.Count(cell => CellNumbers.ReadBelowThousand(cell) is not null));
+            .MaxBy(one => one.FirstRow.Cells.Count(CellNumbers.IsNumber));
         var cells = table?.FirstRow.Cells ?? [];
 
         // A title may have a number too, but the rows below it are not like it.
-        var hasValues = cells.Any(cell => CellNumbers.ReadBelowThousand(cell) is not null)
+        var hasValues = cells.Any(CellNumbers.IsNumber)
             && table!.Sample.Take(1).All(row => row.Cells.Length == cells.Length);
         return hasValues ? table!.WithHeadings([.. cells.Select((_, column) => $"{column + 1}")]) : null;
     }
 
-    /// <remarks>Several spaces in a row align the columns; they do not enclose empty cells.</remarks>
     private static IEnumerable<TableRow> Split(Func<TextReader> open, char separator) => separator == RowReader.Space
-        ? RowReader.Split(open, separator).Select(row => row with { Cells = Array.FindAll(row.Cells, IsFilled) })
+        ? RowReader.Split(open, separator).Select(row => row.RemoveEmptyCells())
         : RowReader.Split(open, separator);
-
-    private static bool IsFilled(string cell) => cell.Length > 0;
 
     /// <summary>Restores headings such as "rate (Mbit/s)", which a separating space has divided.</summary>
     private static string[] JoinUnits(string[] words)
@@ -228,11 +225,16 @@ internal sealed partial class UserTable
 
     private string AddUnit(string heading, string unit, int line)
     {
+        if (Gaps.IsMissing(unit))
+        {
+            return heading;
+        }
+
         var own = ColumnHeading.Parse(heading);
         var lastWord = ColumnHeading.SplitWords(InputFile.Quote(heading)).Skip(1).LastOrDefault("");
-        if (Gaps.IsMissing(unit) || (own.Unit.Length == 0 && !Units.IsKnown(lastWord)))
+        if (own.Unit.Length == 0 && !Units.IsKnown(lastWord))
         {
-            return Gaps.IsMissing(unit) ? heading : $"{heading} ({unit})";
+            return $"{heading} ({unit})";
         }
 
         var differs = own.Seconds / Units.ParseTime(unit) is not (null or 1)

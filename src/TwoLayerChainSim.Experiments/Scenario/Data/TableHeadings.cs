@@ -38,12 +38,12 @@ internal sealed class TableHeadings
     /// <param name="current">The headings above the row.</param>
     public bool AreRepeatedIn(string[] cells, string[] current, string label)
     {
-        if (cells.Any(cell => TableLayout.IsNumber(cell) && ListColumns(cell).Count == 0))
+        if (cells.Any(cell => CellNumbers.IsNumber(cell) && ListColumns(cell).Count == 0))
         {
             return false;
         }
 
-        var words = cells.Index().Where(cell => cell.Item.Length > 0 && !TableLayout.IsNumber(cell.Item)).ToList();
+        var words = cells.Index().Where(cell => cell.Item.Length > 0 && !CellNumbers.IsNumber(cell.Item)).ToList();
         var known = words.FindAll(word => ListColumns(word.Item).Count > 0);
         if (2 * known.Count <= words.Count)
         {

@@ -35,8 +35,6 @@ internal sealed record TableLayout(char Separator, int Line, string[] Headings, 
         return isSpaced ? spaced : delimited;
     }
 
-    public static bool IsNumber(string cell) => CellNumbers.ReadBelowThousand(cell) is not null;
-
     /// <summary>Returns the column that a name gives by its position from 1; null if it is no position.</summary>
     public static int? FindPosition(string name, int width) =>
         int.TryParse(name, out var position) && position >= 1 && position <= width ? position - 1 : null;
@@ -164,7 +162,7 @@ internal sealed record TableLayout(char Separator, int Line, string[] Headings, 
             {
                 recurring++;
             }
-            else if (cells.Any(IsNumber) && !cells.Any(IsWord))
+            else if (cells.Any(CellNumbers.IsNumber) && !cells.Any(IsWord))
             {
                 return true;
             }
@@ -185,7 +183,7 @@ internal sealed record TableLayout(char Separator, int Line, string[] Headings, 
 
     private static bool MayNumberItsColumns(TableRow row) =>
         row.Cells.Any(IsWord)
-        && row.Cells.Where(IsNumber).All(cell => cell.All(char.IsAsciiDigit))
+        && row.Cells.Where(CellNumbers.IsNumber).All(cell => cell.All(char.IsAsciiDigit))
         && row.Cells.Distinct().Count() == row.Cells.Length;
 
     /// <summary>Returns true for the numbers that pandas writes as headings, or above its row numbers.</summary>
@@ -211,7 +209,7 @@ internal sealed record TableLayout(char Separator, int Line, string[] Headings, 
         return row.Cells.Length > 2 && Ascends(row) && !below.Any(Ascends) && 2 * recurring < row.Cells.Length;
     }
 
-    private static bool IsWord(string cell) => !IsNumber(cell) && !Gaps.IsGap(cell);
+    private static bool IsWord(string cell) => !CellNumbers.IsNumber(cell) && !Gaps.IsGap(cell);
 
     private static int CountTexts(TableRow row) => row.Cells.Count(cell => cell.Length > 0);
 

@@ -195,7 +195,7 @@ internal sealed class TableRows
     {
         var classes = ReadNames(LabelColumn);
         var names = classes.Categories;
-        var areNumbers = names.All(TableLayout.IsNumber);
+        var areNumbers = names.All(CellNumbers.IsNumber);
         var limit = Math.Min(areNumbers ? MaximumNumberedClasses : InputColumn.MaximumCategories, Indices.Length / 3);
         var problem = names.Length switch
         {

@@ -43,7 +43,7 @@ internal static class ReadDiagnostics
 
     /// <summary>Warns of each item of the key <c>columns</c> that no file has.</summary>
     public static IEnumerable<ScenarioDiagnostic> ListUnusedColumns(
-        ResolvedScenario scenario, IEnumerable<ReadReport> reports) =>
+        ResolvedScenario scenario, ReadReport[] reports) =>
         from item in scenario.Settings.Columns
         let old = ColumnNames.Split(item)!.Value.Old
         where !reports.Any(report => report.Renamed.Contains(old, StringComparer.OrdinalIgnoreCase))

@@ -41,24 +41,7 @@ internal sealed class RunFactory(
         .Concat(BackboneFile.Warnings(scenario))
         .Concat(DeviceFile.Warnings(scenario, _world))
         .Concat(DeviceTraceFile.Warnings(scenario))
-        .Concat(ReadDiagnostics.ListUnusedColumns(scenario, FileReports));
-
-    /// <summary>The use that the readers made of each input file. They run only when the list is enumerated.</summary>
-    internal IEnumerable<ReadReport> FileReports
-    {
-        get
-        {
-            ReadReport?[] reports =
-            [
-                BackboneFile.FindReport(scenario), _world.DeviceList?.Report, _world.DeviceTraces?.Report,
-                _world.Trace?.Report,
-            ];
-            foreach (var report in reports.OfType<ReadReport>())
-            {
-                yield return report;
-            }
-        }
-    }
+        .Concat(scenario.Settings.Columns.IsEmpty ? [] : ReadDiagnostics.ListUnusedColumns(scenario, ListReports()));
 
     /// <summary>The warnings about the input files, the scheme and heavily loaded links.</summary>
     internal IEnumerable<ScenarioDiagnostic> Warnings
@@ -72,6 +55,17 @@ internal sealed class RunFactory(
                 : warnings.Append(
                     new ScenarioDiagnostic(Severity.Warning, scenario[Key].Origin, Key, HeavyLoadWarning));
         }
+    }
+
+    /// <summary>Lists the use that the readers made of each input file.</summary>
+    internal ReadReport[] ListReports()
+    {
+        ReadReport?[] reports =
+        [
+            BackboneFile.FindReport(scenario), _world.DeviceList?.Report, _world.DeviceTraces?.Report,
+            _world.Trace?.Report,
+        ];
+        return [.. reports.OfType<ReadReport>()];
     }
 
     /// <summary>

@@ -126,7 +126,7 @@ internal sealed class LimitPlan
         }
         && timed.Values.Where(value => value.Key.Section == "collection").All(value => timed.HasDefault(value.Key.Path))
         && timed.HasDefault("incentive")
-        && timed.With(new($"{Flag.Sites.Key}", "2"), new("gmuc.shard-mec-nodes", "all")).Scenario is not null;
+        && timed.With(new(Flag.Sites.Key, "2"), new("gmuc.shard-mec-nodes", "all")).Scenario is not null;
 
     private ImmutableArray<string> ListDefaultDesigns(ResolvedScenario scenario)
     {

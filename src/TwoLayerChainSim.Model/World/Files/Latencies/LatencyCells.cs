@@ -116,7 +116,7 @@ internal sealed class LatencyCells
     /// <summary>Restores the titles and headings that the spaces have divided.</summary>
     private static TableRow JoinWords(TableRow row, UserTable table)
     {
-        var words = row with { Cells = Array.FindAll(row.Cells, cell => cell.Length > 0) };
+        var words = row.RemoveEmptyCells();
         return row.Line < table.FirstRow.Line ? row with { Cells = [string.Join(' ', words.Cells)] }
             : words.HasSameCells(table.FirstRow) ? row with { Cells = table.Headings }
             : words;
@@ -152,8 +152,7 @@ internal sealed class LatencyCells
     /// </summary>
     private static List<TableRow> RemoveAlignment(List<TableRow> rows)
     {
-        var compact =
-            rows.ConvertAll(row => new TableRow(row.Line, Array.FindAll(row.Cells, cell => cell.Length > 0)));
+        var compact = rows.ConvertAll(row => row.RemoveEmptyCells());
 
         // The first row may be shorter than the others, because the top left cell of a matrix is often empty.
         var isRectangle =

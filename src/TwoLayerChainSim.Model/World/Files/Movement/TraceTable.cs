@@ -83,7 +83,7 @@ internal sealed class TraceTable
     {
         const int MaximumNames = 20;
         var names = row.Cells.Where(name => name.Length > 0).Take(MaximumNames).Select(InputFile.Quote);
-        var isData = row.Cells.Any(cell => CellNumbers.ReadBelowThousand(cell) is not null);
+        var isData = row.Cells.Any(CellNumbers.IsNumber);
         var advice = row.Missing switch
         {
             _ when isData => "add a first row that names them",

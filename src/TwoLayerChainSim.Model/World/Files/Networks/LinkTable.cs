@@ -45,7 +45,7 @@ internal sealed partial class LinkTable
 
             // The first row of a list of links without headings may join the sites A and B.
             var isLink = columns is not null && table is { HasHeadings: true, Headings: [_, _, _, ..] }
-                && table.Headings.Skip(2).All(IsNumber);
+                && table.Headings.Skip(2).All(CellNumbers.IsNumber);
             if (columns is not null && !isTitle && !isLink && !IsListOfSites(table, columns))
             {
                 var links = new LinkTable(table, columns);
@@ -62,8 +62,6 @@ internal sealed partial class LinkTable
 
         return null;
     }
-
-    private static bool IsNumber(string cell) => CellNumbers.ReadBelowThousand(cell) is not null;
 
     /// <summary>A list of sites may have columns such as "from" and "to" too, for the time of operation.</summary>
     private static bool IsListOfSites(UserTable table, LinkColumns columns)
