@@ -5,7 +5,7 @@ namespace TwoLayerChainSim.Cli;
 /// <summary>The option <c>--metric</c>, which takes lists of known metrics.</summary>
 internal sealed class MetricOption : Option<string[]>
 {
-    public const string OpensAnswer = "Metrics that open the answer, such as disk,traffic,energy; see list metrics";
+    public const string OpensAnswer = "Metrics to show first, such as disk,traffic,energy; see list metrics";
 
     public MetricOption(string description)
         : base("--metric")

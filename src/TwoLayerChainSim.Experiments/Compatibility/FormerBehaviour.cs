@@ -96,6 +96,9 @@ internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision
     /// <summary>A network file changes neither transfers nor routes, also if only an axis names it.</summary>
     public bool StoresAndForwards => OldestRevision < 8;
 
+    /// <summary>Fewer validators are no remedy.</summary>
+    public bool PlanKeepsValidators => ResumedRevision < 8;
+
     private int StoredRevision => Stored?.Revision ?? ModelRevision.Current;
 
     private int OldestRevision => Math.Min(StoredRevision, ResumedRevision);

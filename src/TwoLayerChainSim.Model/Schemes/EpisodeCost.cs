@@ -27,8 +27,8 @@ internal static class EpisodeCost
 
     /// <summary>
     /// Returns <see cref="Transfers"/> plus the events for each cell's MEC node to send one message to every other
-    /// member of its shard, which has <c>ChainSize</c> members.
+    /// validator of its shard.
     /// </summary>
     public static double Relaying(EpisodePlan plan) =>
-        Transfers(plan) + (EventsPerBackboneMessage * plan.Cells * (plan.World.ChainSize - 1));
+        Transfers(plan) + (EventsPerBackboneMessage * plan.Cells * (plan.World.ValidatorsPerChain - 1));
 }

@@ -132,7 +132,7 @@ public sealed record CommitteeOf(ChainLayers Layer, string Consensus, params Imm
     internal static CommitteeOf CreateForShards(string consensus) =>
         new(ChainLayers.Global, consensus, FaultTarget.MecNodes)
         {
-            // Chains in the global layer can differ in size. The estimate uses their minimum size, ChainSize.
-            Sizes = plan => (plan.World.Tasks, plan.World.ChainSize),
+            // Chains in the global layer can differ in size. The estimate uses their minimum size.
+            Sizes = plan => (plan.World.Tasks, plan.World.ValidatorsPerChain),
         };
 }

@@ -32,6 +32,7 @@ internal sealed record QuestionInput(string Option, string Key, string Words)
         ["model-size"] = "80kB",
         ["parameters"] = "30k",
         ["shards"] = "2",
+        ["validators"] = "3",
         ["voters"] = "1",
         ["tasks"] = "2",
         ["attackers"] = "40%",

@@ -88,7 +88,7 @@ internal sealed record RandomQuestion(ImmutableArray<string> Options)
             $"--compromised {Pick(random, "0", "1", "10%", "50%")}",
             "--non-iid", "--as-published", "--backhaul 200Mbit/s",
             Pick(random, "--incentive stackelberg", "--set movement.churn=0", "--set compression.bits=8"),
-            Pick(random, Faults),
+            Pick(random, Faults), $"--validators {Pick(random, "1", "4", "all")}",
         ];
         return new(
         [

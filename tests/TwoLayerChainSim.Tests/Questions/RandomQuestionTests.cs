@@ -36,6 +36,7 @@ public class RandomQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         ("--compromised", "compromised", ["0", "1"]), ("--crashed", "crashed", ["0 %", "25 %"]),
         ("--voters", "two-layer.lmuc-committee", ["1", "2"]), ("--episodes", "episodes", ["1", "2", "3"]),
         ("--model-size", "model-size", ["20 kB", "80 kB"]), ("--tasks", "tasks", ["1", "2"]),
+        ("--validators", "gmuc.validators", ["1", "4"]),
     ];
 
     /// <summary>The replies of <c>run</c> by their options, because several commands need the same one.</summary>

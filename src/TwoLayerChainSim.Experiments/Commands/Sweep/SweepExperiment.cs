@@ -15,9 +15,17 @@ internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scena
 
     public override IReadOnlyList<PlannedRun> Runs => study.Runs;
 
-    private Metric[] OpeningMetrics => Scenario.Settings.Sweep.Metrics.IsEmpty
-        ? IncentiveAxes.ListOpening([.. study.Axes.Select(axis => axis.Key)])
-        : [];
+    private ValidatorTradeOff? Validators { get; } = ValidatorTradeOff.Find(study);
+
+    private Metric[] OpeningMetrics
+    {
+        get
+        {
+            Metric[] ofValidators = Validators is null ? [] : [Metrics.Delay, ValidatorTradeOff.Traffic];
+            var ofIncentives = IncentiveAxes.ListOpening([.. study.Axes.Select(axis => axis.Key)]);
+            return Scenario.Settings.Sweep.Metrics.IsEmpty ? [.. ofIncentives, .. ofValidators] : [];
+        }
+    }
 
     public override (string Yaml, string RunIdPrefix) Identify(ResolvedScenario recorded, Preparation prepared) =>
         (StudyFacts.FormatConfig(recorded, study.ConfigComments, prepared.Runs), recorded.Configuration);
@@ -57,6 +65,7 @@ internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scena
             Curves = curves,
             ControlRows = isControl[true],
             IsComparison = study.IsComparison,
+            Validators = Validators,
             OpensWithScore = variesAttack && Scenario.Settings.Sweep.Metrics.IsEmpty,
         };
         var designs = Runs.Select(run => run.Scenario).Distinct().Select(DesignNames.Identify).Distinct().ToArray();

@@ -39,6 +39,10 @@ internal sealed record RunActivity(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public SiteVotes? SiteVotes { get; init; }
 
+    /// <summary>The compromised sites among a few validators; null if all sites validate.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? CompromisedValidators { get; init; }
+
     /// <summary>The largest share of the attackers whose updates entered one model; 0 for an earlier release.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public double AttackersUsed { get; init; }
@@ -131,6 +135,7 @@ internal sealed record RunActivity(
         {
             Votes = [.. counters.SelectMany(counter => counter.Votes)],
             SiteVotes = SiteVotes.Summarise(run.Tasks.SelectMany(entry => entry.Scheme.Chains)),
+            CompromisedValidators = run.World.MaliciousMecNodes.CountAmongFewValidators(),
             AttackersUsed = reports.Max(report => 1 - report.Counts.MaliciousKeptOut) ?? 0,
             LeaderChanges = LeaderChanges.Combine(counters.Select(counter => counter.LeaderChanges)),
             ShortTimeout = FindShortTimeout(counters, reports),

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports.Findings;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
@@ -181,6 +182,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
             .. TraceText.List(points),
             .. StudyFinding.From("added", Importance.Setup, SetupText.DescribeAdditions(points)),
             .. StudyFinding.From("faults", Importance.Setup, FaultTimeline.Describe(points)),
+            .. Findings.Any(one => one.Id == ValidatorText.Id) ? [] : ValidatorText.List(points),
             .. StudyFinding.From("attacks", Importance.Detail, AttackText.Describe(points)),
             .. StudyFinding.From("variant", Importance.Setup, SetupText.DescribeVariants(points)),
         ],

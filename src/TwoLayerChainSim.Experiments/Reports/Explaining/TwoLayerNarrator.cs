@@ -26,8 +26,10 @@ internal sealed class TwoLayerNarrator(Recording recording, EpisodeLog log, Narr
         {
             var name = NodeWords.NameShard(shard.Chain.Name);
             var progress = Episode.Number == recording.Episode.Episode ? "" : $" It is in episode {Episode.Number}.";
-            var text = $"When the task was published, {ListSites(shard.MecNodes!)} formed {name} of "
-                + $"the global chain.{progress}";
+            var validators =
+                shard.MecNodes!.Count < shard.Sites.Count ? $", validated by {ListSites(shard.MecNodes)}" : "";
+            var text = $"When the task was published, {ListSites(shard.Sites)} formed {name} of "
+                + $"the global chain{validators}.{progress}";
             narration.Say(Episode.StartedAt, WorkflowStep.TaskPublishing, text);
         }
 
@@ -149,7 +151,7 @@ internal sealed class TwoLayerNarrator(Recording recording, EpisodeLog log, Narr
 
     /// <summary>Returns the name, with a capital, of the shard to which a cell relays its blocks.</summary>
     private string NameShardOf(int cell) =>
-        Phrases.Capitalise(NodeWords.NameShard(_shards.First(shard => shard.MecNodes!.Contains(cell)).Chain.Name));
+        Phrases.Capitalise(NodeWords.NameShard(_shards.First(shard => shard.Sites.Contains(cell)).Chain.Name));
 
     private string ListSites(IEnumerable<int> sites) => NodeWords.ListSites(recording.World, sites);
 

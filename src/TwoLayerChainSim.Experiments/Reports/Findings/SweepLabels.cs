@@ -93,7 +93,7 @@ internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
         // A whole number precedes a regular plural, as in "4 devices per site".
         var noun = name.Split(" per ")[0];
         var isCount = (Flag.FindTranslated(axis)?.Key ?? axis) is var key
-            && ScenarioKeys.IsKey(key) && ScenarioKeys.Get(key).Kind == KeyKind.Whole
+            && ScenarioKeys.IsKey(key) && ScenarioKeys.Get(key).Kind is KeyKind.Whole or KeyKind.WholeOrWord
             && noun.EndsWith('s') && !noun.EndsWith("ies", StringComparison.Ordinal);
         return isCount ? $"{value} {(value == "1" ? name.Remove(noun.Length - 1, 1) : name)}" : $"{name} {value}";
     }

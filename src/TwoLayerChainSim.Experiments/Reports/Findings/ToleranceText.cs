@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports.Findings;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Consensus;
@@ -62,15 +63,15 @@ internal static class ToleranceText
         var ofNodes = !committee.Members.Contains(FaultTarget.Devices);
         var listed = BackboneFile.ListFaults(point.Run.Scenario);
         FaultSpec[] faults = [.. listed.Where(fault => Hits(fault, committee.Layer, ofNodes))];
-        var maliciousNodes = ofNodes ? attacks.MaliciousMecNodes : 0;
+        var maliciousNodes = ofNodes ? CountMaliciousValidators(point) : 0;
+        var victims = CountVictims(faults, members, ofNodes ? ValidatorText.FindValidators(point.Settings) : _ => true);
         var malfunctioning = ofNodes && point.MalfunctioningNodes > 0;
-        var faulty = Math.Min(
-            members,
-            maliciousNodes + (malfunctioning ? attacks.MalfunctioningMecNodes : 0) + CountVictims(faults, members));
+        var faulty =
+            Math.Min(members, maliciousNodes + (malfunctioning ? attacks.MalfunctioningMecNodes : 0) + victims);
         var byzantineBound = entry.CountToleratedByzantine(members);
         var areByzantine = maliciousNodes > 0 || faults.Any(fault => fault.Kind.Lies);
         var bound = areByzantine ? byzantineBound : protocol.Faults(members);
-        var noun = ofNodes ? "site" : "voter";
+        var noun = ofNodes ? ValidatorText.NameMember(point) : "voter";
         var subject = $"a vote of {Phrases.Count([members], noun)} ({entry.Name}) tolerates";
 
         // The opening of the answer has the numbers of a vote that broke.
@@ -100,6 +101,14 @@ internal static class ToleranceText
                 yield return new Excess("colluders", risk, $"{subject} {byzantineBound}, but {excess}");
             }
         }
+    }
+
+    /// <summary>Counts the compromised sites that can vote. Drawn ones could all be validators.</summary>
+    private static int CountMaliciousValidators(ObservedPoint point)
+    {
+        var counted = point.Counts.Max(run => run.CompromisedValidators);
+        var areDrawn = point.Attacks.Placement == AttackerPlacement.Random;
+        return counted is null || areDrawn ? point.Attacks.MaliciousMecNodes : counted.Value;
     }
 
     /// <summary>Says why a chain is safe and live although the scenario has more faulty sites than its bound.</summary>
@@ -203,11 +212,11 @@ internal static class ToleranceText
         };
 
     /// <summary>Returns the largest number of members that the faults can hit at the same time.</summary>
-    private static int CountVictims(FaultSpec[] faults, int members) => faults
+    private static int CountVictims(FaultSpec[] faults, int members, Func<int, bool> isMember) => faults
         .Select(latest => faults
             .Where(fault => fault.Includes(latest.FirstEpisode) && fault.Window.Contains(latest.Window.Start))
             .Select(fault => fault.Select).ToArray())
-        .Select(active => active.SelectMany(victims => victims.Nodes).Distinct().Count()
+        .Select(active => active.SelectMany(victims => victims.Nodes).Distinct().Count(isMember)
             + active.Sum(victims => victims.Count + Rounding.Nearest(victims.Fraction * members)))
         .DefaultIfEmpty()
         .Max();

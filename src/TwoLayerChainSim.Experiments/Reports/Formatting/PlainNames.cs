@@ -16,6 +16,7 @@ internal static class PlainNames
         ["compromised"] = "compromised sites",
         ["crashed"] = "crashed sites",
         ["two-layer.lmuc-committee"] = "voters",
+        ["gmuc.validators"] = "validators",
         ["network.devices-per-mec"] = "devices per site",
         ["learning.parameters"] = "model parameters",
         ["compression.keep"] = "share of parameters kept",

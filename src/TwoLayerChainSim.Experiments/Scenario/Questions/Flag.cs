@@ -32,6 +32,9 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
     public static Flag Voters { get; } =
         new("voters", "two-layer.lmuc-committee", "n|all", "Devices that vote at each site of two-layer");
 
+    public static Flag Validators { get; } = new(
+        "validators", "gmuc.validators", "n|all", "Sites that vote in each shard of two-layer or FLchain");
+
     public static Flag Tasks { get; } = new("tasks", "load.tasks", "n", "Learning tasks, which divide the devices");
 
     public static Flag Attackers { get; } = new(
@@ -43,7 +46,8 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
         "Sites that each collude with one poisoning device. Plan only computes their risk");
 
     public static Flag Crashed { get; } = new(
-        "crashed", "faults", "share|n", "Sites down from episode 2 on, the server's first");
+        "crashed", "faults", "share|n",
+        "Sites down from episode 2 on, the server's first. Then come any few validators");
 
     public static Flag NonIid { get; } =
         new("non-iid", "learning.partition", "", "Devices have unequal shares of the classes (Dirichlet)");
@@ -68,18 +72,19 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
 
     public static ImmutableArray<Flag> All { get; } =
     [
-        Sites, Devices, Environment, ModelSize, Parameters, Shards, Voters, Tasks, Attackers, Compromised, Crashed,
-        NonIid, Network, Backhaul, Traces, Episodes, Designs, AsPublished,
+        Sites, Devices, Environment, ModelSize, Parameters, Shards, Validators, Voters, Tasks, Attackers, Compromised,
+        Crashed, NonIid, Network, Backhaul, Traces, Episodes, Designs, AsPublished,
     ];
 
     /// <summary>The flags whose text is the value of their key.</summary>
-    public static ImmutableArray<Flag> Literal { get; } = [Environment, Voters, Network, Backhaul, Traces, Episodes];
+    public static ImmutableArray<Flag> Literal { get; } =
+        [Environment, Validators, Voters, Network, Backhaul, Traces, Episodes];
 
     /// <summary>The flags that take a list in a study. Of lists of equal length, the first is the x axis.</summary>
     public static ImmutableArray<Flag> Listable { get; } =
     [
-        Devices, Attackers, Sites, Shards, Compromised, Crashed, Backhaul, ModelSize, Parameters, Voters, Tasks,
-        Episodes, Environment,
+        Devices, Attackers, Sites, Validators, Shards, Compromised, Crashed, Backhaul, ModelSize, Parameters, Voters,
+        Tasks, Episodes, Environment,
     ];
 
     /// <summary>The word that other tools for federated learning use; null for none.</summary>

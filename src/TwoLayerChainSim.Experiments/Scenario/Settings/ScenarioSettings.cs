@@ -210,6 +210,9 @@ internal sealed record ScenarioSettings
     internal bool HasAreaShards => SchemeCatalog.Find(Scheme).Reads("gmuc.chains")
         && !(Scheme == FlChainScheme.Entry.Name && Schemes.FlChain.Mode == FlChainMode.Asynchronous);
 
+    /// <summary>True if some site of a shard is no validator.</summary>
+    internal bool HasFewValidators => ShardLayout.ListFewValidators(World).Length > 0;
+
     /// <summary>True if the data decide how many samples a device has.</summary>
     internal bool HasUnequalData => World.Learning
         is { Partition: PartitionKind.Natural or PartitionKind.QuantitySkew } or { ProgramFacts.LoadsOwnData: true }
@@ -268,12 +271,26 @@ internal sealed record ScenarioSettings
             D2d = world.D2d with { Propagation = world.D2d.PropagationIn(unit, world.Backbone.Truncation) },
             Faults = new([.. settings.Faults.Select(fault => fault.Spec)]),
         };
+        world = FitValidators(world, settings);
         world = TargetedClasses.FitDefaults(DataFiles.AddTo(world, GetValue), GetValue);
         return settings with
         {
             World = settings.IsBaseline ? RemoveProtections(world, settings.Scheme) : world,
             Schemes = settings.Schemes with { CappedCommittee = settings.Compare.CappedCommittee },
         };
+    }
+
+    /// <summary>Keeps a number of validators from moving the attackers of a design that has none.</summary>
+    private static WorldOptions FitValidators(WorldOptions world, ScenarioSettings settings)
+    {
+        var scheme = SchemeCatalog.Entries.FirstOrDefault(entry => entry.Name == settings.Scheme);
+        if (scheme is null || !scheme.Reads(SharedKeys.Validators))
+        {
+            return world with { Gmuc = world.Gmuc with { Validators = null } };
+        }
+
+        var isUndivided = ChannelLayout.IsUndivided(world, settings.Schemes.FlChain.Mode);
+        return world with { HasUndividedChain = scheme.Reads("flchain.transfer") && isUndivided };
     }
 
     /// <summary>Removes from a baseline what protects shared updates. Only DP-SGD also protects a model.</summary>

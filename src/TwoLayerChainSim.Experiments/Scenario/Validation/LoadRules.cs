@@ -44,7 +44,7 @@ internal sealed class LoadRules(ResolvedScenario scenario, IReadOnlySet<string> 
 
         Demand(
             world.Gmuc.Strategy == ShardStrategy.Isolation, key: "gmuc.strategy", problem: SharedNodes,
-            allowed: $"isolation unless {Tasks} is 0", Tasks);
+            allowed: $"isolation unless {Tasks} is 0; --shards sets that key, but --set gmuc.shards does not", Tasks);
         var shardsUseAllNodes = world.Gmuc.ShardMecNodes is null;
         Demand(
             shardsUseAllNodes, key: "gmuc.shard-mec-nodes", problem: SharedNodes,

@@ -125,11 +125,11 @@ internal sealed class ScenarioRules(ResolvedScenario scenario, IReadOnlySet<stri
             $"{World.Shards} shards of {shardSize} in {World.MecNodes} MEC nodes",
             "such that all shards together have at most network.mec-nodes", Nodes, Shards);
 
-        // A client cannot wait for more replies than the quorum of the smallest global chain, of ChainSize members.
-        var quorum = BftQuorum.Size(World.ChainSize);
+        // A client cannot wait for more replies than the quorum of the smallest global chain.
+        var quorum = BftQuorum.Size(World.ValidatorsPerChain);
         Demand(
             World.Chain.Replies <= quorum, "consensus.replies", $"a decision needs {quorum} MEC nodes",
-            $"at most {quorum}", Nodes, ShardNodes);
+            $"at most {quorum}", Nodes, ShardNodes, Flag.Validators.Key);
 
         // With load.tasks above 0, tasks share the MEC nodes, and LoadRules gives the following warning instead.
         var committeeSize = Math.Min(shardSize, World.MecNodes);

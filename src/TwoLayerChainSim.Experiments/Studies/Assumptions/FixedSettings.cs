@@ -51,7 +51,7 @@ internal static class FixedSettings
             "learning.data-directory", "learning.split", "learning.program", "learning.model", "learning.hidden-units",
             "network.device-file", "devices.trace-file", "device-rules", "learning.validation-source",
             DataFiles.LabelKey, DataFiles.DeviceKey, DataFiles.SiteKey, DataFiles.IgnoreKey, DataFiles.RulesKey,
-            DataFiles.CategoriesKey, ScenarioSettings.ColumnsKey,
+            DataFiles.CategoriesKey, ScenarioSettings.ColumnsKey, Flag.Validators.Key,
         ]),
         ("changes the work that an episode does, so that delays would not be comparable",
         [

@@ -14,7 +14,7 @@ internal static class FlagAxes
     /// <param name="all">All axes of the study. Only the first that changes the size gets the totals.</param>
     public static Axis KeepTotals(Axis axis, Question question, ResolvedScenario scenario, IReadOnlyList<Axis> all)
     {
-        if (axis != all.FirstOrDefault(one => one.Keys.Any(Flag.ChangesSize)))
+        if (axis != all.FirstOrDefault(one => one.Keys.Any(name => ChangesTotals(name, question, scenario))))
         {
             return axis;
         }
@@ -27,7 +27,8 @@ internal static class FlagAxes
     /// <summary>Adds the question's totals to a variant that changes the size.</summary>
     public static Variant KeepTotals(Variant variant, Question question, ResolvedScenario scenario)
     {
-        if (!variant.Flags.Any(flag => Flag.ChangesSize(flag.Key)))
+        var names = variant.Flags.Select(flag => flag.Key).Concat(variant.Changes.Select(change => change.Key.Path));
+        if (!names.Any(name => ChangesTotals(name, question, scenario)))
         {
             return variant;
         }
@@ -92,6 +93,14 @@ internal static class FlagAxes
             : flag == Flag.Parameters ? $"{question.Parameters}"
             : flag.IsSwitch ? text.Trim()
             : NumberText.FormatShortest((double)Amount.Parse(flag, text.Trim()).Value);
+    }
+
+    /// <summary>Returns whether a flag or key changes the size, or moves the validators that crash first.</summary>
+    private static bool ChangesTotals(string name, Question question, ResolvedScenario scenario)
+    {
+        var hasValidators = scenario.Settings.Schemes.TwoLayer.Gmuc.Validators is not null;
+        var movesValidators = name == Flag.Validators.Key || (hasValidators && Flag.GetKey(name) == Flag.Shards.Key);
+        return Flag.ChangesSize(name) || (movesValidators && question.Has(Flag.Crashed));
     }
 
     private static IEnumerable<ScenarioOverride> ListTotals(Question question, ResolvedScenario scenario)

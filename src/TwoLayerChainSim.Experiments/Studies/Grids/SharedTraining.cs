@@ -15,7 +15,7 @@ internal static class SharedTraining
     private static readonly string[] TimingAxes =
     [
         Flag.Shards.Name, Flag.ModelSize.Name, Flag.Parameters.Name, Flag.Parameters.Key, Flag.Voters.Key,
-        Flag.Environment.Key,
+        Flag.Validators.Key, Flag.Environment.Key,
     ];
 
     public static string NameGroup(RunKey run) =>

@@ -78,7 +78,8 @@ internal sealed class TrialRunner(WorldOptions options, TwoLayerOptions twoLayer
             trialDone();
         }
 
-        var size = point.Members ?? (point.Committee == TrialCommittees.Gmuc ? options.MecNodes : options.ShardSize);
+        var sites = point.Committee == TrialCommittees.Gmuc ? options.MecNodes : options.ShardSize;
+        var size = point.Members ?? twoLayer.Gmuc.CountValidators(sites);
         var (voters, minimumHarmful) = CountMinimumHarmful(twoLayer.Gmuc.Consensus, size, point.Misbehaviour);
 
         // The closed form is the probability that randomly drawn voters include enough Byzantine nodes to make the
@@ -129,12 +130,9 @@ internal sealed class TrialRunner(WorldOptions options, TwoLayerOptions twoLayer
 
         var draw = new TrialDraw(options, streams);
         bool IsByzantine(int mec) => draw.IsByzantineMec(mec, point.ByzantineMecNodes);
-        if (point.Committee == TrialCommittees.Gmuc)
-        {
-            return trials.OfMecNodes(streams, [.. Enumerable.Range(0, options.MecNodes)], IsByzantine);
-        }
-
-        var worst = trials.OfMecNodes(streams, draw.Shard, IsByzantine);
+        var sites = point.Committee == TrialCommittees.Gmuc ? [.. Enumerable.Range(0, options.MecNodes)] : draw.Shard;
+        var validators = ShardLayout.SelectValidators(sites, twoLayer.Gmuc.Validators);
+        var worst = trials.OfMecNodes(streams, validators, IsByzantine);
         if (point.Committee == TrialCommittees.Episode && _hasLocalCommittees)
         {
             foreach (var cell in draw.Shard)

@@ -22,10 +22,10 @@ internal static class ServerSite
         return graph.Names[hosts[FaultTargets.FindServer(world.Sites, graph, hosts)]];
     }
 
-    /// <summary>Lists the numbers of some consecutive sites, beginning with the server's, as a YAML list.</summary>
+    /// <summary>Lists some sites in YAML: the server's, then any few validators, then the following sites.</summary>
     public static string ListSitesFrom(ResolvedScenario scenario, int count)
     {
-        var world = scenario.Settings.World;
+        var (settings, world) = (scenario.Settings, scenario.Settings.World);
         var server = 0;
         if (world.Sites.ServerSite.Length > 0)
         {
@@ -33,6 +33,10 @@ internal static class ServerSite
             server = FaultTargets.FindServer(world.Sites, graph, hosts);
         }
 
-        return $"[{string.Join(", ", Enumerable.Range(server, count).Select(site => site % world.MecNodes).Order())}]";
+        // All designs of a study lose the same sites, also those without validators.
+        var validators = ShardLayout.OrderFewValidators(world with { Gmuc = settings.Schemes.TwoLayer.Gmuc }, server);
+        var following = Enumerable.Range(server, count).Select(site => site % world.MecNodes);
+        var sites = validators.IsEmpty ? following : validators.Prepend(server).Union(following).Take(count);
+        return $"[{string.Join(", ", sites.Order())}]";
     }
 }

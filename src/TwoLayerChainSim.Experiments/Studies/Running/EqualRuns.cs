@@ -42,5 +42,6 @@ internal static class EqualRuns
         from value in scenario.Values
         where value.Key.Path is not ("episodes" or "replications")
             && (value.Key.Section != "compare" || ReadByRuns.Contains(value.Key.Path))
+            && (value.Key.Path != Flag.Validators.Key || scenario.Settings.World.Gmuc.Validators is not null)
         select $"{value.Value.Yaml}\n{value.Value.Text}")));
 }

@@ -10,6 +10,9 @@ public sealed record CertifiedChain(Blockchain Chain, IReadOnlyList<Committee?> 
     /// <summary>The MEC nodes of the committee; null unless a fixed set of them decides.</summary>
     internal IReadOnlyList<int>? MecNodes { get; init; }
 
+    /// <summary>The sites that such a committee serves, including its own; empty for any other chain.</summary>
+    internal IReadOnlyList<int> Sites { get; init; } = [];
+
     /// <summary>The cell of a local chain; null for any other chain.</summary>
     internal int? Cell { get; init; }
 }

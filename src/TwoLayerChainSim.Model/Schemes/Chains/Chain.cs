@@ -13,14 +13,16 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// Ledgers identify MEC nodes and devices by one node number: the MEC nodes come first, then the devices.
 /// </remarks>
 /// <param name="mecNodes">The MEC nodes of the committee; null unless a fixed set of them decides.</param>
-internal class Chain(SimulatedWorld world, string name, IReadOnlyList<int>? mecNodes = null)
+/// <param name="sites">The sites that such a committee serves, including its own.</param>
+internal class Chain(
+    SimulatedWorld world, string name, IReadOnlyList<int>? mecNodes = null, IReadOnlyList<int>? sites = null)
 {
     private readonly Blockchain _blocks = new(name);
     private readonly List<Committee?> _committees = [];
     private readonly LedgerAudit _audit = new();
 
     /// <summary>The chain with its committees, for verification.</summary>
-    public CertifiedChain Certified => new(_blocks, _committees, _audit) { MecNodes = mecNodes };
+    public CertifiedChain Certified => new(_blocks, _committees, _audit) { MecNodes = mecNodes, Sites = sites ?? [] };
 
     public LeaderHistory Leaders { get; } = new(world.Options.Chain);
 

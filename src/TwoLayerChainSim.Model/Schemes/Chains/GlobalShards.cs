@@ -23,7 +23,7 @@ internal sealed class GlobalShards
 
         if (world.Shared is not null && options.Chains == ChainMembers.Area)
         {
-            var areas = ListAreas(options.Shards, world.Options.MecNodes);
+            var areas = ShardLayout.ListAreas(options.Shards, world.Options.MecNodes);
             _areaChains = [.. areas.Select(area => CreateChain(area.Key, [.. area]))];
         }
     }
@@ -47,10 +47,6 @@ internal sealed class GlobalShards
         return [new ShardPart(CreateChain(task.Index, members), task.Cells)];
     }
 
-    /// <summary>Returns the MEC nodes of each area.</summary>
-    public static IEnumerable<IGrouping<int, int>> ListAreas(int shards, int mecNodes) =>
-        Enumerable.Range(0, mecNodes).GroupBy(node => GetArea(node, shards, mecNodes));
-
     /// <summary>Returns the smallest number of cells that a task has in one of its shards.</summary>
     public static int CountFewestCells(WorldOptions world)
     {
@@ -60,17 +56,12 @@ internal sealed class GlobalShards
         }
 
         return FederatedTask.CellsOfTasks(world)
-            .SelectMany(cells => cells.CountBy(cell => GetArea(cell, world.Shards, world.MecNodes)))
+            .SelectMany(cells => cells.CountBy(cell => ShardLayout.GetArea(cell, world.Shards, world.MecNodes)))
             .Min(area => area.Value);
     }
 
-    private ModelChain CreateChain(int shard, ImmutableArray<int> members) =>
-        new(_world, members, _options.Consensus, $"gmuc-shard-{shard}");
+    private ModelChain CreateChain(int shard, ImmutableArray<int> sites) =>
+        new(_world, sites, _options.Consensus, $"gmuc-shard-{shard}", _options.Validators);
 
-    private int GetArea(int mecNode) => GetArea(mecNode, _options.Shards, _world.Options.MecNodes);
-
-    /// <summary>
-    /// Returns a MEC node's area, from 0; there is one area per shard, and their sizes are nearly equal.
-    /// </summary>
-    private static int GetArea(int mecNode, int shards, int mecNodes) => (int)((long)mecNode * shards / mecNodes);
+    private int GetArea(int mecNode) => ShardLayout.GetArea(mecNode, _options.Shards, _world.Options.MecNodes);
 }

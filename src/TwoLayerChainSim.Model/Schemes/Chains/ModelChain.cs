@@ -46,11 +46,13 @@ internal sealed class ModelChain : Chain, ISharedChain
     private ChainWaitMeter Waits => field ??= new(Certified.Chain.Name);
 
     /// <summary>Creates an empty chain.</summary>
-    /// <param name="nodes">The MEC nodes of the committee, by replica index.</param>
-    public ModelChain(SimulatedWorld world, ImmutableArray<int> nodes, string protocol, string name)
-        : base(world, name, nodes)
+    /// <param name="validators">The number of sites that form the committee; null for all.</param>
+    public ModelChain(
+        SimulatedWorld world, ImmutableArray<int> sites, string protocol, string name, int? validators = null)
+        : base(world, name, ShardLayout.SelectValidators(sites, validators), sites)
     {
-        Nodes = nodes;
+        var nodes = Nodes = [.. Certified.MecNodes!];
+        Sites = sites;
         Protocol = protocol;
         _backboneNodes = [.. nodes.Select(world.BackboneNode)];
 
@@ -80,6 +82,9 @@ internal sealed class ModelChain : Chain, ISharedChain
 
     /// <summary>The MEC nodes of the committee, by replica index.</summary>
     public ImmutableArray<int> Nodes { get; }
+
+    /// <inheritdoc/>
+    public ImmutableArray<int> Sites { get; }
 
     /// <inheritdoc/>
     public string Protocol { get; }

@@ -37,6 +37,9 @@ internal static class Registration
             episode.Clock.Finish(Stage.CrossChain);
             var content = CreateFirstBlock(episode, initialModel, chainAndCells.Cells, messageBits);
             await chainAndCells.Chain.Decide(episode, before: initialModel, next: initialModel, content);
+            await episode.SendFromValidators(
+                new ShardModel(initialModel, Samples: 0, chainAndCells.Chain.ProofBits),
+                new ShardPart(chainAndCells.Chain, chainAndCells.Cells));
             episode.Clock.Finish(Stage.GlobalChain);
         });
 

@@ -3,7 +3,7 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>The steps by which the shards of one task arrive at one model.</summary>
+/// <summary>The steps by which all sites and shards of one task arrive at one model.</summary>
 /// <remarks>
 /// They need no further consensus. Each model is certified, and every receiver tries the same holders until a copy
 /// verifies. So all receivers get the same models and compute the same mean.
@@ -12,7 +12,7 @@ internal static class ShardAgreement
 {
     /// <summary>Sends a shard's model to the running nodes among some receivers.</summary>
     /// <param name="cells">The task's cells in the shard, whose MEC nodes send the first copies.</param>
-    /// <param name="members">The shard's MEC nodes, all of which hold the model.</param>
+    /// <param name="members">The shard's validators, all of which hold the model.</param>
     /// <returns>False if the shard is silent, or if none of its members sends a copy that verifies.</returns>
     public static async Task<bool> SendToOtherShards(
         this Episode episode, ShardModel model, ImmutableArray<int> cells, IEnumerable<int> members,
@@ -30,15 +30,47 @@ internal static class ShardAgreement
         return holders.Any(holder => !episode.Forwarding[holder].Malfunctions);
     }
 
-    /// <summary>Sends the model of an area to the task's other areas.</summary>
-    /// <param name="work">The contributions for which the area's block pays.</param>
-    /// <returns>False if the others must go on without it.</returns>
-    public static async Task<bool> SendToOtherAreas(
-        this Episode episode, ShardModel model, ShardPart area, EpisodeWork work)
+    /// <summary>Sends a decided model to the shard's cells that do not validate, which verify and store it.</summary>
+    /// <remarks>
+    /// If no copy verifies, a quorum has malfunctioned. Its certificate is valid, so the sites take its model.
+    /// </remarks>
+    /// <returns>False if the validators went down before they could send it.</returns>
+    public static async Task<bool> SendFromValidators(this Episode episode, ShardModel model, ShardPart shard)
     {
-        var otherCells = episode.Task.Cells.Except(area.Cells);
-        if (area.Cells.Length == episode.Task.Cells.Length
-            || await episode.SendToOtherShards(model, area.Cells, area.Chain.Nodes, otherCells))
+        int[] receivers = [.. shard.Cells.Except(shard.Chain.Nodes).Where(episode.IsUp)];
+        if (receivers.Length == 0)
+        {
+            return true;
+        }
+
+        int[] validators = [.. shard.Chain.Nodes.Order()];
+        bool HasModel(int site) => episode.IsUp(site) && !episode.World.Outages.CatchUp.IsBehind(site);
+        int[] holders = [.. validators.Where(HasModel)];
+        if (holders.Length == 0)
+        {
+            return false;
+        }
+
+        await episode.World.ForEach(receivers, async site =>
+        {
+            var own = validators.LastOrDefault(validator => validator < site, defaultValue: validators[^1]);
+            var firstRunning = Math.Max(0, Array.FindIndex(holders, holder => holder >= own));
+            await Deliver(episode, model, holders, firstRunning, site);
+            await VerifyAndStore(episode, [site], [model]);
+        });
+        return true;
+    }
+
+    /// <summary>Sends a shard's model to the task's sites that lack it: its own, then those of other areas.</summary>
+    /// <param name="work">The contributions for which the shard's block pays.</param>
+    /// <returns>False if the others must go on without it.</returns>
+    public static async Task<bool> SendToOtherSites(
+        this Episode episode, ShardModel model, ShardPart shard, EpisodeWork work)
+    {
+        var otherCells = episode.Task.Cells.Except(shard.Cells);
+        var isOnlyShard = shard.Cells.Length == episode.Task.Cells.Length;
+        if (await episode.SendFromValidators(model, shard)
+            && (isOnlyShard || await episode.SendToOtherShards(model, shard.Cells, shard.Chain.Nodes, otherCells)))
         {
             return true;
         }
@@ -51,13 +83,18 @@ internal static class ShardAgreement
     /// <summary>Lets the task's MEC nodes verify, average and store the models of at least one shard.</summary>
     public static async Task<GlobalModel> MergeShards(this Episode episode, IReadOnlyList<ShardModel> models)
     {
+        await VerifyAndStore(episode, episode.MecNodesUp, models);
+        return ShardModel.Average(models, episode.Task.Learning);
+    }
+
+    private static async Task VerifyAndStore(Episode episode, ImmutableArray<int> sites, IEnumerable<ShardModel> models)
+    {
         // A model costs as much to verify and to average as the mean of a cell.
         LocalUpdate[] means =
             [.. models.Select(shard => new LocalUpdate(0, 0, shard.Model.Digest, Delta: null) { MeanOf = [] })];
-        episode.Processing.Aggregate(episode.MecNodesUp, means, UpdateProcessing.AveragingRule);
-        await episode.Processing.WaitFor(episode.MecNodesUp);
-        await episode.Store(episode.MecNodesUp);
-        return ShardModel.Average(models, episode.Task.Learning);
+        episode.Processing.Aggregate(sites, means, UpdateProcessing.AveragingRule);
+        await episode.Processing.WaitFor(sites);
+        await episode.Store(sites);
     }
 
     /// <summary>Sends one copy. While it does not match its certificate, the receiver asks the next holder.</summary>

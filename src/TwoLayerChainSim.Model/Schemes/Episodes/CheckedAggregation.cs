@@ -31,19 +31,21 @@ public static class CheckedAggregation
     /// <param name="aggregators">The MEC nodes that hold all updates, verify them and aggregate them.</param>
     /// <param name="judge">The MEC node that validates all updates; null if each validates its own devices'.</param>
     /// <param name="shard">The selected devices of one shard of the task; null for the whole task.</param>
+    /// <param name="shardSites">The running sites of that shard; null if they are the aggregators.</param>
     internal static async Task<AggregatedModel> AggregateAt(
         this Episode episode,
         IReadOnlyList<int> aggregators,
         GlobalModel model,
         IReadOnlyList<LocalUpdate> updates,
         int? judge = null,
-        IReadOnlySet<int>? shard = null)
+        IReadOnlySet<int>? shard = null,
+        IEnumerable<int>? shardSites = null)
     {
         updates = episode.Minimum.DiscardIfTooFew(updates, shard?.Count);
         var accepted = shard is null
             ? episode.Validate(model, updates, judge, holders: aggregators)
             : episode.ValidateMore(model, updates, judge, holders: aggregators);
-        await episode.Processing.WaitFor(shard is null ? episode.MecNodesUp : aggregators);
+        await episode.Processing.WaitFor(shard is null ? episode.MecNodesUp : shardSites ?? aggregators);
         episode.Processing.Aggregate(aggregators, updates);
         episode.TestFreshnessAt(aggregators, accepted);
         await episode.Processing.WaitFor(aggregators);

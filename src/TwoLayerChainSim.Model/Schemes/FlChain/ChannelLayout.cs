@@ -7,28 +7,40 @@ internal static class ChannelLayout
     public static bool HasAreas(WorldOptions world, FlChainMode mode) => mode == FlChainMode.Synchronous
         && world is { Load.Tasks: > 0, Gmuc: { Chains: ChainMembers.Area, Shards: > 1 } };
 
-    /// <summary>Returns the number of members of the smallest channel.</summary>
+    /// <summary>Returns whether each task has one channel of all MEC nodes.</summary>
+    public static bool IsUndivided(WorldOptions world, FlChainMode mode) =>
+        !HasAreas(world, mode) && !Cooperates(world);
+
+    /// <summary>Returns the number of validators of the smallest channel.</summary>
     public static int CountMembers(WorldOptions world, FlChainMode mode) =>
-        HasAreas(world, mode) || Cooperates(world) ? world.ChainSize : world.MecNodes;
+        world.Gmuc.CountValidators(IsUndivided(world, mode) ? world.MecNodes : world.ChainSize);
+
+    /// <summary>Refuses a few validators in the asynchronous mode, whose queue all MEC nodes share.</summary>
+    public static SettingConflict? FindConflict(EpisodePlan plan) =>
+        plan.Schemes.FlChain.Mode == FlChainMode.Asynchronous && plan.World.Gmuc.Validators is not null
+            ? new(
+                [SharedKeys.Validators, "flchain.mode"], "every site of asynchronous FLchain validates",
+                "all, or set flchain.mode=synchronous")
+            : null;
 
     public static ImmutableArray<ShardPart> Create(SimulatedWorld world, FederatedTask task, FlChainOptions options)
     {
         if (!HasAreas(world.Options, options.Mode))
         {
             return Cooperates(world.Options)
-                ? [new ShardPart(new ModelChain(world, task.Cells, options.Consensus, GetName(task)), task.Cells)]
+                ? [new ShardPart(CreateChain(world, task.Cells, options.Consensus, GetName(task)), task.Cells)]
                 : [CreateUndivided(world, task, options.Consensus)];
         }
 
         // Each task has another first leader in an area, so that their proposals leave through different ports.
         return
         [
-            .. from area in GlobalShards.ListAreas(world.Options.Shards, world.Options.MecNodes)
+            .. from area in ShardLayout.ListAreas(world.Options.Shards, world.Options.MecNodes)
                let cells = task.Cells.Intersect(area).ToImmutableArray()
                where !cells.IsEmpty
                let members = cells.Skip(task.Index % cells.Length).Union(cells).Union(area).ToImmutableArray()
                let name = $"{GetName(task)}-shard-{area.Key}"
-               select new ShardPart(new ModelChain(world, members, options.Consensus, name), cells),
+               select new ShardPart(CreateChain(world, members, options.Consensus, name), cells),
         ];
     }
 
@@ -38,8 +50,12 @@ internal static class ChannelLayout
         // On shared MEC nodes the task's own come first, so that the tasks have different leaders.
         var count = world.Options.MecNodes;
         var members = world.Shared is null ? [.. Enumerable.Range(0, count)] : task.WithNeighbours(count, count);
-        return new ShardPart(new ModelChain(world, members, consensus, GetName(task)), task.Cells);
+        return new ShardPart(CreateChain(world, members, consensus, GetName(task)), task.Cells);
     }
+
+    private static ModelChain CreateChain(
+        SimulatedWorld world, ImmutableArray<int> sites, string consensus, string name) =>
+        new(world, sites, consensus, name, world.Options.Gmuc.Validators);
 
     private static bool Cooperates(WorldOptions world) =>
         world.Gmuc is { Strategy: ShardStrategy.Cooperation, Shards: > 1 };

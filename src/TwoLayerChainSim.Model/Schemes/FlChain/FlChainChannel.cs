@@ -8,7 +8,7 @@ namespace TwoLayerChainSim.Model.Schemes.FlChain;
 /// agree on a block of them and distribute the new model. A variant overrides single steps.
 /// </summary>
 /// <remarks>
-/// A channel is the paper's term for the ledger of one task. In a variant, all MEC nodes are its members.
+/// A channel is the paper's term for the ledger of one task. In a variant, it has all MEC nodes.
 /// </remarks>
 public abstract class FlChainChannel : IScheme
 {
@@ -179,7 +179,8 @@ public abstract class FlChainChannel : IScheme
         episode.Exposure?.RevealToNodes(collected, members);
         var aggregate = AveragesAtEdge
             ? await episode.AggregateMeansAt(members, Model, collected, selected)
-            : await episode.AggregateAt(members, Model, collected, judge: null, selected);
+            : await episode.AggregateAt(
+                members, Model, collected, judge: null, selected, [.. chain.Sites.Where(episode.IsUp)]);
         var work = episode.Work with { Used = aggregate.Used, Refused = episode.ListRefused(selected) };
         var rewards = episode.ComputeOwnRewards(work, selected);
         var payments = episode.Participation.Payments(work, rewards);
@@ -209,7 +210,7 @@ public abstract class FlChainChannel : IScheme
         }
 
         var decided = new ShardModel(model, aggregate.CountSamples(collected), chain.ProofBits, aggregate);
-        return await episode.SendToOtherAreas(decided, channel, work) ? new(decided, aggregate.Used, selected) : null;
+        return await episode.SendToOtherSites(decided, channel, work) ? new(decided, aggregate.Used, selected) : null;
     }
 
     /// <summary>Notifies a variant that an episode has ended. Does nothing by default.</summary>
@@ -219,11 +220,12 @@ public abstract class FlChainChannel : IScheme
     }
 
     /// <summary>Sends a MEC node's updates to the leader of the next block.</summary>
-    /// <remarks>With an early broadcast they go to all MEC nodes, so that the leader need not resend them.</remarks>
+    /// <remarks>With an early broadcast they go to all validators, so that the leader need not resend them.</remarks>
     /// <returns>The updates as they arrive; a malfunctioning MEC node corrupts them.</returns>
     protected static Task<ImmutableArray<LocalUpdate>> Forward(
         Episode episode, int cell, ImmutableArray<LocalUpdate> updates, int leader) =>
-        Forward(episode, cell, updates, leader, Enumerable.Range(0, episode.World.Options.MecNodes));
+        Forward(episode, cell, updates, leader, ShardLayout.SelectValidators(
+            [.. Enumerable.Range(0, episode.World.Options.MecNodes)], episode.World.Options.Gmuc.Validators));
 
     /// <summary>Forwards a MEC node's updates to the members of its own channel only.</summary>
     private protected Task<ImmutableArray<LocalUpdate>> ForwardInChannel(

@@ -20,16 +20,17 @@ internal static class OmittingLeader
             return collected;
         }
 
-        // A site notices that its own updates are missing and withholds its vote, so the others must be a quorum.
+        // A validator notices that its own updates are missing and withholds its vote, so the others must be a quorum.
         var spareVotes = voters - ConsensusCatalog.FindCommittee(chain.Protocol).Quorum(chain.Nodes.Length);
+        int[] withoutVote = [.. chain.Sites.Except(chain.Nodes).Where(site => !world.MaliciousMecNodes.Lies(site))];
         var byLiars = collected.ToLookup(update => world.MaliciousMecNodes.Lies(world.CellOf(update)));
 
         // The sites that pull most against the attackers' updates go first.
         double MeasureAgreement(LocalUpdate honest) =>
             byLiars[true].Sum(poison => poison.Delta is null ? 0 : PortableMath.Dot(poison.Delta, honest.Delta));
-        var omitted = byLiars[false].GroupBy(world.CellOf)
+        var omitted = byLiars[false].GroupBy(world.CellOf).ExceptBy(withoutVote, site => site.Key)
             .OrderBy(site => site.Average(MeasureAgreement)).ThenBy(site => site.Key)
-            .Take(spareVotes).Select(site => site.Key).ToHashSet();
+            .Take(spareVotes).Select(site => site.Key).Concat(withoutVote).ToHashSet();
         return [.. collected.Where(update => !omitted.Contains(world.CellOf(update)))];
     }
 }

@@ -41,11 +41,7 @@ public sealed record FederatedTask(int Index, ImmutableArray<int> Cells, ILearni
     /// </summary>
     /// <param name="least">The minimum number of members, at most <paramref name="nodes"/>.</param>
     /// <param name="nodes">The total number of MEC nodes.</param>
-    public ImmutableArray<int> WithNeighbours(int least, int nodes)
-    {
-        var following = Enumerable.Range(1, nodes).Select(i => (Cells[^1] + i) % nodes).Except(Cells);
-        return [.. Cells.Concat(following).Take(Math.Max(least, Cells.Length))];
-    }
+    public ImmutableArray<int> WithNeighbours(int least, int nodes) => ShardLayout.AddNeighbours(Cells, least, nodes);
 
     /// <summary>Returns, for each cell, the numbers of the tasks that have devices there, ascending.</summary>
     /// <param name="options">Numbers of MEC nodes and tasks.</param>
@@ -64,15 +60,6 @@ public sealed record FederatedTask(int Index, ImmutableArray<int> Cells, ILearni
     /// <c>load.tasks</c> is set, that many tasks share the cells.
     /// </summary>
     /// <param name="options">Numbers of MEC nodes and tasks.</param>
-    public static ImmutableArray<ImmutableArray<int>> CellsOfTasks(WorldOptions options)
-    {
-        if (options.Load.Tasks > 0)
-        {
-            return options.Load.CellsOfTasks(options.MecNodes);
-        }
-
-        var size = options.ShardSize;
-        return [.. Enumerable.Range(0, options.Shards)
-            .Select(task => Enumerable.Range(task * size, size).ToImmutableArray())];
-    }
+    public static ImmutableArray<ImmutableArray<int>> CellsOfTasks(WorldOptions options) =>
+        ShardLayout.ListCellsOfTasks(options);
 }

@@ -12,6 +12,10 @@ internal sealed class MaliciousMecNodes(AttackOptions options, int mecNodes, Ran
 {
     private readonly bool[] _isMalicious = options.DrawMaliciousMecNodes(mecNodes, streams);
 
+    /// <summary>Counts the malicious nodes that are validators; null if all sites validate.</summary>
+    public int? CountAmongFewValidators() =>
+        options.Validators.IsEmpty ? null : options.Validators.Count(mec => _isMalicious[mec]);
+
     /// <summary>Returns true if a node reports attackers' updates as valid and all others as invalid.</summary>
     public bool Lies(int mec) =>
         _isMalicious[mec] && options.MecAttack is (MecAttack.Lie or MecAttack.Collude or MecAttack.Omit);

@@ -56,6 +56,11 @@ public sealed record ShardOptions
         "Feng 2022, task sharding; [P] number not given", 1, 1000)]
     public int? ShardMecNodes { get; init; }
 
+    // Null lets every site validate.
+    [Setting("Sites of each shard that vote and keep its ledger; the others get the certified model from them",
+        "[P] consortium chains have a few validators", 1, 1000, Before = "all", SinceRevision = 8)]
+    public int? Validators { get; init; }
+
     [Setting("How shards and tasks relate", "Feng 2022, task sharding", When = "gmuc.shards!=1")]
     public ShardStrategy Strategy { get; init; } = ShardStrategy.Isolation;
 
@@ -107,4 +112,7 @@ public sealed record ShardOptions
         When = "consensus.early-broadcast=true or load.tasks!=0 "
             + "and consensus.early-broadcast=true or scheme=two-layer|two-layer-capped")]
     public BlockContent BlockContent { get; init; } = BlockContent.Digests;
+
+    /// <summary>Returns the number of validators in a shard of some sites.</summary>
+    internal int CountValidators(int sites) => Math.Min(sites, Validators ?? sites);
 }

@@ -4,6 +4,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 internal static class SharedKeys
 {
     public const string ServersFail = "network.servers-fail";
+    public const string Validators = "gmuc.validators";
 
     /// <summary>Checking and aggregating updates outside a local chain.</summary>
     public static ImmutableArray<string> Aggregation { get; } =

@@ -84,6 +84,9 @@ internal interface ISharedChain
     /// <summary>The MEC nodes of the committee, by replica index.</summary>
     ImmutableArray<int> Nodes { get; }
 
+    /// <summary>All sites of the shard, including those that do not validate.</summary>
+    ImmutableArray<int> Sites { get; }
+
     /// <summary>The name of the consensus protocol.</summary>
     string Protocol { get; }
 

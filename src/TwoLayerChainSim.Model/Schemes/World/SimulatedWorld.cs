@@ -38,7 +38,11 @@ public sealed class SimulatedWorld
         var tasksByCell = FederatedTask.TasksOfCells(options);
         topology ??= WorldLayout.CreateTopology(options, streams);
         ServerSite = FaultTargets.FindServer(options.Sites, topology);
-        _attacks = options.Attacks with { ServerSite = ServerSite };
+        _attacks = options.Attacks with
+        {
+            ServerSite = ServerSite,
+            Validators = ShardLayout.OrderFewValidators(options, ServerSite),
+        };
         var isMalicious = _attacks.DrawMalicious(
             topology.PhysicalDeviceCount, id => topology.Devices[id].Cell, options.MecNodes,
             options.CountToleratedInCell, streams);

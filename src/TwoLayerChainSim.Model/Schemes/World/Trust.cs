@@ -53,7 +53,7 @@ internal sealed record Trust(string Parties, bool IncludesSingleNode)
         _ when ChecksByMajority => null,
         AggregationCatalog.Mean when world.Aggregation.Mixing == UpdateMixing.None => false,
         AggregationCatalog.Median
-            when this != MiningMajority && Math.Min(world.ChainSize, world.CellsPerTask) >= MinSites => true,
+            when this != MiningMajority && Math.Min(world.ValidatorsPerChain, world.CellsPerTask) >= MinSites => true,
         _ => null,
     };
 }

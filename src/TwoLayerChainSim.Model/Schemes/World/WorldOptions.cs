@@ -120,7 +120,13 @@ public sealed record WorldOptions
     /// <summary>Number of cells per task.</summary>
     public int CellsPerTask => Load.Tasks > 0 ? Load.TaskCells : ShardSize;
 
-    /// <summary>Minimum number of members of a chain in the global layer.</summary>
+    /// <summary>True if all MEC nodes form each chain whatever the shards, as FLchain's channels usually do.</summary>
+    internal bool HasUndividedChain { get; init; }
+
+    /// <summary>Minimum number of validators of a chain in the global layer.</summary>
+    internal int ValidatorsPerChain => Gmuc.CountValidators(ChainSize);
+
+    /// <summary>Minimum number of sites of a chain in the global layer.</summary>
     public int ChainSize
     {
         get

@@ -72,7 +72,7 @@ internal sealed class ChainPriceAnswer(ChainPrice price, Legend legend, bool isO
         List<string> clauses = [];
         if (MeasureGrowth(between) >= MinGrowthShare * MeasureGrowth(within))
         {
-            clauses.Add(Describe(between, "between sites"));
+            clauses.Add(Describe(between, "between sites") + DescribeValidators());
         }
 
         if (MeasureGrowth(within) > MinGrowthShare * MeasureGrowth(between))
@@ -81,6 +81,19 @@ internal sealed class ChainPriceAnswer(ChainPrice price, Legend legend, bool isO
         }
 
         return string.Join(", and ", clauses);
+    }
+
+    /// <summary>Names the validators, on which the traffic between sites depends; empty if they differ.</summary>
+    private string DescribeValidators()
+    {
+        var counts =
+            from chain in price.Chains
+            let settings = price.Point.GetSettings(chain.Id)
+            let world = settings.World
+            let sites = settings.HasAreaShards ? ShardLayout.ListSites(world).Max(shard => shard.Length) : 0
+            let validators = Phrases.Count([world.Gmuc.CountValidators(sites)], "validator")
+            select sites == 0 ? "" : $", with {validators}{(sites < world.MecNodes ? " per shard" : "")}";
+        return Phrases.FindCommon(counts) ?? string.Empty;
     }
 
     private double MeasureTraffic(DesignResult design, Metric[] metrics) => metrics.Sum(metric => isOfLastEpisode

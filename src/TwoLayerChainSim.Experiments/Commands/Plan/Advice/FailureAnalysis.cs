@@ -106,7 +106,7 @@ internal sealed class FailureAnalysis(PlanStudy study, PlanCandidate candidate, 
         FailureEffect[] named = [links[0], sites[0], links.First(effect => effect.Failure.Name == busiest)];
 
         // In a full rotation, the timeout for a lost leader has its true weight in the mean.
-        var rotation = World.Options.ChainSize;
+        var rotation = World.Options.ValidatorsPerChain;
         if (rotation > ScreeningEpisodes && !study.IsQuick && rotation * SecondsPerEpisode <= study.SpareSeconds)
         {
             var longer = Measure([.. named.Select(effect => effect.Failure).Distinct()], rotation);

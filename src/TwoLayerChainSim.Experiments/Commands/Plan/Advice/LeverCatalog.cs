@@ -34,6 +34,9 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLi
 
     private readonly WorldOptions _world = scenario.Settings.World;
 
+    /// <summary>The lever of fewer validators. By default it has no steps.</summary>
+    public PlanLever FewerValidators { get; init; } = new(ValidatorLever.Name, Steps: []);
+
     private double Parameters => ScenarioWork.Parameters(_world.Learning);
 
     /// <summary>Lists the remedies in the order in which they are recommended.</summary>
@@ -43,9 +46,9 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLi
     /// </remarks>
     public IEnumerable<PlanLever> ListRemedies() =>
     [
-        CreateShorterTimeout(), CreateOtherChain(), CreateEdgeAveraging(), CreateFasterBackhaul(), CreateCutOff(),
-        CreateCompression(), CreateSampling(), CreateSmallerModel(), CreateLessTraining(), CreateFastestShare(),
-        _world.IsWired ? CreateFasterCables() : CreateMoreSpectrum(),
+        CreateShorterTimeout(), CreateOtherChain(), CreateEdgeAveraging(), FewerValidators, CreateFasterBackhaul(),
+        CreateCutOff(), CreateCompression(), CreateSampling(), CreateSmallerModel(), CreateLessTraining(),
+        CreateFastestShare(), _world.IsWired ? CreateFasterCables() : CreateMoreSpectrum(),
     ];
 
     /// <summary>True with secure aggregation, which needs its design and nearly all members of each group.</summary>
@@ -96,7 +99,7 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLi
     /// <summary>Lists the remedies that need no new hardware, and with which all devices still take part.</summary>
     public IEnumerable<PlanLever> ListSoftwareChanges() =>
     [
-        CreateShorterTimeout(), CreateOtherChain(), CreateEdgeAveraging(), CreateCompression(),
+        CreateShorterTimeout(), CreateOtherChain(), CreateEdgeAveraging(), FewerValidators, CreateCompression(),
         .. _world.Load.Parameters.IsEmpty ? [CreateSmallerModel()] : Array.Empty<PlanLever>(), CreateLessTraining(),
     ];
 

@@ -164,9 +164,15 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
         study.Scenario, Deadline, chosen,
         (one, variation) => isRough ? runs.Approximate(one, variation, chosen) : runs.Enumerate(one, variation));
 
-    private PlanAdvisor CreateAdvisor(PlanCandidate chosen) => new(
-        study.ScenarioOf(chosen), study.Targets, (variation, first) => runs.Enumerate(chosen, variation, first),
-        UsedLink.List(study, chosen));
+    private PlanAdvisor CreateAdvisor(PlanCandidate chosen)
+    {
+        var scenario = study.ScenarioOf(chosen);
+        var levers = new LeverCatalog(scenario, UsedLink.List(study, chosen))
+        {
+            FewerValidators = ValidatorLever.Create(study, chosen),
+        };
+        return new(scenario, study.Targets, (variation, first) => runs.Enumerate(chosen, variation, first), levers);
+    }
 
     /// <summary>Times the advice with all devices voting, in the replications that it has itself.</summary>
     /// <returns>Null if all vote anyway, or if the runs would take too long.</returns>

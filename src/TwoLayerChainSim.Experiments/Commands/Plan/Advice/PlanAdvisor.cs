@@ -44,12 +44,12 @@ internal sealed record PlanAdvice
 /// <param name="scenario">The scenario of the candidate that the advice is about.</param>
 /// <param name="targets">The targets of the plan. The first one is the deadline.</param>
 /// <param name="runs">Enumerates the runs of that candidate with a change, from a given replication on.</param>
-/// <param name="usedLinks">The links of a network file that the candidate uses.</param>
+/// <param name="catalog">The levers of that candidate.</param>
 internal sealed class PlanAdvisor(
     ResolvedScenario scenario,
     ImmutableArray<PlanTarget> targets,
     Func<PlanVariation, int, IEnumerable<PlanSample>> runs,
-    UsedLink[] usedLinks)
+    LeverCatalog catalog)
 {
     /// <summary>The usual number of runs that the search for remedies takes.</summary>
     private const int TypicalRemedyRuns = 300;
@@ -74,7 +74,6 @@ internal sealed class PlanAdvisor(
     /// </summary>
     private const int RunsForAchievableDeadline = 59;
 
-    private readonly LeverCatalog _levers = new(scenario, usedLinks);
 
     private readonly bool _confirms = scenario.Settings.Plan.Confirm;
 
@@ -135,12 +134,12 @@ internal sealed class PlanAdvisor(
             }
         }
 
-        Try(_levers.ListRemedies());
+        Try(catalog.ListRemedies());
 
         // If both training and transfers take too long, a change to one of them cannot suffice.
         PlanLever[] insufficient =
             [.. results.Where(result => result.Status == LeverStatus.Insufficient).Select(result => result.Lever)];
-        foreach (var second in _levers.ListSecondChanges().TakeWhile(_ => CountFound() < MinRemedies))
+        foreach (var second in catalog.ListSecondChanges().TakeWhile(_ => CountFound() < MinRemedies))
         {
             Try(insufficient.Where(lever => lever.Name != second.LeverName).Select(lever => lever.CombineWith(second)));
         }
@@ -154,7 +153,7 @@ internal sealed class PlanAdvisor(
     public PlanAdvice FindFirstChanges(IReadOnlyCollection<PlanSample> baseline, bool refines)
     {
         var search = CreateSearch(baseline);
-        PlanLever[][] groups = [[.. _levers.ListUpgrades()], [.. _levers.ListSoftwareChanges()]];
+        PlanLever[][] groups = [[.. catalog.ListUpgrades()], [.. catalog.ListSoftwareChanges()]];
 
         // All estimates come first, so that an interrupted plan still names them.
         LeverResult[] estimates = [.. groups.SelectMany(levers => TryInOrder(levers, search.EstimateWithCloseCall))];
@@ -193,14 +192,14 @@ internal sealed class PlanAdvisor(
         // Some of the delay does not depend on the model, so the model can grow by a larger factor than the delay. The
         // search therefore tries up to 4 times the allowed slowdown, but at most 1000 times the model's size.
         var allowedSlowdown = targets[0].LimitSeconds / targets[0].Measure(baseline);
-        var model = search.Estimate(_levers.CreateLargerModel(maxFactor: Math.Min(4 * allowedSlowdown, 1000)));
+        var model = search.Estimate(catalog.CreateLargerModel(maxFactor: Math.Min(4 * allowedSlowdown, 1000)));
         if (confirmsModel && model is { Status: LeverStatus.Estimated })
         {
             model = search.Confirm(model);
         }
 
         // Runs with more devices take several times as long, so their number stays an estimate.
-        LeverResult?[] results = [model, search.Estimate(_levers.CreateMoreDevices())];
+        LeverResult?[] results = [model, search.Estimate(catalog.CreateMoreDevices())];
         return new PlanAdvice { Headroom = [.. results.OfType<LeverResult>()] };
     }
 

@@ -20,14 +20,14 @@ internal sealed record PlanVariation(string Name, string Words, params Immutable
 
     /// <summary>Returns the variation in which <c>plan.outages</c> sites are down.</summary>
     /// <remarks>
-    /// They are drawn anew in each replication. A server's site is always among them, because a plan must survive any
-    /// such outage, and a few runs may never draw that site.
+    /// They are drawn anew in each replication. A server's site and a few validators come first, because a plan must
+    /// survive any such outage, and a few runs may never draw those sites.
     /// </remarks>
     public static PlanVariation Outage(ResolvedScenario scenario)
     {
         var count = scenario.Settings.Plan.Outages;
         var words = count == 1 ? "1 site down" : $"{count} sites down";
-        var sites = scenario.Settings.StopsWithServer && count > 0
+        var sites = (scenario.Settings.StopsWithServer || scenario.Settings.HasFewValidators) && count > 0
             ? $"nodes: {ServerSite.ListSitesFrom(scenario, count)}"
             : $"count: {count}";
         return AddFaults(scenario, "outages", words, [$"{{kind: mec-down, {sites}}}"]);

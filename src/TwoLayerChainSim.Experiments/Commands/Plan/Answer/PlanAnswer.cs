@@ -5,6 +5,7 @@ using TwoLayerChainSim.Experiments.Commands.Plan.Search;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Reports.Findings;
 using TwoLayerChainSim.Experiments.Scenario;
 
 namespace TwoLayerChainSim.Experiments.Commands.Plan.Answer;
@@ -68,7 +69,9 @@ internal abstract class PlanAnswer(PlanStudy study, PlanResult result)
         var content = Build(() => sections.TryBuild("the figures", () => DrawCandidates(table), fallback: []));
         var map = sections.TryBuild("the map", DrawMap, fallback: null);
         var members = StudyFinding.From("shard-members", Importance.Setup, Loads?.DescribeShards() ?? string.Empty);
-        var answer = AddSharedParts(content.Answer.With(members));
+        var shown = Study.ScenarioOf(result.Chosen ?? State.Candidates[0]);
+        StudyFinding[] validators = shown.Settings.HasFewValidators ? [ValidatorText.Describe([shown])] : [];
+        var answer = AddSharedParts(content.Answer.With(members).With(validators));
         return content with { Answer = answer, Map = map, LeftOut = sections.LeftOut };
     }
 
@@ -98,7 +101,8 @@ internal abstract class PlanAnswer(PlanStudy study, PlanResult result)
     {
         var check = BottleneckText.DescribeCheck(result.Bottleneck);
         var leftOut = CandidateCaveats.DescribeLeftOutShards(Study.HasShardList ? Rows : []);
-        var explanation = answer.Explanation.Concat(leftOut).Concat(BottleneckText.Describe(result.Bottleneck))
+        var explanation = answer.Explanation.Prepend(Findings.AdviseOnValidators())
+            .Concat(leftOut).Concat(BottleneckText.Describe(result.Bottleneck))
             .Append(BottleneckText.DescribeScenario(result))
             .Append(FailureText.Describe(result.Failures));
         answer = answer.With(Caveat.From(CaveatKind.FewSites, Findings.DescribeFewSites()));

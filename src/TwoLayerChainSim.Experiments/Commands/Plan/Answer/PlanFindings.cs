@@ -38,7 +38,8 @@ internal sealed class PlanFindings(PlanStudy study, PlanResult result)
         var text = DescribeSafety(safety, study.HasAttackers);
         if (!study.HasAttackers)
         {
-            return [new("capture", Importance.Detail, text)];
+            // Validators are public, so an attacker can choose them.
+            return [new("capture", safety.HasFewValidators ? Importance.Setup : Importance.Detail, text)];
         }
 
         var scope = ToleranceText.LimitRiskToLedger(study.ScenarioOf(chosen));
@@ -53,10 +54,31 @@ internal sealed class PlanFindings(PlanStudy study, PlanResult result)
             return string.Empty;
         }
 
-        var sites = study.Scenario.Settings.World.MecNodes;
-        var subject = sites == 1 ? "1 site tolerates" : $"{sites} sites tolerate";
+        var member = safety.HasFewValidators ? "validator" : "site";
+        var count = study.MostValidators;
+        var subject = count == 1 ? $"1 {member} tolerates" : $"{count} {member}s tolerate";
         var fault = safety.Outages > 0 ? "compromised" : "faulty";
-        return $"{subject} no {fault} one; a BFT chain needs {PlanSettings.MinSites} sites for that.";
+        return $"{subject} no {fault} one; a BFT chain needs {PlanSettings.MinSites} {member}s for that.";
+    }
+
+    /// <summary>Names the fewest safe validators if no candidate is safe with the user's; otherwise empty.</summary>
+    public string AdviseOnValidators()
+    {
+        var safest = _state.Candidates.Where(one => one.Safety is { HasFewValidators: true })
+            .MinBy(one => one.Safety!.Risk.Probability);
+        if (safest is null || _state.Candidates.Any(one => one.Safety is not null && !one.IsUnsafe))
+        {
+            return string.Empty;
+        }
+
+        if (safest.Safety!.ListSafeValidators(study.AcceptedRisk ?? 1).FirstOrDefault() is not { } safe)
+        {
+            return "No number of validators is safe.";
+        }
+
+        var risk = study.HasAttackers ? $"with a risk of {FormatRisk(safe.Risk)} " : string.Empty;
+        return $"The smallest safe number of validators is {safe.Validators}, {risk}in {Names(safest)}; "
+            + $"ask again with {Flag.Validators.Option} {safe.Validators}.";
     }
 
     public IEnumerable<StudyFinding> ListKnown() =>
@@ -80,7 +102,7 @@ internal sealed class PlanFindings(PlanStudy study, PlanResult result)
         }
 
         // Without targets, the verdict already says that no shard can break.
-        return new("capture", study.HasTargets ? Importance.Setup : Importance.Detail, text);
+        return new("capture", study.HasTargets || safety.HasFewValidators ? Importance.Setup : Importance.Detail, text);
     }
 
     /// <summary>Names the candidate to choose after a change, and the delay of the present choice.</summary>

@@ -52,11 +52,19 @@ internal static partial class PlanWords
         var all => $"({string.Join(", ", all)})",
     };
 
-    /// <summary>Names a candidate with its committee size, such as "2 shards of 6 validators".</summary>
-    public static string FullName(PlanCandidate candidate) => IsAboutShards(candidate) && candidate.Safety is { } safety
-        ? $"{Names(candidate)} of {string.Join(" or ", safety.Members.Distinct().Order())} "
-            + (safety.Members.Max() == 1 ? "site" : "sites")
-        : Names(candidate);
+    /// <summary>Names a candidate with its committee size, such as "2 shards of 6 sites".</summary>
+    public static string FullName(PlanCandidate candidate)
+    {
+        if (!IsAboutShards(candidate) || candidate.Safety is not { } safety)
+        {
+            return Names(candidate);
+        }
+
+        var sizes = string.Join(" or ", safety.Sites.Distinct().Order());
+        var noun = safety.Sites.Max() == 1 ? "site" : "sites";
+        var validators = safety.HasFewValidators ? $" ({Phrases.Count([safety.Validators], "validator")})" : "";
+        return $"{Names(candidate)} of {sizes} {noun}{validators}";
+    }
 
     /// <summary>Returns the axis title for a varied key.</summary>
     public static string Axis(string key) => key == Shards ? "number of shards" : PlainNames.NameKey(key);
@@ -145,7 +153,8 @@ internal static partial class PlanWords
     {
         var needed = safety.Capture.NodesToBreakOne;
         var duringOutage = safety.Down > 0 ? ", less any of its sites that are down" : string.Empty;
-        var chosen = $"An attacker who chooses the sites needs {needed} to break a shard{duringOutage}.";
+        var chooses = safety.HasFewValidators ? $"among the {safety.Validators} validators" : "the sites";
+        var chosen = $"An attacker who chooses {chooses} needs {needed} to break a shard{duringOutage}.";
         var sites = CountFaultySites(safety);
         return !hasAttackers ? chosen
             : safety.Risk.Probability == 0 ? $"{sites} cannot break a shard; that takes {needed}."

@@ -76,8 +76,11 @@ internal sealed class PlanStudy
         (SeeksCapacity ? "A plan for the most devices" : $"A plan for {World.DeviceCount:N0} devices")
         + $" on {World.MecNodes:N0} {(World.MecNodes == 1 ? "site" : "sites")}";
 
-    /// <summary>True if an operator has too few sites for any chain to tolerate a Byzantine one.</summary>
-    public bool HasFewSites => IsOperatorQuestion && World.MecNodes < PlanSettings.MinSites;
+    /// <summary>The validators of an undivided chain.</summary>
+    public int MostValidators => World.Gmuc.CountValidators(World.MecNodes);
+
+    /// <summary>True if an operator has too few sites or validators to tolerate a Byzantine one.</summary>
+    public bool HasFewSites => IsOperatorQuestion && MostValidators < PlanSettings.MinSites;
 
     /// <summary>True if the user has listed the numbers of shards, so that the answer must show each.</summary>
     public bool HasShardList => IsOperatorQuestion && Axes is [{ Key: "gmuc.shards" }]
@@ -307,7 +310,7 @@ internal sealed class PlanStudy
 
     private PlanReason JudgeSafety(ChainSafety? safety, int smallestChain)
     {
-        if (smallestChain < (HasFewSites ? World.MecNodes : PlanSettings.MinSites))
+        if (smallestChain < (HasFewSites ? MostValidators : PlanSettings.MinSites))
         {
             return PlanReason.CommitteeTooSmall;
         }

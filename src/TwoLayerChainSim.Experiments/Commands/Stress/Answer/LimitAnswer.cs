@@ -144,6 +144,11 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
 
     private IEnumerable<string> ListExplanations()
     {
+        foreach (var sentence in ValidatorLimits.Describe(decision, legend))
+        {
+            yield return sentence;
+        }
+
         if (decision.ListSaferShards().Select(one => $"{one.Sites} sites with {Phrases.Count([one.Shards], "shard")}")
             .ToArray() is [_, ..] safer)
         {

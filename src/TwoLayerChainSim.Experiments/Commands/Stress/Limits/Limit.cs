@@ -64,6 +64,11 @@ internal sealed record Limit(LimitQuestion Question, TrialSample[] Samples)
     /// <summary>The trial that broke the design, or else the most harmful one; null if none has run.</summary>
     public TrialSample? Decisive => Break ?? Samples.Where(sample => !sample.IsUnknown).MaxBy(sample => sample.Harm);
 
+    /// <summary>The fewest attackers that got their own block decided in most runs; null if none did.</summary>
+    public int? CapturedAt => Samples
+        .FirstOrDefault(sample => sample is { BreaksMostRuns: true, Typical.Outcome: AttackOutcome.Unsafe })
+        ?.Trial.Count;
+
     public int MostTried => Question.Counts[^1];
 
     /// <summary>The most attackers that the design withstood.</summary>

@@ -88,13 +88,15 @@ internal sealed class LimitPlan
             : design;
 
     /// <summary>Returns the fewest sites that break a committee by its protocol; null without committees.</summary>
-    public static int? FindBound(ResolvedScenario timed)
+    public static int? FindBound(ResolvedScenario timed) => ExamineChains(timed)?.Capture.NodesToBreakOne;
+
+    private static ChainSafety? ExamineChains(ResolvedScenario timed)
     {
         var plain = timed.Changed(
             new(ProgramRecord.ProgramKey, "[]"), new("learning.partition", "iid"),
             new("learning.data", timed.Settings.World.Learning.Table is null ? "generated" : "idx"));
         var world = new RunFactory(plain, data: null).Create(replication: 0).World;
-        return ChainSafety.Compute(plain.Settings, world)?.Capture.NodesToBreakOne;
+        return ChainSafety.Compute(plain.Settings, world);
     }
 
     /// <remarks>The list that the command new writes into every file is meant for compare.</remarks>
@@ -166,10 +168,12 @@ internal sealed class LimitPlan
         // A miner censors the episodes that it wins, so its share of them is its share of the miners.
         var isMined = settings.Scheme == BlockFlPow.Entry.Name;
         var toleratedMiners = Rounding.Down(settings.Stress.MaxUndecided * settings.World.CellsPerTask);
-        var bound = isMined ? toleratedMiners + 1 : FindBound(timed);
+        var safety = isMined ? null : ExamineChains(timed);
+        var bound = isMined ? toleratedMiners + 1 : safety?.Capture.NodesToBreakOne;
+        int[] aroundQuorum = safety is { HasFewValidators: true } ? [safety.Quorum - 1, safety.Quorum] : [];
         int[] aroundBound = bound is { } fewest ? [fewest - 1, fewest] : [];
         var devices = SelectCounts(ListSteps(settings.World.DeviceCount), Given.Devices);
-        var steps = ListSteps(settings.World.MecNodes).Union(aroundBound);
+        var steps = ListSteps(settings.World.MecNodes).Union(aroundBound).Union(aroundQuorum);
         var sites = SelectCounts(steps.Where(count => count <= settings.World.MecNodes), Given.Sites);
 
         // A user who sets the identities of a device has ruled out more.
@@ -198,7 +202,12 @@ internal sealed class LimitPlan
                 HasIndependentSites = haveDevicesVotes && Given.Sites == 0 && AreSitesIndependent(timed),
             },
             Create(LimitKind.SitesModel, trained, sites),
-            Create(LimitKind.SitesLedger, timed, sites) with { Bound = bound, IsCensored = isMined },
+            Create(LimitKind.SitesLedger, timed, sites) with
+            {
+                Bound = bound,
+                IsCensored = isMined,
+                CaptureCounts = [.. aroundQuorum.Intersect(sites)],
+            },
         ];
         return questions.Where(question => own.Trains || !question.IsOfModel);
     }

@@ -48,6 +48,9 @@ internal sealed record LimitQuestion(
     /// <summary>The fewest sites that break the ledger by its protocol; null if only runs can tell.</summary>
     public int? Bound { get; init; }
 
+    /// <summary>The counts, also beyond the limit, that show when a few validators take a ledger over.</summary>
+    public int[] CaptureCounts { get; init; } = [];
+
     /// <summary>True for a ledger whose miners cannot forge updates, but leave them out of their own blocks.</summary>
     public bool IsCensored { get; init; }
 

@@ -114,6 +114,7 @@ internal sealed class LimitSearch(LimitQuestion question, Func<RunKey, Replicati
             new(ListUnrefuted(limit, promising, isLong: false), question.IsOfModel ? Width : 1),
             new(ListUnrefuted(limit, SelectForConfirmation(limit), isLong: true)),
             new(TryOnce(SelectForChart(limit), reached)),
+            new(TryOnce(question.Attacks[..1], question.CaptureCounts)),
         ];
         return limit is { IsUnknown: true, Samples: not [] } ? [] : steps;
     }

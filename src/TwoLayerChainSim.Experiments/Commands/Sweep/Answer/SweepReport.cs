@@ -58,6 +58,11 @@ internal sealed class SweepReport(
     /// <summary>True if the score of the model opens the answer, whatever the order of the metrics.</summary>
     public bool OpensWithScore { get; init; }
 
+    /// <summary>The tolerance at each point if the validators are an axis; otherwise null.</summary>
+    public ValidatorTradeOff? Validators { get; init; }
+
+    private SweptPoints Points => field ??= new(planned, table.Rows.Concat(ControlRows));
+
     /// <summary>True if the first axis is numeric. Otherwise its values are drawn at x = 1, 2 and so on.</summary>
     private bool IsNumeric => Array.TrueForAll(_places, place => CsvNumbers.TryParse(place) is not null);
 
@@ -99,7 +104,13 @@ internal sealed class SweepReport(
             let part = ReportContent.FromDetails("trend", changes.OfType<string>())
             select (part with { Figures = [.. DrawMetric(item.Metric, item.Curves)] })
                 .AsSection($"What happens to {PlainNames.NameMetric(item.Metric)}?");
-        return ReportContent.Join([new(Figures: [], answer), .. sections]);
+        var content = new ReportContent(Figures: [], answer);
+        if (Validators is not null && answered.Contains(ValidatorTradeOff.Traffic))
+        {
+            content = new ValidatorAnswer(Validators, Points, axes, labels).Lead(answer);
+        }
+
+        return ReportContent.Join([content, .. sections]);
     }
 
     private SweepDecision Decide(Metric metric, SweptRun[][] curves)
@@ -157,21 +168,20 @@ internal sealed class SweepReport(
             return opening;
         }
 
-        var points = new SweptPoints(planned, table.Rows.Concat(ControlRows));
         var answer = opening with { FigureId = GetFigureId(metrics[0], axes[0]) };
         if (IsComparison)
         {
-            var gaps = new DesignGaps(points, axes, labels);
+            var gaps = new DesignGaps(Points, axes, labels);
             var stages = metrics[0] == Metrics.Delay ? gaps.DescribeStages() : string.Empty;
             string[] sentences = [stages, .. answer.Explanation, gaps.DescribeAddedCheck(table.Score)];
             answer = answer with { Explanation = [.. sentences.Where(sentence => sentence.Length > 0)] };
         }
         else if (metrics.Length > 1 && !OpensWithScore)
         {
-            answer = new SweepSummary(points, axes, metrics, labels).CompareDesigns() ?? answer;
+            answer = new SweepSummary(Points, axes, metrics, labels).CompareDesigns() ?? answer;
         }
 
-        return answer with { Table = new SweepTable(points, axes, metrics, labels).Build() };
+        return answer with { Table = new SweepTable(Points, axes, metrics, labels, Validators).Build() };
     }
 
     private IEnumerable<Figure> DrawMetric(Metric metric, SweptRun[][] curves)

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 using static TwoLayerChainSim.Experiments.Reports.PlainNames;
@@ -9,7 +10,10 @@ namespace TwoLayerChainSim.Experiments.Commands.Sweep.Answer;
 
 /// <summary>The table of a sweep: the swept values are the rows, and the designs or the metrics the columns.</summary>
 /// <param name="metrics">The metrics that were measured at some point; at least one.</param>
-internal sealed class SweepTable(SweptPoints points, IReadOnlyList<string> axes, Metric[] metrics, SweepLabels labels)
+/// <param name="validators">Adds a column of the tolerated sites; null for none.</param>
+internal sealed class SweepTable(
+    SweptPoints points, IReadOnlyList<string> axes, Metric[] metrics, SweepLabels labels,
+    ValidatorTradeOff? validators)
 {
     /// <summary>The most values of an axis that become columns. More would not fit side by side.</summary>
     private const int MaxColumns = 6;
@@ -29,18 +33,31 @@ internal sealed class SweepTable(SweptPoints points, IReadOnlyList<string> axes,
             from point in points.All
             let result = points.Collect(point, one.Metric, one.Suffix)
             where result is not null || one.Suffix.Length == 0
-            let row = Identify(one.Name, rowAxes.Select(axis => labels.FormatValue(point, axis)))
+            let row = Identify(one.Name, rowAxes.Select(axis => FormatValue(point, axis)))
             let column = columnAxis is null ? one.Name : labels.Describe(point, columnAxis)
             let cell = ValueCell.Create(row, column, result, one.Metric, unit)
             select metrics.Length > MaxMetricsWithIntervals ? cell.WithoutInterval() : cell;
         var headings = Identify(ValueTable.Result, rowAxes.Select(axis => Phrases.Capitalise(labels.Name(axis))));
-        return ValueTable.Build("sweep", DescribeNumbers(), headings, [.. cells]);
+
+        // These cells come first, so they put the rows that differ only in their validators together.
+        var tolerances =
+            from point in validators is null ? [] : points.All.GroupBy(ValidatorTradeOff.Locate).SelectMany(one => one)
+            let row = rowAxes.Select(axis => FormatValue(point, axis)).ToArray()
+            let count = validators!.CountTolerated(point)
+            select new ValueCell(row, "Tolerated sites", count is null ? CurveTable.Missing : $"{count}");
+        return ValueTable.Build("sweep", DescribeNumbers(), headings, [.. tolerances, .. cells]);
     }
+
+    /// <summary>Names a point's value. The equal points of a design without validators share one row.</summary>
+    private string FormatValue(RunKey point, string axis) =>
+        axis == Flag.Validators.Key && validators?.IsIndependent(point) == true
+            ? "none"
+            : labels.FormatValue(point, axis);
 
     /// <summary>Returns the axis whose values are the columns; null if the metrics are.</summary>
     private string? ChooseColumnAxis()
     {
-        if (axes.Count == 1)
+        if (axes.Count == 1 || validators is not null)
         {
             return null;
         }

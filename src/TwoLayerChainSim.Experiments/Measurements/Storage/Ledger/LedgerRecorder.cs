@@ -136,7 +136,7 @@ internal sealed class LedgerRecorder
     private IEnumerable<RecordedChain> RecordChains(
         IReadOnlyList<CertifiedChain> ofTask, Func<Blockchain, string> getName)
     {
-        var shardsBySite = ofTask.SelectMany(chain => chain.MecNodes ?? [], (chain, site) => (chain.Chain, Site: site))
+        var shardsBySite = ofTask.SelectMany(chain => chain.Sites, (chain, site) => (chain.Chain, Site: site))
             .ToLookup(member => member.Site, member => getName(member.Chain));
         foreach (var chain in ofTask)
         {

@@ -70,7 +70,7 @@ internal static class NetworkCaveats
         HashSet<string> ListShards(MecSites sites)
         {
             var hosts = sites.In(graph, world.MecNodes, new RandomStreams(scenario.Seed, 0));
-            var areas = GlobalShards.ListAreas(world.Shards, world.MecNodes);
+            var areas = ShardLayout.ListAreas(world.Shards, world.MecNodes);
             return [.. areas.Select(area => string.Join(' ', area.Select(site => hosts[site]).Order()))];
         }
 

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Reports.Findings;
 using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Schemes;
@@ -31,14 +32,14 @@ internal static class FailureAdvice
 
         if (broken.SelectMany(point => point.ListBrokenVotes()).MaxBy(vote => vote.Faulty) is { } worst)
         {
-            yield return new Caveat(CaveatKind.Tolerance, SuggestCommittee(worst));
+            yield return new Caveat(CaveatKind.Tolerance, SuggestCommittee(worst, ValidatorText.NameMember(broken)));
         }
     }
 
     /// <summary>A chain that tolerates its compromised sites has the honest majority that a median needs.</summary>
     private static bool CanUseMedian(ObservedPoint point) => point.IsAttackedOnlyBySites() && point.HasToleratedSites();
 
-    private static string SuggestCommittee(SiteVote vote)
+    private static string SuggestCommittee(SiteVote vote, string member)
     {
         var protocol = ConsensusCatalog.Find(vote.Protocol);
         if (vote.Faulty > vote.Down && protocol.FaultModel != FaultModel.Byzantine)
@@ -47,12 +48,12 @@ internal static class FailureAdvice
         }
 
         // No built-in protocol needs more than 5 f + 1 members, but one with a fixed number of voters never gains.
-        var faulty = Phrases.Count([vote.Faulty], "faulty site");
+        var faulty = Phrases.Count([vote.Faulty], $"faulty {member}");
         var needed = Enumerable.Range(vote.Members + 1, 5 * vote.Faulty)
             .FirstOrDefault(members => protocol.Committee!.Faults(members) >= vote.Faulty);
         return needed == 0
             ? $"To tolerate {faulty}, a chain needs another protocol than {protocol.Label}."
-            : $"To tolerate {faulty}, {protocol.Label} needs {needed} sites in one vote, not {vote.Members}.";
+            : $"To tolerate {faulty}, {protocol.Label} needs {needed} {member}s in one vote, not {vote.Members}.";
     }
 
     /// <summary>Gives the risk for shards if compromised sites cannot choose their places; empty if unknown.</summary>
@@ -60,7 +61,8 @@ internal static class FailureAdvice
     {
         var vote = point.ListBrokenVotes().First();
         var protocol = ConsensusCatalog.Find(vote.Protocol);
-        var shards = point.Counts[0].SiteVotes?.ShardSizes ?? [];
+        var few = ShardLayout.ListFewValidators(point.Settings.World);
+        var shards = few.Length == 1 ? [few[0].Length] : point.Counts[0].SiteVotes?.ShardSizes ?? [];
         if (shards.Count == 0 || vote.Compromised < vote.Faulty || protocol.FaultModel != FaultModel.Byzantine
             || point.Attacks.Placement == AttackerPlacement.Random)
         {

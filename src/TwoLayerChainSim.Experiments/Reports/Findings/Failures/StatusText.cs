@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports.Findings;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Schemes;
 
@@ -85,7 +86,9 @@ internal static class StatusText
     {
         SiteVote[] votes = [.. failed.SelectMany(point => point.ListBrokenVotes())];
         var chain = failed.Any(HasShards) ? "a shard" : "the global chain";
-        return CountFaulty(votes, $"{chain}'s") ?? $"more sites are {NameFault(votes)} than {chain} tolerates";
+        var member = ValidatorText.NameMember(failed);
+        return CountFaulty(votes, $"{chain}'s", member)
+            ?? $"more {member}s are {NameFault(votes)} than {chain} tolerates";
     }
 
     private static string DescribeHugeUpdates(ObservedPoint[] failed)
@@ -122,13 +125,14 @@ internal static class StatusText
         }
 
         SiteVote[] votes = [.. held.SelectMany(point => point.Counts, (_, run) => run.SiteVotes!.Worst)];
-        var reason = CountFaulty(votes, held.Any(HasShards) ? "a shard's" : "its")
-            ?? $"no more sites are {NameFault(votes)} than it tolerates";
+        var member = ValidatorText.NameMember(held);
+        var reason = CountFaulty(votes, held.Any(HasShards) ? "a shard's" : "its", member)
+            ?? $"no more {member}s are {NameFault(votes)} than it tolerates";
         return [new(place, $"{subject} held: {reason}", held)];
     }
 
     /// <summary>Returns "2 of its 4 sites are down, and it tolerates 1"; null for unequal committees.</summary>
-    private static string? CountFaulty(SiteVote[] votes, string whose)
+    private static string? CountFaulty(SiteVote[] votes, string whose, string member)
     {
         if (votes.DistinctBy(vote => (vote.Members, vote.Tolerated)).Count() > 1 || votes[0].Members == 1)
         {
@@ -136,7 +140,8 @@ internal static class StatusText
         }
 
         var faulty = Phrases.FormatRange(votes.Select(vote => (double)vote.Faulty));
-        return $"{faulty} of {whose} {votes[0].Members} sites {(faulty == "1" ? "is" : "are")} {NameFault(votes)}, "
+        var verb = faulty == "1" ? "is" : "are";
+        return $"{faulty} of {whose} {votes[0].Members} {member}s {verb} {NameFault(votes)}, "
             + $"and it tolerates {votes[0].Tolerated}";
     }
 

@@ -130,13 +130,15 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
     {
         var world = scenario.Settings.World;
         var twoLayer = scenario.Settings.Schemes.TwoLayer;
+        var gmuc = twoLayer.Gmuc;
         var messages = point.Committee switch
         {
-            TrialCommittees.Gmuc => CountMessages(twoLayer.Gmuc.Consensus, point.Members ?? world.MecNodes),
-            TrialCommittees.Shard => CountMessages(twoLayer.Gmuc.Consensus, world.ShardSize),
+            TrialCommittees.Gmuc =>
+                CountMessages(gmuc.Consensus, point.Members ?? gmuc.CountValidators(world.MecNodes)),
+            TrialCommittees.Shard => CountMessages(gmuc.Consensus, gmuc.CountValidators(world.ShardSize)),
 
             // A whole episode: the shard, and the local chain of each of its cells (the devices and their MEC node).
-            _ => CountMessages(twoLayer.Gmuc.Consensus, world.ShardSize)
+            _ => CountMessages(gmuc.Consensus, gmuc.CountValidators(world.ShardSize))
                 + (world.ShardSize * CountMessages(twoLayer.LocalConsensus, world.DevicesPerMec + 1)),
         };
 

@@ -5,13 +5,13 @@ internal static class ShardMembers
 {
     /// <summary>Returns the sites of each shard, ascending. Chains with the same members are one shard.</summary>
     /// <remarks>
-    /// The shards are the committees of the world's chains of MEC nodes. Without such a chain, they are the groups
+    /// The shards are the sites of the world's chains of MEC nodes. Without such a chain, they are the groups
     /// into which the scenario divides the sites. A site may be in several shards, or in none.
     /// </remarks>
     public static int[][] List(SimulatedWorld world)
     {
         var groups = world.MecChains.Count > 0
-            ? world.MecChains.Select(chain => chain.Nodes.AsEnumerable())
+            ? world.MecChains.Select(chain => chain.Sites.AsEnumerable())
             : ListConfigured(world.Options);
         return
         [
@@ -34,6 +34,6 @@ internal static class ShardMembers
         }
 
         var areas = options.Gmuc.Chains == ChainMembers.Area ? options.Shards : 1;
-        return GlobalShards.ListAreas(areas, options.MecNodes);
+        return ShardLayout.ListAreas(areas, options.MecNodes);
     }
 }

@@ -44,6 +44,7 @@ public class ListedPointTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         ["backhaul"] = "1Gbit/s,10Mbit/s",
         ["model-size"] = "1MB,2MB",
         ["parameters"] = "1k,2k",
+        ["validators"] = "4,all",
         ["voters"] = "4,all",
         ["tasks"] = "2,1",
         ["episodes"] = "3,4",

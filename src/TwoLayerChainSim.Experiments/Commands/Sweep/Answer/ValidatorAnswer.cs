@@ -1,0 +1,132 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Commands.Sweep.Answer;
+
+/// <summary>The verdict and the figure of a <see cref="ValidatorTradeOff"/>.</summary>
+internal sealed class ValidatorAnswer(
+    ValidatorTradeOff tradeOff, SweptPoints points, IReadOnlyList<string> axes, SweepLabels labels)
+{
+    private const string FigureId = "traffic-by-tolerance";
+
+    private static Metric Traffic => ValidatorTradeOff.Traffic;
+
+    /// <summary>The working points with a known tolerance, by all else than their validators.</summary>
+    private RunKey[][] Series => field ??=
+    [
+        .. from point in points.All
+           where points.HasWorked(point) && tradeOff.CountTolerated(point) is not null
+           where points.Collect(point, Traffic) is not null
+           group point by ValidatorTradeOff.Locate(point) into series
+           select series.OrderBy(tradeOff.CountValidators).ToArray(),
+    ];
+
+    /// <summary>Puts the trade-off before the answer of any sweep, and adds its figure.</summary>
+    public ReportContent Lead(StudyAnswer answer)
+    {
+        Figure[] figures = [.. Draw()];
+        answer = answer.With(ListCaveats()) with { FigureId = figures.Length > 0 ? FigureId : answer.FigureId };
+        if (DescribeEnds() is { Length: > 0 } verdict)
+        {
+            // A winner in delay alone would hide what its validators give up.
+            var details = StudyFinding.From("ranking", Importance.Detail, [answer.Verdict, .. answer.Explanation]);
+            answer = answer.With(details) with { Verdict = verdict, Explanation = [] };
+        }
+
+        return new ReportContent(figures, answer);
+    }
+
+    /// <summary>Sets the fewest validators against the most; empty unless two different numbers worked.</summary>
+    private string DescribeEnds()
+    {
+        if (Series.FirstOrDefault(one => one.DistinctBy(tradeOff.CountValidators).Count() > 1)
+            is not [var fewest, .., var most])
+        {
+            return string.Empty;
+        }
+
+        string[] otherAxes = [.. ListVariedAxes()];
+        var place = otherAxes.Length == 0 ? string.Empty : $" and {labels.Describe(fewest, otherAxes)}";
+        return $"With {CountValidators(fewest)}{place}, {labels.Legend.Label(fewest.Scheme)} takes "
+            + $"{Format(fewest, Metrics.Delay, digits: 3)} per episode and sends {Format(fewest, Traffic)} between "
+            + $"sites; its ledger tolerates {Phrases.Count([CountTolerated(fewest)], "compromised site")}. "
+            + $"With {CountValidators(most)}, it takes {Format(most, Metrics.Delay, digits: 3)}, sends "
+            + $"{Format(most, Traffic)} and tolerates {CountTolerated(most)}.";
+    }
+
+    /// <summary>Names the designs whose model is less safe than the tolerated sites suggest.</summary>
+    private IEnumerable<StudyFinding> ListCaveats()
+    {
+        var designs = Phrases.JoinFirst(
+            from point in points.All
+            where tradeOff.CountTolerated(point) > 0 && tradeOff.GetSettings(point).SurvivesBadSite == false
+            select labels.Legend.Label(point.Scheme));
+        var text = $"The tolerance is that of the ledger. One compromised site can ruin the model of {designs}; the "
+            + "robust designs take medians.";
+        return Caveat.From(CaveatKind.UnprotectedModel, designs.Length > 0 ? text : string.Empty);
+    }
+
+    /// <summary>Draws the traffic against the tolerated sites; nothing if no point has both.</summary>
+    private IEnumerable<Figure> Draw()
+    {
+        // A design without shards would repeat its marker for each number of them.
+        RunKey[][] drawn =
+            [.. Series.DistinctBy(series => Label(series[0])).OrderBy(series => !tradeOff.HasValidators(series[0]))];
+        double[] means = [.. drawn.SelectMany(series => series, (_, point) => points.Collect(point, Traffic)!.Mean)];
+        if (means.Length == 0)
+        {
+            yield break;
+        }
+
+        var unit = ReadableUnit.Choose(Traffic.Unit, means.Max());
+
+        // Traffic grows in proportion to the validators, so only on linear axes is a line between two points true.
+        var y = new FigureAxis("traffic", "Traffic between sites per episode", unit.Symbol);
+        yield return CurveChart.Create(
+            FigureId,
+            "Traffic against tolerated sites",
+            "Along a curve, the validators grow in number. The ledger tolerates that many compromised sites, even if "
+                + "the attacker chooses them.",
+            new FigureAxis("tolerated_sites", "Tolerated compromised sites", "1"),
+            y with { Lowest = 0, Includes = [0] },
+            drawn.Select((series, index) => DrawCurve(series, index, unit, IsOnlyOfDesign(series))));
+
+        bool IsOnlyOfDesign(RunKey[] series) => drawn.Count(other => other[0].Scheme == series[0].Scheme) == 1;
+    }
+
+    private Curve DrawCurve(RunKey[] series, int index, ReadableUnit unit, bool hasStyleOfDesign)
+    {
+        // Of the numbers with one tolerance, the smallest sends the least.
+        var estimates =
+            from point in series.DistinctBy(CountTolerated)
+            let values = points.Collect(point, Traffic)!.Values.Values
+            select ((double)CountTolerated(point), unit.Convert(Estimate.OfMean([.. values])));
+        var (label, colors) = (Label(series[0]), SchemeStyle.Colors.Count);
+        var curve = CurveChart.Curve(label, index % colors, (CurveLine)(index / colors % 3), estimates);
+        var style = hasStyleOfDesign ? labels.Legend.Style(series[0].Scheme) : curve.Style;
+        return curve with { Style = style with { Label = label } };
+    }
+
+    private string Label(RunKey point)
+    {
+        var values =
+            from axis in ListVariedAxes()
+            where Flag.GetKey(axis) != Flag.Shards.Key || tradeOff.HasValidators(point)
+            select labels.Describe(point, axis);
+        return string.Join(", ", values.Prepend(labels.Legend.Label(point.Scheme)));
+    }
+
+    private IEnumerable<string> ListVariedAxes() =>
+        axes.Where(axis => axis != Flag.Validators.Key && axis != Swept.Scheme && points.CountValues(axis) > 1);
+
+    private int CountTolerated(RunKey point) => tradeOff.CountTolerated(point)!.Value;
+
+    private string CountValidators(RunKey point) =>
+        Phrases.Count([tradeOff.CountValidators(point)!.Value], "validator");
+
+    private string? Format(RunKey point, Metric metric, int digits = 2) =>
+        ReadableUnit.Format(points.Collect(point, metric)?.Mean, metric.Unit, digits);
+}

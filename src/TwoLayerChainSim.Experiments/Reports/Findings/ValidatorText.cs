@@ -1,0 +1,118 @@
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.World;
+
+namespace TwoLayerChainSim.Experiments.Reports.Findings;
+
+/// <summary>The sentences on which sites validate, where not all do, and how many of them are faulty.</summary>
+internal static class ValidatorText
+{
+    public const string Id = "validators";
+
+    /// <summary>The most characters, two lines, in which a short answer names validators.</summary>
+    private const int MaxNamesLength = 150;
+
+    /// <summary>The most layouts of a study whose validators are named.</summary>
+    private const int MaxLayouts = 8;
+
+    public static IEnumerable<StudyFinding> List(ImmutableArray<ObservedPoint> all)
+    {
+        ObservedPoint[] points = [.. all.Where(point => point.Settings.HasFewValidators)];
+        if (points.Length == 0)
+        {
+            return [];
+        }
+
+        var hasOtherDesigns = all.ExceptBy(points.Select(point => point.Label), point => point.Label).Any();
+        var owner = hasOtherDesigns ? $" of {Phrases.JoinFirst(points.Select(point => point.Label))}" : string.Empty;
+        return [Describe([.. points.Select(point => point.Run.Scenario)], owner, [.. CountFaulty(points)])];
+    }
+
+    /// <summary>Names the validators of some scenarios. The short answer does so only for one short list.</summary>
+    /// <param name="owner">Words such as " of FLchain"; may be empty.</param>
+    public static StudyFinding Describe(ResolvedScenario[] scenarios, string owner = "", params string[] further)
+    {
+        string[] layouts = [.. scenarios.DistinctBy(ListNumbers).Take(MaxLayouts).Select(NameValidators)];
+        var names = $"Validators{owner}: sites {string.Join("; or sites ", layouts)}.";
+        var brief = layouts.Length == 1 && names.Length <= MaxNamesLength
+            ? names
+            : $"Validators{owner} are spread evenly over each shard; --verbose names them.";
+        return new(Id, Importance.Setup, string.Join(' ', [names, .. further]))
+        {
+            Brief = string.Join(' ', [brief, .. further]),
+        };
+    }
+
+    /// <summary>Returns a sentence such as "2 of the 3 crashed sites are validators."</summary>
+    public static string CountAmong(IEnumerable<int> sites, string adjective, IEnumerable<int> validators)
+    {
+        var count = Phrases.FormatRange(validators.Select(one => (double)one));
+        if (sites.Max() == 1 && count is "0" or "1")
+        {
+            return $"The {adjective} site is {(count == "1" ? "a" : "no")} validator.";
+        }
+
+        var total = sites.Distinct().Count() == 1 ? $"{sites.First()} " : string.Empty;
+        if (total == $"{count} ")
+        {
+            return $"{(count == "2" ? "Both" : $"All {count}")} {adjective} sites are validators.";
+        }
+
+        return $"{count} of the {total}{adjective} sites {(count == "1" ? "is a validator" : "are validators")}.";
+    }
+
+    /// <summary>Returns the noun for the members of a vote among sites.</summary>
+    public static string NameMember(params IEnumerable<ObservedPoint> points) =>
+        points.Any(point => point.Settings.HasFewValidators) ? "validator" : "site";
+
+    /// <summary>Returns a test of whether a site validates in some shard.</summary>
+    public static Func<int, bool> FindValidators(ScenarioSettings settings)
+    {
+        var validators = ShardLayout.OrderFewValidators(settings.World, site: 0).ToHashSet();
+        return site => validators.Count == 0 || validators.Contains(site);
+    }
+
+    private static IEnumerable<string> CountFaulty(ObservedPoint[] points)
+    {
+        (int[] Sites, ScenarioSettings Settings)[] crashes =
+        [
+            .. from point in points
+               let outages = BackboneFile.ListFaults(point.Run.Scenario).Where(one => one.Kind == MecOutage.Entry)
+               let sites = outages.SelectMany(outage => outage.Select.Nodes).Distinct().ToArray()
+               where sites.Length > 0
+               select (sites, point.Settings),
+        ];
+        if (crashes.Length > 0)
+        {
+            var validators = crashes.Select(crash => crash.Sites.Count(FindValidators(crash.Settings)));
+            yield return CountAmong(crashes.Select(crash => crash.Sites.Length), "crashed", validators);
+        }
+
+        ObservedPoint[] attacked = [.. points.Where(point => point.Attacks.MaliciousMecNodes > 0)];
+        int[] counts = [.. attacked.SelectMany(one => one.Counts, (_, run) => run.CompromisedValidators).OfType<int>()];
+        if (counts.Length > 0)
+        {
+            yield return CountAmong(attacked.Select(point => point.Attacks.MaliciousMecNodes), "compromised", counts);
+        }
+    }
+
+    private static string ListNumbers(ResolvedScenario scenario) => ListShards(scenario, site => $"{site}");
+
+    private static string NameValidators(ResolvedScenario scenario)
+    {
+        var world = scenario.Settings.World;
+        if (!world.HasNetwork || world.Sites.Rule == SiteRule.Random)
+        {
+            return ListNumbers(scenario);
+        }
+
+        var (graph, hosts) = BackboneFile.LoadSites(scenario);
+        return ListShards(scenario, site => $"{site} ({graph.Names[hosts[site]]})");
+    }
+
+    private static string ListShards(ResolvedScenario scenario, Func<int, string> name) => string.Join(
+        " | ",
+        ShardLayout.ListFewValidators(scenario.Settings.World).Select(shard => string.Join(", ", shard.Select(name))));
+}

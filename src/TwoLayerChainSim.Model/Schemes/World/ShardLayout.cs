@@ -1,0 +1,91 @@
+namespace TwoLayerChainSim.Model.Schemes;
+
+/// <summary>The sites and the validators of each shard, which the settings alone determine.</summary>
+internal static class ShardLayout
+{
+    /// <summary>Returns the MEC nodes of each area.</summary>
+    public static IEnumerable<IGrouping<int, int>> ListAreas(int shards, int mecNodes) =>
+        Enumerable.Range(0, mecNodes).GroupBy(node => GetArea(node, shards, mecNodes));
+
+    /// <summary>
+    /// Returns a MEC node's area, from 0; there is one area per shard, and their sizes are nearly equal.
+    /// </summary>
+    public static int GetArea(int mecNode, int shards, int mecNodes) => (int)((long)mecNode * shards / mecNodes);
+
+    /// <summary>Returns each task's cells. Without <c>load.tasks</c>, each shard has a task of its own.</summary>
+    public static ImmutableArray<ImmutableArray<int>> ListCellsOfTasks(WorldOptions world)
+    {
+        if (world.Load.Tasks > 0)
+        {
+            return world.Load.CellsOfTasks(world.MecNodes);
+        }
+
+        var size = world.ShardSize;
+        return [.. Enumerable.Range(0, world.Shards)
+            .Select(task => Enumerable.Range(task * size, size).ToImmutableArray())];
+    }
+
+    /// <summary>Returns the sites of each chain of two-layer or FLchain.</summary>
+    public static IEnumerable<ImmutableArray<int>> ListSites(WorldOptions world)
+    {
+        if (world.HasUndividedChain)
+        {
+            return [[.. Enumerable.Range(0, world.MecNodes)]];
+        }
+
+        if (world.Load.Tasks == 0)
+        {
+            return ListCellsOfTasks(world);
+        }
+
+        return world.Gmuc.Chains == ChainMembers.Area
+            ? ListAreas(world.Shards, world.MecNodes).Select(area => area.ToImmutableArray())
+            : ListCellsOfTasks(world).Select(cells => AddNeighbours(cells, world.Gmuc.Members, world.MecNodes));
+    }
+
+    /// <summary>Returns some sites and, if they are too few, those that follow the last, wrapping around.</summary>
+    public static ImmutableArray<int> AddNeighbours(ImmutableArray<int> sites, int least, int mecNodes)
+    {
+        var following = Enumerable.Range(1, mecNodes).Select(i => (sites[^1] + i) % mecNodes).Except(sites);
+        return [.. sites.Concat(following).Take(Math.Max(least, sites.Length))];
+    }
+
+    /// <summary>Returns V of a shard's N sites, those of rank floor(i N / V), in the given order.</summary>
+    /// <remarks>Ranks follow the sites' numbers, so all chains of the same sites have the same validators.</remarks>
+    /// <param name="validators">V; null for all.</param>
+    public static ImmutableArray<int> SelectValidators(ImmutableArray<int> sites, int? validators)
+    {
+        if (validators is not { } count || count >= sites.Length)
+        {
+            return sites;
+        }
+
+        var sorted = sites.Sort();
+        var selected = Enumerable.Range(0, count).Select(i => sorted[i * sites.Length / count]).ToHashSet();
+        return [.. sites.Where(selected.Contains)];
+    }
+
+    /// <summary>Returns the validators of each shard, ascending; no shard if all sites validate.</summary>
+    public static ImmutableArray<int>[] ListFewValidators(WorldOptions world)
+    {
+        if (world.Gmuc.Validators is not { } count || ListSites(world).All(sites => sites.Length <= count))
+        {
+            return [];
+        }
+
+        var shards = ListSites(world).Select(sites => SelectValidators(sites, count).Sort());
+        return [.. shards.DistinctBy(validators => string.Join(' ', validators))];
+    }
+
+    /// <summary>Returns all validators by shard, from the shard of a site on; empty if all sites validate.</summary>
+    public static ImmutableArray<int> OrderFewValidators(WorldOptions world, int site)
+    {
+        if (ListFewValidators(world).Length == 0)
+        {
+            return [];
+        }
+
+        var shards = ListSites(world).OrderByDescending(sites => sites.Contains(site));
+        return [.. shards.SelectMany(sites => SelectValidators(sites, world.Gmuc.Validators).Sort()).Distinct()];
+    }
+}
