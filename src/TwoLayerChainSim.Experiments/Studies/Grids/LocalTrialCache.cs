@@ -12,22 +12,18 @@ internal sealed class LocalTrialCache
 {
     private const int MaxEntries = 500_000;
 
-    private readonly ConcurrentDictionary<LocalTrial, TrialEnd> _outcomes = new();
-    private int _entries;
+    /// <remarks>A thread waits for a trial that another has begun, so the work does not depend on timing.</remarks>
+    private readonly ConcurrentDictionary<LocalTrial, Lazy<TrialEnd>> _outcomes = new();
+    private long _entries;
 
     public TrialEnd GetOrAdd(LocalTrial trial, Func<TrialEnd> simulate)
     {
-        if (_outcomes.TryGetValue(trial, out var outcome))
+        if (_outcomes.TryGetValue(trial, out var known))
         {
-            return outcome;
+            return known.Value;
         }
 
-        outcome = simulate();
-        if (_entries < MaxEntries && _outcomes.TryAdd(trial, outcome))
-        {
-            Interlocked.Increment(ref _entries);
-        }
-
-        return outcome;
+        var own = new Lazy<TrialEnd>(simulate);
+        return Interlocked.Increment(ref _entries) <= MaxEntries ? _outcomes.GetOrAdd(trial, own).Value : own.Value;
     }
 }
