@@ -96,6 +96,9 @@ internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision
     /// <summary>A network file changes neither transfers nor routes, also if only an axis names it.</summary>
     public bool StoresAndForwards => OldestRevision < 8;
 
+    /// <summary>A built-in design keeps its own voters in a variant.</summary>
+    public bool VariantsIgnoreOverrides => ResumedRevision < 8;
+
     /// <summary>Fewer validators are no remedy.</summary>
     public bool PlanKeepsValidators => ResumedRevision < 8;
 

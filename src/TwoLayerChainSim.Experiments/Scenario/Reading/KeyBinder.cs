@@ -19,6 +19,9 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
     /// <summary>The further names that a message about an unknown key may suggest.</summary>
     public IEnumerable<string> OtherNames { get; init; } = [];
 
+    /// <summary>For the keys of a variant, the <c>compare.overrides</c> of its scenario.</summary>
+    public ImmutableArray<string> OuterOverrides { get; init; } = [];
+
     /// <summary>The written value of each key, in table order; null for a key that is not set.</summary>
     public IReadOnlyList<WrittenValue?> Written => _written;
 
@@ -225,9 +228,9 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
         }
     }
 
-    private bool OverridesDesigns(string key) =>
-        _written[table.IndexOf(CompareSettings.OverridesKey)]?.Node is ListNode list
-        && list.Items.OfType<TextNode>().Any(item => item.Value == key);
+    private bool OverridesDesigns(string key) => OuterOverrides.Contains(key)
+        || (_written[table.IndexOf(CompareSettings.OverridesKey)]?.Node is ListNode list
+            && list.Items.OfType<TextNode>().Any(item => item.Value == key));
 
     private bool CheckUnique(string path, TextNode key, Dictionary<string, ValueOrigin> seen)
     {

@@ -11,6 +11,9 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
 
     private readonly List<Variant> _variants = [];
 
+    /// <summary>The keys that keep the scenario's value in a built-in design.</summary>
+    private ImmutableArray<string> Overrides { get; init; } = [];
+
     private bool NamesDesigns => key.Path is Variant.Key or CompareSettings.TradeOffKey;
 
     /// <summary>Replaces the variants of a scenario by those of the command line.</summary>
@@ -25,7 +28,10 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
         var origin = new ValueOrigin(Option);
         var existing = scenario[Variant.Key];
         var parser = new ValueParser(diagnostics) { TimeUnitSeconds = scenario["time-unit"].Value.Number };
-        var reader = new VariantReader(diagnostics, parser, existing.Key);
+        var reader = new VariantReader(diagnostics, parser, existing.Key)
+        {
+            Overrides = scenario.Former.VariantsIgnoreOverrides ? [] : scenario.Settings.Compare.Overrides,
+        };
         if (scenario.Settings.Stress is { Suite: not SuiteVersion.None, Schemes.IsEmpty: false })
         {
             // Put the names of the scenario's variants first, so that the loop below adds them again. Drop the texts
@@ -39,7 +45,7 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
 
         foreach (var text in texts)
         {
-            var known = Find(existing.Value.Variants, text) ?? Find(BuiltInVariants.All, text);
+            var known = Find(existing.Value.Variants, text) ?? reader.FindBuiltIn(text);
             var scheme = SchemeCatalog.Entries.FirstOrDefault(entry => entry.Name == DesignNames.FindId(text));
             var definition = scheme is null ? text : $"{scheme.Style.Label}: scheme={scheme.Name}";
             if (known is not null)
@@ -121,6 +127,10 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
     private static Variant? Find(ImmutableArray<Variant> variants, string nameOrId) =>
         variants.FirstOrDefault(variant => variant.Name == nameOrId || variant.Id == nameOrId);
 
+    private Variant? FindBuiltIn(string nameOrId) => Find(BuiltInVariants.All, nameOrId) is { } design
+        ? design with { Changes = design.Changes.RemoveAll(change => Overrides.Contains(change.Key.Path)) }
+        : null;
+
     /// <summary>Moves the entries that need a translation to a list, and gives other flags their keys.</summary>
     private static SectionNode ExtractFlags(SectionNode section, List<ScenarioOverride> flags)
     {
@@ -158,8 +168,11 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
         Add(name, ParseChanges(binder), [.. isFlag[true]], pairs.Any(pair => pair[0] == Flag.Network.Name));
     }
 
-    private KeyBinder CreateBinder() =>
-        new(ScenarioKeys.Table, diagnostics) { OtherNames = Flag.All.Select(flag => flag.Name) };
+    private KeyBinder CreateBinder() => new(ScenarioKeys.Table, diagnostics)
+    {
+        OtherNames = Flag.All.Select(flag => flag.Name),
+        OuterOverrides = Overrides,
+    };
 
     private void CheckFlags(Variant variant)
     {

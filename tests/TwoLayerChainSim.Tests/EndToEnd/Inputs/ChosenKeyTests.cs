@@ -153,6 +153,18 @@ public class ChosenKeyTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Theory]
+    [InlineData("--variant Mine:scheme=two-layer-robust", "1 voter per site")]
+    [InlineData("--designs two-layer-robust --variant Mine:scheme=flchain", "1 voter per site")]
+    [InlineData("--designs two-layer-robust --shards 1,2", "1 voter per site")]
+    [InlineData("--variant Mine:scheme=two-layer-robust,voters=2", "2 voters per site")]
+    public void The_option_for_voters_reaches_a_robust_design_among_variants(string designs, string expected)
+    {
+        var folder = Ask($"compare {Timed} --devices 16 --voters 1 {designs}");
+
+        Assert.Contains(expected, File.ReadAllText(Path.Combine(folder, "report.html")));
+    }
+
+    [Theory]
     [InlineData("shards=many", "shards: found 'many'")]
     [InlineData("shards=2,gmuc.shards=2", "sets gmuc.shards twice")]
     [InlineData("as-published=true", "write --as-published")]
