@@ -55,9 +55,12 @@ internal sealed class HelpWithExample(ILookup<string, Command> groups) : Synchro
         // An option that refines another, as --trace-node does --trace, is only named in the brief help.
         var refinements = options.Except(execution).Where(option => isBrief
             && options.Any(other => option.Name.StartsWith($"{other.Name}-", StringComparison.Ordinal)));
+
+        // The line of --model-size names --parameters.
+        var ownLines = deployment.Except(columns).Where(option => !isBrief || option.Name != Flag.Parameters.Option);
         (string Heading, IEnumerable<Symbol> Symbols)[] sections =
         [
-            ("Arguments:", command.Arguments), (NameDeployment(command), deployment.Except(columns)),
+            ("Arguments:", command.Arguments), (NameDeployment(command), ownLines),
             ("Options:", options.Except(deployment).Except(execution).Except(refinements)),
             ("Execution and output:", isBrief ? [] : execution), ("Commands:", command.Subcommands),
         ];

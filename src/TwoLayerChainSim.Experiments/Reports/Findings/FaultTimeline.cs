@@ -134,9 +134,12 @@ internal static class FaultTimeline
             places += $" (only no. {Phrases.JoinFirst(kind.Select(one => NameLine(one.Point, one.Fault)))})";
         }
 
-        if (places.Length == 0 && kind.All(one => one.Fault.Name == Flag.Crashed.Name))
+        // Several sites may share the name of a place.
+        int[] counts = [.. kind.Select(one => one.Fault.Select.Nodes.Length)];
+        var hidesSites = places.Length > 0 && counts.Min() > runs.Max(run => run.Places?.Distinct().Count());
+        if (hidesSites || (places.Length == 0 && kind.All(one => one.Fault.Name == Flag.Crashed.Name)))
         {
-            places = $" at {Phrases.Count(kind.Select(one => one.Fault.Select.Nodes.Length), "site")}";
+            places = $" at {Phrases.Count(counts, "site")}{places}";
         }
 
         return kind.Key + places + (missed == 0 ? "" : $" (in {runs.Length - missed} of {runs.Length} runs)");

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Reports.Findings;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
@@ -91,12 +92,10 @@ internal static class ProtocolText
 
     private static IEnumerable<ProtocolUse> ListUses(ObservedPoint point) =>
         from committee in point.Scheme.Committees
-        let use = new ProtocolUse(committee, point.GetProtocol(committee), point.CountMembers(committee))
+        let noun = committee.Members.Contains(FaultTarget.Devices) ? "voter" : ValidatorText.NameMember(point)
+        let use = new ProtocolUse(committee, point.GetProtocol(committee), point.CountMembers(committee), noun)
         where use is { Protocol.Committee: not null, Members: > 0 }
         select use;
 
-    private sealed record ProtocolUse(CommitteeOf Committee, ConsensusEntry Protocol, int Members)
-    {
-        public string Noun => Committee.Members.Contains(FaultTarget.Devices) ? "voter" : "site";
-    }
+    private sealed record ProtocolUse(CommitteeOf Committee, ConsensusEntry Protocol, int Members, string Noun);
 }

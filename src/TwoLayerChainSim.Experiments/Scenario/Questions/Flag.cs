@@ -21,7 +21,8 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
         new("environment", "environment", "name", "Links, devices and model, such as public-5g; see list environment");
 
     public static Flag ModelSize { get; } = new(
-        "model-size", "learning.parameters", "size", "Size of a dense model, such as 5MB. With --tasks, one per task");
+        "model-size", "learning.parameters", "size",
+        "Size of a dense model, such as 5MB, or --parameters. With --tasks, one per task");
 
     public static Flag Parameters { get; } =
         new("parameters", ModelSize.Key, "n", "The same in parameters of 4 bytes, such as 1.6M");
@@ -47,7 +48,7 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
 
     public static Flag Crashed { get; } = new(
         "crashed", "faults", "share|n",
-        "Sites down from episode 2 on, the server's first. Then come any few validators");
+        "Sites down from episode 2, server or validators first");
 
     public static Flag NonIid { get; } =
         new("non-iid", "learning.partition", "", "Devices have unequal shares of the classes (Dirichlet)");

@@ -74,7 +74,13 @@ internal sealed class ShardAnswer(PlanStudy study, ShardResult result) : PlanAns
             var verdict = _survey.Rows.Length == 1 && safest.Shards > 1
                 ? $"{Names(safest)} are not safe."
                 : $"{numbers} is safe, not even {safest.Shards}.";
-            return $"{verdict} {DescribeSafety(safest.Safety!, hasAttackers: true)}";
+            if (safest.Safety!.HasFewValidators)
+            {
+                verdict = $"{Phrases.Count([safest.Safety.Validators], "validator")} cannot keep the chain safe "
+                    + $"with {Names(safest)}.";
+            }
+
+            return $"{verdict} {DescribeSafety(safest.Safety, hasAttackers: true)}";
         }
 
         if (_survey.Safe.IsEmpty)

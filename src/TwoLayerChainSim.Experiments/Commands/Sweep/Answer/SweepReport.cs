@@ -104,12 +104,9 @@ internal sealed class SweepReport(
             let part = ReportContent.FromDetails("trend", changes.OfType<string>())
             select (part with { Figures = [.. DrawMetric(item.Metric, item.Curves)] })
                 .AsSection($"What happens to {PlainNames.NameMetric(item.Metric)}?");
-        var content = new ReportContent(Figures: [], answer);
-        if (Validators is not null && answered.Contains(ValidatorTradeOff.Traffic))
-        {
-            content = new ValidatorAnswer(Validators, Points, axes, labels).Lead(answer);
-        }
-
+        var content = Validators is null
+            ? new ReportContent(Figures: [], answer)
+            : new ValidatorAnswer(Validators, Points, axes, labels).Extend(answer, answered);
         return ReportContent.Join([content, .. sections]);
     }
 

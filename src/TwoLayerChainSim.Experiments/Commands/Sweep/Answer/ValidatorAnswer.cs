@@ -24,11 +24,23 @@ internal sealed class ValidatorAnswer(
            select series.OrderBy(tradeOff.CountValidators).ToArray(),
     ];
 
-    /// <summary>Puts the trade-off before the answer of any sweep, and adds its figure.</summary>
-    public ReportContent Lead(StudyAnswer answer)
+    /// <summary>Adds to the answer of any sweep. If that shows the traffic, the trade-off opens it.</summary>
+    public ReportContent Extend(StudyAnswer answer, Metric[] shown)
     {
+        answer = answer.With(ListCaveats());
+        if (shown.Contains(Metrics.Storage))
+        {
+            const string Text = "Only validators keep the global ledger; run gives each site's disk in site-loads.csv.";
+            answer = answer.With(new StudyFinding("storage", Importance.Setup, Text));
+        }
+
+        if (!shown.Contains(Traffic))
+        {
+            return new ReportContent(Figures: [], answer);
+        }
+
         Figure[] figures = [.. Draw()];
-        answer = answer.With(ListCaveats()) with { FigureId = figures.Length > 0 ? FigureId : answer.FigureId };
+        answer = answer with { FigureId = figures.Length > 0 ? FigureId : answer.FigureId };
         if (DescribeEnds() is { Length: > 0 } verdict)
         {
             // A winner in delay alone would hide what its validators give up.
