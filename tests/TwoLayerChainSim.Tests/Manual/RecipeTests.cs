@@ -31,6 +31,8 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
     [InlineData("How does the delay grow", @"Consensus \d+ 5 [\d.]+ % [\d.]+ %")]
     [InlineData("How many malicious phones", "fall to")]
     [InlineData("What does a blockchain cost", "a server with the same protections .* Central robust falls to")]
+    [InlineData("How many of my sites", "With 4 validators, .* Tolerated .* 1 compromised site cannot break")]
+    [InlineData("What do several rounds", "Delay per episode is best with global chain exchange interval 5")]
     [InlineData("How many shards do I need", "Sites to break one .* An episode of Two-layer takes .* It would take")]
     [InlineData("How much disk", "of storage, .* of traffic and .* per 1,000 episodes.* idle servers.* episodes 2")]
     [InlineData("Which sites of my backhaul", @"Worst link to lose: .* site \d \(Graz\) catches up in")]
@@ -73,7 +75,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
     public void The_other_examples_are_valid()
     {
         using var cli = new CliRunner();
-        Assert.Equal(20, Recipes.Length);
+        Assert.Equal(22, Recipes.Length);
         foreach (var command in ListCommands("Other questions"))
         {
             var result = command[0] is "compare" or "plan" or "sweep" or "map"

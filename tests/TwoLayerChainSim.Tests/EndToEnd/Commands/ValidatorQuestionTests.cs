@@ -61,7 +61,7 @@ public class ValidatorQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy
 
         // 4 × 11 means and 8 models of 6.65 MB, against 12 × 11 means.
         Assert.Matches("^With 4 validators, FLchain robust .* 346 MB .* tolerates 1 .* With 12 .* 879 MB", text);
-        Assert.Equal(4, ResultFolderCheck.Rows(Path.Combine(folder, "figures", "traffic-by-tolerance.csv")).Count());
+        Assert.Equal(4, ResultFolderCheck.Rows(Path.Combine(folder, "figures", "traffic-by-tolerance.csv")).Count);
     }
 
     [Fact]
