@@ -235,7 +235,8 @@ public class RandomQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         }
         else
         {
-            Assert.True(Regex.IsMatch(plan.Text, "No number of shards|^2 shards are not safe"), $"{plan}");
+            const string Unsafe = @"No number of shards|^2 shards are not safe|^\d validators? cannot keep the chain";
+            Assert.True(Regex.IsMatch(plan.Text, Unsafe), $"{plan}");
         }
     }
 

@@ -35,7 +35,8 @@ internal static class ValidatorText
     public static StudyFinding Describe(ResolvedScenario[] scenarios, string owner = "", params string[] further)
     {
         string[] layouts = [.. scenarios.DistinctBy(ListNumbers).Take(MaxLayouts).Select(NameValidators)];
-        var names = $"Validators{owner}: sites {string.Join("; or sites ", layouts)}.";
+        var noun = scenarios.All(one => ShardLayout.ListFewValidators(one.Settings.World) is [[_]]) ? "site" : "sites";
+        var names = $"Validators{owner}: {noun} {string.Join($"; or {noun} ", layouts)}.";
         var brief = layouts.Length == 1 && names.Length <= MaxNamesLength
             ? names
             : $"Validators{owner} are spread evenly over each shard; --verbose names them.";

@@ -153,7 +153,9 @@ internal static partial class PlanWords
     {
         var needed = safety.Capture.NodesToBreakOne;
         var duringOutage = safety.Down > 0 ? ", less any of its sites that are down" : string.Empty;
-        var chooses = safety.HasFewValidators ? $"among the {safety.Validators} validators" : "the sites";
+        var chooses = safety is { HasFewValidators: true, Validators: > 1 }
+            ? $"among the {safety.Validators} validators"
+            : "the sites";
         var chosen = $"An attacker who chooses {chooses} needs {needed} to break a shard{duringOutage}.";
         var sites = CountFaultySites(safety);
         return !hasAttackers ? chosen
