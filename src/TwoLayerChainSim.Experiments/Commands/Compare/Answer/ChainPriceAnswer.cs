@@ -30,13 +30,29 @@ internal sealed class ChainPriceAnswer(ChainPrice price, Legend legend, bool isO
     /// <param name="place">A phrase such as " with 100 sites"; may be empty.</param>
     public string DescribeCost(string place = "")
     {
-        var delays = FormatRange(chain => chain.Mean, seconds => EstimateText.WithUnit(seconds, "s"));
-        var server = price.HasEqualTerms ? "a server with the same protections" : legend.Label(price.Server.Id);
         var added = price.AddsTime
             ? $"adds {EstimateText.WithUnit(price.Chains[0].Mean - price.Server.Mean, "s", digits: 2)}, and "
             : "";
+        return $"{DescribeTimes(place)} The blockchain {added}sends {DescribeTraffic()}.";
+    }
+
+    /// <summary>Gives the times, and the traffic between sites with the validators that cause it.</summary>
+    public string DescribeCostOfValidators()
+    {
+        var counts = price.Chains.Select(chain => price.Point.GetSettings(chain.Id).World).SelectMany(
+            world => ShardLayout.ListSites(world), (world, sites) => world.Gmuc.CountValidators(sites.Length));
+        Metric[] between = [TrafficMetrics.BetweenSites];
+        return $"{DescribeTimes(place: "")} With {Phrases.Count(counts, "validator")}, sites exchange "
+            + $"{FormatRange(chain => MeasureTraffic(chain, between), FormatBytes)} instead of "
+            + $"{FormatBytes(MeasureTraffic(price.Server, between))}.";
+    }
+
+    private string DescribeTimes(string place)
+    {
+        var delays = FormatRange(chain => chain.Mean, seconds => EstimateText.WithUnit(seconds, "s"));
+        var server = price.HasEqualTerms ? "a server with the same protections" : legend.Label(price.Server.Id);
         return $"{Subject} takes {delays} per episode{place}, and {server} "
-            + $"{EstimateText.WithUnit(price.Server.Mean, "s")}. The blockchain {added}sends {DescribeTraffic()}.";
+            + $"{EstimateText.WithUnit(price.Server.Mean, "s")}.";
     }
 
     private static string FormatBytes(double bytes) => ReadableUnit.Format(bytes, "B", digits: 2)!;
@@ -72,7 +88,7 @@ internal sealed class ChainPriceAnswer(ChainPrice price, Legend legend, bool isO
         List<string> clauses = [];
         if (MeasureGrowth(between) >= MinGrowthShare * MeasureGrowth(within))
         {
-            clauses.Add(Describe(between, "between sites") + DescribeValidators());
+            clauses.Add(Describe(between, "between sites"));
         }
 
         if (MeasureGrowth(within) > MinGrowthShare * MeasureGrowth(between))
@@ -81,19 +97,6 @@ internal sealed class ChainPriceAnswer(ChainPrice price, Legend legend, bool isO
         }
 
         return string.Join(", and ", clauses);
-    }
-
-    /// <summary>Names the validators, on which the traffic between sites depends; empty if they differ.</summary>
-    private string DescribeValidators()
-    {
-        var counts =
-            from chain in price.Chains
-            let settings = price.Point.GetSettings(chain.Id)
-            let world = settings.World
-            let sites = settings.HasAreaShards ? ShardLayout.ListSites(world).Max(shard => shard.Length) : 0
-            let validators = Phrases.Count([world.Gmuc.CountValidators(sites)], "validator")
-            select sites == 0 ? "" : $", with {validators}{(sites < world.MecNodes ? " per shard" : "")}";
-        return Phrases.FindCommon(counts) ?? string.Empty;
     }
 
     private double MeasureTraffic(DesignResult design, Metric[] metrics) => metrics.Sum(metric => isOfLastEpisode

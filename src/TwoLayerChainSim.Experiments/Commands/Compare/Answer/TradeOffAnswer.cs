@@ -105,7 +105,7 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
         var (question, verdict) = Price is null
             ? ("Which design is faster?", DescribeSpeeds())
             : ("What does a blockchain cost?",
-                new ChainPriceAnswer(Price, _legend, isOfLastEpisode: true).DescribeCost());
+                new ChainPriceAnswer(Price, _legend, isOfLastEpisode: true).DescribeCostOfValidators());
         var ports = Timed.SelectMany(column => Pairs.SelectMany(pair => TimingNotes.ListPortCaveats(
             column.Points[0], column.Points[0].Rank(Metrics.Delay, pair), _legend, $" with {column.Study.Name}")));
         return new StudyAnswer(verdict, BuildTable())
