@@ -47,6 +47,9 @@ public static class Metrics
         report => report.Delay.Total.TotalSeconds)
     { HasMean = true };
 
+    internal static Metric<EpisodeReport> BytesBetweenSites { get; } =
+        DefineMean("bytes_backbone", "B", "Bytes between MEC nodes.", report => report.Effort.BackboneBits / 8.0);
+
     internal static Metric<EpisodeReport> Upload { get; } = new(
         "delay_upload", "s", "Delay due to sending updates to where they are verified.",
         report => report.Delay.Upload.TotalSeconds)
@@ -202,7 +205,7 @@ public static class Metrics
             report.Effort.DownlinkBits / 8.0),
         DefineMean("bytes_d2d", "B", "Bytes between devices; a broadcast counts once.",
             report => report.Effort.D2dBits / 8.0),
-        DefineMean("bytes_backbone", "B", "Bytes between MEC nodes.", report => report.Effort.BackboneBits / 8.0),
+        BytesBetweenSites,
         BytesTotal,
         LedgerBytes,
         new("energy_mec", "J", "Energy that MEC nodes spend on update checks, consensus and mining.", report =>

@@ -21,7 +21,7 @@ internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scena
     {
         get
         {
-            Metric[] ofValidators = Validators is null ? [] : [Metrics.Delay, ValidatorTradeOff.Traffic];
+            Metric[] ofValidators = Validators is null ? [] : [Metrics.Delay, Metrics.BytesBetweenSites];
             var ofIncentives = IncentiveAxes.ListOpening([.. study.Axes.Select(axis => axis.Key)]);
             return Scenario.Settings.Sweep.Metrics.IsEmpty ? [.. ofIncentives, .. ofValidators] : [];
         }

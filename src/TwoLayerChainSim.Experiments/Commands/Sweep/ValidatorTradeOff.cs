@@ -27,8 +27,6 @@ internal sealed class ValidatorTradeOff
         ];
     }
 
-    public static Metric Traffic { get; } = MetricCatalog.Find("bytes_backbone");
-
     /// <summary>Returns null unless the validators are an axis of their own.</summary>
     public static ValidatorTradeOff? Find(SweepStudy study) =>
         study.Axes.Any(axis => axis.Key == Flag.Validators.Key) ? new(study.Runs.Where(run => !run.IsAside)) : null;

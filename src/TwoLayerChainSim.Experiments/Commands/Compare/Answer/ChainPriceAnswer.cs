@@ -14,6 +14,14 @@ internal sealed class ChainPriceAnswer(ChainPrice price, Legend legend, bool isO
     /// <summary>The share of one kind of added traffic from which the other kind is named too.</summary>
     private const double MinGrowthShare = 0.5;
 
+    private static readonly Metric[] Between = [Metrics.BytesBetweenSites];
+    private static readonly Metric[] Within = TrafficMetrics.WithinSites;
+
+    private bool GrowsWithinSites => MeasureGrowth(Within) > MinGrowthShare * MeasureGrowth(Between);
+
+    private string MediumWithinSites =>
+        price.Point.GetSettings(price.Server.Id).World.IsWired ? " on local cables" : " by radio";
+
     private string Subject => price.Chains.Length == 1 ? legend.Label(price.Chains[0].Id) : "A robust blockchain";
 
     /// <summary>Returns a caveat if a robust blockchain is set only against servers with other settings.</summary>
@@ -28,24 +36,22 @@ internal sealed class ChainPriceAnswer(ChainPrice price, Legend legend, bool isO
     }
 
     /// <param name="place">A phrase such as " with 100 sites"; may be empty.</param>
-    public string DescribeCost(string place = "")
-    {
-        var added = price.AddsTime
-            ? $"adds {EstimateText.WithUnit(price.Chains[0].Mean - price.Server.Mean, "s", digits: 2)}, and "
-            : "";
-        return $"{DescribeTimes(place)} The blockchain {added}sends {DescribeTraffic()}.";
-    }
+    public string DescribeCost(string place = "") =>
+        $"{DescribeTimes(place)} The blockchain {DescribeAddedTime(subject: "")}sends {DescribeTraffic()}.";
 
-    /// <summary>Gives the times, and the traffic between sites with the validators that cause it.</summary>
+    /// <summary>Gives the same cost, with the validators that cause the traffic between sites.</summary>
     public string DescribeCostOfValidators()
     {
         var counts = price.Chains.Select(chain => price.Point.GetSettings(chain.Id).World).SelectMany(
             world => ShardLayout.ListSites(world), (world, sites) => world.Gmuc.CountValidators(sites.Length));
-        Metric[] between = [TrafficMetrics.BetweenSites];
-        return $"{DescribeTimes(place: "")} With {Phrases.Count(counts, "validator")}, sites exchange "
-            + $"{FormatRange(chain => MeasureTraffic(chain, between), FormatBytes)} instead of "
-            + $"{FormatBytes(MeasureTraffic(price.Server, between))}.";
+        var within = GrowsWithinSites ? $" The chain sends {CompareTraffic(Within, MediumWithinSites)}." : "";
+        return $"{DescribeTimes(place: "")} With {Phrases.Count(counts, "validator")}, "
+            + $"{DescribeAddedTime(subject: "it ")}sites exchange {CompareTraffic(Between, place: "")}.{within}";
     }
+
+    private string DescribeAddedTime(string subject) => price.AddsTime
+        ? $"{subject}adds {EstimateText.WithUnit(price.Chains[0].Mean - price.Server.Mean, "s", digits: 2)}, and "
+        : "";
 
     private string DescribeTimes(string place)
     {
@@ -76,28 +82,26 @@ internal sealed class ChainPriceAnswer(ChainPrice price, Legend legend, bool isO
     /// <summary>Describes the traffic between the sites, within them, or both if they grow about equally.</summary>
     private string DescribeTraffic()
     {
-        var isWired = price.Point.GetSettings(price.Server.Id).World.IsWired;
-        Metric[] between = [TrafficMetrics.BetweenSites];
-        var within = TrafficMetrics.WithinSites;
-        double MeasureGrowth(Metric[] metrics) =>
-            Math.Max(0, price.Chains.Max(one => MeasureTraffic(one, metrics)) - MeasureTraffic(price.Server, metrics));
-        string Describe(Metric[] metrics, string place) =>
-            $"{FormatRange(chain => MeasureTraffic(chain, metrics), FormatBytes)} {place} instead of "
-            + FormatBytes(MeasureTraffic(price.Server, metrics));
-
         List<string> clauses = [];
-        if (MeasureGrowth(between) >= MinGrowthShare * MeasureGrowth(within))
+        if (MeasureGrowth(Between) >= MinGrowthShare * MeasureGrowth(Within))
         {
-            clauses.Add(Describe(between, "between sites"));
+            clauses.Add(CompareTraffic(Between, " between sites"));
         }
 
-        if (MeasureGrowth(within) > MinGrowthShare * MeasureGrowth(between))
+        if (GrowsWithinSites)
         {
-            clauses.Add(Describe(within, isWired ? "on local cables" : "by radio"));
+            clauses.Add(CompareTraffic(Within, MediumWithinSites));
         }
 
         return string.Join(", and ", clauses);
     }
+
+    private string CompareTraffic(Metric[] metrics, string place) =>
+        $"{FormatRange(chain => MeasureTraffic(chain, metrics), FormatBytes)}{place} instead of "
+        + FormatBytes(MeasureTraffic(price.Server, metrics));
+
+    private double MeasureGrowth(Metric[] metrics) =>
+        Math.Max(0, price.Chains.Max(one => MeasureTraffic(one, metrics)) - MeasureTraffic(price.Server, metrics));
 
     private double MeasureTraffic(DesignResult design, Metric[] metrics) => metrics.Sum(metric => isOfLastEpisode
         ? price.Point.MeasureLastEpisode(design.Id, metric)

@@ -245,7 +245,7 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
     }
 
     private double MeasureBackbone(string id) =>
-        Timed[0].Points[0].MeasureLastEpisode(id, TrafficMetrics.BetweenSites);
+        Timed[0].Points[0].MeasureLastEpisode(id, Metrics.BytesBetweenSites);
 
     private double MeasureRadio(string id) =>
         TrafficMetrics.WithinSites.Sum(metric => Timed[0].Points[0].MeasureLastEpisode(id, metric));

@@ -6,8 +6,6 @@ namespace TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
 /// <summary>The metrics of traffic between and within the sites.</summary>
 internal static class TrafficMetrics
 {
-    public static Metric BetweenSites { get; } = MetricCatalog.Find("bytes_backbone");
-
     public static Metric Downlink { get; } = MetricCatalog.Find("bytes_downlink");
 
     public static Metric[] WithinSites { get; } =
@@ -15,5 +13,6 @@ internal static class TrafficMetrics
 
     /// <summary>Returns whether a design sends less than half as much between the sites as its rival.</summary>
     public static bool SendsFarLess(this PointResult point, string design, string rival) =>
-        2 * point.MeasureLastEpisode(design, BetweenSites) < point.MeasureLastEpisode(rival, BetweenSites);
+        2 * point.MeasureLastEpisode(design, Metrics.BytesBetweenSites)
+        < point.MeasureLastEpisode(rival, Metrics.BytesBetweenSites);
 }

@@ -12,7 +12,7 @@ internal sealed class ValidatorAnswer(
 {
     private const string FigureId = "traffic-by-tolerance";
 
-    private static Metric Traffic => ValidatorTradeOff.Traffic;
+    private static Metric Traffic => Metrics.BytesBetweenSites;
 
     /// <summary>The working points with a known tolerance, by all else than their validators.</summary>
     private RunKey[][] Series => field ??=

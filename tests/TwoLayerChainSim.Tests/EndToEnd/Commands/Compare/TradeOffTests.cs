@@ -33,6 +33,7 @@ public class TradeOffTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             @"^What does it buy\? \(7 sites .* The robust blockchains keep an accuracy of 0\.[67]\d.* ruined \(0\.1",
             blocks[2]);
         Assert.Matches(@"^With 6 validators, sites exchange \d.*B instead of [\d.]+ .B\.", blocks[1].Split(" s. ")[1]);
+        Assert.Matches(@"B\. The chain sends \d.*B by radio instead of [\d.]+ .B\.", blocks[1]);
         Assert.InRange(answer.Count('\n'), 20, 30);
         Assert.Contains("\n Central robust ", answer);
         Assert.DoesNotContain("Central server", answer);

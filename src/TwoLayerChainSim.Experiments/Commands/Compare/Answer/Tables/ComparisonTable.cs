@@ -120,7 +120,7 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
         if (results.Settings.HasDesigns)
         {
             yield return (BetweenSites,
-                id => Format(_point.FindMean(id, TrafficMetrics.BetweenSites), "B", digits: 2));
+                id => Format(_point.FindMean(id, Metrics.BytesBetweenSites), "B", digits: 2));
             yield return (_point.Settings.World.IsWired ? "Traffic on local cables" : "Traffic by radio",
                 id => Format(TrafficMetrics.WithinSites.Sum(metric => _point.FindMean(id, metric)), "B", digits: 2));
         }
@@ -149,7 +149,7 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
 
     private (string, Func<string, string?>)[] ListCityColumns() =>
     [
-        (BetweenSites, id => Format(_point.MeasureLastEpisode(id, TrafficMetrics.BetweenSites), "B", digits: 2)),
+        (BetweenSites, id => Format(_point.MeasureLastEpisode(id, Metrics.BytesBetweenSites), "B", digits: 2)),
         ("Downlink traffic", id => Format(_point.MeasureLastEpisode(id, TrafficMetrics.Downlink), "B", digits: 2)),
 
         // Designs train different numbers of updates.
