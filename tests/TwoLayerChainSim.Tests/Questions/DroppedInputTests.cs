@@ -7,16 +7,13 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 /// <summary>The rule that an input changes the rows of every design and study, or the answer says it did not.</summary>
 public class DroppedInputTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 {
-    private static readonly string[] KeysOfTraffic =
-        ["compression.bits", "collection.share", "environment", "devices.trace-file"];
+    private static readonly string[] KeysOfTraffic = ["compression.bits", "collection.share", "environment"];
 
     /// <summary>The rows that may stay the same without a word.</summary>
     private static readonly (string Reason, Func<UnchangedRows, bool> Applies)[] Exceptions =
     [
         ("The design lacks a part that another compared design has, such as voters",
             rows => rows.ActsElsewhere && rows.Design?.Reads(rows.Input.Key) == false),
-        ("The named design is also a default one of compare, and the option has removed the others",
-            rows => rows.Input.Option == "--designs blockfl" && rows.AreOf("blockfl-pow") && rows.ActsElsewhere),
         ("Beside attacked designs, the ideal server is defined as the one without attacks and faults",
             rows => rows.ActsElsewhere && rows.Design?.Name == "vanilla-ideal"
                 && rows.Input.Key.Split('.')[0] is "attacks" or "faults"),
@@ -62,6 +59,7 @@ public class DroppedInputTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     [Theory]
     [InlineData("run", "pooled", "gaussian")]
+    [InlineData("run", "pooled", "--traces")]
     [InlineData("run", "local", "aggregation.rule")]
     [InlineData("run", "flchain", "start:~1~h,~stop")]
     [InlineData("run", "flchain-robust", "compression.bits")]

@@ -42,7 +42,7 @@ internal sealed record QuestionInput(string Option, string Key, string Words)
         ["backhaul"] = "200Mbit/s",
         ["traces"] = SensitivityContexts.Trace("phones.csv").Replace(' ', '~'),
         ["episodes"] = "3",
-        ["designs"] = "blockfl",
+        ["designs"] = "blade-fl",
     };
 
     /// <summary>All options, and the keys whose statement is in the answer. DroppedKeyTests has all keys.</summary>

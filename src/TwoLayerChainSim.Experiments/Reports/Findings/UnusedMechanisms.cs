@@ -58,7 +58,7 @@ internal static class UnusedMechanisms
 
     private static IEnumerable<Inactive> FindInactive(ObservedPoint point, bool omitsIgnoredAttacks)
     {
-        var protections = FindDroppedProtections(point).Concat(FindInactiveDefences(point));
+        var protections = FindDroppedSettings(point).Concat(FindInactiveDefences(point));
         if (!point.Scheme.IgnoresAttacks)
         {
             return [.. FindMissedFaults(point), .. FindInactiveAttacks(point), .. protections];
@@ -87,7 +87,7 @@ internal static class UnusedMechanisms
         return ignored is null ? [] : [new($"configured {ignored}", $"a baseline ignores {ignored}")];
     }
 
-    private static IEnumerable<Inactive> FindDroppedProtections(ObservedPoint point)
+    private static IEnumerable<Inactive> FindDroppedSettings(ObservedPoint point)
     {
         if (point.LacksAskedNoise)
         {
@@ -105,6 +105,11 @@ internal static class UnusedMechanisms
         if (dropped.Length > 0)
         {
             yield return new(Phrases.Join(dropped), "a baseline only trains and averages");
+        }
+
+        if (point.Scheme == PooledData.Entry && scenario.IsChosen(Flag.Traces.Key))
+        {
+            yield return new("devices' traces", "the data are at the server already");
         }
     }
 
