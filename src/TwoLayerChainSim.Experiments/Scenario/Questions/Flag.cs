@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Model.Schemes;
+
 namespace TwoLayerChainSim.Experiments.Scenario;
 
 /// <summary>A part of a question: an option, a Python argument, a control or an axis.</summary>
@@ -34,7 +36,7 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
         new("voters", "two-layer.lmuc-committee", "n|all", "Devices that vote at each site of two-layer");
 
     public static Flag Validators { get; } = new(
-        "validators", "gmuc.validators", "n|all", "Sites that vote in each shard of two-layer or FLchain");
+        "validators", SharedKeys.Validators, "n|all", "Sites that vote in each shard of two-layer or FLchain");
 
     public static Flag Tasks { get; } = new("tasks", "load.tasks", "n", "Learning tasks, which divide the devices");
 

@@ -51,16 +51,16 @@ internal sealed class ModelChain : Chain, ISharedChain
         SimulatedWorld world, ImmutableArray<int> sites, string protocol, string name, int? validators = null)
         : base(world, name, ShardLayout.SelectValidators(sites, validators), sites)
     {
-        var nodes = Nodes = [.. Certified.MecNodes!];
+        Nodes = [.. Certified.MecNodes!];
         Sites = sites;
         Protocol = protocol;
-        _backboneNodes = [.. nodes.Select(world.BackboneNode)];
+        _backboneNodes = [.. Nodes.Select(world.BackboneNode)];
 
         // Pipelining is used only if tasks share MEC nodes, as a single task never has two blocks ready. A chained
         // protocol limits its blocks in flight itself, to ChainedBlocks, so it needs no window.
         var committee = ConsensusCatalog.FindCommittee(protocol);
         var isChained = committee.ChainedBlocks > 0 && world.Shared is not null
-            && world.Options.Gmuc.Window != 1 && nodes.Length > 1;
+            && world.Options.Gmuc.Window != 1 && Nodes.Length > 1;
         _window = world.Options.Gmuc.Window ?? (isChained ? int.MaxValue : committee.Window);
         var blocksAtFullLoad = isChained ? Math.Min(_window, committee.ChainedBlocks) : _window;
         _blocksInFlight = new BlocksInFlight(world.Simulator, _window, blocksAtFullLoad);
@@ -75,7 +75,7 @@ internal sealed class ModelChain : Chain, ISharedChain
         }
 
         var sendsToNextLeaderFirst = _window > 1 && world.Options.Chain.Leader == LeaderOrder.Turns;
-        _transport = ChainTransports.CreateBackbone(world, nodes, sendsToNextLeaderFirst);
+        _transport = ChainTransports.CreateBackbone(world, Nodes, sendsToNextLeaderFirst);
         world.Shared?.Add(this);
         world.MecChains.Add(this);
     }

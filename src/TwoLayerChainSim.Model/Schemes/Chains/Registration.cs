@@ -10,11 +10,8 @@ internal static class Registration
 {
     /// <summary>Runs the set-up. The task's first MEC node acts as its publisher.</summary>
     /// <param name="initialModel">The model that the publisher provides.</param>
-    /// <param name="chains">The task's chains, each with the cells whose devices it registers.</param>
-    public static async Task Register(
-        this Episode episode,
-        GlobalModel initialModel,
-        params IEnumerable<(ModelChain Chain, ImmutableArray<int> Cells)> chains)
+    /// <param name="shards">The task's chains, each with the cells whose devices it registers.</param>
+    public static async Task Register(this Episode episode, GlobalModel initialModel, IEnumerable<ShardPart> shards)
     {
         var world = episode.World;
 
@@ -30,16 +27,14 @@ internal static class Registration
             episode.Clock.Finish(Stage.Upload);
         });
 
-        await world.ForEach(chains, async chainAndCells =>
+        await world.ForEach(shards, async shard =>
         {
-            await world.ForEach(chainAndCells.Cells, cell => episode.SendBetweenMecNodes(
-                cell, chainAndCells.Chain.Leader, episode.DevicesIn(cell).Length * messageBits));
+            await world.ForEach(shard.Cells, cell => episode.SendBetweenMecNodes(
+                cell, shard.Chain.Leader, episode.DevicesIn(cell).Length * messageBits));
             episode.Clock.Finish(Stage.CrossChain);
-            var content = CreateFirstBlock(episode, initialModel, chainAndCells.Cells, messageBits);
-            await chainAndCells.Chain.Decide(episode, before: initialModel, next: initialModel, content);
-            await episode.SendFromValidators(
-                new ShardModel(initialModel, Samples: 0, chainAndCells.Chain.ProofBits),
-                new ShardPart(chainAndCells.Chain, chainAndCells.Cells));
+            var content = CreateFirstBlock(episode, initialModel, shard.Cells, messageBits);
+            await shard.Chain.Decide(episode, before: initialModel, next: initialModel, content);
+            await episode.SendFromValidators(new ShardModel(initialModel, Samples: 0, shard.Chain.ProofBits), shard);
             episode.Clock.Finish(Stage.GlobalChain);
         });
 

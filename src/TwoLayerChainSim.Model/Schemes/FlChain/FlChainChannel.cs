@@ -60,8 +60,7 @@ public abstract class FlChainChannel : IScheme
     /// <summary>
     /// Announces the task, registers the devices of its cells on the channel and sends them the initial model.
     /// </summary>
-    public Task SetUp(Episode episode) =>
-        episode.Register(Model, _channels.Select(channel => (channel.Chain, channel.Cells)));
+    public Task SetUp(Episode episode) => episode.Register(Model, _channels);
 
     /// <inheritdoc/>
     public async Task Run(Episode episode)

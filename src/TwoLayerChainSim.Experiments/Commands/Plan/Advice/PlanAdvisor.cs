@@ -74,7 +74,6 @@ internal sealed class PlanAdvisor(
     /// </summary>
     private const int RunsForAchievableDeadline = 59;
 
-
     private readonly bool _confirms = scenario.Settings.Plan.Confirm;
 
     /// <summary>Estimates the number of runs that the advice takes, given whether the search finds an answer.</summary>

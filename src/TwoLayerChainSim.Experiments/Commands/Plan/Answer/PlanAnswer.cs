@@ -69,7 +69,7 @@ internal abstract class PlanAnswer(PlanStudy study, PlanResult result)
         var content = Build(() => sections.TryBuild("the figures", () => DrawCandidates(table), fallback: []));
         var map = sections.TryBuild("the map", DrawMap, fallback: null);
         var members = StudyFinding.From("shard-members", Importance.Setup, Loads?.DescribeShards() ?? string.Empty);
-        var shown = Study.ScenarioOf(result.Chosen ?? State.Candidates[0]);
+        var shown = GetShownScenario();
         StudyFinding[] validators = shown.Settings.HasFewValidators ? [ValidatorText.Describe([shown])] : [];
         var answer = AddSharedParts(content.Answer.With(members).With(validators));
         return content with { Answer = answer, Map = map, LeftOut = sections.LeftOut };
@@ -91,11 +91,9 @@ internal abstract class PlanAnswer(PlanStudy study, PlanResult result)
         return PlanFigures.Build(new MetricTable([.. keys], searchRows), Study, State.Candidates);
     }
 
-    private IReportMap? DrawMap()
-    {
-        var shown = Study.ScenarioOf(result.Chosen ?? State.Candidates[0]);
-        return WorldMap.Create(shown.With(MappedChanges).Scenario!, Loads?.Loads);
-    }
+    private ResolvedScenario GetShownScenario() => Study.ScenarioOf(result.Chosen ?? State.Candidates[0]);
+
+    private IReportMap? DrawMap() => WorldMap.Create(GetShownScenario().With(MappedChanges).Scenario!, Loads?.Loads);
 
     private StudyAnswer AddSharedParts(StudyAnswer answer)
     {
