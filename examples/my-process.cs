@@ -1,4 +1,4 @@
-#:package TwoLayerChainSim@0.9.*
+#:package TwoLayerChainSim@0.10.*
 #:property PublishAot=false
 using SimSharp;
 using TwoLayerChainSim;
