@@ -40,7 +40,7 @@ public class SettingAttribute(string meaning, string source, string minimum = ""
     public string? Unit { get; init; }
 
     /// <summary>
-    /// The word that a user writes to set an optional integer setting to null. The default, <c>all</c>, suits a count
+    /// The word that a user writes to set an optional numeric setting to null. The default, <c>all</c>, suits a count
     /// for which null means no limit.
     /// </summary>
     public string Unset { get; init; } = "all";

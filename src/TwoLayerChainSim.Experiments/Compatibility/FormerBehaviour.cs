@@ -102,6 +102,12 @@ internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision
     /// <summary>Fewer validators are no remedy.</summary>
     public bool PlanKeepsValidators => ResumedRevision < 8;
 
+    /// <summary>The default of <c>consensus.patience</c> is a number.</summary>
+    public bool HasFixedPatience => ResumedRevision < 9;
+
+    /// <summary>Only compromised sites raise the default of <c>consensus.views-max</c>.</summary>
+    public bool ViewLimitIgnoresFaults => OldestRevision < 9;
+
     private int StoredRevision => Stored?.Revision ?? ModelRevision.Current;
 
     private int OldestRevision => Math.Min(StoredRevision, ResumedRevision);

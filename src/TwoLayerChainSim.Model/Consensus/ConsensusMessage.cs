@@ -53,6 +53,9 @@ public interface IProposalBody : IMessageBody
 /// <param name="Content">The value itself, e.g. the block. Only applications read it; protocols do not.</param>
 public sealed record Proposal(Digest Value, long SizeBits, object? Content = null) : IProposalBody
 {
+    /// <summary>The node that first proposed the value, and the time; null if nobody records them.</summary>
+    internal (int Node, SimTime Time)? Origin { get; init; }
+
     Proposal IProposalBody.Proposal => this;
 
     Digest IProposalBody.Vote => Value;

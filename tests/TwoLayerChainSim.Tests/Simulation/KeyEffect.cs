@@ -116,7 +116,7 @@ internal static class KeyEffect
             KeyKind.TextList when key.Path == "devices.cpu-shares" => ["[0.5 GHz=1, 2 GHz=3]"],
             KeyKind.Number => [Scaled(value, 1.3), Scaled(value, 0.7)],
             KeyKind.Whole => [NumberText.FormatShortest(value.Number + 1), NumberText.FormatShortest(value.Number - 1)],
-            KeyKind.WholeOrWord =>
+            KeyKind.WholeOrWord or KeyKind.NumberOrWord =>
                 value.Text == key.Unset ? ["2", "1"] : [NumberText.FormatShortest(value.Number + 1), key.Unset],
             KeyKind.Boolean => [value.Number == 0 ? "true" : "false"],
             KeyKind.Choice => key.Choices.Select(choice => choice.Name).Where(name => name != value.Text),

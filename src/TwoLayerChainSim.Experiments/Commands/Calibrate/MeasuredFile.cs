@@ -222,7 +222,7 @@ internal sealed partial class MeasuredFile
     private string ToScenarioText(int line, string key, string cell) => ScenarioKeys.Get(key).Kind switch
     {
         KeyKind.Whole or KeyKind.WholeOrWord => RemoveZeroFraction(ToPlainNumber(line, key, cell)),
-        KeyKind.Number or KeyKind.Quantity => ToPlainNumber(line, key, cell),
+        KeyKind.Number or KeyKind.NumberOrWord or KeyKind.Quantity => ToPlainNumber(line, key, cell),
         KeyKind.Text => RemoveZeroFraction(cell),
         KeyKind.Boolean => RemoveZeroFraction(cell) switch { "1" => "true", "0" => "false", _ => cell },
         _ => cell,
@@ -242,6 +242,7 @@ internal sealed partial class MeasuredFile
     /// <summary>Returns false for lists, such as 3,5, and for texts. They say nothing about the decimal sign.</summary>
     private static bool IsNumberColumn(string name) => ScenarioKeys.IsKey(name)
         ? ScenarioKeys.Get(name).Kind is KeyKind.Whole or KeyKind.WholeOrWord or KeyKind.Number or KeyKind.Quantity
+            or KeyKind.NumberOrWord
         : name is "value" or "fit";
 
     /// <summary>Turns 4.0 into 4. pandas writes whole numbers in that way if their column has an empty cell.</summary>

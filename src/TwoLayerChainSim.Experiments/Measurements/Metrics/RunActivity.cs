@@ -58,6 +58,10 @@ internal sealed record RunActivity(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ShortTimeout? ShortTimeout { get; init; }
 
+    /// <inheritdoc cref="ActivityCounter.ReachedLimit"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public WaitLimit? ReachedLimit { get; init; }
+
     /// <summary>The means of single sites that a colluding MEC node computed.</summary>
     public int ForgedMeans { get; init; }
 
@@ -139,6 +143,7 @@ internal sealed record RunActivity(
             AttackersUsed = reports.Max(report => 1 - report.Counts.MaliciousKeptOut) ?? 0,
             LeaderChanges = LeaderChanges.Combine(counters.Select(counter => counter.LeaderChanges)),
             ShortTimeout = FindShortTimeout(counters, reports),
+            ReachedLimit = counters.Min(counter => counter.ReachedLimit),
             ForgedMeans = counters.Sum(counter => counter.ForgedMeans),
             NamesDropped = counters.Any(counter => counter.NamesDropped),
             HasRuleScored = counters.Any(counter => counter.HasRuleScored),

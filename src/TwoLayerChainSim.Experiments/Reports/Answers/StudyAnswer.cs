@@ -176,6 +176,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
             .. Caveat.From(CaveatKind.Tolerance, ToleranceText.DescribeExcesses(points)),
             .. Caveat.From(CaveatKind.LeaderTimeout, ProtocolText.DescribeTimeout(points)),
             .. Caveat.From(CaveatKind.ShortTimeout, ProtocolText.DescribeShortTimeouts(points)),
+            .. Caveat.From(CaveatKind.ShortTimeout, ProtocolText.DescribeReachedLimits(points)),
             .. Caveat.From(CaveatKind.CompromisedSite, ToleranceText.DescribeBadSite(points)),
             .. Caveat.From(CaveatKind.LessWork, StatusText.DescribeUntrained(points)),
             .. ReferenceDataCaveat.List(points.Where(point => point.HasAttackingDevices)),

@@ -98,7 +98,7 @@ internal static class FaultTimeline
         // The episodes of a chain that has stopped last as long as its timeouts, which says nothing about the design.
         string FormatDelay(List<Episode> phase) => hasStopped && phase[0].HasStalled && phase == phases[^1]
             ? "stopped"
-            : $"{EstimateText.Significant(phase.Average(one => one.Seconds), digits: 3)} s";
+            : EstimateText.Seconds(phase.Average(one => one.Seconds));
         Column<List<Episode>>[] ofFaults =
             [new("Faults", phase => phase[0].Faults.Length > 0 ? phase[0].Faults : "none")];
         var table = ResultTable.Of<List<Episode>>(

@@ -42,7 +42,7 @@ internal static class ProtocolText
         var length = string.Join(" to ", ends.Select(EstimateText.Seconds).Distinct());
         var electing = faulty.SelectMany(ListUses).FirstOrDefault(use => use.Protocol.Committee!.HoldsElections);
         var spread = electing is null ? "" : $", in {electing.Protocol.Label} up to twice that";
-        var timeout = $"A failed leader costs a timeout of {length}{spread}.";
+        var timeout = $"A failed leader costs a timeout of {length}{spread}.{DescribeDoubling(faulty)}";
         if (faulty.FirstOrDefault(WouldGainFromElection) is not { } repeating)
         {
             return timeout;
@@ -63,6 +63,24 @@ internal static class ProtocolText
         let enough = EpisodesPerTimeout * late.Max(one => one.Timeout.LongestEpisodeSeconds)
         select $"{designs} gave up blocks without any fault, because votes took longer than the timeout of {current}. "
             + $"Add --set {late.Key}={NumberText.FormatShortest(RoundUp(enough))}s.";
+
+    /// <summary>Names the limits at which chains of sites gave up, although they had a quorum without faults.</summary>
+    public static IEnumerable<string> DescribeReachedLimits(IEnumerable<ObservedPoint> points) =>
+        from point in points
+        from limit in point.Counts.Select(run => run.ReachedLimit).OfType<WaitLimit>()
+        group point.Label by limit into designs
+        select $"{Phrases.JoinFirst(designs)} had a quorum of working sites, but gave up blocks at the limit of "
+            + (designs.Key == WaitLimit.Patience
+                ? "consensus.patience. Add --set consensus.patience=auto to wait for a working leader."
+                : "consensus.views-max. A higher limit tries more leaders, but does not repair faulty links.");
+
+    /// <summary>Returns a further sentence if failed leaders in a row have doubled the timeout.</summary>
+    private static string DescribeDoubling(ObservedPoint[] faulty)
+    {
+        var doubling = faulty.Where(point => point.Settings.World.Chain.ViewGrowth == ViewGrowth.Doubling);
+        var inARow = LeaderChanges.Combine(doubling.Select(FindChanges))?.MostInARow;
+        return inARow > 1 ? $" Up to {inARow} failed in a row, and each doubles it (consensus.view-growth)." : "";
+    }
 
     private static string ChooseTimeoutKey(ObservedPoint point, ShortTimeout timeout) =>
         timeout.IsLocal && point.Settings.Schemes.TwoLayer.LocalViewTimeoutUnits > 0

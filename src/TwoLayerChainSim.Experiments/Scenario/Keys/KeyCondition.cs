@@ -120,5 +120,5 @@ internal sealed record KeyTerm(string Key, bool IsNot, ImmutableArray<string> Va
 
     private static bool HasNumber(ScenarioKey key, ScenarioValue value) =>
         key.Kind is KeyKind.Quantity or KeyKind.Number or KeyKind.Whole
-        || (key.Kind == KeyKind.WholeOrWord && value.Text != key.Unset);
+        || (key.IsOptionalNumber && value.Text != key.Unset);
 }

@@ -10,6 +10,7 @@ internal enum KeyKind
     Number,
     Whole,
     WholeOrWord,
+    NumberOrWord,
     Boolean,
     Choice,
     ChoiceList,
@@ -70,7 +71,7 @@ internal sealed record ScenarioKey
     public ImmutableArray<KeyChoice> Choices { get; init; } = [];
 
     /// <summary>
-    /// The word that a <see cref="KeyKind.WholeOrWord"/> key accepts in place of a number. It sets the key's property
+    /// The word that a key with <see cref="IsOptionalNumber"/> takes in place of a number. It sets the key's property
     /// to null.
     /// </summary>
     public string Unset { get; init; } = "all";
@@ -103,6 +104,7 @@ internal sealed record ScenarioKey
         KeyKind.Quantity => $"{Minimum} to {Maximum} (unit: {Dimension!.UnitList})",
         KeyKind.Number => $"a number from {Minimum} to {Maximum}",
         KeyKind.Whole => $"a whole number from {Minimum} to {Maximum}",
+        KeyKind.NumberOrWord => $"{Unset}, or a number from {Minimum} to {Maximum}",
         KeyKind.WholeOrWord => $"{Unset}, or a whole number from {Minimum} to {Maximum}",
         KeyKind.Boolean => "true or false",
         KeyKind.Choice => ChoiceNames,
@@ -132,6 +134,9 @@ internal sealed record ScenarioKey
     /// <summary>True if the numbers lie between 0 and 1, and so may be written as percentages.</summary>
     public bool IsShare => Kind is KeyKind.Number or KeyKind.NumberList && Maximum == "1" && !Minimum.StartsWith('-');
 
+    /// <summary>True if the key takes a number or the word <see cref="Unset"/>.</summary>
+    public bool IsOptionalNumber => Kind is KeyKind.WholeOrWord or KeyKind.NumberOrWord;
+
     /// <summary>Whether a value is a list in brackets.</summary>
     public bool IsList =>
         Kind is KeyKind.ChoiceList or KeyKind.TextList or KeyKind.WholeList or KeyKind.NumberList or KeyKind.FaultList
@@ -145,7 +150,7 @@ internal sealed record ScenarioKey
     public string Respell(string text) => Kind switch
     {
         KeyKind.Choice or KeyKind.ChoiceList => Spelling.MatchCase(text, Choices.Select(choice => choice.Name)),
-        KeyKind.WholeOrWord => Spelling.MatchCase(text, [Unset]),
+        _ when IsOptionalNumber => Spelling.MatchCase(text, [Unset]),
         _ => text,
     };
 

@@ -63,6 +63,7 @@ internal static class ScenarioSchema
         },
         KeyKind.Number => DescribeNumber(key),
         KeyKind.Whole => DescribeRange("integer", key),
+        KeyKind.NumberOrWord => DescribeEither(DescribeRange("number", key), new() { ["const"] = key.Unset }),
         KeyKind.WholeOrWord => DescribeEither(DescribeRange("integer", key), new() { ["const"] = key.Unset }),
         KeyKind.Boolean => new() { ["type"] = "boolean" },
         KeyKind.Choice => DescribeChoices(key),

@@ -38,6 +38,7 @@ internal sealed partial record Setting(ScenarioKey Key, PropertyInfo Property, F
 
             // Unset is the word that the key accepts in place of a number, such as "all".
             KeyKind.WholeOrWord => value.Text == Key.Unset ? null : (int)value.Number,
+            KeyKind.NumberOrWord => value.Text == Key.Unset ? null : value.Number,
             KeyKind.FaultList => value.Faults,
             KeyKind.Variants => value.Variants,
             KeyKind.Command => new ProgramCommand(value.Items, value.Folder),
@@ -148,6 +149,7 @@ internal sealed partial record Setting(ScenarioKey Key, PropertyInfo Property, F
             _ when hasUnit => KeyKind.Quantity,
             _ when type == typeof(bool) => KeyKind.Boolean,
             _ when type == typeof(int?) => KeyKind.WholeOrWord,
+            _ when type == typeof(double?) => KeyKind.NumberOrWord,
             _ when type == typeof(string) => GetTextKind(setting.Form),
             _ when type == typeof(double) || type == typeof(float) => KeyKind.Number,
             _ => KeyKind.Whole,

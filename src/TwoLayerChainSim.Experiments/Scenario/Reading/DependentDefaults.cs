@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Scenario.Environments;
+using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.BladeFl;
@@ -29,6 +30,8 @@ internal sealed class DependentDefaults
     private const string TrainSamples = "learning.train-samples";
 
     private static readonly string[] SizeKeys = ["network.mec-nodes", "network.devices-per-mec"];
+    private static readonly string[] SiteProtocolKeys =
+        ["gmuc.consensus", "flchain.consensus", "crowdsensing.consensus"];
 
     /// <summary>The adjusted values by key, in SI units.</summary>
     private readonly Dictionary<string, double> _changed = [];
@@ -59,7 +62,7 @@ internal sealed class DependentDefaults
         }
 
         scenario = RestorePortOfEnvironment(scenario);
-        var changed = new DependentDefaults(scenario).FitAll();
+        var changed = new DependentDefaults(scenario).FitAll(former);
         return changed.Count == 0 ? scenario : new ResolvedScenario([.. scenario.Values.Select(Adjust)]);
 
         ResolvedValue Adjust(ResolvedValue value) => changed.TryGetValue(value.Key.Path, out var number)
@@ -103,7 +106,7 @@ internal sealed class DependentDefaults
     }
 
     /// <summary>Computes all adjustments and returns the new values by key.</summary>
-    private Dictionary<string, double> FitAll()
+    private Dictionary<string, double> FitAll(FormerBehaviour former)
     {
         var world = _scenario.Settings.World;
         FitLimits("devices.cpu-min", "devices.cpu-max");
@@ -113,9 +116,7 @@ internal sealed class DependentDefaults
         FitHotSpot(world.Placement.Kind == PlacementKind.HotSpot);
         FitIncentives(world);
         FitTrainingSamples(world);
-
-        // All compromised sites may lead in a row, and then ask for one more view, without stopping their committee.
-        Set(ViewsMax, Math.Max(Number(ViewsMax), world.Attacks.MaliciousMecNodes + 1));
+        FitWaitLimits(world, former);
         if (!world.Load.Parameters.IsEmpty)
         {
             // Estimates and checks before a run are then made for the largest task.
@@ -128,6 +129,32 @@ internal sealed class DependentDefaults
         }
 
         return _changed;
+    }
+
+    private void FitWaitLimits(WorldOptions world, FormerBehaviour former)
+    {
+        // All faulty sites may lead in a row, and then ask for one more view, without stopping their committee.
+        var faultyLeaders = former.ViewLimitIgnoresFaults ? 0 : CountFaultyLeaders(world);
+        Set(ViewsMax, Math.Max(Number(ViewsMax), Math.Max(faultyLeaders, world.Attacks.MaliciousMecNodes) + 1));
+        if (former.HasFixedPatience)
+        {
+            Set("consensus.patience", ChainOptions.UsualPatience);
+        }
+    }
+
+    /// <summary>Returns an upper bound on the faulty leaders in a row of a chain of sites that has a quorum.</summary>
+    private int CountFaultyLeaders(WorldOptions world)
+    {
+        var victims = _scenario.Settings.Faults.Sum(fault => fault.Spec.CountFaultySites(world.MecNodes));
+        var faulty = victims + world.Attacks.MaliciousMecNodes + world.Attacks.MalfunctioningMecNodes;
+        if (faulty == 0)
+        {
+            return 0;
+        }
+
+        var repeatedDraws = SiteProtocolKeys.Max(
+            key => ConsensusCatalog.FindCommittee(_scenario[key].Value.Text).MaxConsecutiveFaultyLeaders);
+        return Math.Min(faulty, world.MecNodes / 2) + repeatedDraws;
     }
 
     /// <summary>Generates enough samples for all devices and validation sets, unless that exceeds the limit.</summary>

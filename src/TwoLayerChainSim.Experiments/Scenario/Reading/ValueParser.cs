@@ -51,11 +51,9 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
         return key.Kind switch
         {
             KeyKind.Quantity => ParseQuantity(key, text),
-            KeyKind.Number => ParseNumber(key, text, isWhole: false),
-            KeyKind.Whole => ParseNumber(key, text, isWhole: true),
-            // Unset is the word that the key accepts in place of a number, such as "all".
-            KeyKind.WholeOrWord =>
-                key.Respell(text.Value) == key.Unset ? CreateWord(key.Unset) : ParseNumber(key, text, isWhole: true),
+            _ when key.IsOptionalNumber && key.Respell(text.Value) == key.Unset => CreateWord(key.Unset),
+            KeyKind.Number or KeyKind.NumberOrWord => ParseNumber(key, text, isWhole: false),
+            KeyKind.Whole or KeyKind.WholeOrWord => ParseNumber(key, text, isWhole: true),
             KeyKind.Boolean => ParseBoolean(key, text),
             KeyKind.Choice => ParseChoice(key, text),
             KeyKind.Name when key.IsChoice(text.Value) => CreateWord(text.Value),
@@ -129,7 +127,7 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
         {
             return Reject(
                 key, node, objection,
-                key.Kind == KeyKind.WholeOrWord ? Suggestion.FindClosest(node.Value, [key.Unset]) : null);
+                key.IsOptionalNumber ? Suggestion.FindClosest(node.Value, [key.Unset]) : null);
         }
 
         if (isWhole && !WholeNumber().IsMatch(node.Value))

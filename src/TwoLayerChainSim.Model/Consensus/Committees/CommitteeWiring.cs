@@ -82,4 +82,7 @@ public sealed record CommitteeMember(int Node, IReplicaApplication Application, 
     /// which it ends. Further calls for that height do not restart it. Null (the default) if validation takes no time.
     /// </summary>
     internal Func<int, SimTime>? StartValidation { get; init; }
+
+    /// <summary>Returns true if the member is awaited throughout, or if its fault has not yet begun.</summary>
+    internal bool IsAwaitedAt(SimTime time) => IsAwaited || FaultyFrom > time;
 }

@@ -93,6 +93,24 @@ public sealed record FaultSpec
     /// <summary>Returns true if the fault may be active in an episode at some time between two instants.</summary>
     public bool MayBeOn(int episode, SimTime first, SimTime last) =>
         !IsNothing && episode >= FirstEpisode && episode <= LastEpisode && Window.Start <= last && Window.End > first;
+
+    /// <summary>Returns an upper bound on the number of sites that the fault keeps from leading their chain.</summary>
+    internal int CountFaultySites(int sites)
+    {
+        if (Kind == LinkOutage.Entry)
+        {
+            // One cut link can separate any number of sites.
+            return sites;
+        }
+
+        if (On is FaultTarget.Devices or FaultTarget.MaliciousDevices or FaultTarget.Links)
+        {
+            return 0;
+        }
+
+        var listed = Select.Nodes.Length + Select.Names.Length;
+        return Math.Min(sites, Select.Count + Rounding.Nearest(Select.Fraction * sites) + listed);
+    }
 }
 
 /// <summary>The population from which a fault chooses its victims.</summary>

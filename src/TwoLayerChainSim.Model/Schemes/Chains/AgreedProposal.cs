@@ -52,6 +52,7 @@ internal static class BlockProposals
         }
 
         var later = block.Header.Time + new Engine.SimDuration(VariantNanoseconds);
-        return (block with { Header = block.Header with { Time = later } }).ToProposal(proposal.SizeBits);
+        var variant = block with { Header = block.Header with { Time = later } };
+        return proposal with { Value = variant.Digest, Content = variant };
     }
 }

@@ -84,6 +84,9 @@ internal sealed class BlockInFlight(BlockInFlight? parent, Completion? previousE
     /// <summary>The block as a correct leader proposes it.</summary>
     public Block? Proposed { get; set; }
 
+    /// <summary>The draft on which the committee has agreed; null without a decision.</summary>
+    public Block? Decided { get; set; }
+
     /// <summary>The parent block as proposed; null if the parent is the last appended block.</summary>
     public Block? Parent => _parent?.Proposed;
 
@@ -103,10 +106,9 @@ internal sealed class BlockInFlight(BlockInFlight? parent, Completion? previousE
     }
 
     /// <summary>Records the result, and lets the next block return from <see cref="WaitForTurn"/>.</summary>
-    /// <param name="block">The block that was appended, or null if none was.</param>
-    public void End(Block? block)
+    public void End()
     {
-        _isLostOrChanged = block is null || block.Header != Proposed!.Header;
+        _isLostOrChanged = Decided?.Header != Proposed!.Header;
 
         // An ended block no longer depends on its parent. Dropping the link keeps the list of ancestors short.
         _parent = null;

@@ -30,7 +30,7 @@ internal class Chain(
     protected SimulatedWorld World => world;
 
     /// <summary>Builds a block on top of the last appended one, with the current time.</summary>
-    /// <param name="proposer">The node number of the proposer.</param>
+    /// <param name="proposer">The node number of the miner, or of the expected leader of a committee.</param>
     /// <param name="entries">Lists of entries, which the block holds one after the other.</param>
     public Block Propose(int proposer, params ImmutableArray<Transaction>[] entries) =>
         ProposeAfter(null, proposer, entries);
@@ -62,8 +62,17 @@ internal class Chain(
 
         var faults = new List<FaultScene>();
         var wiring = ApplyFaults(episode, request, members, faults);
+        if (wiring.HasFaults && mecNodes is not null && world.Options.Chain.FixedPatience is null)
+        {
+            // The longer wait may reach faults that begin later.
+            request = request with { Options = request.Options with { WaitsWithQuorum = true } };
+            faults.Clear();
+            wiring = ApplyFaults(episode, request, members, faults);
+        }
+
         var startedAt = world.Simulator.Now;
         var (committeeRun, heightInRun, outcome) = await RunConsensus(request, wiring, members);
+        var hadToleratedFaults = mecNodes is not null && wiring.HasFaults && committeeRun.HasFaultlessQuorum;
         faults.ForEach(fault => fault.Finish(world.Simulator.Now));
         _audit.NoteVote(mecNodes is null ? null : SiteVote.Count(world, request.Options.Protocol, wiring, members));
         episode.Observer?.Invoke(new VoteHeld(
@@ -86,6 +95,10 @@ internal class Chain(
             {
                 RecordFailure(episode, request, wiring, committeeRun, outcome);
                 TimeoutCheck.NoteIfShort(episode, request.Layer == ChainLayers.Local, request.Options, wiring, outcome);
+                if (hadToleratedFaults)
+                {
+                    TimeoutCheck.NoteIfImpatient(episode, request.Options, outcome);
+                }
             }
 
             return null;
@@ -108,7 +121,9 @@ internal class Chain(
         }
 
         var proposal = outcome.Decisions[0].Proposal;
-        var certified = (Block)proposal.Content! with { Certificate = committeeRun.Certify(heightInRun) };
+        request.InFlight?.Decided = (Block)proposal.Content!;
+        var block = BlockAuthorship.Complete(proposal, parent: _blocks.Head);
+        var certified = block with { Certificate = committeeRun.Certify(heightInRun, block.Digest) };
         if (request.IsChargedToEpisode)
         {
             episode.Traffic.LedgerBits +=
@@ -159,8 +174,8 @@ internal class Chain(
     {
         var now = world.Simulator.Now;
         var isGlobal = request.Layer == ChainLayers.Global;
-        var scene = new CommitteeScene(
-            name, request.Layer, episode.Number, episode.StartedAt, now, LatestEnd: now + request.Options.LongestWait)
+        var longestWait = request.Options.WaitsWithQuorum ? request.Options.AllTimeouts : request.Options.LongestWait;
+        var scene = new CommitteeScene(name, request.Layer, episode.Number, episode.StartedAt, now, now + longestWait)
         {
             FirstLeader = request.Options.FirstLeader,
             Misbehaves = node => Misbehaves(episode, node),
@@ -184,14 +199,15 @@ internal class Chain(
     private Task<BlockOutcome> RunConsensus(
         DecisionRequest request, CommitteeWiring wiring, ImmutableArray<CommitteeMember> originalMembers)
     {
+        var tracked = BlockAuthorship.Track(wiring, world.Simulator);
         if (request.Pipeline is null)
         {
-            return BlockPipeline.DecideAlone(world.Simulator, request.Options, wiring);
+            return BlockPipeline.DecideAlone(world.Simulator, request.Options, tracked);
         }
 
         // The block is attacked if applying the faults has replaced a member by an incorrect one.
         var isAttacked = wiring.Members.Where((member, i) => !member.IsCorrect && member != originalMembers[i]).Any();
-        return request.Pipeline.Decide(request.Options, wiring, isAttacked);
+        return request.Pipeline.Decide(request.Options, tracked, isAttacked);
     }
 
     /// <summary>Adds a decision's messages, energy, traffic and view changes to the episode.</summary>

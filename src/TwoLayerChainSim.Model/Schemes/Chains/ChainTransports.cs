@@ -47,6 +47,22 @@ internal static class ChainTransports
         return load;
     }
 
+    /// <summary>Creates the client that waits for replies to a block; null if the scenario has none.</summary>
+    public static ChainClient? CreateClient(SimulatedWorld world, ImmutableArray<int> nodes, string protocol, int turn)
+    {
+        var chain = world.Options.Chain;
+        if (chain.Client.Length == 0)
+        {
+            return null;
+        }
+
+        var clientNode = world.Topology.Backbone.Names.Find(chain.Client)!.Value;
+        var delays = world.Streams.Stream("client", nodes[0], turn);
+        return new ChainClient(
+            chain.Replies > 0 ? chain.Replies : ConsensusCatalog.FindCommittee(protocol).Faults(nodes.Length) + 1,
+            member => world.Backbone.SampleTime(world.BackboneNode(nodes[member]), clientNode, chain.VoteBits, delays));
+    }
+
     /// <summary>
     /// Creates a transport that gives each message a random delay and has no queues, which is faster to simulate. It
     /// replaces the backbone only in a full mesh, where each pair of members has its own link and waiting is

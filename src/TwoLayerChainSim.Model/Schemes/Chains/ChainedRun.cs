@@ -68,11 +68,8 @@ internal sealed class ChainedRun(
             Start();
         }
 
-        if (options.Patience > SimDuration.Zero)
-        {
-            simulator.After(options.Patience, () => StopIfUndecided(slot));
-        }
-
+        bool MayStillDecide() => slot.Outcome is null && !HasQuorum(slot) && _run!.HasFaultlessQuorum;
+        TimeLimit.Start(simulator, options, MayStillDecide, () => StopIfUndecided(slot));
         await slot.Done;
         return new BlockOutcome(_run!, slot.Height, slot.Outcome!);
     }
@@ -139,17 +136,10 @@ internal sealed class ChainedRun(
         return decidedByCorrectMember.Count(hasDecided => hasDecided) >= needed;
     }
 
-    /// <summary>
-    /// Checks whether a block must wait for this replica's decision. The wiring marks the correct replicas that are
-    /// expected to decide. Any other replica is awaited only until its fault begins.
-    /// </summary>
-    private bool IsAwaited(int replica) =>
-        wiring.Members[replica].IsAwaited || wiring.Members[replica].FaultyFrom > simulator.Now;
-
     /// <summary>Checks that all awaited replicas have decided the block; false if none is awaited.</summary>
     private bool HaveAllAwaitedDecided(Slot slot)
     {
-        bool[] decidedByAwaited = [.. slot.HasDecided.Where((_, replica) => IsAwaited(replica))];
+        bool[] decidedByAwaited = [.. slot.HasDecided.Where((_, i) => wiring.Members[i].IsAwaitedAt(simulator.Now))];
         return decidedByAwaited.Length > 0 && decidedByAwaited.All(hasDecided => hasDecided);
     }
 
@@ -170,7 +160,7 @@ internal sealed class ChainedRun(
     {
         if (slot.Outcome is null)
         {
-            _run!.Stop("no decision in time");
+            _run!.Stop(TimeLimit.Reason);
         }
     }
 

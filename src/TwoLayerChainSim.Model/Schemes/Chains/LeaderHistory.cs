@@ -9,8 +9,18 @@ internal sealed class LeaderHistory(ChainOptions chain)
     private readonly HashSet<int> _replacedNodes = [];
     private int? _nodeInOffice;
 
-    /// <summary>Returns the replica index of the leader that stays in office; null if there is none.</summary>
-    /// <param name="nodes">The node numbers of the next committee, by replica index.</param>
+    /// <summary>Lists the node numbers of the members that may lead, in the order of their turns.</summary>
+    public static int[] ListLeaders(string protocolName, IReadOnlyList<CommitteeMember> members)
+    {
+        var protocol = ConsensusCatalog.FindCommittee(protocolName);
+        var leaders = protocol.RanksLeaders
+            ? members.OrderByDescending(protocol.Merit).Take(protocol.Voters(members.Count))
+            : members;
+        return [.. leaders.Select(member => member.Node)];
+    }
+
+    /// <summary>Returns the turn of the leader that stays in office; null if there is none.</summary>
+    /// <param name="nodes">The node numbers of the next committee, in the order of their turns.</param>
     public int? FindElected(IEnumerable<int> nodes)
     {
         if (chain.Leader != LeaderOrder.Elected || _nodeInOffice is not { } node)
@@ -26,15 +36,16 @@ internal sealed class LeaderHistory(ChainOptions chain)
     public LeaderChanges? Record(
         CommitteeOptions options, IReadOnlyList<CommitteeMember> members, ConsensusOutcome outcome)
     {
-        _nodeInOffice = members[FindLastLeader(options, outcome) % members.Count].Node;
+        var leaders = ListLeaders(options.Protocol, members);
+        _nodeInOffice = leaders[FindLastLeader(options, outcome) % leaders.Length];
         if (outcome.ViewChanges == 0)
         {
             return null;
         }
 
         var seconds = options.BaseTimeout.TotalSeconds;
-        var isRepeated = !_replacedNodes.Add(members[options.FirstLeader].Node);
-        return new LeaderChanges(seconds, seconds, isRepeated);
+        var isRepeated = !_replacedNodes.Add(leaders[options.FirstLeader % leaders.Length]);
+        return new LeaderChanges(seconds, seconds, isRepeated, outcome.ViewChanges);
     }
 
     private static int FindLastLeader(CommitteeOptions options, ConsensusOutcome outcome)

@@ -105,6 +105,10 @@ internal sealed class ModelChain : Chain, ISharedChain
     /// <inheritdoc/>
     public SimDuration BusyTime => _blocksInFlight.BusyTime;
 
+    /// <summary>Returns the MEC node that gathers the next block's entries: the first leader that is up.</summary>
+    public int FindRunningLeader(Episode episode) =>
+        Nodes.Skip(GetLeaderIndex(_turn)).Concat(Nodes).FirstOrDefault(episode.IsUp, defaultValue: Leader);
+
     /// <summary>Estimates the chain's maximum throughput. Afterwards the world cannot be used for a run.</summary>
     public ChainBound Bound()
     {
@@ -215,7 +219,7 @@ internal sealed class ModelChain : Chain, ISharedChain
         }
 
         _blocksInFlight.End(inFlight);
-        inFlight.End(block);
+        inFlight.End();
         if (_awaitedByNextLeader == inFlight)
         {
             _awaitedByNextLeader = null;
@@ -303,7 +307,7 @@ internal sealed class ModelChain : Chain, ISharedChain
             Members = Nodes.Select(node => CreateMember(node) with { Processor = World.Shared?.Processors[node] }),
             Transport = _transport,
             FaultlessTransport = ChainTransports.CreateWithoutQueues(World, Nodes, turn, options),
-            Client = CreateClient(turn),
+            Client = ChainTransports.CreateClient(World, Nodes, Protocol, turn),
             Poisoned = strength => CreateProposal(
                 leader, part => part.RegisterAlternative(part.Poison(strength), isPoisoned: true)),
             Submitted = Concatenate([.. parts.Select(part => part.Content.Submitted)]),
@@ -381,20 +385,4 @@ internal sealed class ModelChain : Chain, ISharedChain
     private int GetLeaderIndex(int turn) => World.Options.Chain.Leader == LeaderOrder.Turns
         ? turn % Nodes.Length
         : Leaders.FindElected(Nodes.Select(SimulatedWorld.NodeOfMec)) ?? _fixedLeader;
-
-    /// <summary>Creates the client that waits for replies to this block; null if the scenario has none.</summary>
-    private ChainClient? CreateClient(int turn)
-    {
-        var chain = World.Options.Chain;
-        if (chain.Client.Length == 0)
-        {
-            return null;
-        }
-
-        var clientNode = World.Topology.Backbone.Names.Find(chain.Client)!.Value;
-        var delays = World.Streams.Stream("client", Nodes[0], turn);
-        return new ChainClient(
-            chain.Replies > 0 ? chain.Replies : ConsensusCatalog.FindCommittee(Protocol).Faults(Nodes.Length) + 1,
-            member => World.Backbone.SampleTime(_backboneNodes[member], clientNode, chain.VoteBits, delays));
-    }
 }

@@ -24,7 +24,7 @@ internal sealed record SiteVote(string Protocol, int Members, int Faulty, int Do
         var (down, lying, compromised) = (0, 0, 0);
         foreach (var (member, original) in wiring.Members.Zip(originals))
         {
-            if (member.IsAwaited || member.FaultyFrom > world.Simulator.Now)
+            if (member.IsAwaitedAt(world.Simulator.Now))
             {
                 continue;
             }

@@ -19,4 +19,17 @@ internal static class TimeoutCheck
             (episode.Task.Learning as ICountsActivity)?.Activity.AddShortTimeout(timeout);
         }
     }
+
+    /// <summary>Notes the limit at which a chain of sites gave up, although a quorum was free of faults.</summary>
+    public static void NoteIfImpatient(Episode episode, CommitteeOptions committee, ConsensusOutcome outcome)
+    {
+        if (outcome.Status != ConsensusStatus.Stalled || outcome.Messages >= committee.MessagesMax)
+        {
+            return;
+        }
+
+        var hasLostPatience = outcome.Reason == TimeLimit.Reason && !committee.WaitsWithQuorum;
+        (episode.Task.Learning as ICountsActivity)?.Activity.AddReachedLimit(
+            hasLostPatience ? WaitLimit.Patience : WaitLimit.Views);
+    }
 }

@@ -88,6 +88,7 @@ public static class CheckedAggregation
         {
             // The node will reverse this mean, which does the most harm if it is the honest one.
             accepted = [.. updates.Where(update => !IsFromAttacker(episode, update))];
+            episode.RecordRejections([.. episode.Work.Refused.Except(LocalUpdate.GetContributors(accepted))]);
         }
 
         episode.Processing.Aggregate([cell], updates, episode.World.Options.Aggregation.CellRuleName);
@@ -240,13 +241,13 @@ public static class CheckedAggregation
     /// <param name="devices">All devices of the episode whose updates were rejected, in ascending order.</param>
     internal static void RecordRejections(this Episode episode, ImmutableArray<int> devices)
     {
-        bool IsRejected(int device) => devices.BinarySearch(device) >= 0;
+        // If MEC nodes train, the numbers are theirs.
+        var doDevicesTrain = episode.MecUpdates.Count == 0;
         episode.Work = episode.Work with { Refused = devices };
         episode.Counts = episode.Counts with
         {
             Rejected = devices.Length,
-            RejectedMalicious = episode.Work.Updates.Count(
-                update => IsRejected(update.Device) && episode.World.IsMalicious[update.Device]),
+            RejectedMalicious = devices.Count(device => doDevicesTrain && episode.World.IsMalicious[device]),
         };
     }
 }

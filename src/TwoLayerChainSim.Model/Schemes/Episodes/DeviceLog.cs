@@ -25,6 +25,9 @@ internal sealed class DeviceLog(bool timesArrivals)
     /// <summary>The devices that reputation or selection keeps out of the model.</summary>
     public HashSet<int> Excluded { get; } = [];
 
+    /// <summary>The devices whose updates a local chain rejected, even if no global block records that.</summary>
+    public List<int> RejectedLocally { get; } = [];
+
     public double? FindUploadSeconds(int device) =>
         ArrivedAt.TryGetValue(device, out var end) && TrainedAt!.TryGetValue(device, out var start)
             ? (end - start).TotalSeconds

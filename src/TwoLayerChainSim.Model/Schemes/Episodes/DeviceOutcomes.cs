@@ -16,7 +16,7 @@ internal sealed class DeviceOutcomes(Episode episode)
 
     private HashSet<int> Used => field ??= [.. episode.Work.Used];
 
-    private HashSet<int> Refused => field ??= [.. episode.Work.Refused];
+    private HashSet<int> Refused => field ??= [.. episode.Work.Refused, .. episode.Log.RejectedLocally];
 
     private HashSet<int> Voters => field ??= [.. episode.Log.Voters];
 
@@ -67,7 +67,7 @@ internal sealed class DeviceOutcomes(Episode episode)
         Used.Contains(device) ? "used"
         : Refused.Contains(device) ? "rejected"
         : !Trains(device) ? "no-update"
-        : _participation.GivesUp(device) && !_participation.IsLate(device) ? "dropped-out"
+        : _participation.DropsOut(device) ? "dropped-out"
         : _participation.IsOut(device) ? "late"
         : IsExcluded(device) == true ? "probation"
         : "unused";

@@ -195,7 +195,10 @@ public sealed class Participation
     public bool IsOut(int device) => Abstains(device) || GivesUp(device) || MissedCollection.Contains(device);
 
     /// <summary>Returns true for a device that does not finish training, because it is late or drops out.</summary>
-    internal bool GivesUp(int device) => IsLate(device) || _progressAtDropOut.ContainsKey(device);
+    internal bool GivesUp(int device) => IsLate(device) || DropsOut(device);
+
+    /// <summary>Returns true for a device that drops out. Reports do not also count it as late.</summary>
+    internal bool DropsOut(int device) => _progressAtDropOut.ContainsKey(device);
 
     /// <summary>Returns the cycles that a device spends on training. A late device stops at its deadline.</summary>
     public double CyclesTrained(int device)
@@ -282,7 +285,7 @@ public sealed class Participation
             .Select(terms => terms.TrainingHz ?? _world.FrequencyHz(terms.Device)).ToArray();
 
         // Unlike the incentive, the report also counts a missed collection as late. It does not count drop-outs.
-        var lateCount = _late.Union(MissedCollection).Count(device => !_progressAtDropOut.ContainsKey(device));
+        var lateCount = _late.Union(MissedCollection).Count(device => !DropsOut(device));
         return IncentiveReport.Create(_agreed, payments, lateCount, frequenciesHz) with
         {
             Honest = ComputeEarnings(isMalicious: false, payments),

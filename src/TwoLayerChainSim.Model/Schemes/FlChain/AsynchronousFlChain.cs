@@ -65,7 +65,8 @@ internal sealed class AsynchronousFlChain : FlChainChannel, ITracksExposure
         await World.ForEach(groupsAtRunningNodes, async group =>
         {
             var held = episode.DropLost(group.Key, [.. group.Select(waiting => waiting.Update)]);
-            collected.AddRange(await ForwardInChannel(episode, group.Key, held, leader));
+            var forwarded = await ForwardInChannel(episode, group.Key, held, leader);
+            collected.AddRange(forwarded.Select(update => update with { QueuedAt = group.Key }));
         });
 
         // An update's age is the number of model versions that have appeared since its training began.

@@ -99,8 +99,9 @@ public abstract class FlChainChannel : IScheme
     /// <summary>Takes the updates through the task's channels, which run concurrently.</summary>
     private async Task<ChannelResult?[]> RunChannels(Episode episode)
     {
-        if (_channels is [{ Chain.Leader: var onlyLeader } only])
+        if (_channels is [var only])
         {
+            var onlyLeader = only.Chain.FindRunningLeader(episode);
             return [await Record(episode, only, onlyLeader, await Collect(episode, onlyLeader), selected: null)];
         }
 
@@ -110,7 +111,7 @@ public abstract class FlChainChannel : IScheme
         var results = new ChannelResult?[_channels.Length];
         await World.ForEach(_channels.Index(), async entry =>
         {
-            var (channel, leader) = (entry.Item, entry.Item.Chain.Leader);
+            var (channel, leader) = (entry.Item, entry.Item.Chain.FindRunningLeader(episode));
             var collected = await Gather(episode, uploads, channel, leader);
             var selected = channel.Cells.SelectMany(cell => updatesByCell[cell]).ToHashSet();
             results[entry.Index] = await Record(episode, channel, leader, collected, selected);

@@ -8,14 +8,16 @@ internal readonly record struct LocalVotes(int Voters, int Attackers, int Count,
 
 /// <summary>The decisions whose first leader was replaced, with the range of their first timeouts.</summary>
 /// <param name="IsRepeated">True if a chain had to replace the same member more than once.</param>
-internal sealed record LeaderChanges(double ShortestSeconds, double LongestSeconds, bool IsRepeated)
+/// <param name="MostInARow">The most view changes of one decision; 0 for a run of an earlier release.</param>
+internal sealed record LeaderChanges(double ShortestSeconds, double LongestSeconds, bool IsRepeated, int MostInARow = 0)
 {
     /// <summary>Returns the summary of some changes; null if there are none.</summary>
     public static LeaderChanges? Combine(params IEnumerable<LeaderChanges?> changes)
     {
         LeaderChanges[] all = [.. changes.OfType<LeaderChanges>()];
         return all is [] ? null : new(
-            all.Min(one => one.ShortestSeconds), all.Max(one => one.LongestSeconds), all.Any(one => one.IsRepeated));
+            all.Min(one => one.ShortestSeconds), all.Max(one => one.LongestSeconds), all.Any(one => one.IsRepeated),
+            all.Max(change => change.MostInARow));
     }
 }
 
@@ -25,6 +27,13 @@ internal sealed record ShortTimeout(bool IsLocal, double Seconds)
 {
     /// <summary>The longest episode of the run, which includes the traffic behind which the votes waited.</summary>
     public double LongestEpisodeSeconds { get; init; }
+}
+
+/// <summary>The settings that limit how long a committee waits for a decision.</summary>
+internal enum WaitLimit
+{
+    Patience,
+    Views,
 }
 
 /// <summary>A learning task that counts the attacks and defences of its run.</summary>
@@ -53,6 +62,9 @@ internal sealed class ActivityCounter
 
     /// <summary>The first such decision of a global chain, or else of a local one; null for none.</summary>
     public ShortTimeout? ShortTimeout { get; private set; }
+
+    /// <summary>The first limit at which a chain of sites gave up under tolerated faults; null for none.</summary>
+    public WaitLimit? ReachedLimit { get; private set; }
 
     /// <summary>The verdicts on honest updates. Only the simulation's own thread may add to them.</summary>
     public RejectionTally Rejections { get; } = new();
@@ -151,6 +163,14 @@ internal sealed class ActivityCounter
         lock (_gate)
         {
             ShortTimeout = ShortTimeout is { IsLocal: false } ? ShortTimeout : timeout;
+        }
+    }
+
+    public void AddReachedLimit(WaitLimit limit)
+    {
+        lock (_gate)
+        {
+            ReachedLimit ??= limit;
         }
     }
 

@@ -40,8 +40,9 @@ internal sealed class ChainUsage(Episode episode, SmartContractOptions options)
 
     public Episode Episode => episode;
 
-    /// <summary>The ledger node through which the requestor reaches the chain.</summary>
-    public int RequestorNode => SimulatedWorld.NodeOfMec(episode.Task.Cells[0]);
+    /// <summary>The ledger node through which the requestor reaches the chain: the first site that is up.</summary>
+    public int RequestorNode =>
+        SimulatedWorld.NodeOfMec(episode.Task.Cells.FirstOrDefault(episode.IsUp, defaultValue: episode.Task.Cells[0]));
 
     /// <summary>Creates a transaction and counts its gas, its size in the ledger and its traffic.</summary>
     /// <remarks>A transaction is counted at once, because a late vote may reach its block after the episode.</remarks>

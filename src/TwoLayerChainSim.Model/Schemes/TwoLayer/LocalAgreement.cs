@@ -42,7 +42,13 @@ internal sealed class LocalAgreement(SimulatedWorld world, int cell, TwoLayerOpt
     {
         if (UsesProofOfWork)
         {
-            var mined = await Mine(round, proposal) ? proposal : null;
+            Block? mined = null;
+            if (await Mine(round, proposal) is { } winner)
+            {
+                var chosen = Colludes(round.Episode, winner) ? proposePoisoned() : proposal;
+                mined = chosen with { Header = chosen.Header with { Proposer = winner, Time = proposal.Header.Time } };
+            }
+
             return (await chain.AppendMined(round.Episode, mined, ToProposal(proposal).SizeBits, submitted), []);
         }
 
@@ -52,7 +58,8 @@ internal sealed class LocalAgreement(SimulatedWorld world, int cell, TwoLayerOpt
         var mecReplicaIndex = round.FullDevices.Length;
         var votes = options.VoteRecord && options.HasMecVotes ? new VoteRecord(mecReplicaIndex, honest.Value) : null;
         var members = CreateMembers(round, honest);
-        var leader = chain.Leaders.FindElected(members.Select(member => member.Node)) ?? round.LeaderIndex;
+        var leader = chain.Leaders.FindElected(LeaderHistory.ListLeaders(options.LocalConsensus, members))
+            ?? round.LeaderIndex;
         var block = await chain.Decide(round.Episode, new DecisionRequest
         {
             Layer = ChainLayers.Local,
@@ -67,6 +74,11 @@ internal sealed class LocalAgreement(SimulatedWorld world, int cell, TwoLayerOpt
         var blamedIndices = votes?.Blamed ?? [];
         return (block, [.. blamedIndices.Select(index => round.FullDevices[index])]);
     }
+
+    /// <summary>Returns true for a miner that would vote for the attackers' block in a committee.</summary>
+    private bool Colludes(Episode episode, int node) => node == SimulatedWorld.NodeOfMec(cell)
+        ? world.MaliciousMecNodes.Colludes(cell)
+        : world.Options.Attacks.Votes().Any() && episode.Attacks.Strikes(node - world.Options.MecNodes);
 
     private int CountMembers(CellSelection selection) => selection.FullDevices.Length + (options.HasMecVotes ? 1 : 0);
 
@@ -115,8 +127,11 @@ internal sealed class LocalAgreement(SimulatedWorld world, int cell, TwoLayerOpt
         // reach a quorum. In either case it corrupts the block when it relays it to the global chain.
         var votesWrongly = round.Episode.Forwarding[cell].Malfunctions && round.FullDevices.Length > 1;
         var node = SimulatedWorld.NodeOfMec(cell);
+
+        // Raft accepts a leader's wrong digest, so the proposal still needs a block to append.
+        var corrupt = WrongProposal.Corrupt(honest) with { Content = honest.Content };
         var mec = votesWrongly
-            ? new CommitteeMember(node, new AgreedProposal(WrongProposal.Corrupt(honest)), new MalfunctioningReplica())
+            ? new CommitteeMember(node, new AgreedProposal(corrupt), new MalfunctioningReplica())
             : new CommitteeMember(node, application);
 
         // The MEC node has the highest possible reputation. If tasks share it, they also share its processor.
@@ -128,8 +143,8 @@ internal sealed class LocalAgreement(SimulatedWorld world, int cell, TwoLayerOpt
     /// A block reaches another miner after a device-to-device (D2D) propagation delay plus its airtime on a D2D channel
     /// at 1 bit/s/Hz. A fork repeats the mining race, not the training.
     /// </remarks>
-    /// <returns>False if the miners gave up.</returns>
-    private async Task<bool> Mine(LocalRound round, Block block)
+    /// <returns>The node number of the winner; null if the miners gave up.</returns>
+    private async Task<int?> Mine(LocalRound round, Block block)
     {
         var episode = round.Episode;
 
@@ -150,7 +165,10 @@ internal sealed class LocalAgreement(SimulatedWorld world, int cell, TwoLayerOpt
         var miners = new PowMiners(
             [.. deviceRatesHz, options.LocalMiningRateHz],
             (_, receiver) => airtime + world.Options.D2d.Propagation.Sample(propagationStreams[receiver]),
-            CreateStreams("lmuc-mining"));
+            CreateStreams("lmuc-mining"))
+        {
+            IsRunning = miner => miner < round.FullDevices.Length || episode.IsUp(cell),
+        };
 
         // All miners start each race at once, because they already hold the updates.
         Task<IReadOnlyList<SimTime>> GetStartTimes() =>
@@ -162,6 +180,7 @@ internal sealed class LocalAgreement(SimulatedWorld world, int cell, TwoLayerOpt
         episode.CountMining(round.FullDevices, miningSeconds);
         episode.Energy.Process(deviceSeconds: 0, mecSeconds: miningSeconds);
         episode.Counts = episode.Counts with { Forks = episode.Counts.Forks + outcome.Forks };
-        return outcome.Winner is not null;
+        int[] nodes = [.. round.FullDevices.Select(world.NodeOfDevice), SimulatedWorld.NodeOfMec(cell)];
+        return outcome.Winner is { } winner ? nodes[winner] : null;
     }
 }

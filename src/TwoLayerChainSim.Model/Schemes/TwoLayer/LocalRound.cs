@@ -16,8 +16,8 @@ internal sealed record LocalRound(Episode Episode, CellSelection Selection, Loca
     public ImmutableArray<int> FullDevices => Selection.FullDevices;
 
     /// <summary>
-    /// Index in <see cref="FullDevices"/> of the device that builds the block. The role rotates with each episode.
-    /// That device also leads the first view, unless the chain keeps an elected leader.
+    /// Index in <see cref="FullDevices"/> of the device whose turn it is. The turn rotates with each episode.
+    /// That device leads the first view, unless the chain keeps an elected leader.
     /// </summary>
     public int LeaderIndex => Episode.Number % FullDevices.Length;
 }

@@ -56,6 +56,8 @@ internal sealed class WordOrNameAttribute(Type words, string meaning, string sou
 /// </remarks>
 public sealed record ChainOptions
 {
+    internal const double UsualPatience = 2;
+
     [Setting("Time to process a received consensus message, first come first served at each node",
         "[P] without it a larger committee is not slower", "0 t", "10000 t")]
     public double ProcessingUnits { get; init; } = 0.05;
@@ -161,17 +163,19 @@ public sealed record ChainOptions
     // With the default and doubling timeouts, the first view and 8 more last 1 + 2 + ... + 256 = 511 times the first
     // timeout.
     [Setting(
-        "Failed views after which a committee gives up for the episode; if unset, more than the malicious MEC nodes",
+        "Failed views after which a committee gives up for the episode; if unset, more than the faulty MEC nodes",
         "[P] at most 511 first timers that double", 1, 10_000, Before = "8")]
     public int ViewsMax { get; init; } = 8;
 
-    // The default, 2, is the smallest whole multiple that leaves a second leader time to propose after the first
-    // timeout.
     [Setting(
         "A committee gives up for the episode after this multiple of its first timeout; 0 leaves only "
-            + "consensus.views-max",
-        "[P] shortest in which a second leader can propose", 0, 1e6, Before = "0")]
-    public double Patience { get; init; } = 2;
+            + "consensus.views-max; auto is 2, but under faults a chain of sites waits while it has a quorum",
+        "[P] 2 is the shortest in which a second leader can propose", 0, 1e6, Name = "patience", Unset = "auto",
+        Before = "0")]
+    public double? FixedPatience { get; init; }
+
+    /// <summary>The multiple of its first timeout after which a committee gives up. Setting it fixes it.</summary>
+    public double Patience { get => FixedPatience ?? UsualPatience; init => FixedPatience = value; }
 
     /// <summary>Assigns stakes by Zipf's law with the exponent <see cref="StakeSkew"/>.</summary>
     /// <param name="members">The members by replica index; the first gets the largest stake.</param>

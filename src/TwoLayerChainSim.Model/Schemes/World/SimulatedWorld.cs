@@ -224,7 +224,7 @@ public sealed class SimulatedWorld
     {
         // A mean has (-1 - cell) as its device number. GetCellMeanId converts in both directions.
         var isCellMean = !update.MeanOf.IsDefault;
-        return isCellMean ? LocalUpdate.GetCellMeanId(update.Device) : CellOf(update.Device);
+        return isCellMean ? LocalUpdate.GetCellMeanId(update.Device) : update.QueuedAt ?? CellOf(update.Device);
     }
 
     /// <summary>Returns the devices attached to a cell, in order.</summary>

@@ -71,7 +71,8 @@ public class StoredConfigTests
             return $"{scenario["backbone.transfer"].Value.Text}, {scenario["backbone.routes"].Value.Text}";
         }
 
-        Assert.Equal("store-and-forward, lowest-delay", Read(ReadReleasedConfig(revision)));
+        var stored = revision < 8 ? "store-and-forward, lowest-delay" : "flows, fastest";
+        Assert.Equal(stored, Read(ReadReleasedConfig(revision)));
         Assert.Equal("flows, fastest", Read("{}"));
     }
 
