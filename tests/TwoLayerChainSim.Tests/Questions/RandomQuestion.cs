@@ -76,7 +76,7 @@ internal sealed record RandomQuestion(ImmutableArray<string> Options)
     private static string GetName(string option) =>
         option.Split(option.StartsWith("--set ", StringComparison.Ordinal) ? '=' : ' ')[0];
 
-    private static RandomQuestion DrawTimed(RandomStream random)
+    public static RandomQuestion DrawTimed(RandomStream random)
     {
         string[] designs = [.. SchemeCatalog.Entries.Select(entry => entry.Name), .. DesignNames.ListOthers()];
         string[] environments = [.. EnvironmentCatalog.Entries.Select(entry => entry.Name)];
