@@ -104,7 +104,7 @@ internal sealed class FairShares(Action<Flow> onRateChanged)
     /// <summary>Returns a flow's rate to its limits. Unless it was removed, it then awaits a new one.</summary>
     private void Reopen(Flow flow, SimTime now)
     {
-        var isRemoved = flow.State == FlowState.Idle;
+        var isRemoved = flow.State is FlowState.Idle or FlowState.SlowStart;
         foreach (var limit in flow.Limits)
         {
             if (limit.OpenFlows.Count == 0)

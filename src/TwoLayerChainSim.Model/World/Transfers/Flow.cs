@@ -12,7 +12,7 @@ internal enum FlowState
 
     Sending,
 
-    /// <summary>It has sent all messages, but still has its share.</summary>
+    /// <summary>It has no message that may leave now, but still has its share.</summary>
     Ending,
 }
 
@@ -38,8 +38,14 @@ internal sealed class Flow(int number, FlowLimit[] limits)
     /// <summary>The time at which its state ends, or its first message has left.</summary>
     public SimTime DueAt { get; set; } = Never;
 
-    /// <summary>The time at which its latest message left; null before the first.</summary>
-    public SimTime? LastSentAt { get; private set; }
+    /// <summary>The time at which its latest message left.</summary>
+    public SimTime LastSentAt { get; private set; }
+
+    /// <summary>The window since its latest long pause; null if it does not start slowly.</summary>
+    public CongestionWindow? Window { get; set; }
+
+    /// <summary>The time from which the window lets the first message leave.</summary>
+    public SimTime ReadyAt { get; private set; }
 
     /// <summary>Its fair rate in bit/s; 0 while it has none.</summary>
     public double Rate { get; private set; }
@@ -90,24 +96,28 @@ internal sealed class Flow(int number, FlowLimit[] limits)
     public void SetRate(double rate, SimTime now)
     {
         _bitsLeft = CountBitsLeft(now);
-        _updatedAt = now;
+        _updatedAt = SimTime.Max(now, ReadyAt);
         Rate = rate;
     }
 
-    private double CountBitsLeft(SimTime now) => _bitsLeft - (Rate * (now - _updatedAt).TotalSeconds);
+    private double CountBitsLeft(SimTime now) => _bitsLeft - (Rate * Math.Max(0, (now - _updatedAt).TotalSeconds));
 
     private void Begin(QueuedMessage? message, SimTime now)
     {
         First = message;
         _bitsLeft = message?.Message.SizeBits ?? 0;
-        _updatedAt = now;
+        ReadyAt = now + (message?.SlowStart ?? SimDuration.Zero);
+        _updatedAt = ReadyAt;
     }
 }
 
 /// <summary>A message in the queue of a flow. A linked list is the smallest queue for a million flows.</summary>
-internal sealed class QueuedMessage(BackboneMessage message)
+internal sealed class QueuedMessage(BackboneMessage message, SimDuration slowStart)
 {
     public BackboneMessage Message { get; set; } = message;
+
+    /// <summary>Its wait for the window, which begins when the earlier messages have left.</summary>
+    public SimDuration SlowStart => slowStart;
 
     public QueuedMessage? Next { get; set; }
 }

@@ -37,11 +37,11 @@ internal sealed class FlowScheduler : IEventHandler
 
     private SimTime Now => _simulator.Now;
 
-    /// <param name="slowStart">The wait before the flow sends; it applies only if the flow has no message.</param>
+    /// <param name="slowStart">The wait of the message once it is the first of its flow.</param>
     public void Send(Flow flow, in BackboneMessage message, SimDuration slowStart)
     {
         var isBusy = flow.First is not null;
-        flow.Enqueue(new QueuedMessage(message), Now);
+        flow.Enqueue(new QueuedMessage(message, slowStart), Now);
         if (isBusy)
         {
             return;
@@ -50,13 +50,12 @@ internal sealed class FlowScheduler : IEventHandler
         flow.Explanation?.Begin();
         if (flow.State == FlowState.Ending)
         {
-            flow.State = FlowState.Sending;
-            ScheduleDeparture(flow);
+            ScheduleNextMessage(flow, shareEndsAt: flow.DueAt);
         }
         else if (slowStart > SimDuration.Zero)
         {
             _busyFlows++;
-            Schedule(flow, FlowState.SlowStart, Now + slowStart);
+            Schedule(flow, FlowState.SlowStart, flow.ReadyAt);
         }
         else
         {
@@ -124,8 +123,7 @@ internal sealed class FlowScheduler : IEventHandler
         switch (flow.State)
         {
             case FlowState.SlowStart:
-                var first = flow.First!.Message;
-                flow.Explanation?.EndWait(BackboneCauses.DescribeSlowStart(first.From, first.To));
+                ExplainSlowStart(flow);
                 ScheduleStart(flow);
                 break;
             case FlowState.Starting:
@@ -135,8 +133,7 @@ internal sealed class FlowScheduler : IEventHandler
                 FinishMessage(flow);
                 break;
             case FlowState.Ending:
-                _shares.Remove(flow);
-                _busyFlows--;
+                EndOrResume(flow);
                 break;
         }
     }
@@ -146,14 +143,49 @@ internal sealed class FlowScheduler : IEventHandler
         var message = flow.Dequeue(Now).Message;
         flow.Explanation?.EndMessage(flow);
         _onSent(message);
+        ScheduleNextMessage(flow, shareEndsAt: FindRoundTime(message.SizeBits / flow.Rate));
+    }
+
+    /// <param name="shareEndsAt">The time at which the flow returns its share unless it can send by then.</param>
+    private void ScheduleNextMessage(Flow flow, SimTime shareEndsAt)
+    {
         if (flow.First is null)
         {
-            Schedule(flow, FlowState.Ending, FindRoundTime(message.SizeBits / flow.Rate));
+            Schedule(flow, FlowState.Ending, shareEndsAt);
+        }
+        else if (flow.ReadyAt > Now)
+        {
+            Schedule(flow, FlowState.Ending, SimTime.Min(shareEndsAt, flow.ReadyAt));
         }
         else
         {
-            ScheduleDeparture(flow);
+            Schedule(flow, FlowState.Sending, flow.FinishesAt);
         }
+    }
+
+    private void EndOrResume(Flow flow)
+    {
+        if (flow.First is null)
+        {
+            _shares.Remove(flow);
+            _busyFlows--;
+        }
+        else if (flow.ReadyAt > Now)
+        {
+            _shares.Remove(flow);
+            Schedule(flow, FlowState.SlowStart, flow.ReadyAt);
+        }
+        else
+        {
+            ExplainSlowStart(flow);
+            Schedule(flow, FlowState.Sending, flow.FinishesAt);
+        }
+    }
+
+    private static void ExplainSlowStart(Flow flow)
+    {
+        var first = flow.First!.Message;
+        flow.Explanation?.EndWait(BackboneCauses.DescribeSlowStart(first.From, first.To));
     }
 
     private void ScheduleStart(Flow flow)

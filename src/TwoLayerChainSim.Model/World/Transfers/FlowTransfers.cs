@@ -13,7 +13,6 @@ internal sealed class FlowTransfers(
 
     /// <summary>For each node, the size of its messages that have not left completely.</summary>
     private readonly long[] _queuedBits = new long[graph.Nodes.Length];
-    private int _createdFlows;
 
     /// <summary>The latest change of the routes for which an event was scheduled.</summary>
     private SimTime _awaitedChange = SimTime.MaxValue;
@@ -43,15 +42,8 @@ internal sealed class FlowTransfers(
             flow = _flows[ends] = CreateFlow([.. limits]);
         }
 
-        var slowStart = ComputeSlowStart(flow, message, roundTrip);
-        if (slowStart > SimDuration.Zero && flow.State == FlowState.Ending)
-        {
-            // The share that it keeps until a round time must not spare it the slow start.
-            flow = _flows[ends] = CreateFlow(flow.Limits);
-        }
-
         _queuedBits[message.From] += message.SizeBits;
-        Scheduler.Send(flow, message, slowStart);
+        Scheduler.Send(flow, message, AddToWindow(flow, message, roundTrip));
         AwaitRouteChange();
     }
 
@@ -66,7 +58,8 @@ internal sealed class FlowTransfers(
         }
 
         var rate = Math.Min(options.UsableShare * slowestRate, routes.ComputeWindowRate(from, to, network.WindowBits));
-        var slowStart = options.ComputeSlowStart(sizeBits, routes.ComputeRoundTrip(from, to), rate);
+        var roundTrip = routes.ComputeRoundTrip(from, to);
+        var slowStart = options.StartsSlowly ? new CongestionWindow().AddMessage(sizeBits, roundTrip, rate) : 0;
         return SimDuration.FromSeconds(slowStart + (sizeBits / rate));
     }
 
@@ -84,7 +77,7 @@ internal sealed class FlowTransfers(
         network.Deliver(message);
     }
 
-    private Flow CreateFlow(FlowLimit[] limits) => new(_createdFlows++, limits)
+    private Flow CreateFlow(FlowLimit[] limits) => new(_flows.Count, limits)
     {
         Explanation = simulator.Causes is { Remembers: true } causes ? new FlowExplanation(causes) : null,
     };
@@ -198,15 +191,25 @@ internal sealed class FlowTransfers(
         return 2 * seconds;
     }
 
-    private SimDuration ComputeSlowStart(Flow flow, in BackboneMessage message, double roundTrip)
+    /// <summary>Adds a message to the window of its flow, and returns the wait that slow start costs it.</summary>
+    private SimDuration AddToWindow(Flow flow, in BackboneMessage message, double roundTrip)
     {
-        var pauseSeconds = (simulator.Now - flow.LastSentAt)?.TotalSeconds ?? double.PositiveInfinity;
-        if (flow.First is not null || pauseSeconds <= FlowOptions.RestartSeconds + roundTrip)
+        if (!options.StartsSlowly)
         {
             return SimDuration.Zero;
         }
 
-        var seconds = options.ComputeSlowStart(message.SizeBits, roundTrip, flow.Limits.Min(limit => limit.Capacity));
+        var pauseSeconds = flow.First is null ? (simulator.Now - flow.LastSentAt).TotalSeconds : 0;
+        if (flow.Window is null || pauseSeconds > FlowOptions.RestartSeconds + roundTrip)
+        {
+            flow.Window = new CongestionWindow();
+        }
+        else
+        {
+            flow.Window.AddPause(pauseSeconds);
+        }
+
+        var seconds = flow.Window.AddMessage(message.SizeBits, roundTrip, flow.Limits.Min(limit => limit.Capacity));
         var slowness = GetSlowness(BackboneCauses.DescribeSlowStart(message.From, message.To));
         return SimDuration.FromSeconds(slowness * seconds);
     }
