@@ -54,6 +54,64 @@ public sealed class LedgerCheckTests : IDisposable
     }
 
     [Theory]
+    [InlineData("opinions passed failed")]
+    [InlineData("serial payer payee amount device")]
+    public void Any_erased_cells_name_their_block_whatever_its_layer_and_their_kind(string names)
+    {
+        var columns = names.Split(' ');
+        var rows = _run.ReadRows("entries.csv");
+        var entry = rows.Last(row => columns.All(column => row[column].Length > 0));
+        Write("blocks.csv", _run.ReadRows("blocks.csv").Select(row => Change(row, "local", "layer")));
+
+        for (var subset = 1; subset < 1 << columns.Length; subset++)
+        {
+            var erased = Change(entry, "", [.. columns.Where((_, index) => (subset & (1 << index)) != 0)]);
+            foreach (var kind in new[] { entry["kind"], "update", "5", "6", "" })
+            {
+                Write("entries.csv", rows.Select(row => row == entry ? Change(erased, kind, "kind") : row));
+
+                Assert.StartsWith($"{Name(entry)} was altered", LedgerCheck.Run(_run.Folder).Problem);
+            }
+        }
+    }
+
+    [Theory]
+    [InlineData("two-layer --incentive contract --set load.task-episodes=2")]
+    [InlineData("two-layer --incentive contract --set load.tasks=2")]
+    [InlineData("flchain --incentive contract")]
+    [InlineData("flchain --incentive contract --shards 2")]
+    [InlineData("blade-fl")]
+    [InlineData("crowdsensing")]
+    public void Erasing_all_payments_of_a_design_names_the_first_block_that_had_one(string design)
+    {
+        var run = CommandReply.Ask(
+            $"{LedgerFileTests.Small} --replications 1 --scheme {design}", Path.Combine(_cli.Folder, "design"));
+        var rows = run.ReadRows("entries.csv");
+        Assert.Null(LedgerCheck.Run(run.Folder).Problem);
+
+        Write("blocks.csv", run.ReadRows("blocks.csv"));
+        Write("entries.csv", rows.Select(row => Change(row, "", "serial", "payer", "payee", "amount")));
+
+        var first = rows.First(row => row["kind"] == "payment");
+        Assert.StartsWith($"{Name(first)} was altered: the payment", LedgerCheck.Run(_run.Folder).Problem);
+    }
+
+    [PythonFact("numpy")]
+    public void Python_names_a_block_with_erased_cells()
+    {
+        var check = WritePythonCheck();
+        var rows = _run.ReadRows("entries.csv");
+        string[][] erasures =
+            [["opinions", "passed", "failed"], ["opinions"], ["serial", "payer", "payee", "amount"], ["payee"]];
+        foreach (var columns in erasures)
+        {
+            Write("entries.csv", rows.Select(row => Change(row, "", columns)));
+
+            Assert.Contains("AssertionError: ('gmuc-shard-0', '0')", _cli.Execute(Python.Find("numpy")!, check).Error);
+        }
+    }
+
+    [Theory]
     [InlineData("gmuc-shard-0", "1", "block 1 of gmuc-shard-0 or its successor was replaced")]
     [InlineData("lmuc-1", "2", "block 2 of lmuc-1 was replaced: block 2 of gmuc-shard-0 anchors another digest")]
     public void A_block_with_a_recomputed_digest_breaks_its_link_or_anchor(string chain, string height, string message)
@@ -86,7 +144,7 @@ public sealed class LedgerCheckTests : IDisposable
     public void Python_checks_reads_and_saves_the_ledger()
     {
         var python = Python.Find("numpy, pandas")!;
-        var check = _cli.Write("check.py", Regex.Match(Page, "(?s)```python\n(.*?)```").Groups[1].Value);
+        var check = WritePythonCheck();
         Assert.Equal($"{_run.ReadRows("blocks.csv").Count} blocks match", _cli.Execute(python, check).Out.Trim());
 
         _cli.Environment["PYTHONPATH"] = Path.Combine(SourceTree.Root, "python");
@@ -117,6 +175,13 @@ public sealed class LedgerCheckTests : IDisposable
         '9' => $"{cell[..^1]}0",
         _ => cell.Length == 64 ? $"{cell[..^1]}0" : "task",
     };
+
+    private static Dictionary<string, string> Change(
+        Dictionary<string, string> row, string value, params string[] columns) =>
+        row.ToDictionary(cell => cell.Key, cell => columns.Contains(cell.Key) ? value : cell.Value);
+
+    private string WritePythonCheck() =>
+        _cli.Write("check.py", Regex.Match(Page, "(?s)```python\n(.*?)```").Groups[1].Value);
 
     private void Write(string file, IEnumerable<Dictionary<string, string>> rows) => File.WriteAllLines(
         _run.GetPath(file), [string.Join(',', rows.First().Keys), .. rows.Select(row => string.Join(',', row.Values))]);

@@ -11,6 +11,12 @@ internal sealed record LedgerCheckResult(int Blocks, string? Problem);
 /// <summary>The check of digests, Merkle roots, links and anchors from blocks.csv and entries.csv alone.</summary>
 internal sealed class LedgerCheck(List<LedgerLine> blocks, List<LedgerLine> entries)
 {
+    private const string GlobalChainPrefix = "gmuc-shard-";
+
+    /// <summary>The built-in chains with payments. A user's design may record some that have only a digest.</summary>
+    private static readonly string[] PayingChainPrefixes =
+        [GlobalChainPrefix, "flchain-channel-", "blade-", "crowdsensing-task-"];
+
     private readonly ILookup<string, LedgerLine> _blocksByName = blocks.ToLookup(line => line.BlockName);
     private readonly ILookup<string, LedgerLine> _entriesByBlock = entries.ToLookup(line => line.BlockName);
     private readonly HashSet<string> _digests = [.. blocks.Select(line => line["digest"])];
@@ -68,6 +74,25 @@ internal sealed class LedgerCheck(List<LedgerLine> blocks, List<LedgerLine> entr
         return MerkleTree.Summarise(transactions.ToImmutable(), index: 0).Root;
     }
 
+    /// <remarks>Only hashed fields decide which content is due, so that no further edit can hide an erasure.</remarks>
+    private static string? FindErasure(LedgerLine entry, BlockHeader header)
+    {
+        bool IsOnChain(string prefix) => header.Chain.StartsWith(prefix, StringComparison.Ordinal);
+        var kind = entry.ReadTransaction().Kind;
+        if (kind == TransactionKind.Payment && PayingChainPrefixes.Any(IsOnChain) && entry.ReadPayment() is null)
+        {
+            return $"the payment in {entry.Place} was erased";
+        }
+
+        // On other chains, this kind stands for an update or for scores, which the files do not store.
+        if (kind == TransactionKind.Reputation && IsOnChain(GlobalChainPrefix) && entry.ReadOpinions() is null)
+        {
+            return $"the opinions in {entry.Place} were erased";
+        }
+
+        return null;
+    }
+
     private static string? CheckContent(LedgerLine entry)
     {
         var digest = entry.ReadDigest("payload_digest");
@@ -116,9 +141,13 @@ internal sealed class LedgerCheck(List<LedgerLine> blocks, List<LedgerLine> entr
                 return $"{block.Place} counts {block["entries"]} entries, {LedgerFiles.EntriesName} has {own.Count()}";
             }
 
-            return ComputeRoot(own) == header.MerkleRoot
-                ? own.Select(CheckContent).FirstOrDefault(problem => problem is not null)
-                : $"its rows in {LedgerFiles.EntriesName} do not match its Merkle root";
+            if (ComputeRoot(own) != header.MerkleRoot)
+            {
+                return $"its rows in {LedgerFiles.EntriesName} do not match its Merkle root";
+            }
+
+            return own.Select(entry => FindErasure(entry, header) ?? CheckContent(entry))
+                .FirstOrDefault(problem => problem is not null);
         }
         catch (FormatException error)
         {
