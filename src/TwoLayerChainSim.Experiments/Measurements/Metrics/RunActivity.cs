@@ -39,6 +39,10 @@ internal sealed record RunActivity(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public SiteVotes? SiteVotes { get; init; }
 
+    /// <summary>The shards that stopped while others went on; null for none, or for an earlier release.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public PartialStop? PartialStop { get; init; }
+
     /// <summary>The compromised sites among a few validators; null if all sites validate.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? CompromisedValidators { get; init; }
@@ -93,7 +97,7 @@ internal sealed record RunActivity(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public PayReport? Pay { get; init; }
 
-    /// <summary>Whom reputations kept out; null without them or attackers, or for an earlier release.</summary>
+    /// <summary>Whom reputations kept out; null without them, or for an earlier release.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ExclusionReport? Exclusion { get; init; }
 

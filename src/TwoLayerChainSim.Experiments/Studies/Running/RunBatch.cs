@@ -233,6 +233,7 @@ internal sealed class RunBatch
             Activity = RunActivity.Count(run, reports, SampleDivision.NameDevices) with
             {
                 IsJudgedBalanced = judging == LearningScore.Balanced,
+                PartialStop = PartialStop.Find(run, reports, judging),
             },
             Captured = reports.Sum(report => report.Counts.Captured),
             Remark = DescribeIncentive(planned.Key.Replication, reports) + TraceFile.DescribeStandstill(run.World),

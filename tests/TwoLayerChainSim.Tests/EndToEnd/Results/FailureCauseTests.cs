@@ -36,7 +36,9 @@ public class FailureCauseTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("run --compromised 2", "Two-layer stopped: 2 of the global chain's 4 sites are compromised, and it")]
     [InlineData("run --compromised 3", "Two-layer was captured: 3 of the global chain's 4 sites are compromised")]
     [InlineData("run --compromised 1 --designs central", "Central server was captured: the server's site is")]
-    [InlineData("run --sites 8 --shards 2 --crashed 2", "Two-layer stopped: 2 of a shard's 4 sites are down")]
+    [InlineData(
+        "run --sites 8 --shards 2 --crashed 2",
+        "Two-layer stopped in 1 of 2 shards (shard 0): 2 of a shard's 4 sites are down")]
     [InlineData(
         "compare --designs two-layer,flchain --crashed 1,2",
         "With 2 crashed sites, Two-layer and FLchain stopped: 2 of the global chain's 4 sites are down, and it "

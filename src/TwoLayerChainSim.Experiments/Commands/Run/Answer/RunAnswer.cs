@@ -42,7 +42,12 @@ internal static class RunAnswer
         }
 
         verdict = point.Status == DesignStatus.Stopped ? string.Empty : $"{verdict}.";
-        verdict = $"{verdict} {DescribeAccuracy(table)}".Trim();
+
+        // After a partial stop, the opening has the accuracy of the shards that went on.
+        if (!point.HasStoppedPartly())
+        {
+            verdict = $"{verdict} {DescribeAccuracy(table)}".Trim();
+        }
 
         // The accuracy does not reveal a backdoor, so a successful one comes first.
         if (FindBackdoorSuccess(point, table) is { } success)

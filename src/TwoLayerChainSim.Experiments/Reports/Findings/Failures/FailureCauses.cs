@@ -34,6 +34,10 @@ internal static class FailureCauses
         _ => FailureCause.None,
     };
 
+    /// <summary>Returns whether a design counts as stopped, although some of its shards usually went on.</summary>
+    public static bool HasStoppedPartly(this ObservedPoint point) =>
+        point.Status == DesignStatus.Stopped && IsUsual(point, point.Counts.Count(run => run.PartialStop is not null));
+
     /// <summary>Lists, for each run that has one, the vote at which too many faulty sites broke a chain.</summary>
     public static IEnumerable<SiteVote> ListBrokenVotes(this ObservedPoint point)
     {

@@ -16,15 +16,17 @@ internal static class StatusText
     /// <summary>Describes each kind of failure, the worst first, and then the chains that held.</summary>
     public static string Describe(ImmutableArray<ObservedPoint> points)
     {
+        // Above a long table, the shards that went on get few words, and take the room of the chains that held.
+        var isBrief = points.Length > MaxDesigns && points.Any(point => point.HasStoppedPartly());
         var failures =
             from point in points
             where point.Status.HasFailed()
-            group point by (point.Status, Cause: point.FindCause()) into failed
+            group point by (point.Status, Cause: point.FindCause(), IsPartial: point.HasStoppedPartly()) into failed
             orderby failed.Key.Status descending
             let subject = NameDesigns([.. failed], points)
-            select subject with { Text = $"{subject.Text} {DescribeFailure([.. failed], failed.Key.Cause)}" };
+            select subject with { Text = $"{subject.Text} {DescribeFailure([.. failed], failed.Key.Cause, isBrief)}" };
         var sentences =
-            from clause in failures.Concat(DescribeHeld(points))
+            from clause in failures.Concat(isBrief ? [] : DescribeHeld(points))
             group clause.Text by (Words: clause.Place, clause.PlaceId) into place
             select place.Key.Words.Length == 0
                 ? $"{string.Join(". ", place)}."
@@ -52,12 +54,13 @@ internal static class StatusText
             : new(place, Phrases.JoinFirst(failed.Select(point => point.Label), MaxDesigns), failed);
     }
 
-    private static string DescribeFailure(ObservedPoint[] failed, FailureCause cause)
+    private static string DescribeFailure(ObservedPoint[] failed, FailureCause cause, bool isBrief)
     {
         var reason = DescribeCause(failed, cause);
         var was = CountDesigns(failed) == 1 ? "was" : "were";
         return failed[0].Status switch
         {
+            DesignStatus.Stopped when failed[0].HasStoppedPartly() => PartialStopText.Describe(failed, reason, isBrief),
             DesignStatus.Stopped => $"stopped: {reason ?? "the chain made no progress"}",
             DesignStatus.Captured when reason is null => $"{was} captured by attackers",
             DesignStatus.Captured => $"{was} captured: {reason}",
@@ -156,7 +159,7 @@ internal static class StatusText
     }
 
     private static bool HasShards(ObservedPoint point) =>
-        point.Counts.Any(run => run.SiteVotes is { ShardSizes.Count: > 0 });
+        point.Counts.Any(run => run.SiteVotes is { ShardSizes.Count: > 0 } || run.PartialStop is not null);
 
     private static int CountDesigns(IEnumerable<ObservedPoint> points) =>
         points.DistinctBy(point => point.Label).Count();
