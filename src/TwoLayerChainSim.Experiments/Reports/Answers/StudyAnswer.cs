@@ -180,6 +180,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
             .. Caveat.From(CaveatKind.CompromisedSite, ToleranceText.DescribeBadSite(points)),
             .. Caveat.From(CaveatKind.LessWork, StatusText.DescribeUntrained(points)),
             .. ReferenceDataCaveat.List(points.Where(point => point.HasAttackingDevices)),
+            .. ReputationCaveat.List(points),
             .. TraceText.List(points),
             .. StudyFinding.From("added", Importance.Setup, SetupText.DescribeAdditions(points)),
             .. StudyFinding.From("faults", Importance.Setup, FaultTimeline.Describe(points)),

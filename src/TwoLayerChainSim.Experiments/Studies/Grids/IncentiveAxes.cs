@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies;
@@ -12,6 +13,10 @@ internal static class IncentiveAxes
 
     public static ImmutableArray<string> Thresholds { get; } =
         ["two-layer.selection-threshold", "contract.reputation-min"];
+
+    /// <summary>Lists the keys of the thresholds that can keep a device of a scenario out.</summary>
+    public static IEnumerable<string> ListActiveThresholds(ResolvedScenario scenario) =>
+        Thresholds.Where(key => scenario.Uses(key) && scenario[key].Value.Number > 0);
 
     public static bool IsBudget(string axis) =>
         axis.Split('+').All(key => key is GameBudget or MiningBudget or ContractBudget);

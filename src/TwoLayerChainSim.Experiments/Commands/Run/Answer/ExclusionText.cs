@@ -9,17 +9,17 @@ namespace TwoLayerChainSim.Experiments.Commands.Run.Answer;
 /// <remarks>A count that differs between the replications is given as a range.</remarks>
 internal sealed class ExclusionText(ObservedPoint point)
 {
-    private readonly ExclusionReport[] _runs = [.. point.Counts.Select(run => run.Exclusion).OfType<ExclusionReport>()];
+    private readonly ExclusionReport[] _runs =
+        [.. point.Counts.Where(run => run.MaliciousDevices > 0).Select(run => run.Exclusion).OfType<ExclusionReport>()];
 
     private bool IsCounted => _runs.Length > 0 && _runs.Length == point.Counts.Length;
 
     /// <summary>The keys of the thresholds that can keep a device out, with their values.</summary>
     private (string Key, string Value)[] Thresholds =>
     [
-        .. from key in IncentiveAxes.Thresholds
-           let value = point.Run.Scenario[key].Value
-           where IsCounted && point.Run.Scenario.Uses(key) && value.Number > 0
-           select (key, value.Text),
+        .. from key in IncentiveAxes.ListActiveThresholds(point.Run.Scenario)
+           where IsCounted
+           select (key, point.Run.Scenario[key].Value.Text),
     ];
 
     /// <summary>Returns the sentences; empty without attackers, or if nobody would expect reputations.</summary>

@@ -25,6 +25,7 @@ internal enum CaveatKind
 
     // A verdict that longer or further runs could change, and the limits of a guarantee.
     Unsettled,
+    Reputations,
     Unconfirmed,
     ChangedVerdict,
     TransferError,
@@ -55,6 +56,7 @@ internal enum CaveatKind
     Tolerance,
     Capture,
     Failures,
+    ForgedReputations,
 
     // What failures cost beyond the given time.
     LeaderTimeout,

@@ -6,13 +6,12 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The statement that an update check kept most honest updates out of a model, with the way out.</summary>
 internal static class RejectionCaveat
 {
-    /// <summary>The characters that fit the three lines of a caveat. A longer one would lose its way out.</summary>
-    private const int MaxLength = 215;
+    public static bool AppliesTo(ObservedPoint point) => point.HonestRejections is { Share: > 0.5 };
 
     /// <summary>Returns one caveat for each ground of rejection, the gravest first.</summary>
     public static IEnumerable<StudyFinding> List(ImmutableArray<ObservedPoint> points) =>
         from point in points
-        where point.HonestRejections is { Share: > 0.5 }
+        where AppliesTo(point)
         orderby point.HonestRejections!.Share descending
         group point by point.HonestRejections!.Ground into failed
         select new Caveat(CaveatKind.HonestRejected, Describe(failed.Key, [.. failed], points));
@@ -29,7 +28,7 @@ internal static class RejectionCaveat
             [.. failed.GroupBy(point => point.Label).Select(design => PlaceText.NameDesign([.. design], all))];
         var counted = failed.Length == all.Length ? "all results" : $"{failed.Length} of {all.Length} results";
         string[] subjects = [Phrases.JoinFirst(designs), Phrases.JoinFirst(designs, limit: 1)];
-        return subjects.Select(Word).FirstOrDefault(text => text.Length <= MaxLength, defaultValue: Word(counted));
+        return subjects.Select(Word).FirstOrDefault(text => text.Length <= Caveat.MaxLength) ?? Word(counted);
     }
 
     private static (string Reason, string Remedy) Explain(RejectionGround ground) => ground switch

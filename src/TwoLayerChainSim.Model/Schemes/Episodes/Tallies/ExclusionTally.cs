@@ -7,9 +7,21 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <param name="Idle">The devices that were never kept out, but never trained either.</param>
 internal sealed record GroupExclusion(int Devices, int KeptOut, Extremes? Since, int Returned, int Idle);
 
+/// <summary>The attackers that were kept out, and later had an update used under the same identity.</summary>
+/// <param name="FirstEpisode">The first episode that used such an update.</param>
+/// <param name="Updates">The number of such updates.</param>
+internal sealed record Readmission(int Attackers, int FirstEpisode, int Updates);
+
 /// <summary>The devices that reputations kept out of the model in one run.</summary>
 /// <param name="Renamed">The attackers that took a new identity.</param>
-internal sealed record ExclusionReport(GroupExclusion Attackers, GroupExclusion Honest, int Renamed);
+internal sealed record ExclusionReport(GroupExclusion Attackers, GroupExclusion Honest, int Renamed)
+{
+    /// <summary>The most honest devices that were out of one episode; 0 for an earlier release.</summary>
+    public int MostHonestOut { get; init; }
+
+    /// <summary>The attackers that came back; null for none, or for an earlier release.</summary>
+    public Readmission? Readmission { get; init; }
+}
 
 /// <summary>Follows when each device is kept out, and when it returns.</summary>
 internal sealed class ExclusionTally
@@ -20,14 +32,18 @@ internal sealed class ExclusionTally
     private readonly Dictionary<int, ImmutableArray<int>> _devicesByTask = [];
     private readonly HashSet<int> _trainers = [];
     private readonly HashSet<int> _renamed = [];
+    private readonly HashSet<int> _readmitted = [];
+    private readonly Dictionary<int, int> _honestOutByEpisode = [];
 
     /// <summary>The devices that only the contract keeps out. It does not judge them while they are absent.</summary>
     private readonly HashSet<int> _distrusted = [];
 
-    /// <summary>Adds a settled episode, if it has reputations and attackers.</summary>
+    private Readmission? _readmission;
+
+    /// <summary>Adds a settled episode, if it has reputations.</summary>
     public void Add(Episode episode, DeviceOutcomes outcomes)
     {
-        if (episode.Task.Book.ReputationRule is null || !episode.World.IsMalicious.Contains(true))
+        if (episode.Task.Book.ReputationRule is null)
         {
             return;
         }
@@ -51,13 +67,50 @@ internal sealed class ExclusionTally
                 _since[device] = null;
             }
         }
+
+        // A user's selection may pass over a device for any reason, such as its turn.
+        if (episode.Task.Book.Own.Selection is null)
+        {
+            CountMistakes(episode, outcomes);
+        }
     }
 
-    /// <summary>Returns the report of the episodes so far; null without reputations or attackers.</summary>
+    /// <summary>Returns the report of the episodes so far; null without reputations.</summary>
     public ExclusionReport? Summarise(SimulatedWorld world)
     {
         var groups = _devicesByTask.Values.SelectMany(devices => devices).ToLookup(device => world.IsMalicious[device]);
-        return groups.Count == 0 ? null : new(Count(groups[true]), Count(groups[false]), _renamed.Count);
+        if (groups.Count == 0)
+        {
+            return null;
+        }
+
+        return new(Count(groups[true]), Count(groups[false]), _renamed.Count)
+        {
+            MostHonestOut = _honestOutByEpisode.Values.DefaultIfEmpty().Max(),
+            Readmission = _readmission,
+        };
+    }
+
+    /// <summary>Counts the honest devices that are out, and the used updates of attackers that once were.</summary>
+    private void CountMistakes(Episode episode, DeviceOutcomes outcomes)
+    {
+        foreach (var device in outcomes.Devices.Where(_since.ContainsKey))
+        {
+            var isMalicious = episode.World.IsMalicious[device];
+            var isOut = _since[device] is not null;
+            if (!isMalicious && isOut)
+            {
+                _honestOutByEpisode[episode.Number] = _honestOutByEpisode.GetValueOrDefault(episode.Number) + 1;
+            }
+            else if (isMalicious && !isOut && outcomes.IsUsed(device) && !_renamed.Contains(device))
+            {
+                _readmitted.Add(device);
+
+                // Concurrent tasks can be in different episodes.
+                var first = Math.Min(episode.Number, _readmission?.FirstEpisode ?? int.MaxValue);
+                _readmission = new(_readmitted.Count, first, (_readmission?.Updates ?? 0) + 1);
+            }
+        }
     }
 
     private void NoteDistrust(Episode episode, int device)
