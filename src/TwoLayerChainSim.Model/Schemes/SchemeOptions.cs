@@ -49,4 +49,15 @@ public sealed record SchemeOptions
     /// setting here; the scenario reader copies it from <c>compare.capped-committee</c>.
     /// </summary>
     public int CappedCommittee { get; init; } = 10;
+
+    /// <summary>Returns a copy for <see cref="StatedDelays"/>, in which the designs' servers take no time.</summary>
+    internal SchemeOptions KeepStatedDelays() => this with
+    {
+        Crowdsensing = Crowdsensing with { VerificationTime = SimDuration.Zero },
+        SmartContract = SmartContract with
+        {
+            StoreRequest = SimDuration.Zero,
+            StoreRateBitsPerSecond = StatedDelays.LinkBitsPerSecond,
+        },
+    };
 }

@@ -247,7 +247,9 @@ internal sealed record ScenarioSettings
         }
 
         // With "delays: stated", only the delays that the paper states are counted.
-        var world = settings.Delays == CountedDelays.Stated ? StatedDelays.In(settings.World) : settings.World;
+        var isStated = settings.Delays == CountedDelays.Stated;
+        var schemes = isStated ? settings.Schemes.KeepStatedDelays() : settings.Schemes;
+        var world = isStated ? StatedDelays.In(settings.World) : settings.World;
         world = WiredAccess.Apply(world);
         ResolvedValue GetValue(string key) => values[ScenarioKeys.IndexOf(key)];
         world = PositionFiles.AddDeviceList(world, GetValue(PositionFiles.DeviceKey).Value);
@@ -276,7 +278,7 @@ internal sealed record ScenarioSettings
         return settings with
         {
             World = settings.IsBaseline ? RemoveProtections(world, settings.Scheme) : world,
-            Schemes = settings.Schemes with { CappedCommittee = settings.Compare.CappedCommittee },
+            Schemes = schemes with { CappedCommittee = settings.Compare.CappedCommittee },
         };
     }
 

@@ -14,6 +14,7 @@ namespace TwoLayerChainSim.Experiments.Studies;
 internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<ResolvedScenario> points)
 {
     private const string WhenMalfunctioning = "attacks.malfunctioning-mec-nodes!=0 or attacks.mec-attack=corrupt";
+    private const string WhenAllDelays = "delays=all";
 
     /// <summary>Groups of keys that make the same choice in different schemes.</summary>
     private static readonly string[][] Counterparts =
@@ -41,6 +42,14 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
         ["compression.error-feedback"] = new("compression.keep!=1 or compression.bits!=32 or privacy.group!=0"),
         ["consensus.workers"] = new("consensus.entry-processing!=0"),
         ["devices.cpu-spread"] = new("devices.cpu-shares!=none"),
+        ["consensus.entry-processing"] = new(WhenAllDelays),
+        ["crowdsensing.verification"] = new(WhenAllDelays),
+        ["d2d.channels"] = new(WhenAllDelays),
+        ["d2d.scheduling"] = new(WhenAllDelays),
+        ["d2d.spectrum"] = new(WhenAllDelays),
+        ["radio.contention"] = new(WhenAllDelays),
+        ["smart-contract.store-rate"] = new(WhenAllDelays),
+        ["smart-contract.store-request"] = new(WhenAllDelays),
     };
 
     /// <summary>The training keys that have no effect, because the program controls its own training.</summary>

@@ -38,7 +38,11 @@ internal static class BackboneFile
         }
 
         CreateNameCheck(scenario, graph).CheckOtherNames();
-        return LinkChanges.Apply(scenario, graph);
+        graph = LinkChanges.Apply(scenario, graph);
+        var hasLinksOfFile = world.BackboneFile is not null && !graph.IsMeshOfSites;
+        return hasLinksOfFile && scenario.Settings.Delays == CountedDelays.Stated
+            ? StatedDelays.RemoveRateLimits(graph)
+            : graph;
     }
 
     /// <summary>Loads the backbone, with routes that suit the traffic of the scenario's design.</summary>

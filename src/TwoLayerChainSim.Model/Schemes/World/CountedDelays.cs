@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Model.World;
+
 #pragma warning disable CS1591 // The Choice attributes document the members; "[P]" marks this project's assumption.
 
 namespace TwoLayerChainSim.Model.Schemes;
@@ -17,29 +19,53 @@ public enum CountedDelays
 /// <summary>The idealised world that has only the delays that Feng et al. 2022 mention.</summary>
 public static class StatedDelays
 {
+    internal const double LinkBitsPerSecond = 1e13;
+
     /// <summary>
     /// Returns a copy of the world's options in which all other delays are negligible: their settings are at the fast
     /// end of their ranges.
     /// </summary>
+    /// <remarks>
+    /// The stated transmit power still limits the Shannon rate. So a radio message waits for earlier ones of its own
+    /// sender, but must not wait for those of another.
+    /// </remarks>
     public static WorldOptions In(WorldOptions world) => world with
     {
         Backbone = world.Backbone with
         {
-            RateBitsPerSecond = 1e13,
+            RateBitsPerSecond = LinkBitsPerSecond,
             TcpWindowBits = 0,
             UsableShare = 1,
             SlowStart = false,
         },
-        WiredRateBitsPerSecond = world.IsWired ? 1e13 : 0,
+        WiredRateBitsPerSecond = world.IsWired ? LinkBitsPerSecond : 0,
         Devices = world.Devices with { CyclesPerOperation = 1e-6, HashRateBitsPerSecond = 0 },
         Radio = world.Radio with
         {
             UplinkBandwidthHz = 1e11,
             DownlinkBandwidthHz = 1e11,
+            Contention = Contention.EqualShare,
             AccessMeanUnits = 0,
             AccessDeviationUnits = 0,
         },
-        D2d = world.D2d with { ChannelBandwidthHz = 1e10, HasUnlimitedSpectrum = true },
-        Chain = world.Chain with { ProcessingUnits = 0 },
+
+        // Each device gets a channel of its own, which takes nothing from the uplink.
+        D2d = world.D2d with
+        {
+            Channels = 10_000,
+            Scheduling = D2dScheduling.RoundRobin,
+            Spectrum = D2dSpectrumUse.Own,
+            ChannelBandwidthHz = 1e10,
+            HasUnlimitedSpectrum = true,
+        },
+        Chain = world.Chain with { ProcessingUnits = 0, EntryProcessingUnits = 0 },
     };
+
+    /// <summary>Returns a copy of a network file's graph whose links have only their propagation delays.</summary>
+    internal static BackboneGraph RemoveRateLimits(BackboneGraph graph)
+    {
+        var links = graph.Links.Select(
+            link => link with { RateBitsPerSecond = LinkBitsPerSecond, BackwardRateBitsPerSecond = null });
+        return new BackboneGraph(graph.Nodes, [.. links]) { Routing = graph.Routing, RoutedBits = graph.RoutedBits };
+    }
 }

@@ -126,6 +126,17 @@ public class BackhaulTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Equal(haveWorked, answer.Contains("With real TCP, either"));
     }
 
+    [Theory]
+    [InlineData("seed=1")]
+    [InlineData("backbone.transfer=store-and-forward")]
+    [InlineData("backbone.link-changes=[B>A=1 Mbit/s]")]
+    public void Under_the_stated_delays_a_link_has_only_its_delay(string setting)
+    {
+        var (_, folder) = Ask($"{Server} --set delays=stated", "--network", Write("A,B,10,20"), "--set", setting);
+
+        Assert.Equal(0.02, ReadExchange(folder), tolerance: 0.001);
+    }
+
     [Fact]
     public void Why_names_the_slow_link_in_the_middle_of_a_route()
     {

@@ -19,4 +19,22 @@ public class StatedDelayTests
 
         Assert.Equal(units, SchemeRuns.Run(scheme, settings).First.Delay.Total.TotalSeconds / 0.1, 0.1);
     }
+
+    [Theory]
+    [InlineData("two-layer", "d2d.channels=1")]
+    [InlineData("two-layer", "d2d.scheduling=random")]
+    [InlineData("two-layer", "d2d.spectrum=own")]
+    [InlineData("flchain", "radio.contention=fifo")]
+    [InlineData("flchain", "consensus.entry-processing=1 t")]
+    [InlineData("crowdsensing", "crowdsensing.verification=1 t")]
+    [InlineData("smart-contract", "smart-contract.store-request=1 s")]
+    [InlineData("smart-contract", "smart-contract.store-rate=1 Mbit/s")]
+    public void Nobody_queues_for_a_channel_or_a_processor(string scheme, string limit)
+    {
+        string[] settings = ["delays=stated", "episodes=1", "network.devices-per-mec=25"];
+
+        Assert.Equal(
+            SchemeRuns.Run(scheme, settings).First.Delay.Total,
+            SchemeRuns.Run(scheme, [.. settings, limit]).First.Delay.Total);
+    }
 }

@@ -152,7 +152,8 @@ public class TourTests(TourTests.Tour tour, TinyStudy scratch, Chromium chromium
         Assert.InRange(1 + lines.Sum(line => Math.Max(1, (line.Length + 79) / 80)), 30, 45);
         Assert.DoesNotContain(lines, line => (line.Length > 80 && line[0] != '$') || line.EndsWith(" ..."));
         Assert.Matches(
-            @"accuracy of 0\.8\d, against 0\.7\d .* is the fastest blockchain with 50 .* FLchain with 100\. ! .* "
+            @"accuracy of 0\.8\d, against 0\.7\d .* is the fastest blockchain with 50 "
+            + @"(and 100 [^!]*|[^!]* no winner with 100)\. ! .* "
             + @"FLchain is faster .* all delays .* Use 3 shards.* too risky\. ! .* ruin .* learned nothing.* "
             + @"Two-layer reaches an accuracy of 0\.8.* stress searches .* chose the block .* "
             + "All other attackers never trained",
