@@ -19,6 +19,7 @@ internal static class ModelRevision
     private const string CheckTime = "the computing time of update checks";
     private const string LocalVoters = "the choice of devices and voters in local chains";
     private const string TwoLayer = "scheme=two-layer";
+    private const string AnyTwoLayer = "scheme=two-layer|two-layer-capped";
     private const string MecNodeTrains =
         $"{TwoLayer} and two-layer.reference-trainer=mec-node and two-layer.quality-check=reference";
 
@@ -115,6 +116,18 @@ internal static class ModelRevision
             "attacks.update-attack!=none and attacks.malicious-fraction!=0 "
                 + "and collection.drop-out!=0 or learning.deadline!=0 or incentive!=none"),
         new(8, "ids in two spellings and day numbers in traces", "devices.trace-file!=none"),
+        new(9, "the queues under the stated delays", "delays=stated"),
+        new(9, "TCP's slow start over several messages",
+            "backbone.transfer=flows and backbone.slow-start=true and delays=all"),
+        new(9, "the updates on probation and the mined blocks of attackers",
+            $"{AnyTwoLayer} and attacks.malicious-fraction!=0 or attacks.malicious-mec-nodes!=0"),
+        new(9, "the contract's rewards for blocks and relaying", $"{AnyTwoLayer} and incentive=contract|combined"),
+        new(9, "the elected leaders of reduced BFT and DPoS", "consensus.leader=elected"),
+        new(9, "the work of leaders that are down",
+            "scheme=flchain|flchain-edge|crowdsensing|smart-contract and faults!=none"),
+        new(9, "the rejections of a compromised site that sends a mean",
+            "attacks.malicious-mec-nodes!=0 and scheme=flchain-edge or aggregation.at-edge=true"),
+        new(9, "the update check of asynchronous FLchain", "scheme=flchain and flchain.mode=asynchronous"),
     ];
 
     /// <summary>

@@ -128,10 +128,11 @@ internal sealed class LocalAgreement(SimulatedWorld world, int cell, TwoLayerOpt
         var votesWrongly = round.Episode.Forwarding[cell].Malfunctions && round.FullDevices.Length > 1;
         var node = SimulatedWorld.NodeOfMec(cell);
 
-        // Raft accepts a leader's wrong digest, so the proposal still needs a block to append.
-        var corrupt = WrongProposal.Corrupt(honest) with { Content = honest.Content };
+        // A corrupt proposal has no block, so it is made only where the members will refuse it.
+        var checksProposals = ConsensusCatalog.Find(options.LocalConsensus).FaultModel == FaultModel.Byzantine;
+        var proposal = checksProposals ? WrongProposal.Corrupt(honest) : honest;
         var mec = votesWrongly
-            ? new CommitteeMember(node, new AgreedProposal(corrupt), new MalfunctioningReplica())
+            ? new CommitteeMember(node, new AgreedProposal(proposal), new MalfunctioningReplica())
             : new CommitteeMember(node, application);
 
         // The MEC node has the highest possible reputation. If tasks share it, they also share its processor.

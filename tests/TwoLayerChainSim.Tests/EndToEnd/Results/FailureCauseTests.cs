@@ -59,8 +59,7 @@ public class FailureCauseTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Fact]
     public void Faulty_sites_in_different_shards_are_only_a_risk() => Assert.Contains(
         "tolerates 1 faulty. No vote of these runs had more",
-        Ask($"run --sites 8 --shards 2 --compromised 2 --set attacks.placement=spread {Timed} "
-            + "--set two-layer.selection-threshold=0"));
+        Ask($"run --sites 8 --shards 2 --compromised 2 --set attacks.placement=spread {Timed} --verbose"));
 
     /// <summary>Of 560 placements, 4 × 4³ = 256 use three shards, and 4 × 4 = 16 use one.</summary>
     [Fact]

@@ -71,8 +71,7 @@ public class StoredConfigTests
             return $"{scenario["backbone.transfer"].Value.Text}, {scenario["backbone.routes"].Value.Text}";
         }
 
-        var stored = revision < 8 ? "store-and-forward, lowest-delay" : "flows, fastest";
-        Assert.Equal(stored, Read(ReadReleasedConfig(revision)));
+        Assert.Equal("store-and-forward, lowest-delay", Read(ReadReleasedConfig(revision)));
         Assert.Equal("flows, fastest", Read("{}"));
     }
 

@@ -25,9 +25,13 @@ public class ElectedLeaderTests
     }
 
     [Fact]
-    public void Two_dead_sites_in_a_row_stall_only_one_episode()
+    public void Two_dead_sites_in_a_row_are_replaced_within_one_episode() =>
+        Assert.Equal([1], ListChanges(Run("elected", Crash("nodes: [0, 1]"))));
+
+    [Fact]
+    public void With_a_fixed_patience_two_dead_sites_in_a_row_stall_only_one_episode()
     {
-        var run = Run("elected", Crash("nodes: [0, 1]"));
+        var run = Run("elected", Crash("nodes: [0, 1]"), "consensus.patience=2");
 
         Assert.Equal([1], run.Reports.Where(report => report.Counts.Lost > 0).Select(report => report.Episode));
         Assert.Equal([2], ListChanges(run));

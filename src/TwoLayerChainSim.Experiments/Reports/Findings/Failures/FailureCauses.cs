@@ -12,6 +12,7 @@ internal enum FailureCause
     None,
     ServerDown,
     ShortTimeout,
+    WaitLimit,
     TooManyFaultySites,
     CompromisedServer,
     CompromisedMiner,
@@ -77,7 +78,13 @@ internal static class FailureCauses
             return FailureCause.ShortTimeout;
         }
 
-        return IsUsual(point, point.ListBrokenVotes().Count()) ? FailureCause.TooManyFaultySites : FailureCause.None;
+        if (IsUsual(point, point.ListBrokenVotes().Count()))
+        {
+            return FailureCause.TooManyFaultySites;
+        }
+
+        var impatientRuns = point.Counts.Count(run => run.ReachedLimit is not null);
+        return IsUsual(point, impatientRuns) ? FailureCause.WaitLimit : FailureCause.None;
     }
 
     private static FailureCause ExplainCapture(ObservedPoint point)

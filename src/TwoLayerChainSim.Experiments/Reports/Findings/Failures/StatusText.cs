@@ -77,6 +77,7 @@ internal static class StatusText
             $"the {Phrases.Join(failed.Select(point => $"{NameServer(point.Settings)}'s").Distinct(), "or")} "
                 + "site is down",
         FailureCause.ShortTimeout => "the chain made no progress, because its timeout is too short",
+        FailureCause.WaitLimit => "the chain made no progress, because it gave up before a leader succeeded",
         FailureCause.TooManyFaultySites => DescribeBrokenVotes(failed),
         FailureCause.CompromisedServer => "the server's site is compromised",
         FailureCause.CompromisedMiner => "a compromised site mined blocks without the honest updates",
