@@ -118,8 +118,18 @@ internal static class FaultTimeline
         var subject = point.Settings.HasServer ? "Learning" : "A chain";
         var acting = faults.Length < point.Faults.Count() ? "the faults that acted" : "the faults";
         return (table, stalled.Length == 0
-            ? $"No episode stalls under {acting}."
+            ? $"No episode stalls under {acting}.{DescribeLongest(phases)}"
             : $"{subject} stalls in {episodes} {Phrases.JoinFirst(stalled.Select(FormatNumbers))}{runs}{recovery}.");
+    }
+
+    /// <summary>Returns a further sentence if the mean of a phase hides a much longer episode.</summary>
+    private static string DescribeLongest(List<List<Episode>> phases)
+    {
+        var slowest = phases.MaxBy(phase => phase.Max(episode => episode.Seconds)) ?? [];
+        double[] seconds = [.. slowest.Select(episode => episode.Seconds)];
+        return seconds.Length > 0 && seconds.Max() > 2 * seconds.Average()
+            ? $" The longest takes {EstimateText.Seconds(seconds.Max())}."
+            : string.Empty;
     }
 
     /// <summary>Names a kind of fault with its places, and its share of the runs if it missed some.</summary>

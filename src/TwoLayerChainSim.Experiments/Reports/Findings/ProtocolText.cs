@@ -42,7 +42,7 @@ internal static class ProtocolText
         var length = string.Join(" to ", ends.Select(EstimateText.Seconds).Distinct());
         var electing = faulty.SelectMany(ListUses).FirstOrDefault(use => use.Protocol.Committee!.HoldsElections);
         var spread = electing is null ? "" : $", in {electing.Protocol.Label} up to twice that";
-        var timeout = $"A failed leader costs a timeout of {length}{spread}.{DescribeDoubling(faulty)}";
+        var timeout = $"A failed leader costs a timeout of {length}{spread}{DescribeDoubling(faulty)}.";
         if (faulty.FirstOrDefault(WouldGainFromElection) is not { } repeating)
         {
             return timeout;
@@ -74,12 +74,12 @@ internal static class ProtocolText
                 ? "consensus.patience. Add --set consensus.patience=auto to wait for a working leader."
                 : "consensus.views-max. A higher limit tries more leaders, but does not repair faulty links.");
 
-    /// <summary>Returns a further sentence if failed leaders in a row have doubled the timeout.</summary>
+    /// <summary>Returns a further clause if failed leaders in a row have doubled the timeout.</summary>
     private static string DescribeDoubling(ObservedPoint[] faulty)
     {
         var doubling = faulty.Where(point => point.Settings.World.Chain.ViewGrowth == ViewGrowth.Doubling);
         var inARow = LeaderChanges.Combine(doubling.Select(FindChanges))?.MostInARow;
-        return inARow > 1 ? $" Up to {inARow} failed in a row, and each doubles it (consensus.view-growth)." : "";
+        return inARow > 1 ? $" (consensus.view-timeout), doubling over up to {inARow} failures in a row" : "";
     }
 
     private static string ChooseTimeoutKey(ObservedPoint point, ShortTimeout timeout) =>

@@ -27,7 +27,8 @@ public class WaitLimitTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var reply = Ask("--crashed 2");
 
         Assert.Equal(0, reply.Result.ExitCode);
-        Assert.Contains("Up to 2 failed in a row, and each doubles it", reply.Text);
+        Assert.Contains("doubling over up to 2 failures in a row", reply.Text);
+        Assert.Matches(@"The longest takes 1[01]\.\d s", reply.Text);
     }
 
     private CommandReply Ask(string options) => CommandReply.Ask(
