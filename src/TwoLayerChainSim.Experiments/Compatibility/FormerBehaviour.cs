@@ -102,8 +102,8 @@ internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision
     /// <summary>Fewer validators are no remedy.</summary>
     public bool PlanKeepsValidators => ResumedRevision < 8;
 
-    /// <summary>The default of <c>consensus.patience</c> is a number.</summary>
-    public bool HasFixedPatience => ResumedRevision < 9;
+    /// <summary>The default of <c>consensus.patience</c> is a number. The first release lacks the key.</summary>
+    public bool HasFixedPatience => ResumedRevision is > 0 and < 9;
 
     /// <summary>Only compromised sites raise the default of <c>consensus.views-max</c>.</summary>
     public bool ViewLimitIgnoresFaults => OldestRevision < 9;

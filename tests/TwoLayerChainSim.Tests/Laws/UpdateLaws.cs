@@ -9,7 +9,7 @@ internal static class UpdateLaws
         new(Voters_are_within_their_limit, "voter", "99"),
         new(Voters_are_trusted_where_possible, "voter", "1"),
         new(An_update_on_probation_is_not_used, "update", "used"),
-        new(Reputations_follow_recorded_opinions, "reputation", "0.5"),
+        new(Reputations_follow_recorded_opinions, ReverseReputation),
         new(A_used_update_is_accepted_in_one_final_block, "device", "9999"),
         new(Verdicts_in_final_blocks_match_the_devices, "update", "late"),
     ];
@@ -20,6 +20,9 @@ internal static class UpdateLaws
 
     public static bool IsDistrusted(RunFiles run, Row device) =>
         run.IsTwoLayer && GetPriorReputation(run, device) < double.Parse(run.Keys["two-layer.selection-threshold"]);
+
+    private static void ReverseReputation(RunFiles run, Row device) =>
+        device["reputation"] = device.ReadNumber("reputation") > GetPriorReputation(run, device) ? "0" : "1";
 
     private static IEnumerable<Instance> Voters_are_selected_and_punctual(RunFiles run) =>
         from device in run.Devices

@@ -45,6 +45,10 @@ internal sealed record Correction(string ChangelogWords, string Pattern)
         new("timed BlockFL in Fig. 5b with three replications",
             @"\S+ compare overview .+: Means of \w+: study-fig\S+the-others/"),
         new("took four, and now takes 40 too", @"\S+ compare feng2022 .+: Means of \w+: (delay-|stated)"),
+        new("Proposers took turns, whoever had led or mined",
+            @"0\.9\.0 .+: Words of (blocks\.csv (digest|merkle_root|previous)|entries\.csv payload_digest): "),
+        new("counted the honest updates in that mean as rejected",
+            @"\S+ .+: Means of updates_rejected: (\S+/)?(central-robust|flchain-(edge|robust|tuned))=\S+ became 0$"),
     ];
 
     /// <param name="today">The call of today's program that gave the differences.</param>

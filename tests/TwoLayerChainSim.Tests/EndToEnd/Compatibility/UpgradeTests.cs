@@ -14,6 +14,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 public class UpgradeTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
     private const string Environments = "measured environments";
+    private const string Probation = "on probation";
     private const string Target = "plan.targets=[delay mean <= 99 s]";
 
     private static readonly string Released = Path.Combine(AppContext.BaseDirectory, "Data", "released");
@@ -126,7 +127,8 @@ public class UpgradeTests(TinyStudy study) : IClassFixture<TinyStudy>
 
         // A stored study fixes these two defaults, which a new one writes as comments.
         string[] links = ["--set", "backbone.transfer=store-and-forward", "--set", "backbone.routes=lowest-delay"];
-        Run([.. words, .. links, "--set", "network.servers-fail=false", "--quiet", "--output", PathOf("typed")]);
+        string[] former = ["--set", "network.servers-fail=false", "--set", "consensus.patience=2"];
+        Run([.. words, .. links, .. former, "--quiet", "--output", PathOf("typed")]);
 
         var result = Run(["sweep", PathOf("part/config.yaml"), .. links, "--output", PathOf("stored")]);
 
@@ -150,6 +152,7 @@ public class UpgradeTests(TinyStudy study) : IClassFixture<TinyStudy>
     [InlineData(
         Environments, "plan", "--dry-run", "--time", "1s", "--set", "plan.vary=[environment=campus]", "--set", Target)]
     [InlineData("learning programs", "show-config", "--set", "learning.program=[python, model.py]")]
+    [InlineData(Probation, "run", "--dry-run")]
     [InlineData("in sweeps", "sweep", "--dry-run", "--axis", "episodes=2,3", "--metric", "forks")]
     [InlineData("cells interfere", "run", "--dry-run", "--set", "radio.neighbour-load=0.4")]
     [InlineData("uplink band", "run", "--dry-run", "--set", "d2d.channels=40")]
@@ -162,6 +165,9 @@ public class UpgradeTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.True(result.ExitCode == 0, result.Error);
         var subjects = Regex.Matches(result.Error, @"corrected since \(see CHANGELOG.md\): (.*)")
             .SelectMany(warning => warning.Groups[1].Value.Split("; "));
+
+        // The stored study has attackers in two-layer, so that correction concerns it without any option.
+        subjects = subjects.Where(named => subject == Probation || !named.Contains(Probation));
         if (subject is null)
         {
             Assert.Empty(subjects);

@@ -56,7 +56,16 @@ public class LedgerFileTests(TinyStudy scratch) : IClassFixture<TinyStudy>
                 var own = byDevice[(device["episode"], device["device"])];
                 Assert.Equal(double.Parse(device["payment"]), Sum(own, "amount"), 1e-7);
                 Assert.Equal(device["update"] == "used", own.Any(entry => entry["verdict"] == "accepted"));
-                Assert.Equal(device["update"] == "rejected", own.Any(entry => entry["verdict"] == "rejected"));
+
+                // A stalled local vote leaves no block, so only the site's opinion records its rejections.
+                var isRejected = own.Any(entry => entry["verdict"] == "rejected");
+                if (device["update"] == "rejected" && !own.Any())
+                {
+                    isRejected = entries.Where(entry => entry["episode"] == device["episode"])
+                        .Any(entry => entry["failed"].Split(' ').Contains(device["device"]));
+                }
+
+                Assert.Equal(device["update"] == "rejected", isRejected);
             });
         }
     }
