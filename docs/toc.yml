@@ -35,6 +35,7 @@ items:
       - href: model/sites.md
       - href: model/devices.md
       - href: model/chains.md
+      - href: model/transactions.md
       - href: model/attacks.md
       - href: model/faults.md
       - href: model/privacy.md

@@ -33,6 +33,13 @@ internal static class GridComparison
         return question.WithFlags(totals.Where(total => total.Key == Flag.Devices.Name));
     }
 
+    /// <summary>Adds the load of 0 to <c>--transactions</c>, which shows what a load costs an episode.</summary>
+    public static Question AddZeroLoad(Question question)
+    {
+        var loads = question.Loads.Prepend(0).Distinct().Select(NumberText.FormatShortest);
+        return question.Has(Flag.Transactions) ? question.With(Flag.Transactions, string.Join(',', loads)) : question;
+    }
+
     /// <summary>Stores the lists of the options, so that the result's config.yaml repeats them.</summary>
     public static void StoreAxes(ScenarioLayers layers, OptionLists lists)
     {

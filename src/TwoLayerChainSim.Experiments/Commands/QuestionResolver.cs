@@ -52,12 +52,13 @@ internal sealed class QuestionResolver
 
         question = TakeFlagsOfOnlyVariant(question, terms, text);
         FlagRules.Check(question, terms);
+        question = terms.Lists == ListUse.Comparison ? GridComparison.AddZeroLoad(question) : question;
         var hasFlags = !question.Flags.IsEmpty || question.Sets(DataFiles.LabelKey);
         var setsRate = question.Has(Flag.Backhaul);
         var lists = FindListsForAxes(question, terms, text);
         question = lists?.RemoveLists() ?? question;
         question = terms.Forced.Aggregate(question, (changed, value) => changed.With(value));
-        question = terms.Plans ? OperatorQuestion.MoveFlagsToKeys(question) : question;
+        question = terms.Plans ? PlanFlags.MoveToKeys(question) : question;
         var isBare = question.File is null && !hasFlags;
         var layers = Open(question, isBare ? terms.TextWithoutFlags ?? text : text, diagnostics);
         if ((hasFlags || terms.Plans) && !layers.CheckValues())
@@ -141,6 +142,11 @@ internal sealed class QuestionResolver
     private void Derive()
     {
         RecordOverrides();
+        if (_question.Transactions > 0 && !_terms.Plans && _terms != CommandTerms.Stress)
+        {
+            LoadAssumptions.AssumeShortStudy(_layers, isComparison: _terms.Lists == ListUse.Comparison);
+        }
+
         var given = Draft;
         ApplyDesigns();
         WarnOfReplacedKeys(given);

@@ -108,6 +108,9 @@ internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision
     /// <summary>Only compromised sites raise the default of <c>consensus.views-max</c>.</summary>
     public bool ViewLimitIgnoresFaults => OldestRevision < 9;
 
+    /// <summary>Runs start with the first leader, and are not extended for faulty leaders or a load.</summary>
+    public bool PlanTimesOnlyStart => ResumedRevision < 9;
+
     private int StoredRevision => Stored?.Revision ?? ModelRevision.Current;
 
     private int OldestRevision => Math.Min(StoredRevision, ResumedRevision);

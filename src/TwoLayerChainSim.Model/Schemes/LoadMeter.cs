@@ -13,14 +13,14 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
     /// <summary>The largest number of Byzantine MEC nodes for which the report gives the risk to a chain.</summary>
     private const int MaxByzantineNodes = 4;
 
-    /// <summary>The longest warm-up of a window that closes early. It bounds the number of snapshots.</summary>
+    /// <summary>The longest warm-up of a window that closes early or late. It bounds the number of snapshots.</summary>
     private const int MaxEarlyWarmUp = 20;
 
     /// <summary>The counters at each moment at which the warm-up may turn out to end.</summary>
     private readonly List<(int Rounds, int Episodes, Snapshot? Counters)> _starts = [(0, 0, null)];
     private readonly List<EpisodeReport> _reports = [];
 
-    public TaskWindow Window { get; } = new(tasks, episodes);
+    public TaskWindow Window => field ??= new(tasks, episodes) { NeedsMoreTime = IsMeasuringTransactions };
 
     /// <summary>The result; null until every task has finished its episodes.</summary>
     public LoadReport? Report { get; private set; }
@@ -52,11 +52,21 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
         }
     }
 
-    private bool CanEndWarmUp(int rounds)
+    /// <summary>Adds the result of a total load of transactions, known once the queues have drained.</summary>
+    public void Finish()
     {
-        var longest = Window.CountWarmUpRounds(Window.MaxRounds);
-        return rounds == longest || rounds <= Math.Min(longest, MaxEarlyWarmUp);
+        if (Report is not null && world.Options.Transactions.Total > 0)
+        {
+            Report = Report with { TotalLoad = world.TransactionMeter?.CreateReport() };
+        }
     }
+
+    /// <remarks>A site that is down stalls its chain only in its turn, so the measurement must reach that.</remarks>
+    private bool IsMeasuringTransactions() => world.TransactionMeter is { ExtendsRun: true } meter
+        && (meter.NeedsMoreTime || nodes.Chains.OfType<Chain>().Any(chain => chain.Leaders.EpisodesForAllTurns > 0));
+
+    private bool CanEndWarmUp(int rounds) =>
+        rounds <= MaxEarlyWarmUp || rounds == Window.CountWarmUpRounds(Window.MaxRounds);
 
     /// <summary>Computes the report from the growth of the counters since the warm-up.</summary>
     private LoadReport CreateReport()
@@ -89,7 +99,7 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
             Chains = start is null ? end.Chains : end.Chains.Subtract(start.Chains),
 
             // Other users' transactions are counted only if they arrive one by one and go into the chains' blocks.
-            Transactions = world.HasSingleTransactions && nodes.Chains.Count > 0
+            Transactions = world.Options.HasSingleTransactions && nodes.Chains.Count > 0
                 ? end.Transactions.Subtract(start?.Transactions ?? default)
                 : null,
             ChainCount = nodes.Chains.Count,

@@ -58,6 +58,25 @@ public static class LoadMetrics
         "transactions_dropped", "1/s", "Background transactions that a chain rejects or fails to decide per second.",
         report => report.Transactions?.Dropped / report.Length.TotalSeconds / report.ChainCount);
 
+    internal static readonly Metric<LoadReport> TransactionsCommitted = new(
+        "transactions_committed", "1/s", "Transactions that all shards commit per second; a relayed one counts once.",
+        report => report.TotalLoad?.Committed);
+
+    internal static readonly Metric<LoadReport> ConfirmationLatency = new(
+        "confirmation_latency", "s",
+        "Mean time from a transaction's arrival until its last shard has stored it; empty under overload.",
+        report => report.TotalLoad is { } load ? load.LatencySeconds ?? double.NaN : null);
+
+    internal static readonly Metric<LoadReport> TransactionsOverloaded = new(
+        "transactions_overloaded", "1", "1 if the shards cannot keep up with transactions.total, otherwise 0.",
+        report => report.TotalLoad is { } load ? Convert.ToDouble(load.IsOverloaded) : null);
+
+    internal static readonly Metric<LoadReport> MeanDelay = new(
+        "load_delay", "s", "Mean duration of an episode over all tasks, after the warm-up.",
+        report => report.HasUnequalTasks
+            ? null
+            : report.Delays.Select(delay => delay.TotalSeconds).DefaultIfEmpty(double.NaN).Average());
+
     /// <summary>The mean number of busy chains.</summary>
     public static readonly Metric<LoadReport> ChainsAtWork = new(
         "chains_at_work", "1", "Mean number of busy chains.", report => report.ChainsAtWork);
@@ -121,10 +140,7 @@ public static class LoadMetrics
     /// <summary>The metrics that every run with shared MEC nodes reports.</summary>
     public static ImmutableArray<Metric<LoadReport>> All { get; } =
     [
-        new("load_delay", "s", "Mean duration of an episode over all tasks, after the warm-up.",
-            report => report.HasUnequalTasks ? null
-                : report.Delays.IsEmpty ? double.NaN
-                : report.Delays.Average(delay => delay.TotalSeconds)),
+        MeanDelay,
         DelayOfHalf,
         DelayOfMost,
         Throughput,
@@ -143,5 +159,8 @@ public static class LoadMetrics
         TransactionLatency,
         TransactionThroughput,
         TransactionsDropped,
+        TransactionsCommitted,
+        ConfirmationLatency,
+        TransactionsOverloaded,
     ];
 }

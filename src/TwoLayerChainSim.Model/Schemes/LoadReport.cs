@@ -52,6 +52,9 @@ public sealed record LoadReport
     /// </summary>
     internal TransactionCounts? Transactions { get; init; }
 
+    /// <summary>The outcome of <c>transactions.total</c>; null without such a load.</summary>
+    internal TransactionReport? TotalLoad { get; init; }
+
     /// <summary>The episodes of a <see cref="TaskWindow"/>; empty for a single task.</summary>
     internal IReadOnlyList<EpisodeReport> TimedEpisodes { get; init; } = [];
 

@@ -34,6 +34,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
     [InlineData("How many of my sites", "With 4 validators, .* Tolerated .* 1 compromised site cannot break")]
     [InlineData("What do several rounds", "Delay per episode is best with global chain exchange interval 5")]
     [InlineData("How many shards do I need", "Sites to break one .* An episode of Two-layer takes .* It would take")]
+    [InlineData("How many transactions", "carries 2,000 transactions/s.* overload.* Fabric's peak")]
     [InlineData("How much disk", "of storage, .* of traffic and .* per 1,000 episodes.* idle servers.* episodes 2")]
     [InlineData("Which sites of my backhaul", @"Worst link to lose: .* site \d \(Graz\) catches up in")]
     [InlineData("How do I get curves", "Two-layer, FLchain and BlockFL .* non-IID data from")]

@@ -35,6 +35,7 @@ internal sealed record QuestionInput(string Option, string Key, string Words)
         ["validators"] = "3",
         ["voters"] = "1",
         ["tasks"] = "2",
+        ["transactions"] = "50",
         ["attackers"] = "40%",
         ["compromised"] = "1",
         ["crashed"] = "1",

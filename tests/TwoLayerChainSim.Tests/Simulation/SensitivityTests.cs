@@ -91,7 +91,7 @@ public class SensitivityTests
     public void A_key_changes_nothing_where_its_condition_does_not_hold(string path)
     {
         var (context, clause) = (SensitivityContexts.Of(path), ScenarioKeys.Get(path).When.Clauses[0]);
-        var elsewhere = context.With([.. clause.Terms.Select(term => SensitivityContexts.With(term, holds: false))]);
+        var elsewhere = context.With([.. clause.Terms.Select(term => TermSettings.Create(term, holds: false))]);
         if (elsewhere.Read().Scenario is not { } scenario)
         {
             return; // Refused, which is clearer than a warning.

@@ -67,7 +67,7 @@ internal sealed class PlanProgress(
         ReportForecast(state, elapsed, getSecondsLeft());
         ShowLikelyAnswer(state);
         var isSurveying = (study.Survey != SurveyKind.None || study.SeeksCapacity) && !HasSearchBegun(state);
-        if (elapsed >= _nextTable && !isSurveying)
+        if (elapsed >= _nextTable && !isSurveying && !study.SeeksSites)
         {
             _nextTable = elapsed + TableInterval;
             show([], new PlanTables(study, state).Rounded with { Title = $"After {DescribeState(state)}" });

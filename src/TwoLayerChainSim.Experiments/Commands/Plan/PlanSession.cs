@@ -45,7 +45,7 @@ internal sealed class PlanSession
     {
         _study = study;
         _clock = clock;
-        _candidates = study.Candidates();
+        _candidates = LoadScreen.Apply(study, study.Candidates());
         var indexes = Enumerable.Range(0, _candidates.Length);
         _tried = [.. indexes.Where(i => _candidates[i].Verdict != PlanVerdict.LeftOut)];
         _searched = _tried.Length;
@@ -64,6 +64,7 @@ internal sealed class PlanSession
             study.Targets, [.. _tried.Select(i => _candidates[i].Work)], _budget.Runs - _reserved, study.IsQuick)
         {
             Searched = _searched,
+            ScansInOrder = study.SeeksSites,
             MayUseMargin = MayUseMargin,
             SurveyRuns = [.. _tried.Select((_, k) => surveys ? CountFirstRuns(k) : 0)],
         };
@@ -113,7 +114,7 @@ internal sealed class PlanSession
         }
 
         // A survey also times the public network, and often has a close call.
-        var added = _study.HasTargets || _study.Survey == SurveyKind.Layouts ? 0
+        var added = _study.HasTargets || _study.HasTotalLoad || _study.Survey == SurveyKind.Layouts ? 0
             : PlanVariation.OfPublicNetwork(_study.Scenario).Count()
                 + (_study.IsQuick || _searched == 1 ? 0 : SurveyDecision.AddedRuns);
         var runCounts = _forecast.Runs(ExpectVariationRuns).Select((runs, k) => k < _searched ? runs + added : runs);
@@ -140,6 +141,7 @@ internal sealed class PlanSession
                 .Select(run => _study.Targets.Select(target => target.Score(run)).ToImmutableArray()),
             _budget.Runs - _reserved)
         {
+            ScansInOrder = _study.SeeksSites,
             HasWideMargin = k => MayUseMargin(k) && DeadlineMargin.IsWide(_study.Targets, runs.EnumerateFrom(k, 0)),
         };
         runs.Sampled += _forecast.Add;
@@ -186,7 +188,8 @@ internal sealed class PlanSession
 
         void EnsureRuns(int candidates, int minimum)
         {
-            for (var k = 0; k < Math.Min(candidates, _searched); k++)
+            // More sites than the answer needs are slow to simulate, and no table shows them.
+            for (var k = 0; k < Math.Min(candidates, _searched) && !_study.SeeksSites; k++)
             {
                 runs.Ensure(k, minimum);
             }
@@ -201,7 +204,7 @@ internal sealed class PlanSession
 
     private PlanResult Conclude(PlanResult result, VariationRuns variations)
     {
-        var bottleneck = Bottleneck.Find(_study, result, variations);
+        var bottleneck = _study.HasTotalLoad ? null : Bottleneck.Find(_study, result, variations);
         var failures = FailureAnalysis.Find(_study, result, variations);
         var state = result.State with
         {

@@ -20,6 +20,9 @@ internal static class RecommendedScenario
     /// <summary>The same scenario with the upgrade of the links that are its bottleneck.</summary>
     public const string UpgradedFileName = "upgraded.yaml";
 
+    /// <summary>The episodes beside a load, whose queues are still empty in the first one.</summary>
+    private const int EpisodesUnderLoad = 8;
+
     public static void Write(ResultFolder folder, PlanStudy study, PlanResult result, PlanCandidate advice)
     {
         var planned = study.ScenarioOf(advice);
@@ -40,6 +43,15 @@ internal static class RecommendedScenario
         if (PlanAssumptions.Settles(study.Scenario))
         {
             changes = [.. changes, Flag.Episodes.Set(PlanStudy.MaxSettlingEpisodes)];
+        }
+        else if (LongOperation.CoversRotations(planned))
+        {
+            // They also lack a warm-up. One more episode precedes the crashes of --crashed.
+            changes = [.. changes, Flag.Episodes.Set(LongOperation.CountTimed(planned.Settings.Episodes) + 1)];
+        }
+        else if (study.HasTotalLoad && !planned.IsChosen(Flag.Episodes.Key))
+        {
+            changes = [.. changes, Flag.Episodes.Set(EpisodesUnderLoad)];
         }
 
         var headline = "The advice of plan, for run, compare, why, stress and explore.";

@@ -66,6 +66,7 @@ internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scena
             ControlRows = isControl[true],
             IsComparison = study.IsComparison,
             Validators = Validators,
+            Asked = Scenario.Settings.Sweep.Metrics.IsEmpty ? [] : study.DrawnMetrics,
             OpensWithScore = variesAttack && Scenario.Settings.Sweep.Metrics.IsEmpty,
         };
         var designs = Runs.Select(run => run.Scenario).Distinct().Select(DesignNames.Identify).Distinct().ToArray();
@@ -74,7 +75,10 @@ internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scena
             ? OpeningMetrics.Union(study.DrawnMetrics).ToImmutableArray()
                 .Replace(LearningScore.Plain.Metric, table.Score.Metric)
             : study.DrawnMetrics;
-        return report.Build(metrics, metric => AskedMetrics.GetReported(metric, table))
+        var content = LoadGrid.Find(study, table) is { } loads
+            ? new LoadGridAnswer(loads, labels).Build()
+            : report.Build(metrics, metric => AskedMetrics.GetReported(metric, table));
+        return content
             .With(ThresholdCaveats.List(runs, table, axes))
             .With(StudyFinding.From("design", Importance.Setup, design))
             .With(StudyFinding.From("rounding", Importance.Setup, labels.DescribeRounding()))

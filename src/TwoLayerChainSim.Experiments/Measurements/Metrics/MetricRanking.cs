@@ -10,14 +10,14 @@ internal static class MetricRanking
     [
         "messages_", "setup_messages", "gas", "view_changes", "forks", "lost", "capture", "transactions_dropped",
         "loss", "backdoor_success", "mined_by_malicious", "malicious_share", "excluded_honest", "epsilon", "seen_by_",
-        "label_leak",
+        "label_leak", "transactions_overloaded",
     ];
 
     /// <summary>The beginnings of the names of benefits, besides the scores that judge learning.</summary>
     private static readonly string[] Benefits =
     [
         "macro_f1", "recall_", "throughput", "transaction_throughput", "honest_used", "malicious_kept_out",
-        "excluded_malicious",
+        "excluded_malicious", "transactions_committed",
     ];
 
     /// <summary>Collects the final value of each run, by design. Designs without any value are left out.</summary>

@@ -101,6 +101,14 @@ internal sealed record RunActivity(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ExclusionReport? Exclusion { get; init; }
 
+    /// <summary>The outcome of single background transactions; null for none, or for an earlier release.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public TransactionReport? Transactions { get; init; }
+
+    /// <inheritdoc cref="LeaderHistory.EpisodesForAllTurns"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? EpisodesForAllTurns { get; init; }
+
     /// <summary>The simulated time at which a run with <see cref="Faults"/> ended.</summary>
     public double? EndSeconds { get; init; }
 
@@ -156,6 +164,8 @@ internal sealed record RunActivity(
             Faults = hasFaults
                 ? [.. FaultTargets.ListHits(run.World.Options.Faults, run.World.Faults, run.World.Topology)]
                 : null,
+            Transactions = run.World.TransactionMeter?.CreateReport(),
+            EpisodesForAllTurns = run.World.MecChains.OfType<Chain>().Max(chain => chain.Leaders.EpisodesForAllTurns),
             Outages = run.World.Outages.Report,
             TraceWaits = run.World.Measured?.Waits.Report,
             Pay = run.Pay.Summarise(run.World, nameDevices),

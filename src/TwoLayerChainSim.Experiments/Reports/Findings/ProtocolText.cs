@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Findings;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Consensus;
@@ -51,6 +52,25 @@ internal static class ProtocolText
         var takesTurns = repeating.Settings.World.Chain.Leader == LeaderOrder.Turns;
         var cause = takesTurns ? "Leaders take turns, so it leads again" : "It then leads again";
         return $"{timeout} {cause}; --set {LeaderKey}=elected keeps its successor.";
+    }
+
+    /// <summary>Says that the runs ended before a site that is down had to lead; otherwise empty.</summary>
+    public static string DescribeMissedTurns(IEnumerable<ObservedPoint> points)
+    {
+        ObservedPoint[] spared =
+        [
+            .. from point in points
+               where !point.Status.HasFailed() && point.Faults.Any(fault => fault.IsOutage && !fault.Ends)
+               where point.Counts.Length > 0 && point.Counts.All(run => run.EpisodesForAllTurns is not null)
+               select point,
+        ];
+        if (spared.SelectMany(point => point.Counts).Max(run => run.EpisodesForAllTurns) is not { } episodes)
+        {
+            return string.Empty;
+        }
+
+        return $"A site that is down never had to lead in {Phrases.JoinFirst(spared.Select(point => point.Label))}, "
+            + $"so the times lack its timeout. Its turn comes within {episodes} episodes.";
     }
 
     /// <summary>Names the timeouts at which healthy chains gave up, and the values that are long enough.</summary>

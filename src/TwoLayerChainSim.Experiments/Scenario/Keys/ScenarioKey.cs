@@ -132,7 +132,8 @@ internal sealed record ScenarioKey
     public bool Finds(string path) => File.Exists(path) || (AcceptsFolder && Directory.Exists(path));
 
     /// <summary>True if the numbers lie between 0 and 1, and so may be written as percentages.</summary>
-    public bool IsShare => Kind is KeyKind.Number or KeyKind.NumberList && Maximum == "1" && !Minimum.StartsWith('-');
+    public bool IsShare => Kind is KeyKind.Number or KeyKind.NumberOrWord or KeyKind.NumberList
+        && Maximum == "1" && !Minimum.StartsWith('-');
 
     /// <summary>True if the key takes a number or the word <see cref="Unset"/>.</summary>
     public bool IsOptionalNumber => Kind is KeyKind.WholeOrWord or KeyKind.NumberOrWord;

@@ -40,6 +40,9 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
 
     public static Flag Tasks { get; } = new("tasks", "load.tasks", "n", "Learning tasks, which divide the devices");
 
+    public static Flag Transactions { get; } =
+        new("transactions", "transactions.total", "n", "Transactions per second that the shards also carry");
+
     public static Flag Attackers { get; } = new(
         "attackers", "attacks.malicious-fraction", "share|n",
         "Malicious devices, such as 20% or 3");
@@ -75,8 +78,8 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
 
     public static ImmutableArray<Flag> All { get; } =
     [
-        Sites, Devices, Environment, ModelSize, Parameters, Shards, Validators, Voters, Tasks, Attackers, Compromised,
-        Crashed, NonIid, Network, Backhaul, Traces, Episodes, Designs, AsPublished,
+        Sites, Devices, Environment, ModelSize, Parameters, Shards, Validators, Voters, Tasks, Transactions, Attackers,
+        Compromised, Crashed, NonIid, Network, Backhaul, Traces, Episodes, Designs, AsPublished,
     ];
 
     /// <summary>The flags whose text is the value of their key.</summary>
@@ -87,7 +90,7 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
     public static ImmutableArray<Flag> Listable { get; } =
     [
         Devices, Attackers, Sites, Validators, Shards, Compromised, Crashed, Backhaul, ModelSize, Parameters, Voters,
-        Tasks, Episodes, Environment,
+        Tasks, Transactions, Episodes, Environment,
     ];
 
     /// <summary>The word that other tools for federated learning use; null for none.</summary>

@@ -23,12 +23,17 @@ internal sealed class LoadRules(ResolvedScenario scenario, IReadOnlySet<string> 
             allowed: $"at most one size per task; add --tasks {world.Load.Parameters.Length}", Tasks);
 
         const string Turns = "load.task-episodes";
-        var isAlone = world is { Tasks: 1, Transactions.Rate: 0 }
+        var isAlone = world is { Tasks: 1, Transactions: { Rate: 0, Total: 0 } }
             && Settings.Schemes.FlChain.Mode == FlChainMode.Synchronous;
         Demand(
             world.Load.TaskEpisodes == 0 || isAlone, key: Turns,
             problem: "the run has concurrent tasks, background transactions or asynchronous FLchain", allowed: "0",
             Tasks, "gmuc.shards");
+        if (world.Transactions.Total > 0 && FindConflictOfTotal() is var (problem, allowed))
+        {
+            Demand(holds: false, Flag.Transactions.Key, problem, allowed);
+        }
+
         if (world.Load.Tasks == 0 || HaveFailed(Tasks))
         {
             return;
@@ -63,5 +68,28 @@ internal sealed class LoadRules(ResolvedScenario scenario, IReadOnlySet<string> 
             var keyOfChainSize = world.Gmuc.Chains == ChainMembers.Area ? "gmuc.shards" : "gmuc.members";
             Warn(keyOfChainSize, $"chains of {world.ChainSize} MEC nodes tolerate no Byzantine one");
         }
+    }
+
+    /// <summary>Returns the reason why the chains cannot divide <c>transactions.total</c>; null if they can.</summary>
+    private (string Problem, string Allowed)? FindConflictOfTotal()
+    {
+        var world = Settings.World;
+        var hasChannels = !SchemeCatalog.Find(Settings.Scheme).Reads("gmuc.members");
+        return world switch
+        {
+            { Transactions.Total: < 1 } => ("too few to measure", "0, or at least 1"),
+            { Transactions.Rate: > 0 } => ("transactions.rate also gives a load", "only one of them"),
+            _ when !Settings.HasAreaShards => (
+                $"{Settings.Scheme} has no shards here",
+                "0, or only two-layer and synchronous FLchain, as in --designs two-layer,flchain"),
+            { Load.Tasks: 0 } or { Gmuc.Chains: ChainMembers.Task } => (
+                "each task has its own chain",
+                $"0, unless gmuc.chains is area and {Tasks} is at least 1; --transactions sets both"),
+            _ when hasChannels && (world.Tasks > 1 || world.CellsPerTask < world.MecNodes) =>
+                ("each task of FLchain has its own chains", "0, unless one task uses all sites; or use two-layer"),
+            { Transactions.Arrivals: TransactionArrivals.Batches } =>
+                ("batches stay outside the blocks", "0, unless transactions.arrivals is even or poisson"),
+            _ => null,
+        };
     }
 }

@@ -44,6 +44,8 @@ internal static class ChainAssumptions
         Scale("consensus.view-timeout", 0.3, 3, Tuning),
         Choose("consensus.view-growth", DesignChoice),
         Scale("transactions.rate", 0.3, 3, "background load varies"),
+        Scale("transactions.total", 0.3, 3, "background load varies"),
+        Choose("transactions.cross-shard", "accounts may be placed by their use or by address", "0", "auto"),
         Choose("transactions.arrivals", DesignChoice),
         Scale("transactions.size", 0.25, 4, "from a payment to a contract call"),
         Scale("transactions.batch-size", 0.2, 4, Tuning),

@@ -91,6 +91,7 @@ internal static class FlagAxes
         var question = new Question().With(flag, text);
         return flag == Flag.ModelSize ? $"{ChainOptions.ModelBits(question.Parameters!.Value) / 8}"
             : flag == Flag.Parameters ? $"{question.Parameters}"
+            : flag == Flag.Transactions ? NumberText.FormatShortest(question.Transactions!.Value)
             : flag.IsSwitch ? text.Trim()
             : NumberText.FormatShortest((double)Amount.Parse(flag, text.Trim()).Value);
     }

@@ -75,7 +75,7 @@ internal sealed class OptionLists
     private string ChooseStart(Flag flag) => _question.ListValues(flag).MaxBy(value =>
     {
         var single = new Question().With(flag, value);
-        return single.Sites ?? single.Tasks ?? single.Devices.FirstOrDefault();
+        return single.Transactions ?? single.Sites ?? single.Tasks ?? single.Devices.FirstOrDefault();
     })!;
 
     private Axis CreateAxis(Flag flag)

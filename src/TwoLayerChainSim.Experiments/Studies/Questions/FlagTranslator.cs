@@ -53,6 +53,7 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
             ShardByArea(Flag.Shards.Option);
         }
 
+        OfferTransactions();
         RequireValidValues();
         Set(Flag.Devices, devicesOfTable is { } total ? CountPerCell(World, total) : null);
         SetAll(Flag.Devices, CompareSettings.SizesKey, question.Devices.Select(one => (double)DivideDevices(one)));
@@ -61,6 +62,17 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
         Compromise();
         YieldAttackToPoints();
         Crash();
+    }
+
+    /// <summary>Applies <c>--transactions</c>, with the shards and the chain that it assumes.</summary>
+    public void OfferTransactions()
+    {
+        if (question.Transactions is { } load)
+        {
+            Set(Flag.Transactions, NumberText.FormatShortest(load));
+            ShardByArea(Flag.Transactions.Option);
+            LoadAssumptions.AssumeChain(layers, hasLoad: load > 0);
+        }
     }
 
     /// <summary>Adds the fault of <c>--crashed</c>, in place of an earlier one for another size.</summary>

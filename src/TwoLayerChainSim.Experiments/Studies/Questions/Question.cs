@@ -50,6 +50,17 @@ internal sealed partial record Question
     /// <remarks>The key also accepts 0, which gives each shard a task and so multiplies the devices.</remarks>
     public int? Tasks => ParseCount(Flag.Tasks, like: Flag.Sites.Key);
 
+    /// <summary>The transactions per second.</summary>
+    public double? Transactions => Has(Flag.Transactions) ? Loads[0] : null;
+
+    /// <summary>The values of <c>--transactions</c>, each of which may end in "/s".</summary>
+    public double[] Loads =>
+    [
+        .. from text in ListValues(Flag.Transactions)
+           let number = text.EndsWith("/s", StringComparison.Ordinal) ? text[..^2] : text
+           select Parse(Flag.Transactions, number, like: Flag.Transactions.Key),
+    ];
+
     public int[] Devices =>
         [.. ListValues(Flag.Devices).Select(text => (int)Parse(Flag.Devices, text, like: "plan.devices"))];
 
@@ -139,8 +150,10 @@ internal sealed partial record Question
         }
 
         var values = Split(flag);
-        var mayBeOneNumber = (flag == Flag.Devices || flag == Flag.Episodes) && MaySeparateThousands(flag);
-        if (mayBeOneNumber && (values[0].Length == 1 || values.Any(group => group[0] == '0')))
+        var mayBeOneNumber = (flag == Flag.Devices || flag == Flag.Episodes || flag == Flag.Transactions)
+            && MaySeparateThousands(flag);
+        var startsWithoutLoad = flag == Flag.Transactions && values.FirstOrDefault() == "0";
+        if (mayBeOneNumber && !startsWithoutLoad && (values[0].Length == 1 || values.Any(group => group[0] == '0')))
         {
             throw Reject(flag, Flags[flag], $"{string.Concat(values)}, or a list in brackets");
         }

@@ -33,6 +33,8 @@ internal sealed class RunFactory(
 {
     private readonly WorldOptions _world = LoadWorld(scenario);
 
+    public ResolvedScenario Scenario => scenario;
+
     /// <summary>The scenario's world, with its files loaded.</summary>
     internal WorldOptions World { get => _world; init => _world = value; }
 

@@ -21,6 +21,9 @@ internal sealed class BlockCutter(WorldOptions options)
     /// </summary>
     public SimDuration BatchTime => DoTasksShareChains ? options.Gmuc.BatchTime : SimDuration.Zero;
 
+    /// <summary>The request whose batch time ends first; null if the queue is empty.</summary>
+    public ChainRequest? Oldest => Count > 0 ? _requests[0] : null;
+
     /// <summary>True if tasks share chains. The setting <c>load.tasks: 0</c> gives each task its own chains.</summary>
     private bool DoTasksShareChains => options.Load.Tasks > 0;
 
@@ -83,7 +86,14 @@ internal sealed class BlockCutter(WorldOptions options)
 /// </summary>
 /// <param name="PayloadBits">The size that the request adds to a block.</param>
 /// <param name="Part">The task's share of the block; null for another user's transaction.</param>
-internal readonly record struct ChainRequest(SimTime QueuedAt, long PayloadBits, ModelPart? Part);
+internal readonly record struct ChainRequest(SimTime QueuedAt, long PayloadBits, ModelPart? Part)
+{
+    /// <summary>The arrival at the first shard. A relayed transaction is queued later.</summary>
+    public SimTime ArrivedAt { get; init; } = QueuedAt;
+
+    /// <summary>The index, among the other shards, of the one that commits it next; null for none.</summary>
+    public int? Target { get; init; }
+}
 
 /// <summary>The requests that go into one block, in order of their arrival.</summary>
 /// <param name="SizeBits">The size of the block, including its header.</param>
@@ -94,4 +104,6 @@ internal sealed record CutBlock(ImmutableArray<ChainRequest> Requests, long Size
 
     /// <summary>The other users' transactions in the block.</summary>
     public IEnumerable<ChainRequest> Transactions => Requests.Where(request => request.Part is null);
+
+    public int TransactionCount => Requests.Length - Parts.Length;
 }

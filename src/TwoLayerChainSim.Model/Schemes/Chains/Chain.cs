@@ -82,6 +82,11 @@ internal class Chain(
             (episode.Task.Learning as ICountsActivity)?.Activity.AddLeaderChange(change);
         }
 
+        if (mecNodes is not null && world.Faults.HasOutages)
+        {
+            Leaders.NoteOutages(request.Options, members, outcome, episode);
+        }
+
         if (request.IsChargedToEpisode)
         {
             CountCosts(episode, request, wiring, outcome);
@@ -148,9 +153,10 @@ internal class Chain(
         CommitteeMember[] members = [.. request.Members];
 
         var block = (Block)members[0].Application.Propose(height: 0).Content!;
+        var entries = block.Transactions.Length + request.UnlistedEntries;
 
         // A slower member is modelled as one that has proportionally more entries to check.
-        double ScaleEntries(CommitteeMember member) => block.Transactions.Length * member.ProcessingFactor;
+        double ScaleEntries(CommitteeMember member) => entries * member.ProcessingFactor;
 
         var slowestCheck = members.Max(
             member => world.Checkers.Backlog(member.Node) + world.Checkers.GetCheckTime(ScaleEntries(member)));

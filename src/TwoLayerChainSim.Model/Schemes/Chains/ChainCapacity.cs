@@ -63,12 +63,13 @@ internal sealed class ChainCapacity(
         var hasSeveralAreas = world.Options.Gmuc is { Chains: ChainMembers.Area, Shards: > 1 };
         var minCellsOnChain = hasSeveralAreas ? 1 : world.Options.CellsPerTask;
         var entries = minCellsOnChain + 1;
+        var workers = CheckingBound.CountUsefulWorkers(world.Options, options.Protocol);
 
         (string Resource, double SecondsPerBlock)[] limits =
         [
             ("the time of a decision", MeasureDecisionSeconds() / window),
             ("the turns of its leaders", leaderChangeSeconds),
-            ("the checking of entries", world.Checkers.GetCheckTime(entries).TotalSeconds / _chain.Workers),
+            ("the checking of entries", world.Checkers.GetCheckTime(entries).TotalSeconds / workers),
             ("the processors of its members", messagesPerMember * messageSeconds),
             ("the ports of its members", portSeconds),
             ("the stores of its members", world.Units(_chain.StoreUnits).TotalSeconds),

@@ -17,7 +17,7 @@ internal static class ChainTransports
     {
         ImmutableArray<int> backboneNodes = [.. mecNodes.Select(world.BackboneNode)];
         var transactions = world.Options.Transactions;
-        var hasBatches = transactions.Rate != 0 && !world.HasSingleTransactions;
+        var hasBatches = transactions.Rate != 0 && !world.Options.HasSingleTransactions;
         if (!hasBatches)
         {
             return new BackboneTransport(world.Backbone, backboneNodes) { IsNextFirst = isNextFirst };

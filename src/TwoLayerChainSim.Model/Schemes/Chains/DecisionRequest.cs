@@ -24,6 +24,9 @@ internal sealed record DecisionRequest
     /// <summary>The bits of the block that belong to other tasks and users, not to the episode.</summary>
     public long ForeignBits { get; init; }
 
+    /// <summary>The transactions that members check although they have no ledger entry of their own.</summary>
+    public int UnlistedEntries { get; init; }
+
     /// <summary>
     /// The block's place among the blocks that are decided concurrently; null if blocks are decided one at a time.
     /// </summary>

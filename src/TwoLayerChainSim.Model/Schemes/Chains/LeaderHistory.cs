@@ -9,6 +9,12 @@ internal sealed class LeaderHistory(ChainOptions chain)
     private readonly HashSet<int> _replacedNodes = [];
     private int? _nodeInOffice;
 
+    /// <summary>The sites whose turn came while they were down.</summary>
+    private readonly HashSet<int> _absentLeaders = [];
+
+    /// <summary>The episodes after which each site that is down has had its turn; null if all had it.</summary>
+    public int? EpisodesForAllTurns { get; private set; }
+
     /// <summary>Lists the node numbers of the members that may lead, in the order of their turns.</summary>
     public static int[] ListLeaders(string protocolName, IReadOnlyList<CommitteeMember> members)
     {
@@ -46,6 +52,27 @@ internal sealed class LeaderHistory(ChainOptions chain)
         var seconds = options.BaseTimeout.TotalSeconds;
         var isRepeated = !_replacedNodes.Add(leaders[options.FirstLeader % leaders.Length]);
         return new LeaderChanges(seconds, seconds, isRepeated, outcome.ViewChanges);
+    }
+
+    /// <summary>Notes which sites were down during a decision of MEC nodes, and which of them had to lead.</summary>
+    public void NoteOutages(
+        CommitteeOptions options, IReadOnlyList<CommitteeMember> members, ConsensusOutcome outcome, Episode episode)
+    {
+        EpisodesForAllTurns = null;
+        var leaders = ListLeaders(options.Protocol, members);
+        int[] down = [.. leaders.Where(episode.IsMissedBy)];
+        if (down.Length == 0 || chain.Leader != LeaderOrder.Turns || outcome.Status != ConsensusStatus.Decided)
+        {
+            return;
+        }
+
+        var turns = Enumerable.Range(options.FirstLeader, outcome.ViewChanges + 1);
+        _absentLeaders.UnionWith(turns.Select(turn => leaders[turn % leaders.Length]).Intersect(down));
+
+        // Each episode takes at least one turn.
+        var turnsLeft = down.Except(_absentLeaders).Select(site => Array.IndexOf(leaders, site))
+            .Max(seat => (int?)(seat - options.FirstLeader + members.Count) % members.Count);
+        EpisodesForAllTurns = episode.Number + turnsLeft;
     }
 
     private static int FindLastLeader(CommitteeOptions options, ConsensusOutcome outcome)

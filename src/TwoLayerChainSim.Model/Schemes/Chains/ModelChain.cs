@@ -10,17 +10,13 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// Each task's <see cref="ModelPart"/> waits in a <see cref="BlockCutter"/>, which groups the parts into blocks. The
 /// committee then decides on each block.
 /// </remarks>
-internal sealed class ModelChain : Chain, ISharedChain
+internal sealed class ModelChain : Chain, ISharedChain, ILoadedChain
 {
+    private const int MaxSkippedTurns = 1_000_000;
+
     private readonly ImmutableArray<int> _backboneNodes;
     private readonly BackboneTransport _transport;
     private readonly BlockCutter _cutter;
-
-    /// <summary>
-    /// The source of other users' (background) transactions, which queue for blocks together with the parts. It is null
-    /// if no such transactions enter the blocks: either there are none, or they arrive in batches outside the blocks.
-    /// </summary>
-    private readonly TransactionStream? _transactions;
 
     /// <summary>The feeder of a chained (pipelined) protocol; null if each block is decided separately.</summary>
     private readonly BlockPipeline? _pipeline;
@@ -39,9 +35,6 @@ internal sealed class ModelChain : Chain, ISharedChain
     /// The number of the next turn. A turn is one proposal of a block. By default each has a new leader.
     /// </summary>
     private int _turn = 1;
-
-    /// <summary>The episode whose faults apply to blocks that hold only other users' transactions.</summary>
-    private Episode? _backgroundEpisode;
 
     private ChainWaitMeter Waits => field ??= new(Certified.Chain.Name);
 
@@ -66,7 +59,13 @@ internal sealed class ModelChain : Chain, ISharedChain
         _blocksInFlight = new BlocksInFlight(world.Simulator, _window, blocksAtFullLoad);
         _pipeline = isChained ? new BlockPipeline(world.Simulator, DecideBlock, skipTurn: () => _turn++) : null;
         _cutter = new BlockCutter(world.Options);
-        _transactions = world.HasSingleTransactions ? new TransactionStream(world, name, _cutter, Submit) : null;
+        Background = world.TransactionMeter is { } meter ? new(world, this, _cutter, meter, DecideBlock) : null;
+
+        // All shards skip the same turns, as they would in a long run.
+        if (world.Options.HasRandomStart)
+        {
+            _turn += (int)(world.Streams.Stream("first-turn").NextDouble() * MaxSkippedTurns);
+        }
 
         // If the scenario names no leader, or one that is not a member, the first member leads.
         if (world.Options.Chain.LeaderNode is { } named && world.Topology.Backbone.Names.Find(named) is { } leader)
@@ -89,6 +88,12 @@ internal sealed class ModelChain : Chain, ISharedChain
     /// <inheritdoc/>
     public string Protocol { get; }
 
+    /// <summary>
+    /// The source of other users' (background) transactions, which queue for blocks together with the parts. It is null
+    /// if no such transactions enter the blocks: either there are none, or they arrive in batches outside the blocks.
+    /// </summary>
+    public TransactionStream? Background { get; }
+
     /// <summary>The size of a block's header and certificate, which prove a decision to other shards.</summary>
     public long ProofBits => World.Options.Chain.BlockHeaderBits
         + (ConsensusCatalog.FindCommittee(Protocol).Quorum(Nodes.Length) * World.Options.Chain.SignatureSizeBits);
@@ -100,7 +105,7 @@ internal sealed class ModelChain : Chain, ISharedChain
     public ChainUse Use { get; private set; }
 
     /// <inheritdoc/>
-    public TransactionCounts Transactions => _transactions?.Counts ?? default;
+    public TransactionCounts Transactions => Background?.Counts ?? default;
 
     /// <inheritdoc/>
     public SimDuration BusyTime => _blocksInFlight.BusyTime;
@@ -131,7 +136,12 @@ internal sealed class ModelChain : Chain, ISharedChain
             QueuedAt = World.Simulator.Now,
         };
         var payloadBits = content.SizeBits - World.Options.Chain.BlockHeaderBits;
-        Enqueue(new ChainRequest(part.QueuedAt, payloadBits, part));
+        _cutter.Add(new ChainRequest(part.QueuedAt, payloadBits, part));
+        if (_cutter.BatchTime > SimDuration.Zero)
+        {
+            DecideAfter(_cutter.BatchTime);
+        }
+
         episode.Counts = episode.Counts with { Parts = episode.Counts.Parts + 1 };
         await DecideBlock();
         await part.Done;
@@ -139,43 +149,12 @@ internal sealed class ModelChain : Chain, ISharedChain
         return part.Decided;
     }
 
-    /// <summary>
-    /// Sets the episode whose faults apply to blocks without a task's part. The first call starts the arrivals of other
-    /// users' transactions.
-    /// </summary>
-    public void SetBackgroundEpisode(Episode episode)
+    /// <summary>Schedules an attempt at a block for the end of a request's batch time.</summary>
+    public void DecideAfter(SimDuration wait) => _ = World.Simulator.Spawn(async () =>
     {
-        if (_backgroundEpisode is null && _transactions is not null)
-        {
-            World.Simulator.Spawn(_transactions.GenerateArrivals);
-        }
-
-        _backgroundEpisode = episode;
-    }
-
-    /// <summary>Queues another user's transaction, and starts a block if one is due.</summary>
-    private void Submit(ChainRequest transaction)
-    {
-        Enqueue(transaction);
-        if (_cutter.IsBlockDue(World.Simulator.Now))
-        {
-            World.Simulator.Spawn(DecideBlock);
-        }
-    }
-
-    /// <summary>Queues a request, and schedules an attempt at a block for the end of its batch time.</summary>
-    private void Enqueue(ChainRequest request)
-    {
-        _cutter.Add(request);
-        if (_cutter.BatchTime > SimDuration.Zero)
-        {
-            _ = World.Simulator.Spawn(async () =>
-            {
-                await World.Simulator.Delay(_cutter.BatchTime, new Cause("a block waited for more tasks"));
-                await DecideBlock();
-            });
-        }
-    }
+        await World.Simulator.Delay(wait, new Cause("a block waited for more tasks"));
+        await DecideBlock();
+    });
 
     /// <summary>Decides on a block of waiting requests, if a block is due and the chain is ready for it.</summary>
     private async Task DecideBlock()
@@ -187,6 +166,7 @@ internal sealed class ModelChain : Chain, ISharedChain
         }
 
         var cut = _cutter.Cut();
+        Background?.SetBatchTimer();
         var parts = cut.Parts;
         var use = parts.IsEmpty
             ? default
@@ -195,7 +175,7 @@ internal sealed class ModelChain : Chain, ISharedChain
         Waits.Record(parts, World.Simulator.Now);
 
         // The first part's episode determines the faults and is charged with the block's messages.
-        var episode = parts.IsEmpty ? _backgroundEpisode! : parts[0].Episode;
+        var episode = parts.IsEmpty ? Background!.Episode! : parts[0].Episode;
         var inFlight = _blocksInFlight.Begin();
         var block = await Decide(episode, BeginTurn(cut, inFlight));
         var isOrphaned = !await inFlight.WaitForTurn();
@@ -230,10 +210,11 @@ internal sealed class ModelChain : Chain, ISharedChain
             // The block's parent did not make it onto the chain, so its requests are proposed again.
             Use = Use.Subtract(use);
             _cutter.PutBack(cut);
+            Background?.SetBatchTimer();
         }
         else
         {
-            _transactions?.CountOutcome(cut, isCommitted: block is not null);
+            Background?.Conclude(cut, block);
 
             // Only the first part's episode has recorded the latencies of the decision; copy them to the others.
             foreach (var part in parts)
@@ -274,7 +255,7 @@ internal sealed class ModelChain : Chain, ISharedChain
     private DecisionRequest BeginTurn(CutBlock cut, BlockInFlight inFlight)
     {
         var parts = cut.Parts;
-        var transactionEntries = TransactionStream.CreateEntries(cut);
+        var transactionEntries = Background?.CreateEntries(cut) ?? [];
         var leader = Leader;
         var turn = _turn++;
         var nextLeader = Leader;
@@ -291,7 +272,7 @@ internal sealed class ModelChain : Chain, ISharedChain
         }
 
         // Extend the timeouts by the network backlog: a leader that queues behind other traffic is not faulty.
-        var hasOtherTraffic = World.Options.Tasks != 1 || _transactions is not null;
+        var hasOtherTraffic = World.Options.Tasks != 1 || Background is not null;
         var mayQueue = World.Shared is not null && _window != 1 && hasOtherTraffic;
         var backlog = mayQueue ? _backboneNodes.Max(World.Backbone.Backlog) : SimDuration.Zero;
         var options = World.Options.Chain.ExtendTimeouts(CreateOptions(turn, cut.SizeBits), backlog);
@@ -300,6 +281,7 @@ internal sealed class ModelChain : Chain, ISharedChain
             Layer = ChainLayers.Global,
             IsChargedToEpisode = !parts.IsEmpty,
             ForeignBits = parts.IsEmpty ? 0 : cut.SizeBits - parts[0].Content.SizeBits,
+            UnlistedEntries = cut.TransactionCount - transactionEntries.Length,
             InFlight = inFlight,
             Pipeline = _pipeline,
             FurtherCheck = block => AuditParts(block, parts),
@@ -377,7 +359,7 @@ internal sealed class ModelChain : Chain, ISharedChain
 
         // A fixed leader may fill the window at once. Without other users' transactions, it has one block per task.
         var hasFixedLeader = World.Options.Chain.Leader != LeaderOrder.Turns;
-        var maxBlocks = _transactions is null ? Math.Min(_window, World.Options.Load.Tasks) : _window;
+        var maxBlocks = Background is null ? Math.Min(_window, World.Options.Load.Tasks) : _window;
         return hasFixedLeader ? Math.Max(_blocksInFlight.Count, maxBlocks) : _blocksInFlight.Count;
     }
 

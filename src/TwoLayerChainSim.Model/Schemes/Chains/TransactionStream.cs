@@ -2,15 +2,29 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
+/// <summary>What a <see cref="TransactionStream"/> needs of its own chain, and of those that it relays to.</summary>
+internal interface ILoadedChain
+{
+    CertifiedChain Certified { get; }
+
+    long ProofBits { get; }
+
+    TransactionStream? Background { get; }
+
+    int FindRunningLeader(Episode episode);
+
+    void DecideAfter(SimDuration wait);
+}
+
 /// <summary>
 /// The source of one chain's background transactions, which are other users' transactions unrelated to learning. It
-/// generates their arrivals one by one and counts the outcome of each. It is not used if they arrive in batches.
+/// generates their arrivals one by one, relays those that cross shards, and counts the outcome of each. It is not used
+/// if they arrive in batches.
 /// </summary>
-/// <param name="chainName">The chain's name, which selects the random stream and appears in errors.</param>
-/// <param name="cutter">The chain's queue. This class only reads it, to detect an overload.</param>
-/// <param name="submit">Queues a transaction at the chain.</param>
+/// <param name="cutter">The chain's queue.</param>
+/// <param name="decideBlock">Lets the chain decide on a block, if one is due and the chain is ready.</param>
 internal sealed class TransactionStream(
-    SimulatedWorld world, string chainName, BlockCutter cutter, Action<ChainRequest> submit)
+    SimulatedWorld world, ILoadedChain chain, BlockCutter cutter, TransactionMeter meter, Func<Task> decideBlock)
 {
     /// <summary>
     /// The queue length at which an overloaded chain rejects transactions. Without a limit, each episode would wait
@@ -18,7 +32,7 @@ internal sealed class TransactionStream(
     /// </summary>
     private const int MaxBacklog = 10_000;
 
-    /// <summary>The maximum number of arrivals in a run. The ledger keeps each transaction in memory.</summary>
+    /// <summary>The maximum number of arrivals at a chain, which bounds the time and memory of a run.</summary>
     private const int MaxArrivals = 2_000_000;
 
     /// <summary>Arrivals end after about 30 years, so that a tiny rate cannot overflow the clock.</summary>
@@ -33,25 +47,96 @@ internal sealed class TransactionStream(
     private static readonly Cause WaitForArrival = new("a block waited for more transactions");
 
     private readonly TransactionOptions _options = world.Options.Transactions;
+    private readonly ChainPace _pace = meter.AddChain();
+
+    /// <summary>The latest end of a batch time for which a timer was set.</summary>
+    private SimTime _timerAt;
 
     /// <summary>The outcomes of the transactions so far.</summary>
     public TransactionCounts Counts { get; private set; }
 
-    /// <summary>
-    /// Creates the ledger entries for a block's transactions. Their sender and content are not modelled.
-    /// </summary>
-    public static ImmutableArray<Transaction> CreateEntries(CutBlock block) =>
-    [
-        .. block.Transactions.Select(request =>
-            new Transaction(TransactionKind.Background, Sender: 0, request.PayloadBits, PayloadDigest: default)),
-    ];
+    /// <summary>The episode whose faults apply to blocks without a task's part; null before the first.</summary>
+    public Episode? Episode { get; private set; }
 
-    /// <summary>Generates arrivals from now until all learning tasks have finished.</summary>
-    /// <exception cref="SimulationException">The run has too many transactions to simulate them singly.</exception>
-    public async Task GenerateArrivals()
+    private string ChainName => chain.Certified.Chain.Name;
+
+    private ILoadedChain[] OtherShards => field ??= [.. world.Shared!.Chains.OfType<ILoadedChain>().Except([chain])];
+
+    /// <summary>Sets the <see cref="Episode"/>. The first call starts the arrivals.</summary>
+    public void Follow(Episode episode)
     {
-        var start = world.Simulator.Now;
-        var draws = world.Streams.Stream($"transactions-{chainName}");
+        if (Episode is null)
+        {
+            world.Simulator.Spawn(GenerateArrivals);
+        }
+
+        Episode = episode;
+    }
+
+    /// <summary>
+    /// Creates the ledger entries for a block's transactions. Their sender and content are not modelled. Those of a
+    /// total load share one entry, so that memory does not grow with their number.
+    /// </summary>
+    public ImmutableArray<Transaction> CreateEntries(CutBlock block)
+    {
+        var sizes = block.Transactions.Select(request => request.PayloadBits);
+        if (_options.Total > 0 && block.TransactionCount > 0)
+        {
+            sizes = [sizes.Sum()];
+        }
+
+        return [.. sizes.Select(bits => new Transaction(TransactionKind.Background, Sender: 0, bits, default))];
+    }
+
+    /// <summary>Schedules a block for the end of the oldest transaction's batch time. A part has its own.</summary>
+    public void SetBatchTimer()
+    {
+        if (cutter.Oldest is not { Part: null } oldest)
+        {
+            return;
+        }
+
+        var dueAt = oldest.QueuedAt + cutter.BatchTime;
+        if (dueAt > world.Simulator.Now && dueAt != _timerAt)
+        {
+            _timerAt = dueAt;
+            chain.DecideAfter(dueAt - world.Simulator.Now);
+        }
+    }
+
+    /// <summary>Counts and relays the transactions of a block whose decision has just ended.</summary>
+    /// <param name="stored">Null if the committee reached no decision; the transactions are then dropped.</param>
+    public void Conclude(CutBlock block, Block? stored)
+    {
+        foreach (var transaction in block.Transactions)
+        {
+            if (stored is null)
+            {
+                CountDrop();
+            }
+            else
+            {
+                CountCommit(transaction);
+            }
+        }
+
+        if (stored is not null)
+        {
+            meter.CountBlock(_pace, block.Requests[0].QueuedAt, block.TransactionCount);
+            Relay(block, leader: stored.Header.Proposer);
+        }
+    }
+
+    /// <exception cref="SimulationException">The run has too many transactions to simulate them singly.</exception>
+    private async Task GenerateArrivals()
+    {
+        var rate = _options.GetRatePerChain(world.Options.Shards);
+        var draws = world.Streams.Stream($"transactions-{ChainName}");
+        var targets = world.Streams.Stream($"transaction-targets-{ChainName}");
+
+        // Shards that start together would cut their blocks in step, which shifts the latency of relays.
+        var offset = _options.Total > 0 ? world.Streams.Stream($"transaction-start-{ChainName}").NextDouble() : 0;
+        var start = world.Simulator.Now + cutter.BatchTime.Scale(offset);
 
         // The time since the start, in units of the mean gap between arrivals. Each gap adds 1, or an exponential draw
         // with mean 1. Only the sum is rounded to clock ticks, so rounding errors do not accumulate.
@@ -59,47 +144,90 @@ internal sealed class TransactionStream(
         for (var arrivals = 0; arrivals < MaxArrivals; arrivals++)
         {
             elapsedGaps += _options.Arrivals == TransactionArrivals.Poisson ? -Math.Log(1 - draws.NextDouble()) : 1;
-            var seconds = elapsedGaps / _options.Rate;
+            var seconds = elapsedGaps / rate;
             if (seconds > LastArrivalSeconds)
             {
                 return;
             }
 
             await world.Simulator.Delay(start + SimDuration.FromSeconds(seconds) - world.Simulator.Now, WaitForArrival);
-            if (world.IsOver)
+            if (meter.HaveArrivalsEnded)
             {
                 return;
             }
 
-            world.Simulator.After(SimDuration.Zero, SubmitOrReject, ArrivalPriority);
+            world.Simulator.After(SimDuration.Zero, () => SubmitOrReject(DrawTarget(targets)), ArrivalPriority);
         }
 
-        throw new SimulationException(FormattableString.Invariant(
-            $"more than {MaxArrivals:N0} transactions arrived at {chainName}; ")
-            + "lower transactions.rate or episodes, or set transactions.arrivals to batches");
+        var wayOut = _options.Total > 0
+            ? "lower transactions.total, the episodes or the size of the model"
+            : "lower transactions.rate or episodes, or set transactions.arrivals to batches";
+        throw new SimulationException(
+            FormattableString.Invariant($"more than {MaxArrivals:N0} transactions arrived at {ChainName}; {wayOut}"));
     }
 
-    /// <summary>Counts the transactions of a block whose decision has just ended.</summary>
-    /// <param name="isCommitted">False if the committee reached no decision; the transactions are then dropped.</param>
-    public void CountOutcome(CutBlock block, bool isCommitted)
-    {
-        foreach (var transaction in block.Transactions)
-        {
-            var latencySeconds = (world.Simulator.Now - transaction.QueuedAt).TotalSeconds;
-            Counts =
-                Counts.Add(isCommitted ? TransactionCounts.CountCommit(latencySeconds) : TransactionCounts.OneDrop);
-        }
-    }
+    private int? DrawTarget(RandomStream draws) =>
+        draws.NextDouble() < _options.GetCrossShare(world.Options.Shards)
+            ? (int)(draws.NextDouble() * OtherShards.Length)
+            : null;
 
-    private void SubmitOrReject()
+    private void SubmitOrReject(int? target)
     {
         // A long queue means overload only if a block is due. Otherwise it is one large block that is still filling.
         if (cutter.Count >= MaxBacklog && cutter.IsBlockDue(world.Simulator.Now))
         {
-            Counts = Counts.Add(TransactionCounts.OneDrop);
+            CountDrop();
             return;
         }
 
-        submit(new ChainRequest(world.Simulator.Now, _options.SizeBits, Part: null));
+        Submit(new ChainRequest(world.Simulator.Now, _options.SizeBits, Part: null) { Target = target });
+    }
+
+    /// <summary>Queues transactions, and starts a block if one is due.</summary>
+    private void Submit(params ReadOnlySpan<ChainRequest> transactions)
+    {
+        foreach (var transaction in transactions)
+        {
+            cutter.Add(transaction);
+        }
+
+        SetBatchTimer();
+        if (cutter.IsBlockDue(world.Simulator.Now))
+        {
+            world.Simulator.Spawn(decideBlock);
+        }
+    }
+
+    /// <summary>Sends each target's leader one message: its transactions and the proof of their block.</summary>
+    private void Relay(CutBlock block, int leader)
+    {
+        var crossing = block.Transactions.Where(transaction => transaction.Target is not null);
+        foreach (var message in crossing.GroupBy(transaction => transaction.Target!.Value))
+        {
+            var target = OtherShards[message.Key];
+            var receiver = world.BackboneNode(target.FindRunningLeader(Episode!));
+            var sizeBits = chain.ProofBits + message.Sum(transaction => transaction.PayloadBits);
+            var arrival = new CallbackHandler(() => target.Background!.ReceiveRelay(message));
+            world.Backbone.Send(world.BackboneNode(leader), receiver, sizeBits, arrival, token: 0);
+        }
+    }
+
+    /// <summary>Queues relayed transactions. None is rejected, because its first shard has committed it.</summary>
+    private void ReceiveRelay(IEnumerable<ChainRequest> relayed) =>
+        Submit([.. relayed.Select(transaction => transaction with { QueuedAt = world.Simulator.Now, Target = null })]);
+
+    private void CountCommit(ChainRequest transaction)
+    {
+        Counts = Counts.Add(TransactionCounts.CountCommit((world.Simulator.Now - transaction.QueuedAt).TotalSeconds));
+        if (transaction.Target is null)
+        {
+            meter.CountCommit(transaction.ArrivedAt);
+        }
+    }
+
+    private void CountDrop()
+    {
+        Counts = Counts.Add(TransactionCounts.OneDrop);
+        meter.CountDrop();
     }
 }

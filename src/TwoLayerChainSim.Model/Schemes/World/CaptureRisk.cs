@@ -28,12 +28,29 @@ internal sealed class CaptureRisk
         _chains = [.. committees.DistinctBy(chain => (string.Join(',', chain.Voters), chain.Tolerated))];
     }
 
+    private CaptureRisk(int nodes, (int[] Voters, int Tolerated)[] chains) => (_nodes, _chains) = (nodes, chains);
+
     /// <summary>The fewest MEC nodes that break a chain if the attacker chooses them.</summary>
     public int NodesToBreakOne => _chains.Min(chain => chain.Tolerated) + 1;
+
+    /// <summary>Returns the risk among the other nodes, after some have failed and used up their tolerance.</summary>
+    public CaptureRisk RemoveFailed(int[] failed)
+    {
+        var chains =
+            from chain in _chains
+            let running = chain.Voters.Except(failed).Select(node => node - failed.Count(other => other < node))
+            select (running.ToArray(), chain.Tolerated - chain.Voters.Intersect(failed).Count());
+        return new CaptureRisk(_nodes - failed.Length, chains.ToArray());
+    }
 
     /// <summary>Computes the risk for Byzantine nodes that are drawn uniformly among all MEC nodes.</summary>
     public Risk Compute(int byzantine, long maxSteps = MaxSteps)
     {
+        if (NodesToBreakOne <= 0)
+        {
+            return new Risk(1);
+        }
+
         if (byzantine < NodesToBreakOne)
         {
             return new Risk(0);

@@ -16,7 +16,7 @@ internal sealed class MeasuredDevices
     private MeasuredDevices(WorldOptions options, Topology topology, RandomStreams streams)
     {
         ImmutableArray<TraceReplay> Assign(DeviceTraces traces) =>
-            TraceReplay.Assign(traces, topology, options.DeviceList, streams);
+            TraceReplay.Assign(traces, topology, options.DeviceList, streams, options.HasRandomStart);
         if (options.DeviceTraces is { } traces)
         {
             _replays = Assign(traces);

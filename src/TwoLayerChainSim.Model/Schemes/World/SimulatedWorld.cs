@@ -78,6 +78,7 @@ public sealed class SimulatedWorld
         Processors = new MecProcessors(simulator, options.MecNodes);
 
         Shared = options.Load.Tasks > 0 ? new SharedNodes(simulator, options.MecNodes) : null;
+        TransactionMeter = options.HasSingleTransactions ? new TransactionMeter(simulator, options, Shared!) : null;
         var d2dLinks = new LinkBudget(Topology, options.Radio, streams, options.D2d.PathLoss, DevicePositions);
         D2d = new CellD2d(options, simulator, Topology, streams, Cellular, d2dLinks, tasksByCell);
         Keys = new KeyRing(streams.Key("signing-keys"));
@@ -140,9 +141,8 @@ public sealed class SimulatedWorld
     /// <summary>The processors on which MEC nodes train, validate and aggregate.</summary>
     internal MecProcessors Processors { get; }
 
-    /// <summary>True if background transactions arrive one by one and go into the blocks of shared chains.</summary>
-    internal bool HasSingleTransactions =>
-        Shared is not null && Options.Transactions is { Rate: > 0, Arrivals: not TransactionArrivals.Batches };
+    /// <summary>The meter of the background transactions; null unless they arrive one by one.</summary>
+    internal TransactionMeter? TransactionMeter { get; }
 
     /// <summary>The queues in which each node checks block entries and transactions.</summary>
     internal EntryCheckers Checkers { get; }

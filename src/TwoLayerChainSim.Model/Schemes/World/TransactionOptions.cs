@@ -33,14 +33,25 @@ public sealed record TransactionOptions
     /// </remarks>
     private const string HasBatches = "transactions.rate!=0 and load.tasks=0 or transactions.arrivals=batches";
 
+    private const string WhenOffered = "transactions.rate!=0 or transactions.total!=0";
+
     [Setting("Background transactions per second on each chain of MEC nodes", "[P] none; " + Source, 0, 10_000_000)]
     public double Rate { get; init; }
 
+    [Setting("Background transactions per second that all shards share equally, in place of transactions.rate",
+        "[P] none", 0, 10_000_000, Before = "0", SinceRevision = 9)]
+    public double Total { get; init; }
+
+    [Setting("Share of transactions.total that a second shard must also commit; auto is 1 - 1/shards",
+        "BlockEmulator: accounts placed by address", 0, 1, Unset = "auto", When = "transactions.total!=0",
+        Before = "auto", SinceRevision = 9)]
+    public double? CrossShard { get; init; }
+
     [Setting("How background transactions reach a chain; single ones have the metric transaction_latency", "[P]",
-        When = "transactions.rate!=0 and load.tasks!=0", Before = "batches", SinceRevision = 2)]
+        When = $"{WhenOffered} and load.tasks!=0", Before = "batches", SinceRevision = 2)]
     public TransactionArrivals Arrivals { get; init; }
 
-    [Setting("Size of a background transaction", Source, "1 bit", "1 GB", Unit = "B", When = "transactions.rate!=0")]
+    [Setting("Size of a background transaction", Source, "1 bit", "1 GB", Unit = "B", When = WhenOffered)]
     public long SizeBits { get; init; } = 4_096;
 
     [Setting(
@@ -51,6 +62,12 @@ public sealed record TransactionOptions
     [Setting(
         "A batch is sent after this time however small it is", Source, "1 ms", "1 h", When = HasBatches)]
     public SimDuration BatchTime { get; init; } = SimDuration.FromMilliseconds(100);
+
+    /// <summary>Returns the new transactions per second at one chain, without those that others relay.</summary>
+    internal double GetRatePerChain(int shards) => Total > 0 ? Total / shards : Rate;
+
+    /// <summary>Returns the share of the transactions that are relayed to a second shard.</summary>
+    internal double GetCrossShare(int shards) => Total > 0 && shards > 1 ? CrossShard ?? 1 - (1.0 / shards) : 0;
 
     /// <summary>Returns the interval between one member's batches and the size of each.</summary>
     /// <param name="members">The number of members, which share the transactions equally.</param>

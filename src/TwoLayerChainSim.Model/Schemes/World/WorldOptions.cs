@@ -123,6 +123,16 @@ public sealed record WorldOptions
     /// <summary>True if all MEC nodes form each chain whatever the shards, as FLchain's channels usually do.</summary>
     internal bool HasUndividedChain { get; init; }
 
+    /// <summary>
+    /// True if a run stands for any moment of a long operation. It then starts with a random leader, and at a random
+    /// time of the devices' own traces.
+    /// </summary>
+    internal bool HasRandomStart { get; init; }
+
+    /// <summary>True if background transactions arrive one by one and go into the blocks of shared chains.</summary>
+    internal bool HasSingleTransactions => Load.Tasks > 0 && Transactions.GetRatePerChain(Shards) > 0
+        && Transactions.Arrivals != TransactionArrivals.Batches;
+
     /// <summary>Minimum number of validators of a chain in the global layer.</summary>
     internal int ValidatorsPerChain => Gmuc.CountValidators(ChainSize);
 

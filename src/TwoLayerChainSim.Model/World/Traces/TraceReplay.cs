@@ -6,17 +6,20 @@ internal readonly record struct TraceReplay(DeviceTrace Trace, long Offset)
 {
     /// <summary>Gives each device its own trace if all have one. Otherwise each draws a trace and a start.</summary>
     /// <param name="list">The user's list of devices; null if they are placed at random.</param>
+    /// <param name="hasRandomStart">True to start own traces at a random time, which all devices share.</param>
     public static ImmutableArray<TraceReplay> Assign(
-        DeviceTraces traces, Topology topology, DeviceList? list, RandomStreams streams)
+        DeviceTraces traces, Topology topology, DeviceList? list, RandomStreams streams, bool hasRandomStart = false)
     {
         var areOwn = traces.BelongTo(list);
+        var latestStart = areOwn && hasRandomStart ? traces.All.Max(trace => trace.PeriodNanoseconds) : 0;
+        var commonStart = (long)(streams.Stream("trace-start").NextDouble() * latestStart);
         return [.. topology.Devices.Select(device => Choose(topology.GetPhysicalDevice(device.Id)))];
 
         TraceReplay Choose(Device device)
         {
             if (areOwn)
             {
-                return new TraceReplay(traces.Find(device.Listed!)!, Offset: 0);
+                return new TraceReplay(traces.Find(device.Listed!)!, commonStart);
             }
 
             var draws = streams.Stream("device-trace", device.StableId);

@@ -50,6 +50,7 @@ internal sealed class ChosenMetrics(ComparisonResult results, PointResult point)
         var statement = $"{Phrases.Capitalise(name)}: {Phrases.Join(values)}";
         var verdict = ranking.Designs switch
         {
+            [] when !results.Studies[0].Table.GetRows(metric).Any() => MetricNeeds.DescribeMissing(metric),
             [] => $"No working design measured the {name}.",
             [_] => $"{statement}.",
             [var best, var next, ..] when ranking.Winner is not null =>

@@ -46,9 +46,9 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLi
     /// </remarks>
     public IEnumerable<PlanLever> ListRemedies() =>
     [
-        CreateShorterTimeout(), CreateOtherChain(), CreateEdgeAveraging(), FewerValidators, CreateFasterBackhaul(),
-        CreateCutOff(), CreateCompression(), CreateSampling(), CreateSmallerModel(), CreateLessTraining(),
-        CreateFastestShare(), _world.IsWired ? CreateFasterCables() : CreateMoreSpectrum(),
+        CreateElectedLeader(), CreateShorterTimeout(), CreateOtherChain(), CreateEdgeAveraging(), FewerValidators,
+        CreateFasterBackhaul(), CreateCutOff(), CreateCompression(), CreateSampling(), CreateSmallerModel(),
+        CreateLessTraining(), CreateFastestShare(), _world.IsWired ? CreateFasterCables() : CreateMoreSpectrum(),
     ];
 
     /// <summary>True with secure aggregation, which needs its design and nearly all members of each group.</summary>
@@ -99,7 +99,8 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLi
     /// <summary>Lists the remedies that need no new hardware, and with which all devices still take part.</summary>
     public IEnumerable<PlanLever> ListSoftwareChanges() =>
     [
-        CreateShorterTimeout(), CreateOtherChain(), CreateEdgeAveraging(), FewerValidators, CreateCompression(),
+        CreateElectedLeader(), CreateShorterTimeout(), CreateOtherChain(), CreateEdgeAveraging(), FewerValidators,
+        CreateCompression(),
         .. _world.Load.Parameters.IsEmpty ? [CreateSmallerModel()] : Array.Empty<PlanLever>(), CreateLessTraining(),
     ];
 
@@ -121,7 +122,7 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLi
     }
 
     /// <summary>Lists the whole round numbers from the start to the end, without the end itself.</summary>
-    private static IEnumerable<double> ListWholeNumbers(double start, double end) =>
+    public static IEnumerable<double> ListWholeNumbers(double start, double end) =>
         ListRoundNumbers(start, end).Where(number => double.IsInteger(number) && number != end);
 
     /// <summary>Lists the whole round numbers below a current value, in descending order.</summary>
@@ -144,6 +145,14 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLi
 
     private PlanLever CreateCompression() => new(
         CompressionName, [.. UpdateBits.Where(bits => bits < _world.Compression.Bits).Select(CreateCompressionStep)]);
+
+    /// <summary>Creates the lever that keeps a working leader. It has no step unless faulty sites lead.</summary>
+    private PlanLever CreateElectedLeader()
+    {
+        const string Name = "elected-leader";
+        var step = new PlanVariation(Name, "a leader that stays in office", [new("consensus.leader", "elected")]);
+        return new PlanLever(Name, LongOperation.CoversRotations(scenario) ? [step] : []) { AffectsLearning = false };
+    }
 
     /// <summary>Creates the lever that replaces a failed leader sooner. It has no steps without outages.</summary>
     private PlanLever CreateShorterTimeout()

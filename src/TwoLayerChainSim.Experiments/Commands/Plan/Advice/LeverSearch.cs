@@ -190,7 +190,7 @@ internal sealed class LeverSearch(
         foreach (var run in Screen(lever.Steps[last]))
         {
             samples.Add(run);
-            if (ComputeShare(run) > 1 || run.Status.HasFailed())
+            if (ComputeShare(run) > 1 || run.HasFailed)
             {
                 return new LeverResult(lever, last, LeverStatus.Insufficient, [.. samples]);
             }
@@ -213,7 +213,7 @@ internal sealed class LeverSearch(
 
     private double ComputeShare(PlanSample run) => PlanTarget.ComputeShareOfLimit(targets, run);
 
-    private bool IsInTime(PlanSample run) => Margin * ComputeShare(run) <= 1;
+    private bool IsInTime(PlanSample run) => Margin * ComputeShare(run) <= 1 && !run.IsOverloaded;
 
     /// <summary>Returns whether all screening runs of a step stay below the deadline by both margins.</summary>
     private bool HasRoom(PlanVariation step)

@@ -100,7 +100,7 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
 
     private ShardResult AnalyseShards(ShardResult result)
     {
-        if (result.State.Best is not { } best)
+        if (result.State.Best is not { } best || study.HasTotalLoad)
         {
             return result;
         }
@@ -136,9 +136,11 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
 
         // The estimate precedes the remedies, which can use up the runs.
         var fewer = CreateSearchForFewerDevices();
-        var estimate = IsClearlyLate(result.State, ran) ? fewer.Estimate(ran) : null;
+        var estimate = IsClearlyLate(result.State, ran) && !study.SeeksSites ? fewer.Estimate(ran) : null;
 
-        var assumptions = CreateSensitivity(chosen, isRough: chosen.Trial?.RestsOnMargin == true).Assumptions(ran);
+        var rivals =
+            study.SeeksSites ? [.. result.State.Candidates.Where(row => row.Verdict != PlanVerdict.LeftOut)] : ran;
+        var assumptions = CreateSensitivity(chosen, isRough: chosen.Trial?.RestsOnMargin == true).Assumptions(rivals);
         var advice = Advise(chosen, outage);
         return result with
         {
@@ -161,7 +163,7 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
         new(study, runs, maxPerCell: study.Scenario.Settings.World.DevicesPerMec - 1);
 
     private PlanSensitivity CreateSensitivity(PlanCandidate chosen, bool isRough = false) => new(
-        study.Scenario, Deadline, chosen,
+        study.SeeksSites ? study.ScenarioOf(chosen) : study.Scenario, Deadline, chosen,
         (one, variation) => isRough ? runs.Approximate(one, variation, chosen) : runs.Enumerate(one, variation));
 
     private PlanAdvisor CreateAdvisor(PlanCandidate chosen)
@@ -179,7 +181,7 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
     private double? TimeAllVoting(PlanCandidate best)
     {
         var scenario = study.ScenarioOf(best);
-        if (study.Scenario.Former.PlanSkipsAllVoting || scenario.FewerVoters is null
+        if (study.Scenario.Former.PlanSkipsAllVoting || study.HasTotalLoad || scenario.FewerVoters is null
             || scenario.With(PlanVariation.AllVoting.Changes).Scenario is not { } changed)
         {
             return null;
@@ -223,6 +225,8 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
     private PlanCandidate ChooseAmongFastest(PlanCandidate[] candidates)
     {
         double MeasureDelay(PlanCandidate candidate) => Deadline.Measure(candidate.Samples);
+        candidates =
+            candidates.All(row => row.IsOverloaded) ? candidates : [.. candidates.Where(row => !row.IsOverloaded)];
         var fastest = candidates.MinBy(MeasureDelay)!;
         var similarSeconds = EquallyFastRatio * MeasureDelay(fastest);
         return candidates.FirstOrDefault(candidate => MeasureDelay(candidate) <= similarSeconds, fastest);

@@ -7,7 +7,7 @@ using TwoLayerChainSim.Experiments.Studies;
 namespace TwoLayerChainSim.Experiments.Commands.Plan.Advice;
 
 /// <summary>The effect of one changed assumption on the result of the command <c>plan</c>.</summary>
-/// <param name="Seconds">The estimated delay of the recommended candidate after the change.</param>
+/// <param name="Seconds">The estimated delay of the advice after the change; infinite under overload.</param>
 /// <param name="Choice">The cheapest candidate that then meets the deadline; null if none does.</param>
 internal sealed record AssumptionEffect(PlanVariation Variation, double Seconds, PlanCandidate? Choice);
 
@@ -73,7 +73,8 @@ internal sealed class PlanSensitivity(
         var seconds = deadline.Measure(samples);
         return new OutageEffect(variation, seconds, [.. samples], lostShare, longestStage)
         {
-            MissesDeadline = seconds > deadline.LimitSeconds || scenario.Settings.StopsWithServer,
+            MissesDeadline = seconds > deadline.LimitSeconds || scenario.Settings.StopsWithServer
+                || samples.Any(run => run.IsOverloaded),
             StopsServer = scenario.Settings.StopsWithServer,
         };
     }
@@ -131,8 +132,9 @@ internal sealed class PlanSensitivity(
     [
         .. PlanVariation.OfPublicNetwork(scenario),
 
-        // At the capacity, every change for the worse would miss the deadline.
+        // At the capacity or the fewest sites, every change for the worse would miss the deadline.
         .. scenario.Settings.Plan.Confirm && !PlanAssumptions.SeeksCapacity(scenario)
+            && !PlanAssumptions.SeeksSites(scenario)
             ? PlanVariation.OfAssumptions(scenario, areWorse)
             : [],
     ];
@@ -145,6 +147,11 @@ internal sealed class PlanSensitivity(
     private double Estimate(PlanCandidate candidate, PlanVariation variation)
     {
         var pairs = PairWithBaseline(runs(candidate, variation).Take(PairedRuns));
+        if (pairs.Any(pair => pair.Changed.IsOverloaded))
+        {
+            return double.PositiveInfinity;
+        }
+
         var changedSeconds = pairs.Sum(pair => deadline.Measure([pair.Changed]));
         var unchangedSeconds = pairs.Sum(pair => deadline.Measure([pair.Baseline]));
         return _baselineSeconds * changedSeconds / unchangedSeconds;

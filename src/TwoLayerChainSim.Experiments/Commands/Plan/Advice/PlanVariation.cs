@@ -64,8 +64,8 @@ internal sealed record PlanVariation(string Name, string Words, params Immutable
     /// <summary>Returns the variation in a public network, unless the user has chosen the radio.</summary>
     public static IEnumerable<PlanVariation> OfPublicNetwork(ResolvedScenario scenario)
     {
-        if (!PlanAssumptions.HasChosenEnvironment(scenario)
-            && PlanStudy.ListCandidates(scenario).All(PublicNetwork.CanReplaceRadio))
+        var candidates = PlanAssumptions.SeeksSites(scenario) ? [scenario] : PlanStudy.ListCandidates(scenario);
+        if (!PlanAssumptions.HasChosenEnvironment(scenario) && candidates.All(PublicNetwork.CanReplaceRadio))
         {
             // Listed sites may share a roof, and then use different carriers.
             ScenarioOverride[] load = scenario.Settings.World.BackboneFile is null ? [] : [new(LoadKey, "0")];

@@ -30,10 +30,10 @@ internal static class CandidateCaveats
         return $"Open: the runs cannot tell whether {name} meets '{target.Text}': {advice}.";
     }
 
-    /// <summary>Says why numbers of shards are left out, except for a risk, which their table shows.</summary>
+    /// <summary>Says why numbers of shards are left out, unless their table shows a risk or overload.</summary>
     public static IEnumerable<string> DescribeLeftOutShards(IEnumerable<PlanCandidate> rows) =>
         from row in rows
-        where row.Verdict == PlanVerdict.LeftOut && row.Reason != PlanReason.TooRisky
+        where row.Verdict == PlanVerdict.LeftOut && row.Reason != PlanReason.TooRisky && !row.IsOverloaded
         group row by ExplainReason(row) into same
         select $"With {PlanWords.Names([.. same])}, {same.Key}.";
 

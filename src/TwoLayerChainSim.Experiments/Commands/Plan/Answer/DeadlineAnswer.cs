@@ -74,6 +74,11 @@ internal sealed class DeadlineAnswer : PlanAnswer
         }
 
         var content = new ReportContent(figures, answer) { Tables = Tables.With(_result.Assumptions, _result.Advice) };
+        if (Study.SeeksSites)
+        {
+            return new SiteAnswer(Study, State, _chosen).Extend(content);
+        }
+
         if (_result.Shards is null)
         {
             return content;

@@ -43,9 +43,12 @@ internal sealed class DeadlineVerdict(PlanStudy study, DeadlineResult result, Pl
         if (result.Outage is { MissesDeadline: true } outage)
         {
             var certainty = Outcome == DeadlineOutcome.Met ? "95 % confidence" : "not confirmed";
+            var effect = outage.Samples.Any(run => run.IsOverloaded)
+                ? "the transactions overload a chain, so episodes"
+                : $"episodes take {Number(outage.Seconds)} s and";
             return outage.StopsServer
                 ? $"{DescribeLostServer(study)} With all sites up, {Deadline} is met by {Option} ({certainty})."
-                : $"With {outage.Variation.Words}, episodes take {Number(outage.Seconds)} s and miss {Deadline}. "
+                : $"With {outage.Variation.Words}, {effect} miss {Deadline}. "
                     + $"With all sites up, it is met by {Option} ({certainty}).";
         }
 
@@ -68,8 +71,9 @@ internal sealed class DeadlineVerdict(PlanStudy study, DeadlineResult result, Pl
             return $"{Phrases.Capitalise(Option)} meets {targets} (95 % confidence).";
         }
 
-        var cheapest = _state.Open.Length > 0 ? "the cheapest option so far" : "the cheapest option";
-        return $"Use {Option}: {cheapest} that meets {targets} (95 % confidence).";
+        var soFar = _state.Open.Length > 0 ? " so far" : string.Empty;
+        var claim = study.SeeksSites ? $"the fewest sites{soFar} that meet" : $"the cheapest option{soFar} that meets";
+        return $"Use {Option}: {claim} {targets} (95 % confidence).";
     }
 
     private string DescribeMiss()
@@ -80,6 +84,8 @@ internal sealed class DeadlineVerdict(PlanStudy study, DeadlineResult result, Pl
         {
             _ when IsDesignVaried => $"every candidate{scope} misses {targets}",
             _ when _state.Candidates.Length == 1 => $"{_design.Name} misses {targets}",
+            _ when study.SeeksSites => $"{_design.Name} misses {targets} with "
+                + Phrases.Count(_state.Candidates.Where(row => row.Samples.Count > 0).Select(row => row.Sites), "site"),
             _ when IsAboutShards(chosen) => $"{_design.Name} misses {targets} with any number of shards{scope}",
             _ when IsAboutBackhaul(chosen) => $"{_design.Name} misses {targets} with any backhaul{scope}",
             _ => $"{_design.Name} misses {targets} with every candidate{scope}",

@@ -81,7 +81,7 @@ internal abstract class PlanAnswer(PlanStudy study, PlanResult result)
 
     private ImmutableArray<Figure> DrawCandidates(MetricTable table)
     {
-        if (!Study.HasTargets || Study.Scenario.Settings.World.Load.HasUnequalTasks)
+        if (!Study.HasTargets || Study.SeeksSites || Study.Scenario.Settings.World.Load.HasUnequalTasks)
         {
             return [];
         }
@@ -99,12 +99,14 @@ internal abstract class PlanAnswer(PlanStudy study, PlanResult result)
     {
         var check = BottleneckText.DescribeCheck(result.Bottleneck);
         var leftOut = CandidateCaveats.DescribeLeftOutShards(Study.HasShardList ? Rows : []);
-        var explanation = answer.Explanation.Prepend(Findings.AdviseOnValidators())
+        var load = new LoadText(Study, State);
+        var explanation = answer.Explanation.Prepend(Findings.AdviseOnValidators()).Concat(load.Explain())
             .Concat(leftOut).Concat(BottleneckText.Describe(result.Bottleneck))
             .Append(BottleneckText.DescribeScenario(result))
             .Append(FailureText.Describe(result.Failures));
         answer = answer.With(Caveat.From(CaveatKind.FewSites, Findings.DescribeFewSites()));
         answer = answer.With(Caveat.From(CaveatKind.TransferError, TransferMargin.Describe(Study, result)));
+        answer = answer.With(load.ListFindings());
         var method = FailureText.DescribeMethod(result.Failures);
         answer = answer.With(StudyFinding.From("failures", Importance.Detail, method))
             .With(Caveat.From(CaveatKind.Failures, FailureText.DescribeStall(result)));

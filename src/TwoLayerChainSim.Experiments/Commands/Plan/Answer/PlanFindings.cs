@@ -116,6 +116,7 @@ internal sealed class PlanFindings(PlanStudy study, PlanResult result)
         }
 
         var choice = effect.Choice is null ? "no candidate is fast enough" : Names(effect.Choice);
-        return $"{choice} ({Names(present)} would take {delay})";
+        var outcome = double.IsFinite(effect.Seconds) ? $"take {delay}" : "be overloaded";
+        return $"{choice} ({Names(present)} would {outcome})";
     }
 }

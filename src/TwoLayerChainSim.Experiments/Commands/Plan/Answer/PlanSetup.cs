@@ -58,8 +58,9 @@ internal sealed class PlanSetup(PlanStudy study, PlanResult result)
     {
         // The table of shards has the risky ones, and the answer explains every number of a list.
         var leftOut = _state.Candidates
-            .Where(candidate => candidate.Verdict == PlanVerdict.LeftOut && !study.HasShardList)
+            .Where(candidate => candidate.Verdict == PlanVerdict.LeftOut && !study.HasShardList && !study.SeeksSites)
             .Where(candidate => study.Survey != SurveyKind.Shards || candidate.Reason != PlanReason.TooRisky)
+            .Where(candidate => !(study.HasTotalLoad && candidate.IsOverloaded))
             .GroupBy(PlanWords.DescribeReason)
             .Select(same => $"Left out without a run: {PlanWords.Names([.. same])} ({same.Key}).");
         return [.. leftOut, .. study.Remarks];
@@ -95,6 +96,14 @@ internal sealed class PlanSetup(PlanStudy study, PlanResult result)
         if (_state.Best?.Trial?.RestsOnMargin == true)
         {
             Add(MarginNote, isInBrief: true);
+        }
+
+        if (LongOperation.IsLengthened(Scenario) && _state.Runs > 0)
+        {
+            var episodes = Scenario.Settings.Episodes;
+            var reason = LongOperation.CoversRotations(Scenario) ? "faulty sites lead in turn" : "the faults last";
+            var timed = LongOperation.CountTimed(episodes);
+            Add($"Timed: the last {timed} of {episodes} episodes, since {reason}.", isInBrief: true);
         }
 
         Add(DescribeRuns(), isInBrief: _state.IsOutOfRuns || _state.IsInterrupted);

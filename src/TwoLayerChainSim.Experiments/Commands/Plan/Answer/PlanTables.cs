@@ -116,7 +116,7 @@ internal sealed class PlanTables(PlanStudy study, PlanState state)
             new(PlanVariation.Column, "string", "The assumption that was changed.", effect => effect.Variation.Name),
             new("change", "string", "How it was changed.", effect => effect.Variation.Words),
             new("delay_p95_s", "number", "Estimated delay of the best candidate after the change.",
-                effect => effect.Seconds),
+                effect => double.IsFinite(effect.Seconds) ? effect.Seconds : ResultCell.Missing),
             new("answer", "string", "The cheapest candidate that then keeps the deadline.",
                 effect => effect.Choice is null ? "none" : Identify(effect.Choice)),
         ],

@@ -35,6 +35,11 @@ internal static partial class PlanWords
             return Phrases.Join(candidates.Select(NameLayout), "or");
         }
 
+        if (candidates[0].IsOfSiteSearch)
+        {
+            return Phrases.JoinFirst(candidates.Select(candidate => NameSites(candidate, devices: string.Empty)));
+        }
+
         if (candidates[0].Choices is [var (key, _)])
         {
             return Describe(key, Phrases.Join(candidates.Select(candidate => candidate.Choices[0].Value), "or"));
@@ -55,6 +60,12 @@ internal static partial class PlanWords
     /// <summary>Names a candidate with its committee size, such as "2 shards of 6 sites".</summary>
     public static string FullName(PlanCandidate candidate)
     {
+        if (candidate.IsOfSiteSearch)
+        {
+            var devices = Phrases.Count([candidate.DevicesPerSite], "device");
+            return NameSites(candidate, $" of {devices}");
+        }
+
         if (!IsAboutShards(candidate) || candidate.Safety is not { } safety)
         {
             return Names(candidate);
@@ -121,7 +132,8 @@ internal static partial class PlanWords
     public static string FormatShareOnTime(PlanTarget deadline, IEnumerable<PlanSample> runs)
     {
         var onTime =
-            deadline.ListDelays(runs.Where(run => !run.HasStopped)).Count(delay => delay <= deadline.LimitSeconds);
+            deadline.ListDelays(runs.Where(run => !run.HasStopped && !run.IsOverloaded))
+                .Count(delay => delay <= deadline.LimitSeconds);
         return Invariant($"{100 * onTime / Math.Max(1, deadline.ListDelays(runs).Count())} %");
     }
 
@@ -158,9 +170,10 @@ internal static partial class PlanWords
             : "the sites";
         var chosen = $"An attacker who chooses {chooses} needs {needed} to break a shard{duringOutage}.";
         var sites = CountFaultySites(safety);
+        var placed = safety.HasNamedFailures ? $"{sites}, the former at random places" : $"{sites} at random places";
         return !hasAttackers ? chosen
             : safety.Risk.Probability == 0 ? $"{sites} cannot break a shard; that takes {needed}."
-            : $"With {sites} at random places, the risk that a shard breaks is {FormatRisk(safety.Risk)}. {chosen}";
+            : $"With {placed}, the risk that a shard breaks is {FormatRisk(safety.Risk)}. {chosen}";
     }
 
     /// <summary>Formats a risk with two significant digits. Only a certain capture reads as 100 %.</summary>
@@ -198,6 +211,10 @@ internal static partial class PlanWords
 
     /// <summary>Returns whether the rate of the links between sites is the only key that varies.</summary>
     public static bool IsAboutBackhaul(PlanCandidate candidate) => candidate.Key.Swept is [{ Key: Backhaul }];
+
+    private static string NameSites(PlanCandidate candidate, string devices) =>
+        Phrases.Count([candidate.Sites], "site") + devices
+        + (candidate.Safety is null ? string.Empty : $" in {Phrases.Count([candidate.Shards], "shard")}");
 
     [GeneratedRegex(@"(\d+)-bit updates")]
     private static partial Regex BitUpdates();

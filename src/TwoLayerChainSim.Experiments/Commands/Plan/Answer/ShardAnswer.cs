@@ -31,7 +31,7 @@ internal sealed class ShardAnswer(PlanStudy study, ShardResult result) : PlanAns
 
     private StudyAnswer BuildAdvice(PlanCandidate best) => new(DescribeAdvice(best))
     {
-        Explanation = [DescribeMoreShards(best)],
+        Explanation = Study.HasTotalLoad ? [] : [DescribeMoreShards(best)],
         Findings = [.. Caveat.From(CaveatKind.CloseCall, DescribeDoubt())],
     };
 
@@ -42,7 +42,7 @@ internal sealed class ShardAnswer(PlanStudy study, ShardResult result) : PlanAns
             yield break;
         }
 
-        if (PlanAssumptions.HasAssumedModel(Study.Scenario))
+        if (PlanAssumptions.HasAssumedModel(Study.Scenario) && !Study.HasTotalLoad)
         {
             yield return AdviceCaveats.AssumedModel;
         }
@@ -83,6 +83,13 @@ internal sealed class ShardAnswer(PlanStudy study, ShardResult result) : PlanAns
             return $"{verdict} {DescribeSafety(safest.Safety, hasAttackers: true)}";
         }
 
+        if (_survey.IsAllOverloaded)
+        {
+            var safe = _survey.Rows.Any(row => row.IsUnsafe) ? "safe " : string.Empty;
+            var listed = PlanAssumptions.HasChosenAxes(Study.Scenario) ? " that is listed" : string.Empty;
+            return $"The transactions overload every {safe}number of shards{listed}.";
+        }
+
         if (_survey.Safe.IsEmpty)
         {
             return $"{numbers} works ({DescribeReason(fewest)}).";
@@ -98,6 +105,13 @@ internal sealed class ShardAnswer(PlanStudy study, ShardResult result) : PlanAns
 
     private string DescribeAdvice(PlanCandidate best)
     {
+        if (Study.HasTotalLoad)
+        {
+            var among = PlanAssumptions.HasChosenAxes(Study.Scenario) ? " listed" : string.Empty;
+            return $"Use {Names(best)}: the smallest{among} safe number that carries the load. An episode takes "
+                + $"{FormatDelay(best)}{Setup.ModelSize}.";
+        }
+
         var advice = $"Use {Names(best)}{Setup.Voters}: an episode takes {FormatDelay(best)}";
         var fewest = _survey.Rows[0];
         if (best != fewest && _survey.HasWorked(fewest))

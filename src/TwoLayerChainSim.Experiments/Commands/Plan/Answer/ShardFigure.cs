@@ -16,12 +16,14 @@ internal static class ShardFigure
     public static Figure? Build(PlanStudy study, SurveyDecision survey, PlanCandidate? chosen)
     {
         PlanCandidate[] rows = [.. survey.Rows.Where(row => row.Safety is not null)];
-        if (rows.Length < 2 || survey.Fastest is null)
+        var showsBound = study.HasTotalLoad && rows.All(row => row.Load?.Bound < double.PositiveInfinity);
+        if (rows.Length < 2 || (survey.Fastest is null && !showsBound))
         {
             return null;
         }
 
-        var delays = rows.Select(row => (X: (double)row.Shards, Y: survey.EstimateDelay(row)));
+        var delays = rows.Where(row => !row.IsOverloaded)
+            .Select(row => (X: (double)row.Shards, Y: survey.EstimateDelay(row)));
         var delay = CreatePanel(
             "(a) Time of one round of learning", new FigureAxis("delay", "Episode", "s") { Lowest = 0 },
             CurveChart.Curve("delay", color: 0, CurveLine.Solid, delays.Where(point => point.Y.Mean is not null))
@@ -29,16 +31,29 @@ internal static class ShardFigure
         var mark = chosen is null
             ? null
             : new FigureMark(chosen.Shards, $"use {PlanWords.Names(chosen)}");
-        Figure[] panels = [delay, study.AcceptedRisk is { } limit ? DrawRisk(rows, limit) : DrawSitesToBreak(rows)];
-        return delay with
+        var first = showsBound ? DrawBound(rows) : delay;
+        var subject = showsBound
+            ? "The transactions per second that the shards can check"
+            : "The mean time of an episode with its 95 % interval";
+        Figure[] panels = [first, study.AcceptedRisk is { } limit ? DrawRisk(rows, limit) : DrawSitesToBreak(rows)];
+        return first with
         {
-            Title = $"{study.Title}: delay and safety by number of shards",
-            Description = "The mean time of an episode with its 95 % interval, and the computed safety of the shards. "
+            Title = $"{study.Title}: {(showsBound ? "capacity" : "delay")} and safety by number of shards",
+            Description = $"{subject}, and the computed safety of the shards. "
                 + "A risk is for sites that are compromised at random.",
             Curves = [],
             Subplots = [.. panels.Select(panel => panel with { Mark = mark })],
             HasSummaryTable = false,
         };
+    }
+
+    private static Figure DrawBound(PlanCandidate[] rows)
+    {
+        var axis = new FigureAxis("transactions_bound", "Bound", "1/s") { Lowest = 0, TargetName = "offered:" };
+        var bounds = rows.Select(row => ((double)row.Shards, row.Load!.Bound));
+        var curve = CurveChart.Curve("bound", color: 0, CurveLine.Solid, bounds).WithLabel("Bound");
+        var panel = CreatePanel("(a) Transactions that can be checked", axis, curve);
+        return panel with { Targets = [rows[0].Load!.Offered] };
     }
 
     private static Figure DrawRisk(PlanCandidate[] rows, double limit)

@@ -16,12 +16,22 @@ internal sealed class ShardTables(PlanStudy study, SurveyDecision survey, PlanCa
     [
         new("compromised_sites", "integer", "The compromised sites that the risk assumes.",
             row => row.Safety?.Compromised),
-        new("capture_risk", "number", "Probability that they and any plan.outages, at random, break some chain.",
+        new("capture_risk", "number", "Probability that they and any failed sites break some chain.",
             row => row.Safety?.Risk.Probability),
         new("capture_risk_kind", "string", "exact, or upper-bound if too many chains overlap.",
             row => row.Safety is null ? null : row.Safety.Risk.IsUpperBound ? "upper-bound" : "exact"),
         new("sites_to_break_one", "integer", "The fewest chosen sites that break a chain.",
             row => row.Safety?.Capture.NodesToBreakOne),
+    ];
+
+    private static Column<PlanCandidate>[] ExactLoadColumns { get; } =
+    [
+        new("transactions_bound", "number", "Transactions per second that the shards can check.",
+            row => FindBound(row)),
+        new("transactions_committed", "number", "Transactions per second that they committed.",
+            row => row.Samples.Average(run => run.Transactions?.Committed)),
+        new("confirmation_latency_s", "number", "Mean time until a transaction is committed.", row => FindLatency(row)),
+        new("transactions_overloaded", "integer", "1 if they cannot keep up.", row => row.IsOverloaded ? 1 : 0),
     ];
 
     public ResultTable Exact => ResultTable.Of(
@@ -35,6 +45,9 @@ internal sealed class ShardTables(PlanStudy study, SurveyDecision survey, PlanCa
             .. SafetyColumns,
             CreatePrecisionColumn(survey),
             new("reason", "string", "Why it is refused or left out.", row => PlanWords.DescribeReason(row)),
+            new("updates_per_s", "number", "Updates aggregated per second, all tasks together.",
+                row => survey.EstimateUpdatesPerSecond(row).Mean),
+            .. study.HasTotalLoad ? ExactLoadColumns : [],
         ],
         survey.Rows);
 
@@ -47,6 +60,7 @@ internal sealed class ShardTables(PlanStudy study, SurveyDecision survey, PlanCa
                 new("Episode (s)", row => survey.EstimateDelay(row) switch
                 {
                     _ when survey.GetStatus(row).HasFailed() => survey.GetStatus(row).ToWords(),
+                    _ when row.IsOverloaded => null,
                     var delay when survey.IsRough(row) && !study.IsQuick => $"{PlanWords.FormatRough(delay)} (rough)",
                     { Mean: not null } delay => EstimateText.FormatForTable(delay),
                     _ => null,
@@ -55,6 +69,19 @@ internal sealed class ShardTables(PlanStudy study, SurveyDecision survey, PlanCa
                     ? PlanWords.Number(RoundToThreeDigits(episodes))
                     : null),
             ];
+            Column<PlanCandidate>[] load =
+            [
+                new("Bound (1/s)", row => FindBound(row) is { } bound ? TransactionText.FormatRate(bound) : null),
+                new("Latency (s)", row => FindLatency(row) is { } time ? EstimateText.Significant(time, 2) : null),
+                speed[0],
+            ];
+            Column<PlanCandidate>[] updates =
+            [
+                new("Updates/s", row => survey.EstimateUpdatesPerSecond(row).Mean is { } rate
+                    ? PlanWords.Number(RoundToThreeDigits(rate))
+                    : null),
+            ];
+            var showsLearning = survey.Runs > 0 && !study.HasTotalLoad;
             var down = survey.Rows.Max(row => row.Safety?.Down);
             var sites = Phrases.Count([CompromisedSites.Count(study.Scenario.Settings)], "random site")
                 + (down > 0 ? $" and {down} down" : string.Empty);
@@ -64,17 +91,20 @@ internal sealed class ShardTables(PlanStudy study, SurveyDecision survey, PlanCa
             [
                 chosen?.Size?.Words,
                 survey.Runs > 1 ? "means ± 95 % intervals" : null,
-                survey.Runs > 0 ? "episodes/h in total" : null,
+                showsLearning ? "rates of all tasks" : null,
+                study.HasTotalLoad ? "bound on checked transactions" : null,
                 study.HasAttackers ? $"risk with {sites}" : null,
             ];
             return ResultTable.Of(
                 Name, Phrases.Capitalise(string.Join("; ", title.OfType<string>().DefaultIfEmpty("shards"))),
                 [
                     new("Shards", row => row.Shards),
-                    .. survey.Runs > 0 ? speed : [],
+                    .. showsLearning ? speed : [],
+                    .. study.HasTotalLoad ? load.Take(survey.Runs > 0 ? load.Length : 1) : [],
                     .. study.HasAttackers ? risk : [],
                     new("Sites to break one", row => row.Safety?.Capture.NodesToBreakOne),
                     new("Advice", row => Advise(row)),
+                    .. showsLearning ? updates : [], // New columns of table.csv go last.
                 ],
                 survey.Rows);
         }
@@ -101,12 +131,20 @@ internal sealed class ShardTables(PlanStudy study, SurveyDecision survey, PlanCa
         new($"{name}_ci95_high", "number", "Upper end of that interval.", row => estimate(row).High),
     ];
 
+    private static double? FindBound(PlanCandidate row) =>
+        row.Load is { Bound: < double.PositiveInfinity } load ? load.Bound : null;
+
+    private static double? FindLatency(PlanCandidate row) =>
+        row.IsOverloaded ? null : row.Samples.Average(run => run.Transactions?.LatencySeconds);
+
     private static double RoundToThreeDigits(double value) =>
         double.Parse(value.ToString("G3", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture);
 
     /// <summary>Returns the displayed advice, which has more words than that of shards.csv.</summary>
     private string Advise(PlanCandidate row) => row switch
     {
+        _ when row == chosen => Judge(row),
+        { IsOverloaded: true } => TransactionText.Overloaded,
         { IsUnsafe: true } => "unsafe",
         { Reason: PlanReason.TooFewSites } => "impossible",
         { Verdict: PlanVerdict.Refused } when study.Targets.Length == 1 => "late",

@@ -17,11 +17,6 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
     private const string VaryKey = "plan.vary";
     private const string DeadlineQuantity = "delay p95";
 
-    /// <summary>The search takes the first of equally priced candidates, so these rates need no price.</summary>
-    private const string LeastBackhaul = "['backbone.rate="
-        + "1 Mbit/s,2 Mbit/s,5 Mbit/s,10 Mbit/s,20 Mbit/s,50 Mbit/s,100 Mbit/s,200 Mbit/s,500 Mbit/s,"
-        + "1 Gbit/s,2 Gbit/s,5 Gbit/s,10 Gbit/s,20 Gbit/s,50 Gbit/s,100 Gbit/s']";
-
     private readonly FlagTranslator _flags = new(question, layers, question.Sets);
 
     private ResolvedScenario Draft => layers.Draft;
@@ -52,46 +47,6 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
         return asked.WithChanges([], [], layers => new OperatorQuestion(new Question(), layers).Expand());
     }
 
-    /// <summary>Adds the keys of the section <c>plan</c> that record the flags.</summary>
-    public static Question MoveFlagsToKeys(Question question)
-    {
-        var seeksBackhaul = SeeksLeastBackhaul(question);
-        question = question.SplitDeadlines();
-        List<ScenarioOverride> keys = [.. question.Keys];
-        Add(Flag.Sites, "plan.sites", question.Sites);
-        Add(Flag.Devices, "plan.devices", question.Devices.Cast<int?>().FirstOrDefault());
-        var sizeFlag = question.Has(Flag.ModelSize) ? Flag.ModelSize : Flag.Parameters;
-        Add(sizeFlag, "plan.model-size", FindModelSize(question));
-        if (seeksBackhaul)
-        {
-            Add(Flag.Backhaul, VaryKey, LeastBackhaul);
-            question = question with { Flags = question.Flags.Remove(Flag.Backhaul) };
-        }
-
-        Add(Flag.Tasks, Flag.Tasks.Key, question.Tasks);
-        if (question.Has(Flag.Compromised))
-        {
-            Add(Flag.Compromised, CompromisedSites.Key, 0);
-        }
-
-        return question with { Keys = [.. keys] };
-
-        void Add(Flag flag, string key, object? value)
-        {
-            if (value is null)
-            {
-                return;
-            }
-
-            if (question.Sets(key))
-            {
-                throw new InputException($"{flag.Option} and --set {key} set the same key; keep one");
-            }
-
-            keys.Add(flag.Set(value) with { Key = key });
-        }
-    }
-
     /// <summary>Applies the flags, and expands the question if there is one.</summary>
     public void Apply()
     {
@@ -99,8 +54,8 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
         var hasOwnPlan = hasOwnAxes || !Plan.Targets.IsEmpty;
         var lacksDevices = LacksDevices(hasOwnPlan);
 
-        // The risk of compromised sites does not depend on the devices.
-        if (lacksDevices && !HasDeadline && !question.Has(Flag.Compromised))
+        // Neither the risk of compromised sites nor the shards for a load depend on the devices.
+        if (lacksDevices && !HasDeadline && !question.Has(Flag.Compromised) && question.Transactions is not > 0)
         {
             throw new InputException(DescribeMissingQuestion());
         }
@@ -112,10 +67,11 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
         else
         {
             _flags.ApplyLearning(World.DeviceCount);
+            _flags.OfferTransactions();
             _flags.Crash();
         }
 
-        if (question.Has(Flag.Shards))
+        if (question.Has(Flag.Shards) && !PlanAssumptions.SeeksSites(Draft))
         {
             ApplyShards();
         }
@@ -124,34 +80,6 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
         {
             LimitRisk(compromised);
         }
-    }
-
-    /// <exception cref="InputException">The flag's value is neither "least" nor a rate.</exception>
-    private static bool SeeksLeastBackhaul(Question question)
-    {
-        if (!question.Flags.TryGetValue(Flag.Backhaul, out var text))
-        {
-            return false;
-        }
-
-        var rate = Spelling.MatchCase(text, ["least"]);
-        if (rate != "least" && !char.IsAsciiDigit(rate.FirstOrDefault()))
-        {
-            throw Question.Reject(Flag.Backhaul, rate, "least, or a rate such as 100Mbit/s");
-        }
-
-        return rate == "least";
-    }
-
-    /// <summary>Returns a single size as the user wrote it, or else the parameters in bits; null for neither.</summary>
-    private static string? FindModelSize(Question question)
-    {
-        if (question.Has(Flag.ModelSize) && question.TaskSizes.Length == 1)
-        {
-            return question.Flags[Flag.ModelSize];
-        }
-
-        return question.Parameters is { } count ? $"{ChainOptions.ModelBits(count)} bit" : null;
     }
 
     /// <summary>Replaces any axis of shards by the number or the list of the flag.</summary>
@@ -217,15 +145,14 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
             PlanAssumptions.AssumeSites(question, layers);
         }
 
-        var sites = CountSites(isAsItIs);
-        OperatorRules.Validate(Draft, sites);
-        Derive("plan.sites", Flag.Sites.Key, sites);
+        _flags.OfferTransactions();
+        _flags.SizeTasks();
+        var sites = ChooseSites(isAsItIs);
         if (Plan.ModelSizeBits > 0)
         {
             Derive("plan.model-size", Flag.Parameters.Key, Question.CountParameters(Plan.ModelSizeBits));
         }
 
-        _flags.SizeTasks();
         _flags.Crash();
         if (isAsItIs)
         {
@@ -239,7 +166,8 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
             PlanAssumptions.Apply(question, layers);
         }
 
-        layers.Assume(Origin, ("learning.mode", "timing-only"), ("plan.runs", lacksDevices ? "2000" : "800"));
+        var runs = lacksDevices || PlanAssumptions.SeeksSites(Draft) ? "2000" : "800";
+        layers.Assume(Origin, ("learning.mode", "timing-only"), ("plan.runs", runs));
         if (Plan.Vary.IsEmpty)
         {
             var setter = Draft.Former.PlanRecordsAxisAsChosen ? Setter.User : Setter.Assumption;
@@ -250,6 +178,33 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
         string[] ofTasks = [.. AssignDeadlines()];
         var targets = ListTargets(Draft).Concat(ofTasks);
         Derive("plan.deadline", TargetsKey, ScenarioOverride.OfList(TargetsKey, targets).Value);
+    }
+
+    /// <summary>Sets the sites to plan for. If the plan seeks the fewest, they are the most that it tries.</summary>
+    private int ChooseSites(bool isAsItIs)
+    {
+        // The candidates of a stored search do not suit a changed question.
+        if (Draft[Flag.Sites.Key].SetBy == Setter.Assumption && (Plan.Sites > 0 || !question.Flags.IsEmpty))
+        {
+            layers.Unset(Flag.Sites.Key);
+            layers.Unset(VaryKey);
+        }
+
+        if (CountSites(isAsItIs) == 0 && SiteAxis.CanSearch(Draft))
+        {
+            var axis = new SiteAxis(question, Draft);
+            layers.Assume(PlanAssumptions.Origin, (Flag.Sites.Key, $"{axis.MostSites}"));
+            layers.Set(ScenarioOverride.OfList(VaryKey, [axis.Write()], "plan") with { SetBy = Setter.Assumption });
+        }
+
+        var sites = CountSites(isAsItIs);
+        OperatorRules.Validate(Draft, sites);
+        if (!PlanAssumptions.SeeksSites(Draft))
+        {
+            Derive("plan.sites", Flag.Sites.Key, sites);
+        }
+
+        return sites;
     }
 
     /// <summary>Returns the number of sites to plan for; 0 if the user must still give one.</summary>
@@ -307,6 +262,13 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
     private void DivideDevices()
     {
         layers.Assume(PlanAssumptions.Origin, [.. FlagTranslator.AreaShards, (Flag.Tasks.Key, "1")]);
+        if (PlanAssumptions.SeeksSites(Draft))
+        {
+            Derive("plan.sites", FlagTranslator.TaskCellsKey, 0);
+            Derive("plan.devices", Flag.Devices.Key, FlagTranslator.CountPerCell(World, Plan.Devices));
+            return;
+        }
+
         var hasOwnCells = World.Load.Tasks > 1 && Draft.IsWritten(FlagTranslator.TaskCellsKey);
         Derive("plan.sites", FlagTranslator.TaskCellsKey, hasOwnCells ? World.Load.TaskCells : World.MecNodes);
         if (Plan.Devices == 0)
@@ -337,7 +299,9 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
 
     /// <summary>Counts the simulated devices, which rounding can make more than <c>plan.devices</c>.</summary>
     private int CountDevices() =>
-        World.DeviceFile is not null || Draft.Former.PlanSharesUnroundedDevices ? Plan.Devices : World.DeviceCount;
+        World.DeviceFile is not null || Draft.Former.PlanSharesUnroundedDevices || PlanAssumptions.SeeksSites(Draft)
+            ? Plan.Devices
+            : World.DeviceCount;
 
     /// <summary>Sets a value with the origin of its source, so that an error points to what the user wrote.</summary>
     private void Derive(string source, string key, object value) => layers.Set(new ScenarioOverride(

@@ -6,7 +6,7 @@ namespace TwoLayerChainSim.Experiments.Commands.Plan.Questions;
 /// <summary>The validation of an <see cref="OperatorQuestion"/> against the rest of its scenario.</summary>
 internal static class OperatorRules
 {
-    private const int MaxSites = 1000;
+    public const int MaxSites = 1000;
 
     /// <param name="sites">The number of sites to plan for; 0 if nothing determines it.</param>
     /// <exception cref="InputException">The question is incomplete or contradicts the scenario.</exception>
@@ -29,7 +29,7 @@ internal static class OperatorRules
         var plan = scenario.Settings.Plan;
         if (sites == 0)
         {
-            yield return ("plan.sites", "is missing; give the number of sites, such as --sites 120, or --network FILE");
+            yield return ("plan.sites", $"is missing; {AdviseOnSites(plan)}");
         }
 
         if (!AsksOnlyForShards(scenario) && plan.Deadline == SimDuration.Zero)
@@ -62,11 +62,25 @@ internal static class OperatorRules
             yield return (CompromisedSites.Key, $"found {plan.ByzantineMecNodes}; allowed: at most the {sites} sites");
         }
 
-        if (PlanStudy.IsVaried(scenario, Flag.Sites.Key) || PlanStudy.IsVaried(scenario, Flag.Devices.Key))
+        var variesSize = PlanStudy.IsVaried(scenario, Flag.Sites.Key) || PlanStudy.IsVaried(scenario, Flag.Devices.Key);
+        if (variesSize && !PlanAssumptions.SeeksSites(scenario))
         {
             yield return ("plan.vary",
                 "plan.devices fixes the sites and their devices; to vary them, ask with plan.targets instead");
         }
+    }
+
+    private static string AdviseOnSites(PlanSettings plan)
+    {
+        if (plan.Devices == 0 || plan.Deadline > SimDuration.Zero)
+        {
+            return "give the number of sites, such as --sites 120, or --network FILE";
+        }
+
+        var command = $"twolayerchain plan --devices {plan.Devices}";
+        return $"for the fewest sites, run '{command} --deadline 1min'; for the shards of your own sites, run "
+            + $"'{command} --sites {Math.Min(plan.Devices, Math.Clamp(plan.Devices / 50, 20, MaxSites))}', or give "
+            + "--network FILE";
     }
 
     private static bool AsksOnlyForShards(ResolvedScenario scenario)

@@ -26,7 +26,7 @@ internal static class PlanAssumptions
     /// <summary>The first row of a key whose condition holds counts.</summary>
     private static readonly AssumedValue[] All =
     [
-        new(Flag.Parameters.Key, $"{Parameters}", "a small model", draft => !ModelKeys.Any(draft.IsWritten)),
+        new(Flag.Parameters.Key, $"{Parameters}", "a small model", LacksModel),
         new(Flag.Voters.Key, "4", "up to 4 voters"),
         new(Flag.Environment.Key, EnvironmentCatalog.Metro.Name, EnvironmentCatalog.Metro.Name),
         new(Flag.Attackers.Key, "0", "no attackers"),
@@ -130,17 +130,27 @@ internal static class PlanAssumptions
 
     /// <summary>Returns whether runs last until the queues of concurrent tasks are steady.</summary>
     public static bool Settles(ResolvedScenario scenario) => scenario.Settings.World.Load.Tasks > 1
-        && IsAssumed(scenario, Flag.Episodes.Key) && !scenario.Former.PlanSkipsSettling;
+        && IsAssumed(scenario, Flag.Episodes.Key) && !scenario.Former.PlanSkipsSettling
+        && !LongOperation.IsLengthened(scenario);
 
     /// <summary>Returns whether the user left the number of devices open, so that the plan seeks the most.</summary>
     public static bool SeeksCapacity(ResolvedScenario scenario) =>
         IsAssumed(scenario, "plan.devices") && scenario.Settings.World.DeviceFile is null
         && scenario.Settings.Plan.Deadline > SimDuration.Zero;
 
+    /// <summary>Returns whether the user left the number of sites open, so that the plan seeks the fewest.</summary>
+    public static bool SeeksSites(ResolvedScenario scenario) =>
+        scenario.Settings.Plan is { Sites: 0, Devices: > 0 } && PlanStudy.IsVaried(scenario, Flag.Sites.Key)
+        && IsAssumed(scenario, "plan.vary");
+
     private static AssumedValue AssumeSettling(string episodes, Predicate<ResolvedScenario> when) =>
         new(Flag.Episodes.Key, episodes, "settled queues", when) { Settles = true };
 
     private static bool IsAssumed(ResolvedScenario scenario, string key) => scenario[key].SetBy == Setter.Assumption;
+
+    /// <remarks>Under a load, an environment's large model would take too many transactions to simulate.</remarks>
+    private static bool LacksModel(ResolvedScenario draft) => !ModelKeys.Any(
+        key => draft.IsWritten(key) && (key != Flag.Environment.Key || draft.Settings.World.Transactions.Total == 0));
 
     private static bool HasRouters(ResolvedScenario draft) =>
         draft.Settings.World.BackboneFile is not null && BackboneFile.FindSiteList(draft) is null;

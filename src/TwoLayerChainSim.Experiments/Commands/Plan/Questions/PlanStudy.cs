@@ -17,18 +17,6 @@ internal sealed class PlanStudy
     /// <summary>The usual factor by which settling lengthens a run.</summary>
     private const double SettlingWork = 2;
 
-    /// <summary>
-    /// The ratio of required to possible throughput above which a candidate is left out without a run.
-    /// </summary>
-    /// <remarks>
-    /// The ratio is above 1 because a quantile target tolerates some late episodes. At twice the capacity, half of the
-    /// required episodes would never finish.
-    /// </remarks>
-    private const double HopelessLoad = 2;
-
-    /// <summary>The most MEC nodes for which a dry run simulates decisions to bound the throughput.</summary>
-    private const int MaxNodesForDryBounds = 128;
-
     private readonly PlanSettings _settings;
 
     private readonly ImmutableArray<(string Key, double Each)> _prices;
@@ -45,6 +33,7 @@ internal sealed class PlanStudy
         Scenario = scenario;
         _settings = scenario.Settings.Plan;
         Axes = ParseAxes(scenario);
+        SeeksSites = PlanAssumptions.SeeksSites(scenario);
         _excessShards = [.. ParseWrittenAxes(scenario).SelectMany(axis => ShardAxis.ListExcess(scenario, axis))];
         _prices = [.. _settings.Prices.Select(ParsePrice)];
         var captures = _settings.Targets.Select(PlanTarget.ParseCaptureLimit).OfType<double>().ToArray();
@@ -60,8 +49,8 @@ internal sealed class PlanStudy
 
         // The sort is stable, so candidates with equal prices keep their order.
         Runner = runner ?? new StudyRunner();
-        Prepared = Runner.Prepare(
-            scenario, [.. new Study(scenario, Axes, Replications: 1).PlanRuns().OrderBy(ComputePrice)]);
+        var points = new Study(scenario, Axes, Replications: 1).PlanRuns().OrderBy(ComputePrice);
+        Prepared = Runner.Prepare(scenario, [.. points.Select(LongOperation.Lengthen)]);
         Points = [.. Prepared.Runs];
     }
 
@@ -72,9 +61,10 @@ internal sealed class PlanStudy
     public ResolvedScenario Scenario { get; }
 
     /// <summary>The title of the report on an operator's question.</summary>
-    public string Title =>
-        (SeeksCapacity ? "A plan for the most devices" : $"A plan for {World.DeviceCount:N0} devices")
-        + $" on {World.MecNodes:N0} {(World.MecNodes == 1 ? "site" : "sites")}";
+    public string Title => SeeksSites
+        ? $"A plan for {_settings.Devices:N0} devices on the fewest sites"
+        : (SeeksCapacity ? "A plan for the most devices" : $"A plan for {World.DeviceCount:N0} devices")
+            + $" on {World.MecNodes:N0} {(World.MecNodes == 1 ? "site" : "sites")}";
 
     /// <summary>The validators of an undivided chain.</summary>
     public int MostValidators => World.Gmuc.CountValidators(World.MecNodes);
@@ -88,11 +78,16 @@ internal sealed class PlanStudy
 
     public bool SeeksCapacity => PlanAssumptions.SeeksCapacity(Scenario);
 
+    /// <inheritdoc cref="PlanAssumptions.SeeksSites"/>
+    public bool SeeksSites { get; }
+
+    public bool HasTotalLoad => World.Transactions.Total > 0;
+
     /// <summary>The estimated processor seconds that are spent on a row although the advice needs fewer runs.</summary>
     public double SpareSeconds { get; init; } = 2;
 
     /// <summary>True if settled runs are too costly for the figures that do not decide the advice.</summary>
-    public bool UsesBriefRuns => PlanAssumptions.Settles(Scenario) && !SeeksCapacity
+    public bool UsesBriefRuns => PlanAssumptions.Settles(Scenario) && !SeeksCapacity && !HasTotalLoad
         && CountCheapRuns(Points.Max(EstimateWork)) == 1;
 
     /// <summary>The varied settings and their values.</summary>
@@ -125,6 +120,7 @@ internal sealed class PlanStudy
     public SurveyKind Survey => Axes switch
     {
         _ when !IsOperatorQuestion => SurveyKind.None,
+        [{ Key: "gmuc.shards" }] when HasTotalLoad => SurveyKind.Shards,
         _ when Scenario.Settings.World.Load.HasUnequalTasks => SurveyKind.Layouts,
         [{ Key: "gmuc.shards" }] when !HasTargets || HasAttackers || Points.Length > 1 || HasShardList =>
             SurveyKind.Shards,
@@ -172,7 +168,8 @@ internal sealed class PlanStudy
 
     /// <summary>Returns whether a survey times a candidate that is too unsafe to be its advice.</summary>
     public bool SurveysUnsafe(PlanCandidate candidate) =>
-        HasShardList ? candidate.IsUnsafe : candidate.Reason == PlanReason.TooRisky;
+        (HasShardList ? candidate.IsUnsafe : candidate.Reason == PlanReason.TooRisky)
+        && !candidate.IsOverloaded && !(HasTotalLoad && candidate.Safety?.IsStoppedByFaults == true);
 
     public ResolvedScenario ScenarioOf(PlanCandidate candidate)
     {
@@ -190,15 +187,17 @@ internal sealed class PlanStudy
     /// <summary>Executes one run, and also measures the quantiles that the targets ask for.</summary>
     public ReplicationResult Measure(RunKey key, RunFactory factory, CancellationToken cancellation)
     {
-        var run = factory.Create(key.Replication);
+        var run = LongOperation.CreateRun(factory, key.Replication, HasTargets);
         if (PlanAssumptions.Settles(Scenario))
         {
             // A variation that sets the episodes is not extended.
             run.SettleWithin(run.Episodes == Scenario.Settings.Episodes ? MaxSettlingEpisodes : run.Episodes);
         }
 
-        return PlanSample.Execute(
-            key, run, [.. Targets.Select(target => target.Shown).OfType<Metric<LoadReport>>()], cancellation);
+        var quantiles = Targets.Select(target => target.Shown).OfType<Metric<LoadReport>>();
+        var isLengthened =
+            run.World.TransactionMeter is { ExtendsRun: true } || LongOperation.IsLengthened(Scenario);
+        return PlanSample.Execute(key, run, [.. quantiles], isLengthened, cancellation);
     }
 
     /// <summary>Prepares the first run of a changed candidate; null if the change is invalid or too large.</summary>
@@ -251,87 +250,22 @@ internal sealed class PlanStudy
 
     private PlanCandidate CreateCandidate(PlannedRun point)
     {
-        var factory = Prepared.Factories[point.Scenario];
-        var tasks = point.Scenario.Settings.World.Load.Tasks;
-        var asked = Targets.Select(target => target.EpisodesPerSecond(tasks)).DefaultIfEmpty().Max();
+        var world = point.Scenario.Settings.World;
+        var asked = Targets.Select(target => target.EpisodesPerSecond(world.Load.Tasks)).DefaultIfEmpty().Max();
         var candidate = new PlanCandidate(point.Key, ComputePrice(point), asked)
         {
             Verdict = PlanVerdict.Open,
             Work = EstimateWork(point),
-            Shards = point.Scenario.Settings.World.Shards,
+            Shards = world.Shards,
+            Sites = world.MecNodes,
+            DevicesPerSite = world.DeviceCount / world.MecNodes,
+            IsOfSiteSearch = SeeksSites,
             Choices = [.. Axes.SelectMany(axis => axis.Keys).Select(key => Flag.Find(key)?.Key ?? key)
                 .Select(key => (key, point.Scenario[key].Value.Yaml))],
             LimitSeconds = Targets.Select(target => target.LimitSeconds).Append(double.PositiveInfinity).Min(),
             SoleDesign = FindSoleDesign(point),
         };
-        if (factory.OverloadReason is { } overload)
-        {
-            return candidate.LeaveOutFor(PlanReason.Overloaded) with { Overload = overload };
-        }
-
-        // Building a run, without executing it, shows its chains.
-        var world = factory.Create(replication: 0).World;
-        candidate = candidate with { Safety = ChainSafety.Compute(point.Scenario.Settings, world) };
-        if (world.Shared is not { SmallestChain: > 0 } shared)
-        {
-            return candidate.LeaveOutFor(JudgeRisk(candidate.Safety));
-        }
-
-        var captures = Enumerable.Range(1, LoadMetrics.Captures.Length).Select(shared.CaptureProbabilityOf);
-        candidate = candidate with { Captures = [.. captures] };
-        var safetyReason = JudgeSafety(candidate.Safety, shared.SmallestChain);
-        if (safetyReason != PlanReason.None || (Runner.IsDryRun && world.Options.MecNodes > MaxNodesForDryBounds))
-        {
-            return candidate.LeaveOutFor(safetyReason);
-        }
-
-        // A block carries at most one model of each task, so the sum is the capacity in episodes per second.
-        var capacity = shared.Bounds().Sum(
-            group => group.Chains * group.Bound.BlocksPerSecond * Math.Min(group.Bound.PartsPerBlock, tasks));
-        return JudgeThroughput(candidate, capacity);
-    }
-
-    private static PlanCandidate JudgeThroughput(PlanCandidate candidate, double capacity)
-    {
-        if (capacity == 0)
-        {
-            return candidate.LeaveOutFor(PlanReason.NoDecision);
-        }
-
-        if (candidate.Asked > HopelessLoad * capacity)
-        {
-            var overload = FormattableString.Invariant(
-                $"its chains carry at most {capacity:G2} episodes/s, {candidate.Asked:G2} are asked");
-            return candidate.LeaveOutFor(PlanReason.Overloaded) with { Overload = overload };
-        }
-
-        return candidate;
-    }
-
-    private PlanReason JudgeSafety(ChainSafety? safety, int smallestChain)
-    {
-        if (smallestChain < (HasFewSites ? MostValidators : PlanSettings.MinSites))
-        {
-            return PlanReason.CommitteeTooSmall;
-        }
-
-        var riskReason = JudgeRisk(safety);
-        if (riskReason == PlanReason.None && safety?.Outages < _settings.Outages)
-        {
-            return PlanReason.StoppedByOutages;
-        }
-
-        return riskReason;
-    }
-
-    private PlanReason JudgeRisk(ChainSafety? safety)
-    {
-        if (AcceptedRisk is null || safety?.Risk.Probability <= AcceptedRisk)
-        {
-            return PlanReason.None;
-        }
-
-        return safety is null ? PlanReason.RiskUnknown : PlanReason.TooRisky;
+        return new CandidateScreen(this).Judge(candidate, Prepared.Factories[point.Scenario]);
     }
 
     private string? FindSoleDesign(PlannedRun point) =>
@@ -388,7 +322,7 @@ internal sealed class PlanStudy
         return isAccuracyTarget && !Scenario.Trains
             ? throw CreateError(
                 "plan.targets", $"found '{text}', but nothing is learned (learning.mode is timing-only)")
-            : target with { Score = run => run.Status.HasFailed() ? 0 : target.Score(run) };
+            : target with { Score = run => run.HasFailed ? 0 : target.Score(run) };
     }
 
     private InputException CreateError(string key, string problem, string? allowed = null) =>

@@ -2,23 +2,24 @@ using TwoLayerChainSim.Experiments.Commands.Plan.Search;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Commands.Plan.Questions;
 
 /// <summary>The numbers of shards that a plan compares.</summary>
 internal static class ShardAxis
 {
+    public const int MaxShards = 100;
+
     private static readonly int[] ShardCounts = [1, 2, 3, 4, 5, 6, 8, 12, 20, 50];
 
     /// <summary>Returns the axis of a survey for which the user lists no numbers.</summary>
     public static string WriteDefault(ResolvedScenario draft, int sites)
     {
-        // A shard needs 3f + 1 sites to survive the outage of f of them.
-        var smallestShard = Math.Max(PlanSettings.MinSites, (3 * draft.Settings.Plan.Outages) + 1);
-        var design = new PlanDesign(draft);
-        var maxShards = design.HasShards ? Math.Max(1, sites / smallestShard) : 1;
-        var counts = ShardCounts.Where(count => count <= maxShards);
-        if (!draft.Settings.World.Load.HasUnequalTasks || !design.SharesChains)
+        var maxShards = CountMost(draft, sites);
+        var counts = ShardCounts.Union(ListForLoad(draft)).Order().Where(count => count <= maxShards);
+        if (draft.Settings.World is not { Load.HasUnequalTasks: true, Transactions.Total: 0 }
+            || !new PlanDesign(draft).SharesChains)
         {
             return $"gmuc.shards={string.Join(',', counts)}";
         }
@@ -30,6 +31,28 @@ internal static class ShardAxis
 
         var byArea = counts.Select(count => $"{count}+area");
         return $"gmuc.shards+gmuc.chains={string.Join(',', byArea)},1+task";
+    }
+
+    /// <summary>Returns the most shards that some sites can form.</summary>
+    public static int CountMost(ResolvedScenario draft, int sites)
+    {
+        // A shard needs 3f + 1 sites to survive the outage of f of them.
+        var smallestShard = Math.Max(PlanSettings.MinSites, (3 * draft.Settings.Plan.Outages) + 1);
+        return new PlanDesign(draft).HasShards ? Math.Clamp(sites / smallestShard, 1, MaxShards) : 1;
+    }
+
+    /// <summary>Lists the first few numbers of shards whose bound exceeds a total load; none without one.</summary>
+    public static IEnumerable<int> ListForLoad(ResolvedScenario scenario)
+    {
+        var world = scenario.Settings.World;
+        if (world.Transactions.Total == 0 || new PlanDesign(scenario).ConsensusKey is not { } key)
+        {
+            return [];
+        }
+
+        return Enumerable.Range(1, MaxShards)
+            .Where(shards => CheckingBound.Compute(world, scenario[key].Value.Text, shards) > world.Transactions.Total)
+            .Take(3);
     }
 
     /// <summary>Lists the numbers of shards of an axis that exceed an operator's sites.</summary>

@@ -42,8 +42,8 @@ internal abstract record PlanResult(PlanState State)
             return new LayoutResult(state, survey);
         }
 
-        // Without a safe number of shards, a deadline cannot be tested.
-        return study.HasTargets && !survey.IsNoneSafe
+        // Without a safe number of shards that carries the load, a deadline cannot be tested.
+        return study.HasTargets && !survey.IsNoneSafe && !survey.IsAllOverloaded
             ? new DeadlineResult(state, survey)
             : new ShardResult(state, survey);
     }

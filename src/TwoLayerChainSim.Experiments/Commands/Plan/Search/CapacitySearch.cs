@@ -150,7 +150,7 @@ internal sealed class CapacitySearch(PlanStudy study, VariationRuns runs, int? m
     /// <summary>Returns the share of the deadline that one run takes; infinite if it is missing or stopped.</summary>
     private double MeasureShare(PlanCandidate candidate, int step) =>
         runs.Collect(candidate, _lever.Steps[step].AddOutage(study.Scenario), count: 1) is [var run, ..]
-        && !run.HasStopped
+        && !run.HasStopped && !run.IsOverloaded
             ? PlanTarget.ComputeShareOfLimit(study.Targets, run)
             : double.PositiveInfinity;
 }

@@ -6,8 +6,8 @@ namespace TwoLayerChainSim.Experiments.Commands.Plan.Search;
 
 /// <summary>The test that confirms a deadline from the times of a few runs that are far below it.</summary>
 /// <remarks>
-/// Unlike a <see cref="Trial"/>, it assumes a distribution: the longest episode of a run is log-normal. Faults break
-/// that assumption, because they cause rare and long waits.
+/// Unlike a <see cref="Trial"/>, it assumes a distribution: the longest episode of a run is log-normal. Faults and
+/// measured rates break that assumption, because they cause rare and long waits.
 /// </remarks>
 internal static class DeadlineMargin
 {
@@ -29,14 +29,14 @@ internal static class DeadlineMargin
         && study.Targets.All(target => target is { IsQuantile: true, Least: <= CoveredShare })
         && CheapRuns * candidate.Work > study.SpareSeconds
         && study.ScenarioOf(candidate) is { Settings: { Plan.Outages: 0, World.Collection.DropOut: 0 } } scenario
-        && !PlanAssumptions.HasUntypicalStart(scenario);
+        && !PlanAssumptions.HasUntypicalStart(scenario) && scenario.Settings.World.MeasuredRates is null;
 
     /// <summary>Returns whether the first runs confirm the targets. It stops at a run that rules this out.</summary>
     public static bool IsWide(IReadOnlyList<PlanTarget> targets, IEnumerable<PlanSample> runs)
     {
         double[] logarithms =
         [
-            .. runs.Take(Runs).TakeWhile(run => !run.Status.HasFailed() && !run.Delays.IsEmpty)
+            .. runs.Take(Runs).TakeWhile(run => !run.HasFailed && !run.Delays.IsEmpty)
                 .Select(run => targets.Max(target => target.ListDelays(run).Max() / target.LimitSeconds))
                 .TakeWhile(share => share <= MaxShareOfDeadline).Select(share => Math.Log(share)),
         ];

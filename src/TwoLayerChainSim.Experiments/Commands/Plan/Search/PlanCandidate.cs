@@ -54,8 +54,22 @@ internal sealed record PlanCandidate(RunKey Key, double Price, double Asked)
     /// <summary>The numbers that show an overload before any run; otherwise empty.</summary>
     public string Overload { get; init; } = string.Empty;
 
+    /// <summary>The single background transactions of its chains; null for none.</summary>
+    public CandidateLoad? Load { get; init; }
+
+    /// <summary>True if its chains cannot keep up with those transactions.</summary>
+    public bool IsOverloaded => Load is { IsTooHigh: true } || Samples.Any(run => run.IsOverloaded);
+
     /// <summary>The value of <c>gmuc.shards</c>.</summary>
     public int Shards { get; init; }
+
+    public int Sites { get; init; }
+
+    /// <summary>The devices of all tasks at a site, before any change of <see cref="Size"/>.</summary>
+    public int DevicesPerSite { get; init; }
+
+    /// <summary>True if the candidate comes from a <see cref="SiteAxis"/>.</summary>
+    public bool IsOfSiteSearch { get; init; }
 
     /// <summary>The fault tolerance of the chains; null if MEC nodes do not vote.</summary>
     public ChainSafety? Safety { get; init; }
@@ -139,8 +153,16 @@ internal sealed record PlanCandidate(RunKey Key, double Price, double Asked)
     public PlanCandidate LeaveOutFor(PlanReason reason) =>
         reason == PlanReason.None ? this : this with { Verdict = PlanVerdict.LeftOut, Reason = reason };
 
+    public PlanCandidate LeaveOutAsOverloaded(string numbers) =>
+        LeaveOutFor(PlanReason.Overloaded) with { Overload = numbers };
+
     private PlanReason? FindFundamentalReason()
     {
+        if (IsOverloaded)
+        {
+            return PlanReason.Overloaded;
+        }
+
         if (AloneSeconds > LimitSeconds)
         {
             return PlanReason.Impossible;

@@ -41,6 +41,9 @@ internal sealed class PlanForecast(
     /// <summary>Tells the candidates that a <see cref="DeadlineMargin"/> may confirm.</summary>
     public Predicate<int> MayUseMargin { get; init; } = _ => false;
 
+    /// <inheritdoc cref="PlanSearch.ScansInOrder"/>
+    public bool ScansInOrder { get; init; }
+
     public void Add(int candidate, PlanSample run)
     {
         _scores[candidate][run.Replication] = [.. targets.Select(target => target.Score(run))];
@@ -78,6 +81,7 @@ internal sealed class PlanForecast(
         var counts = new int[work.Length];
         var search = new PlanSearch(Searched, [.. targets.Select(target => target.Demand)], Replay, budget)
         {
+            ScansInOrder = ScansInOrder,
             HasWideMargin = k => MayUseMargin(k) && _latest[k] is { } run
                 && DeadlineMargin.IsWide(targets, Enumerable.Repeat(run, DeadlineMargin.Runs)),
         };
@@ -90,7 +94,7 @@ internal sealed class PlanForecast(
         int? Confirm()
         {
             search.Run();
-            for (var k = 0; k < Searched && !search.RestsOnMargin; k++)
+            for (var k = 0; k < Searched && !search.RestsOnMargin && !ScansInOrder; k++)
             {
                 counts[k] += Math.Max(0, Math.Min(RunsToShow - counts[k], budget - counts.Sum()));
             }

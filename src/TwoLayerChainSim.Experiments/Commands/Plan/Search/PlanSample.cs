@@ -34,6 +34,14 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
 
     public bool HasStopped => Status == DesignStatus.Stopped;
 
+    /// <summary>The outcome of single background transactions; null without them.</summary>
+    public TransactionReport? Transactions { get; init; }
+
+    public bool IsOverloaded => Transactions is { IsOverloaded: true } && !HasStopped;
+
+    /// <summary>True if the run meets no target, however short its episodes were.</summary>
+    public bool HasFailed => Status.HasFailed() || IsOverloaded;
+
     /// <summary>True if the model only guesses or obeys a backdoor, which its accuracy need not show.</summary>
     public bool IsModelRuined { get; init; }
 
@@ -95,10 +103,13 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
     /// The delay quantiles that the targets ask for. If tasks share MEC nodes, these are measured in addition to
     /// <c>LoadMetrics.All</c>.
     /// </param>
+    /// <param name="isLengthened">True if the stages of a single task, too, are those after the warm-up.</param>
     public static ReplicationResult Execute(
-        RunKey key, SchemeRun run, ImmutableArray<Metric<LoadReport>> asked, CancellationToken cancellation)
+        RunKey key, SchemeRun run, ImmutableArray<Metric<LoadReport>> asked, bool isLengthened,
+        CancellationToken cancellation)
     {
         var reports = new List<EpisodeReport>();
+        run.ReportsExtraEpisodes = isLengthened && run.Tasks.Count == 1;
         run.EpisodeCompleted += reports.Add;
         var ledgers = run.Execute(cancellation);
         var lastEpisodes = reports.Where(report => report.Episode == run.Episodes);
@@ -108,7 +119,7 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
 
         List<EpisodeReport> timed = run.Load is { TimedEpisodes: [_, ..] inWindow }
             ? [.. inWindow.Skip(run.Load.WarmUpEpisodes)]
-            : reports;
+            : reports[(isLengthened ? run.Load?.WarmUpEpisodes ?? 0 : 0)..];
         var byTask = run.Load is { HasUnequalTasks: true } ? timed.ToLookup(report => report.Task) : null;
 
         // A task without an episode in the window has at least its first one.
@@ -174,6 +185,7 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
             IsEveryTaskTimed = !counts.Contains(0),
             Replication = run.Run.Replication,
             Loads = run.Loads,
+            Transactions = run.Activity?.Transactions,
             Status = PointStatuses.Judge(run),
             IsModelRuined =
                 PointStatuses.Judge(run, scenario) is DesignStatus.LearnedNothing or DesignStatus.Backdoored,

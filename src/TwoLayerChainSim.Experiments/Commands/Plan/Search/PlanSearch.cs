@@ -41,6 +41,9 @@ internal sealed class PlanSearch(
     /// <summary>Tells a candidate that passes a <see cref="DeadlineMargin"/>, and so needs no further runs.</summary>
     public Predicate<int> HasWideMargin { get; init; } = _ => false;
 
+    /// <summary>True if good and bad candidates alternate, so that the guess must not skip any.</summary>
+    public bool ScansInOrder { get; init; }
+
     /// <summary>The cheapest candidate that is known to meet the demands; null when none is.</summary>
     public int? Best { get; private set; }
 
@@ -61,7 +64,10 @@ internal sealed class PlanSearch(
     {
         // The guess is count if no candidate looks good. Guessing begins with the cheapest candidate, because a
         // candidate that misses the demands takes only a few runs, and one that meets them takes up to a whole batch.
-        var guess = BoundarySearch.Gallop(start: 0, count, k => HasWideMargin(k) || IsGoodOnAverage(k, Batch));
+        bool LooksGood(int k) => HasWideMargin(k) || IsGoodOnAverage(k, Batch);
+        var guess = ScansInOrder
+            ? Enumerable.Range(0, count).FirstOrDefault(LooksGood, defaultValue: count)
+            : BoundarySearch.Gallop(start: 0, count, LooksGood);
         _trials = [.. Enumerable.Range(0, count).Select(k => new Trial(
             [.. demands.Select(demand => new SequentialMeanTest(demand.Least, demand.Slack))],
             ComputeErrorShare(k, guess)))];

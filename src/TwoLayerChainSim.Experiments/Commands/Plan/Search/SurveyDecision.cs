@@ -56,9 +56,15 @@ internal sealed class SurveyDecision
 
         Safe = [.. Rows.Where(row => row.Verdict != PlanVerdict.LeftOut)];
         var contest = new Contest<Option>(Safe.Where(HasDelay).Select(row => new Option(row, GetStatus(row))));
-        _eligible = [.. contest.Eligible.Select(option => option.Row)];
+        _eligible = [.. contest.Eligible.Select(option => option.Row).Where(row => !row.IsOverloaded)];
         IsComplete = contest.All.Length == Safe.Length;
         Fastest = FindFastest(tasks: null);
+        if (study.HasTotalLoad)
+        {
+            Recommended = Safe.TakeWhile(HasDelay).FirstOrDefault(_eligible.Contains);
+            return;
+        }
+
         var best = _eligible.MinBy(row => Math.Max(SimilarDelayRatio, ComputeExcess(row)));
 
         // Rows run from the last to the first. Before one that is too slow, all are expected to be slower still.
@@ -85,6 +91,7 @@ internal sealed class SurveyDecision
     public PlanCandidate? Fastest { get; }
 
     /// <summary>The first safe row in which no task is much slower than it can be; null until it is known.</summary>
+    /// <remarks>Under a total load of transactions, it is the first safe row that carries the load.</remarks>
     public PlanCandidate? Recommended { get; }
 
     /// <summary>A row that more runs could move across the limit of a similar delay; null for none.</summary>
@@ -93,6 +100,11 @@ internal sealed class SurveyDecision
     /// <summary>True if even the simplest row is too risky, and no other is safe.</summary>
     public bool IsNoneSafe => Safe.IsEmpty && Rows[0].Reason == PlanReason.TooRisky;
 
+    /// <summary>True if some rows are safe, but background transactions overload all of them.</summary>
+    public bool IsAllOverloaded =>
+        Rows.Any(row => row.IsOverloaded && !row.IsUnsafe)
+        && Safe.All(row => row.IsOverloaded && row.Verdict != PlanVerdict.Answer);
+
     /// <summary>The row with the lowest risk of capture; null if no risk is known.</summary>
     public PlanCandidate? Safest =>
         Rows.Where(row => row.Safety is not null).MinBy(row => row.Safety!.Risk.Probability);
@@ -100,7 +112,7 @@ internal sealed class SurveyDecision
     /// <summary>Returns a safe row's first runs, which leave most of a small budget to a search.</summary>
     public static int CountFirstRuns(PlanStudy study, PlanCandidate row) => study switch
     {
-        { IsQuick: true } => 1,
+        { IsQuick: true } or { HasTotalLoad: true } => 1,
         { HasTargets: false } => study.CountCheapRuns(row.Work),
         _ => Math.Clamp(study.Scenario.Settings.Plan.Runs / 4 / study.Points.Length, 1, study.CountCheapRuns(row.Work)),
     };
@@ -112,6 +124,7 @@ internal sealed class SurveyDecision
     /// <summary>Gives a safe row its verdict, once there is a recommendation.</summary>
     public PlanCandidate Judge(PlanCandidate row) => row switch
     {
+        { IsOverloaded: true, Verdict: PlanVerdict.Open } => row.Reject(PlanReason.Overloaded),
         _ when Recommended is null || !HasDelay(row) || row.Verdict == PlanVerdict.LeftOut => row,
         _ when row == Recommended => row with { Verdict = PlanVerdict.Answer },
         _ when Rows.IndexOf(row) > Rows.IndexOf(Recommended) => row with { Verdict = PlanVerdict.Dearer },
@@ -121,6 +134,12 @@ internal sealed class SurveyDecision
     /// <summary>Lists the rows whose further runs could change the advice, with the runs they need.</summary>
     public IEnumerable<(PlanCandidate Row, int Runs)> ListOpenRows()
     {
+        if (_study.HasTotalLoad)
+        {
+            return Safe.TakeWhile(row => row != Recommended).Where(row => !HasDelay(row)).Take(1)
+                .Select(row => (row, 1));
+        }
+
         if (Recommended is null)
         {
             // Many shards are the cheapest to simulate. No advice rests on fewer than two rows.
@@ -166,7 +185,7 @@ internal sealed class SurveyDecision
 
     public bool HasDelay(PlanCandidate row) => CountRuns(row) > 0;
 
-    public bool HasWorked(PlanCandidate row) => HasDelay(row) && !GetStatus(row).HasFailed();
+    public bool HasWorked(PlanCandidate row) => HasDelay(row) && !GetStatus(row).HasFailed() && !row.IsOverloaded;
 
     /// <param name="tasks">The tasks whose episodes count; null for all.</param>
     public Estimate EstimateDelay(PlanCandidate row, IEnumerable<int>? tasks = null) =>
@@ -174,6 +193,9 @@ internal sealed class SurveyDecision
 
     public Estimate EstimateEpisodesPerHour(PlanCandidate row) =>
         Estimate.OfMean([.. ListRuns(row).Select(run => 3600 * ComputeThroughput(run))]);
+
+    public Estimate EstimateUpdatesPerSecond(PlanCandidate row) =>
+        Estimate.OfMean([.. ListRuns(row).Select(run => run.Updates * ComputeThroughput(run))]);
 
     /// <summary>Divides the delay of a row by that of another. Both must have run.</summary>
     public double ComputeRatio(PlanCandidate row, PlanCandidate other, IEnumerable<int>? tasks = null)
@@ -202,7 +224,7 @@ internal sealed class SurveyDecision
     private double ComputeExcess(PlanCandidate row) => ComputeRatio(row, FindRival(row), FindWorstTasks(row));
 
     private IEnumerable<PlanCandidate> ListCloseCalls() => _eligible.Take(Array.IndexOf(_eligible, Recommended) + 1)
-        .Where(row => IsNearLimit(row, FindRival(row)));
+        .Where(row => !_study.HasTotalLoad && IsNearLimit(row, FindRival(row)));
 
     private IEnumerable<(PlanCandidate Row, int Runs)> ListRunsToDecide(PlanCandidate close)
     {

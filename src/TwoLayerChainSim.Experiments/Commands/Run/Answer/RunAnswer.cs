@@ -70,6 +70,7 @@ internal static class RunAnswer
         string[] sentences =
         [
             .. DescribeAsked(point, table, label), verdict, .. targets, stalls, OutageAnswer.Describe(point),
+            TransactionText.DescribeCarried(point.Settings.World, point.Counts.Select(run => run.Transactions)),
             loads?.DescribeBusiestLink() ?? string.Empty,
         ];
         sentences = [.. sentences.Where(sentence => sentence.Length > 0)];
@@ -127,7 +128,7 @@ internal static class RunAnswer
         {
             yield return measured.Contains(metric)
                 ? $"{Phrases.Capitalise(PlainNames.NameSummary(metric))}: {Format(metric)}."
-                : $"These runs did not measure {metric.Name}.";
+                : MetricNeeds.DescribeMissing(metric);
         }
 
         if (lacksLedger)

@@ -61,6 +61,9 @@ internal sealed class SweepReport(
     /// <summary>The tolerance at each point if the validators are an axis; otherwise null.</summary>
     public ValidatorTradeOff? Validators { get; init; }
 
+    /// <summary>The metrics that the user named. The answer says if no run measured one.</summary>
+    public IEnumerable<Metric> Asked { get; init; } = [];
+
     private SweptPoints Points => field ??= new(planned, table.Rows.Concat(ControlRows));
 
     /// <summary>True if the first axis is numeric. Otherwise its values are drawn at x = 1, 2 and so on.</summary>
@@ -88,10 +91,7 @@ internal sealed class SweepReport(
         ];
         var opening = new StudyAnswer(verdicts.FirstOrDefault(string.Empty)) { Explanation = [.. verdicts.Skip(1)] };
 
-        // The name of a training program's metric cannot be validated before the runs, so it may be misspelled.
-        var unreported = metrics.Except(measured.Select(item => item.Metric))
-            .Where(metric => ProgramMetrics.Find(metric.Name) is not null)
-            .Select(metric => $"No learning.program reported {metric.Name}; summary.csv lists the measured metrics.");
+        var unreported = Asked.Except(measured.Select(item => item.Metric)).Select(MetricNeeds.DescribeMissing);
         Metric[] answered = [.. leading.Select(item => item.Metric)];
         var summary = Summarise(opening, answered);
         var answer = (summary with { Explanation = [.. summary.Explanation, .. DescribeAmounts(answered)] })

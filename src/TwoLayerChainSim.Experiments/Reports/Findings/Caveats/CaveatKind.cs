@@ -16,6 +16,7 @@ internal enum CaveatKind
     LedgerProblems,
 
     // Numbers that mislead, and a check or one device that decides the result.
+    OverloadedChain,
     HonestRejected,
     NominalEpsilon,
     ValuesClipped,
@@ -25,10 +26,12 @@ internal enum CaveatKind
 
     // A verdict that longer or further runs could change, and the limits of a guarantee.
     Unsettled,
+    MissedTurn,
     Reputations,
     Unconfirmed,
     ChangedVerdict,
     TransferError,
+    LittleHeadroom,
     FitQuality,
     BeyondEpsilon,
 

@@ -22,6 +22,9 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
     private const double PlainEventsPerSecond = 2e6;
     private const double SamplesPerSecond = 3.5e5;
 
+    /// <summary>The usual episodes of a small model during the measurement of a total load.</summary>
+    private const int EpisodesBesideLoad = 6;
+
     /// <summary>The time for the coherence blocks of one device's transfers in an episode.</summary>
     private const double FadingSecondsPerDevice = 3e-5;
 
@@ -92,6 +95,7 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
             [.. scheme.Committees.SelectMany(kind => CommitteeGroup.List(scenario, plan, kind))];
         var consensusEvents = committeeGroups.Sum(group => EstimateCommitteeEvents(scenario, group));
         var events = episodes * (scheme.Cost(plan) + BroadcastWork.EstimateEvents(scheme, plan) + consensusEvents);
+        events += EstimateTransactionEvents(scenario, committeeGroups);
 
         // Each scorer classifies its samples once per update, which takes a third of the time of training on them.
         var scoringEpochs = (scheme.Majorities(world, plan.Schemes)?.Scorers ?? 0) / 3.0;
@@ -155,10 +159,27 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
             Math.Min(
                 episodes * speedUp, episodes + Math.Min(TaskWindow.EnoughEpisodes + speedUp, TaskWindow.MaxEpisodes));
 
+        if (settings.World.Transactions.Total > 0)
+        {
+            return Math.Max(episodes, EpisodesBesideLoad);
+        }
+
         // Fixed costs make an episode shrink less than its model.
         return load.HasUnequalTasks
             ? load.Parameters.Average(size => Estimate(Math.Pow((double)load.Parameters.Max() / size, 0.8)))
             : episodes;
+    }
+
+    /// <summary>Estimates the events of a total load during its shortest measurement.</summary>
+    private static double EstimateTransactionEvents(ResolvedScenario scenario, CommitteeGroup[] committees)
+    {
+        const double EventsPerArrival = 3, BlocksPerSecond = 8;
+        var world = scenario.Settings.World;
+        var perBlock = committees.Where(group => group.Kind.Layer == ChainLayers.Global)
+            .Sum(group => EstimateCommitteeEvents(scenario, group));
+        var blocks = Math.Min(BlocksPerSecond, world.Transactions.Total / world.Shards);
+        return TransactionMeter.ComputeLengthSeconds(world)
+            * ((EventsPerArrival * world.Transactions.Total) + (blocks * perBlock));
     }
 
     /// <summary>Adds the time and memory that grow faster than the events as the cells get larger.</summary>

@@ -1,0 +1,106 @@
+using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
+using TwoLayerChainSim.Experiments.Commands.Plan.Search;
+using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model.Schemes;
+using static TwoLayerChainSim.Experiments.Reports.TransactionText;
+
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Answer;
+
+/// <summary>The sentences of a plan on its single background transactions: what carries them, or what would.</summary>
+internal sealed class LoadText(PlanStudy study, PlanState state)
+{
+    /// <summary>The share of the bound that an advised change leaves unused, for the entries of the tasks.</summary>
+    private const double Reserve = 0.05;
+
+    private readonly PlanCandidate[] _safe = [.. state.Candidates.Where(row => row.Load is not null && !row.IsUnsafe)];
+
+    public IEnumerable<string> Explain()
+    {
+        if (state.Best is { } best)
+        {
+            var world = study.ScenarioOf(best).Settings.World;
+            return [DescribeCarried(world, best.Samples.Select(run => run.Transactions))];
+        }
+
+        if (_safe.Length == 0 || !_safe.All(row => row.IsOverloaded))
+        {
+            return [];
+        }
+
+        var strongest = _safe.MaxBy(row => FindCapacity(row) ?? row.Load!.Bound)!;
+        var isLimitedByChecks = strongest.Load!.Offered > (1 - Reserve) * strongest.Load.Bound;
+
+        // Without a survey or runs, the verdict already gives the limit of the first candidate.
+        var isInVerdict = study.Survey == SurveyKind.None && state.Runs == 0 && strongest == state.Candidates[0];
+        var limit = isInVerdict ? string.Empty : DescribeLimit(strongest);
+        return isLimitedByChecks
+            ? [limit, DescribeSufficientShards(strongest), DescribeCheaperLoad(strongest)]
+            : [limit, DescribeOtherLimit(strongest)];
+    }
+
+    public IEnumerable<StudyFinding> ListFindings()
+    {
+        var rows = state.Best is { } best ? [best] : state.Candidates.Where(row => row.Load is not null);
+        var headroom = state.Best?.Load?.Capacity is { } capacity
+            ? $"Little headroom: the advice carries at most about {FormatRate(capacity)} transactions/s."
+            : string.Empty;
+        return [.. ListAssumptions(rows.Select(study.ScenarioOf)), .. Caveat.From(CaveatKind.LittleHeadroom, headroom)];
+    }
+
+    /// <summary>Returns the lowest capacity that an overloaded run has shown; null without such a run.</summary>
+    private static double? FindCapacity(PlanCandidate row) =>
+        row.Samples.Select(run => run.Transactions?.Capacity).Append(row.Load!.Capacity).Min();
+
+    private static string DescribeLimit(PlanCandidate row)
+    {
+        var limit = FindCapacity(row) is { } capacity
+            ? $"carry only about {FormatRate(capacity)}"
+            : $"check at most {FormatRate(row.Load!.Bound)}";
+        return $"At best, with {PlanWords.Names(row)}, the sites {limit} of {FormatRate(row.Load!.Offered)} "
+            + "transactions/s.";
+    }
+
+    private string DescribeOtherLimit(PlanCandidate row) => LongOperation.CoversRotations(study.ScenarioOf(row))
+        ? "Transactions pile up while a faulty site leads; try --set consensus.leader=elected."
+        : "Checking is not the limit; try a faster --backhaul, fewer --validators or a larger gmuc.batch-count.";
+
+    private string DescribeSufficientShards(PlanCandidate strongest)
+    {
+        if (!study.HasTotalLoad)
+        {
+            return string.Empty;
+        }
+
+        var shards =
+            ShardAxis.ListForLoad(study.ScenarioOf(strongest)).FirstOrDefault(count => count > strongest.Shards);
+        if (shards == 0)
+        {
+            return $"Even {ShardAxis.MaxShards} shards could not check them.";
+        }
+
+        var opening = $"{shards} shards could check them";
+        return state.Candidates.LastOrDefault(row => row.Shards == shards) switch
+        {
+            { Reason: PlanReason.TooRisky } row =>
+                $"{opening}, at a risk of {PlanWords.FormatRisk(row.Safety!.Risk)}.",
+            _ when shards * PlanSettings.MinSites > strongest.Sites =>
+                $"{opening}, on at least {shards * PlanSettings.MinSites} sites.",
+            { IsUnsafe: true } => $"{opening}, but are not safe.",
+            _ => $"{opening}; try --shards {shards}.",
+        };
+    }
+
+    /// <summary>Names the cost and the cross-shard share with which a candidate's bound would suffice.</summary>
+    private string DescribeCheaperLoad(PlanCandidate row)
+    {
+        var world = study.ScenarioOf(row).Settings.World;
+        var factor = (1 - Reserve) * row.Load!.Bound / row.Load.Offered;
+        var cost = 1e3 * factor * CheckingBound.GetSecondsPerCheck(world);
+        var digit = Math.Pow(10, Math.Floor(Math.Log10(cost)) - 1);
+        var share = Math.Floor(100 * ((factor * (1 + world.Transactions.GetCrossShare(row.Shards))) - 1));
+        var fewerRelays = share >= 0 ? $", or at most {share} % may cross shards" : string.Empty;
+        return $"For {PlanWords.Names(row)}, a check must take at most "
+            + $"{EstimateText.Significant(digit * Math.Floor(cost / digit), digits: 2)} ms{fewerRelays}.";
+    }
+}

@@ -1,0 +1,95 @@
+using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
+using TwoLayerChainSim.Experiments.Commands.Plan.Search;
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Reports.Figures;
+
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Answer;
+
+/// <summary>What a search for the fewest sites adds to the answer on a deadline.</summary>
+/// <param name="chosen">The advice or, if there is none, the candidate that the remedies are for.</param>
+internal sealed class SiteAnswer(PlanStudy study, PlanState state, PlanCandidate chosen)
+{
+    private const string Name = "delay-by-sites";
+    private const string Title = "Episodes by number of sites";
+    private const int MaxRows = 3;
+
+    /// <summary>For each number of sites that ran, the chosen candidate or else the fastest.</summary>
+    private readonly PlanCandidate[] _rows =
+    [
+        .. state.Candidates.Where(row => row.Samples.Count > 0 && !row.Samples.All(run => run.HasFailed))
+            .GroupBy(row => row.Sites)
+            .Select(same => same.MinBy(row => (row.Key != chosen.Key, study.Deadline.Measure(row.Samples)))!),
+    ];
+
+    public ReportContent Extend(ReportContent content)
+    {
+        var answer = content.Answer with { Explanation = [DescribeRange(), .. content.Answer.Explanation] };
+        if (_rows.Length < 2)
+        {
+            return content with { Answer = answer };
+        }
+
+        // After a missed deadline, the table of remedies says more.
+        answer = answer with { FigureId = Name, Table = state.Best is null ? answer.Table : BuildTable() };
+        return content with { Answer = answer, Figures = [Draw(), .. content.Figures] };
+    }
+
+    private string DescribeRange()
+    {
+        if (state.Best is null)
+        {
+            return $"The rest is for {PlanWords.FullName(chosen)}, about the fastest that was tried.";
+        }
+
+        if (state.Candidates.LastOrDefault(row => row.Sites < chosen.Sites) is { } fewer)
+        {
+            var tasks = study.Scenario.Settings.World.Tasks;
+            var hasGap = chosen.Sites - fewer.Sites > 1 && fewer.DevicesPerSite - chosen.DevicesPerSite > tasks;
+            return hasGap ? $"No number between {fewer.Sites} and {chosen.Sites} was tried." : string.Empty;
+        }
+
+        if (chosen.Sites == 1)
+        {
+            return string.Empty;
+        }
+
+        return study.Scenario.Settings.Plan.Devices > (chosen.Sites - 1) * CapacitySearch.MaxDevicesPerSite
+            ? $"Fewer sites would have over {CapacitySearch.MaxDevicesPerSite:N0} devices each, and were not tried."
+            : "Fewer sites tolerate too few faulty ones, and were not tried.";
+    }
+
+    private ResultTable BuildTable() => ResultTable.Of(
+        Name, Title,
+        [
+            new("Sites", row => row.Sites),
+            new("Devices per site", row => row.DevicesPerSite),
+            new("Shards", row => row.Shards),
+            new(PlanWords.SlowEpisode, row => $"{PlanWords.Number(study.Deadline.Measure(row.Samples))} s"),
+            new("Advice", row => Advise(row)),
+        ],
+        _rows.Where(row => row.Sites <= chosen.Sites).TakeLast(MaxRows));
+
+    private string Advise(PlanCandidate row) => row switch
+    {
+        _ when row.Key == chosen.Key => "use",
+        { IsOverloaded: true } => TransactionText.Overloaded,
+        _ when study.Deadline.Measure(row.Samples) > study.Deadline.LimitSeconds => "late",
+        _ => "too close to call",
+    };
+
+    private Figure Draw()
+    {
+        var points = _rows.Select(row => ((double)row.Sites, study.Deadline.Measure(row.Samples)));
+        return CurveChart.Create(
+            Name, Title, "The time within which 95 % of the episodes finish, with the best shards that were tried.",
+            new FigureAxis("sites", "Sites", Unit: "1"),
+            new FigureAxis("delay", "Episode", "s") { Lowest = 0, Includes = [0], TargetName = "deadline" },
+            CurveChart.Curve("p95", color: 0, CurveLine.Solid, points).WithLabel("95th percentile")) with
+        {
+            Targets = [study.Deadline.LimitSeconds],
+            Mark = state.Best is null ? null : new FigureMark(chosen.Sites, $"use {PlanWords.Names(chosen)}"),
+            HasSummaryTable = false,
+        };
+    }
+}

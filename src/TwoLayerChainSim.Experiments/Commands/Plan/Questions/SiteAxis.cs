@@ -1,0 +1,85 @@
+using TwoLayerChainSim.Experiments.Commands.Plan.Advice;
+using TwoLayerChainSim.Experiments.Commands.Plan.Search;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
+
+namespace TwoLayerChainSim.Experiments.Commands.Plan.Questions;
+
+/// <summary>The candidates of a plan that seeks the fewest sites: by sites, and then by shards.</summary>
+internal sealed class SiteAxis(Question question, ResolvedScenario draft)
+{
+    /// <summary>The most sites that are tried, unless the devices need far more.</summary>
+    private const int UsualLimit = 200;
+
+    private static readonly int[] ShardCounts = [1, 2, 4, 8, 20];
+
+    private readonly int _devices = draft.Settings.Plan.Devices;
+    private readonly int _tasks = Math.Max(1, draft.Settings.World.Load.Tasks);
+
+    /// <remarks>Each task needs a device at each site.</remarks>
+    public int MostSites => Math.Clamp(
+        Math.Min(_devices / _tasks, Math.Max(UsualLimit, 4 * CountFewestSites())), 1, OperatorRules.MaxSites);
+
+    /// <summary>Returns whether a question without sites has nothing else to choose, and nothing to place.</summary>
+    public static bool CanSearch(ResolvedScenario draft) =>
+        draft.Settings is { Plan: { Devices: > 0, Vary.IsEmpty: true } plan, World: { DeviceFile: null } world }
+        && plan.Deadline > SimDuration.Zero && !world.Load.HasUnequalTasks
+        && (!draft.IsWritten(FlagTranslator.TaskCellsKey) || draft[FlagTranslator.TaskCellsKey].Value.Number == 0);
+
+    /// <exception cref="InputException">No number of sites suits the question.</exception>
+    public string Write()
+    {
+        string[] candidates =
+        [
+            .. from sites in ListSites()
+               from shards in ListShards(sites)
+               select $"{sites}+{Divide(_devices, _tasks * sites)}+{shards}",
+        ];
+        if (candidates.Length == 0)
+        {
+            throw Question.Reject(
+                Flag.Shards, question.Flags[Flag.Shards],
+                $"at most {ShardAxis.CountMost(draft, MostSites)} for this design and these devices");
+        }
+
+        // The validators, which crash first, depend on the sites.
+        var crashed = question.Crashed is { } amount ? $" with {Flag.Crashed.Name}={amount.Text}" : string.Empty;
+        return $"{Flag.Sites.Key}+{Flag.Devices.Key}+{Flag.Shards.Key}={string.Join(',', candidates)}{crashed}";
+    }
+
+    private static int Divide(int total, int parts) => Rounding.Up((double)total / parts);
+
+    private static int CountSites(Flag flag, Amount? amount) => amount is { IsShare: true, Value: > 0 }
+        ? throw new InputException(
+            $"{flag.Option}: without --sites, plan varies the sites, so give a number, such as 2")
+        : (int)(amount?.Value ?? 0);
+
+    /// <summary>Returns the sites that the devices need, and that a chain needs to tolerate its faults.</summary>
+    private int CountFewestSites()
+    {
+        var down = draft.Settings.Plan.Outages + CountSites(Flag.Crashed, question.Crashed);
+        var declared = CompromisedSites.AreDeclared(draft.Settings) ? CompromisedSites.Count(draft.Settings) : 0;
+        var faulty = down + Math.Max(declared, CountSites(Flag.Compromised, question.Compromised));
+        var forFaults = new PlanDesign(draft).ConsensusKey is null
+            ? faulty + 1
+            : Math.Max(PlanSettings.MinSites, (3 * faulty) + 1);
+        return Math.Max(forFaults, Divide(_devices, CapacitySearch.MaxDevicesPerSite));
+    }
+
+    /// <summary>Lists round numbers, each reduced to the fewest sites with as many devices per site.</summary>
+    private IEnumerable<int> ListSites()
+    {
+        var fewest = Math.Min(CountFewestSites(), MostSites);
+        var round = LeverCatalog.ListWholeNumbers(start: fewest, end: MostSites).Select(sites => (int)sites);
+        var reduced = round.Append(MostSites)
+            .Select(sites => Divide(_devices, _tasks * Divide(_devices, _tasks * sites)));
+        var forShards = ListAllShards().Select(shards => shards * PlanSettings.MinSites);
+        return reduced.Append(fewest).Union(forShards).Where(sites => sites >= fewest && sites <= MostSites).Order();
+    }
+
+    private IEnumerable<int> ListAllShards() =>
+        (question.Has(Flag.Shards) ? question.ShardList : ShardCounts.Union(ShardAxis.ListForLoad(draft))).Order();
+
+    private IEnumerable<int> ListShards(int sites) =>
+        ListAllShards().Where(shards => shards <= ShardAxis.CountMost(draft, sites));
+}

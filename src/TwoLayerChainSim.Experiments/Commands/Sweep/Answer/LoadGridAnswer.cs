@@ -1,0 +1,104 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Commands.Sweep.Answer;
+
+/// <summary>The verdict and the table of a <see cref="LoadGrid"/>.</summary>
+internal sealed class LoadGridAnswer(LoadGrid grid, SweepLabels labels)
+{
+    /// <summary>The most series that get a sentence. The table has all.</summary>
+    private const int MaxSentences = 3;
+
+    public ReportContent Build()
+    {
+        var answer = new StudyAnswer(string.Join(' ', ChooseSeries().Select(DescribeSeries)), BuildTable())
+        {
+            Explanation = [.. DescribeEpisodes()],
+            Findings = [.. TransactionText.ListAssumptions(grid.Points.Select(point => point.Scenario))],
+        };
+        return new ReportContent([.. new LoadGridFigure(grid, labels).Draw()], answer);
+    }
+
+    private static string CountShards(LoadPoint point) => Phrases.Count([point.Shards], "shard");
+
+    private static double GetCommitted(LoadPoint point) => point.Collect(LoadMetrics.TransactionsCommitted)!.Mean;
+
+    private static string DescribeRange(IEnumerable<LoadPoint> points)
+    {
+        double[] means = [.. points.Select(point => point.Collect(point.EpisodeMetric)!.Mean).Order()];
+        double[] ends = [means[0], means[^1]];
+        return $"{string.Join(" to ", ends.Select(mean => EstimateText.Significant(mean, digits: 2)).Distinct())} s";
+    }
+
+    /// <summary>Chooses the highest loads that are carried, and the lowest that is not.</summary>
+    private IEnumerable<LoadPoint[]> ChooseSeries()
+    {
+        LoadPoint[][] series = [.. grid.Series.Where(points => points.Any(point => point.HasWorked))];
+        var lastCarried = Array.FindLastIndex(series, points => points.Any(point => point.CarriesLoad));
+        return series.Take(Math.Max(MaxSentences, lastCarried + 2)).TakeLast(MaxSentences);
+    }
+
+    private string DescribeSeries(LoadPoint[] series)
+    {
+        var place = grid.OtherAxes.Length > 0 ? $"With {labels.Describe(series[0].Key, grid.OtherAxes)}, " : "";
+        var load = $"{TransactionText.FormatRate(series[0].Offered)} transactions/s";
+        var overloaded = series.TakeWhile(point => !point.CarriesLoad).Where(point => point.IsOverloaded)
+            .MaxBy(GetCommitted);
+        var limit = overloaded is null ? null : $"{TransactionText.FormatRate(GetCommitted(overloaded))}/s";
+        if (series.FirstOrDefault(point => point.CarriesLoad) is not { } fewest)
+        {
+            return overloaded is null
+                ? $"{place}{load} were not measured."
+                : $"{place}{load} overload {CountShards(overloaded)}: only {limit} are committed.";
+        }
+
+        var latency = TransactionText.FormatSeconds(fewest.Collect(LoadMetrics.ConfirmationLatency)!.Mean);
+        var carries = fewest.Shards == 1 ? "carries" : "carry";
+        var fewer = overloaded is null ? "" : $"; with {CountShards(overloaded)}, only {limit} are committed";
+        return $"{place}{CountShards(fewest)} {carries} {load} at a latency of {latency}{fewer}.";
+    }
+
+    private IEnumerable<string> DescribeEpisodes()
+    {
+        LoadPoint[] carrying = [.. grid.Points.Where(point => point.CarriesLoad)];
+        var unloaded = grid.Points.Where(point => point.Offered == 0 && point.HasWorked);
+        LoadPoint[] idle = [.. unloaded.IntersectBy(carrying.Select(Locate), Locate)];
+        if (idle.Length > 0)
+        {
+            yield return $"An episode takes {DescribeRange(carrying)} beside a load, and {DescribeRange(idle)} alone.";
+        }
+
+        (int, string) Locate(LoadPoint point) => (point.Shards, Swept.GetPoint(point.Key, grid.OtherAxes));
+    }
+
+    private ResultTable BuildTable()
+    {
+        string[] headings =
+            ["Offered (1/s)", "Shards", .. grid.OtherAxes.Select(labels.Name).Select(Phrases.Capitalise)];
+        var counts = grid.Points.Select(point => point.Collect(point.EpisodeMetric)?.Values.Count).OfType<int>();
+        var title = $"Transactions by load and shards: means of {Phrases.Count(counts, "replication")}";
+        return ValueTable.Build("transactions", title, headings, [.. grid.Points.SelectMany(ListCells)]);
+    }
+
+    private IEnumerable<ValueCell> ListCells(LoadPoint point)
+    {
+        var others = grid.OtherAxes.Select(axis => labels.FormatValue(point.Key, axis));
+        string[] row = [NumberText.FormatShortest(point.Offered), $"{point.Shards}", .. others];
+        ValueCell Create(string column, Metric metric) =>
+            ValueCell.Create(row, column, point.Collect(metric), metric, new ReadableUnit(metric.Unit, 1));
+
+        // Under overload, a time says only how long the run or the queue was.
+        ValueCell CreateTime(string column, Metric metric) =>
+            point.IsOverloaded ? new(row, column, TransactionText.Overloaded) : Create(column, metric);
+
+        yield return Create("Committed (1/s)", LoadMetrics.TransactionsCommitted);
+        yield return CreateTime("Latency (s)", LoadMetrics.ConfirmationLatency);
+        yield return CreateTime("Episode (s)", point.EpisodeMetric);
+        if (point.Collect(grid.Score) is not null)
+        {
+            yield return Create(Swept.Title(grid.Score), grid.Score);
+        }
+    }
+}

@@ -1,0 +1,111 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The sentences on single background transactions: their outcome, and what it rests on.</summary>
+internal static class TransactionText
+{
+    /// <summary>The id of the assumptions. An answer that has them describes the outcome itself.</summary>
+    public const string Id = "transactions";
+
+    public const string Overloaded = "overloaded";
+
+    /// <summary>Lists the findings for an answer whose subject is not the load.</summary>
+    public static IEnumerable<StudyFinding> List(ImmutableArray<ObservedPoint> points) =>
+    [
+        .. Caveat.From(CaveatKind.OverloadedChain, DescribeOverload(points)),
+        .. ListAssumptions(points.Select(point => point.Run.Scenario)),
+    ];
+
+    /// <summary>Says what a total load assumes; nothing if no scenario has one.</summary>
+    public static IEnumerable<StudyFinding> ListAssumptions(IEnumerable<ResolvedScenario> scenarios)
+    {
+        ResolvedScenario[] loaded = [.. scenarios.Where(scenario => scenario.Settings.World.Transactions.Total > 0)];
+        if (loaded.Length == 0)
+        {
+            return [];
+        }
+
+        WorldOptions[] worlds = [.. loaded.Select(scenario => scenario.Settings.World)];
+        var costs = worlds.Select(world => 1e3 * CheckingBound.GetSecondsPerCheck(world));
+        var cost = $"{Phrases.FormatRange(costs, "0.####")} ms";
+        var source = cost == LoadAssumptions.FabricCost ? "Fabric's peak; calibrate fits your " : string.Empty;
+        var blocks = Phrases.FindCommon(worlds.Select(DescribeBlocks));
+        var text = $"Checking a transaction takes {cost} ({source}{LoadAssumptions.CostKey}).{blocks}";
+        return [new(Id, Importance.Setup, text + DescribeRelays(worlds) + DescribeIdleWorkers(worlds))];
+    }
+
+    /// <summary>Gives the rate and the latency of a total load that some runs carried; otherwise empty.</summary>
+    public static string DescribeCarried(WorldOptions world, IEnumerable<TransactionReport?> runs)
+    {
+        TransactionReport[] reports = [.. runs.OfType<TransactionReport>()];
+        if (world.Transactions.Total == 0 || reports.Any(run => run.IsOverloaded)
+            || reports.Average(run => run.LatencySeconds) is not { } latency)
+        {
+            return string.Empty;
+        }
+
+        return $"All {FormatRate(world.Transactions.Total)} transactions/s are committed, after "
+            + $"{FormatSeconds(latency)} on average.";
+    }
+
+    public static string FormatRate(double perSecond) =>
+        perSecond.ToString(perSecond < 100 ? "0.#" : "N0", CultureInfo.InvariantCulture);
+
+    public static string FormatSeconds(double seconds) => $"{EstimateText.Significant(seconds, digits: 2)} s";
+
+    private static string DescribeOverload(ImmutableArray<ObservedPoint> points)
+    {
+        (ObservedPoint Point, TransactionReport Report)[] overloaded =
+        [
+            .. from point in points
+               where point.Status != DesignStatus.Stopped
+               from report in point.Counts.Select(run => run.Transactions).OfType<TransactionReport>()
+               where report.IsOverloaded
+               select (point, report),
+        ];
+        if (overloaded.Length == 0)
+        {
+            return string.Empty;
+        }
+
+        var (worst, load) = overloaded.MinBy(run => run.Report.Committed / run.Report.Offered);
+        var count = overloaded.DistinctBy(run => run.Point.Run.Key.Point).Count();
+        var opening = points.Length == 1
+            ? $"{worst.Label} is overloaded: it"
+            : $"Overloaded: {count} of {points.Length} deployments. At worst, {worst.Label}";
+        var effect = load.HasDropped
+            ? " and drops the rest. Episodes wait behind a full queue"
+            : ", so its queue grows and later episodes take longer";
+        return $"{opening} commits {FormatRate(load.Committed)} of {FormatRate(load.Offered)} transactions/s{effect}.";
+    }
+
+    private static string DescribeBlocks(WorldOptions world)
+    {
+        var count = world.Gmuc.BatchCount > 0 ? $"at {FormatRate(world.Gmuc.BatchCount)} or " : string.Empty;
+        var arrivals = world.Transactions.Arrivals == TransactionArrivals.Even ? "evenly" : "at random";
+        return FormattableString.Invariant(
+            $" They arrive {arrivals}; blocks close {count}after {world.Gmuc.BatchTime.TotalSeconds:0.###} s.");
+    }
+
+    private static string DescribeRelays(WorldOptions[] worlds)
+    {
+        var sharded = worlds.Where(world => world.Shards > 1);
+        double[] percentages = [.. sharded.Select(world => 100 * world.Transactions.GetCrossShare(world.Shards))];
+        if (percentages.Length == 0)
+        {
+            return string.Empty;
+        }
+
+        return $" {Phrases.FormatRange(percentages, "0")} % cross shards ({LoadAssumptions.CrossShardKey})"
+            + (percentages.Max() > 0 ? "; these relays have no outside measurement yet." : ".");
+    }
+
+    private static string DescribeIdleWorkers(WorldOptions[] worlds) =>
+        worlds.Any(world => world.Chain is { Workers: > 1, Leader: LeaderOrder.Turns })
+            ? " Further workers add nothing while leaders take turns (consensus.leader)."
+            : string.Empty;
+}

@@ -1,0 +1,30 @@
+using TwoLayerChainSim.Model.Consensus;
+
+namespace TwoLayerChainSim.Model.Schemes;
+
+/// <summary>The most transactions per second that chains can check. It needs no run.</summary>
+internal static class CheckingBound
+{
+    /// <summary>Returns the workers of a node that one chain can keep busy. Each checks a whole block.</summary>
+    /// <remarks>A new leader proposes only after it has checked the previous block.</remarks>
+    public static int CountUsefulWorkers(WorldOptions world, string protocol)
+    {
+        var committee = ConsensusCatalog.FindCommittee(protocol);
+        var changesLeader = world.Chain.Leader == LeaderOrder.Turns || committee.ChainedBlocks > 0;
+        return changesLeader ? 1 : Math.Min(world.Chain.Workers, world.Gmuc.Window ?? committee.Window);
+    }
+
+    /// <summary>Returns the load at which some chains are saturated; infinite if checking takes no time.</summary>
+    /// <param name="chainsPerNode">The chains that share the workers of a node.</param>
+    public static double Compute(WorldOptions world, string protocol, int chains, int chainsPerNode = 1)
+    {
+        var workers = Math.Min(CountUsefulWorkers(world, protocol), (double)world.Chain.Workers / chainsPerNode);
+        var checksPerTransaction = 1 + world.Transactions.GetCrossShare(chains);
+
+        // Rounding keeps floating-point error from putting the bound just above a load that reaches it.
+        return Math.Round(chains * workers / (GetSecondsPerCheck(world) * checksPerTransaction), 6);
+    }
+
+    public static double GetSecondsPerCheck(WorldOptions world) =>
+        world.TimeUnit.TotalSeconds * world.Chain.EntryProcessingUnits;
+}

@@ -1,0 +1,117 @@
+using TwoLayerChainSim.Tests.Cli;
+
+namespace TwoLayerChainSim.Tests.EndToEnd;
+
+/// <summary>Committed transactions and their latency by shards and load.</summary>
+[Trait("Category", "EndToEnd")]
+public class ThroughputByShardsTests(TinyStudy scratch) : IClassFixture<TinyStudy>
+{
+    private const string Small = "--sites 8 --devices 8";
+
+    /// <summary>The values of an independent queue simulation for 32 sites. Overloaded rows have no latency.</summary>
+    private static readonly (int Shards, int Offered, double Committed, double? Latency)[] WorkedValues =
+    [
+        (1, 2000, 2000, 0.29), (2, 2000, 2000, 0.34), (4, 2000, 2000, 0.33), (8, 2000, 2000, 0.29),
+        (1, 8000, 2975, null), (2, 8000, 3967, null), (4, 8000, 6801, null), (8, 8000, 8000, 0.47),
+    ];
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(3)]
+    [InlineData(4)]
+    public void The_rates_and_latencies_match_a_queue_simulation(int seed)
+    {
+        var reply = Ask($"compare --sites 32 --shards 1,2,4,8 --transactions 2000,8000 --seed {seed}");
+
+        foreach (var (shards, offered, committed, latency) in WorkedValues)
+        {
+            double Measure(string metric, int load) =>
+                reply.Measure(metric, ("shards", $"{shards}"), ("transactions", $"{load}"));
+            Assert.InRange(Measure("transactions_committed", offered) / committed, 0.96, 1.04);
+            Assert.Equal(latency is null ? 1 : 0, Measure("transactions_overloaded", offered));
+            if (latency is { } seconds)
+            {
+                Assert.InRange(Measure("confirmation_latency", offered) / seconds, 0.8, 1.2);
+                Assert.InRange(Measure("load_delay", offered) - Measure("load_delay", 0), 0.01, 0.6);
+            }
+        }
+
+        Assert.Matches(@"8000 4 6\d{3} overloaded overloaded .*0\.33 ms.*no outside measurement", reply.Text);
+        Assert.Empty(ResultFolderCheck.Problems(reply.Folder));
+    }
+
+    [Fact]
+    public void The_stored_question_gives_the_same_files_with_other_threads()
+    {
+        var first = Ask($"compare {Small} --shards 1,2 --transactions 900,5000 --replications 2");
+        var again = scratch.NewFolder();
+
+        InProcessCli.RunAsTyped(["compare", first.GetPath("config.yaml"), "--threads", "3", "--output", again]);
+
+        Assert.Equal(ResultFolderCheck.Hashes(first.Folder), ResultFolderCheck.Hashes(again));
+    }
+
+    [Fact]
+    public void The_added_load_of_zero_has_neither_checking_nor_a_batch_time()
+    {
+        var plain = Ask($"run {Small} --shards 2 --model-size 100kB --episodes 1 --set learning.mode=timing-only");
+
+        var grid = Ask($"compare {Small} --shards 2 --transactions 500");
+
+        Assert.Equal(plain.Measure("load_delay"), grid.Measure("load_delay", ("transactions", "0")));
+    }
+
+    [Theory]
+    [InlineData("--shards 2 --set transactions.cross-shard=0", 6061)]
+    [InlineData("--shards 2 --set transactions.cross-shard=100%", 3030)]
+    [InlineData("--shards 2 --designs flchain", 4040)]
+    [InlineData("--set consensus.workers=2", 3030)]
+    [InlineData("--set consensus.workers=2 --set consensus.leader=first", 6061)]
+    public void An_overloaded_chain_commits_just_below_its_bound(string options, double bound)
+    {
+        var reply = Ask($"run {Small} --transactions 7000 --replications 1 {options}");
+
+        Assert.InRange(reply.Measure("transactions_committed") / bound, 0.95, 1.001);
+        Assert.Contains("is overloaded", reply.Text);
+    }
+
+    [Theory]
+    [InlineData("--transactions 300 --backhaul 2Mbit/s")]
+    [InlineData("--transactions 2000 --crashed 1")]
+    public void An_overload_below_the_bound_is_found(string options) => Assert.Equal(
+        1, Ask($"run --sites 32 --devices 32 --model-size 1kB --replications 1 {options}")
+            .Measure("transactions_overloaded"));
+
+    [Theory]
+    [InlineData("--transactions 2,000", "allowed: 2000")]
+    [InlineData("--transactions 0.5", "at least 1")]
+    [InlineData("--transactions 90 --set transactions.rate=5", "only one of them")]
+    [InlineData("--transactions 90 --set transactions.arrivals=batches", "even or poisson")]
+    [InlineData("--transactions 90 --set gmuc.chains=task", "each task has its own chain")]
+    [InlineData("--transactions 90 --designs blockfl", "has no shards")]
+    [InlineData("--transactions 90 --designs flchain --tasks 2", "each task of FLchain")]
+    public void A_load_that_the_shards_cannot_divide_is_refused(string options, string cause) =>
+        Assert.Contains(cause, Ask($"compare {options}").Cause);
+
+    [Theory]
+    [InlineData("compare --metric throughput --designs flchain,two-layer", "--tasks 1")]
+    [InlineData("sweep --shards 1,2 --metric transaction_throughput,delay", "--transactions 100")]
+    [InlineData("run --metric confirmation_latency", "--transactions 100")]
+    public void A_metric_that_was_not_measured_names_an_option_that_measures_it(string question, string option)
+    {
+        question += $" {Small} --model-size 100kB --episodes 1 --replications 1 --set learning.mode=timing-only";
+
+        Assert.Matches($"did not measure .* It needs [^.]*{option.Split(' ')[0]}", Ask(question).Text);
+        Assert.DoesNotContain("did not measure", Ask($"{question} {option}").Text);
+    }
+
+    [Fact]
+    public void A_run_says_that_it_dropped_transactions() => Assert.Contains(
+        "commits 20 of 400 transactions/s and drops the rest",
+        Ask("run --sites 4 --devices 16 --tasks 1 --designs flchain --episodes 1 --set learning.mode=timing-only "
+            + "--replications 1 --set transactions.rate=400 --set transactions.arrivals=even "
+            + "--set consensus.entry-processing=50ms").Text);
+
+    private CommandReply Ask(string command) => CommandReply.Ask(command, scratch.NewFolder());
+}

@@ -1,0 +1,97 @@
+using System.Text.RegularExpressions;
+using TwoLayerChainSim.Tests.Cli;
+
+namespace TwoLayerChainSim.Tests.EndToEnd;
+
+/// <summary>The command plan finds the shards for a load of transactions, and the sites for a deadline.</summary>
+[Trait("Category", "EndToEnd")]
+public class LoadAndSiteTests(TinyStudy scratch) : IClassFixture<TinyStudy>
+{
+    private const string City = "plan --sites 32 --devices 32 --compromised 10%";
+    private const string Phones = "plan --devices 48 --model-size 2MB --environment public-lte --deadline 1min";
+
+    [Fact]
+    public void The_advice_is_the_fewest_safe_shards_that_carry_the_load()
+    {
+        var reply = Ask($"{City} --transactions 5000");
+
+        Assert.Equal(0, reply.Result.ExitCode);
+        Assert.Matches(@"^Use 3 shards.* Little headroom.* 5,\d{3} transactions/s.* 67 % cross", reply.Text);
+        Assert.Equal(["0", "0"], reply.ReadRows("shards.csv").Take(2).Select(row => row["runs"]));
+        Assert.Empty(ResultFolderCheck.Problems(reply.Folder));
+    }
+
+    [Theory]
+    [InlineData("at most 0.21 ms", "consensus.entry-processing=0.21ms")]
+    [InlineData("at most 7 % may cross", "transactions.cross-shard=7%")]
+    public void Without_a_safe_number_the_answer_says_what_would_do(string remedy, string setting)
+    {
+        var reply = Ask($"{City} --transactions 8000");
+
+        Assert.Equal(4, reply.Result.ExitCode);
+        Assert.Matches($"3 shards.* 5,455 .* 5 shards could check them, at a risk of 26 %.* {remedy}", reply.Text);
+        Assert.StartsWith("Use 3 shards", Ask($"{City} --transactions 8000 --set {setting}").Text);
+    }
+
+    /// <summary>One shard has a bound of 3,030, but commits about 2,950.</summary>
+    [Fact]
+    public void A_slight_overload_is_refused() => Assert.StartsWith("Use 2 ", Ask($"{City} --transactions 3010").Text);
+
+    [Fact]
+    public void The_table_of_shards_has_the_updates_per_second()
+    {
+        var reply = Ask("plan --sites 8 --devices 16 --quick");
+
+        Assert.Contains("Updates/s", reply.Text);
+        Assert.All(reply.ReadRows("shards.csv"), row => Assert.Equal(
+            reply.Measure("throughput_updates", ("gmuc.shards", row["shards"]), ("variation", "")),
+            double.Parse(row["updates_per_s"]), 6));
+    }
+
+    [Fact]
+    public void The_fewest_sites_are_those_of_trying_every_number()
+    {
+        var reply = Ask($"{Phones} --quick");
+
+        var sites = Enumerable.Range(4, 20).First(count => Regex.IsMatch(
+            Ask($"{Phones} --quick --sites {count}").Text, "^(Best so far|Likely answer[^.]* meets)"));
+        Assert.InRange(sites, 6, 12);
+        Assert.Contains($"mec-nodes: {sites}", File.ReadAllText(reply.GetPath("recommended.yaml")));
+        Assert.Empty(ResultFolderCheck.Problems(reply.Folder));
+    }
+
+    [Theory]
+    [InlineData("--compromised 2", "7 sites of 6 devices in 1 shard")]
+    [InlineData("--shards 3", "12 sites of 4 devices in 3 shards")]
+    [InlineData("--transactions 5000", "12 sites of 4 devices in 3 shards")]
+    [InlineData("--crashed 2", "7 sites of 6 devices in 1 shard")]
+    [InlineData("--tasks 2", "4 sites of 10 devices in 1 shard")]
+    [InlineData("--designs central", "1 site of 40 devices")]
+    public void The_sites_also_suffice_for_the_other_options(string options, string advice) =>
+        Assert.Contains(advice, Ask($"plan --devices 40 --deadline 1min --quick {options}").Text);
+
+    [Theory]
+    [InlineData($"{Phones} --quick")]
+    [InlineData($"{City} --transactions 3500")]
+    [InlineData("plan --sites 8 --devices 8 --crashed 1 --deadline 1s --quick")]
+    public void The_stored_question_gives_the_same_files_with_other_threads(string question)
+    {
+        var first = Ask(question);
+        var again = scratch.NewFolder();
+
+        InProcessCli.RunAsTyped(["plan", first.GetPath("config.yaml"), "--threads", "3", "--output", again]);
+
+        Assert.Equal(ResultFolderCheck.Hashes(first.Folder), ResultFolderCheck.Hashes(again));
+    }
+
+    [Fact]
+    public void Both_commands_of_the_refusal_work()
+    {
+        var commands = Ask("plan --devices 24").Cause.Split('\'')
+            .Where(part => part.StartsWith("twolayerchain ", StringComparison.Ordinal));
+
+        Assert.Equal([0, 0], commands.Select(command => Ask(command.Split(' ', 2)[1]).Result.ExitCode));
+    }
+
+    private CommandReply Ask(string command) => CommandReply.Ask(command, scratch.NewFolder());
+}
