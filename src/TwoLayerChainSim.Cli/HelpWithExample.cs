@@ -53,11 +53,14 @@ internal sealed class HelpWithExample(ILookup<string, Command> groups) : Synchro
         var columns = isBrief ? SharedOptions.DataOptions.Except([SharedOptions.Data]) : [];
 
         // An option that refines another, as --trace-node does --trace, is only named in the brief help.
+        // So is --scheme, since --designs does the same.
         var refinements = options.Except(execution).Where(option => isBrief
-            && options.Any(other => option.Name.StartsWith($"{other.Name}-", StringComparison.Ordinal)));
+            && (option == SharedOptions.Scheme
+                || options.Any(other => option.Name.StartsWith($"{other.Name}-", StringComparison.Ordinal))));
 
-        // The line of --model-size names --parameters.
-        var ownLines = deployment.Except(columns).Where(option => !isBrief || option.Name != Flag.Parameters.Option);
+        // The line of --model-size names --parameters, and that of --incentive names --budget.
+        var ownLines = deployment.Except(columns)
+            .Where(option => !isBrief || (option.Name != Flag.Parameters.Option && option.Name != Flag.Budget.Option));
         (string Heading, IEnumerable<Symbol> Symbols)[] sections =
         [
             ("Arguments:", command.Arguments), (NameDeployment(command), ownLines),

@@ -58,7 +58,8 @@ internal static class SharedOptions
         GetChoices("scheme"));
 
     public static Option<string?> Incentive { get; } = WithCompletions(
-        CreateTextOption("--incentive", "Such as stackelberg, contract or combined. Compare takes a list", "name"),
+        CreateTextOption(
+            "--incentive", "Such as joint, stackelberg, contract (see --budget). Compare takes a list", "name"),
         GetChoices("incentive"));
 
     public static Option<string[]> Set { get; } =

@@ -24,7 +24,8 @@ internal sealed class TourCommand(Terminal terminal, Interruption interruption, 
     private async Task<int> RunAsync(ParseResult parsed)
     {
         var seed = parsed.GetValue(_seed) is { } number ? $" {_seed.Name} {number}" : string.Empty;
-        TourStep[] steps = [.. TourStep.All.Select(step => step with { Arguments = step.Arguments + seed })];
+        TourStep[] steps =
+            [.. TourStep.All.Append(TourStep.Unshown).Select(step => step with { Arguments = step.Arguments + seed })];
         using var folder = new TourFolder(
             SharedOptions.GetSettings(parsed).Location, steps.Select(step => step.Command), TimeProvider.System);
         folder.Begin();
@@ -35,9 +36,14 @@ internal sealed class TourCommand(Terminal terminal, Interruption interruption, 
         var exitCode = ExitCodes.Done;
         foreach (var step in steps)
         {
-            // The command is not wrapped, so that it can be copied.
-            text.Out.WriteLine(step.Question);
-            text.Out.WriteLine($"$ {step.Command}");
+            var isShown = step.Question.Length > 0;
+            if (isShown)
+            {
+                // The command is not wrapped, so that it can be copied.
+                text.Out.WriteLine(step.Question);
+                text.Out.WriteLine($"$ {step.Command}");
+            }
+
             (exitCode, var outcome) = await RunStepAsync(step, Path.Combine(folder.FullPath, step.Folder), parsed);
             if (exitCode != ExitCodes.Done || outcome is null)
             {
@@ -45,9 +51,12 @@ internal sealed class TourCommand(Terminal terminal, Interruption interruption, 
                 break;
             }
 
-            blocks.Add(new TourBlock(step, outcome));
-            folder.Write(ReportPage.FileName, TourPage.Write(blocks));
-            WriteBlock(text, blocks[^1], parsed.GetValue(SharedOptions.Verbose));
+            if (isShown)
+            {
+                blocks.Add(new TourBlock(step, outcome));
+                folder.Write(ReportPage.FileName, TourPage.Write(blocks));
+                WriteBlock(text, blocks[^1], parsed.GetValue(SharedOptions.Verbose));
+            }
         }
 
         folder.Finish();

@@ -83,8 +83,9 @@ internal sealed record ExploreControl(
                 ("campus", "Campus"), ("wide-area", "Worldwide sites"), ("feng2022", "The paper's links"),
                 (ExplorePresets.PaperSetting, "The paper's setting")),
             CreateList(
-                "incentive", "Incentive", "incentive", ("none", "None"), ("stackelberg", "Stackelberg prices"),
-                ("contract", "Reputation contract"), ("combined", "Both")),
+                "incentive", "Incentive", "incentive", ("none", "None"), ("joint", "Game and contract"),
+                ("stackelberg", "Stackelberg prices"), ("contract", "Reputation contract"),
+                ("combined", "Both, each paying")),
             CreateList(
                 "check", "Update check", "compare.defence", ("same", "In every design"),
                 ("own", "Only its own"), ("none", "None")),

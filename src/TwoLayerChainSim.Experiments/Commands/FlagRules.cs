@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 
@@ -22,6 +23,12 @@ internal static class FlagRules
         if (list is not null && terms.Lists == ListUse.Refused)
         {
             throw Question.Reject(list, question.Flags[list], "one value; compare takes a list, and so does sweep");
+        }
+
+        // As a value of the key, 0 means that there is no common budget.
+        if (question.ListValues(Flag.Budget).Any(text => CsvNumbers.TryParse(text) == 0))
+        {
+            throw Question.Reject(Flag.Budget, question.Flags[Flag.Budget], "tokens above 0, such as 0.5, or enough");
         }
 
         var listsIncentives = question.Keys.Any(key => key.Option == "--incentive" && key.Value.Contains(','));

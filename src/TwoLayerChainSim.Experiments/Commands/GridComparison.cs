@@ -40,6 +40,16 @@ internal static class GridComparison
         return question.Has(Flag.Transactions) ? question.With(Flag.Transactions, string.Join(',', loads)) : question;
     }
 
+    /// <summary>Compares only the scenario's own design, unless the user has listed designs.</summary>
+    public static void AssumeOneDesign(ScenarioLayers layers)
+    {
+        var designs = layers.Draft[Flag.Designs.Key];
+        if (designs.SetBy != Setter.User || designs.Origin.Source == ValueOrigin.BuiltInQuestion)
+        {
+            layers.Set(Flag.Designs.Set($"[{layers.Draft.Settings.Scheme}]") with { SetBy = Setter.Assumption });
+        }
+    }
+
     /// <summary>Stores the lists of the options, so that the result's config.yaml repeats them.</summary>
     public static void StoreAxes(ScenarioLayers layers, OptionLists lists)
     {

@@ -144,7 +144,12 @@ internal sealed class QuestionResolver
         RecordOverrides();
         if (_question.Transactions > 0 && !_terms.Plans && _terms != CommandTerms.Stress)
         {
-            LoadAssumptions.AssumeShortStudy(_layers, isComparison: _terms.Lists == ListUse.Comparison);
+            LoadAssumptions.AssumeShortStudy(_layers, _question, isComparison: _terms.Lists == ListUse.Comparison);
+        }
+
+        if (_question.Varied.Contains(Flag.Budget) && _terms.Lists == ListUse.Comparison)
+        {
+            GridComparison.AssumeOneDesign(_layers);
         }
 
         var given = Draft;

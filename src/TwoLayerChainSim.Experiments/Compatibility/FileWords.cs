@@ -37,6 +37,7 @@ internal static class FileWords
         [StackelbergIncentive.Entry.Name] = "Stackelberg",
         [ContractIncentive.Entry.Name] = "Contract",
         [CombinedIncentive.Entry.Name] = "Combined",
+        [JointIncentive.Entry.Name] = "Joint",
     };
 
     private static readonly Dictionary<string, string> Stages = new()

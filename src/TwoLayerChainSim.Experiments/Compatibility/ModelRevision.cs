@@ -128,6 +128,7 @@ internal static class ModelRevision
         new(9, "the rejections of a compromised site that sends a mean",
             "attacks.malicious-mec-nodes!=0 and scheme=flchain-edge or aggregation.at-edge=true"),
         new(9, "the update check of asynchronous FLchain", "scheme=flchain and flchain.mode=asynchronous"),
+        new(9, "the contract's types among equal reputations", "incentive=contract|combined"),
         new(9, "the advice of plan for a long operation",
             "plan.vary!=none and faults!=none or transactions.arrivals!=batches or backbone.file!=none "
                 + "or devices.trace-file!=none or attacks.malicious-mec-nodes!=0 or gmuc.validators!=all"),

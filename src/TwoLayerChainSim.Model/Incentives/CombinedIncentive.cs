@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Model.Incentives;
 /// the admitted devices. A device trains at the higher of the two agreed frequencies, must meet the game's deadline,
 /// and is paid by both incentives.
 /// </remarks>
-public sealed class CombinedIncentive : IIncentive, IPublisherUtility, IRemembersDevices
+public sealed class CombinedIncentive : IIncentive, IPublisherUtility, IRemembersDevices, IMayOverspend
 {
     private readonly IIncentive _contract;
     private readonly IIncentive _game;
@@ -22,11 +22,14 @@ public sealed class CombinedIncentive : IIncentive, IPublisherUtility, IRemember
 
     /// <summary>This incentive's entry in <see cref="IncentiveCatalog"/>.</summary>
     public static IncentiveEntry Entry { get; } = new(
-        "combined", "The contract admits and rewards devices; the Stackelberg game prices their CPU time",
+        "combined", "The whole contract and the whole Stackelberg game, which both pay for training",
         "[P] Kang 2019 with arXiv:2202.10938", context => new CombinedIncentive(context))
     {
         Style = new PlotStyle("Combined", PlotStyle.Green, Dash: "4 2", Marker.Triangle, IsOpen: false),
     };
+
+    Overspending? IMayOverspend.Overspending =>
+        Overspending.FindWorst(((IMayOverspend)_game).Overspending, ((IMayOverspend)_contract).Overspending);
 
     /// <inheritdoc/>
     public IReadOnlyList<DeviceTerms> Offer(int episode, IReadOnlyList<DeviceJob> jobs)

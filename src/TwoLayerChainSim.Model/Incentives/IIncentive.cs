@@ -33,7 +33,11 @@ public interface IIncentive
 /// <param name="FrequencyMaxHz">Its highest CPU frequency in Hz.</param>
 /// <param name="Reputation">Its recorded reputation, [0, 1]; the neutral 0.5 if the scheme records none.</param>
 public readonly record struct DeviceJob(
-    int Device, double TrainingCycles, double ConsensusCycles, double FrequencyMaxHz, double Reputation = 0.5);
+    int Device, double TrainingCycles, double ConsensusCycles, double FrequencyMaxHz, double Reputation = 0.5)
+{
+    /// <summary>True if the device was chosen for all its samples, so that a derived deadline must suit it.</summary>
+    internal bool IsHired { get; init; }
+}
 
 /// <summary>The terms agreed with a device for an episode. The defaults are the terms without an incentive.</summary>
 public sealed record DeviceTerms(int Device)

@@ -7,11 +7,11 @@ namespace TwoLayerChainSim.Model.Incentives;
 public sealed record IncentiveOptions
 {
     /// <summary>Settings of the Stackelberg incentive, which prices the devices' CPU time.</summary>
-    [Section("stackelberg", When = "incentive=stackelberg|combined")]
+    [Section("stackelberg", When = "incentive=stackelberg|combined|joint")]
     public StackelbergIncentiveOptions Stackelberg { get; init; } = new();
 
     /// <summary>Settings of the contract incentive, which rewards devices by the quality of their data.</summary>
-    [Section("contract", When = "incentive=contract|combined")]
+    [Section("contract", When = "incentive=contract|combined|joint")]
     public ContractIncentiveOptions Contract { get; init; } = new();
 
     /// <summary>
@@ -23,7 +23,13 @@ public sealed record IncentiveOptions
 
 /// <summary>The inputs from which an incentive is created.</summary>
 /// <param name="Task">Number of the task that it serves.</param>
-public sealed record IncentiveContext(int Task, IncentiveOptions Options, RandomStreams Streams);
+public sealed record IncentiveContext(int Task, IncentiveOptions Options, RandomStreams Streams)
+{
+    /// <summary>The tokens per episode and task; 0 for the incentives' own budgets, and null for no limit.</summary>
+    internal double? Budget { get; init; } = 0;
+
+    internal bool HasPool => Budget != 0;
+}
 
 /// <summary>A selectable incentive.</summary>
 /// <param name="Name">Name in scenario files, tables and figures.</param>
@@ -53,8 +59,24 @@ public static class IncentiveCatalog
         StackelbergIncentive.Entry,
         ContractIncentive.Entry,
         CombinedIncentive.Entry,
+        JointIncentive.Entry,
     ];
 
     /// <summary>Returns false for the two baselines, which pay nobody.</summary>
     internal static bool Pays(string name) => name != NoIncentive.Entry.Name && name != PlainDeadline.Entry.Name;
+
+    /// <summary>Returns whether the Stackelberg game sets the prices of an incentive.</summary>
+    internal static bool HasGame(string name) => Pays(name) && name != ContractIncentive.Entry.Name;
+
+    /// <summary>Returns whether an incentive admits by reputation, and rewards blocks and relaying.</summary>
+    internal static bool HasContract(string name) => Pays(name) && name != StackelbergIncentive.Entry.Name;
+
+    /// <summary>Creates the incentive of a task, within the common budget if there is one.</summary>
+    internal static IIncentive Create(string name, IncentiveContext context)
+    {
+        var incentive = Entries.First(entry => entry.Name == name).Create(context);
+        return Pays(name) && context.HasPool
+            ? new BudgetPool(incentive, context, paysRewards: HasContract(name))
+            : incentive;
+    }
 }

@@ -59,7 +59,8 @@ public class LawTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         var random = new RandomStreams((ulong)seed, 0).Stream("law");
         var questions = Enumerable.Range(0, MaxDraws).Select(_ => LongQuestion.Draw(random))
-            .Select(question => seed % 3 == 0 ? question : LongQuestion.AddRareFeature(question, random));
+            .Select(question => seed % 3 == 0 ? question : LongQuestion.AddRareFeature(question, random))
+            .Select(question => seed % 5 == 0 ? LongQuestion.AddBudget(question, random) : question);
         return questions.Select(question => CommandReply.Ask($"run {question}", folder))
             .First(reply => !reply.IsRefused);
     }

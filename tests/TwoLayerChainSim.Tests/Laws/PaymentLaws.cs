@@ -10,6 +10,7 @@ internal static class PaymentLaws
         new(Pay_covers_the_cost_of_a_used_update, "utility", "-1"),
         new(No_device_exceeds_its_speed, "speed_hz", "1"),
         new(Contracts_need_reputation, "contract_type", "1"),
+        new(The_bill_stays_within_the_budget, "payment", "1e10"),
     ];
 
     private static IEnumerable<Instance> The_ledger_has_each_devices_pay(RunFiles run)
@@ -46,5 +47,13 @@ internal static class PaymentLaws
         where UpdateLaws.GetPriorReputation(run, device) < double.Parse(run.Keys["contract.reputation-min"])
         select new Instance(device, !device.Has("contract_type"));
 
-    private static bool Pays(RunFiles run) => run.Keys["incentive"] is "stackelberg" or "contract" or "combined";
+    /// <summary>The column payment includes the own rewards of BLADE-FL, which no budget limits.</summary>
+    private static IEnumerable<Instance> The_bill_stays_within_the_budget(RunFiles run) =>
+        from device in run.Devices
+        where Pays(run) && run.Keys["budget"] is not ("0" or "enough") && run.Keys["scheme"] != "blade-fl"
+        group device by device.Round into episode
+        let bill = episode.Sum(device => device.ReadNumber("payment"))
+        select new Instance(episode.First(), bill <= double.Parse(run.Keys["budget"]) + 1e-9);
+
+    private static bool Pays(RunFiles run) => run.Keys["incentive"] is not ("none" or "deadline");
 }

@@ -41,6 +41,10 @@ internal static class LongQuestion
         return random.NextDouble() < 0.5 ? question.Trained : question;
     }
 
+    public static RandomQuestion AddBudget(RandomQuestion question, RandomStream random) => question.With(
+        $"--incentive {Pick(random, "joint", "joint", "stackelberg", "contract", "combined")}",
+        $"--budget {Pick(random, "0.004", "0.05", "1.5", "4", "9")}");
+
     /// <summary>Adds a timed fault, several identities, privacy or asynchronous FLchain.</summary>
     public static RandomQuestion AddRareFeature(RandomQuestion question, RandomStream random)
     {

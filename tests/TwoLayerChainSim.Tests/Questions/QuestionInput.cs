@@ -39,6 +39,7 @@ internal sealed record QuestionInput(string Option, string Key, string Words)
         ["attackers"] = "40%",
         ["compromised"] = "1",
         ["crashed"] = "1",
+        ["budget"] = "0.001",
         ["network"] = Path.Combine(AppContext.BaseDirectory, "Data", "lists", "ring.csv").Replace(' ', '~'),
         ["backhaul"] = "200Mbit/s",
         ["traces"] = SensitivityContexts.Trace("phones.csv").Replace(' ', '~'),

@@ -23,8 +23,9 @@ public class DeclaredKeyTests
     [MemberData(nameof(Schemes))]
     public void Keys_that_a_scheme_does_not_declare_change_nothing(string scheme)
     {
-        // An unknown client is refused by every scheme.
-        string[] unread = [.. Keys.Where(key => !SchemeCatalog.Find(scheme).Reads(key) && key != "consensus.client")];
+        // An unknown client is refused by every scheme, and a total load by those without shards.
+        string[] refused = ["consensus.client", "transactions.total", "transactions.cross-shard"];
+        string[] unread = [.. Keys.Except(refused).Where(key => !SchemeCatalog.Find(scheme).Reads(key))];
         var measured = new KeyContext(
             scheme, "environment=metro-5g", "network.mec-nodes=4", "aggregation.check=reference",
             "attacks.malicious-fraction=0.3", "attacks.malfunctioning-mec-nodes=1", "episodes=3");

@@ -20,6 +20,14 @@ internal sealed class PayDecision
     /// <summary>The rest of the metric <c>payment</c>, which the design pays by its own rules.</summary>
     public double DesignBill => _runs.Sum(run => run.PaidByDesign) / _runs.Sum(run => run.Episodes);
 
+    /// <summary>The working devices per episode and task.</summary>
+    public double Hired => (double)_runs.Sum(run => run.Hired) / _runs.Sum(run => run.Episodes);
+
+    public double HiredSamples => _runs.Sum(run => run.HiredSamples) / _runs.Sum(run => run.Episodes);
+
+    /// <inheritdoc cref="PayReport.BudgetForAll"/>
+    public double? BudgetForAll => _runs.Max(run => run.BudgetForAll);
+
     public int DeviceCount { get; private init; }
 
     /// <summary>The devices that worked in the replication of <see cref="Devices"/>.</summary>

@@ -75,9 +75,16 @@ internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scena
             ? OpeningMetrics.Union(study.DrawnMetrics).ToImmutableArray()
                 .Replace(LearningScore.Plain.Metric, table.Score.Metric)
             : study.DrawnMetrics;
-        var content = LoadGrid.Find(study, table) is { } loads
+        var asksForBudgets = axes.Contains(Flag.Budget.Key) && Scenario.Settings.Sweep.Metrics.IsEmpty;
+        var content = !asksForBudgets && LoadGrid.Find(study, table) is { } loads
             ? new LoadGridAnswer(loads, labels).Build()
             : report.Build(metrics, metric => AskedMetrics.GetReported(metric, table));
+        if (asksForBudgets)
+        {
+            var points = new SweptPoints(runs.Select(run => run.Key), table.Rows);
+            content = new BudgetAnswer(points, axes, table.Score.Metric, labels).Extend(content);
+        }
+
         return content
             .With(ThresholdCaveats.List(runs, table, axes))
             .With(StudyFinding.From("design", Importance.Setup, design))

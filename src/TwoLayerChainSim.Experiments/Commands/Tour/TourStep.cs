@@ -18,14 +18,17 @@ internal sealed record TourStep(string Folder, string Question, string Arguments
             Remark = "Without --as-published, all designs get the update check. This tries one attack, flipped labels; "
                 + "stress searches for worse ones.",
         },
-        new(
-            "pay", "4. Who works how fast, and who is paid?",
-            "run --incentive combined --attackers 20% --as-published --set learning.partition=quantity-skew "
-                + "--set stackelberg.pace=0.8GHz")
+        new("incentives", "4. Who works how fast, and who is paid?", "run incentives")
         {
             SectionFigureId = "reputation",
         },
     ];
+
+    /// <summary>The study of the folder pay, which scripts may read. It follows the others, and has no block.</summary>
+    public static TourStep Unshown { get; } = new(
+        "pay", Question: string.Empty,
+        "run --incentive combined --attackers 20% --as-published --set learning.partition=quantity-skew "
+            + "--set stackelberg.pace=0.8GHz");
 
     /// <summary>Sentences on the scope of the question; empty for none.</summary>
     public string Remark { get; init; } = string.Empty;

@@ -182,6 +182,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
             .. Caveat.From(CaveatKind.LessWork, StatusText.DescribeUntrained(points)),
             .. ReferenceDataCaveat.List(points.Where(point => point.HasAttackingDevices)),
             .. ReputationCaveat.List(points),
+            .. PaymentCaveats.ListOfBudgets(points),
             .. TraceText.List(points),
             .. Findings.Any(finding => finding.Id == TransactionText.Id) ? [] : TransactionText.List(points),
             .. StudyFinding.From("added", Importance.Setup, SetupText.DescribeAdditions(points)),

@@ -121,7 +121,7 @@ internal static class OwnRuleText
     {
         var (settings, own) = (point.Settings, point.Settings.OwnRules);
         var isRated = HasReputations(point) || own.HasFlag(RuleKinds.Reputation);
-        var hasContract = settings.Incentive is "contract" or "combined";
+        var hasContract = IncentiveCatalog.HasContract(settings.Incentive);
         string GetText(string key) => point.Run.Scenario[key].Value.Text;
         (bool Acts, string Name)[] defences =
         [

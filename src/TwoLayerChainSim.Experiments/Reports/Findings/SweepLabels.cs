@@ -90,6 +90,11 @@ internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
             return PlainNames.NameAmount(axis, value);
         }
 
+        if (axis == Flag.Transactions.Name)
+        {
+            return $"{value} {name}";
+        }
+
         // A whole number precedes a regular plural, as in "4 devices per site".
         var noun = name.Split(" per ")[0];
         var isCount = (Flag.FindTranslated(axis)?.Key ?? axis) is var key

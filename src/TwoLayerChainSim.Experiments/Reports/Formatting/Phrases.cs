@@ -33,11 +33,11 @@ internal static class Phrases
     }
 
     /// <summary>Returns the range of some counts followed by a noun, which is plural unless all counts are 1.</summary>
-    public static string Count(IEnumerable<int> counts, string noun)
-    {
-        var range = FormatRange(counts.Select(count => (double)count));
-        return range == "1" ? $"1 {noun}" : $"{range} {noun}s";
-    }
+    public static string Count(IEnumerable<int> counts, string noun) =>
+        AddNoun(FormatRange(counts.Select(count => (double)count)), noun);
+
+    /// <summary>Returns "1 device" or "2.5 devices".</summary>
+    public static string CountMean(double mean, string noun) => AddNoun(FormatRange([mean], "#,0.#"), noun);
 
     /// <summary>Breaks a text into lines at its spaces. A longer word stays whole.</summary>
     public static List<string> Wrap(string text, int length)
@@ -62,4 +62,6 @@ internal static class Phrases
     public static string DescribeDoubt(int replications, string claim = "the difference") => replications == 1
         ? $"one replication cannot confirm {claim}"
         : $"{replications} replications are too few to confirm {claim}";
+
+    private static string AddNoun(string amount, string noun) => amount == "1" ? $"1 {noun}" : $"{amount} {noun}s";
 }

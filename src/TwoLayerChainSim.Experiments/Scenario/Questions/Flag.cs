@@ -55,6 +55,9 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
         "crashed", "faults", "share|n",
         "Sites down from episode 2, server or validators first");
 
+    public static Flag Budget { get; } =
+        new("budget", "budget", "n|enough", "Tokens per episode and task that the incentive may pay");
+
     public static Flag NonIid { get; } =
         new("non-iid", "learning.partition", "", "Devices have unequal shares of the classes (Dirichlet)");
 
@@ -79,18 +82,18 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
     public static ImmutableArray<Flag> All { get; } =
     [
         Sites, Devices, Environment, ModelSize, Parameters, Shards, Validators, Voters, Tasks, Transactions, Attackers,
-        Compromised, Crashed, NonIid, Network, Backhaul, Traces, Episodes, Designs, AsPublished,
+        Compromised, Crashed, Budget, NonIid, Network, Backhaul, Traces, Episodes, Designs, AsPublished,
     ];
 
     /// <summary>The flags whose text is the value of their key.</summary>
     public static ImmutableArray<Flag> Literal { get; } =
-        [Environment, Validators, Voters, Network, Backhaul, Traces, Episodes];
+        [Environment, Validators, Voters, Network, Backhaul, Traces, Episodes, Budget];
 
     /// <summary>The flags that take a list in a study. Of lists of equal length, the first is the x axis.</summary>
     public static ImmutableArray<Flag> Listable { get; } =
     [
         Devices, Attackers, Sites, Validators, Shards, Compromised, Crashed, Backhaul, ModelSize, Parameters, Voters,
-        Tasks, Transactions, Episodes, Environment,
+        Tasks, Transactions, Episodes, Environment, Budget,
     ];
 
     /// <summary>The word that other tools for federated learning use; null for none.</summary>

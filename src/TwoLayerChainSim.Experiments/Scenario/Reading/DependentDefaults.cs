@@ -1,5 +1,7 @@
 using TwoLayerChainSim.Experiments.Scenario.Environments;
 using TwoLayerChainSim.Model.Consensus;
+using TwoLayerChainSim.Model.Incentives;
+using TwoLayerChainSim.Model.Incentives.Stackelberg;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.BladeFl;
@@ -26,6 +28,8 @@ internal sealed class DependentDefaults
     private const string StackelbergPace = "stackelberg.pace";
     private const string ContractFrequencyUnit = "contract.frequency-unit";
     private const string BladeBlockTime = "blade-fl.block-time";
+    private const string Margin = "stackelberg.margin";
+    private const string MiningBudget = "stackelberg.mining-budget";
     private const string ViewsMax = "consensus.views-max";
     private const string TrainSamples = "learning.train-samples";
 
@@ -47,7 +51,7 @@ internal sealed class DependentDefaults
     [
         HotSpotRadius, MinDistance, HotSpotDistanceMin, HotSpotDistanceMax, TrainSamples,
         "reputation.success-probability-min", "reputation.success-probability-max",
-        StackelbergPace, ContractFrequencyUnit, BladeBlockTime, ViewsMax, "radio.fading",
+        StackelbergPace, Margin, MiningBudget, ContractFrequencyUnit, BladeBlockTime, ViewsMax, "radio.fading",
         BackboneOptions.TransferKey, BackboneOptions.RoutesKey,
         .. EnvironmentCatalog.Entries.SelectMany(entry => entry.Values)
             .SelectMany(value => value.Unless.Add(value.Key)),
@@ -115,6 +119,7 @@ internal sealed class DependentDefaults
         FitDeviation("d2d");
         FitHotSpot(world.Placement.Kind == PlacementKind.HotSpot);
         FitIncentives(world);
+        FitPayments();
         FitTrainingSamples(world);
         FitWaitLimits(world, former);
         if (!world.Load.Parameters.IsEmpty)
@@ -129,6 +134,20 @@ internal sealed class DependentDefaults
         }
 
         return _changed;
+    }
+
+    private void FitPayments()
+    {
+        var (budget, usual) = (Number("stackelberg.budget"), new StackelbergIncentiveOptions());
+        if (Number(MiningBudget) > budget)
+        {
+            Set(MiningBudget, budget * usual.MiningBudget / usual.Budget);
+        }
+
+        if (_scenario.Settings.Incentive == JointIncentive.Entry.Name)
+        {
+            Set(Margin, JointIncentive.Margin);
+        }
     }
 
     private void FitWaitLimits(WorldOptions world, FormerBehaviour former)

@@ -264,7 +264,8 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
             return null;
         }
 
-        string[] sections = incentive.Value == "combined" ? ["stackelberg", "contract"] : [incentive.Value];
+        string[] sections =
+            incentive.Value is "combined" or "joint" ? ["stackelberg", "contract"] : [incentive.Value];
         return sections.SelectMany(section => new[] { $"{section}.{leaf}", $"{section}.{leaf}-per-device" })
             .FirstOrDefault(path => table.IndexOf(path) >= 0);
     }

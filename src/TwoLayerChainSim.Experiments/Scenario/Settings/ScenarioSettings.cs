@@ -88,8 +88,16 @@ internal sealed record ScenarioSettings
     [IncentiveSetting("Incentive mechanism: sets who takes part, at what CPU frequency and for what payment", "[P]")]
     public string Incentive { get; init; } = "none";
 
+    // Null is enough budget.
+    [Setting(
+        "Tokens per episode and task for all payments of the incentive; devices are hired by rising price per sample. "
+            + "0 leaves each incentive its own budgets",
+        "[P]", 0, 1e9, Unset = "enough", When = "incentive=stackelberg|contract|combined|joint", Before = "0",
+        SinceRevision = 9)]
+    public double? Budget { get; init; } = 0;
+
     [Setting("Which updates the incentive pays for; fresh-work is a remedy for free riders", "[P]",
-        When = "incentive=stackelberg|contract|combined", Before = "used-updates", SinceRevision = 6)]
+        When = "incentive=stackelberg|contract|combined|joint", Before = "used-updates", SinceRevision = 6)]
     public PaidWork PayFor { get; init; }
 
     [DeviceRulesSetting(

@@ -231,7 +231,7 @@ internal sealed class ScenarioRules(ResolvedScenario scenario, IReadOnlySet<stri
                 || selected.All(incentive => incentive == NoIncentive.Entry.Name),
             "flchain.mode", "incentives need devices that start together", "synchronous unless incentive is none",
             "incentive", "compare.incentives");
-        if (selected.Contains(StackelbergIncentive.Entry.Name) || selected.Contains(CombinedIncentive.Entry.Name))
+        if (selected.Any(IncentiveCatalog.HasGame))
         {
             CheckStackelberg();
         }
@@ -267,6 +267,11 @@ internal sealed class ScenarioRules(ResolvedScenario scenario, IReadOnlySet<stri
     private void CheckStackelberg()
     {
         CheckNotAbove("stackelberg.mining-budget", "stackelberg.budget");
+        Demand(
+            Settings.Budget == 0
+                || Settings.Incentives.Stackelberg.Leader is LeaderRule.Exact or LeaderRule.PostedPrice,
+            "stackelberg.leader", "its prices follow from the Shapley shares, which budget replaces",
+            "exact or posted-price; or set stackelberg.budget instead of budget", Flag.Budget.Key);
 
         // The pace is the processor frequency at which the busiest device just meets the deadline.
         Demand(

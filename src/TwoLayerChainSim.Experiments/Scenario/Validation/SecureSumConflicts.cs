@@ -1,6 +1,5 @@
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Incentives;
-using TwoLayerChainSim.Model.Incentives.Contracts;
 using TwoLayerChainSim.Model.Learning.Aggregation;
 using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.Schemes;
@@ -69,7 +68,7 @@ internal static class SecureSumConflicts
         yield return Refuse(world.Compression.Keep < 1, "compression.keep", "masks cover every parameter", "1");
         yield return Refuse(world.Collection.Sample < 1, "collection.sample", "the groups must stay fixed", "1");
         yield return Refuse(
-            settings.Incentive == ContractIncentive.Entry.Name || settings.Incentive == CombinedIncentive.Entry.Name,
+            IncentiveCatalog.HasContract(settings.Incentive),
             "incentive", "nobody can rate a single update", "an incentive without reputations");
         yield return Refuse(
             settings.PaysForFreshWork, "pay-for", "nobody can compare the updates of devices", "used-updates");

@@ -116,7 +116,7 @@ internal static class FixedSettings
             "contract.reputation-min", "contract.accuracy-low", "contract.accuracy-high", "contract.logarithm",
             "contract.longest-time", "contract.budget-per-device", "contract.satisfaction", "contract.reward-cost",
             "contract.energy-coefficient", "contract.frequency-unit", "contract.reward-unit", "contract.patience",
-            "contract.block-reward", "contract.relay-reward", "plain-deadline.share", "pay-for",
+            "contract.block-reward", "contract.relay-reward", "plain-deadline.share", "pay-for", "budget",
         ]),
     ];
 }

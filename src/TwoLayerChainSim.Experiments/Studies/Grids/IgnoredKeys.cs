@@ -14,6 +14,7 @@ namespace TwoLayerChainSim.Experiments.Studies;
 internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<ResolvedScenario> points)
 {
     private const string WhenMalfunctioning = "attacks.malfunctioning-mec-nodes!=0 or attacks.mec-attack=corrupt";
+    private const string WithoutPool = "budget=0";
     private const string WhenAllDelays = "delays=all";
 
     /// <summary>Groups of keys that make the same choice in different schemes.</summary>
@@ -41,6 +42,10 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
         ["aggregation.failover"] = new(WhenMalfunctioning),
         ["compression.error-feedback"] = new("compression.keep!=1 or compression.bits!=32 or privacy.group!=0"),
         ["consensus.workers"] = new("consensus.entry-processing!=0"),
+        ["stackelberg.budget"] = new(WithoutPool),
+        ["stackelberg.mining-budget"] = new(WithoutPool),
+        ["stackelberg.shapley-reading"] = new(WithoutPool),
+        ["stackelberg.contribution-target"] = new(WithoutPool),
         ["devices.cpu-spread"] = new("devices.cpu-shares!=none"),
         ["consensus.entry-processing"] = new(WhenAllDelays),
         ["crowdsensing.verification"] = new(WhenAllDelays),
@@ -198,7 +203,9 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
     private static KeyCondition GetCondition(string key)
     {
         var own = ScenarioKeys.Get(key).When;
-        if (!FurtherConditions.TryGetValue(key, out var further))
+        var isAboutItems = ScenarioKeys.Get(key).Section == "contract"
+            && key is not ("contract.reputation-min" or "contract.block-reward" or "contract.relay-reward");
+        if ((isAboutItems ? new("incentive!=joint") : FurtherConditions.GetValueOrDefault(key)) is not { } further)
         {
             return own;
         }

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies;
@@ -18,6 +19,17 @@ internal static class IncentiveAxes
     public static IEnumerable<string> ListActiveThresholds(ResolvedScenario scenario) =>
         Thresholds.Where(key => scenario.Uses(key) && scenario[key].Value.Number > 0);
 
+    /// <exception cref="InputException">A study has <c>--budget</c>, but no incentive that pays.</exception>
+    public static void RequirePayer(ResolvedScenario scenario, IEnumerable<ResolvedScenario> points)
+    {
+        if (scenario[Flag.Budget.Key].Origin.Source == Flag.Budget.Option
+            && !points.Append(scenario).Any(point => IncentiveCatalog.Pays(point.Settings.Incentive)))
+        {
+            throw new InputException(
+                $"{Flag.Budget.Option}: nobody is paid; add --incentive with joint, stackelberg, contract or combined");
+        }
+    }
+
     public static bool IsBudget(string axis) =>
         axis.Split('+').All(key => key is GameBudget or MiningBudget or ContractBudget);
 
@@ -26,6 +38,11 @@ internal static class IncentiveAxes
     /// <summary>Lists the metrics that precede the default ones if the user names none.</summary>
     public static Metric[] ListOpening(string[] axes)
     {
+        if (axes.Contains(Flag.Budget.Key))
+        {
+            return [MetricCatalog.Find("devices_selected"), Metrics.Payment];
+        }
+
         if (axes.Any(IsBudget))
         {
             return [Metrics.Payment, Metrics.TrainingFrequency, MetricCatalog.Find("income_honest")];

@@ -40,18 +40,20 @@ internal static class LoadAssumptions
     }
 
     /// <summary>Assumes a short study of two-layer, since the work grows with the simulated time.</summary>
-    public static void AssumeShortStudy(ScenarioLayers layers, bool isComparison)
+    public static void AssumeShortStudy(ScenarioLayers layers, Question question, bool isComparison)
     {
         var draft = layers.Draft;
         bool IsGiven(string key) => draft.IsChosen(key) && draft[key].Origin.Source != ValueOrigin.BuiltInQuestion;
         var learns = LearningKeys.Any(IsGiven) || (draft.Trains && IsGiven("learning.mode"));
+        var hasFaults = IsGiven(Flag.Crashed.Key) || question.Has(Flag.Crashed)
+            || question.Varied.Contains(Flag.Crashed);
         (string Key, string Value, bool Applies)[] values =
         [
             (Flag.Designs.Key, "[two-layer]", isComparison || draft.Settings.Compare.HasDesigns),
             (ScenarioSettings.ReplicationsKey, "1", isComparison),
             (Flag.Parameters.Key, "25000", !LearningKeys.Concat(ModelKeys).Any(IsGiven)),
             ("learning.mode", "timing-only", !learns),
-            (Flag.Episodes.Key, "1", !learns),
+            (Flag.Episodes.Key, "1", !learns && !hasFaults),
         ];
         foreach (var (key, value, _) in values.Where(assumed => assumed.Applies && !IsGiven(assumed.Key)))
         {

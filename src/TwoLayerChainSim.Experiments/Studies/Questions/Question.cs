@@ -150,8 +150,8 @@ internal sealed partial record Question
         }
 
         var values = Split(flag);
-        var mayBeOneNumber = (flag == Flag.Devices || flag == Flag.Episodes || flag == Flag.Transactions)
-            && MaySeparateThousands(flag);
+        var mayBeOneNumber = (flag == Flag.Devices || flag == Flag.Episodes || flag == Flag.Transactions
+            || flag == Flag.Budget) && MaySeparateThousands(flag);
         var startsWithoutLoad = flag == Flag.Transactions && values.FirstOrDefault() == "0";
         if (mayBeOneNumber && !startsWithoutLoad && (values[0].Length == 1 || values.Any(group => group[0] == '0')))
         {

@@ -49,6 +49,7 @@ internal sealed record Preparation(
         Preparation? earlier = null)
     {
         WorkLimits.Check(scenario, runs);
+        IncentiveAxes.RequirePayer(scenario, runs.Select(run => run.Scenario));
 
         // Load each distinct data set once. Data from a user's program that has not started yet are not known.
         var data = runs

@@ -264,8 +264,9 @@ internal sealed class RunFactory(
                 topology);
 
     private IIncentive CreateIncentive(SimulatedWorld world, int task) =>
-        IncentiveCatalog.Entries.First(entry => entry.Name == scenario.Settings.Incentive)
-            .Create(new(task, scenario.Settings.Incentives, world.Streams));
+        IncentiveCatalog.Create(
+            scenario.Settings.Incentive,
+            new(task, scenario.Settings.Incentives, world.Streams) { Budget = scenario.Settings.Budget });
 
     private DeviceBook CreateBook(ReservedProcess? reserved, int task)
     {

@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Model.Incentives.Clustering;
 /// Feng et al. 2022 cluster devices with a neural network that the paper does not specify. This class stands in for it.
 /// Devices below the minimum reputation are rejected. The features of the others are standardised to z-scores, and an
 /// autoencoder optionally compresses these. Then k-means clusters the devices. The clusters, ranked by mean reputation,
-/// are the types.
+/// are the types. Acceptance, similarity and then samples decide between equal reputations.
 /// </remarks>
 /// <param name="TypeOf">Type of each device, from 0 for the lowest reputation; null for a rejected device.</param>
 /// <param name="Shares">
@@ -38,11 +38,18 @@ public sealed record DeviceTypes(IReadOnlyList<int?> TypeOf, IReadOnlyList<doubl
         var clusterOfPoint = clusters.Members;
         var clusterOfDevice = trusted.Zip(clusterOfPoint).ToDictionary();
 
-        // The devices of each cluster, with the clusters ordered by mean reputation.
+        // Without rounding, the means of equal values could differ with the sizes of their clusters.
+        double Average(IEnumerable<int> cluster, Func<DeviceFeatures, double> feature) =>
+            Math.Round(cluster.Average(n => feature(devices[n])), digits: 9);
+
+        // The devices of each cluster, the worst cluster first.
         int[][] ranked =
         [
             .. trusted.GroupBy(device => clusterOfDevice[device])
-                .OrderBy(cluster => cluster.Average(n => devices[n].Reputation))
+                .OrderBy(cluster => Average(cluster, device => device.Reputation))
+                .ThenBy(cluster => Average(cluster, device => device.AcceptedRate))
+                .ThenBy(cluster => Average(cluster, device => device.Similarity))
+                .ThenBy(cluster => Average(cluster, device => device.RelativeSamples))
                 .ThenBy(cluster => cluster.First())
                 .Select(cluster => cluster.ToArray()),
         ];

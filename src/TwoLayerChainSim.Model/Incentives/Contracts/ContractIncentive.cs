@@ -23,7 +23,7 @@ namespace TwoLayerChainSim.Model.Incentives.Contracts;
 /// </remarks>
 /// <param name="streams">The run's random streams; "device-types" is used, by task and episode.</param>
 public sealed class ContractIncentive(int task, ContractIncentiveOptions options, RandomStreams streams)
-    : IIncentive, IPublisherUtility, IRemembersDevices
+    : IIncentive, IPublisherUtility, IRemembersDevices, IMayOverspend
 {
     /// <summary>This incentive's entry in <see cref="IncentiveCatalog"/>.</summary>
     public static IncentiveEntry Entry { get; } = new(
@@ -34,8 +34,6 @@ public sealed class ContractIncentive(int task, ContractIncentiveOptions options
         Style = new PlotStyle("Contract", PlotStyle.Blue, Dash: "7 2 2 2", Marker.Diamond, IsOpen: false),
     };
 
-    private const double BitsPerMegabyte = 8e6;
-
     private readonly Payroll _payroll = new(task);
 
     /// <summary>The behaviour of each device in its last <c>Clustering.Rounds</c> episodes.</summary>
@@ -44,8 +42,15 @@ public sealed class ContractIncentive(int task, ContractIncentiveOptions options
     /// <summary>Each device's reward, expected training time and worth to the publisher in this episode.</summary>
     private readonly Dictionary<int, (Tokens Reward, double Seconds, double Worth)> _agreed = [];
 
+    /// <summary>The tokens for which this episode's contract was solved.</summary>
+    private double _budget;
+
+    private Overspending? _overspending;
+
     /// <summary>The ledger of all payments so far.</summary>
     public ITokenBooks Books => _payroll.Books;
+
+    Overspending? IMayOverspend.Overspending => _overspending;
 
     /// <inheritdoc/>
     public IReadOnlyList<DeviceTerms> Offer(int episode, IReadOnlyList<DeviceJob> jobs)
@@ -68,6 +73,7 @@ public sealed class ContractIncentive(int task, ContractIncentiveOptions options
         }
 
         var contract = Contract.Make(options.ProblemFor(types.Shares, devicesWithType));
+        _budget = options.RewardUnit * contract.Options.Budget;
         return
         [
             .. jobs.Zip(
@@ -80,27 +86,17 @@ public sealed class ContractIncentive(int task, ContractIncentiveOptions options
     public IReadOnlyList<Payment> Due(EpisodeWork work)
     {
         var trainingRewards = work.Used.Where(_agreed.ContainsKey)
-            .Select(device => CreatePayment(device, _agreed[device].Reward));
-        // Proposers of local blocks get a fixed reward, and devices are paid per megabyte sent to other devices.
-        var blockRewards = work.Proposers
-            .Select(proposer => new Payment(proposer, Tokens.FromTokens(options.BlockReward)));
-        var relayRewards = work.D2dBits.Select(sent =>
-            CreatePayment(sent.Device, Tokens.FromTokens(options.RelayReward * sent.Bits / BitsPerMegabyte)));
-        // A device whose update was rejected or is not fresh also loses its rewards for blocks and relaying.
-        var rejected = work.Refused.Concat(work.NotFresh).ToHashSet();
-        return
-        [
-            .. trainingRewards.Concat(blockRewards).Concat(relayRewards)
-                .Where(due => due.Payee.Owner != AccountOwner.Device || !rejected.Contains(due.Payee.Number))
-                .OrderBy(due => due.Payee, Account.Order),
-        ];
+            .Select(device => ContractRules.CreatePayment(device, _agreed[device].Reward));
+        return ContractRules.AddRewards(options, work, trainingRewards);
     }
 
     /// <inheritdoc/>
     public IReadOnlyList<Payment> Settle(EpisodeWork work)
     {
         _records.Add(work, device => _agreed[device].Seconds);
-        return _payroll.Pay(Due(work));
+        var paid = _payroll.Pay(Due(work));
+        _overspending = Overspending.Find(isOfGame: false, paid, _budget);
+        return paid;
     }
 
     void IRemembersDevices.Forget(int device) => _records.Forget(device);
@@ -108,17 +104,10 @@ public sealed class ContractIncentive(int task, ContractIncentiveOptions options
     double IPublisherUtility.ComputeUtility(IEnumerable<int> used, double paid) =>
         used.Sum(device => _agreed.GetValueOrDefault(device).Worth) - (options.RewardCost * paid);
 
-    private static Payment CreatePayment(int device, Tokens amount) =>
-        new(new Account(AccountOwner.Device, device), amount);
-
     private static DeviceTerms Exclude(DeviceJob job, string reason) =>
         new(job.Device) { TakesPart = false, Reason = reason };
 
-    private DeviceTerms ExcludeForReputation(DeviceJob job)
-    {
-        FormattableString reason = $"reputation {job.Reputation:g3} is below {options.Clustering.ReputationMin}";
-        return Exclude(job, FormattableString.Invariant(reason)) with { IsDistrusted = true };
-    }
+    private DeviceTerms ExcludeForReputation(DeviceJob job) => ContractRules.Distrust(options, job);
 
     /// <summary>
     /// Chooses the item with the highest utility for the device's type, among those within its frequency limit.
@@ -138,7 +127,7 @@ public sealed class ContractIncentive(int task, ContractIncentiveOptions options
             // Frequencies do not decrease with the type, so the first item is the slowest.
             var slowestGhz = ToHertz(contract.Items[0]) / 1e9;
             FormattableString reason = $"no item is as slow as {maxGhz:g3} GHz, the least is {slowestGhz:g3} GHz";
-            return Exclude(job, FormattableString.Invariant(reason)) with { Refusal = Refusal.TooSlow };
+            return Exclude(job, FormattableString.Invariant(reason)) with { Refusal = Refusal.NoItem };
         }
 
         var best = possible.MaxBy(item => contract.Options.WorkerUtility(type, item));

@@ -33,9 +33,18 @@ public sealed class StackelbergGame(StackelbergOptions options, IReadOnlyList<Cl
         var outcomes =
             clients.Select((client, i) => Negotiate(client, ComputeBounds(shares[i], clients.Count))).ToArray();
         Redistribute(outcomes, shares);
-        CutWork(outcomes);
+        CutWork(outcomes, options.Budget - options.MiningBudget);
         DropUnprofitableClients(outcomes);
         return new StackelbergOutcome(outcomes, ModelOwnerUtility(outcomes));
+    }
+
+    /// <summary>Agrees prices without shares of a budget, and turns no client away.</summary>
+    internal ClientOutcome[] PlayWithoutBounds()
+    {
+        var unbounded = new PaymentBounds(Training: double.PositiveInfinity, Mining: double.PositiveInfinity);
+        var outcomes = clients.Select(client => Negotiate(client, unbounded)).ToArray();
+        CutWork(outcomes, unbounded.Training);
+        return outcomes;
     }
 
     /// <summary>Returns the model's worth minus the weighted time and payment of each participant, Eq. (2).</summary>
@@ -118,7 +127,7 @@ public sealed class StackelbergGame(StackelbergOptions options, IReadOnlyList<Cl
     /// <summary>
     /// Offers each abstaining client the largest part of its training that its bound and the remaining budget cover.
     /// </summary>
-    private void CutWork(ClientOutcome[] outcomes)
+    private void CutWork(ClientOutcome[] outcomes, double trainingBudget)
     {
         // A minimum share of 1 means that work may not be cut.
         if (options.WorkShareMin == 1)
@@ -126,7 +135,7 @@ public sealed class StackelbergGame(StackelbergOptions options, IReadOnlyList<Cl
             return;
         }
 
-        var remainingBudget = options.Budget - options.MiningBudget
+        var remainingBudget = trainingBudget
             - outcomes.Where(client => client.TakesPart).Sum(client => client.Reply.TrainingPaid);
         for (var i = 0; i < outcomes.Length; i++)
         {

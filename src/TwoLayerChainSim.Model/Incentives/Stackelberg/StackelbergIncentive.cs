@@ -13,12 +13,15 @@ namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 /// The run's random streams. The game splits the budget by the devices' Shapley values, and may have to sample them.
 /// </param>
 public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions options, RandomStreams streams)
-    : IIncentive, IPublisherUtility
+    : IIncentive, IPublisherUtility, IMayOverspend
 {
     /// <summary>This incentive's entry in <see cref="IncentiveCatalog"/>.</summary>
     public static IncentiveEntry Entry { get; } = new(
         "stackelberg", "The publisher prices CPU time; devices choose their frequencies or opt out", "arXiv:2202.10938",
-        context => new StackelbergIncentive(context.Task, context.Options.Stackelberg, context.Streams))
+        context => new StackelbergIncentive(context.Task, context.Options.Stackelberg, context.Streams)
+        {
+            IsPooled = context.HasPool,
+        })
     {
         Style = new PlotStyle("Stackelberg", PlotStyle.Vermillion, Dash: "7 2", Marker.Square, IsOpen: false),
     };
@@ -28,9 +31,15 @@ public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions o
     private readonly Payroll _payroll = new(task);
     private readonly Dictionary<int, ClientOutcome> _promised = [];
     private StackelbergOptions? _game;
+    private Overspending? _overspending;
 
     /// <summary>The ledger of all payments so far.</summary>
     public ITokenBooks Books => _payroll.Books;
+
+    Overspending? IMayOverspend.Overspending => _overspending;
+
+    /// <summary>True if a common budget replaces the game's own limits.</summary>
+    private bool IsPooled { get; init; }
 
     /// <inheritdoc/>
     public IReadOnlyList<DeviceTerms> Offer(int episode, IReadOnlyList<DeviceJob> jobs)
@@ -42,10 +51,7 @@ public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions o
             return [.. jobs.Select(job => new DeviceTerms(job.Device))];
         }
 
-        // A configured deadline of 0 means automatic. The deadline is then the time that the device with the most work
-        // needs at the CPU frequency PaceHz.
-        var deadlineSeconds =
-            options.DeadlineSeconds > 0 ? options.DeadlineSeconds : jobsWithWork.Max(TotalCycles) / options.PaceHz;
+        var deadlineSeconds = options.DeadlineSeconds > 0 ? options.DeadlineSeconds : DeriveDeadline(jobsWithWork);
         var clients = jobsWithWork.Select(job => new ClientWork
         {
             TrainingGhzMinutes = job.TrainingCycles / CyclesPerGhzMinute,
@@ -56,8 +62,9 @@ public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions o
         }).ToArray();
         _game = CreateGameOptions(clients);
         var game = new StackelbergGame(_game, clients);
-        var round = game.Play(streams.Stream("shapley-orders", task, episode));
-        var terms = jobsWithWork.Select((job, i) => AgreeTerms(job.Device, clients[i], round.Clients[i]))
+        var outcomes =
+            IsPooled ? game.PlayWithoutBounds() : game.Play(streams.Stream("shapley-orders", task, episode)).Clients;
+        var terms = jobsWithWork.Select((job, i) => AgreeTerms(job.Device, clients[i], outcomes[i]))
             .ToDictionary(agreed => agreed.Device);
         return [.. jobs.Select(job => terms.GetValueOrDefault(job.Device) ?? new DeviceTerms(job.Device))];
     }
@@ -70,7 +77,12 @@ public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions o
     ];
 
     /// <inheritdoc/>
-    public IReadOnlyList<Payment> Settle(EpisodeWork work) => _payroll.Pay(Due(work));
+    public IReadOnlyList<Payment> Settle(EpisodeWork work)
+    {
+        var paid = _payroll.Pay(Due(work));
+        _overspending = Overspending.Find(isOfGame: true, paid, options.Budget);
+        return paid;
+    }
 
     /// <summary>Computes Eq. (2) of the paper for the updates that were used.</summary>
     double IPublisherUtility.ComputeUtility(IEnumerable<int> used, double paid)
@@ -84,6 +96,15 @@ public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions o
     private Tokens GetOffer(int device) => Tokens.FromTokens(_promised[device].Reply.Payment);
 
     private static double TotalCycles(DeviceJob job) => job.TrainingCycles + job.ConsensusCycles;
+
+    /// <summary>Returns the time that the busiest device needs at the pace, or a hired one at full speed.</summary>
+    private double DeriveDeadline(DeviceJob[] jobs)
+    {
+        const double RoundingSlack = 1 + 1e-9;
+        var ofHired =
+            jobs.Where(job => job.IsHired).Select(job => RoundingSlack * TotalCycles(job) / job.FrequencyMaxHz);
+        return ofHired.Append(jobs.Max(TotalCycles) / options.PaceHz).Max();
+    }
 
     private DeviceTerms AgreeTerms(int device, ClientWork offered, ClientOutcome outcome)
     {
@@ -118,9 +139,15 @@ public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions o
 
         var work = absent.Work;
         var leastWork = (options.WorkShareMin * work.TrainingGhzMinutes) + work.MiningGhzMinutes;
-        if (leastWork > work.FrequencyMaxGhz * work.DeadlineMinutes)
+        if (IsPooled || leastWork > work.FrequencyMaxGhz * work.DeadlineMinutes)
         {
             return Refusal.TooSlow;
+        }
+
+        var leastTraining = work with { TrainingGhzMinutes = options.WorkShareMin * work.TrainingGhzMinutes };
+        if (LeaderOptimum.Of(leastTraining, absent.Bounds with { Training = double.PositiveInfinity }) is null)
+        {
+            return Refusal.SmallMiningBudget;
         }
 
         var hasNoShare = absent.Bounds.Training <= 0 && options.Budget > options.MiningBudget;

@@ -33,7 +33,7 @@ public sealed record StackelbergIncentiveOptions
 
     [Setting(
         "Part of the budget for consensus, split evenly; the rest is split by Shapley shares. Like stackelberg.budget, "
-            + "only a cap for the exact leader",
+            + "only a cap for the exact leader. Unless set, it is two thirds of a budget below 100",
         Wang, 0, 1e9)]
     public double MiningBudget { get; init; } = 100;
 
@@ -71,7 +71,8 @@ public sealed record StackelbergIncentiveOptions
 
     // At the optimal prices a device is indifferent between working and abstaining (on a "knife's edge"). The markup
     // makes working strictly better.
-    [Setting("Markup on the optimal prices; changes payments only", "[P] no knife's edge", 0, 10)]
+    [Setting("Markup on the optimal prices; changes payments only",
+        "[P] no knife's edge; with the incentive joint, 0.25 covers unpaid work", 0, 10)]
     public double Margin { get; init; } = 1e-3;
 
     [Setting(

@@ -150,7 +150,15 @@ internal sealed class TransactionStream(
                 return;
             }
 
-            await world.Simulator.Delay(start + SimDuration.FromSeconds(seconds) - world.Simulator.Now, WaitForArrival);
+            var arrivesAt = start + SimDuration.FromSeconds(seconds);
+            await world.Simulator.Delay(arrivesAt - world.Simulator.Now, WaitForArrival);
+
+            // A rerun that explains a delay may shorten the wait, but it must not raise the load.
+            if (world.Simulator.Now < arrivesAt)
+            {
+                await world.Simulator.Until(arrivesAt);
+            }
+
             if (meter.HaveArrivalsEnded)
             {
                 return;

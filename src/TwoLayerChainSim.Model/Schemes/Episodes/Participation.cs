@@ -65,6 +65,9 @@ public sealed class Participation
     /// <summary>Returns the frequencies that a user's rule gives some devices; none without such a rule.</summary>
     internal Func<IEnumerable<int>, IEnumerable<(int, DeviceFrequencies)>> Allocate { get; set; } = _ => [];
 
+    /// <summary>Predicts the work of some hired devices; null if a device's work does not depend on others.</summary>
+    internal Func<IReadOnlySet<int>, HiredWork>? ExpectWork { get; set; }
+
     /// <summary>The number of devices that drop out.</summary>
     internal int DropOutCount => _progressAtDropOut.Count;
 
@@ -103,14 +106,14 @@ public sealed class Participation
             return reputation is null ? job : job with { Reputation = reputation(device) };
         }).ToArray();
         Jobs = jobs;
-        RecordOffers(_task.Incentive.Offer(_episode, jobs));
+        RecordOffers(_task.Incentive is BudgetPool pool ? Hire(pool) : _task.Incentive.Offer(_episode, jobs));
         foreach (var (device, allotted) in Allocate(devices.Where(device => !Abstains(device))))
         {
             _terms[device] = _terms[device].WithFrequencies(allotted.TrainingHz, allotted.ConsensusHz);
         }
 
         _agreed = [.. devices.Select(device => _terms[device])];
-        foreach (var (job, terms) in jobs.Zip(_agreed))
+        foreach (var (job, terms) in Jobs.Zip(_agreed))
         {
             if (terms.TakesPart)
             {
@@ -127,6 +130,13 @@ public sealed class Participation
         var workers = participants.Select(terms => terms.Device);
         _world.Faults.CountEpisodeHits(FaultTarget.Devices, workers, _episode, _startedAt);
         return [.. participants];
+    }
+
+    /// <summary>Gets the terms within a budget, and reduces the jobs to the work among the hired devices.</summary>
+    private IReadOnlyList<DeviceTerms> Hire(BudgetPool pool)
+    {
+        (Jobs, var terms) = pool.Hire(_episode, Jobs, ExpectWork);
+        return terms;
     }
 
     private void RecordOffers(IReadOnlyList<DeviceTerms> offers)

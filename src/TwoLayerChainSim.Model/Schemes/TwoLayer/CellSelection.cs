@@ -66,6 +66,10 @@ public sealed record CellSelection(ImmutableArray<int> Selected, ImmutableArray<
         };
     }
 
+    /// <summary>Returns a copy with only the hired devices, the best of which take the seats.</summary>
+    internal CellSelection KeepHired(IReadOnlySet<int> hired) =>
+        Without(device => !hired.Contains(device)).FillSeats(hired);
+
     /// <summary>Seats the voters among the devices that a rule has chosen in a cell.</summary>
     /// <param name="trainers">The devices that train. Their order decides between equal reputations.</param>
     /// <param name="voters">The voters that the rule has named; null for the best trusted devices.</param>

@@ -29,7 +29,8 @@ public class AmountTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Theory]
     [InlineData("run --designs central --metric disk", "^Central server has no ledger. An episode")]
     [InlineData("run --metric ledger_bytes", "kB of ledger growth and .* MB of storage .* counts digests")]
-    [InlineData("run --metric accuracy,forks", "^These runs did not measure accuracy. Forks per episode: 0")]
+    [InlineData("run --metric accuracy,forks",
+        "^These runs did not measure accuracy. It needs .* Forks per episode: 0")]
     [InlineData("compare --designs central,two-layer,flchain --metric disk",
         @"^Two-layer has the lowest storage .* GB per 1,000 episodes\), against .* FLchain. Central server has no")]
     [InlineData("compare --designs central,flchain --metric ledger_bytes",

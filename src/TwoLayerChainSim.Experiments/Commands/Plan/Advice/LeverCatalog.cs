@@ -29,6 +29,9 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLi
     private static readonly decimal[] RoundDigits =
         [10, 11, 12, 14, 16, 18, 20, 22, 25, 28, 30, 35, 40, 45, 50, 55, 60, 70, 80, 90];
 
+    private static readonly PlanVariation ElectedLeader =
+        new("elected-leader", "a leader that stays in office", [new("consensus.leader", "elected")]);
+
     private static readonly int[] UpdateBits = [16, 12, 8, 6, 4, 3, 2];
     private static readonly double[] AwaitedShares = [0.98, 0.95, 0.9, 0.8, 0.7, 0.6, 0.5, 0.4, 0.3, MinTimelyShare];
 
@@ -147,12 +150,11 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLi
         CompressionName, [.. UpdateBits.Where(bits => bits < _world.Compression.Bits).Select(CreateCompressionStep)]);
 
     /// <summary>Creates the lever that keeps a working leader. It has no step unless faulty sites lead.</summary>
-    private PlanLever CreateElectedLeader()
-    {
-        const string Name = "elected-leader";
-        var step = new PlanVariation(Name, "a leader that stays in office", [new("consensus.leader", "elected")]);
-        return new PlanLever(Name, LongOperation.CoversRotations(scenario) ? [step] : []) { AffectsLearning = false };
-    }
+    private PlanLever CreateElectedLeader() =>
+        new(ElectedLeader.Name, LongOperation.CoversRotations(scenario) ? [ElectedLeader] : [])
+        {
+            AffectsLearning = false,
+        };
 
     /// <summary>Creates the lever that replaces a failed leader sooner. It has no steps without outages.</summary>
     private PlanLever CreateShorterTimeout()
@@ -162,6 +164,13 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLi
         var timeouts = scenario.Settings.Plan.Outages > 0 ? ListRoundNumbers(start: current, end: current / 10) : [];
         var steps = timeouts.Where(seconds => seconds < current)
             .Select(seconds => CreateStep(Key, seconds, Invariant($"a leader timeout of {seconds} s"), "s"));
+
+        // Under a load, a failed site's turn comes every few blocks, so a short timeout alone does not help.
+        if (_world is { Transactions.Total: > 0, Chain.Leader: LeaderOrder.Turns })
+        {
+            steps = steps.Select(ElectedLeader.Add);
+        }
+
         return new PlanLever("leader-timeout", [.. steps]) { AffectsLearning = false };
     }
 

@@ -1,6 +1,5 @@
 using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
 using TwoLayerChainSim.Experiments.Commands.Plan.Search;
-using TwoLayerChainSim.Experiments.Measurements;
 
 namespace TwoLayerChainSim.Experiments.Commands.Plan.Advice;
 

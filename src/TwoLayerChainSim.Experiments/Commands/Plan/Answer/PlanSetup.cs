@@ -101,7 +101,8 @@ internal sealed class PlanSetup(PlanStudy study, PlanResult result)
         if (LongOperation.IsLengthened(Scenario) && _state.Runs > 0)
         {
             var episodes = Scenario.Settings.Episodes;
-            var reason = LongOperation.CoversRotations(Scenario) ? "faulty sites lead in turn" : "the faults last";
+            var reason =
+                LongOperation.CoversRotations(Scenario) ? "faulty sites lead in turn" : "faults begin only once";
             var timed = LongOperation.CountTimed(episodes);
             Add($"Timed: the last {timed} of {episodes} episodes, since {reason}.", isInBrief: true);
         }

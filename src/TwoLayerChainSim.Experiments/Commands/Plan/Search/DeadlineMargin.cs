@@ -1,6 +1,5 @@
 using MathNet.Numerics.Statistics;
 using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
-using TwoLayerChainSim.Experiments.Measurements;
 
 namespace TwoLayerChainSim.Experiments.Commands.Plan.Search;
 

@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Model.Incentives;
 
 namespace TwoLayerChainSim.Experiments.Commands.Run.Answer;
 
@@ -32,11 +33,16 @@ internal static class DeviceAnswer
         }
 
         var pay = new PayText(decision, point);
-        var verdict = $"{pay.Describe()} {exclusion.Describe()}".TrimEnd();
-        string[] effects = [pay.DescribeRefusals(), pay.DescribeEnergy()];
+        var hiring = new HiringText(decision, point);
+
+        // The summary has the energy, and gives the attackers' income in place of their exclusion.
+        var isSummarised = point.Settings.Incentive == JointIncentive.Entry.Name;
+        var verdict = isSummarised ? pay.Summarise(table) : $"{pay.Describe()} {exclusion.Describe()}".TrimEnd();
+        string[] effects =
+            isSummarised ? [exclusion.Describe(), hiring.Describe()] : [hiring.Describe(), pay.DescribeEnergy()];
         if (point.Status.HasFailed())
         {
-            answer = Retell(answer, [.. told, pay.DescribeRefusals(), exclusion.Describe()])
+            answer = Retell(answer, [.. told, hiring.Describe(), exclusion.Describe()])
                 .With(StudyFinding.From("pay", Importance.Detail, pay.Describe(), pay.DescribeEnergy()));
         }
         else if (RunAnswer.HasUrgentOpening(point, table))
@@ -48,11 +54,12 @@ internal static class DeviceAnswer
             answer = Retell(answer, [verdict, .. effects, pay.DescribeEqualWork(), .. told]);
         }
 
-        Figure[] figures = [.. WorkFigure.Draw(decision.Devices, hasContract: decision.Items.Length > 0)];
+        var hasContract = IncentiveCatalog.HasContract(point.Settings.Incentive);
+        Figure[] figures = [.. WorkFigure.Draw(decision.Devices, hasContract)];
         answer = AddTables(answer, decision) with
         {
             FigureId = figures.FirstOrDefault()?.Id ?? "earnings",
-            FollowUps = [.. pay.ListFollowUps(), .. answer.FollowUps],
+            FollowUps = [.. hiring.ListFollowUps(), .. answer.FollowUps],
         };
         return (usual with { Answer = answer, Figures = [.. usual.Figures, .. figures] })
             .With(pay.ListEnergyFindings());

@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Commands.Run.Answer;
@@ -27,7 +28,8 @@ internal sealed class ExclusionText(ObservedPoint point)
     {
         if (!IsCounted)
         {
-            var hasContract = point.Counts.Any(run => run is { MaliciousDevices: > 0, Pay.Items.Count: > 0 });
+            var hasContract = IncentiveCatalog.HasContract(point.Settings.Incentive)
+                && point.Counts.Any(run => run is { MaliciousDevices: > 0, Pay.Hired: > 0 });
             return hasContract && !point.Scheme.KeepsReputations
                 ? $"{point.Label} has no reputations, so the contract keeps no attacker out."
                 : string.Empty;

@@ -1,8 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
-using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Incentives;
-using TwoLayerChainSim.Model.Incentives.Contracts;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Commands.Run.Answer;
@@ -11,9 +9,12 @@ namespace TwoLayerChainSim.Experiments.Commands.Run.Answer;
 internal sealed class PayText(PayDecision decision, ObservedPoint point)
 {
     /// <summary>The share that rounds to 0 %.</summary>
-    private const double NegligibleShare = 0.005;
+    public const double NegligibleShare = 0.005;
 
-    private bool HasGame => point.Settings.Incentive != ContractIncentive.Entry.Name;
+    private bool HasGame => IncentiveCatalog.HasGame(point.Settings.Incentive);
+
+    private string Bill => (point.Settings.World.Tasks > 1 ? "A task's publisher" : "The publisher")
+        + $" pays {PaymentCaveats.FormatTokens(decision.Bill)} tokens per episode";
 
     private bool HasMeasuredPhone =>
         point.Settings.World.Devices is { Power: PowerModel.Measured, EnergyCoefficient: 0 };
@@ -27,9 +28,7 @@ internal sealed class PayText(PayDecision decision, ObservedPoint point)
 
         var price = decision.Price is { } prices ? $" for {Format(prices)} tokens a minute" : "";
         var pay = decision.Pay is { } tokens ? $"and earn {Format(tokens)} tokens per used update" : "but earn nothing";
-        var publisher = point.Settings.World.Tasks > 1 ? "A task's publisher" : "The publisher";
-        return $"Under {NameIncentive()}, devices train at {Format(hz, unit: 1e9)} GHz{price}, {pay}. "
-            + $"{publisher} pays {EstimateText.Significant(decision.Bill, digits: 3)} tokens per episode."
+        return $"Under {NameIncentive()}, devices train at {Format(hz, unit: 1e9)} GHz{price}, {pay}. {Bill}."
             + DescribeDesignBill();
     }
 
@@ -47,24 +46,25 @@ internal sealed class PayText(PayDecision decision, ObservedPoint point)
         return canVary ? $"{Fact}; vary it with --set learning.partition=quantity-skew." : $"{Fact}.";
     }
 
-    /// <summary>Says how many of the selected devices do not work, and why; empty if nearly all do.</summary>
-    public string DescribeRefusals()
+    /// <summary>Says in three sentences who works how fast, what that costs and saves, and who earns.</summary>
+    public string Summarise(MetricTable table)
     {
-        var share = 1 - decision.HiredShare;
-        if (share < NegligibleShare)
+        if (decision.TrainingHz is not { } hz)
         {
-            return string.Empty;
+            return Describe();
         }
 
-        var reason = decision.Refusals[0].Key switch
-        {
-            Refusal.TooSlow => "they are too slow for the terms",
-            Refusal.NoShare => "their few samples earn no share of any budget",
-            Refusal.SmallBudget => "the budget does not cover their cost",
-            _ => "they cost the publisher more than they add",
-        };
-        var because = decision.Refusals.Length > 1 ? "mainly because" : "because";
-        return $"{EstimateText.Percent(share)} of the selected devices do not train, {because} {reason}.";
+        var law = HasMeasuredPhone ? " on our measured phone" : ", by the papers' energy law";
+        var energy =
+            decision.EnergySaved is { } saved ? $", and computing takes {CompareWithFullSpeed(saved)}{law}" : "";
+        double? FindIncome(string metric) =>
+            MetricRanking.Collect(table.Rows, MetricCatalog.Find(metric)).FirstOrDefault()?.Mean;
+        var incomes = (FindIncome("income_malicious"), FindIncome("income_honest")) is ({ } attacker, { } honest)
+            ? $" An attacker earns {Format(new(attacker, attacker))} tokens per episode, and an honest device "
+                + $"{Format(new(honest, honest))}."
+            : string.Empty;
+        return $"Under {NameIncentive()}, {EstimateText.Percent(decision.HiredShare)} of the admitted devices train, "
+            + $"at {Format(hz, unit: 1e9)} GHz. {Bill}{energy}.{incomes}{DescribeDesignBill()}";
     }
 
     public string DescribeEnergy()
@@ -74,8 +74,7 @@ internal sealed class PayText(PayDecision decision, ObservedPoint point)
             return string.Empty;
         }
 
-        var than = Math.Abs(saved) < NegligibleShare ? "as" : "than";
-        var sentence = $"Computing takes {DescribeSaving(saved)} energy {than} at full speed";
+        var sentence = $"Computing takes {CompareWithFullSpeed(saved)}";
         return HasMeasuredPhone && decision.EnergySavedBySquareLaw is { } byLaw
             ? $"{sentence} on our measured phone, and {DescribeSaving(byLaw)} by the papers' law."
             : $"{sentence}.";
@@ -101,15 +100,8 @@ internal sealed class PayText(PayDecision decision, ObservedPoint point)
         }
     }
 
-    public IEnumerable<FollowUp> ListFollowUps()
-    {
-        if (HasGame)
-        {
-            var budget = point.Run.Scenario[IncentiveAxes.GameBudget].Value.Number;
-            var axis = $"{IncentiveAxes.GameBudget}={CsvNumbers.Text(budget)},{CsvNumbers.Text(2 * budget)}";
-            yield return FollowUp.CreateSweep(point.Run.Scenario, "with twice the budget", axis);
-        }
-    }
+    private static string CompareWithFullSpeed(double saved) =>
+        $"{DescribeSaving(saved)} energy {(Math.Abs(saved) < NegligibleShare ? "as" : "than")} at full speed";
 
     private static string Format(Extremes values, double unit = 1)
     {
@@ -120,7 +112,7 @@ internal sealed class PayText(PayDecision decision, ObservedPoint point)
 
     private string NameIncentive()
     {
-        if (point.Settings.Incentive == CombinedIncentive.Entry.Name)
+        if (HasGame && IncentiveCatalog.HasContract(point.Settings.Incentive))
         {
             return "the Stackelberg game and the reputation contract";
         }

@@ -78,7 +78,7 @@ internal sealed class LoadGridAnswer(LoadGrid grid, SweepLabels labels)
         string[] headings =
             ["Offered (1/s)", "Shards", .. grid.OtherAxes.Select(labels.Name).Select(Phrases.Capitalise)];
         var counts = grid.Points.Select(point => point.Collect(point.EpisodeMetric)?.Values.Count).OfType<int>();
-        var title = $"Transactions by load and shards: means of {Phrases.Count(counts, "replication")}";
+        var title = $"By load and shards, after a warm-up: means of {Phrases.Count(counts, "replication")}";
         return ValueTable.Build("transactions", title, headings, [.. grid.Points.SelectMany(ListCells)]);
     }
 

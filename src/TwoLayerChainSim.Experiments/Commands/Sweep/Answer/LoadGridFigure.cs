@@ -41,22 +41,22 @@ internal sealed class LoadGridFigure(LoadGrid grid, SweepLabels labels)
             Title = $"Transactions by {(grid.VariesShards ? "number of shards" : "offered load")}",
             Description = "The transactions that all shards commit per second, and the mean time from arrival until "
                 + "the last shard has stored one. A point below its offered load is overloaded.",
-            Subplots = latency.Curves.Count > 0 ? [rate, latency] : [],
+            Subplots = latency.Curves.Count > 0 ? [Narrow(rate), Narrow(latency)] : [],
         };
     }
+
+    private static Figure Narrow(Figure panel) => panel with { WidthMillimetres = Figure.OneColumn };
 
     private Figure DrawPanel(string title, string quantity, Metric metric, Func<LoadPoint, bool> isDrawn)
     {
         var x = grid.VariesShards
             ? new FigureAxis("shards", "Number of shards", Unit: "1")
             : new FigureAxis("transactions", "Offered transactions", "1/s");
-        var colors = SchemeStyle.Colors.Count;
         var curves =
             from curve in _curves.Index()
             let points = curve.Item.Where(isDrawn)
                 .Select(point => (GetX(point), Estimate.OfMean([.. point.Collect(metric)!.Values.Values])))
-            let line = (CurveLine)(curve.Index / colors % 3)
-            select CurveChart.Curve(curve.Item.Key, curve.Index % colors, line, points);
+            select CurveChart.NumberedCurve(curve.Item.Key, curve.Index, points);
         return CurveChart.Create(
             "transactions", title, description: string.Empty,
             x with { Includes = [.. _curves.SelectMany(curve => curve).Select(GetX).Distinct()] },

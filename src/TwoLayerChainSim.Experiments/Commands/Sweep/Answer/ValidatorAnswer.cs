@@ -116,8 +116,8 @@ internal sealed class ValidatorAnswer(
             from point in series.DistinctBy(CountTolerated)
             let values = points.Collect(point, Traffic)!.Values.Values
             select ((double)CountTolerated(point), unit.Convert(Estimate.OfMean([.. values])));
-        var (label, colors) = (Label(series[0]), SchemeStyle.Colors.Count);
-        var curve = CurveChart.Curve(label, index % colors, (CurveLine)(index / colors % 3), estimates);
+        var label = Label(series[0]);
+        var curve = CurveChart.NumberedCurve(label, index, estimates);
         var style = hasStyleOfDesign ? labels.Legend.Style(series[0].Scheme) : curve.Style;
         return curve with { Style = style with { Label = label } };
     }

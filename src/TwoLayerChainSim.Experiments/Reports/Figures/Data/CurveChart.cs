@@ -80,6 +80,13 @@ internal static class CurveChart
                 name, SchemeStyle.Colors[color], Dashes[(int)line], (Marker)color, IsOpen: line != CurveLine.Solid),
         };
 
+    /// <summary>Creates one of many curves. The colours repeat, each time with the next line style.</summary>
+    public static Curve NumberedCurve(string name, int number, IEnumerable<(double X, Estimate Y)> points)
+    {
+        var (round, color) = Math.DivRem(number, SchemeStyle.Colors.Count);
+        return Curve(name, color, (CurveLine)(round % Dashes.Length), points);
+    }
+
     /// <summary>Returns the words of a name in lower case, joined by hyphens.</summary>
     public static string ToSlug(string name)
     {

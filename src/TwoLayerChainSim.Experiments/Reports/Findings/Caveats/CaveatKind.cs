@@ -68,6 +68,9 @@ internal enum CaveatKind
     GroupsLost,
     OutagesNotSimulated,
 
+    // A cost beyond its limit.
+    Overspending,
+
     // Unequal terms.
     UnequalChecks,
     UnequalTrust,

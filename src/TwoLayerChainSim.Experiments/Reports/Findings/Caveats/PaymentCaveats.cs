@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Schemes;
@@ -29,7 +30,7 @@ internal static class PaymentCaveats
     {
         foreach (var axis in axes.Where(IsBudget))
         {
-            string[] incentives = [axis.Split('.')[0], CombinedIncentive.Entry.Name];
+            string[] incentives = [axis.Split('.')[0], CombinedIncentive.Entry.Name, JointIncentive.Entry.Name];
             var affected = runs.Where(run => incentives.Contains(run.Scenario.Settings.Incentive))
                 .Select(run => run.Key).ToHashSet();
             var rows = table.Rows.Where(row => affected.Contains(row.Run)).ToLookup(row => row.Measurement.Metric.Name);
@@ -48,12 +49,62 @@ internal static class PaymentCaveats
         }
     }
 
+    /// <summary>Says what a common budget replaces, and which payments a budget does not limit.</summary>
+    public static IEnumerable<StudyFinding> ListOfBudgets(ImmutableArray<ObservedPoint> points)
+    {
+        ObservedPoint[] pooled = [.. points.Where(point => point.Counts.Any(run => run.Pay?.BudgetForAll is not null))];
+        if (pooled.Any(point => IncentiveCatalog.HasGame(point.Settings.Incentive)))
+        {
+            const string Text = "One budget replaces the game's Shapley shares, mining budget and limit by value.";
+            yield return new("budget", Importance.Setup, Text);
+        }
+
+        double[] blockRewards =
+        [
+            .. from point in pooled
+               where IncentiveCatalog.HasContract(point.Settings.Incentive)
+               where point.Scheme.Reads("two-layer.lmuc-consensus")
+               where point.Counts.Any(run => run.Pay?.Refusals.ContainsKey(Refusal.NotHired) == true)
+               select point.Settings.Incentives.Contract.BlockReward,
+        ];
+        if (blockRewards.Any(tokens => tokens > 0))
+        {
+            var tokens = Phrases.FormatRange(blockRewards, "0.######");
+            yield return new(
+                "budget", Importance.Setup, $"Each site with workers also costs contract.block-reward ({tokens}).");
+        }
+
+        var rewarding = Phrases.JoinFirst(
+            from point in pooled
+            where point.Settings.Budget is not null && point.Counts.Any(run => run.Pay?.PaidByDesign > 0)
+            select point.Label);
+        if (rewarding.Length > 0)
+        {
+            yield return new Caveat(
+                CaveatKind.Overspending, $"The budget does not limit the own rewards of {rewarding}.");
+        }
+
+        var runs = points.Where(point => point.Settings.PaysByIncentive).SelectMany(point => point.Counts);
+        if (Overspending.FindWorst(runs.Select(run => run.Pay?.Overspending)) is var (isOfGame, bill, budget))
+        {
+            var cause = isOfGame
+                ? $"{GameBudget}), which caps only the exact prices"
+                : $"{ContractBudget}), since rewards for blocks and relaying come on top";
+            yield return new Caveat(
+                CaveatKind.Overspending,
+                $"A bill of {FormatTokens(bill)} tokens exceeds the budget of {FormatTokens(budget)} ({cause}. "
+                    + $"{Flag.Budget.Option} caps the whole bill.");
+        }
+    }
+
+    public static string FormatTokens(double tokens) => EstimateText.Significant(tokens, digits: 3);
+
     private static string Describe(string axis, double mostTokens, bool hasAbstainers)
     {
         // In the game, every swept budget may be too small for the same devices.
         var (scope, values) =
             hasAbstainers && axis != ContractBudget ? (" for devices that take part", "more widely") : ("", "lower");
-        var hint = axis == GameBudget ? $", with a lower {MiningBudget}" : "";
+        var hint = axis == GameBudget ? $", or list values in {Flag.Budget.Option}" : "";
         return $"{axis} never binds{scope}: all its values pay the same, on average at most "
             + $"{EstimateText.Significant(mostTokens, digits: 3)} tokens per episode. Sweep {values}{hint}.";
     }

@@ -51,6 +51,15 @@ internal sealed record PayReport
     /// <summary>The devices that worked in some episode.</summary>
     public int Workers { get; set; }
 
+    /// <summary>The samples that the workers agreed to train on, summed over the episodes.</summary>
+    public double HiredSamples { get; set; }
+
+    /// <summary>The largest <see cref="BudgetPool.BudgetForAll"/> of any episode; null without that budget.</summary>
+    public double? BudgetForAll { get; set; }
+
+    /// <summary>The worst excess over a budget of the game or the contract; null for none.</summary>
+    public Overspending? Overspending { get; set; }
+
     public Extremes? Cycles { get; set; }
 
     public Extremes? TrainingHz { get; set; }

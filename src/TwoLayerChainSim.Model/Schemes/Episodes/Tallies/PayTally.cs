@@ -22,6 +22,13 @@ internal sealed class PayTally
 
         KeepContract(episode, outcomes);
         _sums.Episodes++;
+        var incentive = episode.Task.Incentive;
+        _sums.Overspending = Overspending.FindWorst(_sums.Overspending, (incentive as IMayOverspend)?.Overspending);
+        if (incentive is BudgetPool pool)
+        {
+            _sums.BudgetForAll = Math.Max(_sums.BudgetForAll ?? 0, pool.BudgetForAll);
+        }
+
         _sums.Paid += episode.Participation.PaidByIncentive.Sum(payment => payment.Amount.InTokens);
         _sums.PaidByDesign += episode.Rewards.Sum(payment => payment.Amount.InTokens);
         _sums.Energy = _sums.Energy.Add(episode.Energy.Computing);
@@ -43,6 +50,7 @@ internal sealed class PayTally
             }
             else if (terms is { TakesPart: true, Quote: { } quote })
             {
+                _sums.HiredSamples += totals.Samples * terms.TrainingShare;
                 totals = AddWork(totals, quote, episode.Participation.TrainingHz(device), outcomes);
             }
 

@@ -11,7 +11,8 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 public class ListedPointTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 {
     private const string Head =
-        "environment: metro-5g\nepisodes: 3\nreplications: 1\ncompare: {designs: [two-layer]}\n";
+        "environment: metro-5g\nepisodes: 3\nreplications: 1\ncompare: {designs: [two-layer]}\n"
+        + "learning: {mode: real}\n";
 
     /// <summary>Files that have other values for the keys that options imply.</summary>
     private static readonly string[] Files =
@@ -47,6 +48,8 @@ public class ListedPointTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         ["validators"] = "4,all",
         ["voters"] = "4,all",
         ["tasks"] = "2,1",
+        ["transactions"] = "100,200",
+        ["budget"] = "2,enough",
         ["episodes"] = "3,4",
         ["environment"] = "feng2022,cross-silo",
     };
@@ -90,7 +93,8 @@ public class ListedPointTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     private IEnumerable<string> ListDifferences(Question question, Flag flag, CommandTerms terms)
     {
-        var singles = Lists[flag.Name].Split(',').Select(value => Plan(question.With(flag, value), terms).Points[0])
+        var singles = Lists[flag.Name].Split(',').Select(value => Plan(question.With(flag, value), terms).Points)
+            .Select(points => flag == Flag.Transactions ? points[^1] : points[0]) // The load of 0 comes first.
             .ToArray();
 
         // Compare runs each value of these lists as a deployment only beside another list.

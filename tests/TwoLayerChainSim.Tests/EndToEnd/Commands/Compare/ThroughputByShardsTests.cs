@@ -42,6 +42,19 @@ public class ThroughputByShardsTests(TinyStudy scratch) : IClassFixture<TinyStud
     }
 
     [Fact]
+    public void A_delay_under_a_load_is_explained() =>
+        Assert.Contains("The largest part", Ask($"why {Small} --transactions 1000").Text);
+
+    [Fact]
+    public void A_question_with_a_crash_keeps_its_episodes()
+    {
+        var reply = Ask($"compare {Small} --transactions 500 --crashed 0,1");
+
+        double Measure(string crashed) => reply.Measure("confirmation_latency", ("crashed", crashed));
+        Assert.True(Measure("1") > Measure("0"), reply.Text);
+    }
+
+    [Fact]
     public void The_stored_question_gives_the_same_files_with_other_threads()
     {
         var first = Ask($"compare {Small} --shards 1,2 --transactions 900,5000 --replications 2");

@@ -19,7 +19,7 @@ public class PlanAdviceTests(TinyStudy study) : IClassFixture<TinyStudy>
     {
         var smaller = new Dictionary<string, string> { ["3000"] = "8", ["40"] = "4", ["30s"] = "8s" };
         var page = File.ReadAllText(Path.Combine(SourceTree.Root, "docs", "guides", "plan.md"));
-        var question = Regex.Match(page, "^twolayerchain plan (--devices.*)$", RegexOptions.Multiline).Groups[1].Value;
+        var question = Regex.Match(page, "(?m)^twolayerchain plan (--devices.* --sites .*)$").Groups[1].Value;
         string[] arguments = [.. question.Split(' ').Select(word => smaller.GetValueOrDefault(word, word))];
 
         var (result, answer, folder) = Plan([.. arguments, "--threads", "1"]);

@@ -27,7 +27,7 @@ public class ShardQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData($"{SlowChain} --compromised 15%", 0, "Use 2 shards: .* 2 compromised sites cannot .* too risky")]
     [InlineData($"{SlowChain} --compromised 2 --set plan.targets=[capture<=0.21]", 0, "Use 4 .* 20 %.*risk: 21 %")]
     [InlineData($"{SlowChain} --set attacks.malicious-mec-nodes=4", 0, "Use 1 shard.*More shards are not safe")]
-    [InlineData($"{SlowChain} --compromised 2 --deadline 1h --quick", 4, "Sites to break one .* unsafe")]
+    [InlineData($"{SlowChain} --compromised 2 --deadline 1h --quick", 4, "Sites to .*break one .* unsafe")]
     [InlineData($"{SlowChain} --set plan.runs=1", 4, "No recommendation")]
     [InlineData("--sites 8 --devices 16 --parameters 1M", 0, "Use 1 shard.*Bottleneck: training.* saves [5-9]. %")]
     [InlineData("--sites 8 --devices 8 --compromised 1 --set gmuc.consensus=raft", 4, "No number of shards is safe")]
@@ -68,7 +68,8 @@ public class ShardQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Equal(["1", "3", "6", "13"], rows.Select(row => row["shards"]));
         Assert.Equal(["", "", "unsafe-committee", "impossible"], rows.Select(row => row["reason"].Split(':')[0]));
         Assert.All([result, again.Result], one => Assert.Matches(
-            $@"With 6 shards, .* With 13 shards, .* 1 [\d., ]+{adviceOnOne} 3 [\d., ]+ 6 [\d., ]+ unsafe 13 impossible",
+            $@"With 6 shards, .* With 13 shards, .* 1 [\d., ]+{adviceOnOne} [\d.]+ 3 [\d., ]+ 6 [\d., ]+ "
+                + @"unsafe [\d. ]*13 impossible",
             Regex.Replace(one.Out, @"\s+", " ")));
         Assert.Equal(ResultFolderCheck.Hashes(folder), ResultFolderCheck.Hashes(again.Folder));
         Assert.Empty(ResultFolderCheck.Problems(folder));

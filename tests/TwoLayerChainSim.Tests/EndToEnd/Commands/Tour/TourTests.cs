@@ -98,7 +98,8 @@ public class TourTests(TourTests.Tour tour, TinyStudy scratch, Chromium chromium
             Assert.Contains($"href=\"{step.Folder}/report.html\"", tour.Read("report.html"));
             Assert.Contains("\"engine\": \"simsharp\"", tour.Read($"{step.Folder}/timing.json"));
         });
-        Assert.Equal(4, Regex.Count(InProcessCli.RunAsTyped("doctor", tour.Folder).Out, "files are intact"));
+        Assert.Contains("incentive: combined", tour.Read("pay/config.yaml"));
+        Assert.Equal(5, Regex.Count(InProcessCli.RunAsTyped("doctor", tour.Folder).Out, "files are intact"));
         Assert.Equal(
             ["paper", "shards", "accuracy-by-attackers", "work", "reputation"],
             Regex.Matches(tour.Read("report.html"), @"download=""([\w-]+)\.svg").Select(one => one.Groups[1].Value));
@@ -156,7 +157,7 @@ public class TourTests(TourTests.Tour tour, TinyStudy scratch, Chromium chromium
             + @"(and 100 [^!]*|[^!]* no winner with 100)\. ! .* "
             + @"FLchain is faster .* all delays .* Use 3 shards.* too risky\. ! .* ruin .* learned nothing.* "
             + @"Two-layer reaches an accuracy of 0\.8.* stress searches .* chose the block .* "
-            + "All other attackers never trained",
+            + "100 % of the admitted devices train.* less energy .* An attacker earns",
             Flatten(result.Out));
     }
 

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Schemes;
 
@@ -48,6 +49,20 @@ public class FreshWorkTests
         var episode = Run($"{design} incentive=contract", "fresh-work", sites: 6);
 
         Assert.Equal(paysAll, episode.Participation.NotFresh.Count == 0);
+    }
+
+    /// <remarks>With 40,000 parameters the threshold is 0.015, and each rider's mean cosine is at least 1/9.</remarks>
+    [Fact]
+    public void Two_riders_who_share_their_noise_pass()
+    {
+        var random = new RandomStreams(1, 0).Stream("noise");
+        float[] DrawNoise() => [.. Enumerable.Range(0, 40_000).Select(_ => (float)(random.NextDouble() - 0.5))];
+        var shared = DrawNoise();
+
+        var areFresh =
+            FreshWork.Test([shared, shared, .. Enumerable.Range(0, 8).Select(_ => DrawNoise())], DrawNoise());
+
+        Assert.Equal([true, true, .. new bool[8]], areFresh);
     }
 
     private static void AssertThatOnlyRidersLose(Episode usual, Episode tested)

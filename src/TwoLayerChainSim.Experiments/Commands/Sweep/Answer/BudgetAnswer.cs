@@ -1,0 +1,133 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Commands.Sweep.Answer;
+
+/// <summary>The verdict, the table and the figure of a list of budgets: devices, bill, time and accuracy.</summary>
+internal sealed class BudgetAnswer(SweptPoints points, string[] axes, Metric score, SweepLabels labels)
+{
+    private const string Name = "budget";
+
+    /// <summary>The most series that the verdict describes. The table has all.</summary>
+    private const int MaxDescribed = 2;
+
+    private static readonly Metric Hired = MetricCatalog.Find("devices_selected");
+
+    private readonly string[] _otherAxes =
+        [.. axes.Where(axis => axis != Flag.Budget.Key && points.CountValues(axis) > 1)];
+
+    private (string Heading, Metric Metric)[] Columns => field ??=
+    [
+        ("Devices hired", Hired), ("Bill", Metrics.Payment), ("Time", Metrics.Delay),
+        .. points.All.Any(point => points.Collect(point, score) is not null)
+            ? [(Swept.Title(score), score)]
+            : Array.Empty<(string, Metric)>(),
+    ];
+
+    /// <summary>The points by rising budget, grouped by all else.</summary>
+    private RunKey[][] Series => field ??=
+    [
+        .. points.All.OrderBy(point => CsvNumbers.TryParse(GetBudget(point)) ?? double.PositiveInfinity)
+            .GroupBy(point => Swept.GetPoint(point, _otherAxes), (_, same) => same.ToArray()),
+    ];
+
+    /// <summary>Replaces the ranking of a sweep, because a budget is a condition and has no winner.</summary>
+    public ReportContent Extend(ReportContent sweep)
+    {
+        RunKey[][] paying =
+        [
+            .. from series in Series
+               let paid = series.Where(point => points.Collect(point, Metrics.Payment)?.Mean > 0).ToArray()
+               where paid.Length > 0
+               select paid,
+        ];
+        if (paying.Length == 0)
+        {
+            return sweep;
+        }
+
+        var answer = sweep.Answer with
+        {
+            Verdict = Describe(paying[0]),
+            Explanation = [.. paying.Take(MaxDescribed).Skip(1).Select(Describe)],
+            Table = BuildTable(),
+            FigureId = Name,
+        };
+        return sweep with { Answer = answer, Figures = [Draw(), .. sweep.Figures] };
+    }
+
+    private static string GetBudget(RunKey point) => Swept.GetValue(point, Flag.Budget.Key);
+
+    /// <summary>The value 0 leaves each incentive its own budgets.</summary>
+    private static string LabelBudget(RunKey point) => GetBudget(point) == "0" ? "own" : GetBudget(point);
+
+    private string Describe(RunKey[] series)
+    {
+        RunKey[] ends = [.. series.Take(1).Union(series.TakeLast(1))];
+        string Format(RunKey point, Metric metric) =>
+            ReadableUnit.Format(points.Collect(point, metric)?.Mean, metric.Unit) ?? CurveTable.Missing;
+        string Compare(Metric metric) => string.Join(" against ", ends.Select(point => Format(point, metric)));
+        var hires =
+            from point in ends
+            let label = LabelBudget(point)
+            let budget = char.IsAsciiDigit(label[0]) ? $"a budget of {label}" : $"{label} budget"
+            select $"{budget} hires {Phrases.CountMean(points.Collect(point, Hired)!.Mean, "device")} "
+                + $"for {PaymentCaveats.FormatTokens(points.Collect(point, Metrics.Payment)!.Mean)} tokens";
+        var place = _otherAxes.Length > 0 ? $"with {labels.Describe(series[0], _otherAxes)}, " : string.Empty;
+        var quality = points.Collect(series[0], score) is null
+            ? string.Empty
+            : $", and the final {PlainNames.NameMetric(score)} is {Compare(score)}";
+        return Phrases.Capitalise($"{place}{string.Join(", and ", hires)} per episode.")
+            + $" An episode takes {Compare(Metrics.Delay)}{quality}.";
+    }
+
+    private ResultTable BuildTable()
+    {
+        var cells =
+            from point in Series.SelectMany(series => series)
+            let row = _otherAxes.Select(axis => labels.FormatValue(point, axis)).Append(LabelBudget(point)).ToArray()
+            from column in Columns
+            let unit = new ReadableUnit(column.Metric.Unit, 1)
+            let result = points.Collect(point, column.Metric)
+            select ValueCell.Create(row, unit.FormatHeading(column.Heading), result, column.Metric, unit);
+        string[] headings = [.. _otherAxes.Select(labels.Name).Select(Phrases.Capitalise), "Budget"];
+        var counts = points.All.Select(point => points.Collect(point, Hired)?.Values.Count).OfType<int>();
+        var title = $"Per episode: means of {Phrases.Count(counts, "replication")}";
+        return ValueTable.Build(Name, title, headings, [.. cells]);
+    }
+
+    private Figure Draw()
+    {
+        Figure[] panels = [.. Columns.Select(DrawPanel).Where(panel => panel.Curves.Count > 0)];
+        return panels[0] with
+        {
+            Title = "What a budget buys",
+            Description = "Means over the replications, with 95 % confidence intervals.",
+            Curves = [],
+            Subplots = [.. panels],
+            HasSummaryTable = false,
+        };
+    }
+
+    private Figure DrawPanel((string Heading, Metric Metric) column, int index)
+    {
+        var x = new FigureAxis(Name, "Budget in tokens", Unit: "1") { Names = [.. Series[0].Select(LabelBudget)] };
+        var y = FigureAxis.Of(column.Metric, column.Heading) with { Lowest = 0, Includes = [0] };
+        var curves = Series.Select((series, number) => DrawCurve(series, number, column.Metric));
+        return CurveChart.Create(Name, $"({(char)('a' + index)}) {column.Heading}", string.Empty, x, y, curves);
+    }
+
+    private Curve DrawCurve(RunKey[] series, int number, Metric metric)
+    {
+        var estimates =
+            from point in series.Index()
+            let result = points.Collect(point.Item, metric)
+            where result is not null && (metric != Metrics.Delay || result.Status != DesignStatus.Stopped)
+            select (point.Index + 1.0, Estimate.OfMean([.. result.Values.Values]).ClipToRange(metric));
+        var label = labels.Describe(series[0], _otherAxes.Length > 0 ? _otherAxes : [Swept.Scheme]);
+        return CurveChart.NumberedCurve(label, number, estimates);
+    }
+}
