@@ -28,8 +28,14 @@ internal sealed class DoctorCommand(Terminal terminal) : ICliCommand
     }
 
     private static IEnumerable<string> ListResultFolders(string folder) => EarlierStudy.IsTour(folder, new DiskStore())
-        ? TourStep.All.Select(step => Path.Combine(folder, step.Folder))
+        ? from step in TourStep.All.Append(TourStep.Unshown)
+          where IsPartOfTour(step, folder)
+          select Path.Combine(folder, step.Folder)
         : [folder];
+
+    /// <summary>Tours of earlier releases lack the last question.</summary>
+    private static bool IsPartOfTour(TourStep step, string folder) =>
+        step != TourStep.All[^1] || EarlierStudy.TourLists(folder, step.Command, new DiskStore());
 
     private int CheckResultFolder(string folder)
     {

@@ -34,7 +34,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
     [InlineData("How many of my sites", "With 4 validators, .* Tolerated .* 1 compromised site cannot break")]
     [InlineData("What do several rounds", "Delay per episode is best with global chain exchange interval 5")]
     [InlineData("How many shards do I need", "break one .* An episode of Two-layer takes .* It would take")]
-    [InlineData("How many transactions", "carries 2,000 transactions/s.* overload.* Fabric's peak")]
+    [InlineData("How many transactions", "carries 2,000 transactions/s.* overload.*Fabric's peak")]
     [InlineData("How much disk", "of storage, .* of traffic and .* per 1,000 episodes.* idle servers.* episodes 2")]
     [InlineData("Which sites of my backhaul", @"Worst link to lose: .* site \d \(Graz\) catches up in")]
     [InlineData("How do I get curves", "Two-layer, FLchain and BlockFL .* non-IID data from")]
@@ -124,7 +124,8 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
             figure => Assert.Contains(figure.Groups[1].Value, figures));
     }
 
-    private string[] Shrink(string[] command) =>
+    /// <summary>A question with a load is short already, and fewer sites could not carry it.</summary>
+    private string[] Shrink(string[] command) => command.Contains("--transactions") ? command :
     [
         .. command.Zip(command.Prepend(""), (word, option) => word == "mnist" ? study.MakeImages()
             : option == "--devices" && word.Contains(',') ? "8,16"

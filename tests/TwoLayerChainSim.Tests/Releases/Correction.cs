@@ -49,6 +49,9 @@ internal sealed record Correction(string ChangelogWords, string Pattern)
             @"0\.9\.0 .+: Words of (blocks\.csv (digest|merkle_root|previous)|entries\.csv payload_digest): "),
         new("counted the honest updates in that mean as rejected",
             @"\S+ .+: Means of updates_rejected: (\S+/)?(central-robust|flchain-(edge|robust|tuned))=\S+ became 0$"),
+        new("the contract ranked its types by device number",
+            @"\S+ compare-incentives: Means of (devices_renegotiated|income_honest|payment|payment_ratio): "
+                + "(blockfl-pow|flchain|vanilla-ideal)="),
     ];
 
     /// <param name="today">The call of today's program that gave the differences.</param>

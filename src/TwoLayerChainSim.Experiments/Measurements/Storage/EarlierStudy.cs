@@ -83,8 +83,10 @@ internal sealed record EarlierStudy(string Basis, Manifest? Finished, ToolBuild?
             || HasSignature(store, Path.Combine(folder, ReplicationJournal.FileName), "{\"Scenario\":\"");
     }
 
-    public static bool IsTour(string folder, IResultStore store) =>
-        HasSignature(store, Path.Combine(folder, TourFileName), TourSignature);
+    public static bool IsTour(string folder, IResultStore store) => TourLists(folder, TourSignature, store);
+
+    public static bool TourLists(string folder, string line, IResultStore store) =>
+        HasSignature(store, Path.Combine(folder, TourFileName), line);
 
     private static bool HasSignature(IResultStore store, string path, string signature) =>
         store.GetKind(path) == EntryKind.File

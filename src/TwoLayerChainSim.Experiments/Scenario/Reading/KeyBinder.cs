@@ -266,7 +266,6 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
 
         string[] sections =
             incentive.Value is "combined" or "joint" ? ["stackelberg", "contract"] : [incentive.Value];
-        return sections.SelectMany(section => new[] { $"{section}.{leaf}", $"{section}.{leaf}-per-device" })
-            .FirstOrDefault(path => table.IndexOf(path) >= 0);
+        return sections.Select(section => $"{section}.{leaf}").FirstOrDefault(path => table.IndexOf(path) >= 0);
     }
 }

@@ -189,6 +189,7 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
                 "has no effect, because no update check or rule reads clean samples; set aggregation.check=reference"),
             ("incentive", paysCrowdsensing,
                 "has no effect on crowdsensing, where devices do not learn and are paid for data"),
+            (Flag.Budget.Key, paysCrowdsensing, "has no effect on crowdsensing, which has its own payments"),
             ("gmuc.shards", keepsOneQueue, "has no effect on asynchronous FLchain, whose task has a single queue"),
             ("learning.partition", isIidReplaced,
                 "compare.partition replaces iid in this comparison; set compare.partition=iid to keep it"),

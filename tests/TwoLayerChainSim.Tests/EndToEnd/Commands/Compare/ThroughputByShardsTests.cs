@@ -43,7 +43,7 @@ public class ThroughputByShardsTests(TinyStudy scratch) : IClassFixture<TinyStud
 
     [Fact]
     public void A_delay_under_a_load_is_explained() =>
-        Assert.Contains("The largest part", Ask($"why {Small} --transactions 1000").Text);
+        Assert.Contains("a block waited for more transactions", Ask("why --transactions 1000").Text);
 
     [Fact]
     public void A_question_with_a_crash_keeps_its_episodes()

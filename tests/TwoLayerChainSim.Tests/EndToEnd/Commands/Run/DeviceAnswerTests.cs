@@ -157,7 +157,7 @@ public class DeviceAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("--incentive contract --designs flchain", "FLchain has no reputations")]
     [InlineData("--incentive contract --set contract.reputation-min=0.9", "16 of 16 honest devices")]
     [InlineData("--incentive combined --metric energy,traffic", "^Two-layer needs .* 16 honest .* An episode")]
-    [InlineData("--incentive stackelberg --set stackelberg.budget=100.01", "^[^.]*declined.*budget does not cover")]
+    [InlineData("--incentive stackelberg --set stackelberg.budget=100.01", "^[^.]*declined.*leaves only 0.01")]
     [InlineData("--incentive stackelberg --set stackelberg.model-value=0.01", "more than they add")]
     [InlineData("--incentive stackelberg --set stackelberg.pace=1.5GHz", "too slow")]
     [InlineData($"--incentive stackelberg {Skew} --set stackelberg.budget=1000000", "no share of any budget")]
@@ -177,7 +177,7 @@ public class DeviceAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData("with twice the budget", "^Payment per episode .* frequency .* never binds")]
+    [InlineData("by budget", "^A budget of .* hires .* enough budget hires")]
     [InlineData("with and without reputations", @"Share of attackers .* 0\+0 [^a-z]* 0 0 .*At a threshold of 0")]
     public void The_offered_command_answers_the_next_question(string purpose, string expected)
     {
@@ -193,15 +193,15 @@ public class DeviceAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             "run --devices 12 --incentive combined --attackers 25% --episodes 2 --replications 1 --metric traffic",
             "--data", scratch.MakeImages());
 
-        Assert.Contains("Payment per episode", Follow(run, "with twice the budget").Text);
+        Assert.Contains("enough budget hires", Follow(run, "by budget").Text);
     }
 
     [Theory]
-    [InlineData("sweep --incentive stackelberg --axis budget=1,2", "stackelberg.budget")]
-    [InlineData("run --incentive combined --set budget=1", "stackelberg.budget")]
-    [InlineData("run --incentive contract --set budget=1", "contract.budget-per-device")]
-    [InlineData("run --set budget=1", "payment-game.budget")]
-    public void A_budget_is_that_of_the_chosen_incentive(string command, string key) =>
+    [InlineData("sweep --incentive stackelberg --axis leader=exact", "stackelberg.leader")]
+    [InlineData("run --incentive joint --set leader=exact", "stackelberg.leader")]
+    [InlineData("run --incentive contract --set patience=1", "contract.patience")]
+    [InlineData("run --set patience=1", "consensus.patience")]
+    public void A_suggested_key_is_that_of_the_chosen_incentive(string command, string key) =>
         Assert.Contains($"did you mean '{key}'", InProcessCli.RunAsTyped([.. command.Split(' '), "--dry-run"]).Error);
 
     [Theory]

@@ -106,6 +106,25 @@ public class TourTests(TourTests.Tour tour, TinyStudy scratch, Chromium chromium
     }
 
     [Fact]
+    public void A_tour_of_an_earlier_release_needs_no_folder_for_the_joint_incentive()
+    {
+        var folder = Directory.CreateDirectory(scratch.NewFolder()).FullName;
+        foreach (var file in Directory.GetFiles(tour.Folder, "*", SearchOption.AllDirectories))
+        {
+            var copy = Path.Combine(folder, Path.GetRelativePath(tour.Folder, file));
+            Directory.CreateDirectory(Path.GetDirectoryName(copy)!);
+            File.Copy(file, copy);
+        }
+
+        Directory.Delete(Path.Combine(folder, "incentives"), recursive: true);
+        Assert.NotEqual(ExitCodes.Done, InProcessCli.RunAsTyped("doctor", folder).ExitCode);
+
+        var earlierCommands = tour.Read("commands.txt").Replace("twolayerchain run incentives\n", "");
+        File.WriteAllText(Path.Combine(folder, "commands.txt"), earlierCommands);
+        Assert.Equal(ExitCodes.Done, InProcessCli.RunAsTyped("doctor", folder).ExitCode);
+    }
+
+    [Fact]
     public void The_figure_of_attackers_has_the_accuracies_of_the_table()
     {
         var table = ResultFolderCheck.Rows(Path.Combine(tour.Folder, "attackers/table.csv")).Take(4).ToArray();
