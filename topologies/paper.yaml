@@ -11,6 +11,7 @@ learning:
   validation-samples: 10      # clean samples per site for the update check; 50 would train a good model by themselves
 
 compare:
+  answer: paper               # the verdict is about Fig. 5
   defence: own
   accuracy-schemes: [vanilla-ideal, two-layer, flchain, blockfl-bft]
   delay-replications: 0       # the studies below replace the built-in curves of delay

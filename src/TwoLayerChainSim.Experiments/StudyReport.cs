@@ -211,7 +211,7 @@ internal sealed class StudyReport(
             .. Caveat.From(CaveatKind.RealLimit, _schemeWarnings),
             .. NetworkCaveats.List(_networks.Where(
                 network => !experiment.IsSearch || points.Any(point => point.Run.Scenario == network.Scenario))),
-            .. TransferError.List(experiment.IsSearch ? [] : _runs, _ended, statuses, legend),
+            .. RankingCaveats.ListTransferError(experiment.IsSearch ? [] : _runs, _ended, statuses, legend),
             .. MaskingCaveats.List(points, _ended),
             .. RejectionCaveat.List(ObservedPoint.Collect(trained, _ended, legend)),
             .. Caveat.From(CaveatKind.Overhearing, ReportLimitations.DescribeOverhearing(points)),

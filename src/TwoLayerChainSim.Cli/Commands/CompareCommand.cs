@@ -28,39 +28,13 @@ internal sealed class CompareCommand(Terminal terminal, Interruption interruptio
 
     protected override Experiment CreateExperiment(ResolvedScenario scenario, Question question, ParseResult parsed)
     {
+        var isReview = parsed.GetValue(Assumptions);
         if (_metric.GetNames(parsed).Length > 0)
         {
-            var hasFixedMetrics = parsed.GetValue(Assumptions) || scenario.Settings.World.Privacy.Probe
-                || scenario.Settings.Compare is { Incentives.Length: > 1 } or { TradeOff.IsEmpty: false }
-                || PaperStudies.IsOnlySubject(scenario);
-            if (hasFixedMetrics && scenario.Settings.Compare.Axes.IsEmpty)
-            {
-                throw new InputException("--metric: this comparison has fixed metrics; leave it out, or use sweep");
-            }
-
+            CompareRouter.RequireOpenMetrics(scenario, isReview);
             scenario = _metric.Store(scenario, parsed);
         }
 
-        if (!scenario.Settings.Compare.Axes.IsEmpty)
-        {
-            if (parsed.GetValue(Assumptions))
-            {
-                throw new InputException("--assumptions reviews one deployment; give each option one value");
-            }
-
-            ScenarioSource.PrintDiagnostics(GridComparison.ListWarnings(scenario));
-            return new SweepExperiment(GridComparison.Create(scenario));
-        }
-
-        if (parsed.GetValue(Assumptions))
-        {
-            return new ReviewExperiment(scenario);
-        }
-
-        var comparison = Comparison.Create(question.File is null ? PublicNetwork.AddWhatIf(scenario) : scenario);
-        return new CompareExperiment(comparison)
-        {
-            HasLostPaperVerdict = PaperStudies.IsOnlySubject(scenario) && !new PaperStudies(comparison).StandsAlone,
-        };
+        return CompareRouter.Create(scenario, question, isReview, ScenarioSource.PrintDiagnostics);
     }
 }

@@ -1,7 +1,10 @@
 using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
 using TwoLayerChainSim.Experiments.Commands.Sweep;
+using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Schemes;
 using static TwoLayerChainSim.Experiments.Commands.Compare.Studies.ComparisonTerms;
 
 namespace TwoLayerChainSim.Experiments.Commands;
@@ -14,7 +17,7 @@ internal static class GridComparison
     /// <summary>The keys that ask for the parts of a comparison of one deployment.</summary>
     private static readonly string[] ReplacedKeys =
     [
-        "compare.what-if", CompareSettings.StudiesKey, CompareSettings.TradeOffKey, CityStudy.SitesKey,
+        CompareSettings.StudiesKey, CompareSettings.TradeOffKey, CityStudy.SitesKey,
         CompareSettings.SizesKey, CompareSettings.SharesKey, CompareSettings.TargetsKey, DelayNodesKey,
         "compare.delay-replications", "compare.delay-episodes", "compare.warm-up", "compare.paper-episodes",
         "compare.stated-delays", "compare.malicious-validators",
@@ -75,7 +78,7 @@ internal static class GridComparison
 
         var adapted = ApplyPartition(MoveToEdge(scenario));
         var grid = new Study(ApplyDefence(adapted), axes.Add(ChooseDesigns(scenario)), settings.Replications);
-        return new SweepStudy(scenario, grid, AddedCheck.CreateControl(grid, adapted));
+        return new SweepStudy(scenario, grid, AddedCheck.CreateControl(grid, adapted), RepeatInPublicNetwork(grid));
     }
 
     /// <summary>Warns of the keys that ask for more than the axes.</summary>
@@ -86,7 +89,9 @@ internal static class GridComparison
 
         // The probe still runs, but only --metric shows what it finds.
         string[] probe = scenario.Settings.Sweep.Metrics.IsEmpty ? ["privacy.probe"] : [];
-        string[] keys = [.. ReplacedKeys.Concat(probe).Where(IsAsked)];
+        var isWhatIfTried = scenario.Settings.Compare.WhatIf.All(change => change.Name == PublicNetwork.Name);
+        string[] whatIf = isWhatIfTried ? [] : [PublicNetwork.WhatIfKey];
+        string[] keys = [.. whatIf.Concat(ReplacedKeys).Concat(probe).Where(IsAsked)];
         if (keys.Length == 0)
         {
             return [];
@@ -95,6 +100,19 @@ internal static class GridComparison
         var problem = $"only the listed deployments are compared, so the answer leaves out {string.Join(", ", keys)}; "
             + "for those, give one value";
         return [new(Severity.Warning, scenario[Key].Origin, Key: "", problem)];
+    }
+
+    /// <summary>Repeats the first and the last deployment, whose delays the verdict quotes; null for none.</summary>
+    private static Study? RepeatInPublicNetwork(Study grid)
+    {
+        if (PublicNetwork.Repeat(grid) is not { } repeated)
+        {
+            return null;
+        }
+
+        var points = (grid with { Replications = 1 }).PlanRuns();
+        var swept = new SweptGrid(points, grid.Axes.Select(axis => axis.Key), Legend.OfSchemes);
+        return (repeated with { IsNeeded = swept.IsAtEnd }).SkipNeedlessTraining([Metrics.Delay]);
     }
 
     private static Axis ChooseDesigns(ResolvedScenario scenario)

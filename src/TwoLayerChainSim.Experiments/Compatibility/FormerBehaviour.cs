@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Model.Schemes.TwoLayer;
+
 namespace TwoLayerChainSim.Experiments.Scenario;
 
 /// <summary>What commands do differently for a study that an earlier release stored or began.</summary>
@@ -110,6 +112,17 @@ internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision
 
     /// <summary>Runs start with the first leader, and are not extended for faulty leaders or a load.</summary>
     public bool PlanTimesOnlyStart => ResumedRevision < 9;
+
+    /// <summary>A comparison with lists tries public-5g at most with its first values.</summary>
+    public bool ListsSkipPublicNetwork => ResumedRevision < 9;
+
+    /// <summary>Returns whether a scenario without <c>compare.answer</c> is about Fig. 5 alone.</summary>
+    /// <remarks>No scenario file of release 0.8.0 has the published exchange, so those keep their answers.</remarks>
+    public static bool LooksLikePaper(ResolvedScenario scenario) =>
+        scenario.Settings.Schemes.TwoLayer.CrossChain == CrossChain.Published
+        && scenario[TwoLayerOptions.CrossChainKey].Origin.Line > 0
+        && scenario.Settings.Compare is { TradeOff.IsEmpty: true, DelayReplications: 0 } compare
+        && compare.Studies.Any(entry => entry.Sets("delays") && entry.Sets("sweep.axes"));
 
     private int StoredRevision => Stored?.Revision ?? ModelRevision.Current;
 

@@ -63,7 +63,9 @@ internal sealed class BudgetPool(IIncentive pricing, IncentiveContext context, b
         BudgetForAll = team.Bill / Tokens.MicroPerToken;
         if (team.Bill > _budget)
         {
-            team = Price(FindLargest(tooMany: queue.Length, count => Price(count).Bill <= _budget));
+            // The range is fixed, so a larger budget never hires fewer devices.
+            var tooMany = BoundarySearch.Bisect(0, queue.Length, count => Price(count).Bill > _budget);
+            team = Price(tooMany - 1);
         }
 
         // Shards pay independently, so each device's reward for relaying has its own limit.
@@ -86,19 +88,6 @@ internal sealed class BudgetPool(IIncentive pricing, IncentiveContext context, b
 
     public double ComputeUtility(IEnumerable<int> used, double paid) =>
         ((IPublisherUtility)pricing).ComputeUtility(used, paid);
-
-    /// <summary>Bisects from 0. The range is fixed, so a more generous test never gives a smaller count.</summary>
-    private static int FindLargest(int tooMany, Predicate<int> fits)
-    {
-        var fitting = 0;
-        while (tooMany - fitting > 1)
-        {
-            var middle = (fitting + tooMany) / 2;
-            (fitting, tooMany) = fits(middle) ? (middle, tooMany) : (fitting, middle);
-        }
-
-        return fitting;
-    }
 
     /// <summary>All candidates keep a job, so that the contract's types and the game's deadline cover them.</summary>
     private static DeviceJob[] AssignWork(

@@ -24,7 +24,6 @@ public class CommandFolderTests
         // Shared code that also serves compare.
         ("IgnoredKeys", "Compare"),
         ("ParetoFigures", "Compare"),
-        ("StageFigures", "Compare"),
     ];
 
     /// <summary>The files that execute runs. Whatever uses one of them can simulate.</summary>

@@ -11,8 +11,11 @@ public class ExperimentLayeringTests
 
     /// <summary>Each subfolder may use only those before it.</summary>
     [Theory]
-    [InlineData("Studies", "Inputs", "Questions", "Grids", "Programs", "Running", "Explaining", "Assumptions")]
-    [InlineData("Reports", "Formatting", "Figures", "Findings", "Answers", "Markup", "Explaining", "Page", "Sections")]
+    [InlineData(
+        "Studies", "Inputs", "Questions", "Grids", "Results", "Programs", "Running", "Explaining", "Assumptions")]
+    [InlineData(
+        "Reports", "Formatting", "Figures", "Findings", "Answers", "Verdicts", "Markup", "Explaining", "Page",
+        "Sections")]
     public void A_subfolder_uses_only_the_subfolders_before_it(string folder, params string[] order)
     {
         var violations = FindViolations(folder, order);
@@ -22,7 +25,8 @@ public class ExperimentLayeringTests
 
     [Fact]
     public void A_wrong_order_is_detected() => Assert.NotEmpty(FindViolations(
-        "Reports", ["Formatting", "Figures", "Findings", "Answers", "Markup", "Explaining", "Sections", "Page"]));
+        "Reports",
+        ["Formatting", "Figures", "Findings", "Answers", "Verdicts", "Markup", "Explaining", "Sections", "Page"]));
 
     [Fact]
     public void No_folder_has_more_than_25_files()

@@ -234,7 +234,7 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
     [Theory]
     [MemberData(nameof(AllCommands))]
     public void Faults_are_listed_with_their_episodes(string command) => Assert.Contains(
-        "Faults: mec-down in episode 1.",
+        "Faults: outage in episode 1.",
         Ask(command, Timed, "compare.delay-episodes=2", "faults=[{kind: mec-down, nodes: [1], to-episode: 1}]"),
         StringComparison.Ordinal);
 

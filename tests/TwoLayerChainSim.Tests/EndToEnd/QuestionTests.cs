@@ -20,7 +20,7 @@ public class QuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             ["5", "10", "20", "40"],
             ResultFolderCheck.Rows(Path.Combine(folder, "figures", "overview.csv")).Select(row => row["devices"]));
         Assert.DoesNotContain("fig5b", File.ReadAllText(Path.Combine(folder, "report.html")));
-        Assert.Contains("The shards apply only to Two-layer and FLchain.", result.Out.ReplaceLineEndings(" "));
+        Assert.Contains("The shards apply only to two-layer and FLchain.", result.Out.ReplaceLineEndings(" "));
         Assert.DoesNotMatch("malicious|malfunction", result.Out);
     }
 

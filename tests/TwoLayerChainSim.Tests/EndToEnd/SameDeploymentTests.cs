@@ -37,7 +37,7 @@ public class SameDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var (plan, folder) = Ask($"plan --sites 4 --devices 16 --compromised 1 --designs {id}");
         var file = $"{folder}/recommended.yaml";
 
-        Assert.Contains("The risk is that of the ledger.", plan);
+        Assert.Contains("This risk covers consensus failure, not model poisoning.", plan);
         Assert.Contains("--compromised 1", File.ReadAllText(file));
         Assert.DoesNotContain("lmuc-committee", File.ReadAllText(file));
         Assert.Matches($"─ {name} [0-9].* {rival} [0-9]|─ {rival} [0-9].* {name} [0-9]", Ask("compare", file).Text);
@@ -129,7 +129,7 @@ public class SameDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             .Text;
 
         Assert.Matches(
-            "^FLchain learned nothing[^.]*\\. The global chain held[^.]*\\. An episode of Two-layer tuned takes", text);
+            "^FLchain learned nothing[^.]*\\. The global chain held[^.]*\\. An episode of two-layer tuned takes", text);
     }
 
     [Fact]

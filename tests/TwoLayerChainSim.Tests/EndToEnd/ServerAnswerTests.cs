@@ -41,7 +41,7 @@ public class ServerAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             Line);
 
         Assert.Contains("Nothing is aggregated without the server at site 5 (F).", reply.Text);
-        Assert.Contains("Faults: slow-device throughout; mec-down at A and F in episodes 2 to 3.", reply.Text);
+        Assert.Contains("Faults: slow devices throughout; outage at A and F in episodes 2 to 3.", reply.Text);
     }
 
     [Fact]
@@ -49,7 +49,7 @@ public class ServerAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         var answer = Ask($"sweep --devices 8 {Timed} --designs blockfl --crashed 25% --axis sites=4,8").Text;
 
-        Assert.Contains("Faults: mec-down at 1 to 2 sites", answer);
+        Assert.Contains("Faults: outage at 1 to 2 sites", answer);
     }
 
     [Theory]

@@ -9,7 +9,7 @@ public class ShortAnswerTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Theory]
     [InlineData("^FLchain takes .* per episode", "compare")]
     [InlineData("^a takes .*; none is faster by more than 1 %", "compare", "--variant", "a:", "--variant", "b:")]
-    [InlineData("^In Two-layer, poisoning", "compare", "--incentive", "none,stackelberg")]
+    [InlineData("^In two-layer, poisoning", "compare", "--incentive", "none,stackelberg")]
     [InlineData(@"^An episode of .* takes [\d.]+ s", "run")]
     [InlineData(@"^Delay per episode is (best with \d+ devices: )?[\d.]+ s",
         "sweep", "--axis", "network.devices-per-mec=2,3")]
@@ -30,8 +30,8 @@ public class ShortAnswerTests(TinyStudy study) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData(@"^Episode 2 of Two-layer took [\d.]+ s", "why", "faults-example", "--episode", "2")]
-    [InlineData("^Episode 1 of Two-layer", "why", "faults-example", "--episode", "1", "--beside", "flchain")]
+    [InlineData(@"^Episode 2 of two-layer took [\d.]+ s", "why", "faults-example", "--episode", "2")]
+    [InlineData("^Episode 1 of two-layer", "why", "faults-example", "--episode", "1", "--beside", "flchain")]
     [InlineData("^No protocol failed in 100 scenarios", "campaign", "--scenarios", "100")]
     public void A_command_without_a_report_has_the_same_shape(string verdict, params string[] arguments) =>
         AssertFitsOneScreen(verdict, InProcessCli.RunAsTyped(arguments));

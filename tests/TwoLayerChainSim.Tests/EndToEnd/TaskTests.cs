@@ -26,8 +26,8 @@ public class TaskTests(TinyStudy study) : IClassFixture<TinyStudy>
         var advice = Path.Combine(folder, "recommended.yaml");
 
         Assert.Contains($"Two-layer {times[1]} {times[2]}", Execute("run", advice).Text);
-        Assert.Contains($"task 0 (100 kB) in Two-layer takes {times[1]}", Ask("why", advice));
-        Assert.Contains($"task 1 (1 MB) in Two-layer takes {times[2]}", Ask("why", advice, "--task", "1"));
+        Assert.Contains($"task 0 (100 kB) in two-layer takes {times[1]}", Ask("why", advice));
+        Assert.Contains($"task 1 (1 MB) in two-layer takes {times[2]}", Ask("why", advice, "--task", "1"));
         Assert.Equal(
             ["one chain for all", "a chain per task"],
             ResultFolderCheck.Rows(Path.Combine(folder, "layouts.csv")).Select(row => row["layout"]).Distinct());

@@ -33,12 +33,12 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
     [InlineData("What does a blockchain cost", "a server with the same protections .* Central robust falls to")]
     [InlineData("How many of my sites", "With 4 validators, .* Tolerated .* 1 compromised site cannot break")]
     [InlineData("What do several rounds", "Delay per episode is best with global chain exchange interval 5")]
-    [InlineData("How many shards do I need", "break one .* An episode of Two-layer takes .* It would take")]
+    [InlineData("How many shards do I need", "break one .* An episode of two-layer takes .* It would take")]
     [InlineData("How many transactions", "carries 2,000 transactions/s.* overload.*Fabric's peak")]
     [InlineData("How much disk", "of storage, .* of traffic and .* per 1,000 episodes.* idle servers.* episodes 2")]
     [InlineData("Which sites of my backhaul", @"Worst link to lose: .* site \d \(Graz\) catches up in")]
     [InlineData("How do I get curves", "Two-layer, FLchain and BlockFL .* non-IID data from")]
-    [InlineData("Is federated learning worth it", "if each site learns alone, .* J more than Central server")]
+    [InlineData("Is federated learning worth it", "if each site learns alone, .* J more than the central server")]
     [InlineData("What does each device", "An attacker earns .* A budget of 1 hires .* enough budget hires")]
     [InlineData("When do reputations", "Reputations keep out .* At a threshold of 0")]
     [InlineData("How do I keep free riders", "Paying only for fresh work")]
@@ -58,7 +58,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
 
         Assert.Equal(0, answer.ExitCode);
         Assert.Matches(
-            @"Time to an accuracy of 0.8 \(median\): .* s, then .* s, then Two-layer \d+ s.* traces of phones.csv",
+            @"Time to an accuracy of 0.8 \(median\): .* s, then .* s, then two-layer \d+ s.* traces of phones.csv",
             Regex.Replace(answer.Out, @"\s+", " "));
     }
 

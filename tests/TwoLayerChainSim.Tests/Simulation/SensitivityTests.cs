@@ -35,6 +35,7 @@ public class SensitivityTests
         ["plan.model-size"] = "is part of an operator's question; see OperatorPlanTests",
         ["plan.runs"] = "says when it gives up",
         ["plan.confirm"] = "says when it stops; see PlanOptionTests",
+        ["compare.answer"] = "chooses the verdict; see PaperVerdictTests",
         ["compare.edge"] = "chooses the environment of the compared runs; see WhatIfTests",
         ["compare.defence"] = "says which checks the compared schemes have; see ComparisonTermsTests",
         ["stress.suite"] = "chooses the study of stress; see AttackSuiteTests",

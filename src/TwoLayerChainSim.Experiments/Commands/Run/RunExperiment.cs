@@ -80,7 +80,7 @@ internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scen
                 probed, summary, table.Score, legend));
             var curves = ComparisonReport.BuildCurves(table, summary, legend, ComparisonFigures.GetLabels(table.Score));
 
-            // More episodes do not mend a model that each episode ruins.
+            // More episodes do not fix a model that each episode ruins.
             var unsettled = point?.FindCause() == FailureCause.HugeUpdate
                 ? null
                 : UnsettledTraining.Find(new LearningCurves(results.Runs, summary, table.Score).Read(results.Runs));

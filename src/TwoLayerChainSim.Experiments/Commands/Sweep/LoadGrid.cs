@@ -7,7 +7,7 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Commands.Sweep;
 
 /// <summary>One point of a <see cref="LoadGrid"/>.</summary>
-internal sealed class LoadPoint(PlannedRun run, SweptPoints points)
+internal sealed class LoadPoint(PlannedRun run, ResultGrid grid)
 {
     public RunKey Key => run.Key;
 
@@ -18,7 +18,7 @@ internal sealed class LoadPoint(PlannedRun run, SweptPoints points)
     /// <summary>The arriving transactions per second.</summary>
     public double Offered => Scenario.Settings.World.Transactions.Total;
 
-    public bool HasWorked => points.HasWorked(Key);
+    public bool HasWorked => grid.HasWorked(Key);
 
     /// <summary>True if any replication was overloaded.</summary>
     public bool IsOverloaded => HasWorked && Collect(LoadMetrics.TransactionsOverloaded)?.Mean > 0;
@@ -28,7 +28,7 @@ internal sealed class LoadPoint(PlannedRun run, SweptPoints points)
     /// <summary>The metric of an episode. Unequal tasks have no common mean, so that of the largest counts.</summary>
     public Metric EpisodeMetric => Scenario.Settings.World.Load.HasUnequalTasks ? Metrics.Delay : LoadMetrics.MeanDelay;
 
-    public DesignResult? Collect(Metric metric) => points.Collect(Key, metric);
+    public DesignResult? Collect(Metric metric) => grid.Collect(Key, metric);
 }
 
 /// <summary>The points of a sweep or a comparison that asks which shards carry a load of transactions.</summary>
@@ -43,16 +43,15 @@ internal sealed record LoadGrid(LoadPoint[] Points, string[] OtherAxes, Metric S
         .GroupBy(point => (point.Offered, Swept.GetPoint(point.Key, OtherAxes)), (_, same) => same.ToArray());
 
     /// <summary>Returns null if no point has a total load, or if the user has chosen the metrics.</summary>
-    public static LoadGrid? Find(SweepStudy study, MetricTable table)
+    public static LoadGrid? Find(SweepStudy study, SweptGrid swept, ResultGrid grid, MetricTable table)
     {
         if (!study.Scenario.Settings.Sweep.Metrics.IsEmpty || !table.GetRows(LoadMetrics.TransactionsCommitted).Any())
         {
             return null;
         }
 
-        PlannedRun[] runs = [.. study.Runs.Where(run => !run.IsAside).DistinctBy(run => run.Key.Point)];
-        var swept = new SweptPoints(runs.Select(run => run.Key), table.Rows);
-        var points = runs.Select(run => new LoadPoint(run, swept)).OrderBy(point => (point.Offered, point.Shards));
+        var points = swept.Planned.Select(run => new LoadPoint(run, grid))
+            .OrderBy(point => (point.Offered, point.Shards));
         var others =
             from axis in study.Axes
             let key = Flag.GetKey(axis.Key)

@@ -31,7 +31,7 @@ internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scena
         (StudyFacts.FormatConfig(recorded, study.ConfigComments, prepared.Runs), recorded.Configuration);
 
     public override StudyAnalysis Analyse(StudyResults results) => new((table, rows) =>
-        BuildContent(table, new LearningCurves(results.Runs, rows, table.Score)))
+        BuildContent(results, table, new LearningCurves(results.Runs, rows, table.Score)))
     {
         // The tables for programs keep the units of the result files, and only the metrics that were named.
         BuildTables = content => content.Tables.With(OutcomeTables.FromFigures(content.Figures) with
@@ -50,23 +50,24 @@ internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scena
             .OrderBy(figure => OpeningMetrics.Length > 0 && figure.Y.Column != Metrics.Delay.Name);
     }
 
-    private ReportContent BuildContent(MetricTable table, LearningCurves curves)
+    private ReportContent BuildContent(StudyResults results, MetricTable all, LearningCurves curves)
     {
-        string[] axes = [.. study.Axes.Select(axis => axis.Key)];
+        var swept = new SweptGrid(Runs, study.Axes.Select(axis => axis.Key), Legend);
+        var bySuffix = results.Runs.ToLookup(run => run.ControlSuffix);
+        var blockchains = results.Ledgers.Rows.Select(row => row.Run.Scheme).ToHashSet();
+        ResultGrid Fill(string suffix) => swept.Fill(bySuffix[suffix], all, blockchains);
+
         PlannedRun[] runs = [.. Runs.Where(run => !run.IsAside)];
-        var controls = Runs.Where(run => run.IsAside).Select(run => run.Key).ToHashSet();
-        var isControl = table.Rows.ToLookup(row => controls.Contains(row.Run));
-        table = new MetricTable(table.SweptKeys, isControl[false]) { Score = table.Score };
-        var labels = new SweepLabels(runs, Legend);
+        var own = runs.Select(run => run.Key).ToHashSet();
+        var table = new MetricTable(all.SweptKeys, all.Rows.Where(row => own.Contains(row.Run))) { Score = all.Score };
+        var (axes, labels, grid) = (swept.Keys, swept.Labels, Fill(suffix: string.Empty));
         var variesAttack = study.Axes.SelectMany(axis => axis.Keys)
             .Any(key => Flag.GetKey(key).StartsWith("attacks.", StringComparison.Ordinal));
-        var report = new SweepReport(table, axes, runs.Select(run => run.Key), labels)
+        var report = new SweepReport(swept, grid, table, curves)
         {
-            Curves = curves,
-            ControlRows = isControl[true],
-            IsComparison = study.IsComparison,
+            Unchecked = Fill(AddedCheck.Suffix),
             Validators = Validators,
-            Asked = Scenario.Settings.Sweep.Metrics.IsEmpty ? [] : study.DrawnMetrics,
+            Asked = Scenario.Settings.Sweep.Metrics.IsEmpty ? [] : [.. study.DrawnMetrics],
             OpensWithScore = variesAttack && Scenario.Settings.Sweep.Metrics.IsEmpty,
         };
         var designs = Runs.Select(run => run.Scenario).Distinct().Select(DesignNames.Identify).Distinct().ToArray();
@@ -76,16 +77,16 @@ internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scena
                 .Replace(LearningScore.Plain.Metric, table.Score.Metric)
             : study.DrawnMetrics;
         var asksForBudgets = axes.Contains(Flag.Budget.Key) && Scenario.Settings.Sweep.Metrics.IsEmpty;
-        var content = !asksForBudgets && LoadGrid.Find(study, table) is { } loads
+        var content = !asksForBudgets && LoadGrid.Find(study, swept, grid, table) is { } loads
             ? new LoadGridAnswer(loads, labels).Build()
             : report.Build(metrics, metric => AskedMetrics.GetReported(metric, table));
         if (asksForBudgets)
         {
-            var points = new SweptPoints(runs.Select(run => run.Key), table.Rows);
-            content = new BudgetAnswer(points, axes, table.Score.Metric, labels).Extend(content);
+            content = new BudgetAnswer(swept, grid, table.Score.Metric).Extend(content);
         }
 
         return content
+            .With(PublicNetworkText.List(grid, Fill(PublicNetwork.Suffix).Points))
             .With(ThresholdCaveats.List(runs, table, axes))
             .With(StudyFinding.From("design", Importance.Setup, design))
             .With(StudyFinding.From("rounding", Importance.Setup, labels.DescribeRounding()))

@@ -40,12 +40,14 @@ internal sealed class SweepStudy
 
     /// <summary>Creates the sweep of a comparison, whose scenario already has the axes.</summary>
     /// <param name="control">The study of <see cref="AddedCheck"/>; null for none.</param>
-    public SweepStudy(ResolvedScenario scenario, Study grid, Study? control)
+    /// <param name="inPublic">The study of <see cref="PublicNetwork"/>; null for none.</param>
+    public SweepStudy(ResolvedScenario scenario, Study grid, Study? control, Study? inPublic)
     {
         (Scenario, Axes, IsComparison, ConfigComments) = (scenario, grid.Axes, true, string.Empty);
         DrawnMetrics = AskedMetrics.Resolve(scenario);
         var controls = DrawnMetrics.Any(LearningScore.IsScore) ? control?.PlanRuns() : null;
-        Runs = [.. grid.SkipNeedlessTraining(DrawnMetrics).PlanRuns(), .. controls ?? []];
+        var repeats = DrawnMetrics.Contains(Metrics.Delay) ? inPublic?.PlanRuns() : null;
+        Runs = [.. grid.SkipNeedlessTraining(DrawnMetrics).PlanRuns(), .. controls ?? [], .. repeats ?? []];
     }
 
     public bool IsComparison { get; }

@@ -32,8 +32,8 @@ internal sealed class ValidatorTradeOff
         study.Axes.Any(axis => axis.Key == Flag.Validators.Key) ? new(study.Runs.Where(run => !run.IsAside)) : null;
 
     /// <summary>Identifies the points that differ only in their validators.</summary>
-    public static string Locate(RunKey point) =>
-        PointStatuses.Locate(point.Scheme, [.. point.Swept.Where(swept => swept.Key != Flag.Validators.Key)]);
+    public static string Locate(RunKey point, string? design = null) =>
+        PointStatuses.Locate(design ?? point.Scheme, point.Swept.Where(swept => swept.Key != Flag.Validators.Key));
 
     public ScenarioSettings GetSettings(RunKey point) => _runs[point.Point].Scenario.Settings;
 
@@ -41,7 +41,7 @@ internal sealed class ValidatorTradeOff
     public bool HasValidators(RunKey point) => SchemeCatalog.Find(GetSettings(point).Scheme).Reads(Flag.Validators.Key);
 
     /// <summary>Returns whether a point has the same runs with every number of validators.</summary>
-    public bool IsIndependent(RunKey point) => _independent.Contains(Locate(point));
+    public bool IsIndependent(PlannedRun run) => _independent.Contains(Locate(run.Key, run.Design));
 
     /// <summary>Returns the validators of a point's smallest shard; null if its sites do not vote.</summary>
     public int? CountValidators(RunKey point) => FindVote(point)?.Members;

@@ -33,6 +33,9 @@ internal static class MetricRanking
            select new DesignResult(design.Key.Id, design.ToDictionary(), design.Key.Status),
     ];
 
+    /// <summary>Returns whether a metric is a cost, which misleads when a design has failed.</summary>
+    public static bool IsVoidedByFailure(Metric metric) => metric.Unit is "s" or "B" or "J";
+
     /// <summary>Returns the scale of a metric. One without a better direction has its lowest value first.</summary>
     public static RankingScale GetScale(Metric metric) => new(IsLessBetter(metric) ?? true, metric.IsShare);
 

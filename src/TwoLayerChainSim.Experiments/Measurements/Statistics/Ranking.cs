@@ -6,6 +6,9 @@ internal sealed record DesignResult(string Id, IReadOnlyDictionary<int, double> 
 {
     public double Mean { get; } = Values.Values.Average();
 
+    /// <summary>Returns the result for a comparison by values alone, which recommends nothing.</summary>
+    public DesignResult IgnoreStatus() => this with { Status = DesignStatus.Worked };
+
     /// <summary>Returns the result without the replications for which the condition is false.</summary>
     public DesignResult Only(Func<int, bool> isKept) =>
         new(Id, Values.Where(run => isKept(run.Key)).ToDictionary(), Status);
@@ -76,6 +79,9 @@ internal sealed class Ranking
     /// <summary>Returns the gap between the means of two designs that the model's own error can explain.</summary>
     public Func<string, string, double>? BoundModelError { get; init; }
 
+    /// <summary>True if the interval of the difference, in the metric's unit, must exclude 0 as well.</summary>
+    public bool TestsDifference { get; init; }
+
     public int Replications => Designs[0].Values.Count;
 
     /// <summary>The id of the design that is better than every other one; null if there is none.</summary>
@@ -100,10 +106,6 @@ internal sealed class Ranking
         }
     }
 
-    /// <summary>Orders results by their means alone, for a statement that recommends none of them.</summary>
-    public static Ranking OfMeans(IEnumerable<DesignResult> results, RankingScale scale, int comparisons) =>
-        new(results.Select(result => result with { Status = DesignStatus.Worked }), scale, comparisons);
-
     public DesignResult Find(string id) => Designs.First(design => design.Id == id);
 
     public DesignResult FindBestOther(string id) => Designs.First(design => design.Id != id);
@@ -113,6 +115,7 @@ internal sealed class Ranking
         new(Designs.Select(design => design.Only(number => number < replications)), _scale, Comparisons, _margin)
         {
             BoundModelError = BoundModelError,
+            TestsDifference = TestsDifference,
         };
 
     public bool IsBetter(string id, string otherId) => Compare(id, otherId) == Standing.Better;
@@ -138,14 +141,16 @@ internal sealed class Ranking
 
         var lead = ComputeLead(id, otherId);
         var estimate = EstimateLead(id, otherId);
+        var difference = CompareValues(id, otherId).Difference;
 
         // Shares are discrete, so a few equal leads can be chance. Other values repeat only if nothing is random.
-        var isChance = _scale.IsShare && estimate.Mean != 0 && CompareValues(id, otherId).Difference.Low is null;
+        var isChance = _scale.IsShare && estimate.Mean != 0 && difference.Low is null;
+        var mayBeZero = TestsDifference && difference.Low <= 0 && difference.High >= 0;
         return estimate switch
         {
             _ when isChance || IsWithinModelError(id, otherId) => Standing.Unconfirmed,
-            { Low: > 0 } when lead > _margin => Standing.Better,
-            { High: < 0 } when lead < -_margin => Standing.Worse,
+            { Low: > 0 } when lead > _margin && !mayBeZero => Standing.Better,
+            { High: < 0 } when lead < -_margin && !mayBeZero => Standing.Worse,
             _ when estimate.Low >= -_margin && estimate.High <= _margin => Standing.Same,
             _ => Standing.Unconfirmed,
         };

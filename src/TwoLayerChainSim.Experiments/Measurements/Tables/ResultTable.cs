@@ -52,6 +52,9 @@ public sealed record ResultTable(
     /// <summary>The number of last columns that a short answer omits before it wraps a name.</summary>
     internal int OptionalColumns { get; init; }
 
+    /// <summary>The headings and cells of an answer's table that have another, released form in table.csv.</summary>
+    internal ImmutableArray<(string Shown, string Stored)> CsvWords { get; init; } = [];
+
     /// <summary>Creates a table with one row for each object.</summary>
     /// <typeparam name="TRow">The type of these objects.</typeparam>
     /// <param name="title">A few words that describe the contents.</param>
@@ -66,6 +69,18 @@ public sealed record ResultTable(
         using var text = new MemoryStream();
         WriteCsv(text);
         return Encoding.UTF8.GetString(text.GetBuffer(), 0, (int)text.Length);
+    }
+
+    /// <summary>Replaces the texts of the headings and cells.</summary>
+    internal ResultTable MapTexts(Func<string, string> map)
+    {
+        ResultCell MapCell(ResultCell cell) => cell.Text is { } text ? map(text) : cell;
+        return this with
+        {
+            Columns = [.. Columns.Select(column => column with { Name = map(column.Name) })],
+            Rows = [.. Rows.Select(row => row.Select(MapCell).ToImmutableArray())],
+            CsvWords = [.. CsvWords.Select(word => (map(word.Shown), map(word.Stored)))],
+        };
     }
 
     /// <summary>Returns the table with those of some columns that it has first, and the others after them.</summary>

@@ -195,11 +195,11 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
 
     public StudyAnswer Reword(Vocabulary vocabulary) => this with
     {
-        Question = vocabulary.Reword(Question),
+        Question = vocabulary.RewordSentences(Question),
         Blocks = [.. Blocks.Select(block => block.Reword(vocabulary))],
         Sections = [.. Sections.Select(section => section.Reword(vocabulary))],
-        Verdict = vocabulary.Reword(Verdict),
-        Explanation = [.. Explanation.Select(vocabulary.Reword)],
+        Verdict = vocabulary.RewordSentences(Verdict),
+        Explanation = [.. Explanation.Select(vocabulary.RewordSentences)],
         Table = Table is null ? null : vocabulary.Reword(Table),
         Findings = [.. Findings.Select(finding => finding.Reword(vocabulary))],
     };

@@ -8,6 +8,9 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <param name="Text">The mean, or the reason why there is none.</param>
 internal sealed record ValueCell(string[] Row, string Column, string Text)
 {
+    /// <summary>True if the cell's column comes last, and a narrow terminal omits it.</summary>
+    public bool IsOptional { get; init; }
+
     /// <summary>The mean with its confidence interval, if it has one.</summary>
     public string FullText { get; private init; } = Text;
 
@@ -19,7 +22,7 @@ internal sealed record ValueCell(string[] Row, string Column, string Text)
             return new(row, column, CurveTable.Missing);
         }
 
-        var isVoided = result.Status.HasFailed() && Swept.IsVoidedByFailure(metric);
+        var isVoided = result.Status.HasFailed() && MetricRanking.IsVoidedByFailure(metric);
         if (isVoided && result.Status == DesignStatus.Stopped)
         {
             return new(row, column, result.Status.ToWords());
@@ -36,6 +39,15 @@ internal sealed record ValueCell(string[] Row, string Column, string Text)
         var hasInterval = estimate.HalfWidth > 1e-4 * Math.Abs(estimate.Mean.Value);
         return hasInterval ? cell with { FullText = EstimateText.Format(estimate) } : cell;
     }
+
+    /// <summary>Formats a mean. A time says if its design failed, and a stopped design has none.</summary>
+    public static string? FormatResult(DesignResult? design, string unit) => design?.Status switch
+    {
+        _ when unit != "s" => ReadableUnit.Format(design?.Mean, unit),
+        DesignStatus.Stopped => design.Status.ToWords(),
+        > DesignStatus.Worked => $"{ReadableUnit.Format(design.Mean, unit)} ({design.Status.ToWords()})",
+        _ => ReadableUnit.Format(design?.Mean, unit),
+    };
 
     public ValueCell WithoutInterval() => this with { FullText = Text };
 }
@@ -59,7 +71,7 @@ internal static class ValueTable
 
         ResultTable LayOut(string caption, Func<ValueCell, string> getText)
         {
-            string[] columns = [.. cells.Select(cell => cell.Column).Distinct()];
+            string[] columns = [.. cells.OrderBy(cell => cell.IsOptional).Select(cell => cell.Column).Distinct()];
             var rows =
                 from row in cells.GroupBy(cell => string.Join('\n', cell.Row))
                 let texts = row.ToLookup(cell => cell.Column, getText)
@@ -69,12 +81,13 @@ internal static class ValueTable
             {
                 KeyColumns = headings.Length,
                 ListsAskedValues = true,
+                OptionalColumns = cells.Where(cell => cell.IsOptional).DistinctBy(cell => cell.Column).Count(),
             };
         }
     }
 
     /// <summary>Measures a table whose headings wrap after each word.</summary>
-    private static int MeasureWidth(ResultTable table) => table.Columns.Index().Sum(column =>
+    private static int MeasureWidth(ResultTable table) => table.Columns[..^table.OptionalColumns].Index().Sum(column =>
     {
         var texts = table.Rows.Select(row => $"{row[column.Index]}").Concat(column.Item.Name.Split(' '));
         return texts.Max(text => text.Length) + ColumnSpacing;

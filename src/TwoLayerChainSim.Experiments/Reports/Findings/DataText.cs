@@ -59,7 +59,7 @@ internal static class DataText
         var data = learning.Profile;
         if (score == LearningScore.Plain)
         {
-            return "The classes are unequal: always answering the commonest has an accuracy of "
+            return "The classes are unequal: always answering the most common has an accuracy of "
                 + $"{data.CommonestShare:0.###}.";
         }
 

@@ -100,7 +100,7 @@ internal static class FaultTimeline
             ? "stopped"
             : EstimateText.Seconds(phase.Average(one => one.Seconds));
         Column<List<Episode>>[] ofFaults =
-            [new("Faults", phase => phase[0].Faults.Length > 0 ? phase[0].Faults : "none")];
+            [new("Faults", phase => phase[0].Faults.Length > 0 ? NameKinds(phase[0].Faults) : FaultWords.None)];
         var table = ResultTable.Of<List<Episode>>(
             "answer",
             $"Episodes, mean of {Phrases.Count([means.Finished], "replication")}",
@@ -111,6 +111,7 @@ internal static class FaultTimeline
                 new("Stall", phase => phase[0].HasStalled ? "yes" : "no"),
             ],
             phases);
+        table = table with { CsvWords = [.. phases.Select(phase => (NameKinds(phase[0].Faults), phase[0].Faults))] };
         var stalled = phases.Where(phase => phase[0].HasStalled).ToArray();
         var episodes = stalled is [[_]] ? "episode" : "episodes";
         var runs = means.Finished > 1 ? " of at least one replication" : "";
@@ -152,7 +153,8 @@ internal static class FaultTimeline
             places = $" at {Phrases.Count(counts, "site")}{places}";
         }
 
-        return kind.Key + places + (missed == 0 ? "" : $" (in {runs.Length - missed} of {runs.Length} runs)");
+        var share = missed == 0 ? "" : $" (in {runs.Length - missed} of {runs.Length} runs)";
+        return FaultWords.NameKind(kind.Key) + places + share;
     }
 
     /// <summary>Gives the number of a parallel link with its rate, because that number is not the file's row.</summary>
@@ -197,6 +199,8 @@ internal static class FaultTimeline
             ? runs.Any(run => run.Includes(episode))
             : fault.Includes(episode) && ToSeconds(fault.Window.Start) < end && start < ToSeconds(fault.Window.End);
     }
+
+    private static string NameKinds(string kinds) => string.Join(", ", kinds.Split(", ").Select(FaultWords.NameKind));
 
     private static string FormatNumbers(List<Episode> phase) =>
         Phrases.FormatRange(phase.Select(episode => (double)episode.Number));

@@ -1,5 +1,7 @@
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Scenario.Environments;
 using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.World;
 using static System.FormattableString;
 
@@ -53,5 +55,43 @@ internal static class LinkText
         var rated = Invariant($"{network}, whose slowest rated link has {rates.Min() / 1e6:#,0.###} Mbit/s");
         var links = unratedLinks == 1 ? "link" : "links";
         return unratedLinks == 0 ? rated : $"{rated}; {assumedRate} for its {unratedLinks} unrated {links}";
+    }
+
+    /// <summary>Names the services in a measured environment that an ordinary app lacks; null for none.</summary>
+    public static string? DescribeServices(IEnumerable<ObservedPoint> points)
+    {
+        var mobile = points.Where(
+            point => point.Settings.Environment != EnvironmentCatalog.Feng2022.Name && !point.Settings.World.IsWired);
+        List<string> services = [];
+        if (mobile.Any(point => point.Settings.World.Radio.Downlink == DownlinkMode.Multicast))
+        {
+            services.Add("cells with multicast");
+        }
+
+        ObservedPoint[] direct =
+        [
+            .. mobile.Where(point => point.Settings.World.D2d.Enabled && point.Scheme.Reads("d2d.enabled"))
+                .Where(point => point.D2dShare is not null),
+        ];
+        if (direct.Length > 0)
+        {
+            services.Add(DescribeD2d(direct));
+        }
+
+        return services.Count > 0 ? string.Join("; ", services) : null;
+    }
+
+    private static string DescribeD2d(ObservedPoint[] points)
+    {
+        var percentages = points.Select(point => 100 * point.D2dShare!.Value);
+        var hadChoice = points.All(point => point.Settings.World.DevicesPerMec > 1
+            && point.Run.Scenario["d2d.link-choice"].Value.Text == "faster");
+        return percentages.Max() switch
+        {
+            0 when hadChoice => "D2D unused (base station faster)",
+            0 => "D2D unused",
+            < 1 => "under 1 % of radio bytes by D2D",
+            _ => $"{Phrases.FormatRange(percentages, "0")} % of radio bytes by D2D",
+        };
     }
 }

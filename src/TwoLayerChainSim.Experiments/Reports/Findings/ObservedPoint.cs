@@ -23,6 +23,9 @@ internal sealed record ObservedPoint(string Label, PlannedRun Run, ImmutableArra
     /// <summary>True if a ledger failed in every run, which may have kept updates from being processed.</summary>
     public bool HasStalled { get; init; }
 
+    /// <summary>The mean share of the bytes by radio that D2D carried; null if no run measured it.</summary>
+    public double? D2dShare { get; init; }
+
     public DesignStatus Status { get; init; }
 
     /// <summary>For each run, the share of malicious devices, whether or not they were selected to train.</summary>
@@ -152,6 +155,7 @@ internal sealed record ObservedPoint(string Label, PlannedRun Run, ImmutableArra
                select new ObservedPoint(legend.Label(point.Key.Scheme), point, [.. counts])
                {
                    Status = statuses?[point.Key] ?? DesignStatus.Worked,
+                   D2dShare = runs.Average(result => TrafficMetrics.ComputeD2dShare(result.Measurements)),
                    HasStalled = runs.All(result => result.Ledgers.Any(ledger => ledger.Problem is not null)),
                },
         ];

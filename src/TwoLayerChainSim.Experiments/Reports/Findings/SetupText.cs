@@ -57,7 +57,7 @@ internal static class SetupText
             new(DescribeMasking(points.RemoveAll(point => point.Settings.IsBaseline))),
             DescribeLinks(scenarios),
             new(DescribeServer(scenarios)),
-            new(DescribeServices(points.Select(point => point.Settings))),
+            new(LinkText.DescribeServices(points)),
             new(SiteDistances.DescribeDelays(scenarios)),
             .. attackers.DefaultIfEmpty(new Clause(NoAttackers) { Brief = null }),
         ];
@@ -178,47 +178,12 @@ internal static class SetupText
         return speeds[0] == speeds[^1] ? speeds[0] : $"{speeds[0]} to {speeds[^1]}";
     }
 
-    /// <summary>Names the services in a measured environment that an ordinary app lacks; null for none.</summary>
-    private static string? DescribeServices(IEnumerable<ScenarioSettings> points)
-    {
-        var mobile = points.Where(one => one.Environment != EnvironmentCatalog.Feng2022.Name && !one.World.IsWired);
-        var hasMulticast = mobile.Any(one => one.World.Radio.Downlink == DownlinkMode.Multicast);
-        var hasD2d = mobile.Any(one => one.World.D2d.Enabled && SchemeCatalog.Find(one.Scheme).Reads("d2d.enabled"));
-        return (hasMulticast, hasD2d) switch
-        {
-            (true, true) => "cells with multicast and D2D",
-            (true, false) => "cells with multicast",
-            (false, true) => "cells with D2D",
-            _ => null,
-        };
-    }
-
     /// <summary>Lists the values that a command set in place of the scenario's; empty if there are none.</summary>
     public static string DescribeAdditions(ImmutableArray<ObservedPoint> points)
     {
         ObservedPoint[] ListSetBy(string setting, string key) =>
             [.. points.Where(point => point.Run.Scenario[key].Origin == new ValueOrigin(setting))];
         var clauses = new List<string>();
-        List<string> unpublished = [];
-        ObservedPoint[] filtered = [.. ListSetBy("compare.defence", "aggregation.check").Where(HasCommonCheck)];
-        if (filtered.Length > 0)
-        {
-            var isEveryOther = filtered.DistinctBy(point => point.Label).Count() > 2
-                && points.All(point => filtered.Contains(point) || point.Settings.UsesValidationSets);
-            var designs = isEveryOther ? "all other designs" : JoinFirst(filtered.Select(point => point.Label));
-            unpublished.Add($"two-layer's update check to {designs}");
-        }
-
-        if (JoinFirst(points.Where(SendsMeansByDefault).Select(point => point.Label)) is [_, ..] averaging)
-        {
-            unpublished.Add($"our choice of one mean per site to {averaging}");
-        }
-
-        if (unpublished.Count > 0)
-        {
-            clauses.Add($"{string.Join(", and ", unpublished)} (off with --as-published)");
-        }
-
         if (ListSetBy("compare.partition", "learning.partition").Any(point => point.Run.Trains))
         {
             clauses.Add("non-IID data (off with compare.partition=iid)");
@@ -229,7 +194,8 @@ internal static class SetupText
             clauses.Add($"{moved.Settings.Environment} (off with compare.edge=feng2022)");
         }
 
-        List<string> sentences = [];
+        ObservedPoint[] filtered = [.. ListSetBy("compare.defence", "aggregation.check").Where(HasCommonCheck)];
+        List<string> sentences = [.. DescribeUnpublished(points, filtered)];
         if (clauses.Count > 0)
         {
             sentences.Add($"Added: {string.Join("; ", clauses)}.");
@@ -242,6 +208,25 @@ internal static class SetupText
         }
 
         return string.Join(' ', sentences);
+    }
+
+    /// <summary>Returns a sentence on what <c>--as-published</c> would switch off; none if nothing.</summary>
+    /// <param name="filtered">The points with an added update check.</param>
+    private static string[] DescribeUnpublished(ImmutableArray<ObservedPoint> points, ObservedPoint[] filtered)
+    {
+        const string Means = "Unlike in the paper, each site of two-layer sends one averaged update";
+        const string Off = "off with --as-published";
+        var hasMeans = points.Any(SendsMeansByDefault);
+        if (filtered.Length == 0)
+        {
+            return hasMeans ? [$"{Means} ({Off})."] : [];
+        }
+
+        var isEveryOther = filtered.DistinctBy(point => point.Label).Count() > 2
+            && points.All(point => filtered.Contains(point) || point.Settings.UsesValidationSets);
+        var designs = isEveryOther ? "all other designs" : JoinFirst(filtered.Select(point => point.Label));
+        var check = $"Added: two-layer's update check to {designs}";
+        return [hasMeans ? $"{check}. {Means} (both {Off})." : $"{check} ({Off})."];
     }
 
     /// <summary>Returns whether two-layer sends means where the paper sends updates, and nobody chose that.</summary>

@@ -41,5 +41,5 @@ internal record StudyFinding
         texts.Where(text => text.Length > 0).Select(text => new StudyFinding(id, importance, text));
 
     public StudyFinding Reword(Vocabulary vocabulary) =>
-        this with { Text = vocabulary.Reword(Text), Brief = vocabulary.Reword(Brief) };
+        this with { Text = vocabulary.RewordSentences(Text), Brief = vocabulary.RewordSentences(Brief) };
 }

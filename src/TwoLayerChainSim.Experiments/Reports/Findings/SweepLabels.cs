@@ -13,6 +13,7 @@ namespace TwoLayerChainSim.Experiments.Reports;
 internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
 {
     private const string DevicesKey = "network.devices-per-mec";
+    private const string FaultsKey = "faults";
 
     /// <summary>The keys whose words are names, besides those of protocols.</summary>
     private static readonly string[] KeysOfNames = ["environment", "aggregation.rule"];
@@ -28,6 +29,9 @@ internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
         runs.Take(1).SelectMany(run => run.Key.Swept).Count(swept => IsProtocol(swept.Key));
 
     private readonly Axis[] _axes = [.. runs.Select(run => run.Axes).Distinct().SelectMany(axes => axes)];
+
+    /// <summary>The words for each label of an axis of faults.</summary>
+    private readonly Dictionary<string, string> _faults = NameFaults(runs);
 
     public Legend Legend => legend;
 
@@ -70,6 +74,23 @@ internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
         return number is null ? FormatWord(axis, value) : FormatQuantity(number.Value / unit.Size, unit.Symbol);
     }
 
+    /// <summary>Returns the displayed form of a word in the result files.</summary>
+    public string FormatWord(string axis, string word)
+    {
+        if (axis == FaultsKey)
+        {
+            return _faults.GetValueOrDefault(word, word);
+        }
+
+        return IsProtocol(axis) ? ConsensusCatalog.Find(word).Label : word;
+    }
+
+    /// <summary>Pairs the words for faults with their labels in table.csv.</summary>
+    /// <param name="columnAxis">The axis whose values are headings, if there is one.</param>
+    public IEnumerable<(string Shown, string Stored)> ListCsvWords(string? columnAxis = null) => columnAxis == FaultsKey
+        ? _faults.Select(fault => (Describe(FaultsKey, fault.Value), $"{FaultsKey} {fault.Key}"))
+        : _faults.Select(fault => (fault.Value, fault.Key));
+
     /// <summary>Names a run's value on an axis, such as "backbone rate 1 Gbit/s" or "12 clients".</summary>
     public string Describe(RunKey run, string axis) => Describe(axis, FormatValue(run, axis));
 
@@ -83,6 +104,11 @@ internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
         if (axis == Scheme || isOnlyProtocol || KeysOfNames.Contains(axis))
         {
             return value;
+        }
+
+        if (axis == FaultsKey)
+        {
+            return value == FaultWords.None ? "no fault" : value;
         }
 
         if (Flag.IsAmount(axis))
@@ -126,8 +152,7 @@ internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
                 HasLastColumn = axis != DevicesKey && NameDrawnColumn(axis) != axis,
                 Title = Phrases.Capitalise(ShowsPercent(axis) ? $"{Name(axis)} (%)" : Name(axis)),
                 Unit = ShowsPercent(axis) ? figure.X.Unit : xUnit.Symbol,
-                Labels =
-                    IsProtocol(axis) ? [.. figure.X.Names.Select(word => FormatWord(axis, word))] : figure.X.Labels,
+                Labels = axis == Scheme ? figure.X.Labels : [.. figure.X.Names.Select(word => FormatWord(axis, word))],
             },
             Y = figure.Y with { Title = TitleSummary(metric), Unit = yUnit.Symbol },
             Curves =
@@ -151,8 +176,14 @@ internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
     private static bool IsProtocol(string axis) =>
         SchemeCatalog.Entries.Any(scheme => scheme.Committees.Any(committee => committee.Consensus == axis));
 
-    private static string FormatWord(string axis, string word) =>
-        IsProtocol(axis) ? ConsensusCatalog.Find(word).Label : word;
+    /// <remarks>Faults that differ only in their names get numbers, so that no two rows of a table merge.</remarks>
+    private static Dictionary<string, string> NameFaults(IEnumerable<PlannedRun> runs) => (
+        from run in runs.DistinctBy(run => GetValue(run.Key, FaultsKey))
+        let label = GetValue(run.Key, FaultsKey)
+        where label.Length > 0
+        group label by FaultWords.Describe(run.Scenario.Settings.Faults) into same
+        from label in same.Index()
+        select (label.Item, label.Index == 0 ? same.Key : $"{same.Key}, no. {label.Index + 1}")).ToDictionary();
 
     /// <summary>Removes the error that a conversion between units leaves in a whole number.</summary>
     private static double RoundOff(double value) =>

@@ -47,7 +47,9 @@ internal static class ToleranceText
             : "The command stress also attacks the model.";
         return Caveat.From(
             settings.SurvivesBadSite == false ? CaveatKind.UnprotectedModel : CaveatKind.ModelSafety,
-            settings.World.Attacks.MaliciousMecNodes == 0 ? $"The risk is that of the ledger. {advice}" : "");
+            settings.World.Attacks.MaliciousMecNodes == 0
+                ? $"This risk covers consensus failure, not model poisoning. {advice}"
+                : string.Empty);
     }
 
     private static IEnumerable<Excess> FindExcesses(ObservedPoint point, CommitteeOf committee)
@@ -154,10 +156,15 @@ internal static class ToleranceText
             (Math.Clamp(entry.Committee!.Voters(one.Voters + siteVotes) - siteVotes, 0, one.Voters),
                 entry.CountToleratedByzantine(one.Voters + siteVotes)),
         ]);
-        var share = votes.Sum(one => one.Count * ComputeRisk(one)) / votes.Sum(one => one.Count);
-        var captured = votes.Sum(one => one.Captured);
-        var text = $"attackers could stall {100 * share:0} % of the local votes"
-            + (captured > 0 ? $", and chose the block in {captured} of {votes.Sum(one => one.Count):N0}" : "");
+        var (total, captured) = (votes.Sum(group => group.Count), votes.Sum(group => group.Captured));
+        var share = votes.Sum(group => group.Count * ComputeRisk(group)) / total;
+
+        // A committee within its tolerance stalls for other reasons than its attackers.
+        var stalled = votes.Where(group => ComputeRisk(group) > 0).Sum(group => group.Stalled);
+        var text = votes.All(group => group.Stalled is not null)
+            ? $"attackers stalled {stalled:N0} of {total:N0} local votes"
+            : $"attackers had too many seats in {100 * share:0} % of {total:N0} local votes";
+        text += captured > 0 ? $", and chose the block in {captured:N0}" : string.Empty;
         return share >= NegligibleRisk || captured > 0 ? new Excess("colluders", share, text) : null;
     }
 

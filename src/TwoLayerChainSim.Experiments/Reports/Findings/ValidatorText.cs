@@ -49,19 +49,21 @@ internal static class ValidatorText
     /// <summary>Returns a sentence such as "2 of the 3 crashed sites are validators."</summary>
     public static string CountAmong(IEnumerable<int> sites, string adjective, IEnumerable<int> validators)
     {
-        var count = Phrases.FormatRange(validators.Select(one => (double)one));
-        if (sites.Max() == 1 && count is "0" or "1")
+        int? count = validators.Min() == validators.Max() ? validators.Min() : null;
+        int? total = sites.Min() == sites.Max() ? sites.Min() : null;
+        if (sites.Max() == 1 && count is not null)
         {
-            return $"The {adjective} site is {(count == "1" ? "a" : "no")} validator.";
+            return $"The {adjective} site is {(count == 1 ? "a" : "not a")} validator.";
         }
 
-        var total = sites.Distinct().Count() == 1 ? $"{sites.First()} " : string.Empty;
-        if (total == $"{count} ")
+        if (count is not null && count == total)
         {
-            return $"{(count == "2" ? "Both" : $"All {count}")} {adjective} sites are validators.";
+            return $"{(count == 2 ? "Both" : $"All {count}")} {adjective} sites are validators.";
         }
 
-        return $"{count} of the {total}{adjective} sites {(count == "1" ? "is a validator" : "are validators")}.";
+        var range = Phrases.FormatRange(validators.Select(number => (double)number));
+        var all = $"{total} {adjective}".TrimStart();
+        return $"{range} of the {all} sites {(count == 1 ? "is a validator" : "are validators")}.";
     }
 
     /// <summary>Returns the noun for the members of a vote among sites.</summary>

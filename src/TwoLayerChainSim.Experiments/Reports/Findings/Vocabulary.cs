@@ -4,6 +4,7 @@ using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Environments;
 using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.SmartContract;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
 
@@ -38,6 +39,9 @@ internal sealed record Vocabulary(string Device, string Node)
         ("cell", "site"), ("site", "site"), ("device", "participant"), ("phone", "participant"),
     ];
 
+    private static readonly string[] CommonNouns =
+        [TwoLayerScheme.Entry.Style.Label, "Central server", "Ideal server", "Central robust"];
+
     public static Vocabulary Mobile { get; } = new("device", "site");
 
     public static Vocabulary CrossSilo { get; } = new("participant", "site");
@@ -49,6 +53,9 @@ internal sealed record Vocabulary(string Device, string Node)
 
     /// <summary>The pattern of the terms to replace and of the user's texts to keep; null to change nothing.</summary>
     private Regex? Terms { get; init; }
+
+    /// <summary>The same for the <see cref="CommonNouns"/>.</summary>
+    private Regex? Designs { get; init; }
 
     /// <summary>The terms that <see cref="Terms"/> finds, each with its replacement.</summary>
     private (string Term, string Replacement)[] Replacements { get; init; } = [];
@@ -67,7 +74,8 @@ internal sealed record Vocabulary(string Device, string Node)
             ? [.. WiredTerms.Select(term => (term.Mobile, nouns.InsertNouns(term.Wired)))]
             : [(MecNode, Mobile.Node)];
         var terms = CreatePattern(replacements.Select(one => one.Term), kept);
-        var chosen = nouns with { Terms = terms, Replacements = replacements };
+        var designs = CreatePattern(CommonNouns, kept);
+        var chosen = nouns with { Terms = terms, Designs = designs, Replacements = replacements };
         var hasTwoLayer = points.Any(point => point.Scheme == TwoLayerScheme.Entry.Name);
         var chains = hasTwoLayer ? chosen.Reword(ChainDefinition) : string.Empty;
         return chosen with { Definitions = isWired ? chains : $"{SiteDefinition} {chains}".TrimEnd() };
@@ -83,18 +91,21 @@ internal sealed record Vocabulary(string Device, string Node)
         return Terms is null || isIdentifier ? text : Terms.Replace(text, Replace);
     }
 
-    public ResultTable Reword(ResultTable table) => table with
+    /// <summary>Also writes the labels of designs as common nouns, such as "two-layer" within a sentence.</summary>
+    public string RewordSentences(string text)
     {
-        Title = Reword(table.Title),
-        Columns = [.. table.Columns.Select(column => column with { Name = Reword(column.Name) })],
-        Rows = [.. table.Rows.Select(row => row.Select(Reword).ToImmutableArray())],
-    };
+        text = Reword(text);
+        return Designs is null ? text : Designs.Replace(text, match => ReplaceDesign(match, text));
+    }
+
+    public ResultTable Reword(ResultTable table) =>
+        table.MapTexts(Reword) with { Title = RewordSentences(table.Title) };
 
     /// <summary>Rewords the labels of a figure. The columns and values of its CSV file stay.</summary>
     public Figure Reword(Figure figure) => figure with
     {
         Title = Reword(figure.Title),
-        Description = Reword(figure.Description),
+        Description = RewordSentences(figure.Description),
         X = Reword(figure.X),
         Y = Reword(figure.Y),
         CurveAxis = figure.CurveAxis is { } axis ? Reword(axis) : null,
@@ -104,7 +115,23 @@ internal sealed record Vocabulary(string Device, string Node)
         Tabulated = figure.Tabulated is { } tabulated ? Reword(tabulated) : null,
     };
 
-    private ResultCell Reword(ResultCell cell) => cell.Text is { } text ? Reword(text) : cell;
+    private static string ReplaceDesign(Match match, string text)
+    {
+        if (!match.Groups["term"].Success || !char.IsUpper(match.Value[0]))
+        {
+            return match.Value;
+        }
+
+        var before = text.AsSpan(0, match.Index).TrimEnd();
+        var needsArticle = match.Value.EndsWith("server", StringComparison.Ordinal)
+            && !before.EndsWith("the", StringComparison.OrdinalIgnoreCase);
+        var noun = (needsArticle ? "the " : string.Empty) + match.Value.ToLowerInvariant();
+        return before.IsEmpty || before[^1] is '.' or '?' ? Phrases.Capitalise(noun) : noun;
+    }
+
+    /// <summary>Returns whether a variant has our name for a design, perhaps followed by its shards.</summary>
+    private static bool IsBuiltIn(Variant variant) => BuiltInVariants.All.Any(known => known.Name == variant.Family)
+        || SchemeCatalog.Entries.Any(scheme => SchemeStyle.Display(scheme.Style.Label) == variant.Family);
 
     private FigureAxis Reword(FigureAxis axis) => axis with
     {
@@ -117,7 +144,7 @@ internal sealed record Vocabulary(string Device, string Node)
     private static IEnumerable<string> ListOwnTexts(ScenarioSettings point) =>
         point.Compare.Variants.Concat(point.Compare.WhatIf).Concat(point.Compare.Studies)
                 .Concat(point.Compare.TradeOff)
-            .Select(variant => variant.Name)
+            .Where(variant => !IsBuiltIn(variant)).Select(variant => variant.Name)
             .Concat(point.World.Learning.Table?.Sites.Select(site => site.Name) ?? [])
             .Concat(point.World.Learning.Table?.ClassNames.Select(name => TableText.Quote([name])) ?? [])
             .Concat(point.World.Learning.Table?.AllWarnings.Add(point.World.Learning.Table.Data.Note) ?? [])

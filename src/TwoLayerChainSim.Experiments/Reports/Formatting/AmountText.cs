@@ -35,7 +35,8 @@ internal static class AmountText
         _ when metric == Metrics.LedgerBytes => LedgerMeaning,
         _ when metric == Metrics.Storage => "Storage is the fullest site's, without backups.",
         "energy" or "energy_mec" or "energy_total" => "Energy omits idle servers and devices, and base stations.",
-        var name when name.StartsWith("bytes_", StringComparison.Ordinal) => "Traffic omits headers and further hops.",
+        var name when name.StartsWith("bytes_", StringComparison.Ordinal) =>
+            "Traffic counts each message once, without packet headers.",
         _ => null,
     };
 }

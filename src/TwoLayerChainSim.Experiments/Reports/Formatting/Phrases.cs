@@ -63,5 +63,5 @@ internal static class Phrases
         ? $"one replication cannot confirm {claim}"
         : $"{replications} replications are too few to confirm {claim}";
 
-    private static string AddNoun(string amount, string noun) => amount == "1" ? $"1 {noun}" : $"{amount} {noun}s";
+    public static string AddNoun(string amount, string noun) => amount == "1" ? $"1 {noun}" : $"{amount} {noun}s";
 }

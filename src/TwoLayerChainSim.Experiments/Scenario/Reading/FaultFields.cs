@@ -75,15 +75,18 @@ internal sealed class FaultFields(string path, ValueOrigin origin)
             setting.Set(spec, Values[setting.Key.Path], defaultTimeUnit);
         }
 
-        return new ScenarioFault(Path, spec, Yaml, Origin, Origins.ToImmutableDictionary());
+        return new ScenarioFault(Path, spec, Yaml, Origin, Origins.ToImmutableDictionary())
+        {
+            Values = [.. ListWritten().Select(field => (field.Leaf, Values[field.Leaf].Yaml))],
+        };
     }
+
+    private IEnumerable<ScenarioKey> ListWritten() => FaultKeys.All.Where(field => Values.ContainsKey(field.Leaf));
 
     /// <summary>Formats the fields as <c>{kind: crash, count: 1}</c>.</summary>
     private string Write(Func<ScenarioKey, ScenarioValue, string> format)
     {
-        var pairs = FaultKeys.All
-            .Where(field => Values.ContainsKey(field.Leaf))
-            .Select(field => $"{field.Leaf}: {format(field, Values[field.Leaf])}");
+        var pairs = ListWritten().Select(field => $"{field.Leaf}: {format(field, Values[field.Leaf])}");
         return "{" + string.Join(", ", pairs) + "}";
     }
 }

@@ -11,6 +11,9 @@ namespace TwoLayerChainSim.Experiments.Scenario;
 internal sealed record ScenarioFault(
     string Path, FaultSpec Spec, string Yaml, ValueOrigin Origin, ImmutableDictionary<string, ValueOrigin> Fields)
 {
+    /// <summary>The written fields, in the order of <see cref="Yaml"/>.</summary>
+    public ImmutableArray<(string Name, string Yaml)> Values { get; init; } = [];
+
     /// <summary>Returns the source location of a field, or of the item if the field is not written.</summary>
     public ValueOrigin GetOrigin(string field) => Fields.GetValueOrDefault(field, Origin);
 }

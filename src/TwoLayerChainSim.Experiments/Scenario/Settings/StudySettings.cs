@@ -25,6 +25,19 @@ internal enum CompareDefence
     None,
 }
 
+/// <summary>The subject of a comparison's verdict.</summary>
+internal enum CompareAnswer
+{
+    [Choice("Paper if the scenario has the exchange and the studies of the scenario paper; else deployment", "[P]")]
+    Auto,
+
+    [Choice("The accuracies, and the entries of compare.studies with stated delays by devices", "Feng 2022, Fig. 5")]
+    Paper,
+
+    [Choice("The scenario's own deployment, city or trade-off", "[P]")]
+    Deployment,
+}
+
 /// <summary>
 /// The settings of the command <c>compare</c>, which draws the accuracy and delay figures of Feng et al. 2022.
 /// </summary>
@@ -172,6 +185,9 @@ internal sealed record CompareSettings
             + "compare.trade-off; --voters and --replications add their keys",
         "[P]", Before = "[]", SinceRevision = 6)]
     public ImmutableArray<string> Overrides { get; init; } = [];
+
+    [Setting("What the verdict of compare is about", "[P]", Before = "auto", SinceRevision = 9)]
+    public CompareAnswer Answer { get; init; } = CompareAnswer.Auto;
 
     public bool HasDesigns => !Designs.IsEmpty;
 

@@ -37,9 +37,6 @@ internal static class AddedCheck
         return points.Count == 0 ? null : control with { IsNeeded = run => points.Contains(run.Key.Point) };
     }
 
-    /// <summary>Returns the id of the design that a run repeats, and the own id of any other run.</summary>
-    public static string GetDesign(PlannedRun run) => run.IsAside ? run.Key.Scheme[..^Suffix.Length] : run.Key.Scheme;
-
     private static bool HasCheck(PlannedRun run) => run.Scenario.Settings.Check != QualityCheck.None;
 
     /// <remarks>A compromised site lets its own device pass with any check.</remarks>

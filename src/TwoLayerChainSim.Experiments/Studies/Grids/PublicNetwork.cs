@@ -6,7 +6,12 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// <summary>The second network in which a question is timed if the user chose no environment.</summary>
 internal static class PublicNetwork
 {
-    private const string WhatIfKey = "compare.what-if";
+    public const string WhatIfKey = "compare.what-if";
+
+    /// <summary>The end of the ids in the column <c>scheme</c> for the runs of <see cref="Repeat"/>.</summary>
+    public const string Suffix = "-in-public-5g";
+
+    private const string Key = "environment";
 
     /// <summary>The ratio of two delays from which they are different answers.</summary>
     private const double NotableRatio = 1.25;
@@ -28,12 +33,28 @@ internal static class PublicNetwork
     /// <summary>Adds the network to a question without a file. As a what-if, it is stored in config.yaml.</summary>
     public static ResolvedScenario AddWhatIf(ResolvedScenario question)
     {
-        const string Key = "environment";
         var designs = question.Settings.Compare.Variants.Select(question.WithVariant).DefaultIfEmpty(question);
-        var applies = !question.IsWritten(WhatIfKey) && designs.All(design =>
-            design[Key].Origin.Line > 0 && !design.Settings.HasOwnCode && CanReplaceRadio(design)
-            && design.With(new ScenarioOverride(Key, Name)).Scenario is not null);
+        var isFormerGrid = question.Former.ListsSkipPublicNetwork && !question.Settings.Compare.Axes.IsEmpty;
+        var applies = !question.IsWritten(WhatIfKey) && !isFormerGrid
+            && designs.All(design => design[Key].Origin.Line > 0 && CanRepeat(design));
         var whatIf = $"{{{Name}: {{{Key}: {Name}, replications: {question.Settings.Replications}}}}}";
         return applies ? question.Changed(new ScenarioOverride(WhatIfKey, whatIf)) : question;
     }
+
+    /// <summary>Applies that what-if to a study with a list; null if it is missing, or has nothing to rank.</summary>
+    public static Study? Repeat(Study study)
+    {
+        var change = study.Base.Settings.Compare.WhatIf.FirstOrDefault(whatIf => whatIf.Name == Name);
+        if (change is null || study.Base.Former.ListsSkipPublicNetwork)
+        {
+            return null;
+        }
+
+        var points = (study with { Replications = 1 }).PlanRuns();
+        var applies = points.DistinctBy(run => run.Design).Count() > 1 && points.All(run => CanRepeat(run.Scenario));
+        return applies ? study with { Base = study.Base.WithVariant(change), ControlSuffix = Suffix } : null;
+    }
+
+    private static bool CanRepeat(ResolvedScenario design) => !design.Settings.HasOwnCode && CanReplaceRadio(design)
+        && design.With(new ScenarioOverride(Key, Name)).Scenario is not null;
 }

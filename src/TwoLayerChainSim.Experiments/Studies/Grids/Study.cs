@@ -37,7 +37,13 @@ internal sealed record PlannedRun(RunKey Key, ResolvedScenario Scenario, WorkEst
     public RunPurpose Purpose => RunPurpose.Of(Key);
 
     /// <summary>True for a run under other conditions than the user's, which the general caveats leave out.</summary>
-    public bool IsAside { get => field || Purpose.IsAside; init; }
+    public bool IsAside { get => field || Purpose.IsAside || ControlSuffix.Length > 0; init; }
+
+    /// <inheritdoc cref="Study.ControlSuffix"/>
+    public string ControlSuffix { get; init; } = string.Empty;
+
+    /// <summary>The id of the scheme or variant, without a <see cref="ControlSuffix"/>.</summary>
+    public string Design => Key.Scheme[..^ControlSuffix.Length];
 
     public static IReadOnlyList<string> ListSweptKeys(IEnumerable<PlannedRun> runs) =>
         [.. runs.SelectMany(run => run.Key.Swept).Select(swept => swept.Key).Distinct()];
@@ -208,7 +214,7 @@ internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, i
                 Axes = Axes,
                 Trials = trials,
                 WarmUpEpisodes = warmUp,
-                IsAside = ControlSuffix is not "",
+                ControlSuffix = ControlSuffix,
             });
     }
 

@@ -101,7 +101,7 @@ public sealed record PrivacyOptions
         1, When = "privacy.group!=0", Before = "0.6666666666666666", SinceRevision = 5)]
     public double Threshold { get; init; } = 2.0 / 3;
 
-    [Setting("Whether a receiver guesses each device's commonest class from its updates; gives the metric label_leak",
+    [Setting("Whether a receiver guesses each device's most common class from its updates; gives the metric label_leak",
         "[P]", When = "learning.mode=real", Before = "false", SinceRevision = 6)]
     public bool Probe { get; init; }
 

@@ -1,6 +1,6 @@
 namespace TwoLayerChainSim.Model.Learning;
 
-/// <summary>The help that training gives to the rare classes of a table.</summary>
+/// <summary>The class correction: a change of training in favour of the rare classes of a table.</summary>
 /// <param name="Strength">From 0 for none to 1 for a model that treats all classes as equally common.</param>
 /// <param name="IgnoresPeers">True to balance each device as if there were no others, as release 0.7.0 did.</param>
 internal readonly record struct ClassBalance(double Strength, bool IgnoresPeers = false)
@@ -29,7 +29,7 @@ internal sealed class BalancedClasses
         _weights = Weigh(shard, _strength, shard.Peers?.Separation ?? 0);
     }
 
-    /// <summary>Returns null if the shard gets no help.</summary>
+    /// <summary>Returns null if the shard gets no class correction.</summary>
     public static BalancedClasses? Create(TrainingShard shard, ClassBalance balance)
     {
         var strength = shard.Peers?.Strength ?? balance.Strength;

@@ -1,9 +1,14 @@
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>The imbalances between each two classes on the devices that train one model.</summary>
+/// <remarks>
+/// The method is this project's own. If device k draws n(k, a) samples of class a per epoch, the surplus of a over b is
+/// S(a, b) = Σ_k max(0, n(k, a) − n(k, b)). The opposite share is S(b, a) / Σ_k (n(k, a) + n(k, b)). The class
+/// correction of <see cref="BalancedClasses"/> treats that share of a device's imbalance as offset by other devices.
+/// </remarks>
 internal sealed class ClassSurpluses
 {
-    /// <summary>The <see cref="Separation"/> from which devices under a robust rule get no help.</summary>
+    /// <summary>The <see cref="Separation"/> from which a robust rule gets no class correction.</summary>
     private const double MaxRobustSeparation = 0.25;
 
     /// <summary>The draws of a first class beyond those of a second, summed over the devices that have more.</summary>
@@ -44,10 +49,10 @@ internal sealed class ClassSurpluses
     /// <summary>The share of the rarer classes' rows that outnumber the commonest class on their devices.</summary>
     public double Separation { get; }
 
-    /// <summary>The strength of the help that these devices get.</summary>
+    /// <summary>The strength of the class correction that these devices get.</summary>
     /// <remarks>
     /// The corrections of devices with different classes offset each other only in a mean. A median keeps the updates
-    /// of the majority, which the help would only make smaller and noisier.
+    /// of the majority, which a correction would only make smaller and noisier.
     /// </remarks>
     public double Strength { get; }
 

@@ -4,7 +4,8 @@ using TwoLayerChainSim.Model.Learning.Quality;
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>The decisions of local committees with this many devices, and malicious ones among them.</summary>
-internal readonly record struct LocalVotes(int Voters, int Attackers, int Count, int Captured);
+/// <param name="Stalled">The votes that decided no block; null for a run of an earlier release.</param>
+internal readonly record struct LocalVotes(int Voters, int Attackers, int Count, int Captured, int? Stalled = null);
 
 /// <summary>The decisions whose first leader was replaced, with the range of their first timeouts.</summary>
 /// <param name="IsRepeated">True if a chain had to replace the same member more than once.</param>
@@ -141,12 +142,13 @@ internal sealed class ActivityCounter
 
     public void AddForgedMeans(int count) => Interlocked.Add(ref _forgedMeans, count);
 
-    public void AddVote(int voters, int attackers, bool isCaptured)
+    public void AddVote(int voters, int attackers, bool isCaptured, bool isStalled)
     {
         lock (_gate)
         {
-            var (_, _, count, captured) = _votes.GetValueOrDefault((voters, attackers));
-            _votes[(voters, attackers)] = new(voters, attackers, count + 1, captured + (isCaptured ? 1 : 0));
+            var (_, _, count, captured, stalled) = _votes.GetValueOrDefault((voters, attackers));
+            _votes[(voters, attackers)] = new(
+                voters, attackers, count + 1, captured + (isCaptured ? 1 : 0), (stalled ?? 0) + (isStalled ? 1 : 0));
         }
     }
 

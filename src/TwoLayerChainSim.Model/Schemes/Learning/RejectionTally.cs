@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>The honest updates that an update check kept out of the model in a run.</summary>
 /// <param name="Share">Their share of all honest updates, above 0.</param>
-/// <param name="Ground">The commonest ground.</param>
+/// <param name="Ground">The most common ground.</param>
 internal sealed record HonestRejections(double Share, RejectionGround Ground);
 
 /// <summary>The verdicts of an update check on honest updates.</summary>

@@ -29,7 +29,7 @@ public sealed class ExplorePresetTests : IDisposable
     [Theory]
     [Trait("Category", "LongFindings")]
     [InlineData("Two-layer wins", "^Two-layer is the fastest blockchain")]
-    [InlineData("Two-layer loses", "^FLchain is the fastest blockchain: .* for Two-layer")]
+    [InlineData("Two-layer loses", "^FLchain is the fastest blockchain: .* for two-layer")]
     [InlineData("One compromised site", @"^Two-layer and FLchain learned nothing.* same accuracy, about 0\.8")]
     public Task Every_other_preset_shows_its_finding(string name, string verdict) =>
         A_preset_shows_its_finding_without_a_further_click(name, verdict);

@@ -43,6 +43,30 @@ public class AmountTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     public void An_answer_says_what_an_amount_covers(string command, string pattern) =>
         Assert.Matches(pattern, Ask(command).Text);
 
+    [Theory]
+    [InlineData("run --designs flchain")]
+    [InlineData("run --designs flchain --tasks 2")]
+    [InlineData("compare --designs flchain,central")]
+    [InlineData("sweep --designs flchain,two-layer")]
+    public void A_participating_device_uploads_one_model(string command) => Assert.Matches(
+        @"uplink traffic is 5\.00 MB.* devices were absent", Ask($"{command} --metric bytes_uplink").Text);
+
+    [Fact]
+    public void A_day_and_the_absent_devices_follow_from_the_episodes()
+    {
+        var (text, folder) = Ask("run --designs flchain --metric disk,traffic");
+
+        var gigabytes = GetMean(folder, "storage") * 86_400 / GetMean(folder, "delay") / 1e9;
+        Assert.Contains($"Per day of continuous episodes, storage is {gigabytes:0} GB", text);
+        Assert.Contains($"{20 - GetMean(folder, "devices_selected"):0.#} of 20 devices were absent", text);
+    }
+
+    [Theory]
+    [InlineData("compare --metric disk,traffic", "Receivers per update,Storage per day,Traffic per device")]
+    [InlineData("compare --metric disk --backhaul 1Gbit/s,2Gbit/s", "FLchain,Two-layer per day,FLchain per day")]
+    public void The_rates_are_the_last_columns(string command, string end) => Assert.EndsWith(
+        end, File.ReadLines($"{Ask($"{command} --designs two-layer,flchain").Folder}/table.csv").First());
+
     [Fact]
     public void The_stored_run_repeats_its_metrics()
     {

@@ -19,7 +19,7 @@ public class ValidatorQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy
     [InlineData($"run {Timed} --validators 4 --crashed 2", 3, "stopped: 2 of .* 4 validators.*Both crashed sites are")]
     [InlineData($"run {Timed} --validators 4 --crashed 6", 3, "4 of the 6 crashed sites are validators")]
     [InlineData($"run {Timed} --validators 4 --compromised 3", 0, "captured: 3 of .* 4 validators.*All 3 compromised")]
-    [InlineData($"compare {Timed} --validators 4,7 --crashed 2", 0, "With 4 validators, Two-layer and FLchain stopped")]
+    [InlineData($"compare {Timed} --validators 4,7 --crashed 2", 0, "With 4 validators, two-layer and FLchain stopped")]
     [InlineData($"compare {Timed} --validators 4,7 --crashed 2", 0, "With 7 validators, the global chain .* held")]
     [InlineData($"run {Timed} --validators 4 --designs central", 0, "gmuc.validators: has no effect on")]
     [InlineData($"run {Timed} --validators 4 --designs flchain --set flchain.mode=asynchronous", 2, "mode=synchronous")]

@@ -149,7 +149,7 @@ public class ChosenKeyTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         var folder = Ask($"run {Timed} --devices 12 --variant Mine:scheme=two-layer-robust,voters=all");
 
-        Assert.Contains("An episode of Two-layer robust", File.ReadAllText(Path.Combine(folder, "report.html")));
+        Assert.Contains("An episode of two-layer robust", File.ReadAllText(Path.Combine(folder, "report.html")));
     }
 
     [Theory]

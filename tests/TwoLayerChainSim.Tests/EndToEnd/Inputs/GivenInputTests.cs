@@ -75,7 +75,7 @@ public class GivenInputTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var text = Ask($"compare {Timed} --designs flchain {Studies} {Inject("mec-down, count: 1, from-episode: 3")}");
 
         Assert.Contains("The fault mec-down never acted in 'Short': it begins in episode 3", text.Text);
-        Assert.Contains("Faults: mec-down in episodes 3 to 4.", text.Text);
+        Assert.Contains("Faults: outage in episodes 3 to 4.", text.Text);
     }
 
     [Fact]
@@ -121,9 +121,9 @@ public class GivenInputTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     [Theory]
     [InlineData("compare --designs central,flchain", "same accuracy.*Time to an accuracy of 0.5 \\(median\\): Central")]
-    [InlineData("run --designs central", "Time to an accuracy of 0.5 \\(median\\): Central server [0-9.]+ s")]
+    [InlineData("run --designs central", "Time to an accuracy of 0.5 \\(median\\): the central server [0-9.]+ s")]
     [InlineData("run --set learning.local-epochs=1 --non-iid --attackers 100%", "0.5 in most runs; at best, 0 of 2 do")]
-    [InlineData("run --tasks 2", "Time to an accuracy of 0.5 \\(median of the slowest task\\): Two-layer")]
+    [InlineData("run --tasks 2", "Time to an accuracy of 0.5 \\(median of the slowest task\\): two-layer")]
     public void The_time_to_a_given_target_is_in_the_answer(string command, string sentence) =>
         Assert.Matches(sentence, Ask($"{command} {Trained} --set compare.target-accuracy=50%").Text);
 

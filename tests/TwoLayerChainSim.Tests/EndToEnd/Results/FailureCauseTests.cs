@@ -41,7 +41,7 @@ public class FailureCauseTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         "Two-layer stopped in 1 of 2 shards (shard 0): 2 of a shard's 4 sites are down")]
     [InlineData(
         "compare --designs two-layer,flchain --crashed 1,2",
-        "With 2 crashed sites, Two-layer and FLchain stopped: 2 of the global chain's 4 sites are down, and it "
+        "With 2 crashed sites, two-layer and FLchain stopped: 2 of the global chain's 4 sites are down, and it "
             + "tolerates 1. With 1 crashed site, the global chain held")]
     public void The_answer_opens_with_the_sites_that_were_faulty(string command, string opening) =>
         Assert.StartsWith(opening, Ask($"{command} {Timed}"));

@@ -47,8 +47,8 @@ public class ReputationCaveatTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData("compare --designs two-layer,flchain", "in Two-layer")]
-    [InlineData("sweep --axis two-layer.selection-threshold=0,0.5", @"in Two-layer \(with [^)]*0\.5\)")]
+    [InlineData("compare --designs two-layer,flchain", "in two-layer")]
+    [InlineData("sweep --axis two-layer.selection-threshold=0,0.5", @"in two-layer \(with [^)]*0\.5\)")]
     public void Other_commands_name_the_results_concerned(string command, string place)
     {
         Assert.Matches($"of the honest devices {place},", Ask($"{command} {Suspected}").Text);

@@ -14,9 +14,6 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
     private const int MaxBars = 20;
     private const int MaxClosest = 5;
 
-    /// <summary>The share of the slower design's updates below which a faster one is said to do less work.</summary>
-    internal const double MinUpdateShare = 0.75;
-
     private static readonly Wording DelayWording = new("faster", " s", LeadSymbol: "%", LeadUnit: "percent");
     private static readonly Wording AccuracyWording = new("more accurate", "", "points", "points");
 
@@ -159,7 +156,7 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
     private string DescribeLessWork(Row row)
     {
         var (ofBetter, ofWorse) = (row.Result.Updates[row.Better.Id], row.Result.Updates[row.Worse.Id]);
-        if (row.Review.Question.IsDelay && ofBetter < MinUpdateShare * ofWorse)
+        if (row.Review.Question.IsDelay && ofBetter < RankingCaveats.MinUpdateShare * ofWorse)
         {
             return $"With {row.Result.Alternative}, {legend.Label(row.Better.Id)} aggregates only "
                 + FormattableString.Invariant($"{ofBetter:0} updates instead of {ofWorse:0}.");

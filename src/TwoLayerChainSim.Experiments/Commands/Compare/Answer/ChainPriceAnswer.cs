@@ -3,6 +3,7 @@ using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Commands.Compare.Answer;
@@ -23,17 +24,6 @@ internal sealed class ChainPriceAnswer(ChainPrice price, Legend legend, bool isO
         price.Point.GetSettings(price.Server.Id).World.IsWired ? " on local cables" : " by radio";
 
     private string Subject => price.Chains.Length == 1 ? legend.Label(price.Chains[0].Id) : "A robust blockchain";
-
-    /// <summary>Returns a caveat if a robust blockchain is set only against servers with other settings.</summary>
-    public static IEnumerable<StudyFinding> ListCaveats(Legend legend, params IEnumerable<PointResult> points)
-    {
-        var differences =
-            from point in points
-            let pair = ServerPairing.FindUnequal(point)
-            where pair is not null
-            select $"Not like for like: {DescribeDifference(pair, point, legend)}";
-        return Caveat.From(CaveatKind.UnequalChecks, differences.Take(1));
-    }
 
     /// <param name="place">A phrase such as " with 100 sites"; may be empty.</param>
     public string DescribeCost(string place = "") =>
@@ -62,22 +52,6 @@ internal sealed class ChainPriceAnswer(ChainPrice price, Legend legend, bool isO
     }
 
     private static string FormatBytes(double bytes) => ReadableUnit.Format(bytes, "B", digits: 2)!;
-
-    private static string DescribeDifference(ServerPairing pair, PointResult point, Legend legend)
-    {
-        var (chain, server) = (legend.Label(pair.Chain), legend.Label(pair.Server));
-        if (!point.GetSettings(pair.Server).World.Aggregation.AtEdge)
-        {
-            return $"{server} lacks protections of {chain} that change its delay, traffic and accuracy. The design "
-                + $"{BuiltInVariants.CentralRobustId} has them.";
-        }
-
-        bool IsUsedByBoth(string key) =>
-            point.GetScenario(pair.Chain).Uses(key) && point.GetScenario(pair.Server).Uses(key);
-        var keys = pair.OtherKeys.Select(key => IsUsedByBoth(key) ? key : $"their use of {key}");
-        var differences = pair.HasOtherCheck ? keys.Prepend("their update checks") : keys;
-        return $"{chain} and {server} differ in {Phrases.JoinFirst(differences)}. Give both the same.";
-    }
 
     /// <summary>Describes the traffic between the sites, within them, or both if they grow about equally.</summary>
     private string DescribeTraffic()

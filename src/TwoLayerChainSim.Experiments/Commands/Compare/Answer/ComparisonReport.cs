@@ -5,6 +5,7 @@ using TwoLayerChainSim.Experiments.Commands.Sweep.Answer;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Studies;
 using static TwoLayerChainSim.Experiments.Reports.ReportContent;
 
 namespace TwoLayerChainSim.Experiments.Commands.Compare.Answer;
@@ -14,6 +15,17 @@ namespace TwoLayerChainSim.Experiments.Commands.Compare.Answer;
 internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanking[], string[]> explainGap)
 {
     private const string AccuracyQuestion = "How well does the model learn?";
+
+    /// <summary>The subject with which a report opens.</summary>
+    private enum Opening
+    {
+        Cheating,
+        Incentives,
+        Paper,
+        Blocks,
+        UntrainedDeployment,
+        OwnDeployment,
+    }
 
     /// <summary>Builds the curves, rankings and scores of a single study, without a verdict.</summary>
     public static ReportContent BuildCurves(
@@ -44,18 +56,24 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
         var (figures, files, main) = new ComparisonCharts(results, optional).Draw(scores.Figures);
         var whatIfs = TryBuild("what the ranking depends on", new WhatIfAnswer(results).BuildContent);
         var paper = new PaperAnswer(results);
-        StudyAnswer? BuildRanking() => new ComparisonAnswer(results).Build(tolerance, main?.Id);
+        var alone = optional.TryBuild("the verdict", paper.BuildAlone, null);
         var blocks = optional.TryBuild<StudyAnswer[]>(
             "the verdict", () => [.. paper.ListBlocks(), .. tradeOff?.ListBlocks() ?? []], fallback: []);
-        var opening = TryBuild("the verdict", () => (cheating, costs) switch
+        (Opening Kind, bool Applies)[] openings =
+        [
+            (Opening.Cheating, cheating is not null), (Opening.Incentives, costs is not null),
+            (Opening.Paper, alone is not null), (Opening.Blocks, blocks.Length > 0),
+            (Opening.UntrainedDeployment, results.IsTrainedApart), (Opening.OwnDeployment, true),
+        ];
+        var kind = openings.First(candidate => candidate.Applies).Kind;
+        StudyAnswer? BuildRanking() => new ComparisonAnswer(results).Build(tolerance, main?.Id);
+        var opening = TryBuild("the verdict", () => kind switch
         {
-            ({ }, _) => cheating,
-            (_, { }) => own.Build(costs),
-            _ when paper.BuildAlone() is { } alone =>
-                new(Figures: [], alone with { Explanation = [.. tolerance] }),
-            _ when blocks.Length > 0 =>
-                new(Figures: [], StudyAnswer.FromBlocks(blocks) with { Explanation = [.. tolerance] }),
-            _ when results.IsTrainedApart => new(Figures: [], BuildRanking()!),
+            Opening.Cheating => cheating!,
+            Opening.Incentives => own.Build(costs),
+            Opening.Paper => new(Figures: [], alone! with { Explanation = [.. tolerance] }),
+            Opening.Blocks => new(Figures: [], StudyAnswer.FromBlocks(blocks) with { Explanation = [.. tolerance] }),
+            Opening.UntrainedDeployment => new(Figures: [], BuildRanking()!),
             _ => LeakageAnswer.Lead(
                 own.Build(BuildRanking()), results.Trained, results.Find(StudyKind.Accuracy)?.Summary ?? [],
                 results.Score, legend),
@@ -85,7 +103,7 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
                 "the ranking by delay", result => paper.Covers(result) ? Empty : BuildSizes(result, tradeOff is null),
                 StudyKind.StatedDelay, StudyKind.Delay, StudyKind.City),
             BuildWhatIfs(whatIfs, isOfVerdict: tradeOff is null),
-            (cheating is null ? incentives : incentives.Conclude(() => costs))
+            (kind == Opening.Cheating ? incentives.Conclude(() => costs) : incentives)
                 .AsSection("What do the incentives change?"),
             BuildEach("the cost of malfunctions", BuildMalfunctions, StudyKind.Malfunctions),
             BuildEach("a further study", result => BuildListed(result, paper.Covers(result)), StudyKind.Listed),
@@ -98,18 +116,31 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
         : new ReportContent([], new("Each share of attackers has a panel.") { FigureId = OverviewFigure.Id })
             .AsSection("How does the accuracy grow by episode?");
 
+    /// <summary>Opens the answer with the times to the accuracies that the user chose.</summary>
     private StudyAnswer AddTargets(StudyAnswer opening)
     {
         var scores = results.Trained is null ? [] : results.Scores;
         var times = SchemeScores.DescribeAsked(results.Plan.Scenario, [.. scores]);
-        return opening with { Explanation = [.. opening.Explanation, .. times] };
+        var text = string.Join(' ', times);
+        if (text.Length == 0 || opening.Blocks.Count > 0)
+        {
+            return opening with { Explanation = [.. opening.Explanation, .. times] };
+        }
+
+        // The times are those of the own deployment, which a list must name.
+        var place = results.Grids.HasLists ? results.Grids.Main.Locate(results.Trained!) : string.Empty;
+        var led = GridAnswer.Compose([GridWords.Place(text, place), opening.Verdict, .. opening.Explanation]);
+        return opening.With(led.Findings) with { Verdict = led.Verdict, Explanation = led.Explanation };
     }
 
     /// <summary>Builds the verdict on the first task's incentives; null unless incentives are compared.</summary>
-    private StudyAnswer? BuildCosts(IReadOnlyList<Figure> figures) =>
-        IncentiveAnswer.ListDecisions(results.Find(StudyKind.Incentives)?.Summary ?? [], results.Legend)
-            .Zip(figures, (decision, figure) => new IncentiveAnswer(decision, results.Legend).Build(figure.Id))
+    private StudyAnswer? BuildCosts(IReadOnlyList<Figure> figures)
+    {
+        var study = results.Find(StudyKind.Incentives);
+        return IncentiveAnswer.ListDecisions(study?.Summary ?? [], results.Legend)
+            .Zip(figures, (decision, figure) => new IncentiveAnswer(decision, results.Legend).Build(figure.Id, study!))
             .FirstOrDefault();
+    }
 
     private ReportContent BuildEach(string subject, Func<StudyResult, ReportContent> build, params StudyKind[] kinds) =>
         Join([.. results.List(kinds).Select(result => TryBuild(subject, () => build(result)))]);
@@ -118,10 +149,11 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
     {
         if (results.Trained is { } trained && (hasTradeOff || results.IsTrainedApart))
         {
+            var decision = new GridDecision(results.Grids.Create([trained]), results.Score.Metric);
             var unequal = ReportLimitations.DescribeUnequalChecks(result.Runs, results.Legend);
             scores = scores.With(Caveat.From(CaveatKind.UnequalChecks, unequal)) with
             {
-                Verdict = new ComparisonAnswer(results).DescribeAccuracies(result, $"Trained on {trained.Size}, "),
+                Verdict = new GridVerdict(decision) { Opening = $"Trained on {trained.DescribeSize()}, " }.Describe(),
                 Points = results.Observe(result.Runs, results.Legend),
                 IsLeading = !hasTradeOff,
             };
@@ -156,24 +188,25 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
         }
 
         var (kind, own) = (result.Study.Kind, results.Verdict!);
-        var verdict = new DelayVerdict(results, kind, result.Points);
+        var (delays, isCity) = (results.Grids.DecideDelays(kind, result.Points), kind == StudyKind.City);
         var rankings = results.RankTasks(kind);
-        var sites = Phrases.Count([verdict.Point.Settings.World.MecNodes], "site");
-        var question = verdict.IsCity ? "Which design is faster as a city grows?"
+        var sites = Phrases.Count([result.Points[^1].Settings.World.MecNodes], "site");
+        var question = isCity ? "Which design is faster as a city grows?"
             : kind == StudyKind.StatedDelay ? "Which design is faster if only the paper's delays count?"
             : $"Which design is faster with other sizes, at {sites}?";
         var reason = TryBuild(
             "why the slowest design is slow",
             () => FromDetails("delay-reason", kind == StudyKind.Delay ? explainGap(rankings) : []));
-        var answer = new StudyAnswer(verdict.Describe())
+        var verdict = isCity ? ComparisonAnswer.DescribeCity(delays) : new GridVerdict(delays).Describe();
+        var answer = new StudyAnswer(verdict)
         {
-            IsLeading = mayLead && !own.IsCity && kind != StudyKind.StatedDelay
-                && (verdict.IsCity || !results.Settings.HasDesigns) && !result.Points.Contains(own.Point)
-                && result.Points.Any(point => point.Size != own.Point.Size),
+            IsLeading = mayLead && !results.Grids.IsCity && kind != StudyKind.StatedDelay
+                && (isCity || !results.Settings.HasDesigns) && !result.Points.Contains(own.Point)
+                && result.Points.Any(point => point.DescribeSize() != own.Point.DescribeSize()),
             Findings =
             [
                 .. mayLead || !result.Points.Contains(own.Point) ? [] : new TimingNotes(results, own.Point).List(),
-                .. TimingNotes.ListPortCaveats(verdict.Point, verdict.Ranking, results.Legend, verdict.Place),
+                .. RankingCaveats.List(delays),
             ],
         };
         return Join(new ReportContent([], answer), Describe(rankings), reason)
@@ -202,7 +235,7 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
 
     private static ReportContent Describe(CurveRanking[] rankings) => new(Figures: [], StudyAnswer.None with
     {
-        Findings = [.. StudyFinding.From("ranking", Importance.Detail, rankings.Select(one => one.DescribeOrder()))],
+        Findings = [.. StudyFinding.From("ranking", Importance.Detail, rankings.Select(one => one.DescribeMeans()))],
         Statistics = [.. rankings.SelectMany(ranking => ranking.ListStatistics())],
     });
 
@@ -223,14 +256,16 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
     {
         var (study, legend) = (result.Study, results.Legend);
         string[] axes = [.. study.Grid.Axes.Skip(1).Append(study.Designs).Select(axis => axis.Key)];
-        var labels = new SweepLabels(result.Runs, legend);
-        var report = new SweepReport(result.Table, axes, result.Runs.Select(run => run.Key), labels)
+        var swept = new SweptGrid(result.Runs, axes, legend);
+        var grid = swept.Fill(result.Runs, result.Table, results.Blockchains);
+        var report = new SweepReport(swept, grid, result.Table, result.Curves)
         {
-            Curves = result.Curves,
             AdviseEpisodes = episodes => $"give this study {episodes} episodes",
         };
         var (figures, answer) = report.Build([study.Metric]);
-        var verdict = figures.Count > 0 ? answer.Verdict : $"No run measured {study.Metric.Name}.";
+        var verdict = figures.Count > 0
+            ? string.Join(' ', answer.Explanation.Prepend(answer.Verdict))
+            : $"No run measured {study.Metric.Name}.";
         figures = [.. figures.Take(1).Select(one => one with { Id = study.Grid.Purpose!.Label, Title = study.Name })];
         var section = new StudyAnswer(verdict) { IsLeading = true }.With(answer.Findings)
             .With(StudyFinding.From("trend", Importance.Detail, answer.Sections.SelectMany(one => one.Sentences)));

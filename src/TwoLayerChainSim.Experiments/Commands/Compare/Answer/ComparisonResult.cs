@@ -42,20 +42,12 @@ internal sealed record ComparisonResult(
            select ($"{100 * share:0.#} %", result),
     ];
 
-    /// <summary>The training runs of <see cref="AddedCheck"/>, by their share of malicious devices.</summary>
-    public PointResult[] WithoutAddedCheck =>
-    [
-        .. List(StudyKind.WithoutAddedCheck).SelectMany(result => result.Points)
-            .OrderBy(point => point.Settings.World.Attacks.MaliciousFraction),
-    ];
-
-    /// <summary>The sizes that the user listed for a plain comparison; empty unless there are several.</summary>
-    public PointResult[] ListedSizes => field ??= FindListedSizes();
+    public ComparisonGrids Grids => field ??= new(this);
 
     public bool ListsShards => Settings.Variants.Any(variant => variant.Family != variant.Name);
 
-    /// <summary>The verdict on delay; null if no run gave a result.</summary>
-    public DelayVerdict? Verdict => field ??= FindVerdict();
+    /// <summary>The ranking by delay in the own deployment or the largest city; null without a result.</summary>
+    public RankedPoint? Verdict => Grids.Delays?.Points[^1];
 
     /// <summary>True if the verdict on delay is about another deployment than the training runs.</summary>
     public bool IsTrainedApart => Trained is not null && Verdict?.Point.Designs[0].Trains == false;
@@ -74,13 +66,8 @@ internal sealed record ComparisonResult(
         where name is not null
         select new ObservedStudy(name, result.Study.Grid.Base, Observe(result.Runs, Legend));
 
-    /// <summary>Returns the designs that compete: the blockchains, unless there are fewer than two.</summary>
-    public string[] SelectRivals(PointResult point)
-    {
-        string[] all = [.. point.Designs.Select(run => run.Key.Scheme)];
-        all = all.Length > point.Baselines.Length ? [.. all.Except(point.Baselines)] : all;
-        return all.Count(Blockchains.Contains) > 1 ? [.. all.Where(Blockchains.Contains)] : all;
-    }
+    /// <inheritdoc cref="GridDecision.SelectRivals"/>
+    public string[] SelectRivals(PointResult point) => GridDecision.SelectRivals(Grids.Create([point]), point);
 
     /// <summary>Finds a gap that still closes: to learning alone, among the designs, or among incentives.</summary>
     public UnsettledTraining? FindUnsettled()
@@ -118,38 +105,6 @@ internal sealed record ComparisonResult(
         StudyKind.Listed or StudyKind.TradeOff => $"'{study.Name}'",
         _ => null,
     };
-
-    private PointResult[] FindListedSizes()
-    {
-        if (!Settings.HasDesigns || !Plan.Scenario.IsChosen(CompareSettings.SizesKey))
-        {
-            return [];
-        }
-
-        PointResult[] totals =
-        [
-            .. from result in List(StudyKind.ListedTotal)
-               from point in result.Points
-               group point by result.Study.Name into designs
-               select designs.Aggregate((all, next) => all.Complete(next)),
-        ];
-        var points = totals.Length > 0 ? totals : Find(StudyKind.Delay)?.Points ?? [];
-        return points.Length > 1 ? points : [];
-    }
-
-    /// <summary>Judges the planned deployment or, if none of its runs finished, the nearest one that has.</summary>
-    private DelayVerdict? FindVerdict()
-    {
-        var timed = List(Plan.VerdictKind, StudyKind.Delay).FirstOrDefault(one => one.Points is not []);
-        if (Trained is not { } trained || (timed is not null && !Plan.UsesTrainedDelays))
-        {
-            return timed is null ? null : new DelayVerdict(this, timed.Study.Kind, timed.Points);
-        }
-
-        var isComparable = timed?.Study.Kind == StudyKind.Deployment;
-        var point = isComparable ? trained.Complete(timed!.Points[0]) : trained;
-        return new DelayVerdict(this, StudyKind.Deployment, point);
-    }
 
     private CurveRanking[] RankTasks(StudyResult result)
     {

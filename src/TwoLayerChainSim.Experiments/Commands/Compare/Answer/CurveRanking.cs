@@ -51,19 +51,14 @@ internal sealed class CurveRanking
         });
     }
 
-    /// <summary>Lists the designs from best to worst, such as "A 1.0 s and B 1.1 s, then C 3.0 s".</summary>
-    public string DescribeOrder()
+    /// <summary>Lists the designs by their means. Only <see cref="GridVerdict"/> names a winner.</summary>
+    public string DescribeMeans()
     {
-        string Format(DesignResult design) =>
-            $"{GetLabel(design.Id)} {ComparisonTable.FormatResult(design, _labels.Y.Unit)}";
-        var best = _labels.Words.Best;
-        return Prefix + Ranking.Tiers switch
-        {
-            [[var only]] => $"{_labels.Y.Title} {Place}: {EstimateText.WithUnit(only.Mean, _labels.Y.Unit)}.",
-            [var all] => $"No clear winner in {_labels.Y.Column} {Place}: {string.Join(", ", all.Select(Format))}.",
-            var tiers => $"{Phrases.Capitalise(best)} {Place}: "
-                + $"{string.Join(", then ", tiers.Select(tier => string.Join(" and ", tier.Select(Format))))}.",
-        };
+        string Format(DesignResult design) => $"{GetLabel(design.Id)} {ValueCell.FormatResult(design, _labels.Y.Unit)}";
+        var means = Ranking.Designs.Length == 1
+            ? EstimateText.WithUnit(Ranking.Designs[0].Mean, _labels.Y.Unit)
+            : string.Join(", ", Ranking.Designs.Select(Format));
+        return $"{Prefix}{_labels.Y.Title} {Place}: {means}.";
     }
 
     /// <summary>Gives the values with their intervals, and compares the first design with each other one.</summary>
@@ -99,15 +94,8 @@ internal sealed class CurveRanking
     private string DescribePair(string id, string otherId)
     {
         var (difference, unpaired) = Ranking.CompareValues(id, otherId);
-        var relation = Ranking.Compare(id, otherId) switch
-        {
-            _ when Ranking.Find(id).Status != Ranking.Find(otherId).Status => "cannot be ranked against",
-            Standing.Same => "is as good as",
-            Standing.Unconfirmed => "cannot be ranked against",
-            _ => $"is {(difference.Mean > 0 ? _labels.Words.More : _labels.Words.Less)} than",
-        };
-        return $"{Prefix}{GetLabel(id)} {relation} {GetLabel(otherId)} {Place}: "
-            + $"difference {EstimateText.FormatDifference(difference, Ranking.Comparisons)}, "
+        return $"{Prefix}{GetLabel(id)} minus {GetLabel(otherId)} {Place}: "
+            + $"{EstimateText.FormatDifference(difference, Ranking.Comparisons)}, "
             + $"{difference.Count} pairs of replications{(unpaired > 0 ? $", without a partner {unpaired}" : "")}.";
     }
 

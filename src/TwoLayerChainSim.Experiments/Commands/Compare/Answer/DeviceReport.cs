@@ -165,15 +165,17 @@ internal sealed class DeviceReport(
         from design in designs
         where design.Has(Utility, Honest) && design.Has(Utility, Malicious) && design.Point.HasAttackingDevices
         let totals = design.SumUtilities()
+        let isFreeRiding = design.Point.Attacks.UpdateAttack.StartsWith("free-rider", StringComparison.Ordinal)
+        let kind = isFreeRiding ? "free riding" : "attack"
         let outcome = totals.HasAttackPaid switch
         {
-            true => "Attacking paid",
+            true => "Attackers earned more than honest devices",
             false when totals.HasAttackerProfit => $"Attacking paid {totals.Shortfall}",
             false => "Attacking did not pay",
             null => "The runs cannot confirm whether attacking paid",
         }
         group $"{FormatMean(totals.Attacker)} against {FormatMean(totals.Honest)}{Locate([design])}"
-            by $"{outcome} ({AttackText.Name(design.Point.Attacks)})" into same
+            by $"{outcome} ({kind}: {AttackText.Name(design.Point.Attacks)})" into same
         select $"{same.Key}; total pay less costs, attacker against honest device: {Phrases.JoinFirst(same)}.";
 
     private IEnumerable<string> DescribeUnderpayment(Design[] designs)

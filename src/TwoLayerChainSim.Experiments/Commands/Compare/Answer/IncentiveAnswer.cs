@@ -2,6 +2,8 @@ using TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Commands.Compare.Answer;
@@ -29,17 +31,12 @@ internal sealed class IncentiveAnswer(IncentiveDecision decision, Legend legend)
     }
 
     /// <summary>Says what a payment buys against a plain deadline, or else which options are on the front.</summary>
-    public StudyAnswer Build(string figureId)
+    public StudyAnswer Build(string figureId, StudyResult study)
     {
-        const string Scope = "Only means are compared; the report has all options with their intervals.";
-        var (verdict, table) = decision is { MostFrugal: { } paid, Deadline: { } deadline }
-            ? DescribePurchase(paid, deadline)
+        var answer = decision is { MostFrugal: { } paid, Deadline: { } deadline }
+            ? DescribePurchase(paid, deadline, study)
             : DescribeFront();
-        return new(verdict, table)
-        {
-            FigureId = figureId,
-            Findings = [new Caveat(CaveatKind.ParetoByMeans, Scope)],
-        };
+        return answer with { FigureId = figureId };
     }
 
     private static string Name(IncentiveOption option) => SchemeStyle.Get(option.Incentive).Label;
@@ -47,49 +44,54 @@ internal sealed class IncentiveAnswer(IncentiveDecision decision, Legend legend)
     private static string Format(IncentiveOption option, Metric metric) =>
         EstimateText.WithUnit(option.FindMean(metric)!.Value, metric.Unit);
 
-    /// <summary>Returns a phrase such as "3 % more time, 60 % less energy and 0.02 less accuracy".</summary>
-    private static string DescribeChanges(IncentiveOption option, IncentiveOption baseline)
+    private static string NameInSentence(IncentiveOption option) => option.Incentive switch
     {
-        double ComputePercent(Metric metric) => baseline.FindMean(metric) is > 0 and var before
-            ? Math.Round(100 * ((option.FindMean(metric)!.Value / before) - 1))
-            : 0;
-        List<string> changes =
-        [
-            DescribeChange(ComputePercent(Metrics.Delay), " %", "time"),
-            DescribeChange(ComputePercent(Metrics.Energy), " %", "energy"),
-        ];
-        var score = option.Rows[0].Score;
-        if (option.FindMean(score.Metric) - baseline.FindMean(score.Metric) is { } gain)
-        {
-            changes.Add(DescribeChange(Math.Round(gain, 2), unit: "", score.Name));
-        }
-
-        return Phrases.Join(changes);
-    }
-
-    private static string DescribeChange(double change, string unit, string noun) => change switch
-    {
-        > 0 => FormattableString.Invariant($"{change:0.##}{unit} more {noun}"),
-        < 0 => FormattableString.Invariant($"{-change:0.##}{unit} less {noun}"),
-        _ => $"about the same {noun}",
+        var name when name == NoIncentive.Entry.Name => "no incentive",
+        var name when name == PlainDeadline.Entry.Name => "a plain deadline",
+        _ => Name(option),
     };
 
-    private (string, ResultTable) DescribePurchase(IncentiveOption paid, IncentiveOption deadline)
+    private StudyAnswer DescribePurchase(IncentiveOption paid, IncentiveOption deadline, StudyResult study)
     {
-        var design = legend.Label(paid.Design);
-        var subject = decision.HasEnergyWinner ? $"the incentive with the least energy, {Name(paid)}," : Name(paid);
-        var purchase = $"In {design}, {subject} pays "
-            + $"{Format(paid, DeviceMetrics.PaymentRatio)} times the cost of honest work and gives "
-            + DescribeChanges(paid, decision.Unpaid ?? deadline);
-        var verdict = decision.Unpaid is { } unpaid
-            ? $"{purchase}. A plain deadline is free and gives {DescribeChanges(deadline, unpaid)}."
-            : $"{purchase}, compared with a plain deadline.";
+        var (design, baseline) = (legend.Label(paid.Design), decision.Unpaid ?? deadline);
+        var before = Collect(baseline, study);
+        MetricChange Compare(IncentiveOption option, Metric metric) =>
+            new(metric, option.Design, before, Collect(option, study));
+
+        var delay = Compare(paid, Metrics.Delay);
+        var verdict = $"With {Name(paid)} instead of {NameInSentence(baseline)}, an episode of {design} "
+            + $"{ChangeText.DescribeValues(delay)}.{ChangeText.DescribeStages(delay)} The publisher pays "
+            + $"{PaymentCaveats.FormatTokens(paid.FindMean(Metrics.Payment)!.Value)} tokens per episode, which is "
+            + $"{EstimateText.Percent(paid.FindMean(DeviceMetrics.PaymentRatio)!.Value)} of the cost of honest work.";
+        List<string> sentences = [$"The devices' energy {ChangeText.DescribeValues(Compare(paid, Metrics.Energy))}."];
+        if (decision.IsMeasured(decision.Score.Metric))
+        {
+            var score = Compare(paid, decision.Score.Metric);
+            sentences.Add($"The {decision.Score.Name} {ChangeText.DescribeValues(score)}.");
+        }
+
+        if (baseline != deadline)
+        {
+            sentences.Add("With a plain deadline, which pays nothing, an episode "
+                + $"{ChangeText.DescribeValues(Compare(deadline, Metrics.Delay))}.");
+        }
+
         var rows = decision.Options.All.Where(option => option.Design == paid.Design);
-        return (verdict, BuildTable($"Mean episode of {design}", rows, Name));
+        return new(verdict, BuildTable($"Mean episode of {design}", rows, Name)) { Explanation = sentences };
     }
 
-    private (string, ResultTable) DescribeFront()
+    private PointResult Collect(IncentiveOption option, StudyResult study)
     {
+        bool IsOwn(RunKey run) =>
+            run.Scheme == option.Design && run.GetSweptValue(IncentiveDecision.Key) == option.Incentive;
+
+        var rows = study.Table.Rows.Where(row => row.Measurement.Task == decision.Task && IsOwn(row.Run));
+        return new(study.Runs.Where(run => IsOwn(run.Key)), [.. rows]);
+    }
+
+    private StudyAnswer DescribeFront()
+    {
+        const string Scope = "Only means are compared; the report has all options with their intervals.";
         string Label(IncentiveOption option) => ParetoFigures.GetStyle(option, decision, legend).Label;
         var criteria = Phrases.Join(decision.Objectives.Select(PlainNames.NameMetric));
         var verdict = decision.Front switch
@@ -99,7 +101,8 @@ internal sealed class IncentiveAnswer(IncentiveDecision decision, Legend legend)
             var front => $"No option is best in all of {criteria}. "
                 + $"{front.Length} of {decision.Rivals.Length} are worth considering.",
         };
-        return (verdict, BuildTable("Mean episode", [.. decision.Front, .. decision.Options.Excluded], Label));
+        var table = BuildTable("Mean episode", [.. decision.Front, .. decision.Options.Excluded], Label);
+        return new StudyAnswer(verdict, table).With(new Caveat(CaveatKind.ParetoByMeans, Scope));
     }
 
     private ResultTable BuildTable(string title, IEnumerable<IncentiveOption> rows, Func<IncentiveOption, string> name)
@@ -128,7 +131,7 @@ internal sealed class IncentiveAnswer(IncentiveDecision decision, Legend legend)
         let rows = table.Rows.Where(row => row.Run.Scheme == design.Key && row.Measurement.Task == decision.Task)
         let baseline = design.First()
         from option in design.Skip(1)
-        let against = baseline.Incentive == "none" ? "no incentive" : Name(baseline)
+        let against = NameInSentence(baseline)
         let changes = decision.Objectives.Select(metric => DescribeDifference(rows, metric, option, baseline))
         select $"{Name(option)} against {against} in {legend.Label(design.Key)}: "
             + $"{string.Join(", ", changes.OfType<string>())}.";

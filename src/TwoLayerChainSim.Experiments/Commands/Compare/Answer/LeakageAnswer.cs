@@ -4,6 +4,7 @@ using TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Learning.Privacy;
 using TwoLayerChainSim.Model.Schemes;
 using static TwoLayerChainSim.Experiments.Reports.EstimateText;
@@ -29,7 +30,7 @@ internal sealed class LeakageAnswer(PointResult point, LearningScore score, Lege
             TargetName = "blind guess",
         },
         Title = "Commonest class guessed, by episode",
-        Description = "Share of the devices whose commonest class a receiver guesses from all updates so far. "
+        Description = "Share of the devices whose most common class a receiver guesses from all updates so far. "
             + ComparisonFigures.Bands,
     };
 
@@ -69,12 +70,12 @@ internal sealed class LeakageAnswer(PointResult point, LearningScore score, Lege
         var opening = _decision.IsProtected(_decision.Open)
             ? $"With {legend.Label(_decision.Open.Id)}"
             : "Without protection";
-        var shares = $"{opening}, a receiver guesses the commonest class of {Percent(_decision.Open.Mean)} of the "
+        var shares = $"{opening}, a receiver guesses the most common class of {Percent(_decision.Open.Mean)} of the "
             + $"devices; a blind guess gets {Percent(_decision.Blind.Mean)}.";
         return _decision switch
         {
             { HasIidData: true } => $"With IID data, this probe has nothing to find. {shares}",
-            { Blind.Mean: 1 } => "All devices have the same commonest class, so this probe has nothing to find.",
+            { Blind.Mean: 1 } => "All devices have the same most common class, so this probe has nothing to find.",
             { Leaks: false, ResamplesClasses: true } =>
                 $"{shares} Devices resample this table's unequal classes, which misleads the probe.",
             { Leaks: false } when _decision.Open.Mean > _decision.Blind.Mean =>
@@ -116,7 +117,7 @@ internal sealed class LeakageAnswer(PointResult point, LearningScore score, Lege
 
     private ResultTable BuildTable() => ResultTable.Of<string>(
         "answer",
-        $"{NameCommonScheme()}After episode {point.Settings.Episodes} with {point.Size} and "
+        $"{NameCommonScheme()}After episode {point.Settings.Episodes} with {point.DescribeSize()} and "
             + $"{Percent(point.Settings.World.Attacks.MaliciousFraction)} attackers",
         [
             new("Design", id => legend.Label(id)),

@@ -196,7 +196,7 @@ internal sealed class PaperAnswer(ComparisonResult results)
             _ => "not clearly ",
         };
         string Format(DesignResult one) =>
-            metric.IsShare ? $"{one.Mean:0.00}" : ComparisonTable.FormatResult(one, "s")!;
+            metric.IsShare ? $"{one.Mean:0.00}" : ValueCell.FormatResult(one, "s")!;
         return $"{degree}the {superlative} ({Format(duel.Own)}; "
             + $"{results.Legend.Label(duel.Rival.Id)}: {Format(duel.Rival)})";
     }

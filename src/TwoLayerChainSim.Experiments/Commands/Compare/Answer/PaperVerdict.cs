@@ -2,6 +2,7 @@ using TwoLayerChainSim.Experiments.Commands.Compare.Answer.Figures;
 using TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Commands.Compare.Answer;
@@ -9,8 +10,6 @@ namespace TwoLayerChainSim.Experiments.Commands.Compare.Answer;
 /// <summary>The answer of <c>compare paper</c>: the accuracies of Fig. 5a, and the winners along Fig. 5b.</summary>
 internal sealed class PaperVerdict(PaperDecision paper, ComparisonResult results)
 {
-    private readonly PaperDuel[] _duels = [.. paper.Sizes.Select(paper.JudgeDelay).OfType<PaperDuel>()];
-
     public static Caveat Replaced { get; } = new(
         CaveatKind.PaperConditions,
         "With these options, the times are not those of Fig. 5b, which has its own sizes and only the paper's delays. "
@@ -19,14 +18,18 @@ internal sealed class PaperVerdict(PaperDecision paper, ComparisonResult results
     /// <summary>Builds the answer; null unless both curves compare two-layer with another blockchain.</summary>
     public StudyAnswer? Build()
     {
-        if (paper.JudgeAccuracy() is not { } accuracy || _duels.Length == 0)
+        if (paper.JudgeAccuracy() is not { } accuracy || paper.Sizes.All(size => paper.JudgeDelay(size) is null))
         {
             return null;
         }
 
         var timed = results.Observe(paper.Curves.SelectMany(study => study.Runs), results.Legend);
         var trained = results.Observe(paper.Accuracy!.Runs, results.Legend);
-        return new StudyAnswer($"{DescribeAccuracy(accuracy)} {DescribeDelays()}", BuildTable(accuracy.Point))
+        var isHonest = paper.Sizes.All(
+            size => size.Settings.World.Attacks is { MaliciousFraction: 0, MaliciousMecNodes: 0 });
+        var sizes = new GridDecision(results.Grids.Create(paper.Sizes, ComparisonGrids.DevicesPerSite), Metrics.Delay);
+        var delays = new GridVerdict(sizes) { IsBrief = true, Opening = isHonest ? "Without attackers, " : "" };
+        return new StudyAnswer($"{DescribeAccuracy(accuracy)} {delays.Describe()}", BuildTable(accuracy.Point))
         {
             FigureId = OverviewFigure.PaperId,
             Points = trained,
@@ -54,43 +57,10 @@ internal sealed class PaperVerdict(PaperDecision paper, ComparisonResult results
             + $"{duel.Own.Mean:0.00}, against {Phrases.Join(others)}{doubt}.";
     }
 
-    private string DescribeDelays()
-    {
-        var byStanding = _duels.ToLookup(duel => duel.Standing);
-        var isHonest = _duels.All(
-            duel => duel.Point.Settings.World.Attacks is { MaliciousFraction: 0, MaliciousMecNodes: 0 });
-        var claim = byStanding.Contains(Standing.Better)
-            ? $"the fastest blockchain with {FormatSizes(byStanding[Standing.Better])}"
-            : $"nowhere clearly the fastest blockchain with {FormatSizes(_duels)}";
-        List<string> clauses = [$"{(isHonest ? "Without attackers, it" : "It")} is {claim} devices per site"];
-        var losses = byStanding[Standing.Worse].GroupBy(duel => Label(duel.Rival.Id))
-            .Select((same, index) => $"{same.Key}{(index == 0 ? " is faster" : "")} with {FormatSizes(same)}");
-        clauses.Add(string.Join(", and ", losses));
-
-        PaperDuel[] close = [.. _duels.Where(duel => duel.Standing is Standing.Same or Standing.Unconfirmed)];
-        if (close.Length > 0)
-        {
-            clauses.Add($"the runs confirm no winner with {FormatSizes(close)}");
-        }
-
-        return $"{string.Join("; ", clauses.Where(clause => clause.Length > 0))}.";
-    }
-
-    /// <summary>Lists some sizes, or gives their range if it has no other simulated size.</summary>
-    private string FormatSizes(IEnumerable<PaperDuel> some)
-    {
-        int[] sizes = [.. some.Select(duel => duel.DevicesPerSite)];
-        var spanned = _duels.Count(duel => duel.DevicesPerSite >= sizes[0] && duel.DevicesPerSite <= sizes[^1]);
-        return spanned == sizes.Length && sizes.Length > 2
-            ? $"{sizes[0]} to {sizes[^1]}"
-            : Phrases.Join(sizes.Select(size => $"{size}"));
-    }
-
     private string DescribeConditions()
     {
-        var text = paper.IsOnlyTwoLayerChecked
-            ? "Only two-layer checks updates, and only the paper's delays count."
-            : "Only the paper's delays count.";
+        var text = (paper.IsOnlyTwoLayerChecked ? "Only two-layer checks updates. " : string.Empty)
+            + "Times omit training and backhaul bandwidth, as the paper does.";
         var losses =
             from limit in paper.Limits
             let duel = paper.JudgeDelay(limit.Points[0])

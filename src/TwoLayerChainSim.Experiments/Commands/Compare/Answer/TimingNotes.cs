@@ -37,22 +37,6 @@ internal sealed class TimingNotes(ComparisonResult results, PointResult verdict)
         ];
     }
 
-    /// <summary>Returns a caveat if the lead in a ranking by delay rests on the assumed rate of a port.</summary>
-    /// <param name="place">A phrase such as " with 100 sites"; may be empty.</param>
-    public static IEnumerable<StudyFinding> ListPortCaveats(
-        PointResult point, Ranking ranking, Legend legend, string place)
-    {
-        if (PortDependence.Find(point, ranking) is not { } port)
-        {
-            return [];
-        }
-
-        var text = $"{legend.Label(port.Winner)}'s lead{place} needs {NameGuess(port)}; set yours with --backhaul.";
-        return Caveat.From(CaveatKind.AssumedPort, text);
-    }
-
-    public static string NameGuess(PortDependence port) => $"our guess of one {port.Rate} port per site";
-
     private static bool IsFarBehind(string design, PointResult point) =>
         point.FindMean(design, Metrics.Delay) > FarBehindFactor * point.Rank(Metrics.Delay).Designs[0].Mean;
 

@@ -86,7 +86,8 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
         };
         return ReportContent.Join(
         [
-            new ReportContent([delays, traffic], speed).AsSection($"Which design is faster with {first.Size}?"),
+            new ReportContent([delays, traffic], speed)
+                .AsSection($"Which design is faster with {first.DescribeSize()}?"),
             ComparisonReport.BuildStages(first.Only(ListOnScale(Shown)), _legend, first.Only(ListOnScale(_designs))),
             .. Trained.Select(BuildAttack),
         ]);
@@ -106,8 +107,10 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
             ? ("Which design is faster?", DescribeSpeeds())
             : ("What does a blockchain cost?",
                 new ChainPriceAnswer(Price, _legend, isOfLastEpisode: true).DescribeCostOfValidators());
-        var ports = Timed.SelectMany(column => Pairs.SelectMany(pair => TimingNotes.ListPortCaveats(
-            column.Points[0], column.Points[0].Rank(Metrics.Delay, pair), _legend, $" with {column.Study.Name}")));
+        var ports = Timed.SelectMany(column => Pairs.Select(pair => RankingCaveats.DescribePort(
+            column.Points[0], column.Points[0].Rank(Metrics.Delay, pair), _legend.Label,
+            $" with {column.Study.Name}")));
+        var unequal = RankingCaveats.DescribeUnequalServer(_legend.Label, Timed.Select(column => column.Points[0]));
         return new StudyAnswer(verdict, BuildTable())
         {
             Question = $"{question} ({SetupText.DescribeSizeAndAttackers(points)})",
@@ -115,8 +118,8 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
             Points = points,
             Findings =
             [
-                .. ChainPriceAnswer.ListCaveats(_legend, Timed.Select(column => column.Points[0])),
-                .. ports,
+                .. Caveat.From(CaveatKind.UnequalChecks, unequal),
+                .. Caveat.From(CaveatKind.AssumedPort, ports),
                 new(StudyAnswer.SetupId, Importance.Setup, SetupText.DescribeBriefly(points, "Timed")) { Brief = "" },
             ],
         };
@@ -134,16 +137,16 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
         }
 
         var baselines = Shown.Select(id => MeasureAccuracy(column, id).Baseline).OfType<double>();
-        var setup = $"Attacked: {point.Size} with {column.Study.Name}; without the attack, the designs reach "
+        var setup = $"Attacked: {point.DescribeSize()} with {column.Study.Name}; without the attack, the designs reach "
             + $"{Phrases.FormatRange(baselines.DefaultIfEmpty(double.NaN), "0.00")}.";
         return new StudyAnswer(verdict)
         {
             Question = isPriced
-                ? $"What does it buy? ({point.Size}; the server's site is compromised)"
-                : $"What happens with {column.Study.Name}? ({point.Size})",
+                ? $"What does it buy? ({point.DescribeSize()}; the server's site is compromised)"
+                : $"What happens with {column.Study.Name}? ({point.DescribeSize()})",
             Findings =
             [
-                .. ChainPriceAnswer.ListCaveats(_legend, point),
+                .. Caveat.From(CaveatKind.UnequalChecks, RankingCaveats.DescribeUnequalServer(_legend.Label, point)),
                 new(StudyAnswer.SetupId, Importance.Setup, setup) { Brief = "" },
             ],
         };
@@ -225,7 +228,7 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
                 .Select(point => PortDependence.Find(point, point.Rank(Metrics.Delay, [one, other])))
                 .FirstOrDefault(found => found is not null);
             var place = outcomes.Length == 1 ? "" : $" with {names}";
-            return same.Key + place + (port is null ? "" : $" (given {TimingNotes.NameGuess(port)})");
+            return same.Key + place + (port is null ? "" : $" (given {RankingCaveats.NameGuess(port)})");
         }
 
         var speed = Phrases.Join(outcomes.Select(Describe));
@@ -274,7 +277,7 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
             new("Design", id => _legend.Label(id)),
             .. Timed.Select(column => new Column<string>(
                 $"Time per episode with {column.Study.Name}",
-                id => ComparisonTable.FormatResult(column.Points[0].Find(id, Metrics.Delay), "s")!)),
+                id => ValueCell.FormatResult(column.Points[0].Find(id, Metrics.Delay), "s")!)),
             new(ComparisonTable.BetweenSites, id => ReadableUnit.Format(MeasureBackbone(id), "B", digits: 2)!),
         ],
         Shown);

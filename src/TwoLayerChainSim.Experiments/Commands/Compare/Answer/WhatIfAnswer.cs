@@ -30,16 +30,17 @@ internal sealed class WhatIfAnswer(ComparisonResult results)
         WhatIfResult[] onDelay = [.. whatIfs.Where(whatIf => whatIf.Metric == Metrics.Delay)];
         var start = results.Find(results.Plan.TrainsWhatIfs ? StudyKind.Accuracy : results.Plan.VerdictKind);
         var unchanged = onDelay.Length > 0 && start is { Points: [_, ..] points }
-            ? new DelayVerdict(results, results.Plan.VerdictKind, points)
+            ? results.Grids.DecideDelays(results.Plan.VerdictKind, points)
             : null;
         var accuracies = whatIfs.Except(onDelay)
             .Select(whatIf => $"{results.Score.Heading} with {whatIf.Name}: "
                 + $"{FormatMeans(whatIf.Ranking.Designs, unit: "1")}.");
         WhatIfResult[] rows = [.. unchanged is null ? [] : ListBaselines(onDelay, unchanged), .. whatIfs];
-        var isPublic = onDelay.ToLookup(whatIf => whatIf.Name == PublicNetwork.Name, whatIf => whatIf.AmongRivals());
+        WhatIfResult[] others =
+            [.. onDelay.Where(whatIf => whatIf.Name != PublicNetwork.Name).Select(whatIf => whatIf.AmongRivals())];
         var answer = StudyAnswer.None
-            .With(unchanged is null ? [] : isPublic[true].SelectMany(one => DescribePublicNetwork(one, unchanged)))
-            .With(unchanged is null || !isPublic.Contains(false) ? [] : DescribeDelays([.. isPublic[false]], unchanged))
+            .With(unchanged is null ? [] : ListPublicNetwork(unchanged))
+            .With(unchanged is null || others.Length == 0 ? [] : DescribeDelays(others, unchanged))
             .With(StudyFinding.From("what-if-accuracy", Importance.Detail, accuracies));
         return new ReportContent(Figures: [], answer)
         {
@@ -48,7 +49,7 @@ internal sealed class WhatIfAnswer(ComparisonResult results)
     }
 
     /// <summary>Returns one row of the baseline for each number of replications that a what-if ran.</summary>
-    private IEnumerable<WhatIfResult> ListBaselines(WhatIfResult[] onDelay, DelayVerdict unchanged)
+    private IEnumerable<WhatIfResult> ListBaselines(WhatIfResult[] onDelay, GridDecision unchanged)
     {
         WhatIfResult[] onePerCount = [.. onDelay.DistinctBy(whatIf => whatIf.Ranking.Replications)];
         var needsCount = onePerCount.Length > 1 || results.Settings.WhatIf.Any(change => change.Name == Baseline);
@@ -63,32 +64,22 @@ internal sealed class WhatIfAnswer(ComparisonResult results)
         }
     }
 
-    /// <summary>Gives the delays in the public network, as a caveat if they change the verdict.</summary>
-    private IEnumerable<StudyFinding> DescribePublicNetwork(WhatIfResult whatIf, DelayVerdict unchanged)
+    private IEnumerable<StudyFinding> ListPublicNetwork(GridDecision unchanged)
     {
-        var (ranking, baseline) = (whatIf.Ranking, RankBaseline(unchanged, whatIf));
-        var shown = ranking.Designs.Join(
-            baseline.Designs.Where((design, rank) => rank < 2 || design.Id == ranking.Leader),
-            design => design.Id, design => design.Id, (design, before) => (design, Ratio: design.Mean / before.Mean))
-            .ToArray();
+        if (results.Verdict?.Outcome == RankOutcome.Failed)
+        {
+            return [];
+        }
 
-        // A lead at the margin can become a tie without any real change.
-        var first = baseline.Designs[0].Id;
-        bool Competes(Ranking one) => one.Contenders.Length > 1 && one.Contenders.Any(design => design.Id == first);
-        var hasSameLead = Competes(ranking) && Competes(baseline)
-            && Math.Abs(ranking.ComputeLead(first) - baseline.ComputeLead(first)) < Ranking.DefaultMargin;
-        var hasOtherWinner = ranking.Winner != baseline.Winner && !hasSameLead
-            && (ranking.Winner is not null || ranking.Leader != baseline.Winner);
-        var matters = hasOtherWinner || shown.Any(one => PublicNetwork.IsNotable(one.Ratio));
-        var means = results.Verdict?.Ranking.Contenders is [] ? "" : FormatMeans(shown.Select(one => one.design), "s");
-        var outcome = hasOtherWinner ? "the answer changes" : matters ? "the times change" : "the answer holds";
-        var text = means is "" ? "" : $"In {PublicNetwork.Words}, {outcome}: {means}.";
-        return matters
-            ? Caveat.From(CaveatKind.PublicNetwork, text)
-            : StudyFinding.From("public-network", Importance.Detail, text);
+        var grids = results.Grids;
+        var tried = results.List(StudyKind.WhatIf)
+            .Where(study => study.Study.Name == PublicNetwork.Name && study.Metric == Metrics.Delay)
+            .SelectMany(study => study.Points).Concat(grids.ListPoints(StudyKind.PublicSizes));
+        var grid = grids.HasLists ? grids.AddLists(unchanged.Points[^1].Point) : unchanged.Grid;
+        return PublicNetworkText.List(grid, tried);
     }
 
-    private IEnumerable<StudyFinding> DescribeDelays(WhatIfResult[] whatIfs, DelayVerdict unchanged)
+    private IEnumerable<StudyFinding> DescribeDelays(WhatIfResult[] whatIfs, GridDecision unchanged)
     {
         var baseline = RankBaseline(unchanged, whatIfs[0]);
         if (baseline.Contenders.Length < 2)
@@ -96,7 +87,7 @@ internal sealed class WhatIfAnswer(ComparisonResult results)
             yield break;
         }
 
-        var winner = baseline.Winner;
+        var (winner, place) = (baseline.Winner, unchanged.Grid.Locate(unchanged.Points[^1].Point));
         var changed = whatIfs.Where(whatIf => whatIf.Ranking.Winner != winner)
             .OrderBy(whatIf => whatIf.Ranking.Winner is null).ToArray();
         if (changed.Length > 0)
@@ -112,7 +103,7 @@ internal sealed class WhatIfAnswer(ComparisonResult results)
         var (best, next) = (baseline.Designs[0], baseline.Designs[1]);
         if (winner is null && !baseline.AreSame(baseline.Tiers[0]) && best.Mean != next.Mean)
         {
-            var text = $"The winner{unchanged.Place} may depend on the seed: "
+            var text = $"The winner{place} may depend on the seed: "
                 + $"{Label(best.Id)} is ahead in {CountWins(baseline)}, which does not confirm it.";
             yield return new Caveat(CaveatKind.WinnerDependsOnSeed, text);
         }
@@ -121,7 +112,7 @@ internal sealed class WhatIfAnswer(ComparisonResult results)
         {
             var losers = string.Join(" and ", baseline.Designs[1..].Select(design => Label(design.Id)));
             var kept = string.Join("; ", whatIfs.Except(changed).Select(whatIf => whatIf.Name));
-            var text = $"{Label(winner)} beats {losers}{unchanged.Place} in {CountWins(baseline)}"
+            var text = $"{Label(winner)} beats {losers}{place} in {CountWins(baseline)}"
                 + (kept.Length > 0 ? $", and also with {kept}." : ".");
             yield return new StudyFinding("winner-holds", Importance.Detail, text);
         }
@@ -144,13 +135,13 @@ internal sealed class WhatIfAnswer(ComparisonResult results)
     }
 
     /// <summary>Ranks the designs of a what-if by their delays without the change.</summary>
-    private static Ranking RankBaseline(DelayVerdict unchanged, WhatIfResult whatIf) =>
-        unchanged.Point.Rank(Metrics.Delay, whatIf.Ranking.Designs.Select(design => design.Id));
+    private static Ranking RankBaseline(GridDecision unchanged, WhatIfResult whatIf) =>
+        unchanged.Points[^1].Point.Rank(Metrics.Delay, whatIf.Ranking.Designs.Select(design => design.Id));
 
     private string Label(string id) => results.Legend.Label(id);
 
     private string FormatMeans(IEnumerable<DesignResult> designs, string unit) => string.Join(
-        ", ", designs.Select(design => $"{Label(design.Id)} {ComparisonTable.FormatResult(design, unit)}"));
+        ", ", designs.Select(design => $"{Label(design.Id)} {ValueCell.FormatResult(design, unit)}"));
 
     private static ResultTable BuildCsvTable(WhatIfResult[] whatIfs) => ResultTable.Of(
         "what-if",
@@ -181,7 +172,7 @@ internal sealed class WhatIfAnswer(ComparisonResult results)
             .OrderBy(results.Legend.Rank)
             .Select(id => new Column<WhatIfResult>(
                 Label(id),
-                row => ComparisonTable.FormatResult(row.Ranking.Designs.FirstOrDefault(one => one.Id == id), "s")));
+                row => ValueCell.FormatResult(row.Ranking.Designs.FirstOrDefault(one => one.Id == id), "s")));
         return ResultTable.Of(
             "what-if", "What if: mean delay of an episode",
             [new("With", whatIf => whatIf.Name), .. columns], onDelay);

@@ -146,6 +146,7 @@ internal sealed class BaselineDecision
     private Standing? Compare(Metric metric, int comparisons = 1)
     {
         DesignResult[] pair = [.. _point.Measure(metric).Where(design => design.Id == Best || design.Id == Alone)];
-        return pair.Length < 2 ? null : Ranking.OfMeans(pair, RankingScale.Accuracy, comparisons).Compare(Best, Alone);
+        var ranking = new Ranking(pair.Select(design => design.IgnoreStatus()), RankingScale.Accuracy, comparisons);
+        return pair.Length < 2 ? null : ranking.Compare(Best, Alone);
     }
 }

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Incentives;
 
 namespace TwoLayerChainSim.Experiments.Commands.Compare.Decisions;

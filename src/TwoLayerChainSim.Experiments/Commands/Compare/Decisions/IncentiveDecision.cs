@@ -56,10 +56,6 @@ internal sealed class IncentiveDecision
     /// <summary>The paid option of the first design that needs the least energy; null if none worked.</summary>
     public IncentiveOption? MostFrugal => Paid.MinBy(option => option.FindMean(Metrics.Energy));
 
-    /// <summary>True if <see cref="MostFrugal"/> beats another paid option, and the unpaid ones too.</summary>
-    public bool HasEnergyWinner =>
-        Paid.Count() > 1 && OfFirstDesign.MinBy(option => option.FindMean(Metrics.Energy)) == MostFrugal;
-
     /// <summary>The first design with a plain deadline, which drops late devices and pays nothing.</summary>
     public IncentiveOption? Deadline => OfFirstDesign.FirstOrDefault(one => one.Incentive == PlainDeadline.Entry.Name);
 

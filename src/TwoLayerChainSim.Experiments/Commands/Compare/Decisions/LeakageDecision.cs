@@ -1,11 +1,12 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Learning.Privacy;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
 
-/// <summary>Whether updates give away a device's commonest class, and which protection to choose.</summary>
+/// <summary>Whether updates give away a device's most common class, and which protection to choose.</summary>
 /// <param name="point">A deployment in which at least one design was probed.</param>
 internal sealed class LeakageDecision(PointResult point, LearningScore score)
 {

@@ -1,6 +1,8 @@
 using TwoLayerChainSim.Experiments.Commands.Compare.Answer;
 using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
 
@@ -44,13 +46,14 @@ internal sealed class PaperDecision
     /// <summary>The points of the curves with the designs of all studies, the fewest devices first.</summary>
     public PointResult[] Sizes => field ??=
     [
-        .. Curves.SelectMany(study => study.Points).GroupBy(point => point.Size)
+        .. Curves.SelectMany(study => study.Points).GroupBy(point => point.DescribeSize())
             .Select(same => same.Aggregate((point, other) => point.Complete(other)))
             .OrderBy(point => point.Settings.World.DevicesPerMec),
     ];
 
     /// <summary>The largest size of the first curve, at which the paper's claim on delay is judged.</summary>
-    public PointResult? Claimed => Array.Find(Sizes, point => point.Size == Curves[0].Points[^1].Size);
+    public PointResult? Claimed =>
+        Array.Find(Sizes, point => point.DescribeSize() == Curves[0].Points[^1].DescribeSize());
 
     /// <summary>True if two-layer, and no other trained design, checks updates.</summary>
     public bool IsOnlyTwoLayerChecked => Accuracy?.Points[0].FindOnlyChecked() == TwoLayerScheme.Entry.Name;

@@ -132,6 +132,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
             var delays = SelectDelays(Defended, "all");
             studies.Add(CreateTimed(StudyKind.Delay, delays));
             studies.AddRange(ListedTotals.Create(delays));
+            studies.Add(CreatePublicSizes(delays));
         }
 
         if (CityStudy.IsPlanned(scenario))

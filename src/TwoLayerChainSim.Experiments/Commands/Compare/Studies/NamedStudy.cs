@@ -54,6 +54,9 @@ internal enum StudyKind
     /// <summary>An entry of <c>compare.what-if</c>.</summary>
     WhatIf,
 
+    /// <summary>The smallest and the largest listed size in the public network, unless a what-if has them.</summary>
+    PublicSizes,
+
     /// <summary>An entry of <c>compare.studies</c>.</summary>
     Listed,
 

@@ -14,6 +14,13 @@ internal sealed class PaperStudies
     /// <summary>The conditions that Fig. 5b fixes, and that its verdict does not name.</summary>
     private static readonly string[] FixedKeys = ["delays", "flchain.transfer"];
 
+    /// <summary>The keys with which the command line asks for another answer than the paper's.</summary>
+    private static readonly string[] ReplacingKeys =
+    [
+        TwoLayerOptions.CrossChainKey, CompareSettings.StudiesKey, CompareSettings.TradeOffKey,
+        "compare.delay-replications",
+    ];
+
     public PaperStudies(Comparison comparison)
     {
         var compare = comparison.Scenario.Settings.Compare;
@@ -41,12 +48,13 @@ internal sealed class PaperStudies
     public NamedStudy[] Limits { get; }
 
     /// <summary>Returns whether Fig. 5 is all that a scenario compares, as in the scenario <c>paper</c>.</summary>
-    /// <remarks>No scenario file of release 0.8.0 has the published exchange, so those keep their answers.</remarks>
-    public static bool IsOnlySubject(ResolvedScenario scenario) =>
-        scenario.Settings.Schemes.TwoLayer.CrossChain == CrossChain.Published
-        && scenario[TwoLayerOptions.CrossChainKey].Origin.Line > 0
-        && scenario.Settings.Compare is { TradeOff.IsEmpty: true, DelayReplications: 0 } compare
-        && compare.Studies.Any(entry => entry.Sets("delays") && entry.Sets(SweepStudy.AxesKey));
+    public static bool IsOnlySubject(ResolvedScenario scenario) => scenario.Settings.Compare.Answer switch
+    {
+        CompareAnswer.Paper => !scenario.Settings.Compare.Studies.IsEmpty
+            && !ReplacingKeys.Any(key => scenario[key].Origin.IsCommandLine),
+        CompareAnswer.Auto => FormerBehaviour.LooksLikePaper(scenario),
+        _ => false,
+    };
 
     /// <summary>Returns whether the command line lists attackers, or sets a condition that Fig. 5b fixes.</summary>
     public static bool IsContradictedByOptions(ResolvedScenario scenario)

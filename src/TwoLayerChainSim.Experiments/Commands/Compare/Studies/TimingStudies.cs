@@ -60,6 +60,24 @@ internal static class TimingStudies
         return study with { Axes = [.. study.Axes.Select(axis => axis.Key == "delays" ? axis.Only([delays]) : axis)] };
     }
 
+    /// <summary>Repeats the ends of a list of devices in the public network; null without such a list.</summary>
+    public static NamedStudy? CreatePublicSizes(Study delays)
+    {
+        var settings = delays.Base.Settings;
+        if (!ListsSizes(delays.Base) || PublicNetwork.Repeat(delays) is not { } repeated)
+        {
+            return null;
+        }
+
+        int[] ends = [settings.Compare.DelayDevices.Min(), settings.Compare.DelayDevices.Max()];
+        var sizes = delays.Axes[1].Only(ends.Except([settings.World.DevicesPerMec]).Select(size => $"{size}"));
+        return CreateTimed(StudyKind.PublicSizes, repeated with { Axes = delays.Axes.SetItem(1, sizes) });
+    }
+
+    /// <summary>Returns whether the user listed the sizes of a plain comparison.</summary>
+    public static bool ListsSizes(ResolvedScenario scenario) =>
+        scenario.Settings.Compare is { HasDesigns: true, DelayDevices.IsEmpty: false } && scenario.IsChosen(SizesKey);
+
     public static NamedStudy CreateTimed(StudyKind kind, Study grid) => new(kind, Metrics.Delay, grid, IsTooCostly);
 
     /// <summary>Returns whether a run takes too long for a size that the user did not list for its design.</summary>

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
 using TwoLayerChainSim.Experiments.Commands.Plan.Search;
+using TwoLayerChainSim.Model;
 
 namespace TwoLayerChainSim.Experiments.Commands.Plan.Advice;
 

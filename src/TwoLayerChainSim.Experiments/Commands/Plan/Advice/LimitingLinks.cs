@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Commands.Plan.Search;
+using TwoLayerChainSim.Model;
 
 namespace TwoLayerChainSim.Experiments.Commands.Plan.Advice;
 

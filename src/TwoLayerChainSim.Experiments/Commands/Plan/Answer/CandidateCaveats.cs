@@ -18,7 +18,7 @@ internal static class CandidateCaveats
                 { Samples.Count: 0 } => "had no run; raise plan.runs",
                 _ => "had too few runs for a verdict; raise plan.runs",
             };
-            return $"Open: {name} {reason}.";
+            return $"Undecided: {name} {reason}.";
         }
 
         // Report the target that is furthest from being met, and a neutral estimate of the runs that a verdict needs.
@@ -27,7 +27,7 @@ internal static class CandidateCaveats
         var advice = double.IsFinite(more)
             ? Invariant($"about {Math.Max(2, more):N0} more runs would settle it (plan.runs)")
             : "too close to call; relax the target a little, or take a more expensive option";
-        return $"Open: the runs cannot tell whether {name} meets '{target.Text}': {advice}.";
+        return $"Undecided: the runs cannot tell whether {name} meets '{target.Text}': {advice}.";
     }
 
     /// <summary>Says why numbers of shards are left out, unless their table shows a risk or overload.</summary>

@@ -89,11 +89,11 @@ internal static class PlanFigures
         ImmutableArray<Figure> DrawSweep(IEnumerable<MetricRow> rows, IEnumerable<Metric> metrics)
         {
             var labels = new SweepLabels(runs: [], Legend.OfSchemes);
-            var report = new SweepReport(
+            var sweep = new SweepFigures(
                 new MetricTable(table.SweptKeys, rows), keys, table.Rows.Select(row => row.Run), labels);
 
             // Targets and the knee are in the units of the result files.
-            var figures = report.Build(metrics).Figures.Select(figure => figure.Companion ?? figure);
+            var figures = metrics.Distinct().SelectMany(sweep.Draw).Select(figure => figure.Companion ?? figure);
             return [.. figures.Select(Relabel).Select(figure => AddTargets(figure, targets))];
         }
     }

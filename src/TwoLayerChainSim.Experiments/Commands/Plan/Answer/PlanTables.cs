@@ -15,6 +15,7 @@ namespace TwoLayerChainSim.Experiments.Commands.Plan.Answer;
 internal sealed class PlanTables(PlanStudy study, PlanState state)
 {
     private const string Title = "Candidates, the cheapest first";
+    private const string Undecided = "undecided";
     private const string ChangesTitle = "Changes that were tried against the deadline";
 
     /// <summary>The number of rows before and after the main candidate in the table of the short answer.</summary>
@@ -49,6 +50,7 @@ internal sealed class PlanTables(PlanStudy study, PlanState state)
                 PlanVerdict.Dearer => "more expensive",
                 PlanVerdict.LeftOut => "left out",
                 _ when candidate.Reason != PlanReason.None => DescribeReason(candidate),
+                PlanVerdict.Open => Undecided,
                 _ => FormatVerdict(candidate),
             }),
 
@@ -62,12 +64,13 @@ internal sealed class PlanTables(PlanStudy study, PlanState state)
             ]),
 
             .. RiskColumns,
-            new("busiest", candidate => candidate.Busiest is { } busy
-                ? $"{KeyChoice.Word($"{busy.Kind}")} {Percent(busy.Share)}"
-                : ""),
+            new("busiest", candidate => NameBusiest(candidate).Shown),
             new("runs", candidate => candidate.Samples.Count),
         ],
-        state.Candidates);
+        state.Candidates) with
+    {
+        CsvWords = [(Undecided, "open"), .. state.Candidates.Select(NameBusiest)],
+    };
 
     private ResultTable CsvTable => ResultTable.Of(
         "plan", Title,
@@ -203,6 +206,17 @@ internal sealed class PlanTables(PlanStudy study, PlanState state)
     /// <summary>Returns the 95 % confidence interval of a candidate's mean score; null if it has no runs.</summary>
     private static (double Low, double High)? Interval(PlanTarget target, PlanCandidate candidate) =>
         candidate.Samples.Count == 0 ? null : SequentialMeanTest.Interval([.. candidate.Samples.Select(target.Score)]);
+
+    private static (string Shown, string Stored) NameBusiest(PlanCandidate candidate)
+    {
+        if (candidate.Busiest is not { } busy)
+        {
+            return (string.Empty, string.Empty);
+        }
+
+        var (kind, share) = (KeyChoice.Word($"{busy.Kind}"), Percent(busy.Share));
+        return ($"{(kind == "cell" ? "uplink" : kind)} {share} busy", $"{kind} {share}");
+    }
 
     private static string ColumnName(PlanTarget target) => target.Name.Replace(' ', '_').Replace('.', '_');
 

@@ -3,6 +3,7 @@ using TwoLayerChainSim.Experiments.Commands.Plan.Results;
 using TwoLayerChainSim.Experiments.Commands.Plan.Search;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Studies;
 
 namespace TwoLayerChainSim.Experiments.Commands.Plan.Answer;
 

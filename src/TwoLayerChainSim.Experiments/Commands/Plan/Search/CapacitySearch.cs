@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Experiments.Commands.Plan.Advice;
 using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
 using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Commands.Plan.Search;

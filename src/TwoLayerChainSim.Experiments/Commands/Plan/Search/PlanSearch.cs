@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Model;
+
 namespace TwoLayerChainSim.Experiments.Commands.Plan.Search;
 
 /// <summary>

@@ -60,8 +60,8 @@ internal static class PayTables
         List<Column<SignedItem>> columns =
         [
             new("Type", type => type.Type),
-            new("Item: GHz", type => Format(type.Hz / 1e9)),
-            new("Item: reward", type => Format(type.Reward)),
+            new("Agreed CPU (GHz)", type => Format(type.Hz / 1e9)),
+            new("Agreed reward", type => Format(type.Reward)),
             new("Devices", type => type.Devices),
             new("Pay per device", type => Format(type.Pay)),
         ];
@@ -71,7 +71,10 @@ internal static class PayTables
         }
 
         var title = $"The contract in episode {types[0].Episode} of replication 0; pay from the incentive, in tokens";
-        return ResultTable.Of("answer", title, [.. columns], types);
+        return ResultTable.Of("answer", title, [.. columns], types) with
+        {
+            CsvWords = [(columns[1].Name, "Item: GHz"), (columns[2].Name, "Item: reward")],
+        };
     }
 
     private static ResultTable Build(

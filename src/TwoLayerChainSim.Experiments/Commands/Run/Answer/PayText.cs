@@ -76,7 +76,8 @@ internal sealed class PayText(PayDecision decision, ObservedPoint point)
 
         var sentence = $"Computing takes {CompareWithFullSpeed(saved)}";
         return HasMeasuredPhone && decision.EnergySavedBySquareLaw is { } byLaw
-            ? $"{sentence} on our measured phone, and {DescribeSaving(byLaw)} by the papers' law."
+            ? $"{sentence} on our measured phone, and {DescribeSaving(byLaw)} if energy grows with the square of "
+                + "the frequency, as the papers assume."
             : $"{sentence}.";
     }
 

@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 
@@ -69,7 +70,7 @@ internal static class RunAnswer
         var targets = SchemeScores.DescribeAsked(point.Run.Scenario, SchemeScores.Compute(table, legend));
         string[] sentences =
         [
-            .. DescribeAsked(point, table, label), verdict, .. targets, stalls, OutageAnswer.Describe(point),
+            .. targets, .. DescribeAsked(point, table, label), verdict, stalls, OutageAnswer.Describe(point),
             TransactionText.DescribeCarried(point.Settings.World, point.Counts.Select(run => run.Transactions)),
             loads?.DescribeBusiestLink() ?? string.Empty,
         ];
@@ -81,9 +82,10 @@ internal static class RunAnswer
         };
     }
 
-    /// <summary>Returns whether the answer opens with a backdoor or the user's metrics.</summary>
+    /// <summary>Returns whether the answer opens with a backdoor, or the user's metrics or target.</summary>
     public static bool HasUrgentOpening(ObservedPoint point, MetricTable table) =>
-        FindBackdoorSuccess(point, table) is not null || AskedMetrics.ListOpening(point.Run.Scenario, table).Length > 0;
+        FindBackdoorSuccess(point, table) is not null || AskedMetrics.ListOpening(point.Run.Scenario, table).Length > 0
+        || (point.Run.Trains && point.Run.Scenario.IsChosen(CompareSettings.TargetsKey));
 
     /// <summary>Returns the share of marked images on which a backdoor succeeds; null if it is tolerable.</summary>
     private static double? FindBackdoorSuccess(ObservedPoint point, MetricTable table)
@@ -136,7 +138,8 @@ internal static class RunAnswer
             yield return AmountText.DescribeMissingLedger([label]);
         }
 
-        foreach (var sentence in AmountText.DescribeScope(amounts))
+        var rates = AmountRate.Describe(amounts, new([point.Run], [.. table.Rows]), _ => label, place: string.Empty);
+        foreach (var sentence in rates.Concat(AmountText.DescribeScope(amounts)))
         {
             yield return sentence;
         }

@@ -18,7 +18,7 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
     ];
 
     public ResultTable Rounded => ResultTable.Of<DesignLimits>(
-        "answer", "Attackers that broke most runs (tried in steps), and how; ? if runs disagree",
+        "answer", "Fewest attackers that broke most runs, tried in steps (? = runs disagreed)",
         [
             new("Design", design => legend.Label(design.Id)),
             .. Columns.Where(column => decision.Plan.Questions.Any(column.IsShown))
@@ -28,7 +28,7 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
 
     public ResultTable OfOwnAttack => ResultTable.Of<DesignLimits>(
         "answer",
-        $"Fewest devices that break most runs, and the lost {decision.Plan.Score.Name}; ? if runs disagree",
+        $"Fewest devices that break most runs, and the lost {decision.Plan.Score.Name} (? = runs disagreed)",
         [
             new("Design", design => legend.Label(design.Id)),
             new("Your attack", design => FormatOwn(design)),

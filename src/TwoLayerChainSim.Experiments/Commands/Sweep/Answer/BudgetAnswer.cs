@@ -2,12 +2,13 @@ using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Commands.Sweep.Answer;
 
 /// <summary>The verdict, the table and the figure of a list of budgets: devices, bill, time and accuracy.</summary>
-internal sealed class BudgetAnswer(SweptPoints points, string[] axes, Metric score, SweepLabels labels)
+internal sealed class BudgetAnswer(SweptGrid swept, ResultGrid grid, Metric score)
 {
     private const string Name = "budget";
 
@@ -17,12 +18,12 @@ internal sealed class BudgetAnswer(SweptPoints points, string[] axes, Metric sco
     private static readonly Metric Hired = MetricCatalog.Find("devices_selected");
 
     private readonly string[] _otherAxes =
-        [.. axes.Where(axis => axis != Flag.Budget.Key && points.CountValues(axis) > 1)];
+        [.. swept.Keys.Where(axis => axis != Flag.Budget.Key && swept.CountValues(axis) > 1)];
 
     private (string Heading, Metric Metric)[] Columns => field ??=
     [
         ("Devices hired", Hired), ("Bill", Metrics.Payment), ("Time", Metrics.Delay),
-        .. points.All.Any(point => points.Collect(point, score) is not null)
+        .. swept.Points.Any(point => grid.Collect(point, score) is not null)
             ? [(Swept.Title(score), score)]
             : Array.Empty<(string, Metric)>(),
     ];
@@ -30,7 +31,7 @@ internal sealed class BudgetAnswer(SweptPoints points, string[] axes, Metric sco
     /// <summary>The points by rising budget, grouped by all else.</summary>
     private RunKey[][] Series => field ??=
     [
-        .. points.All.OrderBy(point => CsvNumbers.TryParse(GetBudget(point)) ?? double.PositiveInfinity)
+        .. swept.Points.OrderBy(point => CsvNumbers.TryParse(GetBudget(point)) ?? double.PositiveInfinity)
             .GroupBy(point => Swept.GetPoint(point, _otherAxes), (_, same) => same.ToArray()),
     ];
 
@@ -40,7 +41,7 @@ internal sealed class BudgetAnswer(SweptPoints points, string[] axes, Metric sco
         RunKey[][] paying =
         [
             .. from series in Series
-               let paid = series.Where(point => points.Collect(point, Metrics.Payment)?.Mean > 0).ToArray()
+               let paid = series.Where(point => grid.Collect(point, Metrics.Payment)?.Mean > 0).ToArray()
                where paid.Length > 0
                select paid,
         ];
@@ -53,7 +54,7 @@ internal sealed class BudgetAnswer(SweptPoints points, string[] axes, Metric sco
         {
             Verdict = Describe(paying[0]),
             Explanation = [.. paying.Take(MaxDescribed).Skip(1).Select(Describe)],
-            Table = BuildTable(),
+            Table = BuildTable() with { CsvWords = [.. swept.Labels.ListCsvWords()] },
             FigureId = Name,
         };
         return sweep with { Answer = answer, Figures = [Draw(), .. sweep.Figures] };
@@ -68,16 +69,16 @@ internal sealed class BudgetAnswer(SweptPoints points, string[] axes, Metric sco
     {
         RunKey[] ends = [.. series.Take(1).Union(series.TakeLast(1))];
         string Format(RunKey point, Metric metric) =>
-            ReadableUnit.Format(points.Collect(point, metric)?.Mean, metric.Unit) ?? CurveTable.Missing;
+            ReadableUnit.Format(grid.Collect(point, metric)?.Mean, metric.Unit) ?? CurveTable.Missing;
         string Compare(Metric metric) => string.Join(" against ", ends.Select(point => Format(point, metric)));
         var hires =
             from point in ends
             let label = LabelBudget(point)
             let budget = char.IsAsciiDigit(label[0]) ? $"a budget of {label}" : $"{label} budget"
-            select $"{budget} hires {Phrases.CountMean(points.Collect(point, Hired)!.Mean, "device")} "
-                + $"for {PaymentCaveats.FormatTokens(points.Collect(point, Metrics.Payment)!.Mean)} tokens";
-        var place = _otherAxes.Length > 0 ? $"with {labels.Describe(series[0], _otherAxes)}, " : string.Empty;
-        var quality = points.Collect(series[0], score) is null
+            select $"{budget} hires {Phrases.CountMean(grid.Collect(point, Hired)!.Mean, "device")} "
+                + $"for {PaymentCaveats.FormatTokens(grid.Collect(point, Metrics.Payment)!.Mean)} tokens";
+        var place = _otherAxes.Length > 0 ? $"with {swept.Labels.Describe(series[0], _otherAxes)}, " : string.Empty;
+        var quality = grid.Collect(series[0], score) is null
             ? string.Empty
             : $", and the final {PlainNames.NameMetric(score)} is {Compare(score)}";
         return Phrases.Capitalise($"{place}{string.Join(", and ", hires)} per episode.")
@@ -88,13 +89,14 @@ internal sealed class BudgetAnswer(SweptPoints points, string[] axes, Metric sco
     {
         var cells =
             from point in Series.SelectMany(series => series)
-            let row = _otherAxes.Select(axis => labels.FormatValue(point, axis)).Append(LabelBudget(point)).ToArray()
+            let row = _otherAxes.Select(axis => swept.Labels.FormatValue(point, axis))
+                .Append(LabelBudget(point)).ToArray()
             from column in Columns
             let unit = new ReadableUnit(column.Metric.Unit, 1)
-            let result = points.Collect(point, column.Metric)
+            let result = grid.Collect(point, column.Metric)
             select ValueCell.Create(row, unit.FormatHeading(column.Heading), result, column.Metric, unit);
-        string[] headings = [.. _otherAxes.Select(labels.Name).Select(Phrases.Capitalise), "Budget"];
-        var counts = points.All.Select(point => points.Collect(point, Hired)?.Values.Count).OfType<int>();
+        string[] headings = [.. _otherAxes.Select(swept.Labels.Name).Select(Phrases.Capitalise), "Budget"];
+        var counts = swept.Points.Select(point => grid.Collect(point, Hired)?.Values.Count).OfType<int>();
         var title = $"Per episode: means of {Phrases.Count(counts, "replication")}";
         return ValueTable.Build(Name, title, headings, [.. cells]);
     }
@@ -124,10 +126,10 @@ internal sealed class BudgetAnswer(SweptPoints points, string[] axes, Metric sco
     {
         var estimates =
             from point in series.Index()
-            let result = points.Collect(point.Item, metric)
+            let result = grid.Collect(point.Item, metric)
             where result is not null && (metric != Metrics.Delay || result.Status != DesignStatus.Stopped)
             select (point.Index + 1.0, Estimate.OfMean([.. result.Values.Values]).ClipToRange(metric));
-        var label = labels.Describe(series[0], _otherAxes.Length > 0 ? _otherAxes : [Swept.Scheme]);
+        var label = swept.Labels.Describe(series[0], _otherAxes.Length > 0 ? _otherAxes : [Swept.Scheme]);
         return CurveChart.NumberedCurve(label, number, estimates);
     }
 }

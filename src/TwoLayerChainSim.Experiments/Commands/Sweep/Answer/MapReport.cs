@@ -73,6 +73,8 @@ internal sealed class MapReport
         }
     }
 
+    private SweepLabels Labels => field ??= new(_study.Runs, Legend.OfSchemes);
+
     private int CellCount => _x.Places.Length * _y.Places.Length;
 
     private Figure Figure => new()
@@ -84,8 +86,8 @@ internal sealed class MapReport
         WidthMillimetres = Figure.TwoColumns,
         Form = FigureForm.Winners,
 
-        X = new(_study.X.Key, Title(_study.X.Key), GetUnit(_study.X.Key)) { Names = _x.Places },
-        CurveAxis = new(_study.Y.Key, Title(_study.Y.Key), GetUnit(_study.Y.Key)) { Names = _y.Places },
+        X = DrawAxis(_study.X.Key, _x),
+        CurveAxis = DrawAxis(_study.Y.Key, _y),
         Y = new("lead", $"{Title(_goal.Metric)}: lead over the next best", _goal.Metric.Unit),
 
         // Rows and columns count from 1.
@@ -109,6 +111,12 @@ internal sealed class MapReport
             UnsettledTraining.Find([.. cells]), run => GetStyle(GetValueText(run, _study.Between.Key)).Label,
             opening: "at some points, ");
     }
+
+    private FigureAxis DrawAxis(string key, MapAxis axis) => new(key, Title(key), GetUnit(key))
+    {
+        Names = axis.Places,
+        Labels = key == Flag.Crashed.Key ? [.. axis.Places.Select(place => Labels.FormatWord(key, place))] : [],
+    };
 
     private MapAxis CreateAxis(string key) => new(GetShortName(key), Places: [.. ListValues(key)]);
 
@@ -182,11 +190,12 @@ internal sealed class MapReport
         var winner = GetStyle(won[0].Best.Name).Label;
         return $"{winner} {_goal.WinnerPhrase} {region}, by {range}{unit}{DescribeReason(won)}.";
 
-        static MapAxis WithUnit(MapAxis axis, Axis source)
+        MapAxis WithUnit(MapAxis axis, Axis source)
         {
             var unit = GetUnit(source.Key);
-            var places = axis.Places.Select(
-                place => CsvNumbers.TryParse(place) is { } value ? FormatQuantity(value, unit) : place);
+            var places = axis.Places.Select(place => CsvNumbers.TryParse(place) is { } value
+                ? FormatQuantity(value, unit)
+                : Labels.FormatWord(source.Key, place));
             return axis with { Places = [.. places] };
         }
     }

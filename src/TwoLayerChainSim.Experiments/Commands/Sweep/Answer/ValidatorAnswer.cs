@@ -2,13 +2,13 @@ using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Commands.Sweep.Answer;
 
 /// <summary>The verdict and the figure of a <see cref="ValidatorTradeOff"/>.</summary>
-internal sealed class ValidatorAnswer(
-    ValidatorTradeOff tradeOff, SweptPoints points, IReadOnlyList<string> axes, SweepLabels labels)
+internal sealed class ValidatorAnswer(ValidatorTradeOff tradeOff, SweptGrid swept, ResultGrid grid)
 {
     private const string FigureId = "traffic-by-tolerance";
 
@@ -17,9 +17,9 @@ internal sealed class ValidatorAnswer(
     /// <summary>The working points with a known tolerance, by all else than their validators.</summary>
     private RunKey[][] Series => field ??=
     [
-        .. from point in points.All
-           where points.HasWorked(point) && tradeOff.CountTolerated(point) is not null
-           where points.Collect(point, Traffic) is not null
+        .. from point in swept.Points
+           where grid.HasWorked(point) && tradeOff.CountTolerated(point) is not null
+           where grid.Collect(point, Traffic) is not null
            group point by ValidatorTradeOff.Locate(point) into series
            select series.OrderBy(tradeOff.CountValidators).ToArray(),
     ];
@@ -61,8 +61,8 @@ internal sealed class ValidatorAnswer(
         }
 
         string[] otherAxes = [.. ListVariedAxes()];
-        var place = otherAxes.Length == 0 ? string.Empty : $" and {labels.Describe(fewest, otherAxes)}";
-        return $"With {CountValidators(fewest)}{place}, {labels.Legend.Label(fewest.Scheme)} takes "
+        var place = otherAxes.Length == 0 ? string.Empty : $" and {swept.Labels.Describe(fewest, otherAxes)}";
+        return $"With {CountValidators(fewest)}{place}, {swept.Labels.Legend.Label(fewest.Scheme)} takes "
             + $"{Format(fewest, Metrics.Delay, digits: 3)} per episode and sends {Format(fewest, Traffic)} between "
             + $"sites; its ledger tolerates {Phrases.Count([CountTolerated(fewest)], "compromised site")}. "
             + $"With {CountValidators(most)}, it takes {Format(most, Metrics.Delay, digits: 3)}, sends "
@@ -73,11 +73,11 @@ internal sealed class ValidatorAnswer(
     private IEnumerable<StudyFinding> ListCaveats()
     {
         var designs = Phrases.JoinFirst(
-            from point in points.All
+            from point in swept.Points
             where tradeOff.CountTolerated(point) > 0 && tradeOff.GetSettings(point).SurvivesBadSite == false
-            select labels.Legend.Label(point.Scheme));
-        var text = $"The tolerance is that of the ledger. One compromised site can ruin the model of {designs}; the "
-            + "robust designs take medians.";
+            select swept.Labels.Legend.Label(point.Scheme));
+        var text = "This tolerance covers consensus failure, not model poisoning. One compromised site can ruin the "
+            + $"model of {designs}; the robust designs take medians.";
         return Caveat.From(CaveatKind.UnprotectedModel, designs.Length > 0 ? text : string.Empty);
     }
 
@@ -87,7 +87,7 @@ internal sealed class ValidatorAnswer(
         // A design without shards would repeat its marker for each number of them.
         RunKey[][] drawn =
             [.. Series.DistinctBy(series => Label(series[0])).OrderBy(series => !tradeOff.HasValidators(series[0]))];
-        double[] means = [.. drawn.SelectMany(series => series, (_, point) => points.Collect(point, Traffic)!.Mean)];
+        double[] means = [.. drawn.SelectMany(series => series, (_, point) => grid.Collect(point, Traffic)!.Mean)];
         if (means.Length == 0)
         {
             yield break;
@@ -114,11 +114,11 @@ internal sealed class ValidatorAnswer(
         // Of the numbers with one tolerance, the smallest sends the least.
         var estimates =
             from point in series.DistinctBy(CountTolerated)
-            let values = points.Collect(point, Traffic)!.Values.Values
+            let values = grid.Collect(point, Traffic)!.Values.Values
             select ((double)CountTolerated(point), unit.Convert(Estimate.OfMean([.. values])));
         var label = Label(series[0]);
         var curve = CurveChart.NumberedCurve(label, index, estimates);
-        var style = hasStyleOfDesign ? labels.Legend.Style(series[0].Scheme) : curve.Style;
+        var style = hasStyleOfDesign ? swept.Labels.Legend.Style(series[0].Scheme) : curve.Style;
         return curve with { Style = style with { Label = label } };
     }
 
@@ -127,12 +127,12 @@ internal sealed class ValidatorAnswer(
         var values =
             from axis in ListVariedAxes()
             where Flag.GetKey(axis) != Flag.Shards.Key || tradeOff.HasValidators(point)
-            select labels.Describe(point, axis);
-        return string.Join(", ", values.Prepend(labels.Legend.Label(point.Scheme)));
+            select swept.Labels.Describe(point, axis);
+        return string.Join(", ", values.Prepend(swept.Labels.Legend.Label(point.Scheme)));
     }
 
     private IEnumerable<string> ListVariedAxes() =>
-        axes.Where(axis => axis != Flag.Validators.Key && axis != Swept.Scheme && points.CountValues(axis) > 1);
+        swept.Keys.Where(axis => axis != Flag.Validators.Key && axis != Swept.Scheme && swept.CountValues(axis) > 1);
 
     private int CountTolerated(RunKey point) => tradeOff.CountTolerated(point)!.Value;
 
@@ -140,5 +140,5 @@ internal sealed class ValidatorAnswer(
         Phrases.Count([tradeOff.CountValidators(point)!.Value], "validator");
 
     private string? Format(RunKey point, Metric metric, int digits = 2) =>
-        ReadableUnit.Format(points.Collect(point, metric)?.Mean, metric.Unit, digits);
+        ReadableUnit.Format(grid.Collect(point, metric)?.Mean, metric.Unit, digits);
 }

@@ -80,7 +80,7 @@ internal static class ParetoFigures
                     + "intervals. Delay, energy and payment are means of an episode, "
                     + $"{decision.Score.Name} is that of the last one. "
                     + "In each panel the points with a ring are not dominated by another one in its two quantities; "
-                    + "the upper reference and failed options are left out.",
+                    + "the ideal server and options that failed get no ring.",
             WidthMillimetres = Figure.TwoColumns,
             Form = FigureForm.Panels,
 

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.BlockFl;
@@ -87,7 +88,7 @@ internal static class StageFigures
             let total = point.FindMean(design, Metrics.Delay)!.Value
             where total > 0
             select new Bar(design, run.Scenario.Settings.Scheme, total, stage => Measure(design, stage));
-        return Draw("stages", $"with {point.Size}", [.. bars], legend);
+        return Draw("stages", $"with {point.DescribeSize()}", [.. bars], legend);
     }
 
     /// <summary>Draws the copying to the voters above the rest of the upload, which the CSV file keeps whole.</summary>

@@ -51,6 +51,12 @@ internal sealed class Legend(ImmutableArray<Variant> variants)
             return style with { Label = $"{style.Label} without the added check", Dash = "1 2", IsOpen = true };
         }
 
+        if (index < 0 && id.EndsWith(PublicNetwork.Suffix, StringComparison.Ordinal))
+        {
+            var style = Style(id[..^PublicNetwork.Suffix.Length]);
+            return style with { Label = $"{style.Label} in {PublicNetwork.Name}" };
+        }
+
         if (index < 0)
         {
             return SchemeStyle.Get(id) with { Label = SchemeStyle.Get(SoleDesign ?? id).Label };

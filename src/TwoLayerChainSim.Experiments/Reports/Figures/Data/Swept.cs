@@ -39,9 +39,7 @@ internal static class Swept
 
     /// <summary>Returns the status that voids a row's value. Only costs mislead when a design has failed.</summary>
     public static DesignStatus Judge(MetricRow row, Metric metric) =>
-        IsVoidedByFailure(metric) ? row.Status : DesignStatus.Worked;
-
-    public static bool IsVoidedByFailure(Metric metric) => metric.Unit is "s" or "B" or "J";
+        MetricRanking.IsVoidedByFailure(metric) ? row.Status : DesignStatus.Worked;
 
     /// <summary>Returns the display text of an axis value, such as <c>shards 4</c> or a scheme's label.</summary>
     public static string DescribeValue(string axis, string value, Legend? legend = null) =>

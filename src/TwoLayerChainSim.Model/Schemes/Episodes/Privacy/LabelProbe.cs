@@ -4,11 +4,11 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>A curious receiver that guesses each honest device's commonest class.</summary>
+/// <summary>A curious receiver that guesses each honest device's most common class.</summary>
 /// <remarks>
 /// For each class it trains a <em>shadow device</em>, in which that class is commonest, as the devices train. It
 /// guesses the class whose shadow's updates point most like the device's. The change of a class's loss would not do:
-/// long steps overshoot, and then raise the loss of the commonest class. The probe takes no simulated time, and draws
+/// long steps overshoot, and then raise the loss of the most common class. The probe takes no simulated time, and draws
 /// only from a stream of its own.
 /// </remarks>
 internal sealed class LabelProbe

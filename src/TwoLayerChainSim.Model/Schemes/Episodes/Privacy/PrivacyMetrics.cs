@@ -27,7 +27,7 @@ internal static class PrivacyMetrics
         report => report.Masking?.LargestChange);
 
     public static Metric<EpisodeReport> LabelLeak { get; } = new(
-        "label_leak", "1", "Share of the probed devices whose commonest class a receiver guesses from their updates.",
+        "label_leak", "1", "Share of the probed devices whose most common class a receiver guesses from their updates.",
         report => report.LabelLeak?.Guessed)
     { IsShare = true };
 

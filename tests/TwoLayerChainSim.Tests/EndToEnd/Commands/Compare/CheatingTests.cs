@@ -17,7 +17,7 @@ public class CheatingTests(TinyStudy study) : IClassFixture<TinyStudy>
         var (text, folder) =
             Execute($"compare --designs two-layer --incentive none,stackelberg,contract --attackers 20% --seed {seed}");
 
-        Assert.StartsWith("In Two-layer, poisoning (flipped labels) does not pay with Stackelberg and Contract.", text);
+        Assert.StartsWith("In two-layer, poisoning (flipped labels) does not pay with Stackelberg and Contract.", text);
         Assert.Matches(@"Free riding \([a-z ]+\) pays with Stackelberg and Contract\.", text);
         Assert.Contains("The update check stops poisoners, not the incentive", text);
         Assert.Matches(@"fresh-work\) leaves a free rider a profit of −0\.0\d with Stackelberg and −0\.\d+ with", text);

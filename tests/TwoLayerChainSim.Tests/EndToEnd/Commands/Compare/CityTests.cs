@@ -35,7 +35,7 @@ public class CityTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         var verdict = answer.GetProperty("verdict").GetString();
         Assert.StartsWith(
-            "Among blockchains that record every update, Two-layer is the fastest from 6 sites on, because each site "
+            "Among blockchains that record every update, two-layer is the fastest from 6 sites on, because each site "
             + "sends one certified mean: ",
             verdict, StringComparison.Ordinal);
         Assert.Contains("With 1 site, FLchain is", verdict, StringComparison.Ordinal);

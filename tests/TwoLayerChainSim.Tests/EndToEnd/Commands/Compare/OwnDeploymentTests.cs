@@ -28,7 +28,7 @@ public class OwnDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         var answer = Execute("compare", [.. settings, .. OneDesign]).Text;
 
-        var stated = Regex.Match(answer, @"^An episode of Two-layer takes ([\d.]+) s\.").Groups[1].Value;
+        var stated = Regex.Match(answer, @"^An episode of two-layer takes ([\d.]+) s\.").Groups[1].Value;
         Assert.InRange(Parse(stated) / Parse(expected), 0.995, 1.005);
         Assert.Contains("Per episode with 4 sites × 3 devices", answer);
         Assert.Contains("Further studies - Which design is faster with other sizes", answer);

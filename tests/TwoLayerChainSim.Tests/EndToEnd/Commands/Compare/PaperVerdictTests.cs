@@ -10,13 +10,15 @@ public class PaperVerdictTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 {
     [Theory]
     [InlineData("--seed 1", "nowhere clearly the fastest .* Only two-layer checks", "not those of Fig. 5b")]
-    [InlineData("--set compare.defence=same", "! Only the paper's delays", "two-layer checks")]
-    [InlineData("--set two-layer.quality-check=none", "! Only the paper's delays", "two-layer checks")]
+    [InlineData("--set compare.defence=same", "! Times omit training", "two-layer checks")]
+    [InlineData("--set two-layer.quality-check=none", "! Times omit training", "two-layer checks")]
+    [InlineData("--set compare.answer=auto", "Times omit training", "Per episode with")]
+    [InlineData("--set compare.answer=deployment", "Per episode with", "Times omit training")]
     [InlineData("--set delays=all", "not those of Fig. 5b", "devices per site")]
     [InlineData("--set flchain.transfer=block", "not those of Fig. 5b", "devices per site")]
     [InlineData("--as-published --attackers 20%", "devices per site", "not those of Fig. 5b")]
     [InlineData("--designs two-layer,flchain", "not those of Fig. 5b", "devices per site")]
-    [InlineData("--attackers 0,20%", "Only Two-layer has an update check.* Accuracy 20 %", "devices per site")]
+    [InlineData("--attackers 0,20%", "Only two-layer has an update check.* Accuracy 20 %", "devices per site")]
     [InlineData("--attackers 0,20% --set compare.defence=same", "not those of Fig. 5b", "has an update check")]
     public void It_says_only_what_was_simulated(string options, string expected, string unexpected)
     {

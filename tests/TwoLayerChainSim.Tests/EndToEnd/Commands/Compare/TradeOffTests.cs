@@ -17,7 +17,7 @@ public class TradeOffTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("1Gbit/s", "is slower with public 5G and about as fast with multicast.")]
     [InlineData("5Mbit/s", "is faster.")]
     public void The_links_between_the_sites_decide_the_verdict(string rate, string expected) => Assert.Matches(
-        $"Compared with FLchain, Two-layer (needs less traffic between sites, but more radio. It )?{expected}",
+        $"Compared with FLchain, two-layer (needs less traffic between sites, but more radio. It )?{expected}",
         Ask($"backbone.rate={rate}", "learning.mode=timing-only", "replications=6", "--verbose"));
 
     [Fact]

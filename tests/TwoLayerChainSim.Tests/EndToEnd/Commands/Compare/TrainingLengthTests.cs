@@ -81,7 +81,7 @@ public class TrainingLengthTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Matches(@"0\.9[0-3]\d pooled \(0\.94\d earlier in its run\)", settled.Text);
         Assert.DoesNotMatch("alone (wins|leads)|--episodes", settled.Text);
         Assert.Contains(
-            "! The accuracy on a site's own data still rises with Central server, and its gap to Sites alone still "
+            "! The accuracy on a site's own data still rises with the central server, and its gap to Sites alone still "
                 + "closes; "
                 + "try --episodes 30.",
             brief.Text);

@@ -16,8 +16,8 @@ public class WhatIfTests(TinyStudy study) : IClassFixture<TinyStudy>
             "compare.what-if={slow links: {backbone.rate: 10 kbit/s}, fast links: {backbone.rate: 10 Gbit/s}, "
                 + "no check: {compare.defence: none, learning.mode: real}}");
 
-        Assert.Matches("FLchain beats Two-layer in all 4 replications, and also with fast links", page);
-        Assert.Contains("With slow links the order changes: Two-layer", page, StringComparison.Ordinal);
+        Assert.Matches("FLchain beats two-layer in all 4 replications, and also with fast links", page);
+        Assert.Contains("With slow links the order changes: two-layer", page, StringComparison.Ordinal);
         Assert.Contains("Two-layer is the fastest with slow links.", page, StringComparison.Ordinal);
         var table = File.ReadAllLines(Path.Combine(study.PathOf("what-if"), "what-if.csv"));
         Assert.Matches("^baseline,flchain,delay,.*,3$", table[1]); // The comparison itself has 4 replications.

@@ -153,7 +153,7 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
             "--sites", "4", "--devices", "12", "--designs", "flchain-robust,central-robust",
             "--set", "stress.max-accuracy-loss=0.001");
 
-        var losses = Regex.Match(text, @"site is (\S+) in FLchain robust and (\S+) in Central robust; over 0\.001 ");
+        var losses = Regex.Match(text, @"site is (\S+) in FLchain robust and (\S+) in central robust; over 0\.001 ");
         Assert.True(losses.Success, text);
         double Read(int group) => double.Parse(losses.Groups[group].Value, CultureInfo.InvariantCulture);
         Assert.InRange(Read(1), 0.001, Read(2) / 3);

@@ -29,7 +29,7 @@ public class SweepAnswerTests : ResultScratch
     [InlineData("network.devices-per-mec=2,4", true)]
     [InlineData("scheme+network.devices-per-mec=two-layer+2,flchain+4", false)]
     public void A_design_is_named_only_if_all_runs_have_it(string axis, bool isNamed) =>
-        Assert.Equal(isNamed, Sweep("--axis", axis).Contains("Design: Two-layer.", StringComparison.Ordinal));
+        Assert.Equal(isNamed, Sweep("--axis", axis).Contains("Design: two-layer.", StringComparison.Ordinal));
 
     [Fact]
     public void Two_designs_are_compared_at_the_largest_total_of_devices_in_one_table()
@@ -112,7 +112,7 @@ public class SweepAnswerTests : ResultScratch
     [InlineData(Designs, "network.devices-per-mec=4,8")]
     [InlineData("network.devices-per-mec=4,8", Designs)]
     public void Designs_compete_on_either_axis(string first, string second) => Assert.Matches(
-        @"^Traffic per episode is best with Central server throughout\. For 24 devices it is 45\.0 MB, against \S+ MB ",
+        @"^Traffic per episode is best with the central server throughout\. For 24 devices it is 45\.0 MB, against \S+ MB ",
         Sweep("--axis", first, "--axis", second, "--metric", "bytes_total"));
 
     [Fact]

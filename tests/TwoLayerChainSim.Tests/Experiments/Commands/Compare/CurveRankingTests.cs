@@ -28,14 +28,13 @@ public class CurveRankingTests
     }
 
     /// <summary>
-    /// Each interval alone would be without 0; that of the smallest difference is not when all three hold together. The
-    /// finding and the interval beside it must say the same.
+    /// Each interval alone would be without 0; that of the smallest difference is not when all three hold together.
     /// </summary>
     [Theory]
-    [InlineData(0.10, "cannot be ranked against")]
-    [InlineData(0.40, "is more accurate than")]
-    [InlineData(-0.40, "is less accurate than")]
-    public void A_finding_agrees_with_its_simultaneous_interval(double difference, string finding)
+    [InlineData(0.10, true)]
+    [InlineData(0.40, false)]
+    [InlineData(-0.40, false)]
+    public void The_intervals_of_the_differences_hold_together(double difference, bool includesZero)
     {
         string[] schemes = ["two-layer", "flchain", "blockfl-pow", "vanilla-ideal"];
         var rows =
@@ -48,17 +47,15 @@ public class CurveRankingTests
         var alone = Estimate.OfMean([difference - 0.03, difference, difference + 0.03]);
 
         var answers = SampleExperiment.BuildContent(table, Summary.Compute(table)).Answer.Sections[0].Statistics
-            .Where(answer => answer.Contains("difference", StringComparison.Ordinal)).ToArray();
+            .Where(answer => answer.Contains(" minus ", StringComparison.Ordinal)).ToArray();
 
         Assert.True(alone.Low > 0 || alone.High < 0);
         Assert.Equal(3, answers.Length);
         Assert.All(answers, answer =>
         {
-            Assert.Contains(finding, answer, StringComparison.Ordinal);
             Assert.Contains(", simultaneous over 3 comparisons)", answer, StringComparison.Ordinal);
             var ends = Regex.Match(answer, "CI ([+−])[0-9.]+ to ([+−])");
-            Assert.Equal(
-                finding.Contains("not", StringComparison.Ordinal), ends.Groups[1].Value != ends.Groups[2].Value);
+            Assert.Equal(includesZero, ends.Groups[1].Value != ends.Groups[2].Value);
         });
     }
 

@@ -117,10 +117,10 @@ public sealed class NamedNodesTests : IDisposable
     }
 
     [Theory]
-    [InlineData("kind: mec-down, nodes: ['St. Pölten, \"Nord\"']", "mec-down at St. Pölten, \"Nord\" in episode 2")]
-    [InlineData("kind: mec-down, nodes: [2]", "mec-down at =Cell <b> in episode 2")]
-    [InlineData("kind: mec-down, count: 1", "mec-down at sites that differ between runs (")]
-    [InlineData("kind: link-down, between: [3, node 50]", "link-down between Twin #40 and Twin #50 in episode 2")]
+    [InlineData("kind: mec-down, nodes: ['St. Pölten, \"Nord\"']", "outage at St. Pölten, \"Nord\" in episode 2")]
+    [InlineData("kind: mec-down, nodes: [2]", "outage at =Cell <b> in episode 2")]
+    [InlineData("kind: mec-down, count: 1", "outage at sites that differ between runs (")]
+    [InlineData("kind: link-down, between: [3, node 50]", "cut link between Twin #40 and Twin #50 in episode 2")]
     public void An_answer_names_what_a_fault_hit_and_so_does_its_stored_scenario(string fault, string expected)
     {
         var faults = $"faults=[{{{fault}, from-episode: 2}}]";

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
+using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Studies;
@@ -8,7 +9,8 @@ using static TwoLayerChainSim.Experiments.Reports.ReadableUnit;
 namespace TwoLayerChainSim.Experiments.Commands.Compare.Answer.Tables;
 
 /// <summary>The table under the verdict of a comparison: all designs in one deployment, the rivals first.</summary>
-internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict verdict)
+/// <param name="chosen">The metrics of <c>--metric</c>.</param>
+internal sealed class ComparisonTable(ComparisonResult results, RankedPoint verdict, Metric[] chosen)
 {
     public const string Receivers = "Receivers per update";
     public const string BetweenSites = "Traffic between sites";
@@ -44,6 +46,8 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
     private static readonly Metric Selected = MetricCatalog.Find("devices_selected");
 
     private readonly PointResult _point = verdict.Point;
+    private readonly bool _isCity = results.Grids.IsCity;
+    private readonly PointResult[] _unchecked = results.Grids.ListPoints(StudyKind.WithoutAddedCheck);
 
     private LearningScore Score => results.Score;
 
@@ -58,37 +62,66 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
 
     private (string, Func<string, string?>) UncheckedColumn =>
         (AddedCheckText.NameScore(Score.Heading), id =>
-            Format(results.WithoutAddedCheck.FirstOrDefault()?.FindMean(id + AddedCheck.Suffix, Score.Metric), "1"));
+            Format(_unchecked.FirstOrDefault()?.FindMean(id, Score.Metric), "1"));
 
     public ResultTable Build()
     {
         var settings = _point.Settings;
-        var title = verdict.IsCity
+        var title = _isCity
             ? $"{settings.Environment}, {Phrases.Count([settings.World.MecNodes], "site")} × "
                 + $"{Phrases.Count([settings.World.DevicesPerMec], "device")}; traffic per episode, energy per update"
-            : $"Per episode with {_point.Size}"
-                + (HasAccuracy ? $"; {Score.Name} after episode {settings.Episodes}" : "");
+            : DescribeNumbers(_point.DescribeSize());
         var rows = _point.Rank(Metrics.Delay).Designs.Select(design => design.Id).OrderByDescending(id =>
-            verdict.IsCity ? verdict.Ranking.Designs.Any(rival => rival.Id == id) : results.Blockchains.Contains(id))
+            _isCity ? verdict.Ranking.Contenders.Any(rival => rival.Id == id) : results.Blockchains.Contains(id))
             .Union(_point.Baselines);
         Column<string>[] KeepFilled(IEnumerable<(string Name, Func<string, string?> Format)> columns) =>
         [
             .. columns.Where(column => rows.Any(id => column.Format(id) is not null)).DistinctBy(column => column.Name)
                 .Select(column => new Column<string>(column.Name, id => column.Format(id) ?? string.Empty)),
         ];
-        var optional = KeepFilled(ListOptionalColumns());
+        var optional = KeepFilled(ListOptionalColumns().Concat(ListRateColumns()));
         var table = ResultTable.Of<string>("answer", title, [.. KeepFilled(ListMainColumns()), .. optional], rows);
         return table with { OptionalColumns = optional.Length, ListsAskedValues = results.ListsShards };
     }
 
-    /// <summary>Formats a mean. A time says if its design failed, and a stopped design has none.</summary>
-    public static string? FormatResult(DesignResult? design, string unit) => design?.Status switch
+    /// <summary>Builds the table for lists of attackers or devices, which has a column per design.</summary>
+    public ResultTable BuildForLists()
     {
-        _ when unit != "s" => Format(design?.Mean, unit),
-        DesignStatus.Stopped => design.Status.ToWords(),
-        > DesignStatus.Worked => $"{Format(design.Mean, unit)} ({design.Status.ToWords()})",
-        _ => Format(design?.Mean, unit),
-    };
+        var grid = results.Grids.Main;
+        ResultGrid Only(Func<PointResult, bool> isShown) => grid with { Points = [.. grid.Points.Where(isShown)] };
+        ResultGrid Measuring(Metric metric) => Only(point => point.Measure(metric).Length > 0);
+
+        var designs = new GridAxis("design", grid.NameDesign, name => name);
+        var table = new GridTable([.. grid.Conditions.Reverse(), .. grid.Choices], designs, namesResults: true);
+        foreach (var metric in chosen.Except([Score.Metric]))
+        {
+            table.AddMeans(PlainNames.NameMetric(metric), metric, Measuring(metric), hasIntervals: true);
+            table.AddRates(metric, grid);
+        }
+
+        var attackers = ComparisonGrids.Attackers;
+        var listsAttackers = grid.Conditions.Contains(attackers);
+        var timed = Only(point => !listsAttackers || attackers.GetValue(point) == attackers.GetValue(_point));
+        var listsSizes = timed.Points.Length > 1;
+        Metric[] metrics = listsAttackers ? [Score.Metric, Metrics.Delay] : [Metrics.Delay, Score.Metric];
+        foreach (var metric in metrics)
+        {
+            if (metric == Metrics.Delay)
+            {
+                table.AddMeans("time", metric, timed, hasIntervals: listsSizes);
+                continue;
+            }
+
+            var repeated = grid with { Points = _unchecked };
+            table.AddMeans(Score.Heading, metric, Measuring(metric), hasIntervals: false);
+            table.AddMeans(AddedCheckText.NameScore(Score.Heading), metric, repeated, hasIntervals: false);
+        }
+
+        // Each number of shards has its own rows, which leaves room for the consensus of only one size.
+        AddConsensus(table, results.ListsShards ? timed.Points[^1..] : timed.Points);
+        var sites = Phrases.Count(_point.Worlds.Select(world => world.MecNodes), "site");
+        return table.Build("answer", DescribeNumbers(listsSizes ? sites : _point.DescribeSize()));
+    }
 
     /// <summary>Formats the number of other devices and sites that receive a raw update; null if unknown.</summary>
     public static string? FormatExposure(PointResult point, string id) =>
@@ -96,23 +129,53 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
             ? count.ToString(count < 10 ? "0.#" : "0", CultureInfo.InvariantCulture)
             : null;
 
+    private string DescribeNumbers(string size) =>
+        $"Per episode with {size}" + (HasAccuracy ? $"; {Score.Name} after episode {_point.Settings.Episodes}" : "");
+
+    private void AddConsensus(GridTable table, PointResult[] points)
+    {
+        foreach (var (point, run) in points.SelectMany(point => point.Designs, (point, run) => (point, run)))
+        {
+            if (FormatConsensus(point, run.Design) is { } share)
+            {
+                table.AddText("Consensus", run, share);
+            }
+        }
+    }
+
+    private (string, Func<string, string?>) CreateChosenColumn(Metric metric)
+    {
+        bool HasValue(string id) =>
+            _point.CanHave(id, metric) && (LearningScore.IsScore(metric) || !_point.Baselines.Contains(id));
+
+        return (Swept.Title(metric), id => HasValue(id) ? Format(_point.FindMean(id, metric), metric.Unit) : null);
+    }
+
+    private IEnumerable<(string, Func<string, string?>)> ListRateColumns()
+    {
+        foreach (var rate in chosen.Select(AmountRate.Find).OfType<AmountRate>())
+        {
+            yield return (rate.Heading, id => rate.Format(_point, id));
+        }
+    }
+
     private (string, Func<string, string?>)[] ListMainColumns() =>
     [
         ("Design", results.Legend.Label),
-        .. new ChosenMetrics(results, _point).ListColumns(),
-        (EpisodeTime, id => FormatResult(_point.Find(id, Metrics.Delay), "s")),
+        .. chosen.Select(CreateChosenColumn),
+        (EpisodeTime, id => ValueCell.FormatResult(_point.Find(id, Metrics.Delay), "s")),
         ("Energy", id => HasTable ? Format(_point.FindEnergy(id), "J", digits: 2)
-            : HasOwnAllocation && !verdict.IsCity ? Format(_point.FindMean(id, Metrics.Energy), "J")
+            : HasOwnAllocation && !_isCity ? Format(_point.FindMean(id, Metrics.Energy), "J")
             : null),
-        .. verdict.IsCity ? ListCityColumns()
+        .. _isCity ? ListCityColumns()
             : HasTable ? ListTableColumns()
             : results.Settings.HasDesigns ? [ScoreColumn, UncheckedColumn] : ListChainColumns(),
     ];
 
     private IEnumerable<(string, Func<string, string?>)> ListOptionalColumns()
     {
-        yield return (Consensus, id => FormatConsensus(results, _point, id));
-        if (verdict.IsCity || HasTable)
+        yield return (Consensus, id => FormatConsensus(_point, id));
+        if (_isCity || HasTable)
         {
             yield break;
         }
@@ -128,7 +191,7 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
         yield return (Receivers, id => FormatExposure(_point, id));
     }
 
-    public static string? FormatConsensus(ComparisonResult results, PointResult point, string id)
+    private string? FormatConsensus(PointResult point, string id)
     {
         if (!results.Blockchains.Contains(id)
             || point.Find(id, Metrics.Delay) is not { Status: not DesignStatus.Stopped, Mean: > 0 } episode)
@@ -142,7 +205,7 @@ internal sealed class ComparisonTable(ComparisonResult results, DelayVerdict ver
             return null;
         }
 
-        var seconds = DelayStage.OfConsensus.Sum(stage => stage.Measure(metric => point.FindMean(id, metric)));
+        var seconds = DelayStage.OfConsensus.Sum(stage => point.MeasureStage(id, stage));
         var percent = 100 * seconds / episode.Mean;
         return percent < 10 ? $"{percent:0.0} %" : $"{percent:0} %";
     }

@@ -1,7 +1,7 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 
-namespace TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
+namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>A lead in delay that comes from the rate of a site's port, which the user has not set.</summary>
 /// <param name="Rate">The assumed rate, with its unit.</param>

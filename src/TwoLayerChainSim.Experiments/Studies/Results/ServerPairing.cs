@@ -2,7 +2,7 @@ using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.Vanilla;
 
-namespace TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
+namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>A robust blockchain, a central server, and the settings in which they differ.</summary>
 /// <param name="HasOtherCheck">True if the two apply different update checks.</param>
@@ -24,7 +24,7 @@ internal sealed record ServerPairing(string Chain, string Server, bool HasOtherC
         from server in point.Designs
         where server.Scenario.Settings.Scheme == VanillaFl.Plain.Name
         select new ServerPairing(
-            chain.Key.Scheme, server.Key.Scheme, chain.Scenario.Settings.Check != server.Scenario.Settings.Check,
+            point.GetId(chain), point.GetId(server), chain.Scenario.Settings.Check != server.Scenario.Settings.Check,
             [.. ListOtherKeys(chain.Scenario, server.Scenario)]);
 
     /// <summary>Returns the closest pairing of the first blockchain without an equal server; null for none.</summary>

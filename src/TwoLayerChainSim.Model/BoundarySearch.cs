@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Experiments.Commands.Plan.Search;
+namespace TwoLayerChainSim.Model;
 
 /// <summary>Searches for the first index that passes a test, assuming that all later indexes pass it too.</summary>
 internal static class BoundarySearch

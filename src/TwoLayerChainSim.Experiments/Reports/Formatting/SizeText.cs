@@ -8,6 +8,9 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The size of a deployment in words. A number that varies between scenarios is given as a range.</summary>
 internal static class SizeText
 {
+    public static string DescribeSize(this PointResult point) =>
+        Describe([.. point.Designs.Select(run => run.Scenario)]);
+
     /// <summary>Returns the nodes, devices and tasks that take part, such as "3 sites × 10 devices".</summary>
     public static string Describe(params ResolvedScenario[] scenarios)
     {

@@ -1,0 +1,110 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>An amount per episode in the user's terms: per participating device, or per day.</summary>
+/// <param name="Metric">The amount that is divided.</param>
+/// <param name="Per">"device" or "day".</param>
+internal sealed record AmountRate(Metric Metric, string Per)
+{
+    private const string Day = "day";
+    private const string Device = "device";
+    private const int MaxListed = 3;
+
+    private static readonly Metric Participants = MetricCatalog.Find("devices_selected");
+
+    public string Heading => $"{Swept.Title(Metric)} per {Per}";
+
+    /// <summary>Returns null for a metric without such a form.</summary>
+    public static AmountRate? Find(Metric metric)
+    {
+        if (AskedMetrics.NeedsLedger(metric))
+        {
+            return new(metric, Day);
+        }
+
+        // The energy of the sites drains no device's battery.
+        if (metric == Metrics.Energy || metric == Metrics.TotalEnergy)
+        {
+            return new(Metrics.Energy, Device);
+        }
+
+        var isTraffic = metric == Metrics.BytesTotal || metric == Metrics.BytesBetweenSites
+            || TrafficMetrics.WithinSites.Contains(metric);
+        return isTraffic ? new(metric, Device) : null;
+    }
+
+    /// <summary>Gives the rates of some metrics at one point, in a sentence per kind.</summary>
+    /// <param name="place">A phrase such as " with 100 sites"; may be empty.</param>
+    public static IEnumerable<string> Describe(
+        IEnumerable<Metric> metrics, PointResult point, Func<string, string> name, string place)
+    {
+        AmountRate[] rates = [.. metrics.Select(Find).OfType<AmountRate>().Distinct()];
+        var kinds =
+            from rate in rates
+            let values = rate.ListValues(point, name, limit: rates.Length == 1 ? MaxListed : 1)
+            where values.Length > 0
+            let noun = rate.Metric == Metrics.Energy ? "its own energy" : PlainNames.NameMetric(rate.Metric)
+            group $"{noun} is {values}" by rate.Per;
+        return kinds.Select(clauses => clauses.Key == Day
+            ? $"Per day of continuous episodes{place}, {Phrases.Join(clauses)}."
+            : $"Per participating device and episode{place}, {Phrases.Join(clauses)}; {DescribeAbsent(point)}.");
+    }
+
+    /// <summary>Formats a design's rate; null if it failed or has none.</summary>
+    public string? Format(PointResult point, string design) =>
+        Measure(point, design) is { } value ? ReadableUnit.Choose(Metric.Unit, value).Format(value) : null;
+
+    private static string DescribeAbsent(PointResult point)
+    {
+        // A metric is the mean over the tasks.
+        var designs = (
+            from design in point.Measure(Participants)
+            where HasWorked(design)
+            let world = point.GetSettings(design.Id).World
+            select (Total: world.DeviceCount, Absent: Math.Max(0, world.DeviceCount - (world.Tasks * design.Mean))))
+            .ToArray();
+        var devices = Phrases.Count(designs.Select(design => design.Total), Device);
+        return $"on average, {Phrases.FormatRange(designs.Select(design => design.Absent))} of {devices} were absent";
+    }
+
+    private static bool HasWorked(DesignResult design) =>
+        design.Status is DesignStatus.Worked or DesignStatus.Untrained;
+
+    private double? Measure(PointResult point, string design)
+    {
+        // Tasks with different models have no common episode.
+        var lacksEpisode = Per == Day && point.GetSettings(design).World.Load.HasUnequalTasks;
+        if (point.Find(design, Metric) is not { } amount || !HasWorked(amount) || !point.CanHave(design, Metric)
+            || lacksEpisode)
+        {
+            return null;
+        }
+
+        var divisor = Per == Day
+            ? point.FindMean(design, Metrics.Delay) / TimeSpan.SecondsPerDay
+            : point.FindMean(design, Participants);
+        return divisor > 0 ? amount.Mean / divisor : null;
+    }
+
+    /// <summary>Lists the different values with their designs, or gives the range of more than a limit.</summary>
+    private string ListValues(PointResult point, Func<string, string> name, int limit)
+    {
+        var values = (
+            from design in point.Designs.Select(point.GetId)
+            let value = Measure(point, design)
+            where value is not null
+            orderby value
+            group name(design) by Format(point, design)).ToArray();
+        if (values.Length > limit)
+        {
+            return $"{values[0].Key} to {values[^1].Key}";
+        }
+
+        return values.Length == 1
+            ? values[0].Key
+            : string.Join(", ", values.Select(same => $"{same.Key} for {Phrases.JoinFirst(same)}"));
+    }
+}

@@ -1,0 +1,124 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The sentences on conditions: before, after, and the stage that moved most.</summary>
+internal static class ChangeText
+{
+    /// <summary>The factor by which a design must change more than the best one to be named too.</summary>
+    private const double NotableFactor = 1.25;
+
+    /// <summary>Describes each condition at the last values of the others, the largest change first.</summary>
+    /// <param name="onlyConfirmed">True to skip even the first condition if it has no confirmed effect.</param>
+    public static IEnumerable<string> DescribeConditions(GridDecision decision, bool onlyConfirmed)
+    {
+        var effects =
+            from condition in decision.Grid.Conditions
+            from trends in decision.ListTrends(condition).TakeLast(1)
+            let largest = FindLargest(trends)
+            let isConfirmed = trends[0].Change.IsConfirmed || (trends[0].Extreme ?? largest) is not null
+            orderby isConfirmed descending, (largest ?? trends[0].Change).Size descending
+            select (Best: trends[0], Largest: largest, IsConfirmed: isConfirmed);
+        return effects.Where((effect, index) => effect.IsConfirmed || (index == 0 && !onlyConfirmed)).Select(
+            effect => DescribeTrend(decision, effect.Best) + DescribeLargest(decision, effect.Largest, effect.Best));
+    }
+
+    /// <summary>Describes every rival's trend along the first condition, with its paired interval.</summary>
+    public static IEnumerable<string> ListIntervals(GridDecision decision) =>
+        from trends in decision.Grid.Conditions.Take(1).SelectMany(decision.ListTrends)
+        from trend in trends
+        where trend.Change.Size > 0
+        let unit = ReadableUnit.Choose(decision.Metric.Unit, trend.Change.Size)
+        select $"{DescribeTrend(decision, trend)} {unit.FormatHeading("difference")}: "
+            + $"{EstimateText.FormatDifference(unit.Convert(trend.Change.Difference))}.";
+
+    /// <summary>Returns a predicate such as "rises from 2 J to 3 J". Only a confirmed change has a direction.</summary>
+    public static string DescribeValues(MetricChange change)
+    {
+        var words = MetricWords.Choose(change.Metric);
+        var (start, end) = (words.Format(change.Start), words.Format(change.End));
+        if (change.IsConfirmed)
+        {
+            return $"{(change.IsRise ? words.Rises : words.Falls)} from {start} to {end}";
+        }
+
+        return change.Standing == Standing.Same || start == end
+            ? $"stays at about {end}"
+            : $"{words.Is} {end} against {start}; {Phrases.DescribeDoubt(change.Difference.Count, "a change")}";
+    }
+
+    /// <summary>Returns a further sentence on the stages behind a change of the delay; otherwise empty.</summary>
+    public static string DescribeStages(MetricChange change)
+    {
+        var isLarge = change.Size > Ranking.SimilarLead / 100 * change.Start;
+        if (change.Metric != Metrics.Delay || !(change.IsConfirmed || isLarge))
+        {
+            return string.Empty;
+        }
+
+        if (!change.IsConfirmed)
+        {
+            return $" The means differ most in {NameStages(change)}.";
+        }
+
+        static string Format(double seconds) => EstimateText.WithUnit(seconds, "s", digits: 2);
+        var stages = change.ListMainStages();
+        var seconds = stages.Sum(stage => stage.Seconds);
+        var verb = (change.IsRise ? "add" : "save") + (stages.Length == 1 ? "s" : "");
+        var subject = Phrases.Capitalise(NameStages(change));
+        return seconds <= change.Size || Format(seconds) == Format(change.Size)
+            ? $" {subject} {verb} {Format(seconds)} of that."
+            : $" {subject} {verb} {Format(seconds)}, which others partly offset.";
+    }
+
+    private static string NameStages(MetricChange change)
+    {
+        string[] names = [.. change.ListMainStages().Select(stage => $"'{stage.Stage.Label}'")];
+        return $"the {(names.Length == 1 ? "stage" : "stages")} {Phrases.Join(names)}";
+    }
+
+    private static string DescribeTrend(GridDecision decision, Trend trend)
+    {
+        var (condition, change, extreme) = trend;
+        var words = MetricWords.Choose(change.Metric);
+        var others = decision.Grid.Conditions.Where(axis => axis != condition)
+            .Select(axis => $"and {axis.Describe(axis.GetValue(change.After))}, ");
+        var text = $"With {DescribeStep(condition, change)}, {string.Concat(others)}{words.Subject} of "
+            + $"{decision.Name(change.After, change.Design)} {DescribeValues(change)}.{DescribeStages(change)}";
+        if (extreme is null)
+        {
+            return text;
+        }
+
+        return $"{text} In between, {words.Subject} {(extreme.IsRise ? words.Rises : words.Falls)} to "
+            + $"{words.Format(extreme.End)} with {condition.Describe(condition.GetValue(extreme.After))}.";
+    }
+
+    private static string DescribeStep(GridAxis condition, MetricChange change) =>
+        $"{condition.Describe(condition.GetValue(change.After))} instead of {condition.GetValue(change.Before)}";
+
+    /// <summary>Returns the largest change if it is confirmed, and notably above the first; otherwise null.</summary>
+    private static MetricChange? FindLargest(Trend[] trends)
+    {
+        var largest = trends.MaxBy(trend => trend.Change.Size)!.Change;
+        largest = largest with { Comparisons = largest.Comparisons * Math.Max(1, trends.Length - 1) };
+        return largest.Size > NotableFactor * trends[0].Change.Size && largest.IsConfirmed ? largest : null;
+    }
+
+    private static string DescribeLargest(GridDecision decision, MetricChange? change, Trend first)
+    {
+        if (change is null)
+        {
+            return string.Empty;
+        }
+
+        var words = MetricWords.Choose(change.Metric);
+        var hasSameStep = change.Before == first.Change.Before && change.After == first.Change.After;
+        var step = hasSameStep ? string.Empty : $" with {DescribeStep(first.Condition, change)}";
+        var stages = change.Metric == Metrics.Delay ? $", mainly in {NameStages(change)}" : string.Empty;
+        return $" {decision.Name(change.After, change.Design)} changes most: from {words.Format(change.Start)} to "
+            + $"{words.Format(change.End)}{step}{stages}.";
+    }
+}

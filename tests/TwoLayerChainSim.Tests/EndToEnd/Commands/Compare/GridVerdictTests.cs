@@ -1,0 +1,158 @@
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using TwoLayerChainSim.Engine;
+
+namespace TwoLayerChainSim.Tests.EndToEnd;
+
+/// <summary>The one verdict of compare and sweep: winners for choices, and changes for conditions.</summary>
+[Trait("Category", "EndToEnd")]
+public class GridVerdictTests(TinyStudy scratch) : IClassFixture<TinyStudy>
+{
+    private const string Timed = "--episodes 2 --replications 4 --set learning.mode=timing-only";
+    private const string SlowDevices = "faults=[],[{kind:~slow-device,~fraction:~0.2,~factor:~5}]";
+
+    /// <summary>The parts of an answer that show its rivals, its failures and its caveats on the ranking.</summary>
+    private static readonly string[] Marks =
+    [
+        "stopped", "With real TCP", "must trust", "can ruin the model", "Not like for like", "aggregates only",
+        "the (answer changes|times change)", "In public-5g",
+    ];
+
+    public static TheoryData<int> Seeds => RandomQuestionTests.ListSeeds(usual: 8);
+
+    [Theory]
+    [MemberData(nameof(Seeds))]
+    public void A_value_has_the_same_rivals_and_caveats_alone_and_in_a_list(int seed)
+    {
+        var random = new RandomStreams((ulong)seed, 0).Stream("listed-value");
+        string Draw(params string[] values) => values[random.NextInt(values.Length)];
+        var designs = Draw(
+            "two-layer,flchain,central", "flchain,central", "flchain-robust,central", "two-layer-robust,flchain");
+        var setting = Draw("--crashed 1", "--set backbone.transfer=flows", "--non-iid", "--crashed 2");
+        var (option, first, second) = new[]
+        {
+            ("--devices", "8", "48"), ("--backhaul", "1Gbit/s", "20Mbit/s"), ("--model-size", "1MB", "4MB"),
+            ("--sites", "4", "7"),
+        }[seed % 4];
+        var command = $"compare --designs {designs} {setting} --seed {seed} {Timed} --format json {option}";
+
+        var listed = Read($"{command} {first},{second}");
+
+        foreach (var alone in new[] { first, second }.Select(value => Read($"{command} {value}")))
+        {
+            Assert.All(Marks.Where(mark => Regex.IsMatch(alone.All, mark)), mark => Assert.Matches(mark, listed.All));
+            if (alone.Verdict.Contains("fastest"))
+            {
+                Assert.Equal(alone.Verdict.Contains("blockchain"), listed.Verdict.Contains("blockchain"));
+            }
+
+            // Beside two blockchains, the server is never ranked.
+            var isServerRival = designs.Count(letter => letter == ',') == 1;
+            Assert.True(isServerRival || !Regex.IsMatch(listed.Verdict, "server (is|and|are)|for the central"));
+        }
+    }
+
+    [Theory]
+    [InlineData("backbone.rate=1Gbit/s,5Mbit/s", "Exchange of updates")]
+    [InlineData("learning.local-epochs=1,3", "Training")]
+    [InlineData("consensus.store=10ms,20s", "Global chain")]
+    [InlineData(SlowDevices, "Training")]
+    public void The_slowed_stage_is_named(string axis, string stage)
+    {
+        foreach (var seed in Enumerable.Range(1, 4))
+        {
+            var text = Ask($"sweep --designs flchain --devices 40 --axis {axis} --seed {seed} {Timed}").Text;
+
+            Assert.Matches($"^With .* lengthens from .* The stage '{stage}' adds", text);
+        }
+    }
+
+    [Fact]
+    public void A_change_has_the_numbers_of_the_summary()
+    {
+        var reply = Ask("compare --sites 7 --crashed 0,2 --designs two-layer --set learning.mode=timing-only");
+
+        double GetMean(string metric, string crashed) => double.Parse(reply.ReadRows("summary.csv")
+            .Single(row => row["metric"] == metric && row["crashed"] == crashed && row["episode"] == "")["mean"]);
+        Assert.Contains(
+            $"lengthens from {GetMean("delay", "0"):0.0} s to {GetMean("delay", "2"):0} s. The stages 'Copying to "
+                + $"voters' and 'Upload' add {GetMean("delay_upload", "2") - GetMean("delay_upload", "0"):0} s of that",
+            reply.Text);
+    }
+
+    [Fact]
+    public void An_inner_value_beyond_both_ends_is_named() => Assert.Matches(
+        @"In between, the accuracy rises to \S+ with learning rate 0.1",
+        Ask("sweep --designs central --devices 8 --episodes 2 --metric accuracy "
+            + "--axis learning.learning-rate=0.0001,0.1,10").Text);
+
+    [Theory]
+    [InlineData("--devices 160 --backhaul 100Mbit/s,50Mbit/s", "backhaul 100 Mbit/s")]
+    [InlineData("--devices 16,160 --backhaul 100Mbit/s", "160 devices")]
+    public void A_list_warns_of_a_reversal_in_the_public_network_and_so_does_its_rerun(string list, string place)
+    {
+        var reply = Ask($"compare --sites 8 --designs two-layer,flchain {list} {Timed}");
+        var again = CommandReply.Ask("compare", scratch.NewFolder(), reply.GetPath("config.yaml"));
+
+        Assert.All([reply, again], one => Assert.Contains($"the answer changes with {place}: FLchain", one.Text));
+        Assert.DoesNotContain("warning", reply.Result.Error + again.Result.Error);
+        Assert.DoesNotContain("public", File.ReadAllText(reply.GetPath("table.csv")));
+    }
+
+    [Fact]
+    public void A_winner_at_all_sizes_is_named_once() => Assert.Single(Regex.Matches(
+        Ask($"compare --devices 20,40 --designs two-layer,flchain,central {Timed}").Text,
+        "FLchain is the fastest"));
+
+    [Fact]
+    public void An_incentive_gets_no_change_that_its_interval_does_not_confirm()
+    {
+        var text = Ask(
+            "compare --designs two-layer --incentive none,stackelberg --set learning.mode=timing-only --verbose").Text;
+
+        Assert.Matches(@"Stackelberg against no incentive.* energy \S+ \(95 % CI −\S+ to \+", text);
+        Assert.Matches(@"two-layer lengthens .* energy is \S+ J against \S+ J; 4 replications are too", text);
+    }
+
+    [Fact]
+    public void Faults_are_words_except_in_csv_files()
+    {
+        var reply = Ask($"sweep --devices 20 --axis {SlowDevices} {Timed}");
+
+        string[] files = ["table.md", "table.tex", "figures/delay-by-faults.svg"];
+        var shown = files.Select(name => File.ReadAllText(reply.GetPath(name))).Append(reply.Text);
+        Assert.All(shown, text => Assert.True(text.Contains("slow devices") && !text.Contains("kind-slow"), text));
+        Assert.Equal(
+            ["none", "name-slow-device-kind-slow-device-fraction-0-2-factor-5"],
+            reply.ReadRows("table.csv").Select(row => row["Faults"]));
+    }
+
+    [Theory]
+    [InlineData("faster", @"D2D unused \(base station faster\)", false)]
+    [InlineData("in-range", @"\d+ % of radio bytes by D2D", true)]
+    public void The_setup_says_what_d2d_carried(string choice, string words, bool isUsed)
+    {
+        var reply = Ask($"run {Timed} --set d2d.link-choice={choice}");
+
+        Assert.Matches(words, reply.Text);
+        Assert.Equal(isUsed, reply.Measure("bytes_d2d") > 0);
+    }
+
+    [Fact]
+    public void Our_names_are_common_nouns_and_those_of_the_user_stay()
+    {
+        var own = Ask($"compare --variant A:scheme=flchain --variant Two-layer~Plus:scheme=two-layer {Timed}").Text;
+        var builtIn = Ask($"compare --designs two-layer,central {Timed}").Text;
+
+        Assert.Contains("for Two-layer Plus", own);
+        Assert.Matches("^Two-layer takes .* and the central server", builtIn);
+    }
+
+    private CommandReply Ask(string command) => CommandReply.Ask(command, scratch.NewFolder());
+
+    private (string Verdict, string All) Read(string command)
+    {
+        var answer = JsonNode.Parse(Ask(command).Accepted.Out)!;
+        return ((string)answer["verdict"]!, string.Join(' ', answer["findings"]!.AsArray()));
+    }
+}
