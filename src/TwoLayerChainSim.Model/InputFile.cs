@@ -36,6 +36,13 @@ internal static class InputFile
     public static string QuoteUpTo(string text, int length) =>
         string.Concat(Shorten(text, length).EnumerateRunes().Select(rune => Rune.IsControl(rune) ? "?" : $"{rune}"));
 
+    /// <summary>Lists the first few of the user's names for a message.</summary>
+    public static string QuoteFirst(IEnumerable<string> names, int limit) =>
+        JoinFirst([.. names.Select(name => $"'{Quote(name)}'")], limit);
+
+    public static string JoinFirst(string[] items, int limit, string separator = ", ") =>
+        string.Join(separator, items.Take(limit)) + (items.Length > limit ? $" and {items.Length - limit} more" : "");
+
     /// <summary>Returns the first characters of a text, followed by "..." if it has more.</summary>
     public static string Shorten(string text, int length)
     {

@@ -95,7 +95,7 @@ internal static class DryRun
         try
         {
             var planned = planRuns();
-            var prepared = Preparation.Create(scenario, planned);
+            var prepared = Preparation.Create(scenario, planned, isDryRun: true);
             runs.AddRange(planned);
             return [.. prepared.Factories.Values.SelectMany(factory => factory.Warnings)];
         }

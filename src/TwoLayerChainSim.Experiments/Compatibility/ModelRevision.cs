@@ -116,6 +116,9 @@ internal static class ModelRevision
             "attacks.update-attack!=none and attacks.malicious-fraction!=0 "
                 + "and collection.drop-out!=0 or learning.deadline!=0 or incentive!=none"),
         new(8, "ids in two spellings and day numbers in traces", "devices.trace-file!=none"),
+        new(9, "open quotation marks, gaps between spaces, units, accents and pings in input files",
+            "backbone.file!=none or backbone.round-trips!=none or network.device-file!=none "
+                + "or devices.trace-file!=none or movement.model=trace or learning.label!=none"),
         new(9, "the queues under the stated delays", "delays=stated"),
         new(9, "TCP's slow start over several messages",
             "backbone.transfer=flows and backbone.slow-start=true and delays=all"),

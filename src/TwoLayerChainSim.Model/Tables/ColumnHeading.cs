@@ -32,6 +32,20 @@ internal sealed partial record ColumnHeading(string Name, string Unit)
         return hasBrackets || isKnownUnit ? heading : new ColumnHeading(cell, "");
     }
 
+    /// <summary>Returns a heading's unit of any quantity, in its own case; empty for none.</summary>
+    public static string FindUnit(string heading)
+    {
+        var parsed = Parse(heading).Unit;
+        if (parsed.Length > 0 && heading[^1] is ')' or ']')
+        {
+            return Parts().Match(heading).Groups["unit"].Value.Trim();
+        }
+
+        // The longest ending counts, because "rate_Mbit_s" is not in seconds.
+        var name = InputFile.Quote(heading);
+        return Word().Matches(name).Skip(1).Select(word => name[word.Index..]).FirstOrDefault(Units.IsKnown, parsed);
+    }
+
     /// <summary>Splits a heading into lower-case words: "SITE_ID" and "siteId" both give "site" and "id".</summary>
     public static string[] SplitWords(string heading) =>
         [.. Word().Matches(heading).Select(word => word.Value.ToLowerInvariant())];

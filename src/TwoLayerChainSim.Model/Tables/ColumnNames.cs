@@ -27,19 +27,7 @@ internal sealed class ColumnNames(IEnumerable<string> items)
         return $"{Option} \"{string.Join(',', pairs.Select(pair => $"{Clean(pair.Old)}={pair.New}"))}\"";
     }
 
-    /// <summary>Returns the unit in which some rates are most plausible, for a suggestion.</summary>
-    public static string GuessRateUnit(IEnumerable<string> cells)
-    {
-        double[] rates = [.. cells.Select(CellNumbers.ReadBelowThousand).OfType<double>().DefaultIfEmpty()];
-        return rates.Max() switch
-        {
-            >= 3e6 => "bit/s",
-            >= 1e3 => "kbit/s",
-            _ => rates.All(double.IsInteger) ? "kbit/s" : "Mbit/s",
-        };
-    }
-
     /// <summary>Returns the new heading of a column; null if it keeps its own.</summary>
     public string? Find(string heading) =>
-        _pairs.FirstOrDefault(pair => pair.Old.Equals(heading, StringComparison.OrdinalIgnoreCase)).New;
+        _pairs.FirstOrDefault(pair => UnicodeForms.MatchInAnyCase(pair.Old, heading)).New;
 }

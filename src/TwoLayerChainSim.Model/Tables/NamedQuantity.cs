@@ -15,7 +15,7 @@ internal sealed partial record NamedQuantity(string Name, Regex Names, Func<stri
     public static NamedQuantity Delay { get; } = new("delay", DelayNames(), ParseTimeUnit);
 
     /// <summary>The rate in bit/s.</summary>
-    public static NamedQuantity Rate { get; } = new("rate", RateNames(), unit => Units.ParseBitRate(unit));
+    public static NamedQuantity Rate { get; } = new("rate", RateNames(), Units.ParseRate);
 
     /// <summary>The length in metres.</summary>
     public static NamedQuantity Length { get; } = new("length", LengthNames(), Units.ParseLength);

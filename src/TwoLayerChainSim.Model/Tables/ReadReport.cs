@@ -51,17 +51,23 @@ internal sealed record ReadReport(string Location)
         warning is null ? this : this with { Warnings = Warnings.Add(warning) };
 }
 
-/// <summary>A count of the rows that a reader skips because they have no position.</summary>
-internal sealed class SkippedRows
+/// <summary>A count of the rows that a reader skips, or reads with a doubt, for one reason.</summary>
+/// <param name="problem">The warning about the first row.</param>
+/// <param name="advice">The way out, which begins with its punctuation.</param>
+internal sealed class RowTally(string problem, string advice = "")
 {
+    public const string NoPosition = "skipped this row, whose position is empty or 0,0";
+
     private string? _firstLocation;
     private int _count;
 
     /// <summary>One warning for all rows; null if there are none.</summary>
-    public string? Warning => _firstLocation is null
-        ? null
-        : $"{_firstLocation}: skipped this row, whose position is empty or 0,0"
-            + (_count > 1 ? $", and {_count - 1} more like it" : "");
+    public string? Warning => _count switch
+    {
+        0 => null,
+        1 => $"{_firstLocation}: {problem}{advice}",
+        _ => $"{_firstLocation}: {problem}, and {_count - 1} more like it{advice}",
+    };
 
     public void Add(string fileAndLine)
     {

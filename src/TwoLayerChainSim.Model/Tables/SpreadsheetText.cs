@@ -7,9 +7,11 @@ namespace TwoLayerChainSim.Model.Tables;
 /// <c>#DIV/0!</c>, at the start of a line. The CSV parser then reads it as a cell, which is reported as invalid,
 /// instead of silently skipping the row as a <c>#</c> comment.
 /// </summary>
-internal sealed partial class SpreadsheetText(TextReader text) : TextReader
+/// <param name="onComment">Receives the line number and the text of each comment.</param>
+internal sealed partial class SpreadsheetText(TextReader text, Action<int, string>? onComment = null) : TextReader
 {
     private ReadOnlyMemory<char> _restOfLine;
+    private int _line;
 
     /// <summary>Returns true for a spreadsheet's error value.</summary>
     public static bool IsError(string cell) => LeadingError().IsMatch($"{cell} ");
@@ -35,6 +37,11 @@ internal sealed partial class SpreadsheetText(TextReader text) : TextReader
         if (_restOfLine.IsEmpty && text.ReadLine() is { } line)
         {
             _restOfLine = $"{LeadingError().Replace(line, "\"$0\"")}\n".AsMemory();
+            _line++;
+            if (_restOfLine.Span[0] == '#')
+            {
+                onComment?.Invoke(_line, line);
+            }
         }
 
         return !_restOfLine.IsEmpty;

@@ -1,9 +1,19 @@
 namespace TwoLayerChainSim.Model.Tables;
 
+/// <summary>The reason why the cells of a row cannot be trusted, with the way out.</summary>
+/// <param name="Line">The line of the cause, which may be above the row.</param>
+internal sealed record RowProblem(int Line, string Text);
+
 /// <summary>A row of a user's table.</summary>
 /// <param name="Line">The line in the file, from 1.</param>
 internal sealed record TableRow(int Line, string[] Cells)
 {
+    /// <summary>Null for a sound row. A reader must refuse any other.</summary>
+    public RowProblem? Problem { get; init; }
+
+    /// <summary>The cells with their quotation marks, if they have any and spaces separate them.</summary>
+    public string[]? RawCells { get; init; }
+
     /// <summary>The number of cells, not counting empty ones at the end.</summary>
     public int Length => Array.FindLastIndex(Cells, cell => cell.Length > 0) + 1;
 

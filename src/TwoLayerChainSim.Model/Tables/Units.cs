@@ -5,6 +5,13 @@ namespace TwoLayerChainSim.Model.Tables;
 /// <summary>The units of users' files. A parser returns the factor to SI, or null for another unit.</summary>
 internal static partial class Units
 {
+    private static readonly Func<string, double?>[] Parsers =
+        [ParseTime, ParseLength, ParseFrequency, ParseSpeed, ParseRate, unit => IsDegrees(unit) ? 1 : null];
+
+    /// <summary>The multiples of hertz, in files and in scenarios.</summary>
+    public static ImmutableArray<(string Symbol, int PowerOfTen)> Frequencies { get; } =
+        [("Hz", 0), ("kHz", 3), ("MHz", 6), ("GHz", 9)];
+
     public static double? ParseTime(string unit) => unit.ToLowerInvariant() switch
     {
         "ns" or "nanoseconds" => 1e-9,
@@ -28,14 +35,13 @@ internal static partial class Units
         _ => null,
     };
 
-    public static double? ParseFrequency(string unit) => KeepLetters(unit) switch
+    public static double? ParseFrequency(string unit)
     {
-        "hz" => 1,
-        "khz" => 1e3,
-        "mhz" => 1e6,
-        "ghz" => 1e9,
-        _ => null,
-    };
+        var letters = KeepLetters(unit);
+        var known = Frequencies.FirstOrDefault(
+            frequency => frequency.Symbol.Equals(letters, StringComparison.OrdinalIgnoreCase));
+        return known.Symbol is null ? null : Math.Pow(10, known.PowerOfTen);
+    }
 
     /// <remarks>Only the letters count, so that "m/s", "m_s" and "km/h" can stand in any heading.</remarks>
     public static double? ParseSpeed(string unit) => KeepLetters(unit) switch
@@ -46,10 +52,18 @@ internal static partial class Units
         _ => null,
     };
 
-    /// <summary>Parses a unit such as "Mbps", but none of bytes ("MB/s").</summary>
+    /// <summary>Parses a unit of bits or bytes per second, such as "Mbps" or "kB/s", to bit/s.</summary>
+    public static double? ParseRate(string unit) => ParseRate(unit, needsEnding: true);
+
+    /// <inheritdoc cref="ParseRate(string)"/>
     /// <param name="needsEnding">False if a bare prefix such as "G" is a unit too.</param>
-    public static double? ParseBitRate(string unit, bool needsEnding = true)
+    public static double? ParseRate(string unit, bool needsEnding)
     {
+        if (ByteRate().Match(unit) is { Success: true } bytes)
+        {
+            return 8 * ParseRate($"{bytes.Groups["prefix"]}bit/s");
+        }
+
         var match = BitRate().Match(unit.Trim());
         var prefix = match.Groups["prefix"].Value.ToUpperInvariant();
         var hasEnding = match.Groups["ending"].Success;
@@ -58,20 +72,18 @@ internal static partial class Units
             : null;
     }
 
-    /// <summary>Also accepts bytes, such as "kB/s", in which apps often log their rates.</summary>
-    public static double? ParseAnyRate(string unit) => ByteRate().Match(unit) is { Success: true } bytes
-        ? 8 * ParseBitRate($"{bytes.Groups["prefix"]}bit/s")
-        : ParseBitRate(unit);
-
     public static bool IsDegrees(string unit) => unit.ToLowerInvariant() is "°" or "deg" or "degrees";
 
-    public static bool IsKnown(string unit) => IsDegrees(unit)
-        || (ParseTime(unit) ?? ParseLength(unit) ?? ParseFrequency(unit) ?? ParseSpeed(unit) ?? ParseAnyRate(unit)) > 0;
+    public static bool IsKnown(string unit) => Parsers.Any(parse => parse(unit) is not null);
+
+    /// <summary>Divides two units; returns null unless both are known units of one quantity.</summary>
+    public static double? FindRatio(string first, string second) =>
+        Parsers.Select(parse => parse(first) / parse(second)).FirstOrDefault(ratio => ratio is not null);
 
     /// <summary>Returns the letters of a text in lower case.</summary>
     public static string KeepLetters(string text) => string.Concat(text.Where(char.IsLetter)).ToLowerInvariant();
 
-    [GeneratedRegex(@"\A(?<prefix>[kKMG]?)(?:B[/_]s|Bps|(?i:bytes?[/_]s(?:ec)?))\z")]
+    [GeneratedRegex(@"\A(?<prefix>[kKMGT]?)(?:B[/_]s|Bps|(?i:bytes?[/_]s(?:ec)?))\z")]
     private static partial Regex ByteRate();
 
     [GeneratedRegex(@"\A(?<prefix>[kKmMgGtT]?) ?(?<ending>(?i:bits?[/_]s(?:ec)?)|b[/_]s|(?:bit|b)ps|(?i:bits?))?\z")]

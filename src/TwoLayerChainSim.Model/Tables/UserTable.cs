@@ -1,12 +1,11 @@
 using System.Text.RegularExpressions;
-using CsvHelper;
 
 namespace TwoLayerChainSim.Model.Tables;
 
 /// <summary>The most rows of a format, and what a user with more can do.</summary>
 internal sealed record RowLimit(int Rows, string Advice);
 
-/// <summary>A user's table with the habits that all formats share. A format only says which columns it wants.</summary>
+/// <summary>A user's table in any of the accepted formats. A reader only says which columns it wants.</summary>
 /// <remarks>
 /// It finds the separator, skips titles and repeated headings, joins a row of units to the headings, learns the decimal
 /// sign, and locates errors. The rows are streamed.
@@ -31,15 +30,19 @@ internal sealed partial class UserTable
     /// <summary>The headings before <see cref="TableSource.Names"/> replaced any.</summary>
     private readonly string[] _ownHeadings;
 
+    private readonly TableRow _paddedFirstRow;
+    private readonly List<string> _unitWarnings = [];
+    private DoubtfulLines? _doubts;
     private bool _hasRowOfUnits;
     private List<TableRow>? _sample;
 
     private UserTable(TableSource source, char separator, int position, TableRow first, string[]? impliedHeadings)
     {
-        (_source, Separator, _position, FirstRow) = (source, separator, position, first);
+        (_source, Separator, _position, _paddedFirstRow) = (source, separator, position, first);
+        FirstRow = HasSpaces ? first.RemoveEmptyCells() : first;
         HasHeadings = impliedHeadings is null;
-        string[] written = [.. first.Cells.Select(ColumnHeading.MakeNarrow)];
-        _ownHeadings = impliedHeadings ?? (separator == RowReader.Space ? JoinUnits(written) : written);
+        var written = HasSpaces ? new SpacedColumns(first).Headings : first.Cells;
+        _ownHeadings = impliedHeadings ?? [.. written.Select(ColumnHeading.MakeNarrow)];
         Headings = [.. _ownHeadings.Select(heading => source.Names.Find(heading) ?? heading)];
     }
 
@@ -61,10 +64,15 @@ internal sealed partial class UserTable
     public CellNumbers Numbers => field ??= new(Separator);
 
     /// <summary>The first rows of values.</summary>
-    public IReadOnlyList<TableRow> Sample => _sample ??= RowReader.TakeOpening(ListValues(), SampleSize);
+    public IReadOnlyList<TableRow> Sample => _sample ??= [.. ListValues().Take(SampleSize)];
 
     /// <summary>The file and the line of the headings.</summary>
     public string Location => Locate(FirstRow.Line);
+
+    /// <summary>The warnings about units and lines, which are complete after <see cref="ReadRows"/>.</summary>
+    public IEnumerable<string> Warnings => _unitWarnings.Concat(_doubts?.Warnings ?? []);
+
+    private bool HasSpaces => Separator == RowReader.Space;
 
     /// <summary>Lists the readings of a text: with each separator, and each early row as the headings.</summary>
     /// <remarks>A format takes the first reading with its columns. The rows above the headings are titles.</remarks>
@@ -72,8 +80,8 @@ internal sealed partial class UserTable
     {
         var readings =
             from separator in Separators
-            let rows = Split(() => new StringReader(source.Opening), separator)
-            from row in RowReader.TakeOpening(rows, MaximumTitleRows).Index()
+            let rows = RowReader.Split(() => new StringReader(source.Opening), separator)
+            from row in rows.Take(MaximumTitleRows).Index()
             select new UserTable(source, separator, row.Index, row.Item, impliedHeadings: null);
         var width = source.Names.LastPosition;
         var unheaded = width == 0 ? null : FindUnheaded(readings, width);
@@ -85,7 +93,7 @@ internal sealed partial class UserTable
     public static UserTable? FindUnheaded(TableSource source, int width) => FindUnheaded(ListReadings(source), width);
 
     /// <summary>Returns the same table with its first row as values.</summary>
-    public UserTable WithHeadings(string[] implied) => new(_source, Separator, _position, FirstRow, implied);
+    public UserTable WithHeadings(string[] implied) => new(_source, Separator, _position, _paddedFirstRow, implied);
 
     /// <summary>Returns the column of the first name that occurs as a heading; null if none does.</summary>
     /// <param name="names">Lower-case names without spaces or underscores: "siteid" matches "SITE_ID".</param>
@@ -103,7 +111,7 @@ internal sealed partial class UserTable
     /// <exception cref="TableException">A heading has another unit than the row.</exception>
     public void ReadUnits(params int[] nameColumns)
     {
-        if (!HasHeadings || RowReader.TakeOpening(ListValues(), count: 1) is not [var row])
+        if (!HasHeadings || ListValues().FirstOrDefault() is not { Problem: null } row)
         {
             return;
         }
@@ -123,21 +131,25 @@ internal sealed partial class UserTable
     /// <exception cref="TableException">A row is malformed, or beyond the limit.</exception>
     public IEnumerable<TableRow> ReadRows(RowLimit? limit = null, bool allowsExtraCells = false)
     {
-        using var rows = ListValues().GetEnumerator();
-        for (var count = 0; MoveNext(rows); count++)
+        _doubts = new DoubtfulLines(Separator, Headings.Length, Locate);
+        foreach (var (count, row) in ListValues(_doubts).Index())
         {
+            if (row.Problem is not null)
+            {
+                throw CreateError(row.Problem.Line, row.Problem.Text);
+            }
+
             if (count == limit?.Rows)
             {
-                throw CreateError(
-                    rows.Current.Line, FormattableString.Invariant($"more than {count:N0} {limit.Advice}"));
+                throw CreateError(row.Line, FormattableString.Invariant($"more than {count:N0} {limit.Advice}"));
             }
 
-            if (!allowsExtraCells && rows.Current.DescribeExtraCells(Headings.Length) is { } problem)
+            if (!allowsExtraCells && row.DescribeExtraCells(Headings.Length) is { } problem)
             {
-                throw CreateError(rows.Current.Line, problem);
+                throw CreateError(row.Line, problem);
             }
 
-            yield return rows.Current;
+            yield return row;
         }
     }
 
@@ -185,6 +197,7 @@ internal sealed partial class UserTable
             ],
             Ignored = [.. IgnoredField.ListColumns(Headings, byColumn.Contains, Sample.Select(row => row.Cells))],
             Renamed = [.. _ownHeadings.Where(heading => _source.Names.Find(heading) is not null)],
+            Warnings = [.. Warnings],
         };
     }
 
@@ -200,29 +213,6 @@ internal sealed partial class UserTable
         return hasValues ? table!.WithHeadings([.. cells.Select((_, column) => $"{column + 1}")]) : null;
     }
 
-    private static IEnumerable<TableRow> Split(Func<TextReader> open, char separator) => separator == RowReader.Space
-        ? RowReader.Split(open, separator).Select(row => row.RemoveEmptyCells())
-        : RowReader.Split(open, separator);
-
-    /// <summary>Restores headings such as "rate (Mbit/s)", which a separating space has divided.</summary>
-    private static string[] JoinUnits(string[] words)
-    {
-        List<string> headings = [];
-        foreach (var word in words)
-        {
-            if (headings.Count > 0 && word is ['(', .., ')'] or ['[', .., ']'])
-            {
-                headings[^1] += $" {word}";
-            }
-            else
-            {
-                headings.Add(word);
-            }
-        }
-
-        return [.. headings];
-    }
-
     private string AddUnit(string heading, string unit, int line)
     {
         if (Gaps.IsMissing(unit))
@@ -230,35 +220,51 @@ internal sealed partial class UserTable
             return heading;
         }
 
-        var own = ColumnHeading.Parse(heading);
-        var lastWord = ColumnHeading.SplitWords(InputFile.Quote(heading)).Skip(1).LastOrDefault("");
-        if (own.Unit.Length == 0 && !Units.IsKnown(lastWord))
+        var own = ColumnHeading.FindUnit(heading);
+        if (own.Length == 0)
         {
             return $"{heading} ({unit})";
         }
 
-        var differs = own.Seconds / Units.ParseTime(unit) is not (null or 1)
-            || own.Metres / Units.ParseLength(unit) is not (null or 1);
-        return differs
-            ? throw CreateError(line, $"found the unit {unit} below '{InputFile.Quote(heading)}'; keep one unit")
-            : heading;
+        var place = $"the unit {InputFile.Quote(unit)} below '{InputFile.Quote(heading)}'";
+        var ratio = Units.FindRatio(own, unit);
+        if (ratio is not (null or 1))
+        {
+            throw CreateError(line, $"found {place}; keep one unit");
+        }
+
+        if (ratio is null && Units.IsKnown(own) && unit.Any(char.IsLetter))
+        {
+            _unitWarnings.Add($"{Locate(line)}: ignored {place}; check that the heading has the right one");
+        }
+
+        return heading;
     }
 
-    /// <remarks>Headings repeat where files were concatenated.</remarks>
-    private IEnumerable<TableRow> ListValues() => HasHeadings
-        ? Split(_source.Open, Separator).Skip(_position + 1).Where(row => !row.HasSameCells(FirstRow))
-            .Skip(_hasRowOfUnits ? 1 : 0)
-        : Split(_source.Open, Separator).Skip(_position);
+    private IEnumerable<TableRow> ListValues(DoubtfulLines? doubts = null) =>
+        ListRowsBelowHeadings(doubts).Skip(_hasRowOfUnits ? 1 : 0);
 
-    private bool MoveNext(IEnumerator<TableRow> rows)
+    private IEnumerable<TableRow> ListRowsBelowHeadings(DoubtfulLines? doubts)
     {
-        try
+        var forms = new UnicodeForms();
+        var columns = HasSpaces ? new SpacedColumns(_paddedFirstRow, line => doubts?.AddShortRow(line)) : null;
+        var rows = RowReader.Split(_source.Open, Separator, onComment: (line, text) => doubts?.AddComment(line, text));
+        foreach (var written in rows)
         {
-            return rows.MoveNext();
-        }
-        catch (CsvFormatException failure)
-        {
-            throw CreateError((int)failure.LineNumber, "a quotation mark is not closed; close it");
+            if (written.Line < FirstRow.Line)
+            {
+                doubts?.AddTitle(written);
+                continue;
+            }
+
+            // Headings repeat where files were concatenated.
+            var row = columns?.Align(written) ?? written;
+            var isHeading = HasHeadings && (row.Line == FirstRow.Line || row.HasSameCells(FirstRow));
+            var unified = forms.Unify(row);
+            if (!isHeading)
+            {
+                yield return unified;
+            }
         }
     }
 

@@ -74,7 +74,10 @@ internal sealed partial class MeasuredFile
         var ignored = IgnoredField.ListColumns(
             _columns, column => MeasuredColumns.IsKnown(_columns[column]), body.Select(line => line.Cells));
         var message = ReadDiagnostics.DescribeIgnored(ignored, hints: [], "only scenario keys change the setup");
-        Warnings = message is null ? [] : [message with { Origin = new ValueOrigin(table.Location) }];
+        var origin = new ValueOrigin(table.Location);
+        var doubts = table.Warnings.Select(
+            text => new ScenarioDiagnostic(Severity.Warning, new("measurements"), "", text));
+        Warnings = message is null ? [.. doubts] : [.. doubts, message with { Origin = origin }];
         var rows = body.ConvertAll(line => ReadRow(line.Line, line.Cells));
         var marksFittedRows = rows.Exists(row => row.IsFitted);
         HasMarks = marksFittedRows;
@@ -94,7 +97,7 @@ internal sealed partial class MeasuredFile
     /// <summary>The scenario keys among the columns.</summary>
     public IEnumerable<string> Keys => _columns.Where(ScenarioKeys.IsKey);
 
-    /// <summary>The message about the ignored columns, if there are any.</summary>
+    /// <summary>The messages about ignored columns and doubtful lines.</summary>
     public IReadOnlyList<ScenarioDiagnostic> Warnings { get; }
 
     /// <summary>Creates the exception for a problem in a line of the file.</summary>

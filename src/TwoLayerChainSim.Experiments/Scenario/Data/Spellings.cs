@@ -63,7 +63,8 @@ internal sealed partial class Spellings
     /// <summary>Removes what programs add to a name, as in b'yes', "yes." and 1.00, and unifies hyphens.</summary>
     private static string Strip(string spelling)
     {
-        var stem = Quoted().Replace(ColumnHeading.MakeNarrow(spelling).TrimEnd('.', ',', ';', ' ', '\0'), "$2");
+        var standard = UnicodeForms.Compose(ColumnHeading.MakeNarrow(spelling));
+        var stem = Quoted().Replace(standard.TrimEnd('.', ',', ';', ' ', '\0'), "$2");
         stem = WordJoint().Replace(ZeroFraction().Replace(stem, ""), " ");
         return stem.Length == 0 ? spelling : stem;
     }

@@ -48,14 +48,16 @@ internal sealed partial class TableFiles
             throw new DataFormatException($"{path}: found {found}; put one CSV file per site directly into the folder");
         }
 
-        if (Paths.GroupBy(GetSiteName).FirstOrDefault(same => same.Count() > 1) is { } twins)
+        var bySite = Paths.GroupBy(file => UnicodeForms.Compose(GetSiteName(file)));
+        if (bySite.FirstOrDefault(same => same.Count() > 1) is { } twins)
         {
             throw new DataFormatException($"{path}: {QuoteNames(twins)} name the same site; rename or remove one");
         }
 
         var subfolders = Directory.EnumerateDirectories(path).Order(StringComparer.Ordinal)
             .Where(folder => !InputFolder.IsIncidental(folder) && HoldsTables(folder));
-        string[] unread = [.. files.Except(Paths), .. subfolders];
+        var others = Directory.EnumerateFiles(path).Except(Paths).Where(InputFolder.MayHaveData);
+        string[] unread = [.. others.Order(StringComparer.Ordinal), .. subfolders];
         if (unread.Length > 0)
         {
             Warnings.Add($"Not read: {QuoteNames(unread)}. Only the folder's own {DescribeKind()} files are.");
@@ -135,7 +137,8 @@ internal sealed partial class TableFiles
     private static bool HoldsTables(string folder) =>
         ListDataFiles(folder).Length > 0 && !File.Exists(System.IO.Path.Combine(folder, "config.yaml"));
 
-    private static string QuoteNames(IEnumerable<string> paths) => TableText.Quote(paths.Select(GetName));
+    private static string QuoteNames(IEnumerable<string> paths) =>
+        TableText.Quote(paths.Select(GetName), InputFolder.MaximumNames);
 
     private string DescribeKind() => ImageCsvFiles.HasExtension(Paths[0]) ? "CSV" : "text";
 

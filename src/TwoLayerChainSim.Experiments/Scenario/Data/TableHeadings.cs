@@ -80,7 +80,7 @@ internal sealed class TableHeadings
         return candidates.FirstOrDefault(columns => columns.Length > 0, []);
     }
 
-    private static string GetKey(string heading) => heading.Replace('_', ' ');
+    private static string GetKey(string heading) => UnicodeForms.Compose(heading).Replace('_', ' ');
 
     private static bool IsSame(string heading, string? other) =>
         GetKey(heading).Equals(GetKey(other ?? ""), StringComparison.OrdinalIgnoreCase);

@@ -44,7 +44,6 @@ internal sealed record TableLayout(char Separator, int Line, string[] Headings, 
         cells.Length == width ? cells : Array.FindAll(cells, cell => cell.Length > 0);
 
     /// <summary>Returns the rows below the headings.</summary>
-    /// <exception cref="CsvHelper.CsvFormatException">A quotation mark is not closed.</exception>
     public IEnumerable<TableRow> ReadRows(string text) =>
         Split(text, Separator).Where(row => HasHeadings ? row.Line > Line : row.Line >= Line);
 
@@ -217,13 +216,13 @@ internal sealed record TableLayout(char Separator, int Line, string[] Headings, 
         rows.Select(CountTexts).Order().ElementAtOrDefault(rows.Count / 2);
 
     private static List<TableRow> ReadOpening(string text, char separator) =>
-        RowReader.TakeOpening(Split(text, separator), OpeningRows);
+        [.. Split(text, separator).Take(OpeningRows)];
 
     private static IEnumerable<TableRow> Split(string text, char separator) => RowReader.Split(
         () => new StringReader(separator == Space ? text.Replace('\t', Space) : text), separator, skipsComments: false);
 
     private static bool ContainsName(string[] cells, string name) =>
-        cells.Contains(ColumnHeading.NormaliseSpaces(name), StringComparer.OrdinalIgnoreCase);
+        cells.Any(cell => UnicodeForms.MatchInAnyCase(cell, ColumnHeading.NormaliseSpaces(name)));
 
     private bool HasHeading(string name) => HasHeadings && ContainsName(Headings, name);
 }

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Model.Learning;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
@@ -115,7 +116,7 @@ internal sealed class TableReport(
     }
 
     private static string ListExamples(IEnumerable<string> phrases, string separator = ", ") =>
-        TableText.JoinFirst([.. phrases.Distinct()], MaximumExamples, separator);
+        InputFile.JoinFirst([.. phrases.Distinct()], MaximumExamples, separator);
 
     /// <summary>Names a part that lacks a column, or one of the few that have it; null if all have it.</summary>
     private string? DescribeAbsence(int column)

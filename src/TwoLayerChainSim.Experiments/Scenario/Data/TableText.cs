@@ -1,5 +1,4 @@
 using System.Runtime.InteropServices;
-using CsvHelper;
 using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Tables;
@@ -38,9 +37,10 @@ internal sealed class TableText
         var rows = starts.Zip(texts, (start, text) => start.Layout.CountRows(text)).Sum();
         Refuse(files.Path, TableLimits.CheckCells(rows, Headings, options));
 
+        var forms = new UnicodeForms();
         foreach (var (start, text) in starts.Zip(texts))
         {
-            ReadFile(start, text);
+            ReadFile(start, text, forms);
         }
 
         // Joined parts may have added columns.
@@ -57,12 +57,8 @@ internal sealed class TableText
 
     public int RowCount => _rows.Count;
 
-    /// <summary>Lists the first few of the user's names for a message.</summary>
-    public static string Quote(IEnumerable<string> names, int limit = 5) =>
-        JoinFirst([.. names.Select(name => $"'{InputFile.Quote(name)}'")], limit);
-
-    public static string JoinFirst(string[] items, int limit, string separator = ", ") =>
-        string.Join(separator, items.Take(limit)) + (items.Length > limit ? $" and {items.Length - limit} more" : "");
+    /// <inheritdoc cref="InputFile.QuoteFirst"/>
+    public static string Quote(IEnumerable<string> names, int limit = 5) => InputFile.QuoteFirst(names, limit);
 
     public TablePart GetPart(int row) => _rows[row].Part;
 
@@ -171,37 +167,36 @@ internal sealed class TableText
         return _parts[^1];
     }
 
-    private void ReadFile(TablePart part, string text)
+    private void ReadFile(TablePart part, string text, UnicodeForms forms)
     {
         var layout = part.Layout;
         var mayRepeatHeadings = layout.HasHeadings && _options.Rules != TableRules.V1;
-        try
+        foreach (var row in layout.ReadRows(text))
         {
-            foreach (var (line, padded) in layout.ReadRows(text))
+            if (row.Problem is { } problem)
             {
-                var width = part.Headings.Length;
-                var cells = layout.HasSpaces ? TableLayout.RemovePadding(padded, width) : padded;
-
-                // A row that begins with "#17" has data.
-                var isComment = cells[0].StartsWith('#') && (layout.HasSpaces ? cells[0] is "#" : cells.Length < width);
-                if (isComment || (layout.HasHeadings && cells.SequenceEqual(part.Headings)))
-                {
-                    continue;
-                }
-
-                if (mayRepeatHeadings && _headings.AreRepeatedIn(cells, part.Headings, _options.Label))
-                {
-                    part = BeginPart(part.Path, line, layout, cells);
-                }
-                else
-                {
-                    Add(part, line, cells);
-                }
+                Refuse($"{part.Path}:{problem.Line}", problem.Text);
             }
-        }
-        catch (CsvFormatException failure)
-        {
-            Refuse($"{part.Path}:{failure.LineNumber}", "a quotation mark is not closed; close it");
+
+            var (line, padded) = _options.Rules == TableRules.V1 ? row : forms.Unify(row);
+            var width = part.Headings.Length;
+            var cells = layout.HasSpaces ? TableLayout.RemovePadding(padded, width) : padded;
+
+            // A row that begins with "#17" has data.
+            var isComment = cells[0].StartsWith('#') && (layout.HasSpaces ? cells[0] is "#" : cells.Length < width);
+            if (isComment || (layout.HasHeadings && cells.SequenceEqual(part.Headings)))
+            {
+                continue;
+            }
+
+            if (mayRepeatHeadings && _headings.AreRepeatedIn(cells, part.Headings, _options.Label))
+            {
+                part = BeginPart(part.Path, line, layout, cells);
+            }
+            else
+            {
+                Add(part, line, cells);
+            }
         }
     }
 
@@ -216,10 +211,7 @@ internal sealed class TableText
 
         if (part.Layout.HasSpaces && cells.Length < width)
         {
-            throw CreateError(
-                $"found {cells.Length} cells for {width} columns, and spaces do not show which are empty; write NA "
-                + "for a gap",
-                row: RowCount - 1);
+            throw CreateError(SpacedColumns.DescribeShortRow(cells.Length, width), row: RowCount - 1);
         }
 
         foreach (var cell in cells.AsSpan(0, Math.Min(width, cells.Length)))

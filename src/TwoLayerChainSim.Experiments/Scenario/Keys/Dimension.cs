@@ -43,7 +43,7 @@ internal sealed class Dimension
 
     /// <summary>Frequency, bandwidth or event rate, in hertz.</summary>
     public static Dimension Frequency { get; } = new("frequency", "Hz",
-        new("Hz"), new("kHz", 3), new("MHz", 6), new("GHz", 9));
+        [.. Model.Tables.Units.Frequencies.Select(unit => new Unit(unit.Symbol, unit.PowerOfTen))]);
 
     public static Dimension Power { get; } = new("power", "dBm", new Unit("dBm"));
 

@@ -262,8 +262,9 @@ internal static class BackboneFile
         const int MaximumPlacesShown = 25;
         var world = scenario.Settings.World;
         var path = world.Backbone.RoundTripsFile;
-        var regions = world.Backbone.Regions;
         var matrix = ReadLatencyMatrix(scenario);
+        ImmutableArray<string> regions =
+            [.. world.Backbone.Regions.Select(region => UnicodeForms.SpellAsIn(matrix.Places, region))];
         var unknown = regions.Except(matrix.Places).ToArray();
         if (unknown.Length > 0)
         {

@@ -46,7 +46,7 @@ internal static class ReadDiagnostics
         ResolvedScenario scenario, ReadReport[] reports) =>
         from item in scenario.Settings.Columns
         let old = ColumnNames.Split(item)!.Value.Old
-        where !reports.Any(report => report.Renamed.Contains(old, StringComparer.OrdinalIgnoreCase))
+        where !reports.Any(report => report.Renamed.Any(heading => UnicodeForms.MatchInAnyCase(heading, old)))
         select new ScenarioDiagnostic(
             Severity.Warning, scenario[ScenarioSettings.ColumnsKey].Origin, ScenarioSettings.ColumnsKey,
             $"no table of traces, links, sites or devices has the column '{InputFile.Quote(old)}'; give its heading, "

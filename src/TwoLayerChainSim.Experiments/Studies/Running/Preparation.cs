@@ -73,6 +73,10 @@ internal sealed record Preparation(
         foreach (var point in schemeRuns.Select(run => run.Scenario).Distinct())
         {
             CheckFirstRun(point, factories[point]);
+            if (isDryRun && point.Trains && DataSource.IsSlowToGenerate(point))
+            {
+                AttributeErrors(point, () => CheckSkippedDigits(point, factories[point]), SampleShares.Key);
+            }
         }
 
         // Overloaded points are skipped later. If that would leave no run at all, the study is rejected now.
@@ -138,6 +142,16 @@ internal sealed record Preparation(
         factory.SchemeWarning = CheckScheme(point, run.LargestTask.Learning.ParameterCount);
         factory.OverloadReason = Overload.FindReason(run);
         factory.HeavyLoadWarning = Overload.FindHeavyLoadWarning(run);
+    }
+
+    /// <summary>Makes the checks of a run's data, which need only the number, classes and size of the digits.</summary>
+    private static void CheckSkippedDigits(ResolvedScenario point, RunFactory factory)
+    {
+        var few = GeneratedDigits.Create(10, 10, point.Seed);
+        _ = factory.PrepareAttacks(few);
+        var labels = new byte[point.Settings.World.Learning.TrainSamples];
+        var division = new SampleDivision(point.Settings, factory.CreateWorld(replication: 0));
+        _ = division.Divide(LabelledImages.OfLabels([.. labels], few.Train.ClassCount));
     }
 
     /// <summary>Checks the scheme's own limits, for which the size of the model must be known.</summary>

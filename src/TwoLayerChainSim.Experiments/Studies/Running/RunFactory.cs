@@ -247,6 +247,18 @@ internal sealed class RunFactory(
     /// <summary>Creates the runner of the consensus trials of the command <c>stress</c>.</summary>
     internal TrialRunner CreateTrials() => new(_world, scenario.Settings.Schemes.TwoLayer, scenario.Seed);
 
+    /// <summary>Checks that the attacks fit the data, and returns those of a backdoor; null without one.</summary>
+    internal BackdoorData? PrepareAttacks(DigitData images)
+    {
+        ProgramFit.ValidateAttack(scenario);
+        if (TargetedClasses.FindInvalid(scenario, images.Train.ClassCount) is [_, ..] errors)
+        {
+            throw new InputException(errors);
+        }
+
+        return BackdoorSetup.Prepare(scenario, images);
+    }
+
     /// <summary>Returns a scenario's world with its files loaded.</summary>
     internal static WorldOptions LoadWorld(ResolvedScenario scenario)
     {
@@ -310,13 +322,7 @@ internal sealed class RunFactory(
     private LearningMaterial CreateMaterial(SimulatedWorld world, int threads)
     {
         Require.That(data is not null, "a run that trains needs images");
-        ProgramFit.ValidateAttack(scenario);
-        if (TargetedClasses.FindInvalid(scenario, data.Train.ClassCount) is [_, ..] errors)
-        {
-            throw new InputException(errors);
-        }
-
-        var backdoor = BackdoorSetup.Prepare(scenario, data);
+        var backdoor = PrepareAttacks(data);
         var runData = backdoor?.Data ?? data;
         var topology = world.Topology;
 

@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Model.Tables;
+
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>A processor speed and the share of devices that have it.</summary>
@@ -14,9 +16,6 @@ public readonly record struct SpeedShare(double Hz, double Weight)
     private const double MaxHz = 1e12;
     private const double MaxWeight = 1e9;
 
-    private static readonly Dictionary<string, double> Units =
-        new() { ["Hz"] = 1, ["kHz"] = 1e3, ["MHz"] = 1e6, ["GHz"] = 1e9 };
-
     /// <summary>Parses a text such as <c>1.76 GHz=46</c>; returns null if it is malformed or out of range.</summary>
     public static SpeedShare? Parse(string text)
     {
@@ -26,14 +25,14 @@ public readonly record struct SpeedShare(double Hz, double Weight)
             return null;
         }
 
-        if (!Units.TryGetValue(unitText, out var unitHz)
+        if (!Units.Frequencies.Any(unit => unit.Symbol == unitText)
             || !TryParseNumber(numberText, out var number)
             || !TryParseNumber(weightText, out var weight))
         {
             return null;
         }
 
-        var hz = number * unitHz;
+        var hz = number * Units.ParseFrequency(unitText)!.Value;
         var isInRange = hz >= MinHz && hz <= MaxHz && weight > 0 && weight <= MaxWeight;
         return isInRange ? new SpeedShare(hz, weight) : null;
     }

@@ -44,7 +44,8 @@ public sealed class LatencyMatrix
     internal static LatencyMatrix Parse(string text, ImmutableArray<string> usedPlaces)
     {
         var table = LatencyTable.Read(text);
-        table.RequireRoundTrips(usedPlaces.IsEmpty ? table.Places : usedPlaces);
+        var used = usedPlaces.Select(place => UnicodeForms.SpellAsIn(table.Places, place));
+        table.RequireRoundTrips(usedPlaces.IsEmpty ? table.Places : used);
         return new LatencyMatrix(table);
     }
 

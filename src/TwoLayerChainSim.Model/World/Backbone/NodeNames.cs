@@ -1,4 +1,3 @@
-using System.Text;
 using TwoLayerChainSim.Model.Tables;
 
 namespace TwoLayerChainSim.Model.World;
@@ -12,14 +11,9 @@ internal sealed class NodeNames
     /// <summary>The dash between the ends in the name of a link.</summary>
     public const char LinkSeparator = '–';
 
-    // Without culture data, .NET does not decompose letters. These are the accented ones of European alphabets.
-    private const string Accented =
-        "àáâãäåāăąçćĉċčďđðèéêëēĕėęěĝğġģĥħìíîïĩīĭįıİĵķĺļľłñńņňòóôõöøōŏőŕŗřśŝşšșţťțùúûüũūŭůűųŵýÿŷźżž";
-
-    private const string Unaccented =
-        "aaaaaaaaacccccdddeeeeeeeeegggghhiiiiiiiiiijkllllnnnnooooooooorrrssssstttuuuuuuuuuuwyyyzzz";
-
-    private const char Accent = '\u0301';
+    // Unicode does not decompose these letters.
+    private const string Modified = "đðħıłø";
+    private const string Unmodified = "ddhilo";
 
     private readonly BackboneGraph _graph;
     private readonly string[] _names;
@@ -64,32 +58,16 @@ internal sealed class NodeNames
     /// <summary>Returns a name in lower case, without accents, and with one blank between its words.</summary>
     public static string Fold(string name)
     {
-        var characters = Standardise(name).Where(character => character != Accent)
+        var characters = UnicodeForms.Decompose(ColumnHeading.MakeNarrow(name)).ToLowerInvariant()
+            .Where(character => character is < '\u0300' or > '\u036F')
+            .Select(letter => Modified.Contains(letter) ? Unmodified[Modified.IndexOf(letter)] : letter)
             .Select(character => char.IsWhiteSpace(character) || char.IsPunctuation(character) ? ' ' : character);
         return JoinWords(string.Concat(characters).Replace("ß", "ss", StringComparison.Ordinal));
     }
 
     /// <summary>Returns a text that is equal for the usual ways to type one name of a site or a device.</summary>
-    public static string Identify(string name) => Standardise(name).TrimEnd('.');
-
-    /// <summary>Returns a name in lower case and in narrow letters, with one sign after each accented letter.</summary>
-    public static string Standardise(string name)
-    {
-        var standard = new StringBuilder();
-        foreach (var character in ColumnHeading.MakeNarrow(name).ToLowerInvariant())
-        {
-            var accented = Accented.IndexOf(character, StringComparison.Ordinal);
-            if (accented >= 0)
-            {
-                standard.Append(Unaccented[accented]);
-            }
-
-            var isCombiningAccent = character is >= '\u0300' and <= '\u036F';
-            standard.Append(accented >= 0 || isCombiningAccent ? Accent : character);
-        }
-
-        return standard.ToString();
-    }
+    public static string Identify(string name) =>
+        UnicodeForms.Compose(ColumnHeading.MakeNarrow(name)).ToLowerInvariant().TrimEnd('.');
 
     /// <summary>Returns the one node that <see cref="FindAll"/> finds; null if it finds none or several.</summary>
     public int? Find(string name) => FindAll(name) is [var only] ? only : null;

@@ -161,7 +161,7 @@ internal sealed class GraphMlAttributes
         }
 
         var unit = Value(NetworkAttribute.SpeedUnit, edge.Data)?.Trim() ?? "";
-        if (Units.ParseBitRate(unit, needsEnding: false) is not { } factor)
+        if (Units.ParseRate(unit, needsEnding: false) is not { } factor)
         {
             var found = unit.Length == 0 ? "has no LinkSpeedUnits" : $"is in '{unit}', which is not a known unit";
             _errors.Add(

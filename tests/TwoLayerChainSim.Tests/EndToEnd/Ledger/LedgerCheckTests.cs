@@ -126,6 +126,20 @@ public sealed class LedgerCheckTests : IDisposable
     }
 
     [Fact]
+    public void A_spreadsheet_may_shorten_zeros_and_is_named_if_it_rounds()
+    {
+        var rows = _run.ReadRows("blocks.csv");
+        Write("blocks.csv", rows.Select(row => row["height"] == "0" ? Change(row, "0", "previous") : row));
+        Assert.Null(LedgerCheck.Run(_run.Folder).Problem);
+
+        Write("blocks.csv", rows.Select(row => Change(row, "0", "previous")));
+        Assert.Contains("was altered", LedgerCheck.Run(_run.Folder).Problem);
+
+        Write("blocks.csv", rows.Select(row => Change(row, "1.23457E+11", "time_ns")));
+        Assert.Matches("was altered.*a spreadsheet probably rounded", LedgerCheck.Run(_run.Folder).Problem);
+    }
+
+    [Fact]
     public void The_command_reports_an_intact_a_cut_and_an_unreadable_ledger()
     {
         Assert.Contains("links and anchors match", InProcessCli.RunFull("doctor", _run.Folder).Out);

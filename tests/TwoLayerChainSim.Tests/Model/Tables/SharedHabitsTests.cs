@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using TwoLayerChainSim.Experiments.Commands.Calibrate;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model;
@@ -68,6 +69,106 @@ public sealed class SharedHabitsTests : IDisposable
         Assert.True(
             failures is [], $"{failures.Length} differ from {expected}:\n{string.Join('\n', failures.Take(6))}");
     }
+
+    /// <remarks>A line is used if the values differ without it.</remarks>
+    [Theory]
+    [MemberData(nameof(Names))]
+    public void Every_data_line_is_used_or_counted_in_a_message(string format)
+    {
+        var rows = Formats[format].Rows.Where(row => !row.Split(',').Contains(""))
+            .Select((row, index) => $"{row},{(index == 0 ? "note" : "ok")}").ToArray();
+        List<string> losses = [];
+        foreach (var separator in ",;\t|")
+        {
+            foreach (var (damaged, causes) in ListDamages(rows))
+            {
+                string[] lines = [.. damaged.Select(line => line.Replace(',', separator))];
+                var (values, messages) = ReadLines(format, lines);
+                var unused = Enumerable.Range(0, lines.Length).Where(line => damaged[line] != rows[0]).Take(4).Count(
+                    line => ReadLines(format, lines.Where((_, other) => other != line)).Values == values);
+                var isNamed = causes.Any(line => Regex.IsMatch(messages, $@"(\A|:){line}: "));
+                var isAccountedFor = values is null ? isNamed : unused == 0 || (unused == 1 && isNamed);
+                if (!isAccountedFor)
+                {
+                    losses.Add($"{string.Join(" / ", lines.Take(4))}: {unused} unused; {messages}");
+                }
+            }
+        }
+
+        Assert.True(losses.Count == 0, string.Join('\n', losses.Take(6)));
+    }
+
+    [Theory]
+    [MemberData(nameof(Names))]
+    public void Quotation_marks_that_hide_nothing_are_accepted(string format)
+    {
+        var rows = Formats[format].Rows;
+        string[] notes = ["Tab 10\"", "\"old\" line", "\"two, or\nmore, lines\"", "\"a \"\"b\"\",\nc, d\""];
+        foreach (var note in notes)
+        {
+            var read = ReadLines(format, rows.Select((row, index) => $"{row},{(index == 0 ? "note" : note)}"));
+
+            Assert.NotNull(read.Values);
+            Assert.Equal(ReadLines(format, rows).Values, read.Values);
+        }
+    }
+
+    [Theory]
+    [MemberData(nameof(Names))]
+    public void A_gap_in_a_table_aligned_by_spaces_stays_in_its_column(string format)
+    {
+        var rows = Formats[format].Rows.Select(row => row.Replace("mass (kg)", "mass")).ToArray();
+        Func<string, string>[] paddings = [cell => cell.PadRight(20), cell => cell.PadLeft(20)];
+        foreach (var pad in paddings)
+        {
+            var read = ReadLines(format, rows.Select(row => string.Concat(row.Split(',').Select(pad)).TrimEnd()));
+
+            if (format == "training")
+            {
+                Assert.Contains(":9: found 2 cells for 3 columns", read.Messages);
+                continue;
+            }
+
+            Assert.Equal(ReadLines(format, rows), read);
+        }
+    }
+
+    /// <summary>Lists tables that could lose rows, each with the numbers of the lines that are the cause.</summary>
+    private static IEnumerable<(string[] Lines, int[] Causes)> ListDamages(string[] rows)
+    {
+        string[] WithNotes(string first, string second) =>
+            [rows[0], rows[1].Replace(",ok", $",{first}"), rows[2].Replace(",ok", $",{second}"), .. rows[3..]];
+        yield return (WithNotes("\"leased", "ok"), [2]);
+        yield return (WithNotes("\"leased", "\"radio\""), [2]);
+        yield return (WithNotes("\"leased", "Tab 10\""), [2]);
+        yield return (WithNotes("\"", "\""), [2]);
+        yield return ([rows[0], $"\"{rows[1]}", .. rows[2..]], [2]);
+        yield return ([.. rows[..^1], $"\"{rows[^1]}"], [rows.Length]);
+        yield return ([rows[0].Replace("note", "\"note"), .. rows[1..]], [1]);
+        yield return ([rows[0], $"#{rows[1]}", .. rows[2..]], [2]);
+        yield return ([rows[1], rows[0], .. rows[2..]], [1, 2]);
+    }
+
+    /// <summary>Returns the values with the warnings, or else null with the error.</summary>
+    private (string? Values, string Messages) ReadLines(string format, IEnumerable<string> lines)
+    {
+        File.WriteAllLines(_path, lines);
+        (string? Values, string Messages) result = default;
+        var failure = Record.Exception(() => result = (Formats[format].Read(_path), Join(ListWarnings(format))));
+        return failure is null ? result : (null, failure.Message);
+    }
+
+    private IEnumerable<string> ListWarnings(string format) => format switch
+    {
+        "traces" => DeviceTraceTable.ReadFile(_path).Report.Warnings,
+        "devices" => DeviceList.ReadFile(_path).Report.Warnings,
+        "sites" => NetworkFile.Read(_path).Sites!.Report.Warnings,
+        "links" => NetworkFile.Read(_path).Graph!.Warnings,
+        "movement" => MovementTrace.ReadFile(_path).Report.Warnings,
+        "round trips" => LatencyTable.Read(InputFile.ReadText(_path)).Report.Warnings,
+        "measurements" => new MeasuredFile(_path).Warnings.Select(warning => warning.Problem),
+        _ => TableReader.Read(_path, new TableOptions { Label = "y" }).Warnings,
+    };
 
     private static string Join<T>(IEnumerable<T> items) => string.Join("; ", items);
 

@@ -45,7 +45,7 @@ internal sealed class LedgerCheck(List<LedgerLine> blocks, List<LedgerLine> entr
         {
             if (FindAlteration(block) is { } alteration)
             {
-                return $"{FindOriginalName(block)} was altered: {alteration}";
+                return $"{FindOriginalName(block)} was altered: {alteration}{DescribeRounding(block)}";
             }
 
             if ((CheckLink(block) ?? CheckAnchors(block)) is { } problem)
@@ -153,6 +153,14 @@ internal sealed class LedgerCheck(List<LedgerLine> blocks, List<LedgerLine> entr
         {
             return error.Message;
         }
+    }
+
+    private string DescribeRounding(LedgerLine block)
+    {
+        var rounded = _entriesByBlock[block.BlockName].Prepend(block).FirstOrDefault(line => line.HasRoundedNumber);
+        return rounded is null
+            ? ""
+            : $"; a spreadsheet probably rounded a number in {rounded.Place}, so run config.yaml to write it again";
     }
 
     /// <summary>Names a block as its entries do, in case its own chain or height was changed.</summary>

@@ -16,6 +16,10 @@ internal sealed class LedgerLine(string file, int number, Dictionary<string, int
     /// <summary>The block to which the line belongs, as messages name it.</summary>
     public string BlockName => $"block {CsvNumbers.Text(CsvNumbers.TryParse(this["height"]))} of {this["chain"]}";
 
+    /// <summary>True if a cell looks like 1.23E+11, to which a spreadsheet rounds a long number.</summary>
+    public bool HasRoundedNumber =>
+        cells.Any(cell => cell.Contains("E+", StringComparison.Ordinal) && CsvNumbers.TryParse(cell) is not null);
+
     public string this[string column] => cells[columns[column]];
 
     /// <exception cref="FormatException">The file is no table with the required columns.</exception>
@@ -86,10 +90,17 @@ internal sealed class LedgerLine(string file, int number, Dictionary<string, int
 
     public int ReadInt(string column) => (int)Parse(this[column], column, int.MaxValue);
 
-    public Digest ReadDigest(string column) =>
-        this[column].Length == 2 * Digest.Bytes && this[column].All(char.IsAsciiHexDigitLower)
-            ? new Digest(Convert.FromHexString(this[column]))
-            : throw Refuse(column, "64 lower-case hexadecimal digits");
+    public Digest ReadDigest(string column)
+    {
+        var text = this[column];
+        if (text.Length == 2 * Digest.Bytes && text.All(char.IsAsciiHexDigitLower))
+        {
+            return new Digest(Convert.FromHexString(text));
+        }
+
+        // A spreadsheet saves a digest of zeros as the number 0.
+        return CsvNumbers.TryParse(text) == 0 ? default : throw Refuse(column, "64 lower-case hexadecimal digits");
+    }
 
     private long ReadLong(string column) => Parse(this[column], column, long.MaxValue);
 

@@ -22,8 +22,11 @@ internal sealed class LatencyCells
     {
         var spaced = FindSpacedList(text);
         var separator = spaced?.Separator ?? RowReader.DetectSeparator(text);
-        var rows = ReadRows(text, separator);
-        rows = spaced is null ? rows : rows.ConvertAll(row => JoinWords(row, spaced));
+        var opening = RowReader.Split(() => new StringReader(text), separator).Take(UserTable.SampleSize);
+        var usualWidth = opening.Select(row => RowReader.CountCells(row.Cells, separator)).LastOrDefault();
+        var doubts = new DoubtfulLines(separator, spaced?.Headings.Length ?? usualWidth, ToLabel);
+        var rows = ReadRows(text, separator, doubts.AddComment);
+        rows = spaced is null ? rows : JoinWords(rows, spaced, doubts);
         Numbers = new CellNumbers(separator, suffix: "ms");
         foreach (var (column, cell) in rows.SelectMany(row => row.Cells.Index()))
         {
@@ -39,7 +42,7 @@ internal sealed class LatencyCells
         // that a heading and one row of data remain.
         Titles = [.. rows.TakeWhile((row, index) => IsTitle(row) && index + 2 < rows.Count)];
         rows.RemoveRange(0, Titles.Length);
-        if (separator == RowReader.Space)
+        if (separator == RowReader.Space && spaced is null)
         {
             rows = RemoveAlignment(rows);
         }
@@ -56,6 +59,7 @@ internal sealed class LatencyCells
         Notes = [.. laterRows.Where(IsNote)];
         Rows = [rows[0], .. laterRows.Where(row => !IsNote(row))];
         Width = Rows.Max(row => row.Length);
+        Warnings = [.. doubts.Warnings];
     }
 
     /// <summary>The rows of the table, at least one; the first may hold the headings.</summary>
@@ -68,6 +72,9 @@ internal sealed class LatencyCells
     /// The rows inside the table that have neither a first cell nor a number, such as a row of units.
     /// </summary>
     public ImmutableArray<TableRow> Notes { get; }
+
+    /// <summary>The warnings about skipped lines. Each begins with its line number.</summary>
+    public ImmutableArray<string> Warnings { get; }
 
     /// <summary>Number of cells in the longest row.</summary>
     public int Width { get; }
@@ -108,25 +115,39 @@ internal sealed class LatencyCells
             one => one.FindColumn("from", "source", "src") == 0
                 && one.FindColumn("to", "target", "destination", "dst") == 1);
         return table is { Separator: RowReader.Space, Sample.Count: > 0 }
-            && table.Sample.All(row => row.Length == table.Headings.Length)
+            && table.Sample.All(row => row.Length <= table.Headings.Length)
                 ? table
                 : null;
     }
 
-    /// <summary>Restores the titles and headings that the spaces have divided.</summary>
-    private static TableRow JoinWords(TableRow row, UserTable table)
+    /// <summary>Restores the titles and headings that the spaces have divided, and aligns the other rows.</summary>
+    private static List<TableRow> JoinWords(List<TableRow> rows, UserTable table, DoubtfulLines doubts)
     {
-        var words = row.RemoveEmptyCells();
-        return row.Line < table.FirstRow.Line ? row with { Cells = [string.Join(' ', words.Cells)] }
-            : words.HasSameCells(table.FirstRow) ? row with { Cells = table.Headings }
-            : words;
+        var columns = new SpacedColumns(rows.First(row => row.Line == table.FirstRow.Line), doubts.AddShortRow);
+        return rows.ConvertAll(row =>
+        {
+            var words = row.RemoveEmptyCells();
+            if (row.Line < table.FirstRow.Line)
+            {
+                doubts.AddTitle(row);
+                return row with { Cells = [string.Join(' ', words.Cells)] };
+            }
+
+            return words.HasSameCells(table.FirstRow)
+                ? row with { Cells = table.Headings }
+                : RequireSound(columns.Align(row));
+        });
     }
 
-    private static List<TableRow> ReadRows(string text, char separator)
+    private static TableRow RequireSound(TableRow row) =>
+        row.Problem is null ? row : throw new FormatException($"{row.Problem.Line}: {row.Problem.Text}");
+
+    private static List<TableRow> ReadRows(string text, char separator, Action<int, string> onComment)
     {
+        var forms = new UnicodeForms();
         var rows = new List<TableRow>();
         var cellCount = 0;
-        foreach (var row in RowReader.Split(() => new StringReader(text), separator))
+        foreach (var row in RowReader.Split(() => new StringReader(text), separator, onComment: onComment))
         {
             if (row.Cells.Count(cell => cell.Length > 0) > MaximumColumns)
             {
@@ -140,7 +161,7 @@ internal sealed class LatencyCells
                     row.Line, $"at most {MaximumCells} cells; keep only the places and columns that you need");
             }
 
-            rows.Add(row);
+            rows.Add(forms.Unify(RequireSound(row)));
         }
 
         return rows;
@@ -148,11 +169,25 @@ internal sealed class LatencyCells
 
     /// <summary>
     /// Drops the empty cells that arise when columns are aligned with several spaces. If the rows then differ in
-    /// length, the empty cells stood for missing values, and the rows are returned unchanged.
+    /// length, the empty cells stood for missing values, and the rows are returned unchanged. A square with names
+    /// and gaps is read by position.
     /// </summary>
     private static List<TableRow> RemoveAlignment(List<TableRow> rows)
     {
         var compact = rows.ConvertAll(row => row.RemoveEmptyCells());
+        var names = compact.Skip(1).Select(row => row[0]).ToHashSet();
+        var isSquare = names.Count > 1 && names.Count == rows.Count - 1 && names.IsSubsetOf(compact[0].Cells);
+        if (isSquare && !names.Any(CellNumbers.IsNumber) && compact.Skip(1).Any(row => row.Length <= names.Count))
+        {
+            var columns = new SpacedColumns(rows[0]);
+            if (names.Contains(compact[0][0]))
+            {
+                columns.AddCorner(rows[1]);
+            }
+
+            var aligned = rows.Skip(1).Select(columns.Align).Select(RequireSound);
+            return [rows[0] with { Cells = columns.Headings }, .. aligned];
+        }
 
         // The first row may be shorter than the others, because the top left cell of a matrix is often empty.
         var isRectangle =

@@ -48,6 +48,7 @@ internal static class LatencyPairs
                        select new UsedField(header?[use.First] ?? $"{use.First + 1}", use.Second),
                 ],
                 Ignored = [.. ignored],
+                Warnings = cells.Warnings,
             },
         };
         foreach (var row in rows)

@@ -64,6 +64,7 @@ internal static class LatencySquare
             IgnoredField.ListColumns(header.Cells, column => column == 0 || columns.Contains(column), rows: []);
         var report = new ReadReport(LatencyCells.ToLabel(header.Line))
         {
+            Warnings = cells.Warnings,
             Used = [.. placeColumns.Select(column => new UsedField(header[column], "delays to this place"))],
             Ignored = [.. ignored],
         };

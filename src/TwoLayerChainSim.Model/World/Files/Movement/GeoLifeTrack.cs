@@ -23,7 +23,7 @@ internal static class GeoLifeTrack
     public static (List<IReadOnlyList<Waypoint>> Nodes, ReadReport Report) Read(TextReader text, string fileName)
     {
         var nodes = new List<TraceNode>();
-        var skipped = new SkippedRows();
+        var skipped = new RowTally(RowTally.NoPosition);
         var firstRowLine = int.MaxValue;
         for (var line = 1; text.ReadLine()?.Trim() is { } content; line++)
         {

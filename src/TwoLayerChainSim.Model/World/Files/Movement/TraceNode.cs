@@ -29,7 +29,7 @@ internal sealed class TraceNode
     public (double Seconds, double XMetres, double YMetres) Units { get; init; } = (1, 1, 1);
 
     /// <summary>The count of fixes without a signal; null unless x is a longitude and y a latitude.</summary>
-    public SkippedRows? LostFixes { get; init; }
+    public RowTally? LostFixes { get; init; }
 
     /// <summary>Returns a warning about a GPS fix that is no place on the Earth; null if there is none.</summary>
     public static string? FindRangeWarning(IEnumerable<TraceNode> nodes) =>

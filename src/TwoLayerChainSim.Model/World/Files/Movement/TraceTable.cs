@@ -16,7 +16,7 @@ internal sealed class TraceTable
     private readonly TraceColumns[] _kinds;
     private readonly ColumnHeading[] _headings;
     private readonly OrderedDictionary<(int IdColumn, string Id), TraceNode> _nodes = [];
-    private readonly SkippedRows _skipped = new();
+    private readonly RowTally _skipped = new(RowTally.NoPosition);
 
     private TraceTable(UserTable table, TraceColumns[] kinds)
     {
@@ -101,7 +101,8 @@ internal sealed class TraceTable
         foreach (var row in _table.ObserveAhead(_table.ReadRows(allowsExtraCells: true), Observe))
         {
             // A row may hold a position for each kind of node.
-            foreach (var kind in _kinds.Where(kind => row[kind.Id].Length > 0 || row[kind.X].Length > 0))
+            bool IsGiven(TraceColumns kind) => row[kind.Id].Length + row[kind.X].Length + row[kind.Y].Length > 0;
+            foreach (var kind in _kinds.Where(IsGiven))
             {
                 AddPosition(row, kind);
             }

@@ -18,7 +18,9 @@ internal sealed partial class LinkTable
     private readonly LinkColumns _columns;
     private readonly GraphMlErrors _errors;
     private readonly List<TableRow> _rows = [];
-    private readonly List<int> _skippedLines = [];
+    private readonly PingColumn? _ping;
+    private readonly RowTally _skipped = new("skipped this row, which does not join two sites");
+    private readonly RowTally _unmeasured = new("skipped this row, whose round trip is empty or 0");
 
     private LinkTable(UserTable table, LinkColumns columns)
     {
@@ -28,6 +30,11 @@ internal sealed partial class LinkTable
         var written = table.Headings;
         table.ReadUnits(columns.Source.Id, columns.Target.Id);
         _headings = [.. table.Headings.Zip(written, (withUnit, plain) => IsQuantity(withUnit) ? withUnit : plain)];
+        _ping = PingColumn.Find(table);
+        if (_ping is not null)
+        {
+            _headings[_ping.Index] = _ping.Heading;
+        }
     }
 
     /// <summary>Reads a table; returns null if none of its first rows names the two ends of a link.</summary>
@@ -121,7 +128,11 @@ internal sealed partial class LinkTable
         {
             if (NodeNames.Identify(source) == NodeNames.Identify(target))
             {
-                _skippedLines.Add(row.Line);
+                _skipped.Add(_table.Locate(row.Line));
+            }
+            else if (_ping?.IsMeasuredIn(row) == false)
+            {
+                _unmeasured.Add(_table.Locate(row.Line));
             }
             else
             {
@@ -130,7 +141,7 @@ internal sealed partial class LinkTable
         }
         else if (filled.Length == 1 || Total().IsMatch(filled[0]))
         {
-            _skippedLines.Add(row.Line);
+            _skipped.Add(_table.Locate(row.Line));
         }
         else
         {
@@ -169,18 +180,13 @@ internal sealed partial class LinkTable
             IsDirected = true,
         });
         _errors.ThrowIfAny();
-        if (_columns.JoinsRegions)
+        if (_columns.JoinsRegions || _ping is not null)
         {
             edges = RegionMeasurements.Average(
                 edges, quantities.ToDictionary(column => keyIds[column], column => _headings[column]));
         }
 
-        if (_skippedLines.Count > 0)
-        {
-            var more = _skippedLines.Count > 1 ? $", and {_skippedLines.Count - 1} more like it" : "";
-            warnings.Add($"{_table.Locate(_skippedLines[0])}: skipped this row, which does not join two sites{more}");
-        }
-
+        string?[] remarks = [_ping?.Describe(_table), _skipped.Warning, _unmeasured.Warning];
         string[] nodeKeys = ["label", "lat", "lon"];
         return new GraphMlDocument
         {
@@ -196,7 +202,7 @@ internal sealed partial class LinkTable
             ],
             Nodes = [.. nodeById.Values.OrderBy(node => node.Id, StringComparer.Ordinal)],
             Edges = [.. edges],
-            Warnings = [.. warnings],
+            Warnings = [.. warnings, .. remarks.OfType<string>(), .. _table.Warnings],
         };
     }
 

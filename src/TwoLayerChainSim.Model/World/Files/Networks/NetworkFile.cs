@@ -12,8 +12,14 @@ internal sealed record NetworkFile(GraphMlDocument? Graph, SiteList? Sites)
         "GraphML, GML, node-link JSON, and a CSV list of sites whose first row names the columns latitude "
             + "and longitude, or of links with the columns from and to";
 
+    private const string SndLibProblem =
+        "found a network in a format of SNDlib, which is not read; take its copy in GML or JSON from TopoHub "
+            + "(topohub.org), or list its links in a CSV file with the columns from and to";
+
     /// <summary>The number of characters at the beginning of a file from which its format is recognised.</summary>
     private const int BeginningLength = 1 << 16;
+
+    private static readonly string[] SndLibSigns = ["sndlib.zib.de", "<networkStructure", "?SNDlib"];
 
     /// <summary>Reads a plain or gzipped file. Its content tells the format, whatever its extension.</summary>
     /// <exception cref="GraphMlException">The file has an unknown format or is invalid.</exception>
@@ -24,6 +30,11 @@ internal sealed record NetworkFile(GraphMlDocument? Graph, SiteList? Sites)
         if (beginning.StartsWith('<') && beginning.Contains("graphml", StringComparison.Ordinal))
         {
             return FromGraph(GraphMlReader.ReadFile(path));
+        }
+
+        if (SndLibSigns.Any(sign => beginning.Contains(sign, StringComparison.Ordinal)) && beginning[0] is '<' or '?')
+        {
+            throw new GraphMlErrors(path).ToException(line: 1, $"{SndLibProblem}");
         }
 
         var isBinary = beginning.Contains('\0', StringComparison.Ordinal);
@@ -80,13 +91,14 @@ internal sealed record NetworkFile(GraphMlDocument? Graph, SiteList? Sites)
             return null;
         }
 
+        var guess = new RateGuess(table.Sample.Select(row => row[2]));
         string[] usual = table.Headings.Length == 2 && table.FirstRow[0].Contains('.')
             ? ["latitude", "longitude"]
             : ["from", "to", "rate (Mbit/s)", "delay (ms)"];
         throw table.CreateError(
             table.FirstRow.Line,
             $"found '{source.FirstLine}', but no headings; add a first row that names the columns and their units, or "
-            + $"an option such as {ColumnNames.Format(table.Headings.Zip(usual))}");
+            + $"an option such as {ColumnNames.Format(table.Headings.Zip(usual))}{guess.Describe()}");
     }
 
     /// <summary>Wraps a graph. Several nodes with positions and without any link count as a list of sites.</summary>

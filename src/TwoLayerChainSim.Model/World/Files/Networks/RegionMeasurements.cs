@@ -26,10 +26,11 @@ internal static class RegionMeasurements
             .OrderByDescending(heading => heading.Item.Contains("avg", StringComparison.OrdinalIgnoreCase))
             .Select(heading => (int?)heading.Index).FirstOrDefault();
         List<(string, string)> names = [];
+        RateGuess? guess = null;
         if (Find(RateWords) is { } rate)
         {
-            var unit = ColumnNames.GuessRateUnit(table.Sample.Select(row => row[rate]));
-            names.Add((table.GetOwnHeading(rate), $"rate ({unit})"));
+            guess = new RateGuess(table.Sample.Select(row => row[rate]));
+            names.Add((table.GetOwnHeading(rate), $"rate ({guess.Unit})"));
         }
 
         if (Find(DelayWords) is { } delay)
@@ -42,7 +43,7 @@ internal static class RegionMeasurements
             throw table.CreateError(
                 table.FirstRow.Line,
                 "no rate or delay has a known name and unit; give them, and check the guessed units in "
-                + ColumnNames.Format(names));
+                + ColumnNames.Format(names) + guess?.Describe());
         }
     }
 

@@ -40,6 +40,7 @@ internal static class RoundTripSquare
             [
                 $"{square.Location}: read this square as round trips, in ms unless it names a unit; for rates, list "
                     + "the links with the columns from, to and 'rate (Mbit/s)'",
+                .. table.Report.Warnings.Select(warning => $"{source.Path}:{warning}"),
             ],
         };
     }

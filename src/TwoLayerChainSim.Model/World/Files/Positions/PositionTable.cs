@@ -22,7 +22,7 @@ internal sealed class PositionTable
 
     private readonly PositionColumns _columns;
     private readonly List<PositionRow> _rows = [];
-    private readonly SkippedRows _skipped = new();
+    private readonly RowTally _skipped = new(RowTally.NoPosition);
 
     private PositionTable(UserTable table, PositionColumns columns)
     {

@@ -27,7 +27,7 @@ internal static partial class DeviceColumns
             + "or anything else to ignore it");
 
     private static ColumnDeclaration DeclareRate(string name, Regex names) => new(
-        new(name, names, Units.ParseAnyRate), Minimum: 1e-3, Maximum: 1e13, "0 for an outage, or up to 10000 Gbit/s",
+        new(name, names, Units.ParseRate), Minimum: 1e-3, Maximum: 1e13, "0 for an outage, or up to 10000 Gbit/s",
         "put the unit into the heading, as in 'uplink (Mbit/s)'; allowed: bit/s, kbit/s, Mbit/s, Gbit/s, kB/s, MB/s")
     {
         HasOutages = true,

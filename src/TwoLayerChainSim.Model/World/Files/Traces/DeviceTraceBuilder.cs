@@ -104,7 +104,7 @@ internal sealed class DeviceTraceBuilder(string id, int firstLine, UserTable tab
         var problem = ToNanoseconds(seconds) switch
         {
             _ when !columns.HasTime =>
-                $"{Name} is already in line {_lastLine}; keep one row for each device, or add a column 'time (s)'{ids}",
+                $"{Name} is already in line {_lastLine}; keep one row for each device, or add a column 'time (s)'",
             _ when seconds - FirstSeconds > MaximumSeconds =>
                 $"the trace of {Name} is longer than 30 years; check the unit of the times",
             var start when start < _steps[_count - 1].Start =>

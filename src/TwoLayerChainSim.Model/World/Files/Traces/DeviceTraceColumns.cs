@@ -171,9 +171,9 @@ internal sealed class DeviceTraceColumns
         bool IsNumber(int column) => CellNumbers.ReadBelowThousand(first[column]) is >= 0;
         string Suggest(params (int Column, string Name)[] rates)
         {
-            var unit = ColumnNames.GuessRateUnit(_table.Sample.SelectMany(row => rates.Select(one => row[one.Column])));
-            var pairs = rates.Select(one => (_table.GetOwnHeading(one.Column), $"{one.Name} ({unit})"));
-            return $". Or, if it has rates in {unit}, add {ColumnNames.Format(pairs)}";
+            var guess = new RateGuess(_table.Sample.SelectMany(row => rates.Select(one => row[one.Column])));
+            var pairs = rates.Select(one => (_table.GetOwnHeading(one.Column), $"{one.Name} ({guess.Unit})"));
+            return $". Or, if it has rates in {guess.Unit}, add {ColumnNames.Format(pairs)}{guess.Describe()}";
         }
 
         if (Rates is { Uplink: var uplink } && !uplink.HasUnit() && IsNumber(uplink.Index))

@@ -79,19 +79,22 @@ internal sealed class DeviceTraceTable
 
         double?[] times = [.. table.Sample.Select(row => CellNumbers.ReadBelowThousand(row[0]))];
         var time = (times[^1] - times[0]) / times.Length > 100 ? "time (ms)" : "time (s)";
-        var unit = ColumnNames.GuessRateUnit(table.Sample.SelectMany(row => row.Cells.Skip(1)));
+        var guess = new RateGuess(table.Sample.SelectMany(row => row.Cells.Skip(1)));
         string[] names = table.Headings.Length == 2
-            ? [time, $"bandwidth ({unit})"]
-            : [time, $"uplink ({unit})", $"downlink ({unit})"];
-        return $". Or name the columns and their units, such as {ColumnNames.Format(table.Headings.Zip(names))}";
+            ? [time, $"bandwidth ({guess.Unit})"]
+            : [time, $"uplink ({guess.Unit})", $"downlink ({guess.Unit})"];
+        return $". Or name the columns and their units, such as {ColumnNames.Format(table.Headings.Zip(names))}"
+            + guess.Describe();
     }
 
     private DeviceTraces Read(string onlyId)
     {
         var (rows, repeats) = (0, 0);
+        var areRowsDevices = !_columns.HasIds && !_columns.HasTime && _table.Sample.Count > 1;
         foreach (var row in _table.ObserveAhead(_table.ReadRows(new(MaximumRows, RowAdvice)), _columns.Observe))
         {
-            var (id, seconds) = (_columns.ReadId(row) ?? onlyId, _columns.ReadSeconds(row));
+            var id = areRowsDevices ? Invariant($"{onlyId}:{row.Line}") : _columns.ReadId(row) ?? onlyId;
+            var seconds = _columns.ReadSeconds(row);
             var builder = _byId.GetValueOrDefault(id) ?? AddId(id, row.Line, seconds);
             repeats += builder.Add(row, seconds) ? 0 : 1;
             rows++;
@@ -99,6 +102,13 @@ internal sealed class DeviceTraceTable
 
         var startsDiffer = _builders.DistinctBy(builder => builder!.FirstSeconds).Skip(1).Any();
         var report = _columns.CreateReport().AddWarning(_spellingWarning);
+        if (areRowsDevices)
+        {
+            report = report.AddWarning(Invariant(
+                $"{_table.Location}: found no ids and no times, so each of the {rows:N0} rows is one device; for the ")
+                + $"log of one device, add a column 'time (s)', or name it with {ColumnNames.Option}");
+        }
+
         if (3 * repeats >= rows && repeats > 0)
         {
             report = report.AddWarning(Invariant(

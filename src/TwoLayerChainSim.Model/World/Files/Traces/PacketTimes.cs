@@ -10,8 +10,8 @@ internal static class PacketTimes
     /// <summary>The time over which the packets are averaged.</summary>
     private const long StepMs = 1000;
 
-    /// <summary>About 116 days, which bounds the number of steps.</summary>
-    private const long MaximumMs = DeviceTraceTable.MaximumRows * StepMs;
+    /// <summary>About 116 days. Larger numbers are probably dates.</summary>
+    private const long MaximumMs = 10_000_000_000;
 
     private const long NanosecondsPerMs = 1_000_000;
 
@@ -20,17 +20,18 @@ internal static class PacketTimes
     public static DeviceTraces? Read(TableSource source, string id)
     {
         var opening = source.Opening.Split(['\r', '\n'], count: 10, StringSplitOptions.RemoveEmptyEntries).Take(9);
-        if (source.Names.LastPosition > 0 || !opening.DefaultIfEmpty("").All(line => Parse(line) is not null))
+
+        // Names for several columns are meant for another file.
+        if (source.Names.LastPosition == 1 || !opening.DefaultIfEmpty("").All(line => Parse(line) is not null))
         {
             return null;
         }
 
-        var (packets, lastMs) = CountPackets(source);
-        long[] starts = [.. Enumerable.Range(0, packets.Count).Select(step => step * StepMs), lastMs];
+        var (packets, starts) = CountPackets(source);
         double[] rates =
             [.. packets.Select((count, step) => 1e3 * PacketBits * count / (starts[step + 1] - starts[step]))];
-        var curve = new StepCurve(Array.ConvertAll(starts, ms => ms * NanosecondsPerMs), rates);
-        var trace = new DeviceTrace(id, Line: 1, lastMs * NanosecondsPerMs) { Uplink = curve, Downlink = curve };
+        var curve = new StepCurve([.. starts.Select(ms => ms * NanosecondsPerMs)], rates);
+        var trace = new DeviceTrace(id, Line: 1, starts[^1] * NanosecondsPerMs) { Uplink = curve, Downlink = curve };
         return new DeviceTraces(Path.GetFileName(source.Path), [trace])
         {
             Report = new ReadReport($"{source.Path}:1") { Used = [new("each line", "millisecond of a packet")] },
@@ -42,9 +43,11 @@ internal static class PacketTimes
         long.TryParse(line.Trim(), NumberStyles.None, CultureInfo.InvariantCulture, out var ms) ? ms : null;
 
     /// <summary>Counts the packets that end in each step. The trace ends with its last packet.</summary>
-    private static (List<int> Packets, long LastMs) CountPackets(TableSource source)
+    /// <remarks>An outage is one step however long it lasts, so the limit of rows also bounds the memory.</remarks>
+    private static (List<int> Packets, List<long> StartsMs) CountPackets(TableSource source)
     {
-        List<int> packets = [];
+        List<int> packets = [0];
+        List<long> starts = [0];
         var (lastMs, number) = (0L, 0);
         using var text = source.Open();
         while (text.ReadLine() is { } line)
@@ -64,14 +67,29 @@ internal static class PacketTimes
                     + "Rates need a column of times");
             }
 
-            var step = (int)(Math.Max(0, ms - 1) / StepMs);
-            packets.AddRange(Enumerable.Repeat(0, step + 1 - packets.Count));
-            packets[step]++;
+            var start = Math.Max(0, ms - 1) / StepMs * StepMs;
+            if (start > starts[^1] + StepMs)
+            {
+                BeginStep(starts[^1] + StepMs);
+            }
+
+            if (start > starts[^1])
+            {
+                BeginStep(start);
+            }
+
+            packets[^1]++;
             lastMs = ms;
         }
 
         return lastMs > 0
-            ? (packets, lastMs)
+            ? (packets, [.. starts, lastMs])
             : throw new TableException($"{source.Path}:{number}", "the last packet time must be above 0");
+
+        void BeginStep(long startMs)
+        {
+            starts.Add(startMs);
+            packets.Add(0);
+        }
     }
 }

@@ -9,9 +9,11 @@ internal static class TraceFolder
     /// <exception cref="FormatException">There is no file, or the files do not fit together.</exception>
     public static DeviceTraces Join(string path, string[] files, Func<string, string, DeviceTraces> read)
     {
+        var skipped = InputFolder.DescribeSkipped(path);
         if (files is [])
         {
-            throw new FormatException($"{path}: the folder has no logs; {InputFolder.KnownFiles}");
+            var detail = skipped is null ? "" : $" ({skipped})";
+            throw new FormatException($"{path}: the folder has no logs{detail}; {InputFolder.KnownFiles}");
         }
 
         Log[] logs = [.. files.Select(file => new Log(file, read(file, InputFolder.GetStem(path, file))))];
@@ -26,8 +28,13 @@ internal static class TraceFolder
         {
             Ignored = [.. logs.SelectMany(log => log.Traces.Report.Ignored).DistinctBy(field => field.Name)],
             Renamed = [.. logs.SelectMany(log => log.Traces.Report.Renamed).Distinct()],
-            Warnings = [.. logs.Select(log => log.Traces.Report.Warnings).FirstOrDefault(some => !some.IsEmpty, [])],
+            Warnings = [.. ListWarnings(path, logs)],
         };
+        if (skipped is not null)
+        {
+            report = report.AddWarning($"{path}: {skipped}; {InputFolder.KnownFiles}");
+        }
+
         if (traces.All(trace => trace.Online?.Mean == 0))
         {
             throw new TableException(
@@ -46,6 +53,20 @@ internal static class TraceFolder
             Report = report,
             StartsDiffer = logs.Any(log => log.Traces.StartsDiffer),
         };
+    }
+
+    /// <summary>Returns the warnings of the first file that has any, and names the other such files.</summary>
+    private static IEnumerable<string> ListWarnings(string path, Log[] logs)
+    {
+        var warned = Array.FindAll(logs, log => !log.Traces.Report.Warnings.IsEmpty);
+        var warnings = warned.Take(1).SelectMany(log => log.Traces.Report.Warnings);
+        if (warned.Length < 2)
+        {
+            return warnings;
+        }
+
+        var names = InputFile.QuoteFirst(warned.Skip(1).Select(log => InputFolder.GetName(path, log.File)), limit: 5);
+        return warnings.Append($"{path}: there are also warnings about {names}; validate a file alone to see them");
     }
 
     private static bool IsPair(Log[] logs) => logs is [var down, var up] && down.Has(".down") && up.Has(".up");
@@ -70,15 +91,16 @@ internal static class TraceFolder
 
     private static void RequireDistinctIds(Log[] logs)
     {
+        static string GetKey(DeviceTrace trace) => UnicodeForms.Compose(trace.Id);
         var fileById = new Dictionary<string, string>();
         foreach (var log in logs.Length > 1 ? logs : [])
         {
-            if (log.Traces.All.FirstOrDefault(trace => !fileById.TryAdd(trace.Id, log.File)) is { } repeated)
+            if (log.Traces.All.FirstOrDefault(trace => !fileById.TryAdd(GetKey(trace), log.File)) is { } repeated)
             {
                 throw new TableException(
                     $"{log.File}:{repeated.Line}",
-                    $"device {InputFile.Quote(repeated.Id)} is already in {fileById[repeated.Id]}; keep one file for "
-                    + "each device, or give them different ids");
+                    $"device {InputFile.Quote(repeated.Id)} is already in {fileById[GetKey(repeated)]}; keep one "
+                    + "file for each device, or give them different ids");
             }
         }
     }

@@ -32,7 +32,7 @@ public class ReadDiagnosticsTests : ResultScratch
     [InlineData(Network, Log, "suggests a log", Trace)]
     [InlineData(Network, Link + "delay 5 ] ]", "the link attribute 'delay'", "did you mean 'latency_ms'?")]
     [InlineData(Network, Link + "bandwith_mbps 5 ] ]", "'bandwith_mbps'", "did you mean 'bandwidth_mbps'?")]
-    [InlineData(Network, Link + "rate \"5 MB/s\" ] ]", "'rate'", "known name and unit")]
+    [InlineData(Network, Link + "rate \"5 MBd\" ] ]", "'rate'", "known name and unit")]
     [InlineData(Network, Link + "data [ latency_ms 5 ] ] ]", "'data.latency_ms'")]
     [InlineData(Network, Link + "weight 5 ] ]", "'weight'", "links may have")]
     [InlineData(Network, Link + "dist 20 ] ]", ":2: dist is 20 km for the link 0-1", "111.2 km apart")]

@@ -89,7 +89,8 @@ public class GraphMlWritersTests
     [InlineData("2.5", "Gbps", 2.5e9)]
     [InlineData("64", "kbit/s", 64e3)]
     [InlineData("9600", "bps", 9600.0)]
-    [InlineData("100", "MB/s", null)]
+    [InlineData("100", "MB/s", 8e8)]
+    [InlineData("100", "MBd", null)]
     [InlineData("100", "Mega", null)]
     [InlineData("100", "", null)]
     public void Units_of_speeds_are_known_or_rejected(string speed, string unit, double? expected)

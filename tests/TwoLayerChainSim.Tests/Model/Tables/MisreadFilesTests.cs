@@ -1,0 +1,173 @@
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model.Tables;
+using TwoLayerChainSim.Model.World;
+
+namespace TwoLayerChainSim.Tests.Model.Tables;
+
+/// <summary>Ordinary files that are easy to misread give their own values, or a message with the cause.</summary>
+public sealed class MisreadFilesTests : IDisposable
+{
+    private const string Log = "time (s),bandwidth (Mbit/s)\n0,5\n1,5";
+
+    private readonly string _folder = Directory.CreateTempSubdirectory().FullName;
+
+    public void Dispose() => Directory.Delete(_folder, recursive: true);
+
+    [Theory]
+    [InlineData("from to rate_mbps delay_ms\nP Q 8 3\nQ R  5")]
+    [InlineData("from to rate_mbps delay_ms\nP Q 8 3\nQ R \"\" 5")]
+    [InlineData("from to rate_mbps delay_ms\nP  Q  8  3\nQ  R     5")]
+    [InlineData("from to  rate_mbps delay_ms\nP    Q   8         3\n\"Q\"  \"R\"           5")]
+    [InlineData("from to rate   delay\n        Mbit/s ms\nP    Q  8      3\nQ    R         5")]
+    [InlineData("from,to,rate (MB/s),delay_ms\nP,Q,1,3\nQ,R,,5")]
+    [InlineData("from,to,rate,delay_ms\nP,Q,1000000 B/s,3\nQ,R,,5")]
+    [InlineData("from,to,rate_Mbit_s,delay_ms\n,,Mbps,msec\nP,Q,8,3\nQ,R,,5")]
+    [InlineData("from,to,rate_mbps,min,avg,mdev\nP,Q,8,1,5,1\nP,Q,8,1,7,1\nQ,R,,1,10,1\nP,R,,0,0,0")]
+    [InlineData("from,to,rate_mbps,rtt_min,rtt_avg_us\nP,Q,8,1,6000\nQ,R,,1,10000")]
+    [InlineData("from,to,rate_mbps,delay_ms,avg,mdev\nP,Q,8,3,90,1\nQ,R,,5,90,1")]
+    public void Links_have_the_values_of_the_clean_table(string text) =>
+        Assert.Equal(ReadLinks("from,to,rate_mbps,delay_ms\nP,Q,8,3\nQ,R,,5"), ReadLinks(text));
+
+    [Theory]
+    [InlineData("from to rate_mbps delay_ms\nP Q 8 3\nQ R     5", ":3: found 3 cells for 4 columns")]
+    [InlineData("<network xmlns=\"http://sndlib.zib.de/network\"/>", "TopoHub")]
+    [InlineData("?SNDlib native format; type: network; version: 1.0\nNODES (", "TopoHub")]
+    public void A_refused_network_names_its_cause(string text, string expected) =>
+        Assert.Contains(expected, Record.Exception(() => ReadLinks(text)).Message);
+
+    [Theory]
+    [InlineData("from to rate_mbps delay_ms\nP Q 8 3\nQ R 5", ":3: assumed that the last cells are missing")]
+    [InlineData("from,to,rate_mbps\n,,KiB/s\nP,Q,8", ":2: ignored the unit KiB/s")]
+    [InlineData("from,to,rate_mbps\nP,Q,8\n#1,P,8\n#2,P,8", ":3: skipped this row as a comment, and 1 more")]
+    public void A_doubtful_reading_has_a_warning(string text, string expected) =>
+        Assert.Contains(expected, Assert.Single(NetworkFile.Read(Write("links", text)).Graph!.Warnings));
+
+    [Theory]
+    [InlineData("   A  B  C\nA     10 20\nB  10    30\nC  20 30")]
+    [InlineData("   A  B  C\nA  0  10 20\nB     0  30\nC        0")]
+    [InlineData("ms A  B  C\nA  0     20\nB  10 0  30\nC     30 0")]
+    [InlineData("    A   B   C\nA      10  20\nB          30\nC")]
+    [InlineData(" A B C\nA  10 20\nB 10  30\nC 20 30 ")]
+    public void A_square_aligned_by_spaces_keeps_its_gaps(string text)
+    {
+        var table = LatencyTable.Read(text);
+
+        Assert.Equal((20.0, 30.0), (table.GetRoundTripMs(0, 2), table.GetRoundTripMs(1, 2)));
+    }
+
+    [Theory]
+    [InlineData("bandwidth (Mbit/s)", "kbit/s")]
+    [InlineData("bandwidth (MB/s)", "Mb/s")]
+    [InlineData("bandwidth_Mbit_s", "kbps")]
+    [InlineData("bandwidthMbps", "kB/s")]
+    [InlineData("cpu_kHz", "MHz")]
+    [InlineData("speed (km/h)", "m/s")]
+    public void Two_units_of_one_column_are_refused(string heading, string unit)
+    {
+        var path = Write("log", $"time (s),available,{heading}\ns,,{unit}\n0,1,50");
+
+        var error = Assert.Throws<TableException>(() => DeviceTraceTable.ReadFile(path));
+
+        Assert.Contains($":2: found the unit {unit} below '{heading}'", error.Message);
+    }
+
+    [Theory]
+    [InlineData("use\u0301", "us\u00E9")]
+    [InlineData("N\u1ED9i", "No\u0302\u0323i")]
+    [InlineData("\u0439", "\u0438\u0306")]
+    [InlineData("\u1112\u1161\u11AB", "\uD55C")]
+    [InlineData("\u30AC", "\u30AB\u3099")]
+    public void Two_encodings_are_one_name_in_its_first_spelling(string first, string second)
+    {
+        string ListRows(string name, int count) => $"x,{name}!\n"
+            + string.Concat(Enumerable.Range(0, count).Select(row => $"{row % 7}.5,{(row % 2 == 0 ? "A" : name)}\n"));
+        Write("a.csv", ListRows(first, 10));
+        Write("b.csv", ListRows(second, 30));
+        var pairs = $"from,to,rtt_ms\nA,{first},5\n{second},B,5\n{second},C,5";
+        var log = $"id,time,available\n{first},0,1\n{second},0,1";
+
+        Assert.Equal(["A", first], TableReader.Read(_folder, new() { Label = $"{second}!" }).ClassNames.ToArray());
+        Assert.Equal(["A", first, "B", "C"], LatencyTable.Read(pairs).Places.ToArray());
+        Assert.Equal(["A", "B", "C", first], NetworkFile.Read(Write("n", pairs)).Graph!.Nodes.Select(node => node.Id));
+        Assert.Equal(first, Assert.Single(DeviceTraceTable.ReadFile(Write("log", log)).All).Id);
+        Assert.Equal(NodeNames.Fold(first), NodeNames.Fold(second));
+    }
+
+    [Fact]
+    public void Different_accents_are_different_sites() => Assert.Single(ReadLinks("from,to,delay_ms\nLés,Lès,3"));
+
+    [Theory]
+    [InlineData("tram_0.5mbps", Log)]
+    [InlineData("licence_plate_7.csv", Log)]
+    [InlineData("empty.log", "")]
+    public void A_skipped_file_is_named(string name, string text)
+    {
+        Write("bus.csv", Log);
+        Write("README.md", "Logs");
+        Write(name, text);
+
+        Assert.Contains($"skipped '{name}';", Assert.Single(DeviceTraceTable.ReadFile(_folder).Report.Warnings));
+        Assert.Contains($"Not read: '{name}'.", Assert.Single(new TableFiles(_folder).Warnings));
+    }
+
+    [Fact]
+    public void A_folder_that_is_too_deep_is_named()
+    {
+        Directory.CreateDirectory(Path.Combine(_folder, "1/2/3/4/5/6/7/8/9"));
+        Write("1/2/3/4/5/6/7/8/bus", Log);
+        Write("1/2/3/4/5/6/7/8/9/tram", Log);
+
+        var traces = DeviceTraceTable.ReadFile(_folder);
+
+        Assert.Single(traces.All);
+        Assert.Contains("skipped '1/2/3/4/5/6/7/8/9'", Assert.Single(traces.Report.Warnings));
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("time\tbandwidth\n")]
+    public void A_missing_unit_shows_the_median_under_each_likely_one(string headings)
+    {
+        var path = Write("walk", $"{headings}1\t195.0\n2\t800.0\n3\t1587.0");
+
+        var message = Assert.Throws<TableException>(() => DeviceTraceTable.ReadFile(path)).Message;
+
+        Assert.Contains("=bandwidth (Mbit/s)", message);
+        Assert.Contains("0.8 Mbit/s if it is kbit/s, 6.4 Mbit/s if it is kB/s, 800 Mbit/s if it is Mbit/s", message);
+    }
+
+    [Fact]
+    public void Speed_tests_without_ids_are_one_device_each()
+    {
+        var traces = DeviceTraceTable.ReadFile(Write("tests", "down_Mbps,up_Mbps\n60,7\n80,2"));
+
+        Assert.Equal([7e6, 2e6], traces.All.Select(trace => trace.Uplink!.Mean));
+        Assert.Contains("each of the 2 rows is one device", Assert.Single(traces.Report.Warnings));
+    }
+
+    [Fact]
+    public void Packet_times_ignore_the_columns_of_links_and_need_no_memory_for_outages()
+    {
+        var path = Write("a.log", "1\n9999999000");
+        var before = GC.GetAllocatedBytesForCurrentThread();
+
+        var curve = DeviceTraceTable.ReadFile(path, new ColumnNames(["1=from", "2=to"])).All[0].Uplink!;
+
+        Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, 10_000_000);
+        Assert.Equal(12_000, curve.MeanWhilePositive);
+        Assert.Equal(24_000 / 9_999_999.0, curve.Mean, precision: 12);
+    }
+
+    private string[] ReadLinks(string text)
+    {
+        var import = BackboneImport.From(NetworkFile.Read(Write("links", text)).Graph!, new BackboneImportOptions());
+        return [.. import.Graph.Links.Select(link => link.ToString())];
+    }
+
+    private string Write(string name, string text)
+    {
+        var path = Path.Combine(_folder, name);
+        File.WriteAllText(path, text);
+        return path;
+    }
+}
