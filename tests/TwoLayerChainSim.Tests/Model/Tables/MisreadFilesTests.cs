@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Tables;
 using TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.Model.Tables;
 
@@ -156,6 +157,24 @@ public sealed class MisreadFilesTests : IDisposable
         Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, 10_000_000);
         Assert.Equal(12_000, curve.MeanWhilePositive);
         Assert.Equal(24_000 / 9_999_999.0, curve.Mean, precision: 12);
+    }
+
+    [Fact]
+    public void Two_spellings_of_a_moving_node_have_a_warning()
+    {
+        var trace = MovementTrace.ReadFile(Write("cars", "time,id,x,y\n0,CAR,0,0\n9,car,200,300"));
+
+        Assert.Contains("read 'CAR', 'car' as different nodes", Assert.Single(trace.Report.Warnings));
+    }
+
+    [Fact]
+    public void Validation_checks_attacks_on_digits_that_it_does_not_generate()
+    {
+        var result = InProcessCli.RunFull(
+            "validate", "feng2022", "--set", "learning.train-samples=200000", "--set", "attacks.target-to=11",
+            "--set", "attacks.malicious-fraction=0.2", "--set", "attacks.label-attack=backdoor");
+
+        Assert.Contains("found 11, but the data have 10 classes", result.Error);
     }
 
     private string[] ReadLinks(string text)

@@ -185,7 +185,7 @@ public sealed class SharedHabitsTests : IDisposable
         Join(BackboneImport.From(NetworkFile.Read(path).Graph!, new BackboneImportOptions()).Graph.Links);
 
     private static string ReadMovement(string path) => Join(
-        TableSource.Read(path, names: null, TraceTable.Read).Nodes.Select(Join))
+        TableSource.Read(path, names: null, TraceTable.Read).Nodes.Select(node => $"[{Join(node)}]"))
         + MovementTrace.ReadFile(path).WidthMetres;
 
     private static string ReadRoundTrips(string path)

@@ -119,7 +119,19 @@ internal sealed class TraceTable
 
         var report = _table.CreateReport(_kinds.SelectMany(kind =>
             new (int?, string)[] { (kind.Time, "time"), (kind.Id, "who moves"), (kind.X, "x"), (kind.Y, "y") }));
+        report = report.AddWarning(WarnOfSimilarIds());
         return (paths, report.AddWarning(_skipped.Warning).AddWarning(TraceNode.FindRangeWarning(_nodes.Values)));
+    }
+
+    /// <remarks>Rows may come in any order, so their times cannot tell whether two spellings are one node.</remarks>
+    private string? WarnOfSimilarIds()
+    {
+        var similar = _nodes.Keys.GroupBy(key => (key.IdColumn, NodeNames.Identify(key.Id)), key => key.Id)
+            .FirstOrDefault(ids => ids.Count() > 1);
+        return similar is null
+            ? null
+            : $"{_table.Location}: read {InputFile.QuoteFirst(similar, limit: 3)} as different nodes; if they are one, "
+                + "use one spelling";
     }
 
     private bool IsGps(TraceColumns kind) => TraceColumns.IsLongitude(_headings[kind.X]) || _headings[kind.X].IsDegrees;

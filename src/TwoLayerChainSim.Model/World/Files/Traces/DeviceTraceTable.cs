@@ -69,9 +69,14 @@ internal sealed class DeviceTraceTable
             + $"device_id,time (s),uplink (Mbit/s),downlink (Mbit/s),cpu (GHz),available{SuggestColumns(source)}");
     }
 
-    /// <summary>Suggests the usual columns of a log without headings; empty for any other text.</summary>
+    /// <summary>Suggests the usual columns of a log without headings, or a clear unit; else empty.</summary>
     private static string SuggestColumns(TableSource source)
     {
+        if (source.FirstLine.Contains("BPS", StringComparison.Ordinal))
+        {
+            return ". In capitals, BPS may mean bits or bytes; write a unit such as Mbit/s or MB/s";
+        }
+
         if (UserTable.FindUnheaded(source, width: 2) is not { Headings.Length: <= 3 } table)
         {
             return string.Empty;
@@ -93,7 +98,7 @@ internal sealed class DeviceTraceTable
         var areRowsDevices = !_columns.HasIds && !_columns.HasTime && _table.Sample.Count > 1;
         foreach (var row in _table.ObserveAhead(_table.ReadRows(new(MaximumRows, RowAdvice)), _columns.Observe))
         {
-            var id = areRowsDevices ? Invariant($"{onlyId}:{row.Line}") : _columns.ReadId(row) ?? onlyId;
+            var id = areRowsDevices ? Invariant($"{onlyId} #{rows + 1}") : _columns.ReadId(row) ?? onlyId;
             var seconds = _columns.ReadSeconds(row);
             var builder = _byId.GetValueOrDefault(id) ?? AddId(id, row.Line, seconds);
             repeats += builder.Add(row, seconds) ? 0 : 1;
