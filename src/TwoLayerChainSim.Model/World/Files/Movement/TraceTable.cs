@@ -16,7 +16,7 @@ internal sealed class TraceTable
     private readonly TraceColumns[] _kinds;
     private readonly ColumnHeading[] _headings;
     private readonly OrderedDictionary<(int IdColumn, string Id), TraceNode> _nodes = [];
-    private readonly SkippedRows _skipped = new();
+    private readonly RowTally _skipped = new(RowTally.NoPosition);
 
     private TraceTable(UserTable table, TraceColumns[] kinds)
     {
@@ -101,7 +101,8 @@ internal sealed class TraceTable
         foreach (var row in _table.ObserveAhead(_table.ReadRows(allowsExtraCells: true), Observe))
         {
             // A row may hold a position for each kind of node.
-            foreach (var kind in _kinds.Where(kind => row[kind.Id].Length > 0 || row[kind.X].Length > 0))
+            bool IsGiven(TraceColumns kind) => row[kind.Id].Length + row[kind.X].Length + row[kind.Y].Length > 0;
+            foreach (var kind in _kinds.Where(IsGiven))
             {
                 AddPosition(row, kind);
             }
@@ -118,7 +119,19 @@ internal sealed class TraceTable
 
         var report = _table.CreateReport(_kinds.SelectMany(kind =>
             new (int?, string)[] { (kind.Time, "time"), (kind.Id, "who moves"), (kind.X, "x"), (kind.Y, "y") }));
+        report = report.AddWarning(WarnOfSimilarIds());
         return (paths, report.AddWarning(_skipped.Warning).AddWarning(TraceNode.FindRangeWarning(_nodes.Values)));
+    }
+
+    /// <remarks>Rows may come in any order, so their times cannot tell whether two spellings are one node.</remarks>
+    private string? WarnOfSimilarIds()
+    {
+        var similar = _nodes.Keys.GroupBy(key => (key.IdColumn, NodeNames.Identify(key.Id)), key => key.Id)
+            .FirstOrDefault(ids => ids.Count() > 1);
+        return similar is null
+            ? null
+            : $"{_table.Location}: read {InputFile.QuoteFirst(similar, limit: 3)} as different nodes; if they are one, "
+                + "use one spelling";
     }
 
     private bool IsGps(TraceColumns kind) => TraceColumns.IsLongitude(_headings[kind.X]) || _headings[kind.X].IsDegrees;
