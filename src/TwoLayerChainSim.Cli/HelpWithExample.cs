@@ -43,13 +43,14 @@ internal sealed class HelpWithExample(ILookup<string, Command> groups) : Synchro
         var arguments = command.Arguments.Select(
             one => one.Arity.MinimumNumberOfValues == 0 ? $"[{Name(one)}]" : Name(one));
         output.WriteLine(string.Join('\n', TextTable.ToLines(command.Description!, Width)));
-        output.WriteLine($"\nUsage: twolayerchain {string.Join(' ', path.Concat(arguments))} [options]\n");
 
         var options = command.Options.Where(option => !option.Hidden).Append(SharedOptions.Quiet).ToArray();
         var deployment = options.Contains(QuestionOptions.All[0]) ? QuestionOptions.All.Intersect(options) : [];
         var execution = options.IntersectBy(SharedOptions.ExecutionOptions.Select(one => one.Name), one => one.Name);
         var isBrief =
             deployment.Any() && options.Contains(SharedOptions.Verbose) && !parsed.GetValue(SharedOptions.Verbose);
+        arguments = isBrief ? ["[<scenario file or built-in name>]"] : arguments;
+        output.WriteLine($"\nUsage: twolayerchain {string.Join(' ', path.Concat(arguments))} [options]\n");
         var columns = isBrief ? SharedOptions.DataOptions.Except([SharedOptions.Data]) : [];
 
         // An option that refines another, as --trace-node does --trace, is only named in the brief help.
@@ -63,7 +64,7 @@ internal sealed class HelpWithExample(ILookup<string, Command> groups) : Synchro
             .Where(option => !isBrief || (option.Name != Flag.Parameters.Option && option.Name != Flag.Budget.Option));
         (string Heading, IEnumerable<Symbol> Symbols)[] sections =
         [
-            ("Arguments:", command.Arguments), (NameDeployment(command), ownLines),
+            ("Arguments:", isBrief ? [] : command.Arguments), (NameDeployment(command), ownLines),
             ("Options:", options.Except(deployment).Except(execution).Except(refinements)),
             ("Execution and output:", isBrief ? [] : execution), ("Commands:", command.Subcommands),
         ];
@@ -83,7 +84,7 @@ internal sealed class HelpWithExample(ILookup<string, Command> groups) : Synchro
 
     private static string NameDeployment(Command command) =>
         command is CommandWithExample { Study.Terms.Lists: not ListUse.Refused }
-            ? "Deployment (any number can be a list, as in --sites 4,8 --attackers 0,20%):"
+            ? "Deployment (most take a list, as in --attackers 0,20% --consensus pbft,raft):"
             : "Deployment:";
 
     private static string NameBriefly(Option option) =>

@@ -27,9 +27,17 @@ internal static class QuestionOptions
         Revision = FindResumedStudy(parsed)?.Revision ?? ModelRevision.Current,
     };
 
-    /// <summary>Removes the brackets of a list with one value, which a script may pass.</summary>
-    private static string ReadText(Flag flag, string text) =>
-        Flag.Listable.Contains(flag) && !text.Contains(',') ? text.Trim('[', ']') : text;
+    private static string ReadText(Flag flag, string text)
+    {
+        // This key takes a list itself.
+        if (flag == Flag.TargetAccuracy)
+        {
+            return $"[{text.Trim('[', ']')}]";
+        }
+
+        // A script may pass a list with one value.
+        return Flag.Listable.Contains(flag) && !text.Contains(',') ? text.Trim('[', ']') : text;
+    }
 
     private static Option CreateOption(Flag flag)
     {
@@ -39,6 +47,11 @@ internal static class QuestionOptions
         }
 
         var option = SharedOptions.CreateTextOption(flag.Option, flag.Description, flag.Placeholder);
+        if (flag == Flag.Attack || flag == Flag.Consensus)
+        {
+            option.CompletionSources.Add([.. flag.ValueKey.Choices.Select(choice => choice.Name)]);
+        }
+
         if (flag.Alias is not null)
         {
             option.Aliases.Add($"--{flag.Alias}");

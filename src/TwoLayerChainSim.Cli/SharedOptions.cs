@@ -63,7 +63,7 @@ internal static class SharedOptions
         GetChoices("incentive"));
 
     public static Option<string[]> Set { get; } =
-        CreateKeyValueOption("--set", "Any other key; repeatable, see list --keys", "key=value");
+        CreateKeyValueOption("--set", "Any other key: search as in 'list slow devices'. Repeatable", "key=value");
 
     public static Option<string[]> Variant { get; } = new("--variant")
     {

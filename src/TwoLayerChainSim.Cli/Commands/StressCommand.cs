@@ -21,6 +21,13 @@ internal sealed class StressCommand(Terminal terminal, Interruption interruption
     protected override Experiment CreateExperiment(ResolvedScenario scenario, Question question, ParseResult parsed)
     {
         var experiment = StressExperiment.Create(scenario);
+        if (experiment is not StressExperiment && question.Attack is { } attack)
+        {
+            throw new InputException(
+                $"{Flag.Attack.Option}: stress tries its own attacks; to try only this one, write: twolayerchain "
+                + $"compare --attack {attack.Name} --attackers 0,10%,20%,40%");
+        }
+
         if (experiment is not LimitExperiment && (question.Has(Flag.Attackers) || question.Has(Flag.Compromised)))
         {
             Log.Warning(

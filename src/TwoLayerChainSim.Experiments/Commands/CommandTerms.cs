@@ -24,7 +24,7 @@ internal sealed record CommandTerms
 
     public static CommandTerms Compare { get; } = new() { Lists = ListUse.Comparison, SettlesBaselines = true };
 
-    public static CommandTerms Sweep { get; } = new() { Lists = ListUse.Axes };
+    public static CommandTerms Sweep { get; } = new() { Lists = ListUse.Axes, OmitsTimeToAccuracy = true };
 
     public static CommandTerms Run { get; } = new()
     {
@@ -46,12 +46,13 @@ internal sealed record CommandTerms
     {
         DesignsKey = StressSettings.SchemesKey,
         ReplicationsKey = "stress.replications",
+        OmitsTimeToAccuracy = true,
     };
 
-    public static CommandTerms Map { get; } = new() { DesignsKey = "map.between" };
+    public static CommandTerms Map { get; } = new() { DesignsKey = "map.between", OmitsTimeToAccuracy = true };
 
     public static CommandTerms Plan { get; } =
-        new() { Text = "name: plan", DesignsKey = DesignNames.Key, Plans = true };
+        new() { Text = "name: plan", DesignsKey = DesignNames.Key, Plans = true, OmitsTimeToAccuracy = true };
 
     /// <summary>The scenario of a question without a file.</summary>
     public string Text { get; init; } = ScenarioTemplate.Write("question");
@@ -69,6 +70,9 @@ internal sealed record CommandTerms
 
     /// <summary>A further key that <c>--replications</c> sets; null for none.</summary>
     public string? ReplicationsKey { get; init; }
+
+    /// <summary>True if the answer does not give the time to <c>--target-accuracy</c>.</summary>
+    public bool OmitsTimeToAccuracy { get; init; }
 
     public ListUse Lists { get; init; }
 

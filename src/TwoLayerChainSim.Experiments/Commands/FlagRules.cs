@@ -12,10 +12,13 @@ internal static class FlagRules
     {
         // Plan keeps its sizes in keys of its own, and a scenario's other values never contradicted them.
         // Crashed sites are added to the other faults.
-        var flags = terms.Plans ? Flag.Literal : Flag.All.Remove(Flag.Crashed);
-        if (flags.FirstOrDefault(flag => question.Has(flag) && question.Sets(flag.Key)) is { } twice)
+        var flags = terms.Plans ? [.. Flag.Literal, Flag.Attack, Flag.Consensus] : Flag.All.Remove(Flag.Crashed);
+        foreach (var flag in flags.Where(question.Has))
         {
-            throw new InputException($"{twice.Option} and --set {twice.Key} set the same key; keep one");
+            if (flag.Keys.FirstOrDefault(question.Sets) is { } key)
+            {
+                throw new InputException($"{flag.Option} and --set {key} set the same key; keep one");
+            }
         }
 
         var list = new OptionLists(question, hasSeveralTasks: true).Flags

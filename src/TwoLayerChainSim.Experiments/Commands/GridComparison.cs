@@ -65,7 +65,7 @@ internal static class GridComparison
         var axes = Axis.FromSweep(scenario, Key);
         if (axes.Any(axis => axis.Keys.Contains(DesignNames.Key)))
         {
-            throw new InputException($"{axes[0].Source}: the designs are no axis; name them with --designs");
+            throw new InputException($"{axes[0].Source}: the designs cannot be an axis; name them with --designs");
         }
 
         if (settings.Compare.Incentives.Length > 1)

@@ -184,6 +184,17 @@ internal sealed class QuestionResolver
         {
             ApplyQuickLimits();
         }
+
+        WarnOfOmittedTarget();
+    }
+
+    private void WarnOfOmittedTarget()
+    {
+        if (_terms.OmitsTimeToAccuracy && _question.Has(Flag.TargetAccuracy) && Draft.Trains
+            && !Draft.Settings.Plan.Targets.Any(target => target.Contains("to_accuracy", StringComparison.Ordinal)))
+        {
+            _flags.Warn(Flag.TargetAccuracy, "has no effect on this answer; run and compare give the time to a target");
+        }
     }
 
     /// <summary>Lengthens a comparison with baselines, unless an option or a file has its episodes.</summary>

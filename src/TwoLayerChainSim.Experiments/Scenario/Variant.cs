@@ -38,7 +38,7 @@ internal sealed partial record Variant(string Id, string Name, ImmutableArray<Re
     /// <summary>Each changed key, and the main key of each flag, with the place that sets it.</summary>
     public IEnumerable<(string Key, ValueOrigin Origin)> Keys => Changes
         .Select(change => (change.Key.Path, change.Origin))
-        .Concat(Flags.Select(flag => (Flag.GetKey(flag.Key), new ValueOrigin(flag.Option))));
+        .Concat(Flags.SelectMany(flag => Flag.GetKeys(flag.Key), (flag, key) => (key, new ValueOrigin(flag.Option))));
 
     /// <summary>Returns variants as the value of their key, which has no text, number or items.</summary>
     public static ScenarioValue ToValue(IEnumerable<Variant> variants)

@@ -13,10 +13,12 @@ internal sealed record UnchangedRows(
     /// <summary>Null for the rows of a study.</summary>
     public SchemeEntry? Design => Column == "scheme" ? SchemeCatalog.Find(DesignNames.GetScheme(Rows.Key)) : null;
 
-    public bool Trains => Rows.Any(row => row["metric"] == "accuracy" && row["value"] != "");
+    public bool Trains => Rows.Any(IsAccuracy);
 
-    public bool DecidesNothing =>
-        Rows.Where(row => row["metric"] == "updates_aggregated").All(row => row["value"] == "0");
+    /// <summary>True if no run in which the input could act used an update.</summary>
+    public bool DecidesNothing => Rows.GroupBy(row => row["run_id"])
+        .Where(run => !Input.NeedsTraining || run.Any(IsAccuracy))
+        .All(run => run.Where(row => row["metric"] == "updates_aggregated").All(row => row["value"] == "0"));
 
     public static UnchangedRows[] Find(QuestionInput input, CommandReply with, CommandReply without)
     {
@@ -39,6 +41,8 @@ internal sealed record UnchangedRows(
         || new[] { Design.Name, SchemeStyle.Get(Rows.Key).Label }.Any(sentence.Contains);
 
     public override string ToString() => $"{Column} {Rows.Key}";
+
+    private static bool IsAccuracy(Dictionary<string, string> row) => row["metric"] == "accuracy" && row["value"] != "";
 
     /// <remarks>The id of a run is a hash of all its settings, so it always changes.</remarks>
     private static IEnumerable<string> Format(IEnumerable<Dictionary<string, string>> rows) =>

@@ -38,6 +38,12 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
     public static Flag Validators { get; } = new(
         "validators", SharedKeys.Validators, "n|all", "Sites that vote in each shard of two-layer or FLchain");
 
+    public static Flag Consensus { get; } = new(
+        "consensus", "gmuc.consensus", "name", "Protocol among sites: pbft, hotstuff, raft, ...; see list consensus")
+    {
+        FurtherKeys = ["flchain.consensus", "crowdsensing.consensus"],
+    };
+
     public static Flag Tasks { get; } = new("tasks", "load.tasks", "n", "Learning tasks, which divide the devices");
 
     public static Flag Transactions { get; } =
@@ -47,13 +53,20 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
         "attackers", "attacks.malicious-fraction", "share|n",
         "Malicious devices, such as 20% or 3");
 
+    public static Flag Attack { get; } = new(
+        "attack", AttackSuite.UpdateKey, "name",
+        "Their attack: sign-flip, free-rider, backdoor, ...; see list attack")
+    {
+        FurtherKeys = [AttackSuite.LabelKey],
+    };
+
     public static Flag Compromised { get; } = new(
         "compromised", "attacks.malicious-mec-nodes", "share|n",
         "Sites that each collude with one poisoning device. Plan only computes their risk");
 
     public static Flag Crashed { get; } = new(
         "crashed", "faults", "share|n",
-        "Sites down from episode 2, server or validators first");
+        "Sites that fail after the first episode and stay down. The server's site is chosen first, then validators");
 
     public static Flag Budget { get; } =
         new("budget", "budget", "n|enough", "Tokens per episode and task that the incentive may pay");
@@ -73,6 +86,9 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
     public static Flag Episodes { get; } =
         new("episodes", "episodes", "n", "Episodes per run, also --rounds") { Alias = "rounds" };
 
+    public static Flag TargetAccuracy { get; } =
+        new("target-accuracy", CompareSettings.TargetsKey, "n%", "Report the time to reach this accuracy, such as 85%");
+
     public static Flag Designs { get; } = new(
         "designs", CompareSettings.DesignsKey, "a,b", "Such as two-layer,flchain-robust,central-robust");
 
@@ -81,23 +97,32 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
 
     public static ImmutableArray<Flag> All { get; } =
     [
-        Sites, Devices, Environment, ModelSize, Parameters, Shards, Validators, Voters, Tasks, Transactions, Attackers,
-        Compromised, Crashed, Budget, NonIid, Network, Backhaul, Traces, Episodes, Designs, AsPublished,
+        Sites, Devices, Environment, ModelSize, Parameters, Shards, Validators, Voters, Consensus, Tasks, Transactions,
+        Attackers, Attack, Compromised, Crashed, Budget, NonIid, Network, Backhaul, Traces, Episodes, TargetAccuracy,
+        Designs, AsPublished,
     ];
 
     /// <summary>The flags whose text is the value of their key.</summary>
     public static ImmutableArray<Flag> Literal { get; } =
-        [Environment, Validators, Voters, Network, Backhaul, Traces, Episodes, Budget];
+        [Environment, Validators, Voters, Network, Backhaul, Traces, Episodes, Budget, TargetAccuracy];
 
     /// <summary>The flags that take a list in a study. Of lists of equal length, the first is the x axis.</summary>
     public static ImmutableArray<Flag> Listable { get; } =
     [
         Devices, Attackers, Sites, Validators, Shards, Compromised, Crashed, Backhaul, ModelSize, Parameters, Voters,
-        Tasks, Transactions, Episodes, Environment, Budget,
+        Tasks, Transactions, Episodes, Environment, Budget, Attack, Consensus,
     ];
 
     /// <summary>The word that other tools for federated learning use; null for none.</summary>
     public string? Alias { get; private init; }
+
+    /// <summary>The keys that it always sets, the main one first.</summary>
+    public string[] Keys => [Key, .. FurtherKeys];
+
+    private string[] FurtherKeys { get; init; } = [];
+
+    /// <summary>The key whose choices are the words that the flag takes, if it takes words.</summary>
+    public ScenarioKey ValueKey => this == Attack ? NamedAttacks.Key : ScenarioKeys.Get(Key);
 
     public string Option => $"--{Name}";
 
@@ -128,6 +153,9 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
 
     /// <summary>Returns the main key of such a flag, and any other name as it is.</summary>
     public static string GetKey(string name) => FindTranslated(name)?.Key ?? name;
+
+    /// <summary>Returns the <see cref="Keys"/> of such a flag, and any other name as it is.</summary>
+    public static string[] GetKeys(string name) => FindTranslated(name)?.Keys ?? [name];
 
     public ScenarioOverride Set(object value) => new(Key, FormattableString.Invariant($"{value}"), Option);
 }

@@ -34,9 +34,6 @@ internal sealed class DependentDefaults
     private const string TrainSamples = "learning.train-samples";
 
     private static readonly string[] SizeKeys = ["network.mec-nodes", "network.devices-per-mec"];
-    private static readonly string[] SiteProtocolKeys =
-        ["gmuc.consensus", "flchain.consensus", "crowdsensing.consensus"];
-
     /// <summary>The adjusted values by key, in SI units.</summary>
     private readonly Dictionary<string, double> _changed = [];
     private readonly ResolvedScenario _scenario;
@@ -171,7 +168,7 @@ internal sealed class DependentDefaults
             return 0;
         }
 
-        var repeatedDraws = SiteProtocolKeys.Max(
+        var repeatedDraws = Flag.Consensus.Keys.Max(
             key => ConsensusCatalog.FindCommittee(_scenario[key].Value.Text).MaxConsecutiveFaultyLeaders);
         return Math.Min(faulty, world.MecNodes / 2) + repeatedDraws;
     }

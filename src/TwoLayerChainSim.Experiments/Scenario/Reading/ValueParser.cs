@@ -121,6 +121,12 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
 
     private ScenarioValue? ParseNumber(ScenarioKey key, TextNode node, bool isWhole)
     {
+        if (isWhole && node.Value.Contains(','))
+        {
+            var advice = key.Path == "seed" ? "; for several seeds, give their number with --replications" : "";
+            return Reject(key, node, $"write one number, without commas{advice}");
+        }
+
         var isPercentage = key.IsShare && node.Value.EndsWith('%');
         var digits = isPercentage ? node.Value[..^1].TrimEnd() : node.Value;
         if (NumberText.FindProblem(digits) is { } objection)

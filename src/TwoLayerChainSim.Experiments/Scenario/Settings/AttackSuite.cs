@@ -96,9 +96,11 @@ internal static class AttackSuite
     public const string UpdateKey = "attacks.update-attack";
     public const string PlacementKey = "attacks.placement";
 
+    public const string StrengthKey = "attacks.update-strength";
+
     private const string FlipLabels = $"{LabelKey}=flip";
-    private const string KeepLabels = $"{LabelKey}=none";
-    private const string KeepUpdate = $"{UpdateKey}=none";
+    public const string KeepLabels = $"{LabelKey}=none";
+    public const string KeepUpdate = $"{UpdateKey}=none";
     private const string InnerProduct = "attacks.update-attack=ipm";
     private const string StayInBounds = "attacks.update-attack=within-bounds";
     private const string Collude = "attacks.mec-attack=collude";
@@ -155,7 +157,7 @@ internal static class AttackSuite
             "equivocation", "Equivocation", "Devices propose different blocks to different voters, and vote for both",
             KeepLabels, KeepUpdate)
         {
-            Fault = "{kind: equivocate, on: malicious-devices, fraction: 1}",
+            Fault = "{kind: equivocating-leader, on: malicious-devices, fraction: 1}",
             Question = SuiteQuestion.Chain,
         }.AddPlaced("together"),
         .. new SuiteAttack(

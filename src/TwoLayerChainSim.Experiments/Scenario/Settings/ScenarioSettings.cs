@@ -218,7 +218,7 @@ internal sealed record ScenarioSettings
     internal bool HasAreaShards => SchemeCatalog.Find(Scheme).Reads("gmuc.chains")
         && !(Scheme == FlChainScheme.Entry.Name && Schemes.FlChain.Mode == FlChainMode.Asynchronous);
 
-    /// <summary>True if some site of a shard is no validator.</summary>
+    /// <summary>True if some site of a shard is not a validator.</summary>
     internal bool HasFewValidators => ShardLayout.ListFewValidators(World).Length > 0;
 
     /// <summary>True if the data decide how many samples a device has.</summary>

@@ -119,8 +119,8 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
     public static ImmutableArray<Axis> FromSweep(ResolvedScenario scenario, string key = "sweep.axes") =>
         [.. scenario[key].Value.Items.Select(axis => Parse(axis, scenario[key].Origin, key).RequireVariable())];
 
-    /// <summary>Returns whether the axis varies a flag or its main key.</summary>
-    public bool Sets(Flag flag) => Keys.Select(Flag.GetKey).Contains(flag.Key);
+    /// <summary>Returns whether the axis varies a flag or one of its keys.</summary>
+    public bool Sets(Flag flag) => Keys.Select(Flag.GetKey).Any(flag.Keys.Contains);
 
     /// <summary>The keys that change together.</summary>
     public ImmutableArray<string> Keys => [.. Key.Split('+')];

@@ -70,7 +70,8 @@ internal static class FlagAxes
             return scenario.WithChanges(changes, values);
         }
 
-        if (values.CountBy(value => Flag.GetKey(value.Key)).MaxBy(key => key.Value) is (var twice, > 1))
+        var keys = values.SelectMany(value => Flag.GetKeys(value.Key));
+        if (keys.CountBy(key => key).MaxBy(key => key.Value) is (var twice, > 1))
         {
             throw new InputException($"{values.First().Option}: two axes set {twice}; keep one");
         }
@@ -89,6 +90,16 @@ internal static class FlagAxes
     public static string GetLabel(Flag flag, string text)
     {
         var question = new Question().With(flag, text);
+        if (flag == Flag.Attack)
+        {
+            return question.Attack!.Name;
+        }
+
+        if (flag == Flag.Consensus)
+        {
+            return question.Consensus!;
+        }
+
         return flag == Flag.ModelSize ? $"{ChainOptions.ModelBits(question.Parameters!.Value) / 8}"
             : flag == Flag.Parameters ? $"{question.Parameters}"
             : flag == Flag.Transactions ? NumberText.FormatShortest(question.Transactions!.Value)

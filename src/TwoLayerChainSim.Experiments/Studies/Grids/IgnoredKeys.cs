@@ -20,10 +20,7 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
     /// <summary>Groups of keys that make the same choice in different schemes.</summary>
     private static readonly string[][] Counterparts =
     [
-        [
-            "gmuc.consensus", "flchain.consensus", "blockfl.consensus", "crowdsensing.consensus",
-            "two-layer.lmuc-consensus",
-        ],
+        [.. Flag.Consensus.Keys, "blockfl.consensus", "two-layer.lmuc-consensus"],
         ["aggregation.check", "two-layer.quality-check"],
         ["aggregation.at-edge", "two-layer.cross-chain"],
         ["blockfl.mining-rate", "blade-fl.block-time", "smart-contract.block-period"],
@@ -71,6 +68,9 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
         "attacks.update-strength", "stackelberg.rho",
     ];
 
+    /// <summary>The values of <c>attacks.update-attack</c> that pass on what false labels have taught.</summary>
+    private static readonly string[] AttacksThroughLabels = ["none", "within-bounds", "model-replacement"];
+
     /// <summary>The points that run consensus trials, which use two-layer's committees whatever the scheme.</summary>
     public IReadOnlySet<ResolvedScenario> TrialPoints { get; init; } = ImmutableHashSet<ResolvedScenario>.Empty;
 
@@ -87,14 +87,33 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
             && own.Value.Yaml == given.Value.Yaml
             ? given
             : own
-        where scenario.IsNewlyChosen(value)
+        where scenario.IsNewlyChosen(value) && !IgnoredFlags.Covers(value.Origin)
             && !(point.Settings.HasOwnCode && KeysOfOwnRules.Contains(value.Key.Path))
             && (value.Origin == given.Origin || point.IsVaried(value.Key.Path))
         select (Value: (value.Key.Path, value.Origin), Point: point)).ToLookup(use => use.Value, use => use.Point);
 
     /// <summary>Warns of each key that none of its schemes reads, or whose value the study cannot use.</summary>
     public IEnumerable<ScenarioDiagnostic> ListUnread() =>
-        ListForeign().Concat(ListUnusable()).Concat(ListReplacedByAxis()).Where(warning => !IsBuiltIn(warning.Origin));
+        ListForeign().Concat(ListUnusable()).Concat(ListReplacedByAxis()).Where(warning => !IsBuiltIn(warning.Origin))
+            .Concat(new IgnoredFlags(scenario, points, Reads).List());
+
+    /// <summary>Warns if the user chose an attack on updates, and the attackers also flip labels unasked.</summary>
+    public IEnumerable<ScenarioDiagnostic> ListUnaskedAttack()
+    {
+        const string LabelKey = AttackSuite.LabelKey;
+        var warnings =
+            from use in Uses
+            where use.Key.Key == AttackSuite.UpdateKey && !IsBuiltIn(use.Key.Origin)
+            from point in use
+            where point.Trains && (!point.IsChosen(LabelKey) || IsBuiltIn(point[LabelKey].Origin))
+            let attacks = point.Settings.World.Attacks
+            where attacks is { MaliciousFraction: > 0, LabelAttack: "flip", RidesFree: false, AsksProgram: false }
+            where !AttacksThroughLabels.Contains(attacks.UpdateAttack)
+            let problem = "the attackers also flip their labels; to run this attack alone, set "
+                + $"{LabelKey}=none, or name it with {Flag.Attack.Option}"
+            select new ScenarioDiagnostic(Severity.Warning, use.Key.Origin, use.Key.Key, problem);
+        return warnings.Take(1);
+    }
 
     /// <summary>Warns of each value of the command line that an axis replaces at every point.</summary>
     /// <remarks>A value that a flag derives, such as the devices per site, is derived again at each point.</remarks>
@@ -112,12 +131,18 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
         let key = use.Key.Key
         where !use.Any(point => Reads(point, key)) && use.Key.Origin.Source != Flag.Tasks.Option
 
+        where !use.Any(point => RepeatsReadProtocol(point, key))
         // Every other scheme already exchanges its updates as published.
         where key != TwoLayerOptions.CrossChainKey || use.Any(point => point[key].Value.Text != "published")
         let schemes = use.Select(point => SchemeCatalog.Find(point.Settings.Scheme)).Distinct().ToArray()
         let problem = (use.Key.Origin == scenario[key].Origin ? DescribeOverride(key) : null)
             ?? $"has no effect on {string.Join(", ", schemes.Select(scheme => scheme.Name))}; {Advise(key, schemes)}"
         select new ScenarioDiagnostic(Severity.Warning, use.Key.Origin, key, problem);
+
+    /// <summary>Returns whether a key repeats the protocol in use, as in a file from <c>new --consensus</c>.</summary>
+    private bool RepeatsReadProtocol(ResolvedScenario point, string key) => Flag.Consensus.Keys.Contains(key)
+        && Flag.Consensus.Keys.Any(other => Reads(point, other))
+        && Flag.Consensus.Keys.All(other => point.IsChosen(other) && point[other].Value.Text == point[key].Value.Text);
 
     /// <summary>Names the design that reads a key but sets it itself; null if there is none.</summary>
     private string? DescribeOverride(string key) =>

@@ -37,6 +37,7 @@ internal static class InapplicableSettings
             .. UpdateCountWarnings.Collect(runs.Where(run => run.Trains).Select(run => run.Scenario).Distinct()),
             .. ignored.ListUnread(),
             .. ignored.ListInactive(),
+            .. ignored.ListUnaskedAttack(),
         ];
     }
 

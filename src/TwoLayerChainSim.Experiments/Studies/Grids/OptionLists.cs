@@ -39,7 +39,7 @@ internal sealed class OptionLists
     public Question RemoveLists()
     {
         var flags = _question.Flags.RemoveRange(Flags);
-        foreach (var flag in Flags.Where(flag => !Flag.IsAmount(flag.Name)))
+        foreach (var flag in Flags.Where(flag => !Flag.IsAmount(flag.Name) && flag != Flag.Attack))
         {
             // One shard fits any number of sites, which an axis may still change.
             flags = flags.Add(flag, flag == Flag.Shards ? "1" : ChooseStart(flag));

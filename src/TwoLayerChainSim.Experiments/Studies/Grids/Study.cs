@@ -173,7 +173,7 @@ internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, i
         }
 
         values.AddRange(fixedValues.ExceptBy(ownFlags, total => total.Key));
-        var varied = values.Select(value => Flag.GetKey(value.Key));
+        var varied = values.SelectMany(value => Flag.GetKeys(value.Key));
         if (variant?.Keys.Where(change => varied.Contains(change.Key)).ToArray() is [var clash, ..])
         {
             var message = "this study varies the key itself; " + (clash.Origin.Source == Flag.Network.Option

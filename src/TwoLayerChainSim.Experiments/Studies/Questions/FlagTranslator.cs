@@ -17,13 +17,6 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
     /// <summary>The keys of the layouts that shards by area replace.</summary>
     private static readonly string[] OtherLayoutKeys = ["gmuc.strategy", "gmuc.shard-mec-nodes"];
 
-    /// <summary>A compromised site lets one of its devices send -500 times its update.</summary>
-    private static readonly (string Key, string Value)[] Collusion =
-    [
-        ("attacks.placement", "with-sites"), ("attacks.label-attack", "none"),
-        ("attacks.update-attack", "sign-reversal"), ("attacks.update-strength", "500"),
-    ];
-
     private WorldOptions World => layers.Draft.Settings.World;
 
     /// <summary>Applies the flags that are not <see cref="Flag.Literal"/>. Each size needs those before.</summary>
@@ -32,6 +25,7 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
         var hadTasks = World.Load.Tasks > 0;
         var devicesOfTable = question.Sets(Flag.Devices.Key) ? null : World.TableDevices?.Sum();
         var shards = ChooseShards();
+        ChooseConsensus();
         Set(Flag.Sites, question.Sites);
         Set(SizeFlag, question.Parameters);
         SizeTasks();
@@ -59,8 +53,7 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
         SetAll(Flag.Devices, CompareSettings.SizesKey, question.Devices.Select(one => (double)DivideDevices(one)));
         RequireValidValues();
         ApplyLearning(World.DeviceCount);
-        Compromise();
-        YieldAttackToPoints();
+        new AttackFlags(question, layers, this).Apply();
         Crash();
     }
 
@@ -83,15 +76,37 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
             return;
         }
 
-        var name = Flag.Crashed.Name;
-        List<string> faults = [.. from one in layers.Draft.Settings.Faults where one.Spec.Name != name select one.Yaml];
-        if (count > 0)
+        if (count == 0)
         {
-            var sites = ServerSite.ListSitesFrom(layers.Draft, count);
-            faults.Add($"{{name: {name}, kind: mec-down, nodes: {sites}, from-episode: 2}}");
+            ReplaceFault(Flag.Crashed, fields: null);
+            return;
         }
 
-        Set(Flag.Crashed, $"[{string.Join(", ", faults)}]");
+        var sites = ServerSite.ListSitesFrom(layers.Draft, count);
+        ReplaceFault(Flag.Crashed, $"kind: mec-down, nodes: {sites}, from-episode: 2");
+    }
+
+    /// <summary>Replaces the fault that is named after a flag.</summary>
+    /// <param name="fields">The new fault's fields in YAML; null to only remove the earlier one.</param>
+    public void ReplaceFault(Flag flag, string? fields)
+    {
+        List<string> faults =
+            [.. from fault in layers.Draft.Settings.Faults where fault.Spec.Name != flag.Name select fault.Yaml];
+        if (fields is not null)
+        {
+            faults.Add($"{{name: {flag.Name}, {fields}}}");
+        }
+
+        layers.Set(new ScenarioOverride(Flag.Crashed.Key, $"[{string.Join(", ", faults)}]", flag.Option));
+    }
+
+    /// <summary>Applies <c>--consensus</c> to every design whose sites vote.</summary>
+    public void ChooseConsensus()
+    {
+        if (question.Consensus is { } protocol)
+        {
+            layers.Set(Flag.Consensus.Keys.Select(key => new ScenarioOverride(key, protocol, Flag.Consensus.Option)));
+        }
     }
 
     /// <summary>Takes the model, the sites and the devices from a table. Flags that come later may differ.</summary>
@@ -282,18 +297,8 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
         return World.Shards > 1 || keys.Any(IsReplaceable) ? 1 : null;
     }
 
-    /// <summary>Lets the points of a list of compromised sites replace a file's attack, also in a rerun.</summary>
-    private void YieldAttackToPoints()
-    {
-        if (question.Varied.Contains(Flag.Compromised))
-        {
-            var keys = Collusion.Select(one => one.Key).Where(IsReplaceable);
-            ResolvedValue[] assumed = [.. keys.Select(key => layers.Draft[key] with { SetBy = Setter.Assumption })];
-            layers.Set(assumed);
-        }
-    }
-
-    private bool IsReplaceable(string key) => layers.Draft.IsChosen(key) && !isKept(key);
+    /// <summary>Returns whether a key has a chosen value that a flag may replace.</summary>
+    public bool IsReplaceable(string key) => layers.Draft.IsChosen(key) && !isKept(key);
 
     private void SendAsPublished()
     {
@@ -301,19 +306,6 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
         if (layers.Draft.HasDefault(Key) && !layers.Draft.Former.AsPublishedSendsMeans)
         {
             Imply(Flag.AsPublished.Option, (Key, "published"));
-        }
-    }
-
-    private void Compromise()
-    {
-        var sites = question.Compromised?.ToCount(World.MecNodes);
-        Set(Flag.Compromised, sites);
-        if (sites > 0)
-        {
-            var share = Math.Min(1, (double)sites / Math.Max(1, World.DeviceCount));
-            var hasEnough = layers.Draft.IsChosen(Flag.Attackers.Key) && World.Attacks.MaliciousFraction >= share;
-            layers.Set(hasEnough ? [] : [Flag.Compromised.Set(share) with { Key = Flag.Attackers.Key }]);
-            Imply(Flag.Compromised.Option, Collusion);
         }
     }
 }

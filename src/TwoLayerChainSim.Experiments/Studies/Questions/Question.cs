@@ -69,6 +69,14 @@ internal sealed partial record Question
 
     public Amount[] Attackers => ParseAmounts(Flag.Attackers);
 
+    public SuiteAttack? Attack => Has(Flag.Attack)
+        ? NamedAttacks.Get(ParseWord(Flag.Attack, Flags[Flag.Attack], NamedAttacks.Key))
+        : null;
+
+    public string? Consensus => Has(Flag.Consensus)
+        ? ParseWord(Flag.Consensus, Flags[Flag.Consensus], ScenarioKeys.Get(Flag.Consensus.Key))
+        : null;
+
     public Amount? Compromised => ParseAmount(Flag.Compromised);
 
     public Amount? Crashed => ParseAmount(Flag.Crashed);
@@ -198,12 +206,19 @@ internal sealed partial record Question
             ?? throw Reject(flag, text, key.Allowed);
     }
 
-    private static string RequireDesign(string name)
+    /// <summary>Parses one of the choices of a key, and returns its current name.</summary>
+    private static string ParseWord(Flag flag, string text, ScenarioKey key)
     {
         var diagnostics = new DiagnosticList();
-        var node = new TextNode(name, IsPlain: true, new(Flag.Designs.Option));
-        var value = new ValueParser(diagnostics).Parse(ScenarioKeys.Get(DesignNames.Key), node, folder: null);
-        return value is null ? throw new InputException(diagnostics.Sorted()) : name;
+        var node = new TextNode(text.Trim(), IsPlain: true, new(flag.Option));
+        var value = new ValueParser(diagnostics).Parse(key, node, folder: null);
+        return value?.Text ?? throw new InputException(diagnostics.Sorted());
+    }
+
+    private static string RequireDesign(string name)
+    {
+        ParseWord(Flag.Designs, name, ScenarioKeys.Get(DesignNames.Key));
+        return name;
     }
 
     private static int ParseParameters(string text)

@@ -50,6 +50,8 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
     /// <summary>Applies the flags, and expands the question if there is one.</summary>
     public void Apply()
     {
+        _flags.ChooseConsensus();
+        new AttackFlags(question, layers, _flags).ChooseAttack();
         var hasOwnAxes = !Plan.Vary.IsEmpty && Draft[VaryKey].Origin.Source != Flag.Backhaul.Option;
         var hasOwnPlan = hasOwnAxes || !Plan.Targets.IsEmpty;
         var lacksDevices = LacksDevices(hasOwnPlan);

@@ -235,7 +235,7 @@ internal sealed class PlanStudy
 
     /// <summary>Returns whether the plan chooses the value of a key, which is then no assumption.</summary>
     public static bool IsVaried(ResolvedScenario scenario, string key) =>
-        ParseAxes(scenario).SelectMany(axis => axis.Keys).Any(one => (Flag.Find(one)?.Key ?? one) == key);
+        ParseAxes(scenario).SelectMany(axis => axis.Keys).Any(one => (Flag.Find(one)?.Keys ?? [one]).Contains(key));
 
     /// <summary>Returns the axes without the numbers of shards that exceed an operator's sites.</summary>
     public static ImmutableArray<Axis> ParseAxes(ResolvedScenario scenario) =>

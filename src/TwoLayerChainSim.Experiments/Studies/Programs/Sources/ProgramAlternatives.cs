@@ -51,7 +51,7 @@ internal static class ProgramAlternatives
             }
             catch (InputException)
             {
-                // The text is no axis: the key is unset or malformed. A malformed axis is reported by the command that
+                // The text is not an axis: the key is unset or malformed. A wrong axis is reported by the command that
                 // uses it.
                 continue;
             }

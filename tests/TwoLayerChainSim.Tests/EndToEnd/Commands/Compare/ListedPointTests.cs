@@ -38,6 +38,8 @@ public class ListedPointTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         ["devices"] = "48,96",
         ["attackers"] = "3,0",
+        ["attack"] = "sybil-backdoor,sign-flip,equivocation-placed,ipm-weak",
+        ["consensus"] = "raft,hotstuff",
         ["sites"] = "8,16",
         ["shards"] = "2,1",
         ["compromised"] = "1,0",
