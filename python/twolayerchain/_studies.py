@@ -246,6 +246,7 @@ def compare(scenario: PathLike | None = None, settings: Settings | None = None, 
     scenario: the scenario file. A question needs none: compare(sites=8, devices=160, attackers="20%").
     settings: overrides of scenario keys, such as {"network.devices-per-mec": 20} or {"gmuc": {"shards": 2}}.
     options: command-line options, such as quick=True, threads=2, output="folder", seed=7 or progress="off".
+        Hyphens become underscores: attack="sign-flip", consensus=["pbft", "raft"], target_accuracy=0.85.
         A repeatable option takes a list, such as variant=["With D2D:", "Without: d2d.enabled=false"].
         data may be a pandas DataFrame, as in compare(data=frame, label="fault").
         With dry_run=True, the result has only a verdict and the table "runs".

@@ -27,11 +27,22 @@ internal sealed class CommandLine(
         var ignoresErrors = parsed.Action is { ClearsParseErrors: true };
         if (parsed.Errors.Count > 0 && !ignoresErrors)
         {
-            PrintParseErrors(parsed);
+            PrintParseErrors(parsed, args);
             return ExitCodes.BadInput;
         }
 
         logger.IsQuiet = parsed.GetValue(SharedOptions.Quiet);
+        var exitCode = await InvokeAsync(parsed);
+        if (exitCode == ExitCodes.BadInput)
+        {
+            PrintHints(parsed, args);
+        }
+
+        return exitCode;
+    }
+
+    private async Task<int> InvokeAsync(ParseResult parsed)
+    {
         try
         {
             await DataOption.DownloadIfMissingAsync(terminal, parsed, interruption.Token);
@@ -104,9 +115,9 @@ internal sealed class CommandLine(
     private static string ToSingleLine(string message) =>
         string.Join(' ', message.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 
-    /// <summary>Writes the parse errors and spelling suggestions to standard error.</summary>
+    /// <summary>Writes the parse errors and hints to standard error.</summary>
     /// <remarks>The default handling of System.CommandLine would print its help to standard output.</remarks>
-    private static void PrintParseErrors(ParseResult parsed)
+    private static void PrintParseErrors(ParseResult parsed, string[] args)
     {
         var command = parsed.CommandResult.Command;
         IEnumerable<string> errors = command is RootCommand
@@ -117,24 +128,26 @@ internal sealed class CommandLine(
             Log.Error(error);
         }
 
-        var known = command.Subcommands.Select(subcommand => subcommand.Name)
-            .Concat(command.Options.Select(option => option.Name))
-            .Append(SharedOptions.Quiet.Name)
-            .Append("--help")
-            .ToList();
-        var optionLikeArguments = parsed.Tokens
-            .Where(token => token.Type == TokenType.Argument && token.Value.StartsWith('-'))
-            .Select(token => token.Value);
-        foreach (var unknownWord in parsed.UnmatchedTokens.Union(optionLikeArguments))
+        var commands = command.Subcommands.Select(known => new Term(TermKind.Command, known.Name, known.Description!));
+        if (parsed.UnmatchedTokens is [var word, ..] && WordLookup.FindName(word, commands) is { } meant)
         {
-            if (Suggestion.FindClosest(unknownWord, known) is { } suggestion)
-            {
-                Log.Write(LogLevel.Error, $"did you mean '{suggestion}'?");
-            }
+            Log.Write(LogLevel.Error, $"did you mean '{meant}'?");
+        }
+        else
+        {
+            PrintHints(parsed, args);
         }
 
         var path = command is RootCommand ? "twolayerchain" : $"twolayerchain {command.Name}";
         Log.Write(LogLevel.Error, $"see {path} --help");
+    }
+
+    private static void PrintHints(ParseResult parsed, string[] args)
+    {
+        foreach (var line in new UnknownWords(parsed.CommandResult.Command, args).ListAdvice())
+        {
+            Log.Write(LogLevel.Error, line);
+        }
     }
 
     private static string DescribeMissingCommand(ParseResult parsed)

@@ -15,10 +15,9 @@ internal sealed class MetricOption : Option<string[]>
         CompletionSources.Add([.. MetricCatalog.RunMetrics.Select(known => known.Name)]);
         Validators.Add(result =>
         {
-            foreach (var error in SplitLists(result.Tokens.Select(token => token.Value))
-                .Select(FindMetricError).OfType<string>())
+            foreach (var name in SplitLists(result.Tokens.Select(token => token.Value)).Where(name => !IsKnown(name)))
             {
-                result.AddError(error);
+                result.AddError($"--metric: '{name}' not recognized; allowed: {AskedMetrics.Allowed}");
             }
         });
     }
@@ -39,16 +38,11 @@ internal sealed class MetricOption : Option<string[]>
     private static string[] SplitLists(IEnumerable<string> lists) =>
         [.. lists.SelectMany(list => list.Split(',', StringSplitOptions.TrimEntries))];
 
-    /// <summary>Returns the error message for a value of <c>--metric</c>; null if the value is valid.</summary>
-    private static string? FindMetricError(string name)
-    {
-        // Former metric names remain valid. The metrics of a user's training program are unknown before it runs, so
-        // they are recognised by the prefix score_.
-        string[] builtIn = [.. MetricCatalog.RunMetrics.Select(known => known.Name)];
-        var isValid = builtIn.Contains(AskedMetrics.GetName(name)) || ProgramMetrics.Find(name) is not null;
-        return isValid
-            ? null
-            : $"--metric: '{name}' not recognized; allowed: {string.Join(", ", builtIn)}, or score_NAME for a value "
-                + "that learning.program reports";
-    }
+    /// <remarks>
+    /// Former metric names remain valid. The metrics of a user's training program are unknown before it runs, so they
+    /// are recognised by the prefix score_.
+    /// </remarks>
+    public static bool IsKnown(string name) =>
+        MetricCatalog.RunMetrics.Select(metric => metric.Name).Contains(AskedMetrics.GetName(name))
+        || ProgramMetrics.Find(name) is not null;
 }

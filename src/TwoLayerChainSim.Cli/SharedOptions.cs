@@ -1,3 +1,4 @@
+using System.CommandLine.Parsing;
 using TwoLayerChainSim.Model.Tables;
 
 namespace TwoLayerChainSim.Cli;
@@ -308,17 +309,17 @@ internal static class SharedOptions
     {
         Description = description,
         Arity = isRequired ? ArgumentArity.ExactlyOne : ArgumentArity.ZeroOrOne,
-        Validators =
-        {
-            result =>
-            {
-                if (result.Tokens is [{ Value: var word }] && word.StartsWith('-'))
-                {
-                    result.AddError($"Unrecognized option '{word}'.");
-                }
-            },
-        },
+        Validators = { RejectOptions },
     };
+
+    /// <summary>Reports an unknown option that the parser has taken for an argument.</summary>
+    public static void RejectOptions(ArgumentResult result)
+    {
+        if (result.Tokens.FirstOrDefault(token => token.Value.StartsWith('-')) is { } option)
+        {
+            result.AddError($"Unrecognized option '{option.Value}'.");
+        }
+    }
 
     /// <summary>Creates a repeatable option whose values start with a scenario key and <c>=</c>.</summary>
     public static Option<string[]> CreateKeyValueOption(string name, string description, string placeholder) =>

@@ -21,46 +21,53 @@ internal sealed class ListCommand(Terminal terminal) : ICliCommand
 
     public Command Create()
     {
-        var topic = new Argument<string?>("what")
+        var topic = new Argument<string[]>("what")
         {
-            Description = $"{string.Join(", ", Topics)}, or a key such as environment. "
+            Description = $"{string.Join(", ", Topics)}, designs, attack, a key such as environment, or any words to "
+                + "search for, such as stragglers. "
                 + "By default the words to choose from: the main ones on a screen, and all in a pipe",
-            Arity = ArgumentArity.ZeroOrOne,
+            Arity = ArgumentArity.ZeroOrMore,
         };
+        topic.Validators.Add(SharedOptions.RejectOptions);
         topic.CompletionSources.Add([.. Topics, .. OverviewKeys]);
         var keys = new Option<bool>("--keys") { Description = "List all scenario keys instead of the choices" };
         var reproductions =
             new Option<bool>("--reproductions") { Description = "List the figures that reproduce can run" };
         var markdown = new Option<bool>("--markdown") { Description = "Print the key reference, topologies/README.md" };
         var command = new CommandWithExample(
-            "list", "Lists everything that can be selected, with its source", example: "list scenarios", topic,
-            [keys, reproductions, markdown, SharedOptions.Format]);
+            "list", "Lists what can be selected, or finds the option for your word, as in: list stragglers",
+            example: "list scenarios", topic, [keys, reproductions, markdown, SharedOptions.Format]);
         command.Aliases.Add("ls");
         command.SetAction(parsed =>
         {
             var format = parsed.GetValue(SharedOptions.Format)!;
-            var listed = FindKeys(parsed.GetValue(topic) ?? Choices);
-            if (parsed.GetValue(markdown))
+            var word = parsed.GetValue(topic) is [_, ..] words ? string.Join(' ', words) : null;
+            var listed = FindKeys(word ?? Choices);
+            if (listed.Length == 0)
+            {
+                WriteHints(word!, format);
+            }
+            else if (parsed.GetValue(markdown))
             {
                 terminal.Out.Write(KeyDocument.ToMarkdown());
             }
-            else if (parsed.GetValue(topic) == "scenarios")
+            else if (word == "scenarios")
             {
                 terminal.Write(CreateScenarioTable(), format);
             }
-            else if (parsed.GetValue(topic) == "metrics")
+            else if (word == "metrics")
             {
                 terminal.Write(CreateMetricTable(), format);
             }
-            else if (parsed.GetValue(topic) == "keys" || parsed.GetValue(keys))
+            else if (word == "keys" || parsed.GetValue(keys))
             {
                 terminal.Write(CreateKeyTable(), format);
             }
-            else if (parsed.GetValue(topic) == "reproductions" || parsed.GetValue(reproductions))
+            else if (word == "reproductions" || parsed.GetValue(reproductions))
             {
                 terminal.Write(CreateReproductionTable(), format);
             }
-            else if (parsed.GetValue(topic) is null && terminal.IsOutOnScreen && format is not ("json" or "csv"))
+            else if (word is null && terminal.IsOutOnScreen && format is not ("json" or "csv"))
             {
                 WriteOverview();
             }
@@ -81,14 +88,22 @@ internal sealed class ListCommand(Terminal terminal) : ICliCommand
     private static IEnumerable<ScenarioKey> KeysWithChoices =>
         ScenarioKeys.WithFaultFields.Where(key => !key.IsList && !key.Choices.IsEmpty);
 
-    /// <summary>Returns the key that a topic names, and all keys with choices for any other valid topic.</summary>
-    /// <exception cref="InputException">The topic is unknown.</exception>
-    private static ScenarioKey[] FindKeys(string topic) =>
-        KeysWithChoices.Where(key => Topics.Contains(topic) || key.Path == topic).ToArray() is [_, ..] keys
-            ? keys
-            : throw new InputException(
-                $"list: found '{TextNode.Printable(topic)}'; allowed: {string.Join(", ", Topics)}, "
-                + "or a key that takes a word, such as environment");
+    /// <summary>Returns the key that a word names, all keys with choices for a topic, and otherwise none.</summary>
+    private static ScenarioKey[] FindKeys(string word) => word switch
+    {
+        "attack" or "attacks" => [NamedAttacks.Key],
+        "consensus" => [Flag.Consensus.ValueKey],
+        "design" or "designs" => [CreateKeyOfDesigns()],
+        _ => [.. KeysWithChoices.Where(key => Topics.Contains(word) || key.Path == word)],
+    };
+
+    /// <summary>Adds the short names and the built-in variants to the schemes.</summary>
+    private static ScenarioKey CreateKeyOfDesigns()
+    {
+        var key = ScenarioKeys.Get(DesignNames.Key);
+        var all = Term.ListDesigns().Select(design => new KeyChoice(design.Name, design.Description, "[P]"));
+        return key with { Choices = [.. key.Choices.UnionBy(all, choice => choice.Name)] };
+    }
 
     private static IEnumerable<string> ListWords(string key) => ScenarioKeys.Get(key).Choices
         .Select(choice => choice.Name).Concat(key == DesignNames.Key ? DesignNames.ListOthers() : []);
@@ -155,6 +170,46 @@ internal sealed class ListCommand(Terminal terminal) : ICliCommand
         title: "",
         [new("id", figure => figure.Id), new("shows", figure => figure.Title), new("source", figure => figure.Source)],
         ReproductionCatalog.All);
+
+    /// <exception cref="InputException">Nothing matches the word.</exception>
+    private void WriteHints(string word, string format)
+    {
+        Command question;
+        lock (CommandLine.SharedOptionsLock)
+        {
+            question = new CommandWithExample(
+                "list", description: "", example: "", argument: null,
+                [
+                    .. QuestionOptions.All, .. SharedOptions.ScenarioOptions, SharedOptions.Output,
+                    SharedOptions.Threads, new MetricOption(MetricOption.OpensAnswer),
+                ]);
+        }
+
+        var finder = new HintFinder(question, others: []) { HasAllKeys = true };
+        var matches = WordLookup.Find(word, finder.Settings.Concat(HintFinder.Metrics));
+        var hints = finder.Create(matches, value: null);
+        if (matches.Length == 0)
+        {
+            throw new InputException(
+                $"list: found '{TextNode.Printable(word)}'; allowed: {string.Join(", ", Topics)}, "
+                + "or another word to search for");
+        }
+
+        var table = ResultTable.Of(
+            "matches", title: "", [new("options", hint => hint.Text), new("meaning", hint => hint.Meaning)], hints);
+        terminal.Write(format, TableWriter.ToJson(table), table, () =>
+        {
+            // A term such as --network has no example, because it needs a file.
+            if (hints.Length == 0)
+            {
+                terminal.WriteSentence($"The closest is {matches[0].Id}: {matches[0].Description}");
+                return;
+            }
+
+            terminal.Out.WriteLine("Add to a command such as twolayerchain compare:");
+            terminal.Out.WriteLine(string.Join('\n', hints.SelectMany(hint => hint.ToLines())));
+        });
+    }
 
     private void WriteOverview()
     {

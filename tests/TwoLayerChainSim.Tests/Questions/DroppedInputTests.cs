@@ -89,6 +89,20 @@ public class DroppedInputTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         static string Trim(string sentence) => sentence[sentence.IndexOf("Instead", StringComparison.Ordinal)..];
     }
 
+    /// <summary>No device sells data in the run that trains, but one does in a larger run that is only timed.</summary>
+    [Fact]
+    public void An_input_of_training_cannot_act_if_only_timed_runs_use_updates()
+    {
+        var question = Small.Without("--parameters").With(
+            "--designs crowdsensing,local", "--sites 5", "--devices 25", "--episodes 1", "--seed 3",
+            "--environment cross-silo", "--shards 1");
+        var input = QuestionInput.Find("--non-iid");
+        var (with, without) = (Ask("compare", question.With(input.Option)), Ask("compare", question));
+
+        Assert.StartsWith("Crowdsensing used no update", with.Text);
+        AssertActsOrIsNamed(input, with, without);
+    }
+
     /// <summary>The plant is a command that never got the input, and so behaves like one that drops it.</summary>
     [Fact]
     public void A_planted_dropped_input_is_found()

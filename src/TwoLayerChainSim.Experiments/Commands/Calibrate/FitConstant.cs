@@ -132,7 +132,7 @@ internal sealed record FitConstant(ScenarioKey Key, double Value, double Minimum
             new([new ScenarioDiagnostic(Severity.Error, new("--fit"), path, problem, Suggestion: suggestion)]);
         if (!ScenarioKeys.IsKey(path))
         {
-            throw Error("unknown key", Suggestion.FindClosest(path, ScenarioKeys.All.Select(known => known.Path)));
+            throw Error("unknown key", WordLookup.FindName(path, ScenarioKeys.All.Select(Term.FromKey)));
         }
 
         var (key, value, _) = scenario[path];

@@ -126,6 +126,21 @@ internal sealed record ScenarioKey
         _ => "none, or an existing folder or file",
     };
 
+    /// <summary>The valid values for an error, which cannot name all designs or attacks.</summary>
+    public string BrieflyAllowed
+    {
+        get
+        {
+            if (DesignNames.AreChoicesOf(this))
+            {
+                var form = IsList ? "a list [a, b] of " : "";
+                return $"{form}two-layer, flchain, blockfl, central, or others from 'list designs'";
+            }
+
+            return Path == Flag.Attack.Name ? "sign-flip, free-rider, backdoor, or others from 'list attack'" : Allowed;
+        }
+    }
+
     private bool AcceptsFolder => Path == Flag.Traces.Key;
 
     /// <summary>Returns true if a path leads to something that this key of a file can read.</summary>

@@ -78,7 +78,7 @@ internal sealed class FaultReader(DiagnosticList diagnostics, ValueParser parser
         {
             ReportError(
                 fields, name.Origin, fieldSuffix, "unknown key", allowed: null,
-                Suggestion.FindClosest(name.Value, FaultKeys.All.Select(known => known.Leaf)));
+                WordLookup.FindName(name.Value, FaultKeys.All.Select(key => new Term(TermKind.Key, key.Leaf))));
         }
         else if (fields.Origins.TryGetValue(field.Leaf, out var first))
         {

@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Experiments.Scenario.Keys;
+
 namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 
 /// <summary>The YAML node that a file or an option gives for a key, before validation.</summary>
@@ -244,16 +246,17 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
         return false;
     }
 
-    /// <summary>
-    /// Suggests a replacement for an unknown key. It prefers a key with the same name after the last dot, and otherwise
-    /// takes a key or section with a similar spelling. Returns null if there is none.
-    /// </summary>
+    /// <summary>Suggests a key or a section in place of an unknown key; null if there is none.</summary>
     private string? SuggestKey(string path)
     {
+        if (table == ScenarioKeys.Table && FaultKeys.All.Any(field => field.Path == path))
+        {
+            return "faults";
+        }
+
         var leaf = path[(path.LastIndexOf('.') + 1)..];
-        return FindKeyOfIncentive(leaf)
-            ?? table.Keys.FirstOrDefault(key => key.Leaf == leaf)?.Path
-            ?? Suggestion.FindClosest(path, [.. table.Keys.Select(key => key.Path), .. OtherNames, .. table.Sections]);
+        var others = OtherNames.Concat(table.Sections).Except([path]).Select(name => new Term(TermKind.Key, name));
+        return FindKeyOfIncentive(leaf) ?? WordLookup.FindName(path, table.Keys.Select(Term.FromKey).Concat(others));
     }
 
     /// <summary>Finds the key of the chosen incentive that has a name, which other games may have too.</summary>

@@ -1,6 +1,6 @@
 namespace TwoLayerChainSim.Experiments.Scenario.Reading;
 
-/// <summary>The source of "did you mean" hints: it finds the known word that is closest to a misspelt one.</summary>
+/// <summary>The closeness of spellings. <see cref="WordLookup"/> also knows what words mean.</summary>
 internal static class Suggestion
 {
     /// <summary>

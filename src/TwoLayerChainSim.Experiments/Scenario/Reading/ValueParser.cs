@@ -178,7 +178,7 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
         var renamed = RenamedWords.Find(node.Value, key.IsChoice);
         if (renamed is null || renamed.Adds.Length > 0)
         {
-            var suggestion = Suggestion.FindClosest(node.Value, key.Choices.Select(choice => choice.Name));
+            var suggestion = WordLookup.FindName(node.Value, Term.ListChoices(key));
             return Reject(key, node, reason: key.Objection(node.Value), suggestion);
         }
 
@@ -336,7 +336,7 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
     private ScenarioValue? Reject(ScenarioKey key, ScenarioNode node, string? reason = null, string? suggestion = null)
     {
         diagnostics.Error(
-            node.Origin, key.Path, $"found {node.Quoted}{(reason is null ? "" : $" ({reason})")}", key.Allowed,
+            node.Origin, key.Path, $"found {node.Quoted}{(reason is null ? "" : $" ({reason})")}", key.BrieflyAllowed,
             suggestion);
         return null;
     }

@@ -58,12 +58,12 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
             }
             else
             {
+                var ofScenario = existing.Value.Variants.Select(variant => new Term(TermKind.Design, variant.Name));
                 diagnostics.Error(
                     origin, key: "", $"found '{TextNode.Printable(text)}'",
                     allowed: "\"NAME: key=value, key=value\", \"NAME:\" for no change, a scheme, or a name from "
                         + Variant.Key,
-                    Suggestion.FindClosest(
-                        text, existing.Value.Variants.Concat(BuiltInVariants.All).Select(variant => variant.Name)));
+                    WordLookup.FindName(text, ofScenario.Concat(Term.ListDesigns())));
             }
         }
 

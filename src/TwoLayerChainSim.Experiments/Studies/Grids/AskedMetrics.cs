@@ -9,6 +9,8 @@ internal static class AskedMetrics
 {
     public const string Key = "sweep.metrics";
 
+    public const string Allowed = "a name from 'list metrics', or score_NAME for a value that learning.program reports";
+
     /// <summary>Everyday words for metrics. A user's own metric of such a name takes precedence.</summary>
     private static readonly Dictionary<string, string> Synonyms = new(StringComparer.OrdinalIgnoreCase)
     {
@@ -31,8 +33,9 @@ internal static class AskedMetrics
             known.Contains(GetName(name)) || (ProgramMetrics.Find(name) ?? SiteMetrics.Find(name)) is not null;
         if (names.FirstOrDefault(name => !IsKnown(name)) is { } unknown)
         {
+            var meant = WordLookup.FindName(unknown, MetricCatalog.RunMetrics.Select(Term.FromMetric));
             throw new InputException(
-                $"{scenario[Key].Origin}: {Key}: found '{unknown}'; allowed: {string.Join(", ", known)}");
+                [new(Severity.Error, scenario[Key].Origin, Key, $"found '{unknown}'", Allowed, meant)]);
         }
 
         return names.IsEmpty
