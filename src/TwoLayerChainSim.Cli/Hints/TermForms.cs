@@ -20,7 +20,8 @@ internal static class TermForms
         "collection.drop-out=0.1", "movement.churn=0.1", "compression.bits=8", "compression.keep=0.1",
         "privacy.group=5", "attacks.first-episode=5", "gmuc.batch-time=2s", "gmuc.batch-count=100",
         "aggregation.rule=median", "faults.factor=5", "faults.delay=1s", "faults.probability=0.05",
-        "faults.fraction=0.2", "faults.count=1",
+        "faults.fraction=0.2", "faults.count=1", "collection.minimum=0.5", "learning.deadline=2min",
+        "transactions.rate=100",
     }.Select(ScenarioOverride.Parse).ToDictionary(example => example.Key, example => example.Value);
 
     /// <summary>The fields that only some kinds of fault have, each with such a kind.</summary>

@@ -4,7 +4,7 @@ using TwoLayerChainSim.Experiments.Studies;
 
 namespace TwoLayerChainSim.Experiments.Commands;
 
-/// <summary>The combinations of flags that a command refuses, whatever the scenario.</summary>
+/// <summary>The combinations of flags that a command refuses or cannot use.</summary>
 internal static class FlagRules
 {
     /// <exception cref="InputException">The question has such a combination.</exception>
@@ -43,6 +43,20 @@ internal static class FlagRules
         if (terms.DesignsKey == DesignNames.Key && question.Designs.Length + question.AllVariants.Length > 1)
         {
             throw new InputException("this command takes one design; compare takes several");
+        }
+    }
+
+    public static void WarnOfOmittedTarget(Question question, CommandTerms terms, ScenarioLayers layers)
+    {
+        if (!terms.OmitsTimeToAccuracy || !question.Has(Flag.TargetAccuracy) || !layers.Draft.Trains)
+        {
+            return;
+        }
+
+        if (!layers.Draft.Settings.Plan.Targets.Any(target => target.Contains("to_accuracy", StringComparison.Ordinal)))
+        {
+            const string Problem = "has no effect on this answer; run and compare give the time to a target";
+            layers.Diagnostics.Add(new(Severity.Warning, new(Flag.TargetAccuracy.Option), Key: "", Problem));
         }
     }
 }

@@ -67,6 +67,7 @@ internal sealed class QuestionResolver
         }
 
         new QuestionResolver(question, terms, layers).Derive();
+        FlagRules.WarnOfOmittedTarget(question, terms, layers);
         if (lists is not null && terms.Lists == ListUse.Comparison)
         {
             GridComparison.StoreAxes(layers, lists);
@@ -183,17 +184,6 @@ internal sealed class QuestionResolver
         if (_question.IsQuick)
         {
             ApplyQuickLimits();
-        }
-
-        WarnOfOmittedTarget();
-    }
-
-    private void WarnOfOmittedTarget()
-    {
-        if (_terms.OmitsTimeToAccuracy && _question.Has(Flag.TargetAccuracy) && Draft.Trains
-            && !Draft.Settings.Plan.Targets.Any(target => target.Contains("to_accuracy", StringComparison.Ordinal)))
-        {
-            _flags.Warn(Flag.TargetAccuracy, "has no effect on this answer; run and compare give the time to a target");
         }
     }
 

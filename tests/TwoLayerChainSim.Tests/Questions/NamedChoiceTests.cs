@@ -65,7 +65,7 @@ public class NamedChoiceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("run --dry-run --set learning.mode=timing-only")]
     [InlineData("compare --dry-run --set learning.mode=timing-only")]
     [InlineData("sweep --dry-run --sites 4,6 --set learning.mode=timing-only")]
-    [InlineData("plan --dry-run --sites 4")]
+    [InlineData("plan --dry-run --sites 4 --deadline 10s")]
     [InlineData("why --episodes 1")]
     public void An_option_that_cannot_act_says_so_once(string command)
     {

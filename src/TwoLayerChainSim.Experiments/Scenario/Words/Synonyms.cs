@@ -1,3 +1,6 @@
+using TwoLayerChainSim.Model.Schemes.FlChain;
+using TwoLayerChainSim.Model.Schemes.SmartContract;
+
 namespace TwoLayerChainSim.Experiments.Scenario;
 
 /// <summary>The words of other tools and of the literature, with the terms that come closest here.</summary>
@@ -8,8 +11,8 @@ internal static class Synonyms
     private static readonly (string Words, string Terms)[] Rows =
     [
         // Deployment
-        ("rounds server-rounds global-rounds iterations duration tx-duration", "--episodes episodes"),
-        ("clients supernodes users participants parties partitions workers", "--devices network.devices-per-mec"),
+        ("rounds server-rounds global-rounds comm-rounds iterations duration tx-duration", "--episodes episodes"),
+        ("clients supernodes users participants parties workers", "--devices network.devices-per-mec"),
         ("nodes servers edge-servers base-stations cells peers organizations", "--sites network.mec-nodes"),
         ("orderers replicas miners committee committee-size nodes-in-shard", "--validators --voters gmuc.validators"),
         ("seeds runs repeats repetitions trials", "--replications replications"),
@@ -23,7 +26,7 @@ internal static class Synonyms
         ("dataset", "--data"),
         ("lr eta step-size", "learning.learning-rate"),
         ("epochs local-steps", "learning.local-epochs"),
-        ("fraction-fit fraction-train client-fraction participation sampling", "collection.sample"),
+        ("fraction-fit fraction-train client-fraction clients-per-round participation sampling", "collection.sample"),
         ("strategy aggregator aggregation algorithm", "aggregation.rule"),
         ("fedavg server centralized centralised no-blockchain", "central aggregation.rule=fedavg"),
         ("fedprox mu proximal-mu", "learning.proximal"),
@@ -31,6 +34,7 @@ internal static class Synonyms
         ("fedtrimmedavg", "aggregation.rule=trimmed-mean"),
         ("fedasync fedbuff async", "flchain.mode=asynchronous"),
         ("hierarchical hierfavg", "hierarchical-fedavg flchain-edge"),
+        ("partitioner partitions", "learning.partition --devices"),
         ("alpha concentration heterogeneity", "learning.dirichlet-alpha"),
         ("classes-per-device pathological", "learning.shards-per-device"),
         ("round-timeout timeout", "collection.deadline consensus.view-timeout"),
@@ -44,6 +48,7 @@ internal static class Synonyms
 
         // Attacks and faults
         ("malicious malicious-devices adversaries poisoners", "--attackers --compromised attacks.malicious-fraction"),
+        ("attacker-share malicious-share", "--attackers"),
         ("poisoning", "--attack"),
         ("sleeper attack-start start-poisoning late late-attack delayed-attack", "attacks.first-episode"),
         ("defence defense robust", "aggregation.rule=median aggregation.check=reference two-layer-robust"),
@@ -55,12 +60,12 @@ internal static class Synonyms
         ("protocol consensus-method consensus-algorithm", "--consensus gmuc.consensus"),
         ("tps tx tx-rate send-rate inject-speed arrival-rate workload", "--transactions transactions.total"),
         ("jitter", "backbone.delay-deviation"),
-        ("view-change-time-out", "consensus.view-timeout"),
+        ("view-change-time-out election-timeout", "consensus.view-timeout"),
         ("tx-size", "transactions.size"),
         ("block-size max-block-size max-message-count", "gmuc.block-limit gmuc.batch-count"),
         ("block-interval block-time batch-timeout", "gmuc.batch-time smart-contract.block-period"),
-        ("ethereum", "smart-contract"),
-        ("fabric hyperledger", "flchain"),
+        ("ethereum", SmartContractScheme.Entry.Name),
+        ("fabric hyperledger", FlChainScheme.Entry.Name),
 
         // Metrics
         ("tps tx-throughput", "transactions_committed throughput"),

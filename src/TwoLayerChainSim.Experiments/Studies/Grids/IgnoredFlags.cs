@@ -5,10 +5,8 @@ namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>The warnings about flags that cannot act, once for all keys that a flag sets.</summary>
 /// <param name="scenario">The scenario as the user gave it.</param>
-/// <param name="points">The scenarios that are simulated.</param>
-/// <param name="reads">Tells whether a point reads a key.</param>
-internal sealed class IgnoredFlags(
-    ResolvedScenario scenario, IReadOnlyList<ResolvedScenario> points, Func<ResolvedScenario, string, bool> reads)
+/// <param name="points">The scenarios in which designs are simulated.</param>
+internal sealed class IgnoredFlags(ResolvedScenario scenario, IReadOnlyList<ResolvedScenario> points)
 {
     private const string DeviceProtocolKey = "blockfl.consensus";
 
@@ -26,13 +24,16 @@ internal sealed class IgnoredFlags(
 
     private static bool Sets(Flag flag, ResolvedScenario point, string key) => point[key].Origin.Source == flag.Option;
 
+    private static bool Reads(ResolvedScenario point, string key) =>
+        SchemeCatalog.Find(point.Settings.Scheme).Reads(key);
+
     private static string NameDesigns(IEnumerable<ResolvedScenario> points) =>
         string.Join(", ", points.Select(DesignNames.Identify).Distinct());
 
     private string? FindProblem(Flag flag)
     {
-        var replaced = flag.Keys.Where(key => points.Any(point => reads(point, key)))
-            .FirstOrDefault(key => !points.Any(point => reads(point, key) && Sets(flag, point, key)));
+        var replaced = flag.Keys.Where(key => points.Any(point => Reads(point, key)))
+            .FirstOrDefault(key => !points.Any(point => Reads(point, key) && Sets(flag, point, key)));
         if (replaced is not null)
         {
             return $"has no effect on {replaced}, which an axis or a variant sets";
@@ -66,7 +67,7 @@ internal sealed class IgnoredFlags(
             from point in attacked
             from key in NamedAttacks.Keys
             where Sets(Flag.Attack, point, key) && !point.HasDefault(key) && point[key].Value.Text != "none"
-            where !reads(point, key) && !SchemeCatalog.Find(point.Settings.Scheme).IgnoresAttacks
+            where !Reads(point, key) && !SchemeCatalog.Find(point.Settings.Scheme).IgnoresAttacks
             group point by key;
         if (unread.FirstOrDefault() is { } part)
         {
@@ -80,13 +81,13 @@ internal sealed class IgnoredFlags(
 
     private string? FindProblemOfConsensus()
     {
-        var amongDevices = points.Where(point => reads(point, DeviceProtocolKey) && !point.IsChosen(DeviceProtocolKey));
+        var amongDevices = points.Where(point => Reads(point, DeviceProtocolKey) && !point.IsChosen(DeviceProtocolKey));
         if (amongDevices.Any())
         {
             return $"has no effect on {NameDesigns(amongDevices)}, where the devices vote; set {DeviceProtocolKey}";
         }
 
-        return points.Any(point => Flag.Consensus.Keys.Any(key => reads(point, key)))
+        return points.Any(point => Flag.Consensus.Keys.Any(key => Reads(point, key)))
             ? null
             : $"has no effect on {NameDesigns(points)}, where the sites do not vote; try two-layer or flchain";
     }

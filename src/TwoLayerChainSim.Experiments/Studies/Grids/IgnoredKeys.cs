@@ -95,7 +95,7 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
     /// <summary>Warns of each key that none of its schemes reads, or whose value the study cannot use.</summary>
     public IEnumerable<ScenarioDiagnostic> ListUnread() =>
         ListForeign().Concat(ListUnusable()).Concat(ListReplacedByAxis()).Where(warning => !IsBuiltIn(warning.Origin))
-            .Concat(new IgnoredFlags(scenario, points, Reads).List());
+            .Concat(new IgnoredFlags(scenario, [.. points.Except(TrialPoints)]).List());
 
     /// <summary>Warns if the user chose an attack on updates, and the attackers also flip labels unasked.</summary>
     public IEnumerable<ScenarioDiagnostic> ListUnaskedAttack()

@@ -70,11 +70,11 @@ internal sealed partial record Question
     public Amount[] Attackers => ParseAmounts(Flag.Attackers);
 
     public SuiteAttack? Attack => Has(Flag.Attack)
-        ? NamedAttacks.Get(ParseWord(Flag.Attack, Flags[Flag.Attack], NamedAttacks.Key))
+        ? NamedAttacks.Get(ParseWord(Flag.Attack, Flags[Flag.Attack], Flag.Attack.ValueKey))
         : null;
 
     public string? Consensus => Has(Flag.Consensus)
-        ? ParseWord(Flag.Consensus, Flags[Flag.Consensus], ScenarioKeys.Get(Flag.Consensus.Key))
+        ? ParseWord(Flag.Consensus, Flags[Flag.Consensus], Flag.Consensus.ValueKey)
         : null;
 
     public Amount? Compromised => ParseAmount(Flag.Compromised);

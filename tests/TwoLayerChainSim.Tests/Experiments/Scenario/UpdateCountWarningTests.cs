@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Tests.Experiments.Scenario;
 /// <summary>A rule or an attack that gets too few updates is reported before the run.</summary>
 public class UpdateCountWarningTests
 {
-    private const string Alie = "attacks.update-attack=alie, attacks.malicious-fraction=";
+    private const string Alie = "attacks.label-attack=none, attacks.update-attack=alie, attacks.malicious-fraction=";
 
     /// <summary>4 cells of 10 devices.</summary>
     private static readonly string[] World =
