@@ -1,8 +1,6 @@
 using System.CommandLine.Help;
-using System.CommandLine.Parsing;
 using Microsoft.Extensions.Logging;
 using TwoLayerChainSim.Cli.Commands;
-using TwoLayerChainSim.Experiments.Scenario.Reading;
 
 namespace TwoLayerChainSim.Cli;
 

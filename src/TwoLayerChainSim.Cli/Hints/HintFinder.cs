@@ -222,8 +222,20 @@ internal sealed class HintFinder(Command command, TypedOption[] others)
             var axes = options.Where(option => option.Name == AxisOption)
                 .Select(option => Axis.Parse(option.Value!, new(AxisOption)).RequireVariable());
             var all = new OptionLists(question, hasSeveralTasks: true).AppendTo(axes, scenario);
-            all = Axis.FromVariants(scenario) is { } variants ? all.Add(variants) : all;
-            return new Study(scenario, all, Replications: 1).PlanRuns().Length > 0;
+            string[] designs = [.. question.Designs.DefaultIfEmpty(scenario.Settings.Scheme)];
+            if (all.All(axis => axis.Key != DesignNames.Key))
+            {
+                all = all.Add(Axis.FromVariants(scenario) ?? new Axis(DesignNames.Key, [.. designs]));
+            }
+
+            var runs = new Study(scenario, all, Replications: 1).PlanRuns();
+            // A guess must not start a program.
+            if (runs.All(run => run.Scenario.Settings.World.Learning.Program.IsNone))
+            {
+                Preparation.Create(scenario, runs, isDryRun: true);
+            }
+
+            return true;
         }
         catch (InputException)
         {

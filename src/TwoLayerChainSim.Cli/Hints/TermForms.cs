@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.Vanilla;
 
 namespace TwoLayerChainSim.Cli;
 
@@ -7,6 +8,8 @@ namespace TwoLayerChainSim.Cli;
 internal static class TermForms
 {
     public const string FaultsKey = "faults";
+
+    private const string GroupKey = "privacy.group";
 
     /// <summary>Values for options, and for keys whose default switches them off.</summary>
     private static readonly Dictionary<string, string> Examples = new[]
@@ -85,6 +88,9 @@ internal static class TermForms
             .Select(clause => clause.Terms.Select(Satisfy).FirstOrDefault(option => option is not null));
         var isRead = !ScenarioKeys.IsKey(key.Path) || SchemeCatalog.Find(scenario.Settings.Scheme).Reads(key.Path);
         var reader = isRead ? null : SchemeCatalog.Entries.FirstOrDefault(scheme => scheme.Reads(key.Path));
+        // Secure aggregation hides the single updates that the default design must check.
+        var hidesUpdates = key.Path == GroupKey || key.When.Text.StartsWith($"{GroupKey}!=", StringComparison.Ordinal);
+        reader = hidesUpdates ? VanillaFl.Plain : reader;
         return needs.Append(reader is null ? null : Write(DesignNames.Key, reader.Name)).OfType<TypedOption>();
     }
 

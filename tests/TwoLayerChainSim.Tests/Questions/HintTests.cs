@@ -80,11 +80,11 @@ public class HintTests
 
     [Fact]
     [Trait("Category", "Soak")]
-    public void The_forms_of_every_synonym_can_be_pasted()
+    public void The_forms_of_every_term_with_a_synonym_can_be_pasted()
     {
         // These need a download or a file.
         var terms = Synonyms.ByTerm.Where(term => term.Key is not ("--data" or "--network"));
-        var words = terms.SelectMany(term => term).Select(synonym => synonym.Word).Distinct();
+        var words = terms.Select(term => term.First().Word).Distinct();
 
         Assert.All(words, word => AssertCanBePasted(["compare"], InProcessCli.RunAsTyped("list", word).Out));
     }

@@ -160,6 +160,8 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
         // Keys of the section compare shape the study, so their conditions are about the scenario as it was given.
         where !(use.Key.Key.StartsWith("compare.", StringComparison.Ordinal) && condition.HoldsIn(scenario))
         where !IsBuiltIn(use.Key.Origin)
+        // A file from new --attack states the usual strength, even for an attack on labels.
+        where use.Key.Key != AttackSuite.StrengthKey || use.Any(point => !point.HasDefault(use.Key.Key))
         where readers.Any() && !readers.Any(point => condition.Clauses.All(clause => Holds(clause, point)))
 
         // If each clause holds somewhere, but never all at once, the first is named.
@@ -212,6 +214,7 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
                     + "single links"),
             ("learning.validation-source", points.All(LacksCleanSamples) && points.Any(point => point.Trains),
                 "has no effect, because no update check or rule reads clean samples; set aggregation.check=reference"),
+            ("consensus.leader", points.All(HasOneValidator), "has no effect, because the only validator always leads"),
             ("incentive", paysCrowdsensing,
                 "has no effect on crowdsensing, where devices do not learn and are paid for data"),
             (Flag.Budget.Key, paysCrowdsensing, "has no effect on crowdsensing, which has its own payments"),
@@ -238,6 +241,9 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
 
         return own.Text.Length == 0 ? further : new KeyCondition($"{own.Text} and {further.Text}");
     }
+
+    private bool HasOneValidator(ResolvedScenario point) => point.Settings.World.MecNodes == 1
+        || (Reads(point, Flag.Validators.Key) && point[Flag.Validators.Key].Value.Number == 1);
 
     private static bool HasOnlyRatedLinks(ResolvedScenario point) => BackboneFile.CountUnratedLinks(point) == 0;
 

@@ -35,12 +35,8 @@ internal sealed class AttackFlags(Question question, ScenarioLayers layers, Flag
 
         var option = Flag.Attack.Option;
         var settings = attack.Settings.Select(ScenarioOverride.Parse).ToDictionary(set => set.Key, set => set.Value);
-        if (!attack.Settings.Contains(AttackSuite.KeepUpdate))
-        {
-            // A point with compromised sites would raise a strength that is left open.
-            settings.TryAdd(AttackSuite.StrengthKey, "1");
-        }
-
+        // A point with compromised sites would raise a strength that is left open.
+        settings.TryAdd(AttackSuite.StrengthKey, "1");
         RemoveEarlierAttack();
         flags.Imply(option, [.. settings.Select(setting => (setting.Key, setting.Value))]);
         layers.Set(Flag.Attack.Keys.Select(key => new ScenarioOverride(key, settings[key], option)));

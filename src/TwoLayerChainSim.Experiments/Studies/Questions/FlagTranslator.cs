@@ -94,7 +94,8 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
             [.. from fault in layers.Draft.Settings.Faults where fault.Spec.Name != flag.Name select fault.Yaml];
         if (fields is not null)
         {
-            faults.Add($"{{name: {flag.Name}, {fields}}}");
+            // The order is the same whether an option or a point of a list adds the fault.
+            faults.Insert(flag == Flag.Crashed ? faults.Count : 0, $"{{name: {flag.Name}, {fields}}}");
         }
 
         layers.Set(new ScenarioOverride(Flag.Crashed.Key, $"[{string.Join(", ", faults)}]", flag.Option));

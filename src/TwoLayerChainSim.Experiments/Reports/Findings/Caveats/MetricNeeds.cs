@@ -23,7 +23,7 @@ internal static class MetricNeeds
         (["epsilon"], "privacy noise, such as --set privacy.noise=dp-sgd", "--set privacy.noise=dp-sgd"),
         (["label_leak"], "--set privacy.probe=true, and training", "--set privacy.probe=true"),
         (["groups_lost", "smallest_sum", "values_clipped"], "secure aggregation, such as --set privacy.group=5",
-            "--set privacy.group=5"),
+            "--set privacy.group=5 --designs central"),
         (["handovers", "updates_lost_handover"], "moving devices (movement.model)",
             "--set movement.model=random-waypoint"),
         (["client_wait"], "a site in consensus.client", ""),
