@@ -4,7 +4,7 @@ using TwoLayerChainSim.Experiments.Studies;
 
 namespace TwoLayerChainSim.Experiments.Commands;
 
-/// <summary>The combinations of flags that a command refuses, whatever the scenario.</summary>
+/// <summary>The combinations of flags that a command refuses or cannot use.</summary>
 internal static class FlagRules
 {
     /// <exception cref="InputException">The question has such a combination.</exception>
@@ -12,10 +12,13 @@ internal static class FlagRules
     {
         // Plan keeps its sizes in keys of its own, and a scenario's other values never contradicted them.
         // Crashed sites are added to the other faults.
-        var flags = terms.Plans ? Flag.Literal : Flag.All.Remove(Flag.Crashed);
-        if (flags.FirstOrDefault(flag => question.Has(flag) && question.Sets(flag.Key)) is { } twice)
+        var flags = terms.Plans ? [.. Flag.Literal, Flag.Attack, Flag.Consensus] : Flag.All.Remove(Flag.Crashed);
+        foreach (var flag in flags.Where(question.Has))
         {
-            throw new InputException($"{twice.Option} and --set {twice.Key} set the same key; keep one");
+            if (flag.Keys.FirstOrDefault(question.Sets) is { } key)
+            {
+                throw new InputException($"{flag.Option} and --set {key} set the same key; keep one");
+            }
         }
 
         var list = new OptionLists(question, hasSeveralTasks: true).Flags
@@ -40,6 +43,20 @@ internal static class FlagRules
         if (terms.DesignsKey == DesignNames.Key && question.Designs.Length + question.AllVariants.Length > 1)
         {
             throw new InputException("this command takes one design; compare takes several");
+        }
+    }
+
+    public static void WarnOfOmittedTarget(Question question, CommandTerms terms, ScenarioLayers layers)
+    {
+        if (!terms.OmitsTimeToAccuracy || !question.Has(Flag.TargetAccuracy) || !layers.Draft.Trains)
+        {
+            return;
+        }
+
+        if (!layers.Draft.Settings.Plan.Targets.Any(target => target.Contains("to_accuracy", StringComparison.Ordinal)))
+        {
+            const string Problem = "has no effect on this answer; run and compare give the time to a target";
+            layers.Diagnostics.Add(new(Severity.Warning, new(Flag.TargetAccuracy.Option), Key: "", Problem));
         }
     }
 }

@@ -67,6 +67,7 @@ internal sealed class QuestionResolver
         }
 
         new QuestionResolver(question, terms, layers).Derive();
+        FlagRules.WarnOfOmittedTarget(question, terms, layers);
         if (lists is not null && terms.Lists == ListUse.Comparison)
         {
             GridComparison.StoreAxes(layers, lists);

@@ -1,5 +1,4 @@
 using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Experiments.Studies;
 
 namespace TwoLayerChainSim.Experiments.Commands.Calibrate;
@@ -132,7 +131,7 @@ internal sealed record FitConstant(ScenarioKey Key, double Value, double Minimum
             new([new ScenarioDiagnostic(Severity.Error, new("--fit"), path, problem, Suggestion: suggestion)]);
         if (!ScenarioKeys.IsKey(path))
         {
-            throw Error("unknown key", Suggestion.FindClosest(path, ScenarioKeys.All.Select(known => known.Path)));
+            throw Error("unknown key", WordLookup.FindName(path, ScenarioKeys.All.Select(Term.FromKey)));
         }
 
         var (key, value, _) = scenario[path];
