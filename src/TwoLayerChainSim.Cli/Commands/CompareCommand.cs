@@ -1,7 +1,4 @@
 using TwoLayerChainSim.Experiments.Commands;
-using TwoLayerChainSim.Experiments.Commands.Compare;
-using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
-using TwoLayerChainSim.Experiments.Commands.Sweep;
 
 namespace TwoLayerChainSim.Cli.Commands;
 

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Papers;
 
@@ -208,6 +209,12 @@ internal sealed class ListCommand(Terminal terminal) : ICliCommand
 
             terminal.Out.WriteLine("Add to a command such as twolayerchain compare:");
             terminal.Out.WriteLine(string.Join('\n', hints.SelectMany(hint => hint.ToLines())));
+            if (hints[0].Options[0] is { NamesKey: true, Subject: TermForms.FaultsKey } fault)
+            {
+                var axis = $"{TermForms.FaultsKey}=[],{ScenarioOverride.Parse(fault.Value!).Value}";
+                terminal.Out.WriteLine("To see what the fault changes:");
+                terminal.Out.WriteLine($"twolayerchain sweep --axis {ShellText.Quote(axis)}");
+            }
         });
     }
 

@@ -107,6 +107,11 @@ internal static class AnswerText
     private static (List<string>, List<Caveat>) FormatBlocks(StudyAnswer answer, string? report)
     {
         List<Caveat> shown = [.. answer.GraveCaveats.Union(answer.Blocks[0].Caveats.Take(1))];
+        if (LayOut(shown).Count > MaxLines)
+        {
+            answer = answer.WithoutOptional();
+        }
+
         foreach (var caveat in answer.Blocks.SelectMany(block => block.Caveats.Take(1)).Except(shown).ToList())
         {
             if (LayOut([.. shown, caveat]).Count <= MaxLines)
@@ -162,7 +167,7 @@ internal static class AnswerText
         setup = setup.Length > 1 && IsCrowded() ? [.. TextTable.ToLines(string.Join(' ', setup), Width)] : setup;
         if (IsCrowded() && answer.Findings.Any(finding => finding.IsOptional))
         {
-            return FormatVerdict(answer with { Findings = [.. answer.Findings.Where(one => !one.IsOptional)] }, report);
+            return FormatVerdict(answer.WithoutOptional(), report);
         }
 
         while (caveats > 1 && IsCrowded())

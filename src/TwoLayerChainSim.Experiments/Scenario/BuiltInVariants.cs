@@ -6,6 +6,8 @@ namespace TwoLayerChainSim.Experiments.Scenario;
 internal static class BuiltInVariants
 {
     public const string HardenedText = "Hardened: each update is checked, and a median replaces the mean.";
+    public const string TunedText = "Tuned designs send updates in 8 bits, and take the median of the sites.";
+    public const string RobustText = "Robust designs check updates, use 8 bits and take medians.";
 
     public const string TwoLayerRobustId = "two-layer-robust";
     public const string TwoLayerTunedId = "two-layer-tuned";
@@ -58,15 +60,6 @@ internal static class BuiltInVariants
     public static string GetPlainForm(string scheme) =>
         scheme == FlChainScheme.EdgeAveraging.Name ? FlChainScheme.Entry.Name : scheme;
 
-    /// <param name="hasVoters">True if the tuned two-layer design ran with its own number of voters.</param>
-    public static string DescribeTuned(bool hasVoters) =>
-        $"Tuned designs send updates in 8 bits, and take the median of the sites.{DescribeVoters(hasVoters)}";
-
-    /// <param name="hasVoters">True if the robust two-layer design ran with its own number of voters.</param>
-    public static string DescribeRobust(bool hasVoters) =>
-        "Robust designs check updates, use 8 bits and take medians."
-        + DescribeVoters(hasVoters);
-
     /// <summary>Says which design a hardened variant is, because the name has meant two; empty for others.</summary>
     public static string Describe(Variant variant)
     {
@@ -82,8 +75,6 @@ internal static class BuiltInVariants
             _ => string.Empty,
         };
     }
-
-    private static string DescribeVoters(bool hasVoters) => hasVoters ? " In two-layer, 3 devices per site vote." : "";
 
     private static ImmutableArray<Variant> Read(string name) =>
         Parse(new ShippedScenario($"topologies/{name}.yaml").Text, name);

@@ -73,7 +73,7 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
     public void An_added_filter_is_named_with_the_setting_that_removes_it(string command)
     {
         Assert.Matches(
-            @"Added: two-layer's update check to [^;]*Central server[^;]*\(off with --as-published\)",
+            @"Added: two-layer's update check to [^;]*the central server[^;]*\(off with --as-published\)",
             Ask(command, Trained));
         Assert.DoesNotContain("Added:", Ask($"{command} --as-published", Trained), StringComparison.Ordinal);
     }
@@ -150,10 +150,10 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
         "; 30 % malicious devices", Ask(command, Trained, "collection.sample=0.2"), StringComparison.Ordinal);
 
     [Theory]
-    [InlineData(Compare, @"takes [\d.]+ s per episode and \S+ [\d.]+ s; one replication cannot confirm the fastest")]
-    [InlineData(Sweep, @"is [\d.]+ s with .* and [\d.]+ s with .*; one replication cannot confirm the difference")]
+    [InlineData(Compare, @"One replication cannot confirm the fastest: [\d.]+ s per episode .* and [\d.]+ s for")]
+    [InlineData(Sweep, @"takes [\d.]+ s instead of [\d.]+ s; one replication cannot confirm a change")]
     [InlineData(
-        Sweep + " --verbose", @"delay per episode is [\d.]+ s with .* and [\d.]+ s with .*; one replication cannot")]
+        Sweep + " --verbose", @"Difference \(s\): \S+ \(one pair\)")]
     public void Too_few_runs_give_both_means_and_no_claim(string command, string pattern)
     {
         var answer = Ask(command, Timed, "replications=1", "compare.delay-replications=1");
@@ -163,8 +163,8 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
     }
 
     [Theory]
-    [InlineData(Compare, "none is faster by more than 1 %")]
-    [InlineData("sweep --axis backbone.rate=10Gbit/s,11Gbit/s", "the difference is less than 1 %")]
+    [InlineData(Compare, "equally fast to within 1 %")]
+    [InlineData("sweep --axis backbone.rate=10Gbit/s,11Gbit/s", "stays at about")]
     public void No_difference_is_claimed_if_the_interval_lies_within_the_margin(string command, string expected)
     {
         var variants = "compare.variants={A: {scheme: flchain}, B: {scheme: flchain, consensus.processing: 1 us}}";
@@ -200,7 +200,7 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
     /// <remarks>Only the committees of the first episode are random.</remarks>
     [Fact]
     public void The_risk_of_colluding_devices_is_that_of_a_random_cell() => Assert.Matches(
-        "could stall 1[1-5] % of the local votes",
+        "stalled (4[4-9]|5[0-9]) of 400 local votes",
         Ask(Run, Timed, "scheme=two-layer", "attacks.malicious-fraction=0.25", "replications=100", "episodes=1"));
 
     [Theory]

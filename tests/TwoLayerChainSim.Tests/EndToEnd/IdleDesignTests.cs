@@ -31,7 +31,7 @@ public class IdleDesignTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         ["incentives"] = (
             $"compare {Timed} --designs flchain --incentive deadline,contract --set {Barrier}",
             "Plain deadline is best", "Contract is best"),
-        ["sweep"] = ($"sweep {Two} {Timed}", @"is best with Busy: [\d.]+ s\.", "Lazy has|s (with|for) Lazy"),
+        ["sweep"] = ($"sweep {Two} {Timed}", @"An episode of Busy takes [\d.]+ s\.", "Lazy has|s (with|for) Lazy"),
         ["map"] = ($"map {Three} {Timed} --x sites=4 --y episodes=3", "Busy is fastest", "Lazy is fastest"),
         ["plan of shards"] = (Plan, "No number of shards works", "Use |Try it"),
         ["plan of a deadline"] = (

@@ -170,7 +170,7 @@ public class OutcomeTests(TinyStudy study) : IClassFixture<TinyStudy>
             result.Error);
         Assert.DoesNotContain("   at ", result.Error, StringComparison.Ordinal);
         Assert.Matches(
-            @"<ul class=""caveats"".*\n<li>Ideal server: \d of 6 runs failed; tiny, [^\n]*seed 1: \S",
+            @"<ul class=""caveats"".*\n<li>The ideal server: \d of 6 runs failed; tiny, [^\n]*seed 1: \S",
             File.ReadAllText(Path.Combine(folder, "report.html")));
         Assert.Contains("Delay by number of devices", result.Out, StringComparison.Ordinal);
         Assert.Empty(ResultFolderCheck.Problems(folder));
@@ -208,8 +208,8 @@ public class OutcomeTests(TinyStudy study) : IClassFixture<TinyStudy>
         string[] figures = ["fig5a-task-0", "fig5a-task-1", "fig5b-task-0", "fig5b-task-1"];
         Assert.All(
             figures, figure => Assert.True(File.Exists(Path.Combine(folder, "figures", figure + ".svg")), figure));
-        Assert.Matches(@"\nTask 1: .*accura\w+ after episode 2: ", result.Out);
-        Assert.DoesNotMatch(@"\n(?!Task).*accura\w+ after episode 2: ", result.Out);
+        Assert.Matches(@"\nTask 1: Test accuracy \(fraction\) after episode 2: ", result.Out);
+        Assert.DoesNotMatch(@"\n(?!Task).*Test accuracy \(fraction\) after episode 2: ", result.Out);
         Assert.Empty(ResultFolderCheck.Problems(folder));
     }
 

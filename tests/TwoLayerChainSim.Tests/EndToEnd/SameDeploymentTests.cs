@@ -58,8 +58,8 @@ public class SameDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData("two-layer-robust", "Two-layer robust", true)]
-    [InlineData("two-layer-robust --voters all", "Two-layer robust", false)]
+    [InlineData("two-layer-robust", "two-layer robust", true)]
+    [InlineData("two-layer-robust --voters all", "two-layer robust", false)]
     [InlineData("flchain-robust", "FLchain robust", false)]
     public void A_robust_design_is_named_and_explained(string design, string name, bool hasThreeVoters)
     {
@@ -78,7 +78,7 @@ public class SameDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var file = $"{folder}/recommended.yaml";
 
         var advised = Find(plan, "takes");
-        Assert.Equal(advised, Find(Ask("run", file).Text, "Two-layer robust takes"), tolerance: 0.5);
+        Assert.Equal(advised, Find(Ask("run", file).Text, "two-layer robust takes"), tolerance: 0.5);
         Assert.Equal(advised, Find(Ask("compare", file).Text, "against"), tolerance: 0.5);
     }
 
@@ -115,7 +115,7 @@ public class SameDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var panels = ResultFolderCheck.Rows($"{folder}/figures/overview.csv").ToLookup(row => row["panel"]);
         Assert.Equal(["a", "b", "c", "d"], panels.Select(panel => panel.Key));
         Assert.Equal(["8", "20"], panels["d"].Select(row => row["x"]).Distinct());
-        Assert.Matches("With 40 % attackers.* reaches .*4 sites × 5 devices", text);
+        Assert.Matches("40 % attackers.* the accuracy of .*4 sites × 5 devices", text);
         Assert.Matches("with 20 devices.* Per episode with", text);
         var page = File.ReadAllText($"{folder}/report.html");
         Assert.Contains("learn with 0 % attackers?", page);
@@ -146,7 +146,7 @@ public class SameDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("compare --sites 8 --devices 16 --compromised 3 --designs two-layer,flchain",
         "^Two-layer and FLchain stopped.*none is ranked")]
     [InlineData("compare --designs crowdsensing,flchain", "^An episode of FLchain .* do not train")]
-    [InlineData("compare --designs central,flchain-edge --compromised 1", "^Central server was captured.*An episode")]
+    [InlineData("compare --designs central,flchain-edge --compromised 1", "^The central .* captured.*An episode")]
     [InlineData(
         "sweep --devices 12 --scheme blade-fl --axis blade-fl.block-time=1s,60s", "1 s,.* stopped.* 1 s stopped")]
     [InlineData("run --parameters 1663370", "dense model of 6.65 MB, trained in up to 12 s")]

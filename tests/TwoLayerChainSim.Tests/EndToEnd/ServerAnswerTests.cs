@@ -21,14 +21,14 @@ public class ServerAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData("1", "Central server stopped: the server's site is down.", "at 1 site in episodes 2 to 3")]
+    [InlineData("1", "The central server stopped: the server's site is down.", "at 1 site in episodes 2 to 3")]
     [InlineData("50%", "FLchain stopped: 2 of the global chain's 4 sites are down", "at 2 sites in episodes 2 to 3")]
     public void Crashed_sites_stop_a_server_before_they_stop_a_chain(string crashed, string stop, string fault)
     {
         var answer = Ask($"compare --sites 4 --devices 8 {Timed} --designs flchain,central --crashed {crashed}").Text;
 
         Assert.Contains(stop, answer);
-        Assert.Contains($"Faults: mec-down {fault}.", answer);
+        Assert.Contains($"Faults: outage {fault}.", answer);
         Assert.Equal(crashed != "1", answer.Contains("FLchain stopped", StringComparison.Ordinal));
     }
 
@@ -100,7 +100,7 @@ public class ServerAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         var answer = Ask("plan --sites 4 --devices 4 --designs central --crashed 1 --deadline 30s").Text;
 
-        Assert.Matches("^Central server stopped: the server's site is down.*as planned stopped 0 %", answer);
+        Assert.Matches("^The central server stopped: the server's site is down.*as planned stopped 0 %", answer);
         Assert.DoesNotContain("can be met", answer);
     }
 

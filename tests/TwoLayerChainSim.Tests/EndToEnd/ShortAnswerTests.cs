@@ -7,11 +7,11 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 public class ShortAnswerTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
     [Theory]
-    [InlineData("^FLchain takes .* per episode", "compare")]
-    [InlineData("^a takes .*; none is faster by more than 1 %", "compare", "--variant", "a:", "--variant", "b:")]
+    [InlineData("the fastest blockchain: .* per episode", "compare")]
+    [InlineData("^a and b are equally fast to within 1 %", "compare", "--variant", "a:", "--variant", "b:")]
     [InlineData("^In two-layer, poisoning", "compare", "--incentive", "none,stackelberg")]
     [InlineData(@"^An episode of .* takes [\d.]+ s", "run")]
-    [InlineData(@"^Delay per episode is (best with \d+ devices: )?[\d.]+ s",
+    [InlineData(@"^With 12 devices instead of 8, an episode .* [\d.]+ s",
         "sweep", "--axis", "network.devices-per-mec=2,3")]
     [InlineData(@"holds up to \d+ %", "stress", "--set", "stress.trials=3", "--set", "stress.replications=1")]
     [InlineData(

@@ -67,7 +67,7 @@ public class WhyTests(TinyStudy study) : IClassFixture<TinyStudy>
         var shares = ResultFolderCheck.Rows(Path.Combine(folder, "figures", "fig5b-stages.csv"));
 
         Assert.Matches(
-            @"FLchain is slower than \w+ server[^<]* because of [^<]+ s median episode", page);
+            @"FLchain is slower than the \w+ server[^<]* because of [^<]+ s median episode", page);
         Assert.All(
             shares,
             scheme => Assert.Equal(1, scheme.Where(cell => cell.Key.EndsWith("_share", StringComparison.Ordinal))

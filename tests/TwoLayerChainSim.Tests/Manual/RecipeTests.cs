@@ -32,7 +32,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
     [InlineData("How many malicious phones", "fall to")]
     [InlineData("What does a blockchain cost", "a server with the same protections .* Central robust falls to")]
     [InlineData("How many of my sites", "With 4 validators, .* Tolerated .* 1 compromised site cannot break")]
-    [InlineData("What do several rounds", "Delay per episode is best with global chain exchange interval 5")]
+    [InlineData("What do several rounds", "exchange interval 5 instead of 1, an episode .* shortens")]
     [InlineData("How many shards do I need", "break one .* An episode of two-layer takes .* It would take")]
     [InlineData("How many transactions", "carries 2,000 transactions/s.* overload.*Fabric's peak")]
     [InlineData("How much disk", "of storage, .* of traffic and .* per 1,000 episodes.* idle servers.* episodes 2")]

@@ -282,7 +282,7 @@ internal sealed partial class MeasuredFile
         {
             throw Error(
                 line, "metric", DescribeCell(name), "a metric of metrics.csv, such as delay or client_wait",
-                Suggestion.FindClosest(name, MetricCatalog.RunMetrics.Select(metric => metric.Name)));
+                WordLookup.FindName(name, MetricCatalog.RunMetrics.Select(Term.FromMetric)));
         }
     }
 }

@@ -1,6 +1,5 @@
 using TwoLayerChainSim.Experiments.Commands.Compare.Answer;
 using TwoLayerChainSim.Experiments.Commands.Compare.Answer.Figures;
-using TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
 using TwoLayerChainSim.Experiments.Commands.Run.Answer;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;

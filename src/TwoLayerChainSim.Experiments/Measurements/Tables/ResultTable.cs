@@ -71,6 +71,13 @@ public sealed record ResultTable(
         return Encoding.UTF8.GetString(text.GetBuffer(), 0, (int)text.Length);
     }
 
+    /// <summary>Returns the table as table.csv has it.</summary>
+    internal ResultTable UseCsvWords()
+    {
+        var stored = CsvWords.ToLookup(word => word.Shown, word => word.Stored);
+        return MapTexts(text => stored[text].FirstOrDefault(text));
+    }
+
     /// <summary>Replaces the texts of the headings and cells.</summary>
     internal ResultTable MapTexts(Func<string, string> map)
     {

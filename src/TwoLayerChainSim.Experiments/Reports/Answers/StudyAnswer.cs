@@ -117,6 +117,13 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
     public StudyAnswer With(params IEnumerable<StudyFinding> findings) =>
         this with { Findings = [.. Findings, .. findings] };
 
+    /// <summary>Removes the findings that a crowded short answer omits first.</summary>
+    public StudyAnswer WithoutOptional() => this with
+    {
+        Findings = [.. Findings.Where(finding => !finding.IsOptional)],
+        Blocks = [.. Blocks.Select(block => block.WithoutOptional())],
+    };
+
     /// <summary>Moves the details of some kinds into a section, if there are any.</summary>
     public StudyAnswer MoveToSection(string question, string? figureId, params string[] ids)
     {
@@ -190,6 +197,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
             .. Findings.Any(one => one.Id == ValidatorText.Id) ? [] : ValidatorText.List(points),
             .. StudyFinding.From("attacks", Importance.Detail, AttackText.Describe(points)),
             .. StudyFinding.From("variant", Importance.Setup, SetupText.DescribeVariants(points)),
+            .. SetupText.ListOwnVoters(points),
         ],
     };
 

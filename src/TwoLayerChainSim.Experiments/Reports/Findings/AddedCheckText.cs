@@ -1,5 +1,3 @@
-using TwoLayerChainSim.Experiments.Measurements;
-
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>The words for the runs without the update check that a comparison adds.</summary>

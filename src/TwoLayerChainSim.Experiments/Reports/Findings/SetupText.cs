@@ -243,12 +243,10 @@ internal static class SetupText
         .DistinctBy(point => point.Label)
         .Select(point => DesignNames.Identify(point.Run.Scenario) switch
         {
-            var id when BuiltInVariants.RobustFormOfTuned.ContainsKey(id) =>
-                BuiltInVariants.DescribeTuned(HasThreeVoters(points, BuiltInVariants.TwoLayerTunedId)),
+            var id when BuiltInVariants.RobustFormOfTuned.ContainsKey(id) => BuiltInVariants.TunedText,
             var id when BuiltInVariants.IsRobust(id) && points.All(one => one.Settings.World.HasOwnAggregation) =>
                 DescribeLostProtections(point) ?? "Robust designs check updates and send them in 8 bits.",
-            var id when BuiltInVariants.IsRobust(id) => DescribeLostProtections(point)
-                ?? BuiltInVariants.DescribeRobust(HasThreeVoters(points, BuiltInVariants.TwoLayerRobustId)),
+            var id when BuiltInVariants.IsRobust(id) => DescribeLostProtections(point) ?? BuiltInVariants.RobustText,
             _ => string.Concat(point.Settings.Compare.Variants.Where(variant => variant.Name == point.Label)
                 .Select(BuiltInVariants.Describe)),
         })
@@ -271,9 +269,15 @@ internal static class SetupText
         return lost.Count == 0 ? null : $"{point.Label} runs without {Phrases.Join(lost)}.";
     }
 
-    private static bool HasThreeVoters(ImmutableArray<ObservedPoint> points, string design) => points
-        .Select(point => point.Run.Scenario)
-        .Any(scenario => DesignNames.Identify(scenario) == design && scenario[Flag.Voters.Key].Value.Text == "3");
+    /// <summary>Says if a built-in variant of two-layer ran with its own number of voters.</summary>
+    public static IEnumerable<StudyFinding> ListOwnVoters(ImmutableArray<ObservedPoint> points)
+    {
+        const string Text = "In two-layer, 3 devices per site vote.";
+        var hasThree = points.Select(point => point.Run.Scenario).Any(scenario =>
+            scenario[Flag.Voters.Key].Value.Text == "3"
+            && DesignNames.Identify(scenario) is BuiltInVariants.TwoLayerRobustId or BuiltInVariants.TwoLayerTunedId);
+        return hasThree ? [new("variant", Importance.Setup, Text) { IsOptional = true }] : [];
+    }
 
     /// <summary>Names the model for which the times are, and its training time on the slowest processor.</summary>
     private static string DescribeModel(ScenarioSettings settings)

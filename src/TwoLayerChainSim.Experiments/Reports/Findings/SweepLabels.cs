@@ -173,8 +173,8 @@ internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
         };
     }
 
-    private static bool IsProtocol(string axis) =>
-        SchemeCatalog.Entries.Any(scheme => scheme.Committees.Any(committee => committee.Consensus == axis));
+    private static bool IsProtocol(string axis) => axis == Flag.Consensus.Name
+        || SchemeCatalog.Entries.Any(scheme => scheme.Committees.Any(committee => committee.Consensus == axis));
 
     /// <remarks>Faults that differ only in their names get numbers, so that no two rows of a table merge.</remarks>
     private static Dictionary<string, string> NameFaults(IEnumerable<PlannedRun> runs) => (

@@ -91,7 +91,7 @@ internal sealed record Vocabulary(string Device, string Node)
         return Terms is null || isIdentifier ? text : Terms.Replace(text, Replace);
     }
 
-    /// <summary>Also writes the labels of designs as common nouns, such as "two-layer" within a sentence.</summary>
+    /// <summary>Also writes the labels of designs as common nouns: in lower case within a sentence.</summary>
     public string RewordSentences(string text)
     {
         text = Reword(text);

@@ -13,7 +13,7 @@ internal static class AnswerTableFiles
     private const string CsvName = $"{Name}.csv";
 
     public static Download[] ListFormats(ResultTable table) =>
-        [new("csv", "text/csv", UseCsvWords(table).ToCsv()), .. ListDocuments(table)];
+        [new("csv", "text/csv", table.UseCsvWords().ToCsv()), .. ListDocuments(table)];
 
     /// <summary>Writes the files, if the answer has a table. A user's own table.csv is kept.</summary>
     /// <returns>The entry of table.csv for the data dictionary; none if that file was not written.</returns>
@@ -29,7 +29,7 @@ internal static class AnswerTableFiles
             folder.Write($"{Name}.{document.Extension}", document.Content);
         }
 
-        table = UseCsvWords(table);
+        table = table.UseCsvWords();
         if (folder.HasForeignTable(CsvName, table.WriteCsv))
         {
             return [];
@@ -38,12 +38,6 @@ internal static class AnswerTableFiles
         // A table for people may repeat or omit the labels of its rows, so it has no primary key.
         Column[] columns = [.. table.Columns.Select((_, index) => DescribeColumn(table, index))];
         return [new TableDescription(folder.Write(CsvName, table.WriteCsv), table.Title, columns, PrimaryKey: null)];
-    }
-
-    private static ResultTable UseCsvWords(ResultTable table)
-    {
-        var stored = table.CsvWords.ToLookup(word => word.Shown, word => word.Stored);
-        return table.MapTexts(text => stored[text].FirstOrDefault(text));
     }
 
     private static Download[] ListDocuments(ResultTable table)

@@ -67,7 +67,8 @@ internal sealed record AmountRate(Metric Metric, string Per)
             select (Total: world.DeviceCount, Absent: Math.Max(0, world.DeviceCount - (world.Tasks * design.Mean))))
             .ToArray();
         var devices = Phrases.Count(designs.Select(design => design.Total), Device);
-        return $"on average, {Phrases.FormatRange(designs.Select(design => design.Absent))} of {devices} were absent";
+        var absent = Phrases.FormatRange(designs.Select(design => design.Absent));
+        return $"on average, {absent} of {devices} were absent (offline or not selected)";
     }
 
     private static bool HasWorked(DesignResult design) =>

@@ -7,8 +7,8 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The sentences on conditions: before, after, and the stage that moved most.</summary>
 internal static class ChangeText
 {
-    /// <summary>The factor by which a design must change more than the best one to be named too.</summary>
-    private const double NotableFactor = 1.25;
+    /// <summary>The ratio up to which two changes count as equal.</summary>
+    private const double EqualRatio = 1 + (Ranking.DefaultMargin / 100);
 
     /// <summary>Describes each condition at the last values of the others, the largest change first.</summary>
     /// <param name="onlyConfirmed">True to skip even the first condition if it has no confirmed effect.</param>
@@ -44,9 +44,9 @@ internal static class ChangeText
             return $"{(change.IsRise ? words.Rises : words.Falls)} from {start} to {end}";
         }
 
-        return change.Standing == Standing.Same || start == end
+        return change.Standing == Standing.Same || change.Size == 0
             ? $"stays at about {end}"
-            : $"{words.Is} {end} against {start}; {Phrases.DescribeDoubt(change.Difference.Count, "a change")}";
+            : $"{words.Is} {end} instead of {start}; {Phrases.DescribeDoubt(change.Difference.Count, "a change")}";
     }
 
     /// <summary>Returns a further sentence on the stages behind a change of the delay; otherwise empty.</summary>
@@ -68,7 +68,7 @@ internal static class ChangeText
         var seconds = stages.Sum(stage => stage.Seconds);
         var verb = (change.IsRise ? "add" : "save") + (stages.Length == 1 ? "s" : "");
         var subject = Phrases.Capitalise(NameStages(change));
-        return seconds <= change.Size || Format(seconds) == Format(change.Size)
+        return seconds <= EqualRatio * change.Size || Format(seconds) == Format(change.Size)
             ? $" {subject} {verb} {Format(seconds)} of that."
             : $" {subject} {verb} {Format(seconds)}, which others partly offset.";
     }
@@ -99,12 +99,15 @@ internal static class ChangeText
     private static string DescribeStep(GridAxis condition, MetricChange change) =>
         $"{condition.Describe(condition.GetValue(change.After))} instead of {condition.GetValue(change.Before)}";
 
-    /// <summary>Returns the largest change if it is confirmed, and notably above the first; otherwise null.</summary>
+    /// <summary>Returns the largest change if it is confirmed, and above the first; otherwise null.</summary>
     private static MetricChange? FindLargest(Trend[] trends)
     {
         var largest = trends.MaxBy(trend => trend.Change.Size)!.Change;
         largest = largest with { Comparisons = largest.Comparisons * Math.Max(1, trends.Length - 1) };
-        return largest.Size > NotableFactor * trends[0].Change.Size && largest.IsConfirmed ? largest : null;
+
+        // The opening of an answer says which designs failed.
+        var hasFailed = largest.After.Find(largest.Design, largest.Metric)!.Status.HasFailed();
+        return largest.Size > EqualRatio * trends[0].Change.Size && largest.IsConfirmed && !hasFailed ? largest : null;
     }
 
     private static string DescribeLargest(GridDecision decision, MetricChange? change, Trend first)
@@ -118,7 +121,7 @@ internal static class ChangeText
         var hasSameStep = change.Before == first.Change.Before && change.After == first.Change.After;
         var step = hasSameStep ? string.Empty : $" with {DescribeStep(first.Condition, change)}";
         var stages = change.Metric == Metrics.Delay ? $", mainly in {NameStages(change)}" : string.Empty;
-        return $" {decision.Name(change.After, change.Design)} changes most: from {words.Format(change.Start)} to "
-            + $"{words.Format(change.End)}{step}{stages}.";
+        return $" The largest mean change is in {decision.Name(change.After, change.Design)}: from "
+            + $"{words.Format(change.Start)} to {words.Format(change.End)}{step}{stages}.";
     }
 }

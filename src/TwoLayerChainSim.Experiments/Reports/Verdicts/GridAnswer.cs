@@ -10,18 +10,25 @@ internal static class GridAnswer
     /// <summary>The number of characters, about seven lines, that may follow a verdict. The rest are details.</summary>
     private const int MaxExplanationLength = 520;
 
+    /// <summary>The same above a table with more than <see cref="MaxShortRows"/>.</summary>
+    private const int ShortExplanationLength = 360;
+
+    private const int MaxShortRows = 6;
+
     /// <summary>Describes one metric; nothing if no point measured it.</summary>
-    /// <param name="isFirst">False to shorten the sentences on a list, because another metric precedes them.</param>
+    /// <param name="isFirst">False if another metric precedes it. A list then gets only confirmed findings.</param>
     public static IEnumerable<string> Describe(GridDecision decision, bool isFirst, string opening = "")
     {
-        var hasContest = decision.Points.Any(point => point.Outcome < RankOutcome.Unopposed);
-        string[] changes = [.. ChangeText.DescribeConditions(decision, onlyConfirmed: hasContest && !isFirst)];
-        if (!hasContest && changes.Length > 0)
+        string[] changes = [.. ChangeText.DescribeConditions(decision, onlyConfirmed: !isFirst)];
+        var isBrief = !isFirst && decision.Points.Length > 1;
+        var contests = decision.Points.Where(point => point.Outcome < RankOutcome.Unopposed);
+        var saysNothing = isBrief && contests.All(point => point.Outcome == RankOutcome.Unconfirmed);
+        if (saysNothing || (!contests.Any() && changes.Length > 0))
         {
             return changes;
         }
 
-        var verdict = new GridVerdict(decision) { IsBrief = !isFirst && decision.Points.Length > 1, Opening = opening };
+        var verdict = new GridVerdict(decision) { IsBrief = isBrief, Opening = opening };
         return changes.Prepend(verdict.Describe()).Where(text => text.Length > 0);
     }
 
@@ -82,19 +89,20 @@ internal static class GridAnswer
     }
 
     /// <summary>Opens an answer with the first text. A later one that does not fit becomes a detail.</summary>
-    public static StudyAnswer Compose(params IEnumerable<string> texts)
+    public static StudyAnswer Compose(ResultTable? table, IEnumerable<string> texts)
     {
+        var limit = table?.Rows.Length > MaxShortRows ? ShortExplanationLength : MaxExplanationLength;
         string[] all = [.. texts.Where(text => text.Length > 0).Distinct()];
         List<string> explanation = [];
         foreach (var text in all.Skip(1))
         {
-            if (explanation.Sum(kept => kept.Length) + text.Length <= MaxExplanationLength)
+            if (explanation.Count == 0 || explanation.Sum(kept => kept.Length) + text.Length <= limit)
             {
                 explanation.Add(text);
             }
         }
 
-        return new StudyAnswer(all.FirstOrDefault(string.Empty)) { Explanation = explanation }
+        return new StudyAnswer(all.FirstOrDefault(string.Empty), table) { Explanation = explanation }
             .With(StudyFinding.From("answer", Importance.Detail, all.Skip(1).Except(explanation)));
     }
 }

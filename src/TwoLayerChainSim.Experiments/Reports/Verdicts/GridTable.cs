@@ -48,8 +48,11 @@ internal sealed class GridTable(GridAxis[] rowAxes, GridAxis? columnAxis, bool n
             select new ValueCell(IdentifyRow(heading, run), column, text) { IsOptional = true });
     }
 
-    public ResultTable Build(string name, string title) => ValueTable.Build(
-        name, title, Prefix(ValueTable.Result, rowAxes.Select(axis => Phrases.Capitalise(axis.Name))), _cells);
+    public ResultTable Build(string name, string title, params IEnumerable<(string Shown, string Stored)> csvWords)
+    {
+        var headings = Prefix(ValueTable.Result, rowAxes.Select(axis => Phrases.Capitalise(axis.Name)));
+        return ValueTable.Build(name, title, headings, _cells, csvWords);
+    }
 
     public static ReadableUnit ChooseUnit(Metric metric, ResultGrid grid) => ReadableUnit.Choose(
         metric.Unit, grid.Points.SelectMany(point => point.Measure(metric)).Max(design => (double?)design.Mean) ?? 0);

@@ -44,7 +44,7 @@ internal sealed class GridVerdict(GridDecision decision)
             return Opening + DescribeWithoutContest();
         }
 
-        List<string> sentences = [.. hasWinner[true].TakeLast(MaxListed).Select(DescribeWinner)];
+        List<string> sentences = [.. DescribeWinners([.. hasWinner[true].TakeLast(MaxListed)])];
         if (hasWinner[true].Count() > MaxListed)
         {
             sentences.Add("Others win elsewhere.");
@@ -103,14 +103,23 @@ internal sealed class GridVerdict(GridDecision decision)
         return sentence;
     }
 
-    private string DescribeWinner(RankedPoint[] range)
+    private IEnumerable<string> DescribeWinners(RankedPoint[][] ranges)
     {
-        var (point, _, _, leaders, _) = range[^1];
-        var winner = leaders.Length > 1
-            ? _grid.NameDesign(point.GetRun(leaders[0].Id))
-            : decision.Name(point, leaders[0].Id);
-        return AddNumbers($"{winner} {_words.Verb} {Best}{LimitToWorking(range)}{Locate(range)}", range, FormatRange);
+        string Claim(RankedPoint[] range) =>
+            $"{NameWinner(range[^1])} {_words.Verb} {Best}{LimitToWorking(range)}{Locate(range)}";
+
+        if (!IsBrief || ranges.Length < 2)
+        {
+            return ranges.Select(range => AddNumbers(Claim(range), range, FormatRange));
+        }
+
+        var others = ranges.Skip(1).Select(range => $", and {NameWinner(range[^1])}{Locate(range)}");
+        return [$"{Claim(ranges[0])}{string.Concat(others)}."];
     }
+
+    private string NameWinner(RankedPoint ranked) => ranked.Leaders.Length > 1
+        ? _grid.NameDesign(ranked.Point.GetRun(ranked.Leaders[0].Id))
+        : decision.Name(ranked.Point, ranked.Leaders[0].Id);
 
     private string DescribeUndecided(RankedPoint[][] ranges, bool isFirst)
     {
@@ -123,6 +132,7 @@ internal sealed class GridVerdict(GridDecision decision)
 
         var claim = last.Outcome switch
         {
+            RankOutcome.Unconfirmed when !isFirst => "The runs confirm no winner",
             _ when ranges.Length > 1 => Begin($"no {Rival} {_words.Verb} clearly {_words.Best}", isFirst),
             RankOutcome.TooClose => $"{NameLeaders(points, isFirst)} are too close to rank",
             _ => Begin(Phrases.DescribeDoubt(last.Ranking.Replications, Best), isFirst),
@@ -165,8 +175,13 @@ internal sealed class GridVerdict(GridDecision decision)
         return Phrases.JoinFirst(leaders.Select(rival => decision.Name(point, rival.Id)));
     }
 
-    private static string LimitToWorking(RankedPoint[] range) =>
-        range.All(ranked => ranked.Ranking.Contenders.Length < ranked.Ranking.Designs.Length) ? " of the rest" : "";
+    private static string LimitToWorking(RankedPoint[] range)
+    {
+        static bool OmitsRivals(Ranking ranking) =>
+            ranking.Contenders.Length > 1 && ranking.Contenders.Length < ranking.Designs.Length;
+
+        return range.All(ranked => OmitsRivals(ranked.Ranking)) ? " of the rest" : string.Empty;
+    }
 
     private string FormatRange(RankedPoint ranked)
     {

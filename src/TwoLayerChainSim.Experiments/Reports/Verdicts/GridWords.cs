@@ -48,7 +48,7 @@ internal static class GridWords
 
     /// <summary>Puts a result of <see cref="Locate"/> before some sentences.</summary>
     public static string Place(string text, string place) =>
-        place.Length == 0 ? text : $"{Phrases.Capitalise(place.TrimStart())}: {text}";
+        place.Length == 0 || text.Length == 0 ? text : $"{Phrases.Capitalise(place.TrimStart())}: {text}";
 
     /// <summary>Names the combinations of conditions without a result; empty if all have one.</summary>
     public static string DescribeHoles(this ResultGrid grid)
@@ -73,7 +73,7 @@ internal static class GridWords
         var span = Array.IndexOf(all, values[^1]) - Array.IndexOf(all, values[0]) + 1;
         if (axis.Locate is null || span > values.Length || values.Length == 1)
         {
-            return Phrases.JoinFirst(values);
+            return values.Length > 3 ? Phrases.JoinFirst(values) : Phrases.Join(values, "or");
         }
 
         // The value of a point may be a range itself.

@@ -25,7 +25,8 @@ internal sealed record MetricWords(
     {
         if (metric == Metrics.Delay)
         {
-            return new(metric, "is", "the fastest", "the fastest blockchain", "are equally fast", "an episode")
+            var tie = $"are equally fast to within {Ranking.DefaultMargin} %";
+            return new(metric, "is", "the fastest", "the fastest blockchain", tie, "an episode")
             {
                 Is = "takes",
                 Rises = "lengthens",
@@ -36,6 +37,11 @@ internal sealed record MetricWords(
 
         var isScore = LearningScore.IsScore(metric);
         var name = isScore ? PlainNames.NameMetric(metric) : PlainNames.NameSummary(metric);
+        if (metric.Unit == "1" && PlainNames.IsPerEpisode(metric) && metric.Name != "gas")
+        {
+            name = $"number of {name}";
+        }
+
         var best = $"the {(MetricRanking.GetScale(metric).IsLessBetter ? "lowest" : "highest")} {name}";
         var equal = $"{(isScore ? "reach" : "have")} the same {name}";
         return new(metric, "has", best, $"{best} among blockchains", equal, $"the {name}");

@@ -46,8 +46,12 @@ internal static class PublicNetworkText
 
         if (HasOtherOutcome(ranking, baseline))
         {
-            var isReversal = ranking.Winner is not null && ranking.Winner != baseline.Designs[0].Id;
-            return (isReversal ? Effect.Reversal : Effect.OtherOutcome, Compose("the answer changes"));
+            if (ranking.Winner == baseline.Designs[0].Id)
+            {
+                return (Effect.OtherOutcome, Compose("there is a clear winner"));
+            }
+
+            return (ranking.Winner is null ? Effect.OtherOutcome : Effect.Reversal, Compose("the answer changes"));
         }
 
         return shown.Any(design => PublicNetwork.IsNotable(design.Mean / baseline.Find(design.Id).Mean))

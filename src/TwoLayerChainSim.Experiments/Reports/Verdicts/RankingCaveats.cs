@@ -12,13 +12,13 @@ internal static class RankingCaveats
     /// <summary>The share of a rival's updates below which a design does less work.</summary>
     public const double MinUpdateShare = 0.75;
 
-    /// <summary>Lists each kind of caveat once, for the last point that has it.</summary>
+    /// <summary>Lists the caveats of all points, the last point first.</summary>
     public static IEnumerable<StudyFinding> List(GridDecision delays)
     {
         IEnumerable<StudyFinding> Find(CaveatKind kind, Func<RankedPoint, Func<string, string>, string> describe)
         {
             var texts = delays.Points.GroupBy(ranked => describe(ranked, id => delays.Name(ranked.Point, id)))
-                .Where(same => same.Key.Length > 0).TakeLast(1);
+                .Where(same => same.Key.Length > 0).Reverse();
             return Caveat.From(kind, texts.Select(same => same.Count() == delays.Points.Length
                 ? same.Key
                 : GridWords.Place(same.Key, delays.Grid.Locate(same.Select(ranked => ranked.Point)))));
@@ -26,7 +26,7 @@ internal static class RankingCaveats
 
         return
         [
-            .. Find(CaveatKind.LessWork, DescribeLessWork),
+            .. Find(CaveatKind.LessWork, DescribeLessWork).Take(1), // Its numbers differ at each point.
             .. Find(CaveatKind.UnequalTrust, DescribeUnequalTrust),
             .. Find(CaveatKind.UnequalChecks, (ranked, name) => DescribeUnequalServer(name, ranked.Point)),
             .. Find(CaveatKind.AssumedPort, (ranked, name) => DescribePort(ranked.Point, ranked.Ranking, name)),

@@ -113,6 +113,12 @@ internal sealed class GridDecision
     private RankedPoint Judge(PointResult point, Ranking ranking)
     {
         var contenders = ranking.Contenders;
+        var next = ranking.Designs.ElementAtOrDefault(1);
+        if (contenders.Length == 1 && LearningScore.IsScore(Metric) && next?.Status == DesignStatus.LearnedNothing)
+        {
+            return new(point, ranking, RankOutcome.Winner, contenders, next);
+        }
+
         if (contenders.Length < 2)
         {
             var outcome = contenders.Length == 0 ? RankOutcome.Failed : RankOutcome.Unopposed;

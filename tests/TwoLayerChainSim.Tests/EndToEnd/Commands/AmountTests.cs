@@ -27,19 +27,19 @@ public class AmountTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData("run --designs central --metric disk", "^Central server has no ledger. An episode")]
+    [InlineData("run --designs central --metric disk", "^The central server has no ledger. An episode")]
     [InlineData("run --metric ledger_bytes", "kB of ledger growth and .* MB of storage .* counts digests")]
     [InlineData("run --metric accuracy,forks",
         "^These runs did not measure accuracy. It needs .* Forks per episode: 0")]
     [InlineData("compare --designs central,two-layer,flchain --metric disk",
-        @"^Two-layer has the lowest storage .* GB per 1,000 episodes\), against .* FLchain. Central server has no")]
+        @"^Two-layer has the lowest storage .* MB, against .* FLchain. Per day .* The central server has no")]
     [InlineData("compare --designs central,flchain --metric ledger_bytes",
-        "^Ledger growth per episode: .* with FLchain. Storage per episode: .* counts digests")]
-    [InlineData("compare --metric disk,traffic,energy", "omits idle servers.* fastest")]
-    [InlineData("sweep --axis scheme=central,two-layer,flchain --metric disk",
-        "^Storage per episode is best with Two-layer.* Per 1,000 episodes, storage is [1-9][^ ]* GB to")]
+        "^The ledger growth per episode of FLchain .* The storage per episode .* counts digests")]
+    [InlineData("compare --metric disk,traffic,energy", "Per day .* Per participating .* omits idle servers")]
+    [InlineData("sweep --axis scheme=central,two-layer,flchain --metric disk --verbose",
+        "Two-layer has the lowest storage.* Per 1,000 episodes, storage is [1-9][^ ]* GB to")]
     [InlineData("sweep --axis scheme=central,two-layer,flchain --metric ledger_bytes",
-        "^Ledger growth per episode is best with (Two-layer|FLchain).* and storage is .* counts digests")]
+        "^(Two-layer|FLchain) has the lowest ledger growth.* and storage is .* counts digests")]
     public void An_answer_says_what_an_amount_covers(string command, string pattern) =>
         Assert.Matches(pattern, Ask(command).Text);
 

@@ -47,7 +47,7 @@ public class RejectionCaveatTests(TinyStudy study) : IClassFixture<TinyStudy>
 
     [Fact]
     public void A_sweep_names_the_value_at_which_the_check_fails() => Assert.Matches(
-        $@"{Cause} Two-layer \(with [^)]* 0.1\)", Execute($"sweep {Sized} --axis aggregation.norm-bound=0.1,2"));
+        $@"{Cause} two-layer \(with [^)]* 0.1\)", Execute($"sweep {Sized} --axis aggregation.norm-bound=0.1,2"));
 
     [Fact]
     public void Designs_with_the_added_check_learn_under_DP_SGD()

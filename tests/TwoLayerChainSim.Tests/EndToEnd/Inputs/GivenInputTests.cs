@@ -40,7 +40,7 @@ public class GivenInputTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         var text = Ask($"run {Timed} --designs flchain --set movement.churn=0 {outage}").Text;
 
-        Assert.Matches(@"No episode stalls under the faults\..* 1 none .* 2 to 3 mec-down .* 4 none ", text);
+        Assert.Matches(@"No episode stalls under the faults\..* 1 none .* 2 to 3 outage .* 4 none ", text);
         Assert.DoesNotContain("never acted", text);
     }
 
@@ -120,7 +120,7 @@ public class GivenInputTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData("compare --designs central,flchain", "same accuracy.*Time to an accuracy of 0.5 \\(median\\): Central")]
+    [InlineData("compare --designs central,flchain", "^Time to an accuracy of 0.5 .* the central .*same accuracy")]
     [InlineData("run --designs central", "Time to an accuracy of 0.5 \\(median\\): the central server [0-9.]+ s")]
     [InlineData("run --set learning.local-epochs=1 --non-iid --attackers 100%", "0.5 in most runs; at best, 0 of 2 do")]
     [InlineData("run --tasks 2", "Time to an accuracy of 0.5 \\(median of the slowest task\\): two-layer")]

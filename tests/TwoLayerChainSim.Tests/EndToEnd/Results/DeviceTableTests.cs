@@ -39,7 +39,8 @@ public class DeviceTableTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     [Fact]
     public void Attacking_pays_where_nobody_checks_a_device_that_skips_its_training() => Assert.Contains(
-        "Attacking paid", Execute($"run {Attacked} --scheme flchain --set attacks.skip-training=true").Result.Out);
+        "Attackers earned more",
+        Execute($"run {Attacked} --scheme flchain --set attacks.skip-training=true").Result.Out);
 
     [Fact]
     public void A_sweep_writes_the_file_on_request_also_from_parts()

@@ -35,7 +35,7 @@ public class FailureCauseTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("run --sites 7 --crashed 2", "The global chain held: 2 of its 7 sites are down, and it tolerates 2.")]
     [InlineData("run --compromised 2", "Two-layer stopped: 2 of the global chain's 4 sites are compromised, and it")]
     [InlineData("run --compromised 3", "Two-layer was captured: 3 of the global chain's 4 sites are compromised")]
-    [InlineData("run --compromised 1 --designs central", "Central server was captured: the server's site is")]
+    [InlineData("run --compromised 1 --designs central", "The central server was captured: the server's site is")]
     [InlineData(
         "run --sites 8 --shards 2 --crashed 2",
         "Two-layer stopped in 1 of 2 shards (shard 0): 2 of a shard's 4 sites are down")]
@@ -51,7 +51,7 @@ public class FailureCauseTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         var answer = Ask($"run --crashed 2 {Timed}");
 
-        Assert.Contains("2 to 3 mec-down stopped", answer);
+        Assert.Contains("2 to 3 outage stopped", answer);
         Assert.Contains("needs 7 sites", answer);
         Assert.DoesNotMatch("An episode|can have|held", answer);
     }

@@ -39,7 +39,7 @@ public class PartialStopTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var rows = reply.ReadRows("metrics.csv")
             .Where(row => row["study"] == "accuracy").ToLookup(row => row["scheme"]);
 
-        Assert.Contains($"{FormatMean(rows["two-layer"], "delay", firstEpisode: 2)} s (Two-layer)", reply.Text);
+        Assert.Contains($"{FormatMean(rows["two-layer"], "delay", firstEpisode: 2)} s (two-layer)", reply.Text);
         Assert.Contains($"{FormatMean(rows["flchain"], "delay", firstEpisode: 2)} s (FLchain)", reply.Text);
         Assert.All(reply.ReadRows("table.csv"), row => Assert.Contains("stopped", row.Values));
     }

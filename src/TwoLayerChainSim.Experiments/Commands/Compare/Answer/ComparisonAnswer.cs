@@ -28,14 +28,14 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
         var grid = _grids.Main;
         var delays = _grids.HasLists ? new GridDecision(grid, Metrics.Delay) : _grids.Delays!;
         var chosen = AskedMetrics.ListOpening(results.Plan.Scenario, results.Studies[0].Table);
-        var answer = GridAnswer.Compose([.. DescribeChosen(chosen), .. DescribeDesigns(delays, chosen.Length == 0)]);
         var tables = new ComparisonTable(results, own, chosen);
         var table = _grids.HasLists ? tables.BuildForLists() : tables.Build();
+        var answer = GridAnswer.Compose(
+            table, [.. DescribeChosen(chosen), .. DescribeDesigns(delays, isFirst: chosen.Length == 0)]);
         StudyFinding[] consensus = _grids.HasLists ? [ComparisonTable.ConsensusMeaning with { Column = null }] : [];
         StudyFinding[] ledger = chosen.Contains(Metrics.LedgerBytes) ? [] : [ComparisonTable.LedgerMeaning];
         return answer with
         {
-            Table = table with { CsvWords = [AddedCheckText.GetCsvWord(results.Score.Heading)] },
             FigureId = figureId,
             Explanation = [.. answer.Explanation, .. tolerance],
             Points = results.IsTrainedApart ? results.Observe(own.Point.Designs, results.Legend) : [],
@@ -96,23 +96,24 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
     private IEnumerable<string> DescribeDesigns(GridDecision delays, bool isFirst)
     {
         var baselines = BaselineAnswer.Create(results);
-        var (alone, costs) = (baselines?.Describe() ?? string.Empty, baselines?.DescribeCosts() ?? string.Empty);
+        var alone = baselines?.Describe() ?? string.Empty;
+        var costs = GridWords.Place(baselines?.DescribeCosts() ?? string.Empty, _grids.LocateOwn());
         var trained = results.IsTrainedApart ? _grids.Create([]) : _grids.Main;
         var scores = new GridDecision(trained, results.Score.Metric);
         var repeated = _grids.ListPoints(StudyKind.WithoutAddedCheck);
         var check = GridAnswer.DescribeAddedCheck(trained, repeated, results.Score);
         if (scores.Points.Length > 1)
         {
-            return
-            [
-                alone, .. DescribeScores(scores), DescribeLoneCheck(scores.Points[^1].Point), check,
-                .. DescribeDelays(delays, isFirst: false), costs,
-            ];
+            // The cause of a lead stays beside it, also in an excerpt of the answer.
+            string[] learning = [.. DescribeScores(scores).DefaultIfEmpty(string.Empty)];
+            learning[0] = $"{learning[0]} {DescribeLoneCheck(scores.Points[^1].Point)}".Trim();
+            return [alone, .. learning, check, .. DescribeDelays(delays, isFirst: false), costs];
         }
 
         // If the working designs learn alike, the comparison with the baselines says all about accuracy.
         var isCovered = baselines is not null && scores.Points.All(point => point.RunnerUp is null);
-        string[] sentences = [.. DescribeDelays(delays, isFirst), costs, .. isCovered ? [] : DescribeScores(scores)];
+        var times = DescribeDelays(delays, isFirst && baselines is null);
+        string[] sentences = [.. times, costs, .. isCovered ? [] : DescribeScores(scores)];
         if (_grids.HasLists || !isFirst)
         {
             return [alone, .. sentences, check];

@@ -58,6 +58,9 @@ internal sealed class ComparisonGrids
             Blockchains = _results.Blockchains,
         };
 
+    /// <summary>Names the own deployment among the listed ones; empty without lists.</summary>
+    public string LocateOwn() => HasLists ? Main.Locate(Delays!.Points[^1].Point) : string.Empty;
+
     /// <summary>Lists the points of all studies of a kind, the fewest attackers first.</summary>
     public PointResult[] ListPoints(params StudyKind[] kinds) =>
         [.. _results.List(kinds).SelectMany(study => study.Points).OrderBy(point => GetShare(point.Designs[0]))];

@@ -127,9 +127,8 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
             return opening with { Explanation = [.. opening.Explanation, .. times] };
         }
 
-        // The times are those of the own deployment, which a list must name.
-        var place = results.Grids.HasLists ? results.Grids.Main.Locate(results.Trained!) : string.Empty;
-        var led = GridAnswer.Compose([GridWords.Place(text, place), opening.Verdict, .. opening.Explanation]);
+        var led = GridAnswer.Compose(
+            opening.Table, [GridWords.Place(text, results.Grids.LocateOwn()), opening.Verdict, .. opening.Explanation]);
         return opening.With(led.Findings) with { Verdict = led.Verdict, Explanation = led.Explanation };
     }
 

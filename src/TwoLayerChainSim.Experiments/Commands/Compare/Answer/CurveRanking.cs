@@ -1,4 +1,3 @@
-using TwoLayerChainSim.Experiments.Commands.Compare.Answer.Tables;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;

@@ -24,7 +24,8 @@ internal sealed class DeploymentAnswer(
             (var text, CoversAll: true) => (text, "", ranking),
             var (text, _) => (text, ranking, ""),
         };
-        string[] explanation = [further, .. designs.Explanation, .. tasks.Explanation, .. Devices.Explanation];
+        var dip = LateAttackText.Describe(points, results, table.Score);
+        string[] explanation = [further, dip, .. designs.Explanation, .. tasks.Explanation, .. Devices.Explanation];
         var answer = new StudyAnswer(verdict, tasks.Table ?? designs.Table)
         {
             Explanation = [.. explanation.Where(sentence => sentence.Length > 0)],

@@ -70,12 +70,11 @@ internal sealed class IncentiveAnswer(IncentiveDecision decision, Legend legend)
             sentences.Add($"The {decision.Score.Name} {ChangeText.DescribeValues(score)}.");
         }
 
-        if (baseline != deadline)
-        {
-            sentences.Add("With a plain deadline, which pays nothing, an episode "
-                + $"{ChangeText.DescribeValues(Compare(deadline, Metrics.Delay))}.");
-        }
-
+        sentences.AddRange(
+            from option in decision.Options.Eligible.Except([paid, baseline])
+            where option.Design == paid.Design
+            select $"With {NameInSentence(option)}{(option == deadline ? ", which pays nothing" : "")}, an episode "
+                + $"{ChangeText.DescribeValues(Compare(option, Metrics.Delay))}.");
         var rows = decision.Options.All.Where(option => option.Design == paid.Design);
         return new(verdict, BuildTable($"Mean episode of {design}", rows, Name)) { Explanation = sentences };
     }

@@ -1,5 +1,4 @@
 using TwoLayerChainSim.Experiments.Commands.Compare.Answer.Figures;
-using TwoLayerChainSim.Experiments.Commands.Compare.Answer.Tables;
 using TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
 using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
 using TwoLayerChainSim.Experiments.Measurements;

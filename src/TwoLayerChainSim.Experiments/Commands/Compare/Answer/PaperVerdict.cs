@@ -71,9 +71,8 @@ internal sealed class PaperVerdict(PaperDecision paper, ComparisonResult results
             var (name, duel) = same.First();
             var first = $"{name} ({FormatTime(duel.Rival)} s against {FormatTime(duel.Own)} s)";
             var conditions = same.Skip(1).Select(limit => limit.Name).Prepend(first);
-            var any = same.Count() > 1 ? "any of these: " : "";
-            text += $" At {same.Key.DevicesPerSite} devices per site, {same.Key.Rival} is faster with "
-                + $"{any}{string.Join("; ", conditions)}.";
+            text += $" At {same.Key.DevicesPerSite} per site, {same.Key.Rival} is faster with "
+                + $"{Phrases.Join(conditions, "or")}.";
         }
 
         return text;

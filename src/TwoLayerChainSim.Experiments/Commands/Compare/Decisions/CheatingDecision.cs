@@ -110,7 +110,7 @@ internal static class CheatingDecision
         from result in studies
         from point in result.Points
         where point.Settings.Incentive == main.Settings.Incentive
-        let takings = Takings.Measure(point, design + result.Study.Grid.ControlSuffix)
+        let takings = Takings.Measure(point, design)
         where takings is not null
         select takings;
 }

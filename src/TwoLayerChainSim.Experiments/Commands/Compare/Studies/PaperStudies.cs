@@ -1,5 +1,4 @@
 using TwoLayerChainSim.Experiments.Commands.Compare.Answer.Figures;
-using TwoLayerChainSim.Experiments.Commands.Sweep;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;

@@ -1,4 +1,3 @@
-using TwoLayerChainSim.Experiments.Commands.Plan.Search;
 using TwoLayerChainSim.Model;
 
 namespace TwoLayerChainSim.Experiments.Commands.Plan.Advice;

@@ -54,7 +54,7 @@ internal sealed class BudgetAnswer(SweptGrid swept, ResultGrid grid, Metric scor
         {
             Verdict = Describe(paying[0]),
             Explanation = [.. paying.Take(MaxDescribed).Skip(1).Select(Describe)],
-            Table = BuildTable() with { CsvWords = [.. swept.Labels.ListCsvWords()] },
+            Table = BuildTable(),
             FigureId = Name,
         };
         return sweep with { Answer = answer, Figures = [Draw(), .. sweep.Figures] };
@@ -98,7 +98,7 @@ internal sealed class BudgetAnswer(SweptGrid swept, ResultGrid grid, Metric scor
         string[] headings = [.. _otherAxes.Select(swept.Labels.Name).Select(Phrases.Capitalise), "Budget"];
         var counts = swept.Points.Select(point => grid.Collect(point, Hired)?.Values.Count).OfType<int>();
         var title = $"Per episode: means of {Phrases.Count(counts, "replication")}";
-        return ValueTable.Build(Name, title, headings, [.. cells]);
+        return ValueTable.Build(Name, title, headings, [.. cells], swept.Labels.ListCsvWords());
     }
 
     private Figure Draw()

@@ -63,16 +63,23 @@ internal sealed class SweepReport(SweptGrid swept, ResultGrid grid, MetricTable 
 
         Metric[] metrics = [.. decisions.Select(decision => decision.Metric)];
         var amounts = Asked.Length > 0 ? AskedMetrics.AddStorage(metrics) : [];
-        var answer = GridAnswer.Compose(
+        string[] rates = [.. GridAnswer.DescribeRates(grid, amounts)];
+
+        // The winners in all further metrics precede their changes.
+        var further = decisions.Skip(1).SelectMany(decision => GridAnswer.Describe(decision, isFirst: false).Index())
+            .OrderBy(sentence => sentence.Index).Select(sentence => sentence.Item);
+        string[] sentences =
         [
             .. GridAnswer.Describe(decisions[0], isFirst: true),
             grid.Conditions.Length == 0 ? new GridVerdict(decisions[0]).DescribeCause() : string.Empty,
             GridAnswer.DescribeAddedCheck(grid, Unchecked.Points, table.Score),
-            .. GridAnswer.DescribeRates(grid, amounts),
-            .. decisions.Skip(1).SelectMany(decision => GridAnswer.Describe(decision, isFirst: false)),
-        ]);
+            .. AmountText.IsAmount(metrics[0]) ? rates : [],
+            .. further,
+            .. rates,
+        ];
+        var answer = GridAnswer.Compose(BuildTable(metrics), sentences);
         var scores = decisions.Where(decision => LearningScore.IsScore(decision.Metric)).Take(1);
-        return (answer with { FigureId = Swept.GetFigureId(metrics[0], swept.Keys[0]), Table = BuildTable(metrics) })
+        return (answer with { FigureId = Swept.GetFigureId(metrics[0], swept.Keys[0]) })
             .With(GridAnswer.ListAmounts(grid, amounts))
             .With(decisions.Where(decision => decision.Metric == Metrics.Delay).SelectMany(RankingCaveats.List))
             .With(scores.SelectMany(ListUnsettled));
@@ -138,10 +145,8 @@ internal sealed class SweepReport(SweptGrid swept, ResultGrid grid, MetricTable 
             }
         }
 
-        return cells.Build("sweep", DescribeNumbers(metrics)) with
-        {
-            CsvWords = [AddedCheckText.GetCsvWord(Swept.Title(score)), .. swept.Labels.ListCsvWords(column)],
-        };
+        var csvWords = swept.Labels.ListCsvWords(column).Append(AddedCheckText.GetCsvWord(Swept.Title(score)));
+        return cells.Build("sweep", DescribeNumbers(metrics), csvWords);
     }
 
     /// <remarks>The equal points of a design without validators share one row.</remarks>

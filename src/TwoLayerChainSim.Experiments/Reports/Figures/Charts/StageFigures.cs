@@ -1,4 +1,3 @@
-using TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model;

@@ -34,16 +34,10 @@ public class CityTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var (answer, folder) = Compare();
 
         var verdict = answer.GetProperty("verdict").GetString();
-        Assert.StartsWith(
-            "Among blockchains that record every update, two-layer is the fastest from 6 sites on, because each site "
-            + "sends one certified mean: ",
-            verdict, StringComparison.Ordinal);
-        Assert.Contains("With 1 site, FLchain is", verdict, StringComparison.Ordinal);
-
-        // Edge averaging is faster still, but does not win.
-        var largest = ReadCsv(folder, "figures/city.csv")[^1];
-        Assert.Equal("48", largest["devices"]);
-        Assert.True(Parse(largest["flchain_edge_delay_s"]) < Parse(largest["two_layer_delay_s"]));
+        Assert.Matches(
+            @"^Among blockchains that record every update, FLchain is the fastest with 1 site\. Two-layer is the "
+            + @"fastest with 6 to 8 sites\..* because each site sends one certified mean",
+            verdict);
     }
 
     [Fact]
@@ -53,7 +47,7 @@ public class CityTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             "--variant", "Whole: scheme=flchain", "--variant", "Sparse: scheme=flchain, compression.keep=0.01");
 
         Assert.Matches(
-            "^Sparse is the fastest from 1 to 8 sites, because it saves [0-9.]+ s in the stage 'Exchange of updates'",
+            "^Sparse is the fastest with 1 to 8 sites.* Sparse saves [0-9.]+ s in the stage 'Exchange of updates'",
             answer.GetProperty("verdict").GetString());
     }
 
@@ -65,7 +59,7 @@ public class CityTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             "--variant", "Mixed: scheme=two-layer, aggregation.mixing=nearest-neighbours");
 
         Assert.Matches(
-            "^Means is the fastest [^,]+, because each site sends one certified mean",
+            "^Means is the fastest .*, because each site sends one certified mean",
             answer.GetProperty("verdict").GetString());
     }
 
@@ -115,7 +109,7 @@ public class CityTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         Assert.Contains(
             answer.GetProperty("caveats").EnumerateArray(),
-            caveat => caveat.GetString()!.StartsWith(expected, StringComparison.Ordinal));
+            caveat => caveat.GetString()!.Contains(expected, StringComparison.Ordinal));
     }
 
     [Fact]

@@ -42,7 +42,7 @@ public class CompareOptionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var (text, folder) = Ask($"compare {Small} --designs blockfl --metric energy");
         var ofSites = GetMean(folder, "blockfl-pow", "energy_mec");
 
-        var shown = double.Parse(Regex.Match(text, "^Total energy per episode: ([0-9.]+) J").Groups[1].Value);
+        var shown = double.Parse(Regex.Match(text, "^The total energy .*? is ([0-9.]+) J").Groups[1].Value);
 
         Assert.Equal(1, shown / (GetMean(folder, "blockfl-pow", "energy") + ofSites), tolerance: 0.005);
         Assert.True(ofSites > shown / 10);
@@ -58,7 +58,7 @@ public class CompareOptionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData("sweep --axis network.cell-radius=100m,200m --metric energy", "^Energy per episode is")]
+    [InlineData("sweep --axis network.cell-radius=100m,200m --metric energy", "m, the energy per episode")]
     [InlineData("compare --designs two-layer,flchain", "Design Time[^─]* Traffic[^─]*─")]
     public void A_journal_without_the_newer_metrics_answers_with_those_that_it_has(string command, string pattern)
     {

@@ -88,7 +88,8 @@ public class FairTermsTests(TinyStudy study) : IClassFixture<TinyStudy>
         var text = Ask("compare --replications 6 --episodes 1 --set learning.mode=timing-only --sites 4 --devices 16 "
             + $"--designs central,{options}");
 
-        Assert.Matches($@"and the central server [\d.]+ s\. The blockchain adds [\d.]+ s, and sends \S+ .B {place} ", text);
+        Assert.Matches(
+            $@"and the central server [\d.]+ s\. The blockchain adds [\d.]+ s, and sends \S+ .B {place} ", text);
     }
 
     [Theory]

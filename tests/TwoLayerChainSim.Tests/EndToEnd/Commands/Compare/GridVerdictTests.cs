@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using TwoLayerChainSim.Engine;
+using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
@@ -15,7 +16,7 @@ public class GridVerdictTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     private static readonly string[] Marks =
     [
         "stopped", "With real TCP", "must trust", "can ruin the model", "Not like for like", "aggregates only",
-        "the (answer changes|times change)", "In public-5g",
+        "In public-5g",
     ];
 
     public static TheoryData<int> Seeds => RandomQuestionTests.ListSeeds(usual: 8);
@@ -95,7 +96,7 @@ public class GridVerdictTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var again = CommandReply.Ask("compare", scratch.NewFolder(), reply.GetPath("config.yaml"));
 
         Assert.All([reply, again], one => Assert.Contains($"the answer changes with {place}: FLchain", one.Text));
-        Assert.DoesNotContain("warning", reply.Result.Error + again.Result.Error);
+        Assert.DoesNotContain("what-if", reply.Result.Error + again.Result.Error);
         Assert.DoesNotContain("public", File.ReadAllText(reply.GetPath("table.csv")));
     }
 
@@ -111,8 +112,34 @@ public class GridVerdictTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             "compare --designs two-layer --incentive none,stackelberg --set learning.mode=timing-only --verbose").Text;
 
         Assert.Matches(@"Stackelberg against no incentive.* energy \S+ \(95 % CI −\S+ to \+", text);
-        Assert.Matches(@"two-layer lengthens .* energy is \S+ J against \S+ J; 4 replications are too", text);
+        Assert.Matches(@"two-layer lengthens .* energy is \S+ J instead of \S+ J; 4 replications", text);
     }
+
+    [Theory]
+    [InlineData("never dips", "label-flip --attackers 1")]
+    [InlineData("dips from {0} to .* and does not recover", "sign-flip --attackers 8")]
+    public void A_late_attack_gets_its_dip(string words, string attack)
+    {
+        var reply = Ask($"run --designs central --devices 12 --attack {attack} --set attacks.first-episode=6");
+
+        var before = reply.ReadRows("summary.csv").Single(row => row["metric"] == "accuracy" && row["episode"] == "5");
+        Assert.Matches(words.Replace("{0}", $"{double.Parse(before["mean"]):0.000}"), reply.Text);
+    }
+
+    [Fact]
+    public void The_search_for_a_fault_leads_to_its_change()
+    {
+        var axis = Regex.Match(InProcessCli.RunAsTyped(["list", "stragglers"]).Out, "sweep --axis .(.*]).").Groups[1];
+
+        var reply = Ask($"sweep {Timed} --axis {axis.Value.Replace(' ', '~')}");
+
+        Assert.Matches("^With slow devices .* lengthens", reply.Text);
+    }
+
+    [Fact]
+    public void Shorter_words_on_screen_add_no_intervals_to_the_cells_of_the_csv_file() => Assert.All(
+        Ask($"sweep --devices 8 --axis {SlowDevices} --metric delay,energy {Timed}").ReadRows("table.csv"),
+        row => Assert.Matches(@"^[\d.]+$", row["Delay (s)"]));
 
     [Fact]
     public void Faults_are_words_except_in_csv_files()
@@ -153,6 +180,6 @@ public class GridVerdictTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     private (string Verdict, string All) Read(string command)
     {
         var answer = JsonNode.Parse(Ask(command).Accepted.Out)!;
-        return ((string)answer["verdict"]!, string.Join(' ', answer["findings"]!.AsArray()));
+        return ((string)answer["verdict"]!, $"{answer["verdict"]} {answer["caveats"]}");
     }
 }

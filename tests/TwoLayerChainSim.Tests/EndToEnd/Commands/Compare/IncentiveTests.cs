@@ -29,7 +29,7 @@ public class IncentiveTests(TinyStudy study) : IClassFixture<TinyStudy>
         GoldenFile.AssertEqual("figures/pareto.tex", File.ReadAllText(Path.Combine(folder, "figures", "pareto.tex")));
         var report = File.ReadAllText(Path.Combine(folder, "report.html"));
         Assert.Contains("Stackelberg against no incentive in two-layer: delay", report, StringComparison.Ordinal);
-        Assert.Contains("A plain deadline is free and gives", report, StringComparison.Ordinal);
+        Assert.Contains("With a plain deadline, which pays nothing", report, StringComparison.Ordinal);
         var rows = ResultFolderCheck.Rows(Path.Combine(folder, "metrics.csv"));
         Assert.Contains(
             rows, row => row["incentive"] == "stackelberg" && row["metric"] == "payment" && row["value"] != "0");

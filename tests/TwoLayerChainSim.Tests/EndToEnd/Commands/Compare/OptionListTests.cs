@@ -61,7 +61,8 @@ public class OptionListTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Equal(["0 %", "10 %", "20 %", "30 %", "40 %", "50 %"], rows["Accuracy"].Select(row => row[1]));
         Assert.Equal(shares.Select(share => Format("flchain", share)), rows["Accuracy"].Select(row => row[3]));
         Assert.Equal(
-            shares[1..].Select(share => Format(Unchecked, share)), rows["Accuracy, unchecked"].Select(row => row[3]));
+            shares[1..].Select(share => Format(Unchecked, share)),
+            rows["Accuracy without update check"].Select(row => row[3]));
         Assert.Equal($"{own.Measure("accuracy", ("scheme", "flchain")):0.000}", Format(Unchecked, "0.4"));
         Assert.NotEqual(Format("flchain", "0.4"), Format(Unchecked, "0.4"));
         Assert.Equal(["flchain", Unchecked, "two-layer"], ListDesigns(reply));
@@ -73,7 +74,7 @@ public class OptionListTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         var reply = Ask($"sweep --designs two-layer,flchain --devices 12 --attackers 0,25% {Trained}");
 
-        Assert.StartsWith("Final accuracy", reply.Text);
+        Assert.Matches("^[^.]* the highest accuracy", reply.Text);
         Assert.Equal(["Accuracy", "25 %"], ReadTable(reply)[1][..2]);
     }
 
@@ -131,8 +132,7 @@ public class OptionListTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         var reply = Ask($"compare --variant A:~sites=4 --variant B:~sites=5 --devices 16,32 {Timed}");
 
-        Assert.StartsWith("With 16 to 20 devices", reply.Text);
-        Assert.Contains("with 32 to 35 devices", reply.Text);
+        Assert.Contains("With 32 to 35 devices instead of 16 to 20", reply.Text);
     }
 
     [Fact]

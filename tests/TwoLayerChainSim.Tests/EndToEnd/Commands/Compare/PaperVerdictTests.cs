@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 public class PaperVerdictTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 {
     [Theory]
-    [InlineData("--seed 1", "nowhere clearly the fastest .* Only two-layer checks", "not those of Fig. 5b")]
+    [InlineData("--seed 1", "confirm the fastest .* Only two-layer checks", "not those of Fig. 5b")]
     [InlineData("--set compare.defence=same", "! Times omit training", "two-layer checks")]
     [InlineData("--set two-layer.quality-check=none", "! Times omit training", "two-layer checks")]
     [InlineData("--set compare.answer=auto", "Times omit training", "Per episode with")]

@@ -18,7 +18,7 @@ public class VariantTests(TinyStudy study) : IClassFixture<TinyStudy>
         var again = study.Done("compare", Path.Combine(folder, "config.yaml"), "variants-again");
 
         Assert.Matches(
-            "Fastest [^:]*: Plain [0-9.]+ s, then Slow, 50 % &lt;b&gt; &amp; more", Text(folder, "report.html"));
+            "Delay [^:]*: Plain [0-9.]+ s, Slow, 50 % &lt;b&gt; &amp; more", Text(folder, "report.html"));
         Assert.Contains(@"Slow, 50 \% $<$b$>$ \& more", Text(folder, "figures/fig5a.tex"), StringComparison.Ordinal);
         Assert.Contains($"slow-50-b-more,\"{Slow}\"", Text(folder, "variants.csv"), StringComparison.Ordinal);
         Assert.Equal(Text(folder, "metrics.csv"), Text(again, "metrics.csv"));
@@ -49,7 +49,7 @@ public class VariantTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.Contains("\nPlain,", Text(folder, "figures/delay-by-scheme.csv"), StringComparison.Ordinal);
         Assert.Contains("y error plus expr", Text(folder, "figures/delay-by-scheme.tex"), StringComparison.Ordinal);
         Assert.Matches(
-            "Delay per episode is [0-9.]+ s with Plain[^<]* and [0-9.]+ s with Slow", Text(folder, "report.html"));
+            "Plain[^<]* [0-9.]+ s for Slow", Text(folder, "report.html"));
     }
 
     [Theory]

@@ -204,15 +204,13 @@ public class DeviceAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     public void A_suggested_key_is_that_of_the_chosen_incentive(string command, string key) =>
         Assert.Contains($"did you mean '{key}'", InProcessCli.RunAsTyped([.. command.Split(' '), "--dry-run"]).Error);
 
-    [Theory]
-    [InlineData("none,contract", false)]
-    [InlineData("none,stackelberg,contract", false)]
-    [InlineData("none,stackelberg,contract --set devices.energy-coefficient=1e-27", true)]
-    public void Only_an_incentive_that_beats_all_others_has_the_least_energy(string options, bool isNamed)
+    [Fact]
+    public void Each_incentive_gets_its_change_of_the_episode()
     {
-        var answer = Ask($"compare --devices 20 --designs two-layer {Timed} --incentive {options}").Text;
+        var text = Ask($"compare --devices 20 --designs two-layer {Timed} --incentive none,stackelberg,contract").Text;
 
-        Assert.Equal(isNamed, answer.Contains("least energy", StringComparison.Ordinal));
+        Assert.All(
+            ["Stackelberg", "Contract", "a plain deadline"], name => Assert.Matches($"With {name}[^.]* episode", text));
     }
 
     private static double Get(Row row, string column) => CsvNumbers.TryParse(row[column])!.Value;

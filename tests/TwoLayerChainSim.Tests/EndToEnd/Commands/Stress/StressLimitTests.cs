@@ -51,7 +51,7 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
 
     [Theory]
     [InlineData("local", "Sites alone")]
-    [InlineData("vanilla-ideal", "Ideal server")]
+    [InlineData("vanilla-ideal", "The ideal server")]
     public void A_design_that_ignores_attackers_is_not_chosen_and_has_no_limit(string id, string name)
     {
         var (text, folder) = Stress("--sites", "4", "--devices", "8", "--designs", $"flchain,{id}");
@@ -131,7 +131,7 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
             .. settings.SelectMany(setting => (string[])["--set", setting]),
         ]);
 
-        Assert.StartsWith("Ideal server ignores attackers", result.Out);
+        Assert.StartsWith("The ideal server ignores attackers", result.Out);
         Assert.DoesNotContain("\n!", result.Out);
         Assert.Single(result.Error.Split('\n'), line => line.Contains(" ignores ", StringComparison.Ordinal));
     }

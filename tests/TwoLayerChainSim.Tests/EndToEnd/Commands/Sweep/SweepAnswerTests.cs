@@ -32,14 +32,14 @@ public class SweepAnswerTests : ResultScratch
         Assert.Equal(isNamed, Sweep("--axis", axis).Contains("Design: two-layer.", StringComparison.Ordinal));
 
     [Fact]
-    public void Two_designs_are_compared_at_the_largest_total_of_devices_in_one_table()
+    public void Two_designs_are_compared_by_their_total_of_devices_in_one_table()
     {
         var text = Sweep("--axis", "network.devices-per-mec=8,4", "--axis", Designs);
 
         // A server gets 24 updates of 1 MB, 16 of them over the backbone, and the model goes to 2 nodes and 3 cells.
-        Assert.Matches(@"^With 24 devices, FLchain has .* MB more traffic \(.* against 45\.0 MB per episode\)", text);
-        Assert.Contains("Only FLchain has ledger growth (24.0 MB per episode)", text, StringComparison.Ordinal);
-        Assert.Matches(@"24 Central server \S+ 45\.0 0 – 12 FLchain \S+ \S+ 12\.0 \S+ 12 Central", text);
+        Assert.Matches(@"^The central server is the fastest with 12 to 24 devices\. With 12 devices: ", text);
+        Assert.Contains("server has the lowest traffic", text, StringComparison.Ordinal);
+        Assert.Matches(@"24 Central server \S+ 45\.0 0 – (\S+ MB )?12 FLchain \S+ \S+ 12\.0 ", text);
     }
 
     [Fact]
@@ -81,7 +81,7 @@ public class SweepAnswerTests : ResultScratch
 
         var forks = ResultFolderCheck.Rows($"{Scratch}/out/metrics.csv").Where(row => row["metric"] == "forks")
             .Select(row => double.Parse(row["value"], CultureInfo.InvariantCulture)).ToArray();
-        var stated = Regex.Match(text, @"^Forks per episode is ([\d.]+) ").Groups[1].Value;
+        var stated = Regex.Match(text, @"^The number of forks per episode .*? is (\d\.\d+)").Groups[1].Value;
         Assert.Equal(20, forks.Length);
         Assert.NotEqual(forks[^1], forks.Average());
         Assert.Equal(forks.Average(), double.Parse(stated, CultureInfo.InvariantCulture), tolerance: 0.005);
@@ -105,14 +105,14 @@ public class SweepAnswerTests : ResultScratch
 
     [Fact]
     public void Devices_stay_per_node_if_another_axis_changes_their_total() => Assert.Matches(
-        "[Ff]or (1 and )?8 devices per site.* with [34] sites.* with [34] sites",
+        "With 8 devices per site instead of 1, and 4 sites",
         Sweep("--axis", "network.devices-per-mec=1,8", "--axis", "network.mec-nodes=3,4"));
 
     [Theory]
     [InlineData(Designs, "network.devices-per-mec=4,8")]
     [InlineData("network.devices-per-mec=4,8", Designs)]
     public void Designs_compete_on_either_axis(string first, string second) => Assert.Matches(
-        @"^Traffic per episode is best with the central server throughout\. For 24 devices it is 45\.0 MB, against \S+ MB ",
+        @"^The central server has the lowest traffic .* 12 to 24 devices\. With 24 devices: 45\.0 MB, against \S+ MB ",
         Sweep("--axis", first, "--axis", second, "--metric", "bytes_total"));
 
     [Fact]
@@ -123,7 +123,7 @@ public class SweepAnswerTests : ResultScratch
             "--devices", "24", "--metric", "messages_gmuc");
 
         // PBFT sends 2n(n - 1) messages, and HotStuff 7(n - 1).
-        Assert.Contains("best with PBFT for 3 sites, and with HotStuff for 4 to 8 sites.", text);
+        Assert.Matches(@"\(PBFT\) has the lowest .* with 3 sites.* \(HotStuff\) has .* with 4 to 8 sites\.", text);
         Assert.Contains("Of 8 sites, PBFT and HotStuff can survive 2 crashing or lying.", text);
         var figure = File.ReadAllText($"{Scratch}/out/figures/messages-gmuc-by-sites.svg");
         Assert.All([">PBFT<", ">HotStuff<", "#0072B2", "#D55E00"], part => Assert.Contains(part, figure));
@@ -137,14 +137,14 @@ public class SweepAnswerTests : ResultScratch
             "--set", "consensus.view-timeout=20 s", "--set", "consensus.patience=4",
             "--set", "network.mec-nodes=5", "--set", "faults=[{kind: crash, on: mec-nodes, nodes: [0, 3]}]");
 
-        Assert.Contains("is best with Raft", text);
+        Assert.Contains("of two-layer (Raft) is", text);
         Assert.Matches(@"a timeout of 20\.0 s.*consensus.leader=elected", text);
     }
 
     [Theory]
-    [InlineData("devices_selected", "3", "is lowest with 6 devices")]
+    [InlineData("devices_selected", "3", "rises from 6.00 to 12.0")]
     [InlineData("bytes_total", "1", "one replication cannot confirm")]
-    [InlineData("messages_gmuc", "3", "is 12.0 at every point")]
+    [InlineData("messages_gmuc", "3", "stays at about 12.0")]
     public void No_direction_too_few_runs_and_ties_name_no_best(string metric, string runs, string expected)
     {
         var text = Sweep("--axis", "network.devices-per-mec=2,4", "--metric", metric, "--replications", runs);
@@ -159,8 +159,8 @@ public class SweepAnswerTests : ResultScratch
         "--replications", "1"));
 
     [Fact]
-    public void A_reversed_order_at_another_point_is_a_caveat() => Assert.Matches(
-        "^With backhaul 1 Gbit/s, .* With backhaul 1 Mbit/s, the designs change places in delay",
+    public void A_reversed_order_at_another_point_gets_its_own_winner() => Assert.Matches(
+        "^Two-layer is the fastest with backhaul 1 Mbit/s. FLchain is the fastest with backhaul 1 Gbit/s",
         Sweep("--axis", "backbone.rate=1 Mbit/s,1 Gbit/s", "--axis", "scheme=two-layer,flchain"));
 
     [Fact]
@@ -168,8 +168,8 @@ public class SweepAnswerTests : ResultScratch
     {
         var text = Sweep("--axis", Designs, "--replications", "1");
 
-        Assert.Matches("^Delay is .* for FLchain and .*; one replication cannot confirm these differences", text);
-        Assert.DoesNotContain(" more ", text, StringComparison.Ordinal);
+        Assert.Matches("^One replication cannot confirm the fastest: .* s for FLchain", text);
+        Assert.DoesNotContain(" has the lowest", text, StringComparison.Ordinal);
     }
 
     [Theory]

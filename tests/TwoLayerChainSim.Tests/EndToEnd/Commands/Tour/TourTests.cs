@@ -172,10 +172,10 @@ public class TourTests(TourTests.Tour tour, TinyStudy scratch, Chromium chromium
         Assert.InRange(1 + lines.Sum(line => Math.Max(1, (line.Length + 79) / 80)), 30, 45);
         Assert.DoesNotContain(lines, line => (line.Length > 80 && line[0] != '$') || line.EndsWith(" ..."));
         Assert.Matches(
-            @"accuracy of 0\.8\d, against 0\.7\d .* is the fastest blockchain with 50 "
-            + @"(and 100 [^!]*|[^!]* no winner with 100)\. ! .* "
+            @"accuracy of 0\.8\d, against 0\.7\d .* two-layer (is the fastest blockchain )?with 50 "
+            + @"(to 100 [^!]*|[^!]* no winner with 100 devices per site)\. ! .* "
             + @"FLchain is faster .* all delays .* Use 3 shards.* too risky\. ! .* ruin .* learned nothing.* "
-            + @"Two-layer reaches an accuracy of 0\.8.* stress searches .* chose the block .* "
+            + @"Two-layer has the highest .* 0\.8.* Only two-layer has.* stress searches .* chose the block .* "
             + "100 % of the admitted devices train.* less energy .* An attacker earns",
             Flatten(result.Out));
     }

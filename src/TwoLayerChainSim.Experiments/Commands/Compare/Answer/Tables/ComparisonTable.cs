@@ -1,4 +1,3 @@
-using TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
 using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
@@ -81,7 +80,12 @@ internal sealed class ComparisonTable(ComparisonResult results, RankedPoint verd
         ];
         var optional = KeepFilled(ListOptionalColumns().Concat(ListRateColumns()));
         var table = ResultTable.Of<string>("answer", title, [.. KeepFilled(ListMainColumns()), .. optional], rows);
-        return table with { OptionalColumns = optional.Length, ListsAskedValues = results.ListsShards };
+        return table with
+        {
+            OptionalColumns = optional.Length,
+            ListsAskedValues = results.ListsShards,
+            CsvWords = [AddedCheckText.GetCsvWord(Score.Heading)],
+        };
     }
 
     /// <summary>Builds the table for lists of attackers or devices, which has a column per design.</summary>
@@ -120,7 +124,8 @@ internal sealed class ComparisonTable(ComparisonResult results, RankedPoint verd
         // Each number of shards has its own rows, which leaves room for the consensus of only one size.
         AddConsensus(table, results.ListsShards ? timed.Points[^1..] : timed.Points);
         var sites = Phrases.Count(_point.Worlds.Select(world => world.MecNodes), "site");
-        return table.Build("answer", DescribeNumbers(listsSizes ? sites : _point.DescribeSize()));
+        var title = DescribeNumbers(listsSizes ? sites : _point.DescribeSize());
+        return table.Build("answer", title, AddedCheckText.GetCsvWord(Score.Heading));
     }
 
     /// <summary>Formats the number of other devices and sites that receive a raw update; null if unknown.</summary>
