@@ -46,6 +46,7 @@ internal sealed class ListCommand(Terminal terminal) : ICliCommand
             var listed = FindKeys(word ?? Choices);
             if (listed.Length == 0)
             {
+                RequireSearch(word!, hasSwitch: new[] { keys, reproductions, markdown }.Any(parsed.GetValue));
                 WriteHints(word!, format);
             }
             else if (parsed.GetValue(markdown))
@@ -171,6 +172,21 @@ internal sealed class ListCommand(Terminal terminal) : ICliCommand
         title: "",
         [new("id", figure => figure.Id), new("shows", figure => figure.Title), new("source", figure => figure.Source)],
         ReproductionCatalog.All);
+
+    /// <summary>Refuses a misspelt list, whose table a script would expect, and a switch beside a search.</summary>
+    private static void RequireSearch(string word, bool hasSwitch)
+    {
+        var found = $"list: found '{TextNode.Printable(word)}'";
+        if (Topics.Concat(OverviewKeys).FirstOrDefault(name => WordLookup.IsTypo(word, name)) is { } meant)
+        {
+            throw new InputException($"{found}; did you mean '{meant}'?");
+        }
+
+        if (hasSwitch)
+        {
+            throw new InputException($"{found}; to search for it, leave out --keys, --reproductions and --markdown");
+        }
+    }
 
     /// <exception cref="InputException">Nothing matches the word.</exception>
     private void WriteHints(string word, string format)

@@ -75,10 +75,16 @@ internal static class RunAnswer
             loads?.DescribeBusiestLink() ?? string.Empty,
         ];
         sentences = [.. sentences.Where(sentence => sentence.Length > 0)];
+        var amounts = AskedMetrics.ListOpening(point.Run.Scenario, table)
+            .Where(metric => GetValues(table, metric).Sum() > 0);
         return new StudyAnswer(sentences[0], timeline?.Table ?? (stages.Length > 0 ? stageTable : null))
         {
             Explanation = sentences[1..],
-            Findings = [.. Caveat.From(CaveatKind.LateUpdates, DescribeCollection(table))],
+            Findings =
+            [
+                .. Caveat.From(CaveatKind.LateUpdates, DescribeCollection(table)),
+                .. StudyFinding.From("amounts", Importance.Setup, string.Join(' ', AmountText.DescribeScope(amounts))),
+            ],
         };
     }
 
@@ -139,7 +145,7 @@ internal static class RunAnswer
         }
 
         var rates = AmountRate.Describe(amounts, new([point.Run], [.. table.Rows]), _ => label, place: string.Empty);
-        foreach (var sentence in rates.Concat(AmountText.DescribeScope(amounts)))
+        foreach (var sentence in rates)
         {
             yield return sentence;
         }

@@ -63,7 +63,7 @@ public class DeviceAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var ratio = Sum(Ask($"run {Game} {Law}").Devices, "compute_energy_j")
             / Sum(Ask($"run --devices 20 {Timed} {Law}").Devices, "compute_energy_j");
 
-        Assert.Contains($"phone, and {100 * (1 - ratio):0} % less by the papers' law", Ask($"run {Game}").Text);
+        Assert.Contains($"phone, and {100 * (1 - ratio):0} % less if energy grows", Ask($"run {Game}").Text);
     }
 
     [Fact]
