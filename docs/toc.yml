@@ -88,3 +88,4 @@ items:
       - href: reference/architecture.md
       - href: reference/older-studies.md
       - href: ../CHANGELOG.md
+      - href: reference/older-changes.md

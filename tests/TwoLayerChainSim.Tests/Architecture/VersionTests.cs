@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using System.Xml.Linq;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Tests.Cli;
+using TwoLayerChainSim.Tests.Releases;
 using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Architecture;
@@ -15,7 +16,7 @@ public class VersionTests
     /// <summary>The changelog's sections, the newest first.</summary>
     private static (string Version, string Date)[] Releases =>
     [
-        .. Regex.Matches(Read("CHANGELOG.md"), @"^## (\S+) ?\(?([^)\n]*)", RegexOptions.Multiline)
+        .. Regex.Matches(Changelog.Read(), @"^## (\S+) ?\(?([^)\n]*)", RegexOptions.Multiline)
             .Select(heading => (heading.Groups[1].Value, heading.Groups[2].Value)),
     ];
 

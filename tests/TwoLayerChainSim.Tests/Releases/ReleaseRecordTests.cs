@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using TwoLayerChainSim.Tests.Architecture;
 using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.Releases;
@@ -87,8 +86,7 @@ public sealed class ReleaseRecordTests : IDisposable
     [Fact]
     public void The_changelog_names_every_correction()
     {
-        var changelog = File.ReadAllText(Path.Combine(SourceTree.Root, "CHANGELOG.md"));
-        var unwrapped = Regex.Replace(changelog, @"\s+", " ");
+        var unwrapped = Regex.Replace(Changelog.Read(), @"\s+", " ");
 
         Assert.All(Correction.All, one => Assert.Contains(one.ChangelogWords, unwrapped, StringComparison.Ordinal));
     }
