@@ -24,15 +24,15 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
 
     [Theory]
     [InlineData("What can others learn", "DP-SGD")]
+    [InlineData("What do several rounds", @"stays at about 0\.88.* shortens from 5\.8\d s to 2\.[34]\d s")]
     public void A_recipe_answers_its_question(string heading, string expected) => AssertAnswers(heading, expected);
 
     [Theory]
     [Trait("Category", "LongManual")]
     [InlineData("How does the delay grow", @"Consensus \d+ 5 [\d.]+ % [\d.]+ %")]
-    [InlineData("How many malicious phones", "fall to")]
+    [InlineData("How many malicious devices", "fall to")]
     [InlineData("What does a blockchain cost", "a server with the same protections .* Central robust falls to")]
     [InlineData("How many of my sites", "With 4 validators, .* Tolerated .* 1 compromised site cannot break")]
-    [InlineData("What do several rounds", "exchange interval 5 instead of 1, an episode .* shortens")]
     [InlineData("How many shards do I need", "break one .* An episode of two-layer takes .* It would take")]
     [InlineData("How many transactions", "carries 2,000 transactions/s.* overload.*Fabric's peak")]
     [InlineData("How much disk", "of storage, .* of traffic and .* per 1,000 episodes.* idle servers.* episodes 2")]
@@ -64,7 +64,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
 
     [PythonTheory]
     [Trait("Category", "LongManual")]
-    [InlineData("Does my rule for the phones", "Mine .* Stackelberg game in energy .* time per episode")]
+    [InlineData("Does my rule for the devices", "Mine .* Stackelberg game in energy .* time per episode")]
     [InlineData("How many devices does my own attack", "Your attack .* FLchain with my rule")]
     [InlineData("Is my reputation formula", "Mine .*Built-in.* Report: .* Mine")]
     public void A_recipe_with_own_rules_answers_its_question(string heading, string expected) =>
@@ -130,6 +130,8 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
         .. command.Zip(command.Prepend(""), (word, option) => word == "mnist" ? study.MakeImages()
             : option == "--devices" && word.Contains(',') ? "8,16"
             : SmallValues.GetValueOrDefault(option, word)),
-        .. command is ["compare" or "stress" or "sweep", not "overview", ..] ? TinyStudy.Small(command) : [],
+        .. command is ["compare" or "stress" or "sweep", not ("overview" or "hierarchical"), ..]
+            ? TinyStudy.Small(command)
+            : [],
     ];
 }

@@ -37,6 +37,7 @@ internal static class KeyDocument
         choice at a time; [hospitals.yaml](hospitals.yaml), GPUs on cables;
         [unequal-tasks.yaml](unequal-tasks.yaml) and [second-task.yaml](second-task.yaml), several tasks;
         [secure-aggregation.yaml](secure-aggregation.yaml), the price of hiding updates;
+        [hierarchical.yaml](hierarchical.yaml), several rounds within each site;
         [leakage.yaml](leakage.yaml), what updates give away;
         [smart-contract.yaml](smart-contract.yaml), a contract with IPFS;
         [faults-example.yaml](faults-example.yaml), faults in phases;
