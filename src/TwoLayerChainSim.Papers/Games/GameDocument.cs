@@ -48,8 +48,19 @@ public static class GameDocument
             var isKind = key == GameCatalog.Common[0];
             var (defaultValue, meaning) = isKind ? ("", key.Description) : ($"`{key.Default}`", Describe(key));
             var source = key.Source == usualSource ? "" : $". *{key.Source}*";
-            text.Append($"| `{key.Path}` | {defaultValue} | {key.Allowed} | {meaning}{source} |\n");
+            text.Append($"| `{key.Path}` | {defaultValue} | {FormatRange(key)} | {meaning}{source} |\n");
         }
+    }
+
+    /// <summary>Leaves out what stands elsewhere: the units, and the words that the meaning explains.</summary>
+    private static string FormatRange(ScenarioKey key)
+    {
+        if (!key.Choices.IsEmpty && key != GameCatalog.Common[0])
+        {
+            return "a word";
+        }
+
+        return key.Allowed.Split(" (unit: ")[0].Replace("a number from ", "", StringComparison.Ordinal);
     }
 
     /// <summary>Returns a key's description, followed by its allowed words and their meanings if it has any.</summary>

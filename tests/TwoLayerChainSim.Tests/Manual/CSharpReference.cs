@@ -12,6 +12,7 @@ namespace TwoLayerChainSim.Tests.Manual;
 internal sealed class CSharpReference
 {
     private const string Constructor = ".ctor";
+    private const string UsualNamespace = "TwoLayerChainSim.Model.Schemes";
 
     /// <summary>The types of each section. Names after a type select its members; without them, it has all.</summary>
     private static readonly (string Heading, string[][] Types)[] Sections =
@@ -82,7 +83,8 @@ internal sealed class CSharpReference
     public static string Write()
     {
         var reference = new CSharpReference();
-        return string.Concat(Sections.Select(section =>
+        var introduction = FormatParagraph($"Types are in the namespace `{UsualNamespace}` unless stated below.");
+        return introduction + string.Concat(Sections.Select(section =>
             $"## {section.Heading}\n\n"
             + string.Concat(section.Types.Select(names => reference.DescribeType(names[0], names[1..])))));
     }
@@ -103,11 +105,13 @@ internal sealed class CSharpReference
                 .OrderBy(member => member.Name != Constructor);
 
         var text = new StringBuilder($"### {type.Name}\n\n");
-        text.Append(FormatParagraph($"{ReadText(type, "summary")} Namespace: `{type.ContainingNamespace}`."));
-        return text.Append(FormatTable(["member", "meaning"], shown.Select(DescribeMember))).ToString();
+        var space = type.ContainingNamespace.ToString();
+        var spaceNote = space == UsualNamespace ? "" : $" Namespace: `{space}`.";
+        text.Append(FormatParagraph(ReadText(type, "summary") + spaceNote));
+        return text.AppendJoin("", shown.Select(DescribeMember)).Append('\n').ToString();
     }
 
-    private string[] DescribeMember(ISymbol member)
+    private string DescribeMember(ISymbol member)
     {
         var signature = member.ToDisplayString(SignatureFormat);
         if (member is IMethodSymbol { Parameters: [.., var last] } && HasAttribute(last, "ParamCollectionAttribute"))
@@ -129,7 +133,9 @@ internal sealed class CSharpReference
         ];
         var isStatic = member.IsStatic && member is not IMethodSymbol { IsExtensionMethod: true };
         var prefix = member.Name == Constructor ? "new " : isStatic ? "static " : "";
-        return [FormatCode(prefix + signature), string.Join(' ', sentences.Where(sentence => sentence.Length > 0))];
+        var meaning = string.Join(' ', sentences.Where(sentence => sentence.Length > 0));
+        var item = $"- {FormatCode(prefix + signature)}";
+        return meaning.Length == 0 ? $"{item}\n" : $"{item}: {meaning}\n";
     }
 
     private string ReadText(ISymbol symbol, string tag) =>

@@ -28,7 +28,7 @@ internal static class KeyReference
 
     public static string Write() => string.Concat(Groups.Select(group =>
         $"## {group.Heading}\n\n"
-        + FormatTable(["key", "default", "meaning", "allowed"], group.Keys.Select(DescribeKey))));
+        + FormatTable(["key", "default", "meaning"], group.Keys.Select(DescribeKey))));
 
     private static string[] DescribeKey(string path)
     {
@@ -37,6 +37,7 @@ internal static class KeyReference
         // A description is written for the list of all keys, where the fields of a fault follow.
         var meaning = Escape(key.Description).Replace(
             "listed below", "listed with [all keys](../../topologies/README.md#faults)", StringComparison.Ordinal);
-        return [FormatCode(key.Path), FormatCode(key.Default), meaning, Escape(key.Allowed)];
+        var choices = key.Choices.IsEmpty ? "" : $". Choices: {Escape(key.Allowed)}";
+        return [FormatCode(key.Path), FormatCode(key.Default), meaning + choices];
     }
 }

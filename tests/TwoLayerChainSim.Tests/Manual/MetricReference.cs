@@ -9,6 +9,8 @@ namespace TwoLayerChainSim.Tests.Manual;
 /// <summary>The generator of metrics.md, which groups the catalogue's metrics by what they measure.</summary>
 internal static class MetricReference
 {
+    private const string WholeRun = "whole run";
+
     public static string Write()
     {
         (string Heading, IEnumerable<Metric> Metrics)[] groups =
@@ -34,11 +36,22 @@ internal static class MetricReference
         {
             var rows = metrics.Where(metric => listed.Add(metric.Name))
                 .GroupBy(metric => Regex.Replace(metric.Name, "_[0-9]+$", "_N")).Select(DescribeFamily);
-            var table = FormatTable(["metric", "unit", "summary", "meaning"], rows);
+            var table = FormatMetrics([.. rows]);
             text.Append(table.Length == 0 ? "" : $"## {heading}\n\n{table}");
         }
 
         return text.ToString();
+    }
+
+    /// <summary>Only the metrics of episodes need a summary.</summary>
+    private static string FormatMetrics(string[][] rows)
+    {
+        if (rows.All(row => row[2] == WholeRun))
+        {
+            return FormatTable(["metric", "unit", "meaning"], rows.Select(row => new[] { row[0], row[1], row[3] }));
+        }
+
+        return FormatTable(["metric", "unit", "summary", "meaning"], rows);
     }
 
     /// <summary>Returns one row for metrics that differ only in the number at the end of their names.</summary>
@@ -54,6 +67,6 @@ internal static class MetricReference
         Metric<EpisodeReport> { HasMean: true } => "mean, stored",
         { Summary: RunSummary.Mean } => "mean",
         { Summary: RunSummary.Final } => "final",
-        _ => "whole run",
+        _ => WholeRun,
     };
 }

@@ -40,7 +40,7 @@ public class ReferenceTests
             .SelectMany(file => Regex.Matches(file.Text, @"\b(?:episode|world|task|collection)\.([A-Z]\w+)"))
             .Select(call => call.Groups[1].Value).ToHashSet();
         Assert.Contains("Collect", called);
-        Assert.All(called, member => Assert.Matches($@"(?m)^\| `[^`]* {member}[`(<]", page));
+        Assert.All(called, member => Assert.Matches($@"(?m)^- `[^`]* {member}[`(<]", page));
     }
 
     private static string Read(string page) => File.ReadAllText(ReferencePage.GetPath(page));

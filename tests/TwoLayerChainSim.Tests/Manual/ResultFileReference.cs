@@ -28,7 +28,7 @@ internal static class ResultFileReference
             "when, where and on which [engine](../evidence/speed.md#engines) the study ran; the only file that differs "
             + "between repeats"),
         ("datapackage.json",
-            "the meaning and unit of every metric and column (a Frictionless Data Package), except those of "
+            "the meaning, type and unit of every metric and column (a Frictionless Data Package), except those of "
             + "`points.csv` and `results.csv`"),
         ("metrics.csv", "one measured number per row; see [the metrics](metrics.md)"),
         ("summary.csv", "means and 95 % intervals, cut to what the metric can be"),
@@ -124,7 +124,7 @@ internal static class ResultFileReference
                 var ofCommands = FormatCommands(kind.Select(table => table.Command), commands);
                 text.Append(file.Count() > 1 ? FormatParagraph($"As written by {ofCommands}:") : "");
                 var rows = MergeColumns(kind).Select(column => DescribeOnce(column, file.Key, firstFiles));
-                text.Append(FormatTable(["column", "type", "meaning"], rows));
+                text.Append(FormatTable(["column", "meaning"], rows));
             }
         }
 
@@ -183,7 +183,7 @@ internal static class ResultFileReference
         var meaning = isRepeated
             ? $"see [`{firstFiles[column]}`](#{ToAnchor(firstFiles[column])})"
             : Escape(column.Description);
-        return [FormatCode(column.Name), column.Type, meaning];
+        return [FormatCode(column.Name), meaning];
     }
 
     private static Column Generalize(Column column)

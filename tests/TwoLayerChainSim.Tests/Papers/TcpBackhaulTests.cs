@@ -26,11 +26,11 @@ public class TcpBackhaulTests
     }
 
     [Fact]
-    public void The_record_and_the_validation_page_have_the_errors_of_the_program()
+    public void The_record_has_the_errors_of_the_program()
     {
         var comparison = new TcpBackhaul();
         var run = new ReproductionRun(comparison, comparison.Run(Settings));
-        var page = File.ReadAllText(Path.Combine(SourceTree.Root, "docs", "evidence", "validation.md"));
+        var page = File.ReadAllText(Path.Combine(SourceTree.Root, ReproductionPage.FileName));
 
         Assert.Empty(RecordedVerdicts.OfThisVersion.Changes(run));
         Assert.All(run.Findings, row => Assert.Contains(row.Finding.Found, page, StringComparison.Ordinal));
