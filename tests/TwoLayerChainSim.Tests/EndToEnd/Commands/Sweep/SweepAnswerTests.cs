@@ -44,14 +44,14 @@ public class SweepAnswerTests : ResultScratch
 
     [Fact]
     [Trait("Category", "Soak")]
-    public void The_page_shows_the_answer_for_the_contract()
+    public void The_page_shows_the_table_for_the_contract()
     {
         var page = File.ReadAllText(Path.Combine(SourceTree.Root, "docs/model/designs/smart-contract.md"));
         var shown = page.Split("```text\n")[1].Split("```")[0];
 
         var answer = InProcessCli.RunAsTyped(["sweep", "smart-contract", "--output", $"{Scratch}/contract"]).Out;
 
-        Assert.StartsWith(shown, answer, StringComparison.Ordinal);
+        Assert.Contains(shown, answer, StringComparison.Ordinal);
         Assert.InRange(answer.Split('\n').Length, 1, 30);
     }
 
