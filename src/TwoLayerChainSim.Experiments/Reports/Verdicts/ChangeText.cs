@@ -25,7 +25,7 @@ internal static class ChangeText
             effect => DescribeTrend(decision, effect.Best) + DescribeLargest(decision, effect.Largest, effect.Best));
     }
 
-    /// <summary>Describes every rival's trend along the first condition, with its paired interval.</summary>
+    /// <summary>Describes every design's trend along the first condition, with its paired interval.</summary>
     public static IEnumerable<string> ListIntervals(GridDecision decision) =>
         from trends in decision.Grid.Conditions.Take(1).SelectMany(decision.ListTrends)
         from trend in trends

@@ -43,7 +43,7 @@ internal sealed class GridDecision
             let rivals = measured.IntersectBy(ids, design => design.Id).ToArray()
             where rivals.Length > 0
             select (Point: point, Rivals: rivals, Others: measured.Except(rivals))).ToArray();
-        HasReferences = contests.Any(contest => contest.Others.Any(other => other.Status != DesignStatus.Baseline));
+        HasReferences = contests.Any(contest => contest.Others.Any(IsFederated));
 
         // The intervals of all points hold together.
         var comparisons = contests.Sum(contest => contest.Rivals.Where(HasWorked).Skip(1).Count());
@@ -87,13 +87,18 @@ internal sealed class GridDecision
         [.. Points.GroupBy(point => (point.Outcome, IdentifyLeaders(point)), (_, range) => range.ToArray())];
 
     /// <summary>Lists the trends along a condition: a set for each combination of the others, the best first.</summary>
+    /// <remarks>The designs that are shown but not ranked follow the rivals.</remarks>
     public IEnumerable<Trend[]> ListTrends(GridAxis condition) =>
         from series in Points.GroupBy(ranked => Grid.Identify(ranked.Point, ignored: condition))
-        let ids = series.Reverse().SelectMany(ranked => ranked.Ranking.Designs, (_, rival) => rival.Id).Distinct()
+        let rivals = series.Reverse().SelectMany(ranked => ranked.Ranking.Designs)
+        let shown = series.SelectMany(ranked => Measure(ranked.Point)).Where(IsFederated)
+        let ids = rivals.Concat(shown).Select(design => design.Id).Distinct()
         let trends = ids.Select(id => Trend.Find(Metric, condition, id, series.Select(ranked => ranked.Point)))
         select trends.OfType<Trend>().ToArray() into found
         where found.Length > 0
         select found;
+
+    private static bool IsFederated(DesignResult design) => design.Status != DesignStatus.Baseline;
 
     private static bool HasWorked(DesignResult design) => !design.Status.HasFailed();
 

@@ -101,6 +101,12 @@ public class GridVerdictTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
+    public void The_largest_change_can_be_that_of_an_unranked_server() => Assert.Contains(
+        "The largest mean change is in the central server",
+        Ask("compare --devices 16 --attackers 0,30% --as-published --designs two-layer,central --episodes 6 "
+            + "--variant Median:scheme=flchain,aggregation.rule=median --replications 8").Text);
+
+    [Fact]
     public void A_winner_at_all_sizes_is_named_once() => Assert.Single(Regex.Matches(
         Ask($"compare --devices 20,40 --designs two-layer,flchain,central {Timed}").Text,
         "FLchain is the fastest"));
