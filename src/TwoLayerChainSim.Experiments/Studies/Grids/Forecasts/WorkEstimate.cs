@@ -17,9 +17,10 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
     public const string UnknownTime = "whose time depends on learning.program; a dry run does not start it";
 
     // Typical speeds of one processor core. An event of a chain includes its share of the work on links and ledgers,
-    // which a plain event does not have.
+    // which a plain event does not have. The receivers of a relayed multicast share one transfer.
     private const double EventsPerSecond = 7.5e5;
     private const double PlainEventsPerSecond = 2e6;
+    private const double MulticastEventsPerSecond = 3e6;
     private const double SamplesPerSecond = 3.5e5;
 
     /// <summary>The usual episodes of a small model during the measurement of a total load.</summary>
@@ -43,6 +44,9 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
     /// <summary>The part of <see cref="Events"/> for consensus trials and devices' training and transfers.</summary>
     private double PlainEvents { get; init; }
 
+    /// <summary>The part of <see cref="Events"/> for votes that MEC nodes relay as one copy per cell.</summary>
+    private double MulticastEvents { get; init; }
+
     /// <summary>The processor time for block fading, which takes few events.</summary>
     private double FadingSeconds { get; init; }
 
@@ -63,8 +67,8 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
 
     /// <summary>The approximate time on one core, used for progress and to start long runs first.</summary>
     public double Seconds => SharingSeconds + HearingSeconds + FadingSeconds
-        + ((Events - PlainEvents) / EventsPerSecond) + (PlainEvents / PlainEventsPerSecond)
-        + (TrainedSamples / SamplesPerSecond);
+        + ((Events - PlainEvents - MulticastEvents) / EventsPerSecond) + (PlainEvents / PlainEventsPerSecond)
+        + (MulticastEvents / MulticastEventsPerSecond) + (TrainedSamples / SamplesPerSecond);
 
     /// <summary>True if a user's program trains, so that <see cref="Seconds"/> can only order the runs.</summary>
     public bool IsTimeUnknown { get; private init; }
@@ -114,10 +118,13 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
 
         // An upload that has the whole band to itself lasts only a few coherence blocks.
         var hasManyBlocks = world.Radio.Fading == FadingMode.Block && world.Radio.Contention != Contention.Fifo;
+        var multicasts =
+            committeeGroups.Where(group => group.Kind.IsRelayed && world.Chain.Relay != RelayedCopies.Each);
         estimate = estimate with
         {
             IsTimeUnknown = scenario.Trains && !world.Learning.Program.IsNone,
             PlainEvents = Math.Min(events, episodes * EpisodeCost.Transfers(plan)),
+            MulticastEvents = episodes * multicasts.Sum(group => EstimateCommitteeEvents(scenario, group)),
             FadingSeconds = hasManyBlocks ? FadingSecondsPerDevice * episodes * plan.Devices : 0,
         };
 

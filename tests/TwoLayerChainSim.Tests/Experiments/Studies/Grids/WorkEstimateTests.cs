@@ -64,6 +64,18 @@ public class WorkEstimateTests
         Assert.InRange(estimate.Events / measured, 0.5, 2);
     }
 
+    /// <remarks>In timed runs with 50 and 100 devices per site, the ratio is 0.45 to 0.65.</remarks>
+    [Theory]
+    [InlineData(50)]
+    [InlineData(100)]
+    public void Votes_by_multicast_cost_less_than_local_chains(int devices)
+    {
+        double Estimate(string scheme) => WorkEstimate.EstimateRun(SchemeRuns.Scenario(
+            ["network.mec-nodes=3", $"network.devices-per-mec={devices}", $"scheme={scheme}"])).Seconds;
+
+        Assert.InRange(Estimate("blockfl-bft") / Estimate("two-layer"), 0.35, 0.8);
+    }
+
     [Fact]
     public void Trained_samples_are_estimated()
     {
