@@ -91,7 +91,8 @@ internal sealed class PlanCommand(Terminal terminal, Interruption interruption) 
         ResolvedScenario[] candidates = [.. PlanStudy.ListCandidates(scenario)];
         ScenarioSource.PrintDiagnostics([.. UpdateCountWarnings.Collect(candidates.Where(point => point.Trains))]);
         ScenarioSource.PrintCorrections(scenario, candidates);
-        ScenarioSource.PrintDiagnostics([.. new IgnoredKeys(scenario, candidates).ListUnread()
+        var ignored = new IgnoredKeys(scenario, candidates);
+        ScenarioSource.PrintDiagnostics([.. ignored.ListUnread().Concat(ignored.ListInactive())
             .Where(warning => warning.Origin.Source != PlanAssumptions.Origin)]);
         if (parsed.GetValue(DryRun))
         {

@@ -33,6 +33,9 @@ internal sealed record Bottleneck(PlanCandidate Candidate)
     /// <summary>The ratio to the advice's delay of one shard with faster links; null if that was not run.</summary>
     public (PlanVariation Upgrade, double Ratio)? Unsharded { get; init; }
 
+    /// <summary>That ratio for one shard whose sites send a mean, not every update; null if that was not run.</summary>
+    public double? UnshardedWithMeans { get; init; }
+
     public static Bottleneck? Find(PlanStudy study, PlanResult result, VariationRuns runs)
     {
         static bool HasWorked(PlanCandidate one) =>
@@ -62,11 +65,8 @@ internal sealed record Bottleneck(PlanCandidate Candidate)
         var single = worked.FirstOrDefault(one => one.Choices is [("gmuc.shards", "1"), ..]);
         var isSharded = study.Survey != SurveyKind.None && study.ScenarioOf(chosen).Settings.World.Shards > 1;
         return isSharded && single is { Work: <= OperatorAnalysis.MaxSideRunSeconds }
-            && LimitingResource.OfLinkRates(UsedLink.List(study, single)).CreateUpgrade(study.ScenarioOf(single))
-                is { } links
-            && runs.MeasureRatio(single, links, chosen) is { } ratio
-                ? found with { Unsharded = (links, ratio) }
-                : found;
+            ? found.TryOneShard(study, single, runs)
+            : found;
     }
 
     /// <summary>Tries each resource whose stages are longer than the best saving so far.</summary>
@@ -88,6 +88,20 @@ internal sealed record Bottleneck(PlanCandidate Candidate)
         }
 
         return found;
+    }
+
+    /// <summary>Tries the changes with which one shard could be as fast as the advice.</summary>
+    private Bottleneck TryOneShard(PlanStudy study, PlanCandidate single, VariationRuns runs)
+    {
+        double? Measure(PlanVariation? change) => change is null ? null : runs.MeasureRatio(single, change, Candidate);
+
+        var scenario = study.ScenarioOf(single);
+        var links = LimitingResource.OfLinkRates(UsedLink.List(study, single)).CreateUpgrade(scenario);
+        return this with
+        {
+            Unsharded = Measure(links) is { } ratio ? (links!, ratio) : null,
+            UnshardedWithMeans = Measure(PlanVariation.SendMeans(scenario.Settings)),
+        };
     }
 
     /// <summary>Replaces an upgrade of all used links by one of the few that matter.</summary>

@@ -4,7 +4,9 @@ using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Experiments.Studies.Assumptions;
+using TwoLayerChainSim.Model.Learning.Aggregation;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.TwoLayer;
 using static System.FormattableString;
 
 namespace TwoLayerChainSim.Experiments.Commands.Plan.Advice;
@@ -78,6 +80,14 @@ internal sealed record PlanVariation(string Name, string Words, params Immutable
     public static PlanVariation Unchanged { get; } = new("unchanged", "no change");
 
     public static PlanVariation AllVoting { get; } = new("all-voters", "all devices voting", Flag.Voters.Set("all"));
+
+    /// <summary>Returns the change to one mean per site; null unless it leaves two-layer's model the same.</summary>
+    public static PlanVariation? SendMeans(ScenarioSettings settings) =>
+        settings.Scheme == TwoLayerScheme.Entry.Name && !settings.Schemes.TwoLayer.SendsMeans(settings.World)
+            && settings.World.Aggregation is { TakesOnlyMeans: true, Mixing: UpdateMixing.None }
+            && !settings.HasOwnRules
+            ? new("means", "one averaged update per site", [new(TwoLayerOptions.CrossChainKey, "aggregate")])
+            : null;
 
     /// <summary>Returns the change that leaves only one task with the smallest model.</summary>
     public static PlanVariation KeepSmallestTask(WorldOptions world) => new(

@@ -18,6 +18,14 @@ internal static class BottleneckText
             yield break;
         }
 
+        string DescribeOneShard(double ratio) =>
+            $"1 shard takes only about {WithUnit(ratio * candidate.MeanSeconds, "s", digits: 2)}.";
+
+        if (bottleneck.UnshardedWithMeans is <= SurveyDecision.SimilarDelayRatio and var withMeans)
+        {
+            yield return $"If sites average their updates first, {DescribeOneShard(withMeans)}";
+        }
+
         var episode = candidate.Samples.First().TaskDelays.IsEmpty ? "an episode" : "the largest task's episode";
         episode += candidate.Size is { } size ? $" with {size.Words}" : string.Empty;
         var (stage, seconds) = candidate.LongestStage;
@@ -37,8 +45,7 @@ internal static class BottleneckText
         if (bottleneck.Unsharded is (var links, <= SurveyDecision.SimilarDelayRatio and var ratio))
         {
             var rate = links.Changes[0].Key == LinkChanges.Key ? links.Words : links.Changes[0].Value;
-            yield return $"With {rate} between sites, 1 shard takes only about "
-                + $"{WithUnit(ratio * candidate.MeanSeconds, "s", digits: 2)}.";
+            yield return $"With {rate} between sites, {DescribeOneShard(ratio)}";
         }
     }
 

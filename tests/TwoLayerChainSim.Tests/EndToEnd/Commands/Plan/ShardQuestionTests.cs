@@ -21,7 +21,24 @@ public class ShardQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             [":4", "unsafe:1", "unsafe:4", "use:4"], rows.Select(row => $"{row["advice"]}:{row["runs"]}").Order());
     }
 
+    [Fact]
+    public void Shards_that_only_carry_every_update_are_compared_with_one_mean_per_site()
+    {
+        CommandReply Ask(string options) => CommandReply.Ask(
+            $"plan --sites 12 --devices 48 --voters all --model-size 2MB --backhaul 20Mbit/s {options}",
+            scratch.NewFolder());
+
+        var withMeans = Ask("--seed 1");
+        var seconds = double.Parse(Regex.Match(withMeans.Text, @"([\d.]+) s with 1 shard").Groups[1].Value);
+        var said = Regex.Match(Ask("--as-published").Text, @"first, 1 shard takes only about ([\d.]+) s");
+
+        Assert.Equal(seconds, double.Parse(said.Groups[1].Value), tolerance: 0.05 * seconds);
+        Assert.DoesNotContain("If sites average", withMeans.Text);
+        Assert.DoesNotContain("If sites average", Ask("--as-published --set aggregation.rule=median").Text);
+    }
+
     [Theory]
+    [InlineData("--sites 4 --devices 4 --set learning.learning-rate=0.3", 0, "learning-rate: has no effect here")]
     [InlineData(SlowChain, 0, "Use 3 shards: .* instead of .* with 1 shard for an assumed model of 100 kB")]
     [InlineData($"{SlowChain} --set scheme=flchain", 0, "Use [34] shards")]
     [InlineData($"{SlowChain} --compromised 15%", 0, "Use 2 shards: .* 2 compromised sites cannot .* too risky")]
