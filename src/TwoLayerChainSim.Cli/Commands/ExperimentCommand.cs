@@ -82,6 +82,11 @@ internal abstract class ExperimentCommand(Terminal terminal, Interruption interr
             var settings = SharedOptions.GetSettings(parsed, experiment.IsSearch ? null : experiment.Runs);
             settings = settings with { Location = settings.Location with { HasMergedParts = hasMergedParts } };
             experiment.Show = progress.CanInterject ? progress.Interject : null;
+            if (terminal.TakeEarlyVerdict is { } take)
+            {
+                experiment.Show = (sentences, _) => progress.Suspend(() => take(sentences.First()));
+            }
+
             outcome = await runner.RunAsync(experiment, settings, progress, interruption.Token);
         }
 

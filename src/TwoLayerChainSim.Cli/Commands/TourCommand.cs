@@ -8,6 +8,10 @@ namespace TwoLayerChainSim.Cli.Commands;
 /// <summary>The command <c>tour</c>, which runs four ordinary commands and joins their answers on one page.</summary>
 internal sealed class TourCommand(Terminal terminal, Interruption interruption, IExperimentRunner runner) : ICliCommand
 {
+    /// <summary>The tour has its own devices and sites, so no column can name them.</summary>
+    private static readonly Option[] DataOptions =
+        [.. SharedOptions.DataOptions.IntersectBy(["--data", "--label", "--ignore", "--categories"], one => one.Name)];
+
     private readonly Option<long?> _seed = SharedOptions.CreateIntegerOption(
         SharedOptions.Seed.Name, SharedOptions.Seed.Description!, minimum: 0, maximum: ScenarioSettings.MaxSeed);
 
@@ -15,23 +19,24 @@ internal sealed class TourCommand(Terminal terminal, Interruption interruption, 
     {
         var command = new CommandWithExample(
             "tour", "Shows the best design, shards, malicious devices and incentives", example: "tour", argument: null,
-            _seed, SharedOptions.Output, SharedOptions.Force, SharedOptions.Threads, SharedOptions.Progress,
-            SharedOptions.Format, SharedOptions.Verbose);
+            [
+                _seed, .. DataOptions, SharedOptions.Output, SharedOptions.Force, SharedOptions.Threads,
+                SharedOptions.Progress, SharedOptions.Format, SharedOptions.Verbose,
+            ]);
         command.SetAction((parsed, _) => RunAsync(parsed));
         return command;
     }
 
     private async Task<int> RunAsync(ParseResult parsed)
     {
-        var seed = parsed.GetValue(_seed) is { } number ? $" {_seed.Name} {number}" : string.Empty;
-        TourStep[] steps =
-            [.. TourStep.All.Append(TourStep.Unshown).Select(step => step with { Arguments = step.Arguments + seed })];
+        var steps = ListSteps(parsed);
         using var folder = new TourFolder(
             SharedOptions.GetSettings(parsed).Location, steps.Select(step => step.Command), TimeProvider.System);
         folder.Begin();
 
         var format = parsed.GetValue(SharedOptions.Format)!;
         var text = format == "table" ? terminal : terminal with { Out = TextWriter.Null };
+        var screen = new TourScreen(text, parsed.GetValue(SharedOptions.Verbose));
         List<TourBlock> blocks = [];
         var exitCode = ExitCodes.Done;
         foreach (var step in steps)
@@ -39,12 +44,10 @@ internal sealed class TourCommand(Terminal terminal, Interruption interruption, 
             var isShown = step.Question.Length > 0;
             if (isShown)
             {
-                // The command is not wrapped, so that it can be copied.
-                text.Out.WriteLine(step.Question);
-                text.Out.WriteLine($"$ {step.Command}");
+                screen.WriteQuestion(step);
             }
 
-            (exitCode, var outcome) = await RunStepAsync(step, Path.Combine(folder.FullPath, step.Folder), parsed);
+            (exitCode, var outcome) = await RunStepAsync(step, folder.FullPath, parsed, screen);
             if (exitCode != ExitCodes.Done || outcome is null)
             {
                 ReportStop(step, outcome);
@@ -55,7 +58,7 @@ internal sealed class TourCommand(Terminal terminal, Interruption interruption, 
             {
                 blocks.Add(new TourBlock(step, outcome));
                 folder.Write(ReportPage.FileName, TourPage.Write(blocks));
-                WriteBlock(text, blocks[^1], parsed.GetValue(SharedOptions.Verbose));
+                screen.WriteAnswer(blocks[^1]);
             }
         }
 
@@ -64,19 +67,18 @@ internal sealed class TourCommand(Terminal terminal, Interruption interruption, 
         return exitCode;
     }
 
-    private static void WriteBlock(Terminal text, TourBlock block, bool isVerbose)
+    private TourStep[] ListSteps(ParseResult parsed)
     {
-        if (isVerbose)
-        {
-            text.WriteLongAnswer(block.Outcome.Answer, block.Outcome.Digest);
-            text.WriteSentence(block.Step.Remark);
-        }
-        else
-        {
-            Array.ForEach(AnswerText.FormatBlock(block.Excerpt, block.Excerpt.Caveats), text.Out.WriteLine);
-        }
+        string[] Repeat(params Option[] options) =>
+        [
+            .. from option in options
+               from token in parsed.GetResult(option)?.Tokens ?? []
+               from word in new[] { option.Name, token.Value }
+               select word,
+        ];
 
-        text.Out.WriteLine();
+        var (data, seed) = (Repeat(DataOptions), Repeat(_seed));
+        return [.. TourStep.All.Append(TourStep.Unshown).Select(step => step.AddData(data).AddOptions(seed))];
     }
 
     private void WriteSummary(string folder, List<TourBlock> blocks, string format)
@@ -101,23 +103,30 @@ internal sealed class TourCommand(Terminal terminal, Interruption interruption, 
         }
         else
         {
-            // The only input of a step is a file in the current folder with the name of a built-in scenario.
-            var cause = outcome?.Failure ?? outcome?.Answer.Verdict ?? "rename that file, or start in another folder";
+            // Besides the data, a step reads only a file in the current folder with the name of a built-in scenario.
+            var wayOut = step.Arguments.Intersect(DataOptions.Select(option => option.Name)).Any()
+                ? "see the error above; that command takes more options than the tour"
+                : "rename that file, or start in another folder";
+            var cause = outcome?.Failure ?? outcome?.Answer.Verdict ?? wayOut;
             Log.Error($"the tour stopped at '{step.Command}': {cause}");
         }
     }
 
     private async Task<(int ExitCode, ExperimentOutcome? Outcome)> RunStepAsync(
-        TourStep step, string folder, ParseResult parsed)
+        TourStep step, string tourFolder, ParseResult parsed, TourScreen screen)
     {
         ExperimentOutcome? outcome = null;
-        var root = CreateCommands(terminal with { TakeOutcome = taken => outcome = taken });
+        var root = CreateCommands(terminal with
+        {
+            TakeOutcome = taken => outcome = taken,
+            TakeEarlyVerdict = step.HasEarlyVerdict ? screen.WriteEarlyVerdict : null,
+        });
 
         // The added options change no result, so the printed command leaves them out.
         string[] arguments =
         [
-            .. step.Arguments.Split(' '),
-            SharedOptions.Output.Name, folder,
+            .. step.Arguments,
+            SharedOptions.Output.Name, Path.Combine(tourFolder, step.Folder),
             SharedOptions.Engine.Name, EngineChoice.SimSharp,
             SharedOptions.Threads.Name, $"{SharedOptions.GetThreadCount(parsed)}",
             SharedOptions.Progress.Name, parsed.GetValue(SharedOptions.Progress)!,

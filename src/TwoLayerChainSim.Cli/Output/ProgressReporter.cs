@@ -104,10 +104,16 @@ internal sealed class ProgressReporter : IProgress<ExperimentProgress>, IDisposa
             return;
         }
 
+        Suspend(() => _writer.WriteLine(string.Join('\n', lines) + '\n'));
+    }
+
+    /// <summary>Lets another writer use the screen, without the progress line.</summary>
+    public void Suspend(Action write)
+    {
         lock (_lock)
         {
             EraseLiveLine();
-            _writer.WriteLine(string.Join('\n', lines) + '\n');
+            write();
         }
     }
 

@@ -23,6 +23,9 @@ internal sealed record Terminal(TextWriter Out, TextWriter Error)
     /// <summary>The receiver of a study's outcome if another command presents it; null to print it.</summary>
     public Action<ExperimentOutcome>? TakeOutcome { get; init; }
 
+    /// <summary>That command's receiver of a verdict that is known early; null if it waits for the outcome.</summary>
+    public Action<string>? TakeEarlyVerdict { get; init; }
+
     /// <summary>The number of columns of the screen, which the user may change while a command runs.</summary>
     public Func<int> GetWidth { get; init; } = () => 80;
 

@@ -34,6 +34,21 @@ public class EarlyAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             side: {designs: [two-layer], network.devices-per-mec: 50, learning.mode: timing-only, replications: 40}
         """;
 
+    private const string Paper = """
+        environment: feng2022
+        episodes: 2
+        replications: 2
+        learning: {model: softmax, train-samples: 4000, test-samples: 100, samples-per-device: 100}
+        compare:
+          answer: paper
+          defence: own
+          accuracy-schemes: [two-layer, flchain]
+          delay-replications: 0
+          studies:
+            curve: {designs: [two-layer, flchain], axis: network.devices-per-mec=50, delays: stated,
+              learning.mode: timing-only, replications: 12}
+        """;
+
     private const string Stress = """
         episodes: 2
         network: {mec-nodes: 4, devices-per-mec: 2}
@@ -57,6 +72,10 @@ public class EarlyAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Fact]
     public void An_interrupted_comparison_keeps_its_first_block() => AssertSurvivesInterruption(
         () => new CompareExperiment(Comparison.Create(Read(TradeOff))), "Two-layer is");
+
+    [Fact]
+    public void The_accuracy_of_the_paper_precedes_its_delays() => AssertSurvivesInterruption(
+        () => new CompareExperiment(Comparison.Create(Read(Paper))), "reaches an accuracy");
 
     [Fact]
     public void An_interrupted_stress_test_keeps_its_verdict() =>

@@ -91,10 +91,11 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
     public void The_stress_test_of_the_README_has_the_breaks_that_it_tells()
     {
         using var cli = new CliRunner();
-        var command = Regex.Match(Read("README.md"), "(?m)^twolayerchain (stress .*)").Groups[1].Value;
+        var shown = Regex.Match(Read("README.md"), @"\$ twolayerchain (stress .*)\n([^`]+)").Groups;
 
-        var answer = CommandPage.RunInFolder(cli, command.Split(' ')).Out;
+        var answer = CommandPage.RunInFolder(cli, shown[1].Value.Split(' ')).Out;
 
+        Assert.StartsWith(shown[2].Value.TrimEnd(), answer);
         Assert.Matches(@"(?m)^ Two-layer +1: overstated samples +1: ", answer);
         Assert.Matches(@"(?m)^ FLchain robust +\d\d", answer);
     }

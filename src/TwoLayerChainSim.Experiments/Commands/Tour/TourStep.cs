@@ -1,40 +1,73 @@
+using TwoLayerChainSim.Experiments.Reports;
+
 namespace TwoLayerChainSim.Experiments.Commands.Tour;
 
 /// <summary>One question of the command <c>tour</c>, with the ordinary command that answers it.</summary>
 /// <param name="Folder">The name of the subfolder for its results.</param>
-/// <param name="Arguments">The words after the program's name. None has a space, or needs quotes in a shell.</param>
-internal sealed record TourStep(string Folder, string Question, string Arguments)
+/// <param name="Arguments">The words after the program's name.</param>
+internal sealed record TourStep(string Folder, string Question, ImmutableArray<string> Arguments)
 {
+    private TourStep(string folder, string question, string arguments)
+        : this(folder, question, [.. arguments.Split(' ')])
+    {
+    }
+
     public static ImmutableArray<TourStep> All { get; } =
     [
-        new("designs", "1. Which design wins? (Fig. 5 of Feng et al.)", "compare paper"),
+        new("designs", "1. Which design wins? (Fig. 5 of Feng et al.)", "compare paper")
+        {
+            HasEarlyVerdict = true,
+            Remark = "On MNIST, our accuracies were 0.89 against 0.78.",
+        },
         new(
             "shards", "2. How many shards does the global chain (GMUC) need?",
-            "plan --sites 32 --devices 320 --model-size 2MB --backhaul 100Mbit/s --compromised 10% --as-published"),
+            "plan --sites 32 --devices 320 --model-size 2MB --backhaul 100Mbit/s --compromised 10% --as-published")
+        {
+            Explanations = 2,
+            Trains = false,
+        },
+
+        // With the default of 300 clean samples, the sites could train a good model without any device.
         new(
             "attackers", "3. What do malicious devices do?",
-            "compare --environment feng2022 --devices 20 --attackers 0,20%,40%,60% --as-published --replications 3")
+            "compare --environment feng2022 --devices 20 --attackers 0,20%,40%,60% --as-published --replications 3 "
+                + "--set learning.validation-samples=10")
         {
-            Remark = "Without --as-published, all designs get the update check. This tries one attack, flipped labels; "
-                + "stress searches for worse ones.",
+            Remark = "The sites' check excludes the attackers, and a server with this check does almost as well. "
+                + "These attackers only flip labels; the command stress searches for worse attacks.",
         },
         new("incentives", "4. Who works how fast, and who is paid?", "run incentives")
         {
+            Explanations = 1,
             SectionFigureId = "reputation",
         },
     ];
 
     /// <summary>The study of the folder pay, which scripts may read. It follows the others, and has no block.</summary>
     public static TourStep Unshown { get; } = new(
-        "pay", Question: string.Empty,
+        "pay", question: string.Empty,
         "run --incentive combined --attackers 20% --as-published --set learning.partition=quantity-skew "
             + "--set stackelberg.pace=0.8GHz");
 
-    /// <summary>Sentences on the scope of the question; empty for none.</summary>
-    public string Remark { get; init; } = string.Empty;
+    /// <summary>Sentences that relate the result on generated digits to our other studies; empty for none.</summary>
+    public string Remark { get; private init; } = string.Empty;
+
+    /// <summary>The number of the command's statements after its verdict that the block repeats.</summary>
+    public int Explanations { get; private init; }
+
+    /// <summary>True if the first sentences of the verdict are known long before the rest.</summary>
+    public bool HasEarlyVerdict { get; private init; }
 
     /// <summary>The figure of a section of the command's report that the page repeats; null for none.</summary>
-    public string? SectionFigureId { get; init; }
+    public string? SectionFigureId { get; private init; }
 
-    public string Command => $"twolayerchain {Arguments}";
+    public string Command => ShellText.Format([.. Arguments]);
+
+    private bool Trains { get; init; } = true;
+
+    public TourStep AddOptions(string[] options) => this with { Arguments = [.. Arguments, .. options] };
+
+    /// <summary>Gives the user's data to a step that trains. The remark is dropped, since it may not hold.</summary>
+    public TourStep AddData(string[] options) =>
+        Trains && options.Length > 0 ? AddOptions(options) with { Remark = string.Empty } : this;
 }

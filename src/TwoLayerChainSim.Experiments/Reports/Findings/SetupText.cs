@@ -337,29 +337,23 @@ internal static class SetupText
 
     public static string DescribeData(ObservedPoint point)
     {
-        if (point.ProgramLoadsOwnData)
-        {
-            return "the program's own data";
-        }
-
-        var learning = point.Settings.World.Learning;
-        var data = "data";
-        if (learning.Data == ImageOrigin.Generated && point.Settings.Compare.HasDesigns)
-        {
-            data = "generated digits";
-        }
-        else if (learning is { Data: ImageOrigin.Idx, DataDirectory: { } path })
-        {
-            data = $"data from {DataSource.ChooseName(point.Run.Scenario, path)}";
-        }
-
-        if (learning.Table is { DeviceCount: > 0 } or { Sites.IsEmpty: false })
+        var (data, learning) = (NameData(point), point.Settings.World.Learning);
+        if (point.ProgramLoadsOwnData || learning.Table is { DeviceCount: > 0 } or { Sites.IsEmpty: false })
         {
             return data;
         }
 
         return learning.Partition == PartitionKind.Iid ? $"IID {data}" : $"non-IID {data}";
     }
+
+    public static string NameData(ObservedPoint point) => point.Settings.World.Learning switch
+    {
+        _ when point.ProgramLoadsOwnData => "the program's own data",
+        { Data: ImageOrigin.Generated } => "generated digits",
+        { Data: ImageOrigin.Idx, DataDirectory: { } path } =>
+            $"data from {DataSource.ChooseName(point.Run.Scenario, path)}",
+        _ => "data",
+    };
 
     /// <summary>One fact of the setup. Its text is null if it does not apply, or if the study varies it.</summary>
     private sealed record Clause(string? Text)

@@ -36,6 +36,7 @@ internal sealed record Vocabulary(string Device, string Node)
         // These cells are the rectangles of a figure.
         ("winner of each cell", "winner of each point"), ("cells without a clear", "points without a clear"),
         ("an edge server", "a site"), ("edge server", "site"), ("base station", "site"), (MecNode, "site"),
+        ("participating device", "active participant"),
         ("cell", "site"), ("site", "site"), ("device", "participant"), ("phone", "participant"),
     ];
 

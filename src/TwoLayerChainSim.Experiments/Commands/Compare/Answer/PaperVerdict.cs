@@ -16,33 +16,52 @@ internal sealed class PaperVerdict(PaperDecision paper, ComparisonResult results
         + "To vary that curve, edit a copy from: twolayerchain new mine --from paper");
 
     /// <summary>Builds the answer; null unless both curves compare two-layer with another blockchain.</summary>
+    /// <remarks>Until a run of Fig. 5b has finished, the answer is that on Fig. 5a.</remarks>
     public StudyAnswer? Build()
     {
-        if (paper.JudgeAccuracy() is not { } accuracy || paper.Sizes.All(size => paper.JudgeDelay(size) is null))
+        if (paper.JudgeAccuracy() is not { } accuracy)
         {
             return null;
         }
 
-        var timed = results.Observe(paper.Curves.SelectMany(study => study.Runs), results.Legend);
         var trained = results.Observe(paper.Accuracy!.Runs, results.Legend);
+        var answer = new StudyAnswer(DescribeAccuracy(accuracy, trained[0]) + DescribePrice(accuracy.Point))
+        {
+            FigureId = ComparisonFigures.Accuracy.Id,
+            Points = trained,
+            Findings = [SetupText.Describe(trained, "Accuracy")],
+        };
+        if (paper.Sizes.Any(size => paper.JudgeDelay(size) is not null))
+        {
+            return AddDelays(answer with { Table = BuildTable(accuracy.Point) });
+        }
+
+        return paper.AwaitsDelays ? answer : null;
+    }
+
+    private StudyAnswer AddDelays(StudyAnswer answer)
+    {
+        var timed = results.Observe(paper.Curves.SelectMany(study => study.Runs), results.Legend);
         var isHonest = paper.Sizes.All(
             size => size.Settings.World.Attacks is { MaliciousFraction: 0, MaliciousMecNodes: 0 });
         var sizes = new GridDecision(results.Grids.Create(paper.Sizes, ComparisonGrids.DevicesPerSite), Metrics.Delay);
         var delays = new GridVerdict(sizes) { IsBrief = true, Opening = isHonest ? "Without attackers, " : "" };
-        return new StudyAnswer($"{DescribeAccuracy(accuracy)} {delays.Describe()}", BuildTable(accuracy.Point))
+        var wasAttacked = answer.Points.Any(point => point.Attacks.MaliciousFraction > 0);
+        var times = isHonest && wasAttacked ? "Times without attackers" : "Times by devices per site";
+        return answer with
         {
+            Verdict = $"{answer.Verdict} {delays.Describe()}",
             FigureId = OverviewFigure.PaperId,
-            Points = trained,
             Findings =
             [
-                new Caveat(CaveatKind.PaperConditions, DescribeConditions()),
-                SetupText.Describe(trained, "Accuracy"),
+                .. Caveat.From(CaveatKind.PaperConditions, [.. DescribeConditions(times)]),
+                .. answer.Findings,
                 new(StudyAnswer.SetupId, Importance.Setup, SetupText.DescribeBriefly(timed, "Delay")),
             ],
         };
     }
 
-    private string DescribeAccuracy(PaperDuel duel)
+    private string DescribeAccuracy(PaperDuel duel, ObservedPoint observed)
     {
         var others =
             from design in duel.Point.Rank(results.Score.Metric, results.SelectRivals(duel.Point)).Designs
@@ -54,28 +73,40 @@ internal sealed class PaperVerdict(PaperDecision paper, ComparisonResult results
         var faults = sites > 0 ? $" and {Phrases.Count([sites], "malfunctioning site")}" : "";
         var doubt = duel.Standing == Standing.Unconfirmed ? $"; {Phrases.DescribeDoubt(duel.Own.Values.Count)}" : "";
         return $"With {share} attackers{faults}, two-layer reaches {results.Score.WithArticle} of "
-            + $"{duel.Own.Mean:0.00}, against {Phrases.Join(others)}{doubt}.";
+            + $"{duel.Own.Mean:0.00} on {SetupText.NameData(observed)}, against {Phrases.Join(others)}{doubt}.";
     }
 
-    private string DescribeConditions()
+    /// <summary>Returns a further sentence on the delay of the training runs, against the fastest rival.</summary>
+    private string DescribePrice(PointResult trained)
     {
-        var text = (paper.IsOnlyTwoLayerChecked ? "Only two-layer checks updates. " : string.Empty)
-            + "Times omit training and backhaul bandwidth, as the paper does.";
-        var losses =
+        if (paper.JudgeDelay(trained) is not { } duel || duel.Own.Status.HasFailed() || duel.Rival.Status.HasFailed())
+        {
+            return string.Empty;
+        }
+
+        var doubt = duel.Standing == Standing.Unconfirmed ? " (not confirmed)" : string.Empty;
+        return $" Its episodes then take {FormatTime(duel.Own)} s, against {FormatTime(duel.Rival)} s for "
+            + $"{Label(duel.Rival.Id)}{doubt}.";
+    }
+
+    /// <summary>Lists a caveat on the conditions with two-layer's first loss, and then its other losses.</summary>
+    private IEnumerable<string> DescribeConditions(string times)
+    {
+        var losses = (
             from limit in paper.Limits
             let duel = paper.JudgeDelay(limit.Points[0])
             where duel is { Leads: false } && duel.Rival.Mean < duel.Own.Mean
-            group (limit.Study.Name, Duel: duel) by (Rival: Label(duel.Rival.Id), duel.DevicesPerSite);
-        foreach (var same in losses)
+            select (
+                Subject: $"At {duel.DevicesPerSite} devices per site, {Label(duel.Rival.Id)} is",
+                Study: $"with {limit.Study.Name} ({FormatTime(duel.Rival)} s against {FormatTime(duel.Own)} s)"))
+            .ToArray();
+        yield return (paper.IsOnlyTwoLayerChecked ? "Only two-layer checks updates against clean samples. " : "")
+            + $"{times} omit training and backhaul bandwidth, as the paper does."
+            + (losses is [var first, ..] ? $" {first.Subject} faster {first.Study}." : "");
+        foreach (var same in losses.Skip(1).GroupBy(loss => loss.Subject, loss => loss.Study))
         {
-            var (name, duel) = same.First();
-            var first = $"{name} ({FormatTime(duel.Rival)} s against {FormatTime(duel.Own)} s)";
-            var conditions = same.Skip(1).Select(limit => limit.Name).Prepend(first);
-            text += $" At {same.Key.DevicesPerSite} per site, {same.Key.Rival} is faster with "
-                + $"{Phrases.Join(conditions, "or")}.";
+            yield return $"{same.Key} also faster {Phrases.Join(same)}.";
         }
-
-        return text;
     }
 
     private ResultTable BuildTable(PointResult trained)

@@ -30,10 +30,14 @@ internal sealed class PaperDecision
         Accuracy = FindResults(paper.Accuracy).FirstOrDefault();
         Curves = FindResults(paper.Curves);
         Limits = FindResults(paper.Limits);
+        AwaitsDelays = Curves.Length < paper.Curves.Length;
     }
 
     /// <inheritdoc cref="PaperStudies.StandsAlone"/>
     public bool StandsAlone { get; }
+
+    /// <summary>True if a curve of delay is planned, but has no result yet.</summary>
+    public bool AwaitsDelays { get; }
 
     public StudyResult? Accuracy { get; }
 

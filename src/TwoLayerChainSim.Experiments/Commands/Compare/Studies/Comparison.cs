@@ -39,7 +39,7 @@ internal sealed class Comparison(ResolvedScenario scenario, ImmutableArray<Named
             LacksOtherSizes = studies.Any(study => study.Kind == StudyKind.Delay),
         };
 
-    /// <summary>Lists the runs of each block of the answer, or else those of its one verdict.</summary>
+    /// <summary>Lists the runs of each block of the answer, or else those of its first verdict.</summary>
     public IEnumerable<PlannedRun>[] ListDecidingRuns()
     {
         IEnumerable<PlannedRun> Select(Func<NamedStudy, bool> decides) =>
@@ -56,7 +56,7 @@ internal sealed class Comparison(ResolvedScenario scenario, ImmutableArray<Named
 
         if (PaperStudies.IsOnlySubject(scenario))
         {
-            return [Runs];
+            return [new PaperStudies(this) is { StandsAlone: true, Accuracy: { } accuracy } ? accuracy.Runs : []];
         }
 
         // Without a study of its own, the verdict on delay takes the largest size of the curve.

@@ -54,7 +54,7 @@ internal sealed class PayText(PayDecision decision, ObservedPoint point)
             return Describe();
         }
 
-        var law = HasMeasuredPhone ? " on our measured phone" : ", by the papers' energy law";
+        var law = HasMeasuredPhone ? " on our measured phone" : " (the papers' CPU model)";
         var energy =
             decision.EnergySaved is { } saved ? $", and computing takes {CompareWithFullSpeed(saved)}{law}" : "";
         double? FindIncome(string metric) =>

@@ -6,10 +6,11 @@ namespace TwoLayerChainSim.Experiments.Commands.Tour.Answer;
 /// <summary>A step of the tour with the outcome of its command.</summary>
 internal sealed record TourBlock(TourStep Step, ExperimentOutcome Outcome)
 {
-    /// <summary>The command's verdict, the sentence that follows it, and its gravest caveat.</summary>
+    /// <summary>The command's verdict, the sentences that follow it, and its gravest caveat.</summary>
     public StudyAnswer Excerpt => new(Outcome.Answer.Verdict)
     {
-        Explanation = [.. Outcome.Answer.Explanation.Take(1).Append(Step.Remark).Where(text => text.Length > 0)],
+        Explanation =
+            [.. Outcome.Answer.Explanation.Take(Step.Explanations).Append(Step.Remark).Where(text => text.Length > 0)],
         Findings = [.. Outcome.Answer.Caveats.Take(1)],
     };
 

@@ -70,8 +70,11 @@ internal static class ReputationCaveat
         }
 
         Readmission?[] runs = [.. affected.SelectMany(ListRuns).Select(run => run.Readmission)];
-        var attackers = Phrases.Count(runs.Select(run => run?.Attackers ?? 0), "excluded attacker");
-        var updates = Phrases.Count(runs.Select(run => run?.Updates ?? 0), "update");
+        static string Count(IEnumerable<int> counts, string noun) =>
+            counts.Contains(0) ? $"up to {Phrases.Count([counts.Max()], noun)}" : Phrases.Count(counts, noun);
+
+        var attackers = Count(runs.Select(run => run?.Attackers ?? 0), "excluded attacker");
+        var updates = Count(runs.Select(run => run?.Updates ?? 0), "update");
         return $"From episode {runs.Min(run => run?.FirstEpisode)} on, {attackers} came back"
             + $"{Locate(affected, points)} and got {updates} into the model.";
     }

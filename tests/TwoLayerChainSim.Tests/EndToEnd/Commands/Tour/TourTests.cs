@@ -36,16 +36,40 @@ public class TourTests(TourTests.Tour tour, TinyStudy scratch, Chromium chromium
     [Fact]
     [Trait("Category", "LongFindings")]
     public void With_the_same_check_the_others_are_almost_as_accurate() => Assert.Matches(
-        @"accuracy of 0\.88, against 0\.8[67] for FLchain and BlockFL",
+        @"accuracy of 0\.88 on generated digits, against 0\.8[67] for FLchain and BlockFL",
         Flatten(InProcessCli.RunAsTyped(
             "compare", "paper", "--set", "compare.defence=same", "--output", scratch.NewFolder()).Out));
+
+    [Theory]
+    [Trait("Category", "LongFindings")]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(3)]
+    [InlineData(4)]
+    public void The_check_excludes_the_attackers_also_for_a_server(int seed)
+    {
+        double[] Train(string options) =>
+        [
+            .. CommandReply.Ask(
+                    "compare --environment feng2022 --devices 20 --attackers 60% --replications 3 --designs "
+                        + $"two-layer,central --set learning.validation-samples=10 --seed {seed} {options}",
+                    scratch.NewFolder())
+                .ReadRows("table.csv").Select(row => double.Parse(row["Accuracy"])),
+        ];
+
+        var withCheck = Train("--set two-layer.cross-chain=published");
+
+        Assert.Equal(withCheck[0], withCheck[1], tolerance: 0.05);
+        Assert.InRange(Train("--as-published --set two-layer.quality-check=none")[0], 0, withCheck[0] - 0.2);
+    }
 
     [Theory]
     [InlineData(1)]
     [InlineData(3)]
     public void A_printed_command_gives_its_block(int index)
     {
-        var (lines, step) = (tour.Result.Out.Split("\n\n")[index].Split('\n'), TourStep.All[index]);
+        var step = TourStep.All[index];
+        var lines = Regex.Split(tour.Result.Out.Split(step.Question)[1], "\n\n|\nReport: ")[0].Split('\n');
         var folder = scratch.NewFolder();
 
         var alone = InProcessCli.RunAsTyped([.. lines[1].Split(' ')[2..], "--threads", "1", "--output", folder]);
@@ -65,17 +89,66 @@ public class TourTests(TourTests.Tour tour, TinyStudy scratch, Chromium chromium
     [Fact]
     public void Every_number_of_the_README_is_printed_by_its_command()
     {
-        var shown = Regex.Matches(Readme, "```console\n([^`]+)");
+        var shown = Regex.Matches(Readme, @"```console\n(?!\$ twolayerchain stress)([^`]+)");
         var prose = Regex.Replace(Readme, @"```[^`]+```|`[^`]+`|\]\([^)]+\)", "");
 
         Assert.Equal(2, shown.Count);
         Assert.All(shown, block => Assert.Contains(Flatten(block.Groups[1].Value), Flatten(tour.Result.Out)));
         Assert.Equal(
-            ["Network, 2022", "[.NET 10", "Debian 12"],
+            ["Network, 2022", "[.NET 10", "are 0", "against 0", "Debian 12"],
             Regex.Matches(prose, @"\S+\s\(?\d+").Select(one => one.Value));
         Assert.InRange(Flatten(Readme).Split(' ').Length, 1, 799);
         GoldenFile.AssertHasText(
             Path.Combine(SourceTree.Root, "docs/images/paper.svg"), tour.Read("designs/figures/paper.svg"));
+    }
+
+    [Fact]
+    public void The_accuracies_on_MNIST_are_those_of_the_findings()
+    {
+        var findings = File.ReadAllText(Path.Combine(SourceTree.Root, "docs/evidence/findings/paper.md"));
+        var quoted = Regex.Match(TourStep.All[0].Remark, @"(0\.\d+) against (0\.\d+)").Groups;
+
+        Assert.Contains($"accuracies are {quoted[0]}", Flatten(Readme));
+        Assert.Matches($@"# MNIST\n[^#]*{quoted[1]}[^#]*{quoted[2]}", findings);
+    }
+
+    [Fact]
+    [Trait("Category", "LongManual")]
+    public void The_figure_of_throughput_in_the_README_is_drawn_by_its_command()
+    {
+        var command = Regex.Match(Readme, "twolayerchain (compare .*--transactions [0-9,]+)").Groups[1].Value;
+
+        var figure = CommandReply.Ask(command, scratch.NewFolder()).GetPath("figures/transactions.svg");
+
+        GoldenFile.AssertHasText(
+            Path.Combine(SourceTree.Root, "docs/images/transactions.svg"), File.ReadAllText(figure));
+    }
+
+    [Fact]
+    public void The_price_of_the_accuracy_is_the_delay_of_the_attacked_runs()
+    {
+        double GetDelay(string design) => ResultFolderCheck.Rows(Path.Combine(tour.Folder, "designs/summary.csv"))
+            .Where(row => row["scheme"] == design && row["metric"] == "delay" && row["episode"] == "")
+            .Where(row => row["study"] == "accuracy").Select(row => double.Parse(row["mean"])).Single();
+
+        Assert.Contains(
+            $"take {GetDelay("two-layer"):0.0} s, against {GetDelay("flchain"):0.0} s", Flatten(tour.Result.Out));
+    }
+
+    [Fact]
+    public void The_data_go_to_each_step_that_trains()
+    {
+        var folder = scratch.NewFolder();
+
+        var result = InProcessCli.RunAsTyped("tour", "--data", "no such.csv", "--label", "y", "--output", folder);
+
+        Assert.Equal(ExitCodes.BadInput, result.ExitCode);
+        Assert.DoesNotContain("rename", result.Error);
+        Assert.Equal(
+            [true, false, true, true, true],
+            File.ReadLines(Path.Combine(folder, "commands.txt")).Skip(1)
+                .Select(command => command.EndsWith(" --data 'no such.csv' --label y")));
+        Assert.All(TourStep.All, step => Assert.Empty(step.AddData(["--data", "mnist"]).Remark));
     }
 
     [Fact]
@@ -172,9 +245,11 @@ public class TourTests(TourTests.Tour tour, TinyStudy scratch, Chromium chromium
         Assert.InRange(1 + lines.Sum(line => Math.Max(1, (line.Length + 79) / 80)), 30, 45);
         Assert.DoesNotContain(lines, line => (line.Length > 80 && line[0] != '$') || line.EndsWith(" ..."));
         Assert.Matches(
-            @"accuracy of 0\.8\d, against 0\.7\d .* two-layer (is the fastest blockchain )?with 50 "
-            + @"(to 100 [^!]*|[^!]* no winner with 100 devices per site)\. ! .* "
-            + @"FLchain is faster .* all delays .* Use 3 shards.* too risky\. ! .* ruin .* learned nothing.* "
+            @"accuracy of 0\.8\d on generated digits, against 0\.7\d .* take [34]\.\d s, against 1\.\d s .* "
+            + "two-layer (is the fastest blockchain )?with 50 "
+            + @"(to 100 [^!]*|[^!]* no winner with 100 devices per site)\. On MNIST[^!]* ! .* "
+            + @"FLchain is faster .* all delays .* Use 3 shards.* too risky\. If sites average[^!]* 1\d s\. "
+            + "! .* ruin .* learned nothing.* "
             + @"Two-layer has the highest .* 0\.8.* Only two-layer has.* stress searches .* chose the block .* "
             + "100 % of the admitted devices train.* less energy .* An attacker earns",
             Flatten(result.Out));
