@@ -68,7 +68,7 @@ public class ValidatorQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy
     [Trait("Category", "LongFindings")]
     public void The_findings_show_the_figure_of_their_command()
     {
-        var page = File.ReadAllText(Path.Combine(SourceTree.Root, "docs", "evidence", "findings", "compare.md"));
+        var page = File.ReadAllText(Path.Combine(SourceTree.Root, "docs", "evidence", "findings", "cost.md"));
         var command = Regex.Match(page, @"twolayerchain (compare [^\n]* --validators .*\\\n.*)").Groups[1].Value;
 
         var (_, _, folder) = Ask(Regex.Replace(command, @" \\\n +", " "));
