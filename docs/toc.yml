@@ -60,6 +60,8 @@ items:
         href: model/designs/baselines.md
   - name: Evidence
     items:
+      - href: evidence/findings/paper.md
+      - href: evidence/findings/cost.md
       - href: evidence/findings/compare.md
       - href: evidence/findings/incentives.md
       - href: evidence/findings/plan.md

@@ -54,6 +54,12 @@ internal sealed class UnknownWords(Command command, string[] arguments)
         var siblings = command.Parents.OfType<Command>().SelectMany(root => root.Subcommands);
         var owners = string.Join(", ", siblings.Where(other => Has(other, option.Name)).Select(other => other.Name));
         string[] elsewhere = owners.Length == 0 ? [] : [$"{option.Name} is an option of {owners}."];
+        if (SharedOptions.ExecutionOptions.Any(known => known.Name == option.Name))
+        {
+            // No setting of the model can replace such an option.
+            return elsewhere;
+        }
+
         var advice = Introduce(option, finder.Create(matches, option.Value));
         // An option such as --network has no form without a file.
         if (advice.Length == 0 && matches.FirstOrDefault() is { Kind: TermKind.Option } closest)

@@ -17,7 +17,7 @@ internal sealed class TourScreen(Terminal terminal, bool isVerbose)
         terminal.Out.WriteLine(_shown is null ? Terms : string.Empty);
 
         // The command is not wrapped, so that it can be copied.
-        terminal.Out.WriteLine(step.Question);
+        terminal.Out.WriteLine(step.Heading);
         terminal.Out.WriteLine($"$ {step.Command}");
         _shown = string.Empty;
     }

@@ -115,6 +115,15 @@ public class HintTests
         Assert.Empty(ListForms(result.Error));
     }
 
+    [Fact]
+    public void No_setting_is_offered_for_an_option_of_the_execution()
+    {
+        var error = InProcessCli.RunAsTyped("why", "--output", "folder").Error;
+
+        Assert.Contains("--output is an option of", error);
+        Assert.DoesNotContain("--set", error);
+    }
+
     private static string[] ListForms(string text) => [.. text.Split('\n').Where(line => line.StartsWith("  --"))];
 
     private static void AssertCanBePasted(string[] command, string text)

@@ -17,7 +17,7 @@ internal sealed record TourStep(string Folder, string Question, ImmutableArray<s
         new("designs", "1. Which design wins? (Fig. 5 of Feng et al.)", "compare paper")
         {
             HasEarlyVerdict = true,
-            Remark = "On MNIST, our accuracies were 0.89 against 0.78.",
+            Remark = "Our earlier MNIST accuracies were 0.89 against 0.78.",
         },
         new(
             "shards", "2. How many shards does the global chain (GMUC) need?",
@@ -33,8 +33,9 @@ internal sealed record TourStep(string Folder, string Question, ImmutableArray<s
             "compare --environment feng2022 --devices 20 --attackers 0,20%,40%,60% --as-published --replications 3 "
                 + "--set learning.validation-samples=10")
         {
-            Remark = "The sites' check excludes the attackers, and a server with this check does almost as well. "
-                + "These attackers only flip labels; the command stress searches for worse attacks.",
+            Scope = "(False labels and votes; see stress for worse.)",
+            Remark = "The sites' check excludes the attackers. A central server with this check also reaches over 0.8.",
+            RemarkForOwnData = "Leave out --as-published to give all designs this check.",
         },
         new("incentives", "4. Who works how fast, and who is paid?", "run incentives")
         {
@@ -63,11 +64,18 @@ internal sealed record TourStep(string Folder, string Question, ImmutableArray<s
 
     public string Command => ShellText.Format([.. Arguments]);
 
+    public string Heading => $"{Question} {Scope}".TrimEnd();
+
+    /// <summary>A limit of the question that holds for any data; empty for none.</summary>
+    private string Scope { get; init; } = string.Empty;
+
+    private string RemarkForOwnData { get; init; } = string.Empty;
+
     private bool Trains { get; init; } = true;
 
     public TourStep AddOptions(string[] options) => this with { Arguments = [.. Arguments, .. options] };
 
-    /// <summary>Gives the user's data to a step that trains. The remark is dropped, since it may not hold.</summary>
+    /// <summary>Gives the user's data to a step that trains. The remark is replaced, since it may not hold.</summary>
     public TourStep AddData(string[] options) =>
-        Trains && options.Length > 0 ? AddOptions(options) with { Remark = string.Empty } : this;
+        Trains && options.Length > 0 ? AddOptions(options) with { Remark = RemarkForOwnData } : this;
 }

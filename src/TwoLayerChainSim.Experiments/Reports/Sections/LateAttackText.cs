@@ -47,12 +47,22 @@ internal static class LateAttackText
         .. from run in runs
            from score in run.Measurements
            where score.Metric == metric
-           where score.Episode >= point.Attacks.FirstEpisode - 1 && score.Episode <= point.Settings.Episodes
+           where score.Episode >= point.Attacks.FirstEpisode - 1 && score.Episode <= FindLastEpisode(point)
            group (run.Run.Replication, Value: score.Value ?? 0) by score.Episode!.Value into episode
            orderby episode.Key
            let byRun = episode.GroupBy(score => score.Replication, score => score.Value)
            select new Scores(episode.Key, byRun.ToDictionary(tasks => tasks.Key, tasks => tasks.Average())),
     ];
+
+    /// <summary>Returns the last episode of the model that was trained before the attack.</summary>
+    /// <remarks>A later task starts with a new model, whose low score is no dip.</remarks>
+    private static int FindLastEpisode(ObservedPoint point)
+    {
+        var (load, episodes) = (point.Settings.World.Load, point.Settings.Episodes);
+        return load.TaskEpisodes == 0
+            ? episodes
+            : Math.Min(episodes, load.CountTurns(point.Attacks.FirstEpisode - 1) * load.TaskEpisodes);
+    }
 
     /// <param name="Values">The score of each replication. It is 0 if the parameters overflowed.</param>
     private sealed record Scores(int Number, Dictionary<int, double> Values)

@@ -47,6 +47,12 @@ public class FailureCauseTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.StartsWith(opening, Ask($"{command} {Timed}"));
 
     [Fact]
+    public void A_malfunctioning_site_is_not_blamed_for_a_capture_by_devices() => Assert.StartsWith(
+        "Two-layer was captured by attackers",
+        Ask("run feng2022 --designs two-layer --replications 1 --episodes 4 --set attacks.malicious-fraction=0.8 "
+            + "--set attacks.whitewashing=true"));
+
+    [Fact]
     public void A_stopped_chain_has_a_way_out_but_no_time_per_episode()
     {
         var answer = Ask($"run --crashed 2 {Timed}");

@@ -131,18 +131,20 @@ internal sealed class PaperAnswer(ComparisonResult results)
             ? $" at {world.CellsPerTask} of {world.MecNodes} sites"
             : string.Empty;
 
-    /// <summary>Names the studies in which another design is faster, if two-layer leads in the claim's own.</summary>
+    /// <summary>Names the studies in which two-layer has no confirmed lead, if it leads in the claim's own.</summary>
     private IEnumerable<string> DescribeEndOfLead()
     {
-        string[] losses =
+        string[] clauses =
         [
             .. from limit in _paper.Limits
-               where _paper.JudgeDelay(limit.Points[0]) is { Leads: false }
-               select limit.Study.Name,
+               let duel = _paper.JudgeDelay(limit.Points[0])
+               where duel is { Standing: not Standing.Better }
+               group limit.Study.Name by duel.Standing == Standing.Unconfirmed ? "unconfirmed" : "gone" into same
+               select $"{same.Key} with {Phrases.Join(same, "or")}",
         ];
-        if (losses.Length > 0 && _paper.JudgeDelay(_paper.Claimed) is { Leads: true })
+        if (clauses.Length > 0 && _paper.JudgeDelay(_paper.Claimed) is { Leads: true })
         {
-            yield return $"That lead is gone with {Phrases.Join(losses, "or")}.";
+            yield return $"That lead is {string.Join(", and ", clauses)}.";
         }
     }
 

@@ -84,10 +84,12 @@ internal sealed class PaperVerdict(PaperDecision paper, ComparisonResult results
             return string.Empty;
         }
 
-        var doubt = duel.Standing == Standing.Unconfirmed ? " (not confirmed)" : string.Empty;
-        return $" Its episodes then take {FormatTime(duel.Own)} s, against {FormatTime(duel.Rival)} s for "
-            + $"{Label(duel.Rival.Id)}{doubt}.";
+        return $" In these runs, its episodes take {FormatTime(duel.Own)} s, against {FormatTime(duel.Rival)} s for "
+            + $"{Label(duel.Rival.Id)}{DescribeDoubt(duel)}.";
     }
+
+    private static string DescribeDoubt(PaperDuel duel) =>
+        duel.Standing == Standing.Unconfirmed ? "; the gap is unconfirmed" : string.Empty;
 
     /// <summary>Lists a caveat on the conditions with two-layer's first loss, and then its other losses.</summary>
     private IEnumerable<string> DescribeConditions(string times)
@@ -96,10 +98,12 @@ internal sealed class PaperVerdict(PaperDecision paper, ComparisonResult results
             from limit in paper.Limits
             let duel = paper.JudgeDelay(limit.Points[0])
             where duel is { Leads: false } && duel.Rival.Mean < duel.Own.Mean
+            let means = $"{FormatTime(duel.Rival)} s against {FormatTime(duel.Own)} s{DescribeDoubt(duel)}"
+            // "With all delays" alone reads as "at any delay".
+            let name = limit.Study.Name == "all delays" ? "all delays included" : limit.Study.Name
             select (
                 Subject: $"At {duel.DevicesPerSite} devices per site, {Label(duel.Rival.Id)} is",
-                Study: $"with {limit.Study.Name} ({FormatTime(duel.Rival)} s against {FormatTime(duel.Own)} s)"))
-            .ToArray();
+                Study: $"with {name} ({means})")).ToArray();
         yield return (paper.IsOnlyTwoLayerChecked ? "Only two-layer checks updates against clean samples. " : "")
             + $"{times} omit training and backhaul bandwidth, as the paper does."
             + (losses is [var first, ..] ? $" {first.Subject} faster {first.Study}." : "");

@@ -145,7 +145,7 @@ internal sealed class ShardAnswer(PlanStudy study, ShardResult result) : PlanAns
         var saved = 1 - (GetMean(fastest) / GetMean(best));
         if (!_survey.Safe.Contains(fastest) && GetMean(best) > SurveyDecision.SimilarDelayRatio * GetMean(fastest))
         {
-            return $"{Names(fastest)} would save {Percent(saved)}, but are too risky.";
+            return $"{Names(fastest)} would save {Percent(saved)} more, but are too risky.";
         }
 
         var saving = saved < MinSaving ? $"less than {Percent(MinSaving)}" : $"at most {Percent(saved)}";

@@ -54,7 +54,7 @@ internal sealed class PayText(PayDecision decision, ObservedPoint point)
             return Describe();
         }
 
-        var law = HasMeasuredPhone ? " on our measured phone" : " (the papers' CPU model)";
+        var law = HasMeasuredPhone ? " on our measured phone" : " (cubic power law)";
         var energy =
             decision.EnergySaved is { } saved ? $", and computing takes {CompareWithFullSpeed(saved)}{law}" : "";
         double? FindIncome(string metric) =>
@@ -64,7 +64,7 @@ internal sealed class PayText(PayDecision decision, ObservedPoint point)
                 + $"{Format(new(honest, honest))}."
             : string.Empty;
         return $"Under {NameIncentive()}, {EstimateText.Percent(decision.HiredShare)} of the admitted devices train, "
-            + $"at {Format(hz, unit: 1e9)} GHz. {Bill}{energy}.{incomes}{DescribeDesignBill()}";
+            + $"with CPUs at {Format(hz, unit: 1e9)} GHz. {Bill}{energy}.{incomes}{DescribeDesignBill()}";
     }
 
     public string DescribeEnergy()

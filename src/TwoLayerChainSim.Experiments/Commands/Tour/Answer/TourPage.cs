@@ -28,7 +28,7 @@ internal static class TourPage
         AnswerSection.AddLinks(html, links);
         foreach (var (block, link) in blocks.Zip(links))
         {
-            html.Add($"<h2 id=\"{link.Id}\">{link.Text}</h2>");
+            html.Add($"<h2 id=\"{link.Id}\">{block.Step.Heading}</h2>");
             AddBlock(html, block);
         }
 

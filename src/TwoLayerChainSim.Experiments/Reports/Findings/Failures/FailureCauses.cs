@@ -89,7 +89,10 @@ internal static class FailureCauses
 
     private static FailureCause ExplainCapture(ObservedPoint point)
     {
-        if (IsUsual(point, point.ListBrokenVotes().Count()))
+        // A site that only malfunctions counts as faulty, but chooses no block for the attackers.
+        var canSitesLie = point.Attacks.MaliciousMecNodes > 0
+            || point.Settings.World.Faults.Faults.Any(fault => fault.Kind.Lies);
+        if (canSitesLie && IsUsual(point, point.ListBrokenVotes().Count()))
         {
             return FailureCause.TooManyFaultySites;
         }

@@ -132,6 +132,19 @@ public class GridVerdictTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Matches(words.Replace("{0}", $"{double.Parse(before["mean"]):0.000}"), reply.Text);
     }
 
+    [Theory]
+    [InlineData(3, true)]
+    [InlineData(5, false)]
+    public void The_new_model_of_a_later_task_is_no_dip(int firstEpisode, bool hasSentence)
+    {
+        var text = Ask(
+            "run --designs central --devices 12 --attackers 1 --set load.task-episodes=4 "
+                + $"--set attacks.first-episode={firstEpisode}").Text;
+
+        Assert.Equal(hasSentence, text.Contains("never dips"));
+        Assert.DoesNotContain("dips from", text);
+    }
+
     [Fact]
     public void The_search_for_a_fault_leads_to_its_change()
     {

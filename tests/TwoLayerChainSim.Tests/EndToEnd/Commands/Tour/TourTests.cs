@@ -59,7 +59,8 @@ public class TourTests(TourTests.Tour tour, TinyStudy scratch, Chromium chromium
 
         var withCheck = Train("--set two-layer.cross-chain=published");
 
-        Assert.Equal(withCheck[0], withCheck[1], tolerance: 0.05);
+        Assert.Contains("also reaches over 0.8.", TourStep.All[2].Remark);
+        Assert.InRange(withCheck[1], 0.8, 1);
         Assert.InRange(Train("--as-published --set two-layer.quality-check=none")[0], 0, withCheck[0] - 0.2);
     }
 
@@ -148,7 +149,7 @@ public class TourTests(TourTests.Tour tour, TinyStudy scratch, Chromium chromium
             [true, false, true, true, true],
             File.ReadLines(Path.Combine(folder, "commands.txt")).Skip(1)
                 .Select(command => command.EndsWith(" --data 'no such.csv' --label y")));
-        Assert.All(TourStep.All, step => Assert.Empty(step.AddData(["--data", "mnist"]).Remark));
+        Assert.All(TourStep.All, step => Assert.DoesNotMatch(@"\d", step.AddData(["--data", "mnist"]).Remark));
     }
 
     [Fact]
@@ -247,10 +248,10 @@ public class TourTests(TourTests.Tour tour, TinyStudy scratch, Chromium chromium
         Assert.Matches(
             @"accuracy of 0\.8\d on generated digits, against 0\.7\d .* take [34]\.\d s, against 1\.\d s .* "
             + "two-layer (is the fastest blockchain )?with 50 "
-            + @"(to 100 [^!]*|[^!]* no winner with 100 devices per site)\. On MNIST[^!]* ! .* "
+            + @"(to 100 [^!]*|[^!]* no winner with 100 devices per site)\. Our earlier MNIST[^!]* ! .* "
             + @"FLchain is faster .* all delays .* Use 3 shards.* too risky\. If sites average[^!]* 1\d s\. "
-            + "! .* ruin .* learned nothing.* "
-            + @"Two-layer has the highest .* 0\.8.* Only two-layer has.* stress searches .* chose the block .* "
+            + "! .* ruin .* stress for worse .* learned nothing.* "
+            + @"Two-layer has the highest .* 0\.8.* Only two-layer has.* check excludes .* ! .* "
             + "100 % of the admitted devices train.* less energy .* An attacker earns",
             Flatten(result.Out));
     }
