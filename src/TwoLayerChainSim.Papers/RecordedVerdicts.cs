@@ -29,14 +29,11 @@ public sealed class RecordedVerdicts(string page)
     internal Finding? Find(ReproductionRun run, Claim claim, Finding finding)
     {
         var heading = ReproductionPage.Heading(run);
+        var start = ReproductionPage.StartOfRow(claim);
         // Find the claim's row under the figure's heading. The verdicts follow the row's known start.
         var section = _lines.SkipWhile(line => line != heading).Skip(1).TakeWhile(line => !line.StartsWith('#'));
-        var lastCells =
-            from start in ReproductionPage.ListStartsOfRow(run, claim)
-            from line in section
-            where line.StartsWith(start, StringComparison.Ordinal)
-            select line[start.Length..];
-        var verdictsText = lastCells.FirstOrDefault()?.Trim(' ', '|').Replace("\\|", "|", StringComparison.Ordinal);
+        var row = section.FirstOrDefault(line => line.StartsWith(start, StringComparison.Ordinal));
+        var verdictsText = row?[start.Length..].Trim(' ', '|').Replace("\\|", "|", StringComparison.Ordinal);
         // Format this reading with each possible verdict, and take the verdict whose text begins one of the entries.
         return (
             from entry in verdictsText?.Split(ReproductionPage.LineBreak) ?? []

@@ -26,8 +26,7 @@ public class ReproductionPageTests
                 page, $@"^### {one.Id}\n.*?(?=^### |^<!-- end)", RegexOptions.Multiline | RegexOptions.Singleline).Value
             : Section(one, settings, headers)).ToArray();
         Assert.DoesNotContain("", sections);
-        var introduction = ReproductionPage.Section([], settings);
-        var expected = ReproductionPage.Replace(page, introduction + string.Concat(sections))!;
+        var expected = ReproductionPage.Replace(page, string.Concat(sections))!;
         if (GoldenFile.IsUpdating)
         {
             File.WriteAllText(Page, expected);
@@ -51,27 +50,7 @@ public class ReproductionPageTests
             headers.Add($"{figure.Id} {string.Join(',', columns)}\n");
         }
 
-        var text = ReproductionPage.Section([new(reproduction, result)], settings);
-        return text[text.IndexOf("### ", StringComparison.Ordinal)..];
-    }
-
-    [Fact]
-    public void What_all_claims_share_stands_once_and_a_page_that_repeats_it_is_still_read()
-    {
-        string[] statements = ["A", "B", "C"];
-        var finding = new Finding("exact", ClaimVerdict.Reproduced, "1");
-        var run = new ReproductionRun(
-            ReproductionCatalog.All[0],
-            new([], [.. statements.Select(statement => new Claim("Table 9", statement, "the mean", finding))]));
-        var fullRows = statements.Select(statement => $"| Table 9 | {statement} | the mean | exact: **reproduced** |");
-
-        var page = ReproductionPage.Section([run], new());
-
-        Assert.Contains("Table 9.\n* All are judged by: the mean.\n\n", page, StringComparison.Ordinal);
-        Assert.Contains("\n| claim | verdict |\n|---|---|\n| A | exact", page, StringComparison.Ordinal);
-        Assert.Empty(new RecordedVerdicts(page).Changes(run));
-        Assert.Single(new RecordedVerdicts(page.Replace("| B |", "| D |")).Changes(run));
-        Assert.Empty(new RecordedVerdicts($"### {run.Reproduction.Id}\n{string.Join('\n', fullRows)}").Changes(run));
+        return ReproductionPage.Section([new(reproduction, result)], settings);
     }
 
     [Fact]
