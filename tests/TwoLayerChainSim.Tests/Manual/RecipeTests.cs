@@ -76,7 +76,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
     public void The_other_examples_are_valid()
     {
         using var cli = new CliRunner();
-        Assert.Equal(22, Recipes.Length);
+        Assert.Equal(23, Recipes.Length);
         foreach (var command in ListCommands("Other questions"))
         {
             var result = command[0] is "compare" or "plan" or "sweep" or "map"

@@ -230,6 +230,15 @@ public class RandomQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
             // Plan leaves out the warm-up of concurrent tasks, as this metric does.
             var metric = counterpart.Find("--tasks") is null ? "delay" : "load_delay";
+            if (Regex.Match(plan.Text, @"Timed: the last (\d+) of (\d+) episodes") is { Success: true } timed)
+            {
+                var episodes = $"--episodes {timed.Groups[2]}";
+                Assert.All(
+                    [Run(counterpart.With(episodes)), Ask($"run {episodes}", suggested.Groups[1].Value)],
+                    run => Assert.Equal(delay, MeasureLast(run, metric, int.Parse(timed.Groups[1].Value)), 1e-6));
+                return;
+            }
+
             AssertSame(Run(counterpart), plan, metric, delay);
             AssertSame(Ask("run", suggested.Groups[1].Value), plan, metric, delay);
         }
@@ -239,6 +248,11 @@ public class RandomQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             Assert.True(Regex.IsMatch(plan.Text, Unsafe), $"{plan}");
         }
     }
+
+    private static double MeasureLast(CommandReply run, string metric, int episodes) => metric == "delay"
+        ? run.ReadRows("summary.csv").Where(row => row["metric"] == metric && row["episode"] != "").TakeLast(episodes)
+            .Average(row => double.Parse(row["mean"]))
+        : run.Measure(metric);
 
     private void CheckStress(RandomQuestion question)
     {

@@ -7,6 +7,8 @@ namespace TwoLayerChainSim.Experiments.Commands.Tour;
 /// <param name="Arguments">The words after the program's name.</param>
 internal sealed record TourStep(string Folder, string Question, ImmutableArray<string> Arguments)
 {
+    private const string WorseAttacks = "For worse attacks, run stress.";
+
     private TourStep(string folder, string question, string arguments)
         : this(folder, question, [.. arguments.Split(' ')])
     {
@@ -33,9 +35,9 @@ internal sealed record TourStep(string Folder, string Question, ImmutableArray<s
             "compare --environment feng2022 --devices 20 --attackers 0,20%,40%,60% --as-published --replications 3 "
                 + "--set learning.validation-samples=10")
         {
-            Scope = "(False labels and votes; see stress for worse.)",
-            Remark = "The sites' check excludes the attackers. A central server with this check also reaches over 0.8.",
-            RemarkForOwnData = "Leave out --as-published to give all designs this check.",
+            Scope = "(They flip labels and cast false votes.)",
+            Remark = "The sites' check excludes the attackers; a server with it also exceeds 0.8. " + WorseAttacks,
+            RemarkForOwnData = "Leave out --as-published to give all designs the update check. " + WorseAttacks,
         },
         new("incentives", "4. Who works how fast, and who is paid?", "run incentives")
         {

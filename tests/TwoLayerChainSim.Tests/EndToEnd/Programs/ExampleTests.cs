@@ -112,8 +112,8 @@ public sealed class ExampleTests : IDisposable
 
     [PythonTheory]
     [Trait("Category", "LongManual")]
-    [InlineData("my-rules", "Mine .*Built-in")]
-    [InlineData("my-controller", "Bandit .*All devices")]
+    [InlineData("my-rules", "^Mine .*Built-in")]
+    [InlineData("my-controller", @"^No design reaches an accuracy of 0\.8.*\nBandit .*All devices")]
     public void New_writes_an_example_of_rules_that_runs_in_an_empty_folder(string example, string verdict)
     {
         _cli.Environment["TWOLAYERCHAIN_PYTHON"] = Python.WithNumpy!;
@@ -122,7 +122,7 @@ public sealed class ExampleTests : IDisposable
         var result = _cli.Run("compare", "select.yaml", "--episodes", "3", "--replications", "2");
 
         Works(result);
-        Assert.Matches(verdict, result.Out.Split('\n')[0]);
+        Assert.Matches(verdict, result.Out);
     }
 
     [Fact]

@@ -107,7 +107,8 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
             // The cause of a lead stays beside it, also in an excerpt of the answer.
             string[] learning = [.. DescribeScores(scores).DefaultIfEmpty(string.Empty)];
             learning[0] = $"{learning[0]} {DescribeLoneCheck(scores.Points[^1].Point)}".Trim();
-            return [alone, .. learning, check, .. DescribeDelays(delays, isFirst: false), costs];
+            var placed = GridWords.Place(alone, _grids.LocateOwn());
+            return [learning[0], placed, .. learning[1..], check, .. DescribeDelays(delays, isFirst: false), costs];
         }
 
         // If the working designs learn alike, the comparison with the baselines says all about accuracy.

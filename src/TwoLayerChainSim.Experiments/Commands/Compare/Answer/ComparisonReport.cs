@@ -71,7 +71,7 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
         {
             Opening.Cheating => cheating!,
             Opening.Incentives => own.Build(costs),
-            Opening.Paper => new(Figures: [], alone! with { Explanation = [.. tolerance] }),
+            Opening.Paper => new(Figures: [], alone! with { Explanation = [.. alone.Explanation, .. tolerance] }),
             Opening.Blocks => new(Figures: [], StudyAnswer.FromBlocks(blocks) with { Explanation = [.. tolerance] }),
             Opening.UntrainedDeployment => new(Figures: [], BuildRanking()!),
             _ => LeakageAnswer.Lead(

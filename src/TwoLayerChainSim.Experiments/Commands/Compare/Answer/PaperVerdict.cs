@@ -48,13 +48,23 @@ internal sealed class PaperVerdict(PaperDecision paper, ComparisonResult results
         var delays = new GridVerdict(sizes) { IsBrief = true, Opening = isHonest ? "Without attackers, " : "" };
         var wasAttacked = answer.Points.Any(point => point.Attacks.MaliciousFraction > 0);
         var times = isHonest && wasAttacked ? "Times without attackers" : "Times by devices per site";
+
+        // The caveat has room only for the loss that the omitted delays cause.
+        var isInCaveat = ListLosses().ToLookup(loss => loss is ("all delays", { Standing: Standing.Worse }));
+        string[] conditions =
+        [
+            paper.IsOnlyTwoLayerChecked ? "Only two-layer checks updates against clean samples." : string.Empty,
+            $"{times} omit training and backhaul bandwidth, as the paper does.",
+            .. DescribeLosses(isInCaveat[true].Select(loss => ($"{loss.Study} included", loss.Duel))),
+        ];
         return answer with
         {
             Verdict = $"{answer.Verdict} {delays.Describe()}",
+            Explanation = [.. DescribeLosses(isInCaveat[false])],
             FigureId = OverviewFigure.PaperId,
             Findings =
             [
-                .. Caveat.From(CaveatKind.PaperConditions, [.. DescribeConditions(times)]),
+                new Caveat(CaveatKind.PaperConditions, string.Join(' ', conditions).Trim()),
                 .. answer.Findings,
                 new(StudyAnswer.SetupId, Importance.Setup, SetupText.DescribeBriefly(timed, "Delay")),
             ],
@@ -91,27 +101,19 @@ internal sealed class PaperVerdict(PaperDecision paper, ComparisonResult results
     private static string DescribeDoubt(PaperDuel duel) =>
         duel.Standing == Standing.Unconfirmed ? "; the gap is unconfirmed" : string.Empty;
 
-    /// <summary>Lists a caveat on the conditions with two-layer's first loss, and then its other losses.</summary>
-    private IEnumerable<string> DescribeConditions(string times)
-    {
-        var losses = (
-            from limit in paper.Limits
-            let duel = paper.JudgeDelay(limit.Points[0])
-            where duel is { Leads: false } && duel.Rival.Mean < duel.Own.Mean
-            let means = $"{FormatTime(duel.Rival)} s against {FormatTime(duel.Own)} s{DescribeDoubt(duel)}"
-            // "With all delays" alone reads as "at any delay".
-            let name = limit.Study.Name == "all delays" ? "all delays included" : limit.Study.Name
-            select (
-                Subject: $"At {duel.DevicesPerSite} devices per site, {Label(duel.Rival.Id)} is",
-                Study: $"with {name} ({means})")).ToArray();
-        yield return (paper.IsOnlyTwoLayerChecked ? "Only two-layer checks updates against clean samples. " : "")
-            + $"{times} omit training and backhaul bandwidth, as the paper does."
-            + (losses is [var first, ..] ? $" {first.Subject} faster {first.Study}." : "");
-        foreach (var same in losses.Skip(1).GroupBy(loss => loss.Subject, loss => loss.Study))
-        {
-            yield return $"{same.Key} also faster {Phrases.Join(same)}.";
-        }
-    }
+    /// <summary>Lists the studies in which another blockchain has the shorter mean episode.</summary>
+    private IEnumerable<(string Study, PaperDuel Duel)> ListLosses() =>
+        from limit in paper.Limits
+        let duel = paper.JudgeDelay(limit.Points[0])
+        where duel is { Leads: false } && duel.Rival.Mean < duel.Own.Mean
+        select (limit.Study.Name, duel);
+
+    private IEnumerable<string> DescribeLosses(IEnumerable<(string Study, PaperDuel Duel)> losses) =>
+        from loss in losses
+        let duel = loss.Duel
+        let means = $"{FormatTime(duel.Rival)} s against {FormatTime(duel.Own)} s{DescribeDoubt(duel)}"
+        group $"with {loss.Study} ({means})" by (duel.DevicesPerSite, Rival: Label(duel.Rival.Id)) into same
+        select $"At {same.Key.DevicesPerSite} devices per site, {same.Key.Rival} is faster {Phrases.Join(same)}.";
 
     private ResultTable BuildTable(PointResult trained)
     {

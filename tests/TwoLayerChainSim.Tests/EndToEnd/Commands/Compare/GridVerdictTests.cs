@@ -107,6 +107,11 @@ public class GridVerdictTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             + "--variant Median:scheme=flchain,aggregation.rule=median --replications 8").Text);
 
     [Fact]
+    public void A_list_of_attackers_precedes_the_baselines_and_gives_them_their_share() => Assert.Matches(
+        @"(?i)accuracy.* With 0 % attackers: [^:]*(federating|alone)",
+        Ask("compare --devices 8 --attackers 0,25% --designs two-layer,flchain,local --episodes 2 --verbose").Text);
+
+    [Fact]
     public void A_winner_at_all_sizes_is_named_once() => Assert.Single(Regex.Matches(
         Ask($"compare --devices 20,40 --designs two-layer,flchain,central {Timed}").Text,
         "FLchain is the fastest"));

@@ -59,7 +59,7 @@ public class TourTests(TourTests.Tour tour, TinyStudy scratch, Chromium chromium
 
         var withCheck = Train("--set two-layer.cross-chain=published");
 
-        Assert.Contains("also reaches over 0.8.", TourStep.All[2].Remark);
+        Assert.Contains("also exceeds 0.8.", TourStep.All[2].Remark);
         Assert.InRange(withCheck[1], 0.8, 1);
         Assert.InRange(Train("--as-published --set two-layer.quality-check=none")[0], 0, withCheck[0] - 0.2);
     }
@@ -135,6 +135,10 @@ public class TourTests(TourTests.Tour tour, TinyStudy scratch, Chromium chromium
         Assert.Contains(
             $"take {GetDelay("two-layer"):0.0} s, against {GetDelay("flchain"):0.0} s", Flatten(tour.Result.Out));
     }
+
+    [Fact]
+    public void The_full_answer_names_the_other_limits_of_the_lead() => Assert.Matches(
+        "is faster with [^<]*model sent once [^<]* 3 sites", tour.Read("designs/report.html").Split("<h2")[0]);
 
     [Fact]
     public void The_data_go_to_each_step_that_trains()
@@ -250,8 +254,8 @@ public class TourTests(TourTests.Tour tour, TinyStudy scratch, Chromium chromium
             + "two-layer (is the fastest blockchain )?with 50 "
             + @"(to 100 [^!]*|[^!]* no winner with 100 devices per site)\. Our earlier MNIST[^!]* ! .* "
             + @"FLchain is faster .* all delays .* Use 3 shards.* too risky\. If sites average[^!]* 1\d s\. "
-            + "! .* ruin .* stress for worse .* learned nothing.* "
-            + @"Two-layer has the highest .* 0\.8.* Only two-layer has.* check excludes .* ! .* "
+            + "! .* ruin .* flip labels .* learned nothing.* "
+            + @"Two-layer has the highest .* 0\.8.* Only two-layer has.* check excludes .* run stress\. ! .* "
             + "100 % of the admitted devices train.* less energy .* An attacker earns",
             Flatten(result.Out));
     }
