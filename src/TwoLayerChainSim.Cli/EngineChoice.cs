@@ -41,7 +41,8 @@ internal static class EngineChoice
     private static bool IsDominatedByEvents(IReadOnlyList<PlannedRun> runs)
     {
         var events = runs.Sum(run => run.Size.Events);
-        var secondsForEvents = new WorkEstimate(events).Seconds;
+        var multicasts = runs.Sum(run => run.Size.MulticastEvents);
+        var secondsForEvents = new WorkEstimate(events) { MulticastEvents = multicasts }.Seconds;
         var totalSeconds = runs.Sum(run => run.Size.Seconds);
         return events > FewEvents && secondsForEvents > totalSeconds * 3 / 4;
     }

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Commands;
 using TwoLayerChainSim.Experiments.Commands.Plan;
+using TwoLayerChainSim.Experiments.Commands.Plan.Advice;
 using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Experiments.Studies.Programs;
@@ -91,7 +92,7 @@ internal sealed class PlanCommand(Terminal terminal, Interruption interruption) 
         ResolvedScenario[] candidates = [.. PlanStudy.ListCandidates(scenario)];
         ScenarioSource.PrintDiagnostics([.. UpdateCountWarnings.Collect(candidates.Where(point => point.Trains))]);
         ScenarioSource.PrintCorrections(scenario, candidates);
-        var ignored = new IgnoredKeys(scenario, candidates);
+        var ignored = new IgnoredKeys(scenario, [.. candidates, .. PlanVariation.ListWithOutage(candidates)]);
         ScenarioSource.PrintDiagnostics([.. ignored.ListUnread().Concat(ignored.ListInactive())
             .Where(warning => warning.Origin.Source != PlanAssumptions.Origin)]);
         if (parsed.GetValue(DryRun))

@@ -8,7 +8,7 @@ internal static class AmountText
     /// <summary>The number of episodes for which an answer gives a total.</summary>
     public const string Period = "1,000 episodes";
 
-    public const string LedgerMeaning = "Ledger growth counts digests, not the updates that they stand for.";
+    public const string LedgerMeaning = "Ledger growth counts digests, not whole updates.";
 
     private const int Episodes = 1000;
 

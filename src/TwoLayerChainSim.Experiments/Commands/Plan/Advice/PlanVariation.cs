@@ -35,6 +35,13 @@ internal sealed record PlanVariation(string Name, string Words, params Immutable
         return AddFaults(scenario, "outages", words, [$"{{kind: mec-down, {sites}}}"]);
     }
 
+    /// <summary>Gives an outage to the candidates that a plan also tries with failed sites or links.</summary>
+    public static IEnumerable<ResolvedScenario> ListWithOutage(IEnumerable<ResolvedScenario> candidates) =>
+        from candidate in candidates
+        where candidate.Settings.Plan.Outages > 0 || candidate.HasNetworkOfLinks
+        let outage = AddFaults(candidate, "outages", "1 site down", ["{kind: mec-down, count: 1}"])
+        select candidate.With(outage.Changes).Scenario ?? candidate;
+
     /// <summary>Returns the variation with further faults, which are given as YAML.</summary>
     public static PlanVariation AddFaults(
         ResolvedScenario scenario, string name, string words, IEnumerable<string> faults)

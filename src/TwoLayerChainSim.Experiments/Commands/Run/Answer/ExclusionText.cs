@@ -38,7 +38,7 @@ internal sealed class ExclusionText(ObservedPoint point)
         GroupExclusion[] attackers = [.. _runs.Select(run => run.Attackers)];
         GroupExclusion[] honest = [.. _runs.Select(run => run.Honest)];
         var attacker = point.Attacks.SybilIdentities > 1 ? "sybil" : "attacker";
-        var scope = _runs.Length > 1 ? $", in each of {_runs.Length} replications" : "";
+        var scope = _runs.Length > 1 ? ", in each run" : "";
         var atEnd = $"Reputations keep out {DescribeGroup(attackers, attacker)}, and "
             + $"{DescribeGroup(honest, "honest device")}{scope}.";
         if (attackers.Any(run => run.Idle > 0))

@@ -45,7 +45,7 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
     private double PlainEvents { get; init; }
 
     /// <summary>The part of <see cref="Events"/> for votes that MEC nodes relay as one copy per cell.</summary>
-    private double MulticastEvents { get; init; }
+    public double MulticastEvents { get; init; }
 
     /// <summary>The processor time for block fading, which takes few events.</summary>
     private double FadingSeconds { get; init; }

@@ -21,6 +21,18 @@ public class ShardQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             [":4", "unsafe:1", "unsafe:4", "use:4"], rows.Select(row => $"{row["advice"]}:{row["runs"]}").Order());
     }
 
+    [Theory]
+    [InlineData(0, true)]
+    [InlineData(1, false)]
+    public void A_key_of_faults_acts_through_the_outages_of_a_plan(int outages, bool hasWarning)
+    {
+        var options = $"--sites 4 --devices 4 --deadline 1min --outages {outages} --set network.outages=whole-episodes";
+
+        var result = InProcessCli.RunAsTyped(["plan", .. options.Split(' '), "--dry-run"]);
+
+        Assert.Equal((0, hasWarning), (result.ExitCode, result.Error.Contains("has no effect")));
+    }
+
     [Fact]
     public void Shards_that_only_carry_every_update_are_compared_with_one_mean_per_site()
     {
