@@ -1,4 +1,4 @@
-#:package TwoLayerChainSim@0.10.*
+#:package TwoLayerChainSim@0.11.*
 #:property PublishAot=false
 using SimSharp;
 using TwoLayerChainSim;

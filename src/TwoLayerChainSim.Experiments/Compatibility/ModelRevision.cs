@@ -14,7 +14,7 @@ internal sealed record ModelCorrection(int Revision, string Subject, string When
 internal static class ModelRevision
 {
     /// <summary>The revision of this build. It is raised after each release.</summary>
-    public const int Current = 9;
+    public const int Current = 10;
 
     private const string CheckTime = "the computing time of update checks";
     private const string LocalVoters = "the choice of devices and voters in local chains";
