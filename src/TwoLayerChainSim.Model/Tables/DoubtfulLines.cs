@@ -12,8 +12,10 @@ internal sealed class DoubtfulLines(char separator, int width, Func<int, string>
     private readonly RowTally _shortRows = new(
         "assumed that the last cells are missing in this short row", "; write NA for a gap");
 
+    private readonly RowTally _quotedRows = QuotationMarks.CreateTally();
+
     public IEnumerable<string> Warnings =>
-        new[] { _titles.Warning, _comments.Warning, _shortRows.Warning }.OfType<string>();
+        new[] { _titles.Warning, _comments.Warning, _shortRows.Warning, _quotedRows.Warning }.OfType<string>();
 
     /// <remarks>A name such as "#17" has no space after its sign.</remarks>
     public void AddComment(int line, string text)
@@ -35,6 +37,14 @@ internal sealed class DoubtfulLines(char separator, int width, Func<int, string>
     }
 
     public void AddShortRow(int line) => _shortRows.Add(locate(line));
+
+    public void CheckQuotedCells(TableRow row)
+    {
+        if (row.MayHideRows)
+        {
+            _quotedRows.Add(locate(row.Line));
+        }
+    }
 
     private bool HasValues(TableRow row)
     {

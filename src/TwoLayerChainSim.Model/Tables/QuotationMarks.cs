@@ -23,37 +23,44 @@ internal static class QuotationMarks
             {
                 return true;
             }
-
-            if (mayHideRows && JoinsRows(rawCells, separator))
-            {
-                return true;
-            }
         }
 
         return false;
     }
 
-    /// <summary>Returns true if a cell ends with a mark, and all marks within it are doubled.</summary>
-    private static bool IsClosed(ReadOnlySpan<char> cell) =>
-        cell is ['"', .. var inner, '"'] && inner.Count('"') == 2 * inner.Count("\"\"");
-
-    /// <summary>Returns true if the first and the last line of a record are similar, complete rows.</summary>
+    /// <summary>Returns true if the first and a later line of a valid record are similar, complete rows.</summary>
     /// <remarks>A sign for inches or for "ditto" in a later row closes a mark by accident.</remarks>
-    private static bool JoinsRows(string[] rawCells, char separator)
+    public static bool MayJoinRows(string[] rawCells, char separator)
     {
+        if (!Array.Exists(rawCells, cell => cell.AsSpan().ContainsAny('\r', '\n')))
+        {
+            return false;
+        }
+
         var options = StringSplitOptions.TrimEntries;
         if (separator == RowReader.Space)
         {
             options |= StringSplitOptions.RemoveEmptyEntries;
         }
 
-        var record = string.Join(separator, rawCells);
-        var first = record[..record.AsSpan().IndexOfAny('\r', '\n')].Split(separator, options);
-        var last = record[(record.AsSpan().LastIndexOfAny('\r', '\n') + 1)..].Split(separator, options);
-        var width = RowReader.CountCells(rawCells, separator);
-        return first.Length == last.Length && last.Length >= width && first.Zip(last, AreSimilar).Contains(true);
+        var lines = string.Join(separator, rawCells).Split('\r', '\n').Select(line => line.Split(separator, options));
+        var first = lines.First();
+        var isComplete = first.Length >= RowReader.CountCells(rawCells, separator);
+        return isComplete
+            && lines.Skip(1).Any(later => later.Length == first.Length && first.Zip(later, AreSimilar).Contains(true));
 
         static bool AreSimilar(string above, string below) =>
-            (CellNumbers.IsNumber(above) && CellNumbers.IsNumber(below)) || (above == "\"" && below == "\"");
+            (HasNumber(above) && HasNumber(below)) || (above == "\"" && below == "\"");
+
+        static bool HasNumber(string cell) => CellNumbers.IsNumber(CellNumbers.SplitUnit(cell).Number);
     }
+
+    /// <summary>Creates the count of the rows for which <see cref="MayJoinRows"/> is true.</summary>
+    public static RowTally CreateTally() => new(
+        "read a quoted cell whose further lines resemble rows",
+        "; if they are rows, remove the quotation mark that begins the cell");
+
+    /// <summary>Returns true if a cell ends with a mark, and all marks within it are doubled.</summary>
+    private static bool IsClosed(ReadOnlySpan<char> cell) =>
+        cell is ['"', .. var inner, '"'] && inner.Count('"') == 2 * inner.Count("\"\"");
 }

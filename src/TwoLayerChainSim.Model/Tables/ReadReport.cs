@@ -46,6 +46,9 @@ internal sealed record ReadReport(string Location)
     /// <summary>Warnings about the content. Each begins with its file and line.</summary>
     public ImmutableArray<string> Warnings { get; init; } = [];
 
+    /// <summary>Statements on the rows that were summed or averaged. Each begins with its file and line.</summary>
+    public ImmutableArray<string> Notes { get; init; } = [];
+
     /// <summary>Adds a warning, unless it is null.</summary>
     public ReadReport AddWarning(string? warning) =>
         warning is null ? this : this with { Warnings = Warnings.Add(warning) };

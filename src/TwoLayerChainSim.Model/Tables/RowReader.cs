@@ -43,6 +43,8 @@ internal static class RowReader
                 yield return new TableRow((int)csv.LineNumber, cells)
                 {
                     RawCells = separator == Space ? rawCells : null,
+                    MayHideRows = rawCells is not null && QuotationMarks.MayJoinRows(rawCells, separator),
+                    IsFirstCellQuoted = rawCells is not null && rawCells[0].StartsWith('"'),
                 };
             }
         }

@@ -12,6 +12,7 @@ internal sealed partial class SpreadsheetText(TextReader text, Action<int, strin
 {
     private ReadOnlyMemory<char> _restOfLine;
     private int _line;
+    private bool _isInQuotedCell;
 
     /// <summary>Returns true for a spreadsheet's error value.</summary>
     public static bool IsError(string cell) => LeadingError().IsMatch($"{cell} ");
@@ -36,11 +37,16 @@ internal sealed partial class SpreadsheetText(TextReader text, Action<int, strin
     {
         if (_restOfLine.IsEmpty && text.ReadLine() is { } line)
         {
-            _restOfLine = $"{LeadingError().Replace(line, "\"$0\"")}\n".AsMemory();
+            var escaped = _isInQuotedCell ? line : LeadingError().Replace(line, "\"$0\"");
+            _restOfLine = $"{escaped}\n".AsMemory();
             _line++;
-            if (_restOfLine.Span[0] == '#')
+            if (!_isInQuotedCell && escaped.StartsWith('#'))
             {
                 onComment?.Invoke(_line, line);
+            }
+            else if (line.AsSpan().Count('"') % 2 == 1)
+            {
+                _isInQuotedCell = !_isInQuotedCell && OpenCell().IsMatch(line);
             }
         }
 
@@ -50,4 +56,8 @@ internal sealed partial class SpreadsheetText(TextReader text, Action<int, strin
     /// <summary>Matches error values in several languages, such as #N/A, #NV, #REF! and #¡VALOR!.</summary>
     [GeneratedRegex(@"\A#(N/[AD]|NV|[¡¿]?[\p{Lu}/0]+[!?])(?=[,;|\s])")]
     private static partial Regex LeadingError();
+
+    /// <summary>Matches a quoted cell that continues in the next line.</summary>
+    [GeneratedRegex("(\\A|[,;|\\s])\"([^\"]|\"\")*\\z")]
+    private static partial Regex OpenCell();
 }

@@ -14,6 +14,11 @@ internal sealed record TableRow(int Line, string[] Cells)
     /// <summary>The cells with their quotation marks, if they have any and spaces separate them.</summary>
     public string[]? RawCells { get; init; }
 
+    /// <summary>True if a quoted cell has lines that resemble rows. A reader must warn of it.</summary>
+    public bool MayHideRows { get; init; }
+
+    public bool IsFirstCellQuoted { get; init; }
+
     /// <summary>The number of cells, not counting empty ones at the end.</summary>
     public int Length => Array.FindLastIndex(Cells, cell => cell.Length > 0) + 1;
 

@@ -33,6 +33,7 @@ internal sealed partial class UserTable
     private readonly TableRow _paddedFirstRow;
     private readonly List<string> _unitWarnings = [];
     private DoubtfulLines? _doubts;
+    private UnitCells _unitCells = UnitCells.None;
     private bool _hasRowOfUnits;
     private List<TableRow>? _sample;
 
@@ -71,6 +72,9 @@ internal sealed partial class UserTable
 
     /// <summary>The warnings about units and lines, which are complete after <see cref="ReadRows"/>.</summary>
     public IEnumerable<string> Warnings => _unitWarnings.Concat(_doubts?.Warnings ?? []);
+
+    /// <summary>The columns that <see cref="ReadUnitCells"/> has joined to those on their left.</summary>
+    public IEnumerable<int> UnitColumns => _unitCells.Columns;
 
     private bool HasSpaces => Separator == RowReader.Space;
 
@@ -124,6 +128,14 @@ internal sealed partial class UserTable
             Headings = [.. Headings.Zip(units, (heading, unit) => AddUnit(heading, unit, row.Line))];
             (_hasRowOfUnits, _sample) = (true, null);
         }
+    }
+
+    /// <summary>Joins numbers to the units in the cells beside them. Call it before reading rows.</summary>
+    /// <param name="findQuantity">Returns the quantity that a heading names; null for none.</param>
+    public void ReadUnitCells(Func<string, NamedQuantity?> findQuantity)
+    {
+        _unitCells = UnitCells.Find([.. Headings.Select(findQuantity)], Sample);
+        _sample = [.. Sample.Select(_unitCells.Join)];
     }
 
     /// <summary>Streams the rows of values.</summary>
@@ -185,7 +197,8 @@ internal sealed partial class UserTable
     /// <summary>Reports how each column is used. A column without a use is ignored.</summary>
     public ReadReport CreateReport(params IEnumerable<(int? Column, string Use)> uses)
     {
-        var byColumn = uses.Where(use => use.Column is not null).ToLookup(use => use.Column!.Value, use => use.Use);
+        var byColumn = uses.Concat(UnitColumns.Select(column => (Column: (int?)column, Use: "unit")))
+            .Where(use => use.Column is not null).ToLookup(use => use.Column!.Value, use => use.Use);
         return new ReadReport(Location)
         {
             Used =
@@ -242,23 +255,28 @@ internal sealed partial class UserTable
     }
 
     private IEnumerable<TableRow> ListValues(DoubtfulLines? doubts = null) =>
-        ListRowsBelowHeadings(doubts).Skip(_hasRowOfUnits ? 1 : 0);
+        ListRowsBelowHeadings(doubts).Skip(_hasRowOfUnits ? 1 : 0).Select(_unitCells.Join);
 
     private IEnumerable<TableRow> ListRowsBelowHeadings(DoubtfulLines? doubts)
     {
         var forms = new UnicodeForms();
         var columns = HasSpaces ? new SpacedColumns(_paddedFirstRow, line => doubts?.AddShortRow(line)) : null;
         var rows = RowReader.Split(_source.Open, Separator, onComment: (line, text) => doubts?.AddComment(line, text));
+        var opening = RowReader.Split(() => new StringReader(_source.Opening), Separator);
+        var hasRowNames = HasHeadings && FirstRow.IsFirstCellQuoted && RowNames.AreNumbered(opening.Skip(_position));
         foreach (var written in rows)
         {
+            doubts?.CheckQuotedCells(written);
             if (written.Line < FirstRow.Line)
             {
                 doubts?.AddTitle(written);
                 continue;
             }
 
+            var row = hasRowNames && written.Cells.Length > Headings.Length ? RowNames.RemoveName(written) : written;
+            row = columns?.Align(row) ?? row;
+
             // Headings repeat where files were concatenated.
-            var row = columns?.Align(written) ?? written;
             var isHeading = HasHeadings && (row.Line == FirstRow.Line || row.HasSameCells(FirstRow));
             var unified = forms.Unify(row);
             if (!isHeading)

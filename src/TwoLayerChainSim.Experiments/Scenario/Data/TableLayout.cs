@@ -84,6 +84,12 @@ internal sealed record TableLayout(char Separator, int Line, string[] Headings, 
             return None;
         }
 
+        var withCorner = rows[first] with { Cells = ["", .. rows[first].Cells] };
+        if (HasRowNames(rows[first..], separator) && IsHeadingRow(withCorner, rows[(first + 1)..], options))
+        {
+            return new TableLayout(separator, withCorner.Line, withCorner.Cells, HasHeadings: true);
+        }
+
         if (IsHeadingRow(rows[first], rows[(first + 1)..], options))
         {
             return new TableLayout(separator, rows[first].Line, rows[first].Cells, HasHeadings: true);
@@ -93,6 +99,28 @@ internal sealed record TableLayout(char Separator, int Line, string[] Headings, 
         var width = rows[first].Cells.Length;
         var start = rows.First(row => row.Cells.Length == width && CountTexts(row) >= 2);
         return CreateWithoutHeadings(separator, start.Line, width);
+    }
+
+    /// <summary>Returns true if the extra cell of each row is its name, and not a split number or a remark.</summary>
+    private static bool HasRowNames(List<TableRow> rows, char separator)
+    {
+        var named = RowNames.ListNamedRows(rows);
+        if (named.Length == 0)
+        {
+            return false;
+        }
+
+        if (rows[0].IsFirstCellQuoted && named.All(row => row.IsFirstCellQuoted))
+        {
+            return true;
+        }
+
+        var hasDecimalPoint = named.Any(row => row.Cells.Any(cell => cell.Contains('.') && CellNumbers.IsNumber(cell)));
+        var mayHaveSplitNumbers = separator == ',' && !hasDecimalPoint;
+        var beginsWithNames = named.All(row => IsWord(row[0])) || named.Index().All(IsNumberedFromOne);
+        return beginsWithNames && !mayHaveSplitNumbers && !UselessColumns.NamesIdentifier(rows[0][0]);
+
+        static bool IsNumberedFromOne((int Index, TableRow Row) row) => row.Row[0] == $"{row.Index + 1}";
     }
 
     private static TableLayout FindSpaced(string text, TableOptions options)

@@ -70,7 +70,7 @@ internal sealed class TableReport(
             yield return $"The headings differ, which leaves gaps: {partial}.";
         }
 
-        foreach (var warning in text.Files.Warnings.Concat(rows.Warnings))
+        foreach (var warning in text.Warnings.Concat(rows.Warnings))
         {
             yield return warning;
         }

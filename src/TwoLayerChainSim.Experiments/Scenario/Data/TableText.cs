@@ -23,6 +23,7 @@ internal sealed class TableText
     private readonly List<(TablePart Part, int Line)> _rows = [];
     private readonly List<TablePart> _parts = [];
     private readonly TableHeadings _headings = new();
+    private readonly RowTally _quotedRows = QuotationMarks.CreateTally();
     private readonly TableOptions _options;
 
     /// <exception cref="DataFormatException">A file is no table, or the table is too large.</exception>
@@ -56,6 +57,9 @@ internal sealed class TableText
     public IReadOnlyList<TablePart> Parts => _parts;
 
     public int RowCount => _rows.Count;
+
+    public IEnumerable<string> Warnings =>
+        _quotedRows.Warning is { } warning ? Files.Warnings.Append($"{warning}.") : Files.Warnings;
 
     /// <inheritdoc cref="InputFile.QuoteFirst"/>
     public static string Quote(IEnumerable<string> names, int limit = 5) => InputFile.QuoteFirst(names, limit);
@@ -178,13 +182,20 @@ internal sealed class TableText
                 Refuse($"{part.Path}:{problem.Line}", problem.Text);
             }
 
+            if (row.MayHideRows)
+            {
+                _quotedRows.Add($"{Path.GetFileName(part.Path)}:{row.Line}");
+            }
+
             var (line, padded) = _options.Rules == TableRules.V1 ? row : forms.Unify(row);
             var width = part.Headings.Length;
             var cells = layout.HasSpaces ? TableLayout.RemovePadding(padded, width) : padded;
 
             // A row that begins with "#17" has data.
             var isComment = cells[0].StartsWith('#') && (layout.HasSpaces ? cells[0] is "#" : cells.Length < width);
-            if (isComment || (layout.HasHeadings && cells.SequenceEqual(part.Headings)))
+            var isHeading = cells.SequenceEqual(part.Headings)
+                || (part.Headings[0].Length == 0 && cells.SequenceEqual(part.Headings.AsSpan(1)));
+            if (isComment || (layout.HasHeadings && isHeading))
             {
                 continue;
             }

@@ -204,6 +204,7 @@ internal static class BackboneFile
         {
             Location = $"{path}:{report.Location}",
             Warnings = [.. report.Warnings.Select(warning => $"{path}:{warning}")],
+            Notes = [.. report.Notes.Select(note => $"{path}:{note}")],
         };
     }
 

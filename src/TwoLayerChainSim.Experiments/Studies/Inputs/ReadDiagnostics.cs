@@ -30,7 +30,9 @@ internal static class ReadDiagnostics
         string? numbersAdvice = null)
     {
         var origin = scenario[key].Origin;
-        var warnings = report.Warnings.Select(text => new ScenarioDiagnostic(Severity.Warning, origin, key, text));
+        ScenarioDiagnostic Warn(string text) => new(Severity.Warning, origin, key, text);
+        var notes = report.Notes.Select(text => Warn(text) with { IsNote = true });
+        var warnings = report.Warnings.Select(Warn).Concat(notes);
         return DescribeIgnored(report.Ignored, [.. hints], numbersAdvice) is { } ignored
             ? warnings.Append(ignored with
             {

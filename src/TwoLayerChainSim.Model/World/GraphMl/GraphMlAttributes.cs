@@ -87,6 +87,7 @@ internal sealed class GraphMlAttributes
         _report = new ReadReport(document.FileName)
         {
             Warnings = document.Warnings,
+            Notes = document.TableReport?.Notes ?? [],
             Used = document.TableReport?.Used ?? [],
             Renamed = document.TableReport?.Renamed ?? [],
         };

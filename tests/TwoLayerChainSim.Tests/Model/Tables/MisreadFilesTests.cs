@@ -26,6 +26,7 @@ public sealed class MisreadFilesTests : IDisposable
     [InlineData("from,to,rate_mbps,min,avg,mdev\nP,Q,8,1,5,1\nP,Q,8,1,7,1\nQ,R,,1,10,1\nP,R,,0,0,0")]
     [InlineData("from,to,rate_mbps,rtt_min,rtt_avg_us\nP,Q,8,1,6000\nQ,R,,1,10000")]
     [InlineData("from,to,rate_mbps,delay_ms,avg,mdev\nP,Q,8,3,90,1\nQ,R,,5,90,1")]
+    [InlineData("from,to,rate,unit,delay,unit\nP,Q,8000,kbit/s,3,ms\nQ,R,,,0.005,s")]
     public void Links_have_the_values_of_the_clean_table(string text) =>
         Assert.Equal(ReadLinks("from,to,rate_mbps,delay_ms\nP,Q,8,3\nQ,R,,5"), ReadLinks(text));
 
@@ -137,6 +138,53 @@ public sealed class MisreadFilesTests : IDisposable
         Assert.Contains("0.8 Mbit/s if it is kbit/s, 6.4 Mbit/s if it is kB/s, 800 Mbit/s if it is Mbit/s", message);
     }
 
+    [Theory]
+    [InlineData("timestamp", "2026-03-01 10:00:00", "2026-03-02 10:00:00", 1)]
+    [InlineData("Messung vom", "1.3.2026", "2.3.2026", 1)]
+    [InlineData("checked", "1 Mar 2026", "2 Mar 2026", 1)]
+    [InlineData("clock", "9:00", "10:00", 1)]
+    [InlineData("time (s)", "0", "60", 1)]
+    [InlineData("Day", "Mon", "Tue", 1)]
+    [InlineData("date", "2026-03-01", "2026-03-01", 2)]
+    [InlineData("installed", "2019-03-01", "2024-05-01", 2)]
+    [InlineData("port", "0/0/1", "0/0/2", 2)]
+    [InlineData("circuit,date", "a,2026-03-01", "b,2026-03-02", 2)]
+    public void Rows_of_different_times_measure_one_link(string heading, string first, string second, int links)
+    {
+        var import = Import($"{heading},from,to,rate_mbps,delay_ms\n{first},P,Q,9,3\n{second},P,Q,7,3");
+
+        Assert.Equal(links == 1 ? [8e6] : [9e6, 7e6], import.Graph.Links.Select(link => link.RateBitsPerSecond));
+        Assert.Matches($"lines 2, 3.*{(links == 1 ? "averaged" : "summed")}", Assert.Single(import.Report.Notes));
+    }
+
+    [Theory]
+    [InlineData("1,8 2,8 2,8 3,8", 8e6)]
+    [InlineData("1,9 1,2 2,2 2,7 3,2", 8e6, 2e6)]
+    public void A_log_has_as_many_parallel_links_as_most_days_have_rows(string rows, params double[] rates)
+    {
+        var import = Import($"from,to,delay_ms,day,rate_mbps {rows}".Replace(" ", "\nP,Q,3,"));
+
+        Assert.Equal(rates, import.Graph.Links.Select(link => link.RateBitsPerSecond));
+    }
+
+    [Theory]
+    [InlineData("5.5,Mbits/sec\n500,Kbits/sec", false)]
+    [InlineData("5,5;Mbits/sec\n500;Kbits/sec", false)]
+    [InlineData("5.5 Mbits/sec\n500 Kbits/sec", false)]
+    [InlineData("time,rate,unit\n0,5.5,Mbit/s\n1,500,kbit/s", false)]
+    [InlineData("0,5.5,Mbits/sec\n1,500,Kbits/sec", true)]
+    [InlineData("0,5500 kbit/s\n1,500 kbit/s", true)]
+    [InlineData("10:00:00,5.5,LTE\n10:00:01,0.5,LTE", true)]
+    public void A_log_is_read_with_the_unit_of_each_row_or_its_hint_works(string text, bool needsHint)
+    {
+        var path = Write("bus", text);
+        var hint = Record.Exception(() => DeviceTraceTable.ReadFile(path))?.Message.Split('"')[1];
+
+        var trace = Assert.Single(DeviceTraceTable.ReadFile(path, new ColumnNames(hint?.Split(',') ?? [])).All);
+
+        Assert.Equal((needsHint, 3e6, 2_000_000_000), (hint is not null, trace.Uplink!.Mean, trace.PeriodNanoseconds));
+    }
+
     [Fact]
     public void Speed_tests_without_ids_are_one_device_each()
     {
@@ -177,11 +225,10 @@ public sealed class MisreadFilesTests : IDisposable
         Assert.Contains("found 11, but the data have 10 classes", result.Error);
     }
 
-    private string[] ReadLinks(string text)
-    {
-        var import = BackboneImport.From(NetworkFile.Read(Write("links", text)).Graph!, new BackboneImportOptions());
-        return [.. import.Graph.Links.Select(link => link.ToString())];
-    }
+    private BackboneImport Import(string text) =>
+        BackboneImport.From(NetworkFile.Read(Write("links", text)).Graph!, new BackboneImportOptions());
+
+    private string[] ReadLinks(string text) => [.. Import(text).Graph.Links.Select(link => link.ToString())];
 
     private string Write(string name, string text)
     {

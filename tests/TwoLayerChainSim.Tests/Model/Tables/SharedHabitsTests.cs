@@ -104,6 +104,7 @@ public sealed class SharedHabitsTests : IDisposable
     {
         var rows = Formats[format].Rows;
         string[] notes = ["Tab 10\"", "\"old\" line", "\"two, or\nmore, lines\"", "\"a \"\"b\"\",\nc, d\""];
+        notes = [.. notes, $"\"as in\n{rows[1]},x\"", "\"see\n#N/A, \n#1, 2\""];
         foreach (var note in notes)
         {
             var read = ReadLines(format, rows.Select((row, index) => $"{row},{(index == 0 ? "note" : note)}"));
@@ -131,6 +132,29 @@ public sealed class SharedHabitsTests : IDisposable
 
             Assert.Equal(ReadLines(format, rows), read);
         }
+    }
+
+    [Theory]
+    [MemberData(nameof(Names))]
+    public void The_row_names_of_R_are_left_out(string format)
+    {
+        var rows = Formats[format].Rows;
+        static string Write(string cell) => cell == "" ? "NA" : CellNumbers.IsNumber(cell) ? cell : $"\"{cell}\"";
+        foreach (var separator in TableHabits.Separators)
+        {
+            var lines = rows.Select(row => string.Join(separator, row.Split(',').Select(Write)))
+                .Select((line, index) => index == 0 ? line : $"\"{3 * index}\"{separator}{line}");
+
+            Assert.Equal(ReadLines(format, rows), ReadLines(format, lines));
+        }
+    }
+
+    [Fact]
+    public void Decimal_commas_between_commas_are_no_row_names()
+    {
+        var rows = Enumerable.Range(1, 30).Select(day => $"{day},{day % 7},5,{day % 2}").Prepend("day,mass,y");
+
+        Assert.Contains(":2: found 4 cells below 3 headings", ReadLines("training", rows).Messages);
     }
 
     /// <summary>Lists tables that could lose rows, each with the numbers of the lines that are the cause.</summary>

@@ -26,6 +26,12 @@ internal sealed class LatencyCells
         var usualWidth = opening.Select(row => RowReader.CountCells(row.Cells, separator)).LastOrDefault();
         var doubts = new DoubtfulLines(separator, spaced?.Headings.Length ?? usualWidth, ToLabel);
         var rows = ReadRows(text, separator, doubts.AddComment);
+        rows.ForEach(doubts.CheckQuotedCells);
+        if (RowNames.AreNumbered(rows))
+        {
+            rows = [rows[0], .. rows.Skip(1).Select(RowNames.RemoveName)];
+        }
+
         rows = spaced is null ? rows : JoinWords(rows, spaced, doubts);
         Numbers = new CellNumbers(separator, suffix: "ms");
         foreach (var (column, cell) in rows.SelectMany(row => row.Cells.Index()))

@@ -49,6 +49,7 @@ internal static class LatencyPairs
                 ],
                 Ignored = [.. ignored],
                 Warnings = cells.Warnings,
+                Notes = DescribeRepeats(rows, columns),
             },
         };
         foreach (var row in rows)
@@ -66,6 +67,18 @@ internal static class LatencyPairs
         }
 
         return table;
+    }
+
+    private static ImmutableArray<string> DescribeRepeats(TableRow[] rows, LatencyColumns columns)
+    {
+        var pairs = new HashSet<(string From, string To)>();
+        var repeats = new RowTally("averaged this row with an earlier one of the same places");
+        foreach (var row in rows.Where(row => !pairs.Add((row[columns.From], row[columns.To]))))
+        {
+            repeats.Add(LatencyCells.ToLabel(row.Line));
+        }
+
+        return repeats.Warning is { } note ? [note] : [];
     }
 
     /// <summary>

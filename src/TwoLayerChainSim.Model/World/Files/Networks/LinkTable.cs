@@ -30,6 +30,7 @@ internal sealed partial class LinkTable
         var written = table.Headings;
         table.ReadUnits(columns.Source.Id, columns.Target.Id);
         _headings = [.. table.Headings.Zip(written, (withUnit, plain) => IsQuantity(withUnit) ? withUnit : plain)];
+        table.ReadUnitCells(heading => IsGraphAttribute(heading) ? null : NamedQuantity.FindOfLink(heading));
         _ping = PingColumn.Find(table);
         if (_ping is not null)
         {
@@ -85,9 +86,10 @@ internal sealed partial class LinkTable
     }
 
     private static bool IsQuantity(string heading) =>
-        NamedQuantity.FindOfLink(heading) is not null
-        || NetworkAttribute.All.Any(
-            known => known.Domain == "edge" && known.Names.Contains(heading, StringComparer.OrdinalIgnoreCase));
+        NamedQuantity.FindOfLink(heading) is not null || IsGraphAttribute(heading);
+
+    private static bool IsGraphAttribute(string heading) => NetworkAttribute.All.Any(
+        known => known.Domain == "edge" && known.Names.Contains(heading, StringComparer.OrdinalIgnoreCase));
 
     /// <summary>Returns the id of an end. pandas and numpy may write the id 3 as 3.0 or 3.000e+00.</summary>
     private static string GetId(TableRow row, EndColumns end)
@@ -154,7 +156,7 @@ internal sealed partial class LinkTable
     {
         int[] attributes =
         [
-            .. Enumerable.Range(0, _headings.Length)
+            .. Enumerable.Range(0, _headings.Length).Except(_table.UnitColumns)
                 .Where(column => !_columns.Contains(column) && _headings[column].Length > 0),
         ];
         var quantities = Array.FindAll(attributes, column => IsQuantity(_headings[column]));
@@ -180,11 +182,12 @@ internal sealed partial class LinkTable
             IsDirected = true,
         });
         _errors.ThrowIfAny();
-        if (_columns.JoinsRegions || _ping is not null)
-        {
-            edges = RegionMeasurements.Average(
-                edges, quantities.ToDictionary(column => keyIds[column], column => _headings[column]));
-        }
+
+        var hasCables = !_columns.JoinsRegions && _ping is null;
+        var log = hasCables ? LinkLogColumns.Find(_table, [.. attributes.Except(quantities)]) : null;
+        var headingByKey = quantities.ToDictionary(column => keyIds[column], column => _headings[column]);
+        var links = new RepeatedLinks(_table, edges.Zip(_rows), log, headingByKey);
+        var logUses = log is not null && links.HasMeans ? log.Uses : [];
 
         string?[] remarks = [_ping?.Describe(_table), _skipped.Warning, _unmeasured.Warning];
         string[] nodeKeys = ["label", "lat", "lon"];
@@ -193,15 +196,15 @@ internal sealed partial class LinkTable
             FileName = _table.Path,
             Line = _table.FirstRow.Line,
             IsTable = true,
-            TableReport = _table.CreateReport(_columns.Uses),
+            TableReport = _table.CreateReport(_columns.Uses.Concat(logUses)) with { Notes = [.. links.ListNotes()] },
             Keys =
             [
                 .. nodeKeys.Select(name => new GraphMlKey(name, "node", name, "string", Default: null)),
-                .. attributes.Select(
+                .. attributes.Where(column => logUses.All(use => use.Column != column)).Select(
                     column => new GraphMlKey(keyIds[column], "edge", _headings[column], "string", Default: null)),
             ],
             Nodes = [.. nodeById.Values.OrderBy(node => node.Id, StringComparer.Ordinal)],
-            Edges = [.. edges],
+            Edges = [.. links.ListEdges()],
             Warnings = [.. warnings, .. remarks.OfType<string>(), .. _table.Warnings],
         };
     }

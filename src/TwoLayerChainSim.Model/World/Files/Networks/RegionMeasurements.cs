@@ -46,38 +46,4 @@ internal static class RegionMeasurements
                 + ColumnNames.Format(names) + guess?.Describe());
         }
     }
-
-    /// <summary>Joins the rows of each direction, which would otherwise be parallel links that add up.</summary>
-    /// <param name="headingByKey">The attributes whose values are averaged.</param>
-    public static List<GraphMlEdge> Average(List<GraphMlEdge> edges, Dictionary<string, string> headingByKey) =>
-    [
-        .. from edge in edges
-           group edge by (edge.Source, edge.Target) into repeats
-           let values = repeats.SelectMany(edge => edge.Data).GroupBy(value => value.Key, value => value.Value)
-           select repeats.First() with
-           {
-               Data = values.ToDictionary(
-                   value => value.Key,
-                   value => headingByKey.TryGetValue(value.Key, out var heading)
-                       ? Average([.. value], heading)
-                       : value.First()),
-           },
-    ];
-
-    /// <summary>Returns the mean in the unit of the first cell.</summary>
-    /// <remarks>A text without a number or a known unit is kept, so that it is reported.</remarks>
-    private static string Average(string[] cells, string heading)
-    {
-        var quantity = NamedQuantity.FindOfLink(heading);
-        double? FindFactor(string cell) => quantity is null ? 1 : quantity.FindFactor(heading, cell);
-        var values = Array.ConvertAll(
-            cells,
-            cell => CellNumbers.ReadWithPoint(CellNumbers.SplitUnit(cell).Number)
-                * (FindFactor(cell) / FindFactor(cells[0])));
-        var invalid = Array.IndexOf(values, null);
-        var unit = CellNumbers.SplitUnit(cells[0]).Unit;
-        return invalid >= 0
-            ? cells[invalid]
-            : FormattableString.Invariant($"{values.Average():0.#########} {unit}").TrimEnd();
-    }
 }

@@ -28,6 +28,7 @@ internal sealed class PositionTable
     {
         (Table, _columns) = (table, columns);
         table.ReadUnits();
+        table.ReadUnitCells(DeviceColumns.FindQuantity);
         foreach (var row in table.ReadRows(Limit))
         {
             if (ReadLocation(row) is { } location)

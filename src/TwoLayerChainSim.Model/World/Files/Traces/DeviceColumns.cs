@@ -26,6 +26,10 @@ internal static partial class DeviceColumns
         "call the column 'cpu (GHz)' or 'cpu (MHz)' for the processor, 'speed (m/s)' or 'speed (km/h)' for movement, "
             + "or anything else to ignore it");
 
+    /// <summary>Returns the rate or processor speed that a heading names; null for neither.</summary>
+    public static NamedQuantity? FindQuantity(string heading) =>
+        Array.Find([Uplink, Downlink, Bandwidth, Cpu], column => column.Quantity.IsNamedBy(heading))?.Quantity;
+
     private static ColumnDeclaration DeclareRate(string name, Regex names) => new(
         new(name, names, Units.ParseRate), Minimum: 1e-3, Maximum: 1e13, "0 for an outage, or up to 10000 Gbit/s",
         "put the unit into the heading, as in 'uplink (Mbit/s)'; allowed: bit/s, kbit/s, Mbit/s, Gbit/s, kB/s, MB/s")

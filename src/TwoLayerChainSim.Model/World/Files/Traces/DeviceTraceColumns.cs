@@ -43,6 +43,7 @@ internal sealed class DeviceTraceColumns
         _table = table;
         _id = table.FindColumn(IdNames);
         table.ReadUnits(_id is { } id ? [id] : []);
+        table.ReadUnitCells(DeviceColumns.FindQuantity);
         ColumnHeading[] parsed = [.. table.Headings.Select(ColumnHeading.Parse)];
         _time = FindIndex(parsed, IsTime);
         _online = FindIndex(parsed, IsOnline);
@@ -82,7 +83,10 @@ internal sealed class DeviceTraceColumns
 
     public MeasuredColumn? Cpu { get; }
 
-    public bool HasTime => _time is not null;
+    /// <summary>True if the table has no times, but one row per second.</summary>
+    public bool AreRowsSeconds { get; init; }
+
+    public bool HasTime => _time is not null || AreRowsSeconds;
 
     public bool HasIds => _id is not null;
 
@@ -93,10 +97,8 @@ internal sealed class DeviceTraceColumns
     /// <summary>Counts the headings that a table of traces could have.</summary>
     public static int CountKnown(UserTable table)
     {
-        ColumnDeclaration[] declared =
-            [DeviceColumns.Uplink, DeviceColumns.Downlink, DeviceColumns.Bandwidth, DeviceColumns.Cpu];
         bool IsKnown(string heading) => IsTime(ColumnHeading.Parse(heading)) || IsOnline(ColumnHeading.Parse(heading))
-            || declared.Any(one => one.Quantity.IsNamedBy(heading));
+            || DeviceColumns.FindQuantity(heading) is not null;
         return table.Headings.Count(IsKnown) + (table.FindColumn(IdNames) is null ? 0 : 1);
     }
 

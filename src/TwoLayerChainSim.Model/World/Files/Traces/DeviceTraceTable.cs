@@ -21,7 +21,8 @@ internal sealed class DeviceTraceTable
 
     private string? _spellingWarning;
 
-    private DeviceTraceTable(UserTable table) => (_table, _columns) = (table, new DeviceTraceColumns(table));
+    private DeviceTraceTable(UserTable table, bool areRowsSeconds) =>
+        (_table, _columns) = (table, new DeviceTraceColumns(table) { AreRowsSeconds = areRowsSeconds });
 
     /// <summary>Reads a plain or gzipped file, or a folder of them, without holding the text in memory.</summary>
     /// <exception cref="FormatException">A table is invalid. The message names the file and the line.</exception>
@@ -45,11 +46,24 @@ internal sealed class DeviceTraceTable
     }
 
     /// <param name="id">The id of the trace in a file without ids.</param>
-    private static DeviceTraces ReadSource(TableSource source, string id) =>
-        PacketTimes.Read(source, id) ?? new DeviceTraceTable(FindHeadings(source)).Read(id);
+    private static DeviceTraces ReadSource(TableSource source, string id)
+    {
+        if (PacketTimes.Read(source, id) is { } packets)
+        {
+            return packets;
+        }
+
+        if (FindHeadings(source) is { } table)
+        {
+            return new DeviceTraceTable(table, areRowsSeconds: false).Read(id);
+        }
+
+        var rates = UnheadedRates.FindRatesWithUnits(source) ?? throw UnheadedRates.CreateError(source);
+        return new DeviceTraceTable(rates, areRowsSeconds: true).Read(id);
+    }
 
     /// <remarks>A title may contain a word such as "phone", and a wrong separator gives rows of one cell.</remarks>
-    private static UserTable FindHeadings(TableSource source)
+    private static UserTable? FindHeadings(TableSource source)
     {
         (UserTable? Table, (int Known, bool IsDivided) Rank) best = default;
         foreach (var table in UserTable.ListReadings(source))
@@ -63,33 +77,7 @@ internal sealed class DeviceTraceTable
             best = rank.Known > 0 && rank.CompareTo(best.Rank) > 0 ? (table, rank) : best;
         }
 
-        return best.Table ?? throw new TableException(
-            $"{source.Path}:1",
-            $"found '{source.FirstLine}'; expected a CSV table with headings such as "
-            + $"device_id,time (s),uplink (Mbit/s),downlink (Mbit/s),cpu (GHz),available{SuggestColumns(source)}");
-    }
-
-    /// <summary>Suggests the usual columns of a log without headings, or a clear unit; else empty.</summary>
-    private static string SuggestColumns(TableSource source)
-    {
-        if (source.FirstLine.Contains("BPS", StringComparison.Ordinal))
-        {
-            return ". In capitals, BPS may mean bits or bytes; write a unit such as Mbit/s or MB/s";
-        }
-
-        if (UserTable.FindUnheaded(source, width: 2) is not { Headings.Length: <= 3 } table)
-        {
-            return string.Empty;
-        }
-
-        double?[] times = [.. table.Sample.Select(row => CellNumbers.ReadBelowThousand(row[0]))];
-        var time = (times[^1] - times[0]) / times.Length > 100 ? "time (ms)" : "time (s)";
-        var guess = new RateGuess(table.Sample.SelectMany(row => row.Cells.Skip(1)));
-        string[] names = table.Headings.Length == 2
-            ? [time, $"bandwidth ({guess.Unit})"]
-            : [time, $"uplink ({guess.Unit})", $"downlink ({guess.Unit})"];
-        return $". Or name the columns and their units, such as {ColumnNames.Format(table.Headings.Zip(names))}"
-            + guess.Describe();
+        return best.Table;
     }
 
     private DeviceTraces Read(string onlyId)
@@ -99,7 +87,7 @@ internal sealed class DeviceTraceTable
         foreach (var row in _table.ObserveAhead(_table.ReadRows(new(MaximumRows, RowAdvice)), _columns.Observe))
         {
             var id = areRowsDevices ? Invariant($"{onlyId} #{rows + 1}") : _columns.ReadId(row) ?? onlyId;
-            var seconds = _columns.ReadSeconds(row);
+            var seconds = _columns.AreRowsSeconds ? rows : _columns.ReadSeconds(row);
             var builder = _byId.GetValueOrDefault(id) ?? AddId(id, row.Line, seconds);
             repeats += builder.Add(row, seconds) ? 0 : 1;
             rows++;
@@ -114,11 +102,20 @@ internal sealed class DeviceTraceTable
                 + $"log of one device, add a column 'time (s)', or name it with {ColumnNames.Option}");
         }
 
-        if (3 * repeats >= rows && repeats > 0)
+        if (_columns.AreRowsSeconds)
         {
-            report = report.AddWarning(Invariant(
-                $"{_table.Location}: {repeats:N0} of {rows:N0} rows repeat a time, and were averaged; if they are of ")
-                + "different devices, give those different ids under device_id");
+            report = report.AddWarning(
+                $"{_table.Location}: found only rates and their units, so each row is one second of one device, as in "
+                + "iperf; for other times, add headings and a column 'time (s)'");
+        }
+
+        if (repeats > 0)
+        {
+            var text = Invariant($"{_table.Location}: {repeats:N0} of {rows:N0} rows repeat a time, and were averaged");
+            report = 3 * repeats < rows
+                ? report with { Notes = [text] }
+                : report.AddWarning($"{text}; if they are of different devices, give those different ids under "
+                    + "device_id");
         }
 
         var name = Path.GetFileName(_table.Path);

@@ -29,6 +29,7 @@ internal static class TraceFolder
             Ignored = [.. logs.SelectMany(log => log.Traces.Report.Ignored).DistinctBy(field => field.Name)],
             Renamed = [.. logs.SelectMany(log => log.Traces.Report.Renamed).Distinct()],
             Warnings = [.. ListWarnings(path, logs)],
+            Notes = [.. logs.SelectMany(log => log.Traces.Report.Notes).Take(1)],
         };
         if (skipped is not null)
         {
