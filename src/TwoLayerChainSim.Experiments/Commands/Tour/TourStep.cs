@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Experiments.Commands.Tour;
 /// <param name="Arguments">The words after the program's name.</param>
 internal sealed record TourStep(string Folder, string Question, ImmutableArray<string> Arguments)
 {
-    private const string WorseAttacks = "For worse attacks, run stress.";
+    private const string DataOffer = "For real digits, add --data mnist.";
 
     private TourStep(string folder, string question, string arguments)
         : this(folder, question, [.. arguments.Split(' ')])
@@ -19,7 +19,7 @@ internal sealed record TourStep(string Folder, string Question, ImmutableArray<s
         new("designs", "1. Which design wins? (Fig. 5 of Feng et al.)", "compare paper")
         {
             HasEarlyVerdict = true,
-            Remark = "Our earlier MNIST accuracies were 0.89 against 0.78.",
+            Remark = DataOffer,
         },
         new(
             "shards", "2. How many shards does the global chain (GMUC) need?",
@@ -36,8 +36,7 @@ internal sealed record TourStep(string Folder, string Question, ImmutableArray<s
                 + "--set learning.validation-samples=10")
         {
             Scope = "(They flip labels and cast false votes.)",
-            Remark = "The sites' check excludes the attackers; a server with it also exceeds 0.8. " + WorseAttacks,
-            RemarkForOwnData = "Leave out --as-published to give all designs the update check. " + WorseAttacks,
+            Remark = "Leave out --as-published to give all designs the update check. For worse attacks, run stress.",
         },
         new("incentives", "4. Who works how fast, and who is paid?", "run incentives")
         {
@@ -52,7 +51,7 @@ internal sealed record TourStep(string Folder, string Question, ImmutableArray<s
         "run --incentive combined --attackers 20% --as-published --set learning.partition=quantity-skew "
             + "--set stackelberg.pace=0.8GHz");
 
-    /// <summary>Sentences that relate the result on generated digits to our other studies; empty for none.</summary>
+    /// <summary>The options or commands that answer the next question; empty for none. It states no result.</summary>
     public string Remark { get; private init; } = string.Empty;
 
     /// <summary>The number of the command's statements after its verdict that the block repeats.</summary>
@@ -71,13 +70,18 @@ internal sealed record TourStep(string Folder, string Question, ImmutableArray<s
     /// <summary>A limit of the question that holds for any data; empty for none.</summary>
     private string Scope { get; init; } = string.Empty;
 
-    private string RemarkForOwnData { get; init; } = string.Empty;
-
     private bool Trains { get; init; } = true;
 
     public TourStep AddOptions(string[] options) => this with { Arguments = [.. Arguments, .. options] };
 
-    /// <summary>Gives the user's data to a step that trains. The remark is replaced, since it may not hold.</summary>
-    public TourStep AddData(string[] options) =>
-        Trains && options.Length > 0 ? AddOptions(options) with { Remark = RemarkForOwnData } : this;
+    /// <summary>Gives the user's data to a step that trains, which then offers no other data.</summary>
+    public TourStep AddData(string[] options)
+    {
+        if (!Trains || options.Length == 0)
+        {
+            return this;
+        }
+
+        return AddOptions(options) with { Remark = Remark == DataOffer ? string.Empty : Remark };
+    }
 }

@@ -59,7 +59,7 @@ public class TourTests(TourTests.Tour tour, TinyStudy scratch, Chromium chromium
 
         var withCheck = Train("--set two-layer.cross-chain=published");
 
-        Assert.Contains("also exceeds 0.8.", TourStep.All[2].Remark);
+        Assert.Contains("Leave out --as-published", TourStep.All[2].Remark);
         Assert.InRange(withCheck[1], 0.8, 1);
         Assert.InRange(Train("--as-published --set two-layer.quality-check=none")[0], 0, withCheck[0] - 0.2);
     }
@@ -107,9 +107,9 @@ public class TourTests(TourTests.Tour tour, TinyStudy scratch, Chromium chromium
     public void The_accuracies_on_MNIST_are_those_of_the_findings()
     {
         var findings = File.ReadAllText(Path.Combine(SourceTree.Root, "docs/evidence/findings/paper.md"));
-        var quoted = Regex.Match(TourStep.All[0].Remark, @"(0\.\d+) against (0\.\d+)").Groups;
+        var quoted = Regex.Match(Flatten(Readme), @"accuracies are (0\.\d+) against (0\.\d+)").Groups;
 
-        Assert.Contains($"accuracies are {quoted[0]}", Flatten(Readme));
+        Assert.True(quoted[0].Success);
         Assert.Matches($@"# MNIST\n[^#]*{quoted[1]}[^#]*{quoted[2]}", findings);
     }
 
@@ -153,8 +153,12 @@ public class TourTests(TourTests.Tour tour, TinyStudy scratch, Chromium chromium
             [true, false, true, true, true],
             File.ReadLines(Path.Combine(folder, "commands.txt")).Skip(1)
                 .Select(command => command.EndsWith(" --data 'no such.csv' --label y")));
-        Assert.All(TourStep.All, step => Assert.DoesNotMatch(@"\d", step.AddData(["--data", "mnist"]).Remark));
+        Assert.All(TourStep.All, step => Assert.DoesNotMatch(@"\d|--data", step.AddData(["--data", "mnist"]).Remark));
     }
+
+    [Fact]
+    public void No_remark_states_a_number() =>
+        Assert.All(TourStep.All, step => Assert.DoesNotMatch(@"\d", step.Remark));
 
     [Fact]
     public void The_README_and_the_page_have_the_words_of_the_paper()
@@ -252,10 +256,10 @@ public class TourTests(TourTests.Tour tour, TinyStudy scratch, Chromium chromium
         Assert.Matches(
             @"accuracy of 0\.8\d on generated digits, against 0\.7\d .* take [34]\.\d s, against 1\.\d s .* "
             + "two-layer (is the fastest blockchain )?with 50 "
-            + @"(to 100 [^!]*|[^!]* no winner with 100 devices per site)\. Our earlier MNIST[^!]* ! .* "
+            + @"(to 100 [^!]*|[^!]* no winner with 100 devices per site)\. For real digits[^!]* ! .* "
             + @"FLchain is faster .* all delays .* Use 3 shards.* too risky\. If sites average[^!]* 1\d s\. "
             + "! .* ruin .* flip labels .* learned nothing.* "
-            + @"Two-layer has the highest .* 0\.8.* Only two-layer has.* check excludes .* run stress\. ! .* "
+            + @"Two-layer has the highest .* 0\.8.* Only two-layer has.* Leave out .* run stress\. ! .* "
             + "100 % of the admitted devices train.* less energy .* An attacker earns",
             Flatten(result.Out));
     }
