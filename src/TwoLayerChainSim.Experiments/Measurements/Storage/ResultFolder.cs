@@ -23,6 +23,7 @@ internal sealed class ResultFolder : IDisposable
 
     private readonly Dictionary<RunKey, ReplicationResult?> _results;
     private readonly SortedDictionary<string, WrittenFile> _files = new(StringComparer.Ordinal);
+    private readonly ProvisionalFiles _provisional;
     private readonly TimeProvider _clock;
     private readonly DateTimeOffset _startedUtc;
 
@@ -41,6 +42,7 @@ internal sealed class ResultFolder : IDisposable
     {
         (Path, Plan, _store, _clock, _startedUtc, _lock) = (path, plan, store, clock, startedUtc, folderLock);
         _hasDefaultLayout = location.Output is null;
+        _provisional = new ProvisionalFiles(path, store);
         _results = plan.Runs.ToDictionary(run => run, _ => (ReplicationResult?)null);
     }
 
@@ -64,6 +66,9 @@ internal sealed class ResultFolder : IDisposable
 
     /// <summary>The name of the event engine, for timing.json.</summary>
     internal string EngineName { get; set; } = "built-in";
+
+    /// <summary>True if the following files hold the answer of an interrupted study.</summary>
+    public bool IsProvisional { get; set; }
 
     /// <summary>The manifest if an earlier command finished the folder; otherwise null.</summary>
     public Manifest? Finished { get; private set; }
@@ -205,7 +210,7 @@ internal sealed class ResultFolder : IDisposable
         var dictionary = GetFullPath(DataPackage.FileName);
         var isListed = _store.GetKind(dictionary) == EntryKind.File
             && Encoding.UTF8.GetString(_store.Read(dictionary)).Contains(hash, StringComparison.Ordinal);
-        if (isListed)
+        if (isListed || _provisional.Contains(name, hash))
         {
             return false;
         }
@@ -238,13 +243,16 @@ internal sealed class ResultFolder : IDisposable
         {
             // The journal stays for --resume, so the manifest lists it too.
             var journalHash = Read(ReplicationJournal.FileName, FileHash.Compute);
-            AddToManifest(new WrittenFile(ReplicationJournal.FileName, _journalLength, journalHash, Rows: null));
+            var journal = new WrittenFile(ReplicationJournal.FileName, _journalLength, journalHash, Rows: null);
+            _files[journal.Path] = journal;
         }
 
         var timing = new RunTiming { StartedUtc = _startedUtc, FinishedUtc = _clock.GetUtcNow(), Engine = EngineName };
         Write(RunTiming.FileName, ResultJson.Write(timing));
+        WrapDiskErrors("remove the earlier answer from", Path, () => _provisional.DeleteOutdated(_files.ContainsKey));
         var manifest = Manifest.Create(Plan, Results(), facts, [.. _files.Values]);
         WriteAtomically(GetFullPath(Manifest.FileName), Encoding.UTF8.GetBytes(ResultJson.Write(manifest)));
+        WrapDiskErrors("write", Path, _provisional.DeleteList);
         if (!facts.IsInterrupted)
         {
             Delete(ReplicationJournal.FileName);
@@ -264,6 +272,11 @@ internal sealed class ResultFolder : IDisposable
     {
         lock (_gate)
         {
+            if (IsProvisional)
+            {
+                WrapDiskErrors("write", Path, () => _provisional.Add(file));
+            }
+
             return _files[file.Path] = file;
         }
     }
@@ -280,6 +293,7 @@ internal sealed class ResultFolder : IDisposable
         if (Finished is null)
         {
             RewriteJournal(start.Kept);
+            WrapDiskErrors("write", Path, _provisional.AddFromManifest);
             Delete(Manifest.FileName);
             Write(ConfigName, Plan.ConfigYaml);
         }

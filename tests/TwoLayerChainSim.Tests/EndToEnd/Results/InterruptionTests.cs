@@ -22,7 +22,8 @@ public sealed class InterruptionTests : IDisposable
         _cli.Write(
             "long.yaml", TinyStudy.Yaml.Replace("replications: 2\n", "replications: 200\n", StringComparison.Ordinal));
         using var process = _cli.Start("compare", "long.yaml", "--output", "results", "--progress", "off");
-        var before = WaitForRuns(process, 3);
+        var folder = Path.Combine(_cli.Folder, "results");
+        var before = WaitForRuns(process, folder, least: 3);
 
         var clock = Stopwatch.StartNew();
         Send(signal, process);
@@ -32,7 +33,6 @@ public sealed class InterruptionTests : IDisposable
         Assert.Equal(exitCode, result.ExitCode);
         Assert.Contains("Finished runs are saved", result.Error, StringComparison.Ordinal);
         Assert.Contains("Interrupted: ", result.Out, StringComparison.Ordinal);
-        var folder = Path.Combine(_cli.Folder, "results");
         Assert.Contains($"with --resume --output {folder} does the others", result.Out, StringComparison.Ordinal);
         Assert.EndsWith($"\n{folder}\n", result.Error, StringComparison.Ordinal);
         Assert.Empty(ResultFolderCheck.Problems(folder));
@@ -51,9 +51,9 @@ public sealed class InterruptionTests : IDisposable
     public void Dispose() => _cli.Dispose();
 
     /// <summary>Waits until some runs are in the journal, and says how many.</summary>
-    private int WaitForRuns(Process process, int least)
+    internal static int WaitForRuns(Process process, string folder, int least)
     {
-        var journal = Path.Combine(_cli.Folder, "results", "journal.ndjson");
+        var journal = Path.Combine(folder, "journal.ndjson");
         while (!process.HasExited)
         {
             var runs = File.Exists(journal) ? File.ReadAllText(journal).Count(character => character == '\n') - 1 : 0;
@@ -69,7 +69,7 @@ public sealed class InterruptionTests : IDisposable
             $"the program ended before {least} runs: {process.StandardError.ReadToEnd()}");
     }
 
-    private static void Send(string signal, Process process)
+    internal static void Send(string signal, Process process)
     {
         using var kill = Process.Start("kill", [$"-{signal}", process.Id.ToString(CultureInfo.InvariantCulture)]);
         kill.WaitForExit();

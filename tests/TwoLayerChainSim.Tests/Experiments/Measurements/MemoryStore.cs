@@ -112,6 +112,8 @@ internal sealed class MemoryStore : IResultStore
         }
     });
 
+    public void DeleteEmptyFolder(string folder) => Step(_ => _folders.Remove(folder));
+
     public IDisposable Lock(string path)
     {
         Step(_ => { });

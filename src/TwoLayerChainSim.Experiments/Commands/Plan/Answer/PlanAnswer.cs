@@ -7,6 +7,7 @@ using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Reports.Findings;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Commands.Plan.Answer;
 
@@ -25,7 +26,7 @@ internal abstract class PlanAnswer(PlanStudy study, PlanResult result)
 
     /// <summary>The loads of the advice; null if there is none, or if its runs recorded no loads.</summary>
     public DeploymentLoads? Loads => field ??= result.Chosen is { } advice
-        ? DeploymentLoads.Create(Study.ScenarioOf(advice), PlanSample.AverageLoads(advice.Samples))
+        ? DeploymentLoads.Create(Study.ScenarioOf(advice), NetworkLoads.Average(PlanSample.ListLoads(advice.Samples)))
         : null;
 
     protected PlanStudy Study { get; } = study;

@@ -73,9 +73,10 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
     /// <summary>The mean time until the last device of an episode has finished training, in seconds.</summary>
     public double TrainingSeconds => Stages.FirstOrDefault(stage => stage.Stage == DelayStage.Training).Seconds;
 
-    /// <summary>Returns the mean loads of a candidate's runs; null if none has any.</summary>
-    public static NetworkLoads? AverageLoads(IEnumerable<PlanSample> samples) =>
-        NetworkLoads.Average(samples.OrderBy(sample => sample.Replication).Select(sample => sample.Loads));
+    /// <summary>Lists the loads of a candidate's first runs.</summary>
+    public static IEnumerable<NetworkLoads> ListLoads(IEnumerable<PlanSample> samples) => samples
+        .OrderBy(sample => sample.Replication).Select(sample => sample.Loads).OfType<NetworkLoads>()
+        .Take(RunsWithLoads);
 
     public PlanSample OfTask(int task) => TaskDelays.IsEmpty ? this : this with { Delays = TaskDelays[task] };
 
@@ -158,7 +159,7 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
         {
             Delays = [.. delays],
             Ledgers = [.. ledgers],
-            Loads = key.Replication < RunsWithLoads ? run.NetworkLoad.Measure() : null,
+            Loads = RecordsLoads(key.Replication) ? run.NetworkLoad.Measure() : null,
             Activity = RunActivity.Count(run, reports),
             Captured = reports.Sum(report => report.Counts.Captured),
         };
@@ -203,4 +204,8 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
             WaitSeconds = double.IsNaN(wait) ? null : wait,
         };
     }
+
+    /// <remarks>A candidate beyond the search's first guess has only the runs of its trial.</remarks>
+    private static bool RecordsLoads(int replication) =>
+        replication is < RunsWithLoads or (>= PlanSearch.Batch and < PlanSearch.Batch + RunsWithLoads);
 }

@@ -31,7 +31,8 @@ internal sealed class PlanSearch(
     /// <summary>The number of runs on which a likely answer rests.</summary>
     public const int LikelyRuns = 5;
 
-    private const int Batch = 20;
+    /// <summary>The most runs of one step, and so the first replication of a trial.</summary>
+    public const int Batch = 20;
 
     /// <summary>The number of runs that a trial must have before the search may skip it as too close to call.</summary>
     private const int RunsBeforeSkipping = 200;

@@ -65,6 +65,8 @@ internal sealed class DiskStore : IResultStore
 
     public void Delete(string path) => File.Delete(path);
 
+    public void DeleteEmptyFolder(string folder) => Directory.Delete(folder);
+
     /// <summary>Takes a lock by keeping a file open exclusively.</summary>
     /// <remarks>
     /// Nothing is written, so buffering is off. For a <c>FileStream</c>, a buffer size of 0 or 1 means no buffer.

@@ -49,6 +49,8 @@ internal interface IResultStore
     /// <summary>Deletes a file; nothing happens when there is none.</summary>
     void Delete(string path);
 
+    void DeleteEmptyFolder(string folder);
+
     /// <summary>Takes a lock file that another process cannot take until it is disposed or this process ends.</summary>
     /// <param name="path">The lock file; it is created, and deleted with the lock.</param>
     /// <exception cref="IOException">Someone else holds the lock.</exception>

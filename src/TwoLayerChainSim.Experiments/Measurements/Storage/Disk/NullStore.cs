@@ -33,6 +33,10 @@ internal sealed class NullStore : IResultStore
     {
     }
 
+    public void DeleteEmptyFolder(string folder)
+    {
+    }
+
     public void Delete(string path)
     {
     }
