@@ -32,6 +32,10 @@ public sealed class ToolPackageTests : IDisposable
 
         // One package serves all usual kinds of machine. The drawing libraries of the others would double its size.
         Assert.InRange(Assert.Single(new DirectoryInfo(packages).EnumerateFiles()).Length, 1, 55_000_000);
+        Assert.Equal(
+            ["ScottPlot.txt", "SkiaSharp.txt", "dotnet.txt"],
+            Directory.GetDirectories(_cli.Folder, "notices", SearchOption.AllDirectories)
+                .SelectMany(Directory.GetFiles).Select(Path.GetFileName).Order(StringComparer.Ordinal));
         var list = _cli.Execute(Path.Combine(_cli.Folder, "tool", "twolayerchain"), "list");
         Works(list);
         Assert.Contains("two-layer", list.Out, StringComparison.Ordinal);
