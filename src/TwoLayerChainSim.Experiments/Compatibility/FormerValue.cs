@@ -8,6 +8,9 @@ namespace TwoLayerChainSim.Experiments.Scenario;
 /// <param name="Revision">The first model revision that has the key.</param>
 internal sealed record FormerValue(string Key, string Value, string RelatedKey, int Revision)
 {
+    public static FormerValue TargetsByPosition { get; } =
+        new(TargetedClasses.ByPositionKey, "true", RelatedKey: DataFiles.LabelKey, Revision: 10);
+
     public static ImmutableArray<FormerValue> All { get; } =
     [
         new("network.outages", "whole-episodes", RelatedKey: "faults", Revision: 7),
@@ -16,5 +19,6 @@ internal sealed record FormerValue(string Key, string Value, string RelatedKey, 
         new(SharedKeys.ServersFail, "false", RelatedKey: "plan.outages", Revision: 8),
         new(BackboneOptions.TransferKey, "store-and-forward", RelatedKey: "backbone.file", Revision: 8),
         new(BackboneOptions.RoutesKey, "lowest-delay", RelatedKey: "backbone.file", Revision: 8),
+        TargetsByPosition,
     ];
 }

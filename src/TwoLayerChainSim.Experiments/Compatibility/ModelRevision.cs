@@ -6,7 +6,14 @@ namespace TwoLayerChainSim.Experiments.Scenario;
 /// <param name="Revision">The first model revision that has the correction.</param>
 /// <param name="Subject">A few words that name the corrected part; the changelog has the details.</param>
 /// <param name="When">The affected scenarios, as in <see cref="SettingAttribute.When"/>; empty for all.</param>
-internal sealed record ModelCorrection(int Revision, string Subject, string When = "");
+internal sealed record ModelCorrection(int Revision, string Subject, string When = "")
+{
+    /// <summary>The first revision that had the corrected output.</summary>
+    public int FirstAffected { get; init; }
+
+    /// <summary>True if only the comparison of several points was corrected.</summary>
+    public bool NeedsSeveralPoints { get; init; }
+}
 
 /// <summary>
 /// The revisions of the simulation model, one per release and counted from 0, and the corrections between them.
@@ -20,6 +27,10 @@ internal static class ModelRevision
     private const string LocalVoters = "the choice of devices and voters in local chains";
     private const string TwoLayer = "scheme=two-layer";
     private const string AnyTwoLayer = "scheme=two-layer|two-layer-capped";
+    private const string AnyChain = "scheme!=vanilla-plain|vanilla-ideal|local|pooled";
+
+    // Of the plain studies, only stress brings attacks with further identities.
+    private const string Stress = "compare.designs!=none and attacks.sybil-identities!=1";
     private const string MecNodeTrains =
         $"{TwoLayer} and two-layer.reference-trainer=mec-node and two-layer.quality-check=reference";
 
@@ -91,10 +102,7 @@ internal static class ModelRevision
 
         new(6, "the energy of mining at an agreed frequency",
             "incentive=stackelberg|combined and scheme=blade-fl or two-layer.lmuc-consensus=pow"),
-
-        // Of the plain studies, only stress brings attacks with further identities.
-        new(6, "the limits of stress, and the delays of its rows",
-            "compare.designs!=none and attacks.sybil-identities!=1"),
+        new(6, "the limits of stress, and the delays of its rows", Stress),
         new(6, "the samples of devices in runs without training",
             "learning.mode=timing-only and learning.partition=natural|quantity-skew"),
         new(6, "label attacks and Dirichlet partitions on data that lack some classes",
@@ -116,6 +124,14 @@ internal static class ModelRevision
             "attacks.update-attack!=none and attacks.malicious-fraction!=0 "
                 + "and collection.drop-out!=0 or learning.deadline!=0 or incentive!=none"),
         new(8, "ids in two spellings and day numbers in traces", "devices.trace-file!=none"),
+        new(8, "numbers as the headings of tables", "learning.label!=none"),
+        new(8, "the voters of robust and tuned designs in variants",
+            "compare.variants!=none and compare.overrides!=none"),
+        new(8, "the server's site in plan",
+            "plan.vary!=none and backbone.file!=none and scheme=vanilla-plain|vanilla-ideal|smart-contract"),
+        new(8, "the stopped runs of plan",
+            "plan.vary!=none and faults!=none or plan.outages!=0 or attacks.malicious-mec-nodes!=0"),
+        new(8, "the attacks and confirmed limits of stress", Stress),
         new(9, "open quotation marks, gaps between spaces, units, accents and pings in input files",
             "backbone.file!=none or backbone.round-trips!=none or network.device-file!=none "
                 + "or devices.trace-file!=none or movement.model=trace or learning.label!=none"),
@@ -125,16 +141,29 @@ internal static class ModelRevision
         new(9, "the updates on probation and the mined blocks of attackers",
             $"{AnyTwoLayer} and attacks.malicious-fraction!=0 or attacks.malicious-mec-nodes!=0"),
         new(9, "the contract's rewards for blocks and relaying", $"{AnyTwoLayer} and incentive=contract|combined"),
+
+        // A slow link suffices to change the leader, so no setting rules this correction out.
+        new(9, "the proposers, times and digests of blocks", AnyChain) { FirstAffected = 8 },
+        new(9, "the outcomes of updates in devices.csv",
+            "device-table!=never and collection.drop-out!=0 or attacks.malicious-fraction!=0 or faults!=none "
+                + "or attacks.malicious-mec-nodes!=0") { FirstAffected = 4 },
         new(9, "the elected leaders of reduced BFT and DPoS", "consensus.leader=elected"),
         new(9, "the work of leaders that are down",
-            "scheme=flchain|flchain-edge|crowdsensing|smart-contract and faults!=none"),
+            "scheme=flchain|flchain-edge|crowdsensing|smart-contract and faults!=none or plan.outages!=0"),
         new(9, "the rejections of a compromised site that sends a mean",
             "attacks.malicious-mec-nodes!=0 and scheme=flchain-edge or aggregation.at-edge=true"),
         new(9, "the update check of asynchronous FLchain", "scheme=flchain and flchain.mode=asynchronous"),
         new(9, "the contract's types among equal reputations", "incentive=contract|combined"),
         new(9, "the advice of plan for a long operation",
             "plan.vary!=none and faults!=none or transactions.arrivals!=batches or backbone.file!=none "
-                + "or devices.trace-file!=none or attacks.malicious-mec-nodes!=0 or gmuc.validators!=all"),
+                + "or devices.trace-file!=none or attacks.malicious-mec-nodes!=0 or gmuc.validators!=all "
+                + "or backbone.round-trips!=none or plan.outages!=0"),
+        new(9, "the bound of plan on a chain's capacity", "plan.vary!=none and consensus.workers!=1"),
+        new(9, "the ranking of designs and the tables of lists", "plan.vary=none") { NeedsSeveralPoints = true },
+        new(10, "repeated measurements in tables of links", "backbone.file!=none and backbone.file!=site-list"),
+        new(10, "units in cells of their own",
+            "backbone.file!=none or network.device-file!=none or devices.trace-file!=none"),
+        new(10, "the loads of the advice of plan", "plan.targets!=none") { FirstAffected = 7 },
     ];
 
     /// <summary>
@@ -151,7 +180,8 @@ internal static class ModelRevision
 
         ResolvedScenario[] simulated = [.. points];
         var subjects = string.Join("; ", Corrections
-            .Where(correction => correction.Revision > stored.Revision)
+            .Where(correction => correction.Revision > stored.Revision && correction.FirstAffected <= stored.Revision)
+            .Where(correction => simulated.Length > 1 || !correction.NeedsSeveralPoints)
             .Where(correction => simulated.Any(new KeyCondition(correction.When).HoldsIn))
             .Select(correction => correction.Subject)
             .Distinct());

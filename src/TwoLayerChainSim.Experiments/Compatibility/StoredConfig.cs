@@ -11,6 +11,9 @@ internal sealed partial record StoredConfig(string File, int Revision, Immutable
     /// <summary>The comment that marks a scenario as written by the simulator.</summary>
     public const string Signature = "# Effective scenario: every key with its value.";
 
+    /// <summary>The comment that marks a scenario in which stress has saved an attack.</summary>
+    public const string AttackSignature = "# For the runs without attackers, add --attackers 0 --compromised 0.";
+
     /// <summary>More keys than a person writes, and fewer than any config.yaml has.</summary>
     private const int MaxHandwrittenKeys = 200;
 

@@ -101,6 +101,13 @@ internal static class ScenarioReader
             binder.BindFormerValue(value, file);
         }
 
+        // Up to 0.10.0, stress saved its classes as positions without the key that says so.
+        if (text.Contains(StoredConfig.AttackSignature, StringComparison.Ordinal)
+            && text.Contains("label-attack: targeted", StringComparison.Ordinal))
+        {
+            binder.BindFormerValue(FormerValue.TargetsByPosition, file);
+        }
+
         binder.BindName(file);
         return new ScenarioLayers(binder, diagnostics, former);
     }

@@ -54,7 +54,7 @@ public class SensitivityTests
     [
         // See TableReaderTests and UnequalDataTests:
         "learning.label", "learning.device-column", "learning.site-column", "learning.ignore", "learning.table-rules",
-        "learning.categories", "columns",
+        "learning.categories", "columns", "attacks.targets-by-position",
 
         // And programs, in the folder Programs:
         "learning.data", "learning.data-directory", "learning.data-sha256", "learning.split",

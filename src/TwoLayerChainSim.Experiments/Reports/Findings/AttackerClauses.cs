@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Schemes.Vanilla;
 using static TwoLayerChainSim.Experiments.Reports.Phrases;
@@ -61,6 +62,14 @@ internal static class AttackerClauses
         else if (FindCommon(names) is { } name)
         {
             clause += $" ({name})";
+        }
+
+        var relabellings = points
+            .Where(point => point.HasLabelAttack && point.Attacks.LabelAttack == TargetedLabels.Entry.Name)
+            .Select(point => TargetedClasses.Describe(point.Settings.World)).Distinct().ToArray();
+        if (relabellings.Length > 0)
+        {
+            clause += $" relabelling {Join(relabellings, "or")}";
         }
 
         var starts = points.Select(point => point.Attacks.FirstEpisode);

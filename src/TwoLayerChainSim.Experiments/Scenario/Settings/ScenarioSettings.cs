@@ -282,7 +282,7 @@ internal sealed record ScenarioSettings
             Faults = new([.. settings.Faults.Select(fault => fault.Spec)]),
         };
         world = FitValidators(world, settings);
-        world = TargetedClasses.FitDefaults(DataFiles.AddTo(world, GetValue), GetValue);
+        world = TargetedClasses.Resolve(DataFiles.AddTo(world, GetValue), GetValue);
         return settings with
         {
             World = settings.IsBaseline ? RemoveProtections(world, settings.Scheme) : world,

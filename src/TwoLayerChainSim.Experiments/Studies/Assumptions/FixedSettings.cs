@@ -70,6 +70,7 @@ internal static class FixedSettings
         ("defines a specific attack; the command stress varies attacks",
         [
             "faults", "network.outages", "attacks.target-from", "attacks.target-to", "blockfl.attacker-share",
+            TargetedClasses.ByPositionKey,
             "network.servers-fail", "crowdsensing.forged-submissions", "crowdsensing.replayed-submissions",
             "attacks.backdoor-share", "attacks.trigger-size", "attacks.knowledge", "attacks.alie-z",
             "attacks.min-max-direction", "attacks.sybil-identities", "attacks.whitewashing",

@@ -30,8 +30,8 @@ internal static class PortableScenario
         string[] attackKeys = point.Settings.World.Learning.ProgramFacts is { Attacks: true }
             ? [AttackSuite.LabelKey, AttackSuite.UpdateKey]
             : [];
-        bool IsKept(string key) =>
-            AlwaysWritten.Contains(key) || attackKeys.Contains(key) || (isNamedByVoters && key == Flag.Voters.Key);
+        string[] kept = [.. AlwaysWritten, .. attackKeys, .. TargetedClasses.ListDecidingKeys(point)];
+        bool IsKept(string key) => kept.Contains(key) || (isNamedByVoters && key == Flag.Voters.Key);
         var reduced = ChosenKeys.Reduce([.. wanted], IsKept);
         Write(folder, name, headline, reduced.Values, ScenarioTemplate.GetComment);
     }

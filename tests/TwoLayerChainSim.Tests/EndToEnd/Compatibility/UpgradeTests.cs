@@ -168,6 +168,8 @@ public class UpgradeTests(TinyStudy study) : IClassFixture<TinyStudy>
 
         // The stored study has attackers in two-layer, so that correction concerns it without any option.
         subjects = subjects.Where(named => subject == Probation || !named.Contains(Probation));
+        Assert.True(command is not ("compare" or "sweep") || subjects.Any(named => named.Contains("ranking")));
+        subjects = subjects.Where(named => command is "run" or "plan" || !named.Contains("ranking"));
         if (subject is null)
         {
             Assert.Empty(subjects);
@@ -207,7 +209,7 @@ public class UpgradeTests(TinyStudy study) : IClassFixture<TinyStudy>
         Enumerable.Range(0, ModelRevision.Current),
         revision => Assert.True(File.Exists(Path.Combine(Released, $"revision-{revision}", "journal.ndjson"))));
 
-    private static CliResult Run(params string[] arguments) => InProcessCli.RunFull(arguments);
+    private static CliResult Run(params string[] arguments) => InProcessCli.RunReal(arguments);
 
     /// <summary>Copies a part, whose command then names s.yaml in this test's folder.</summary>
     private void CopyPart(string release, bool hasScenario)

@@ -25,6 +25,7 @@ public class StoredConfigTests
         ["learning.program-timeout"] = "600 s",
         ["network.outages"] = "detailed", // Only a study with faults gets the former value.
         ["learning.table-rules"] = "v2", // Only a study with a table gets the former value.
+        ["attacks.targets-by-position"] = "false", // The same.
 
         // The stored environment presets these.
         ["network.overheads"] = "false",
@@ -125,6 +126,19 @@ public class StoredConfigTests
         var warnings = ListCorrectionWarnings(ReadReleasedConfig(2), new ScenarioOverride(key, value));
 
         Assert.Equal(warns, warnings.Any(warning => warning.Contains("voters", StringComparison.Ordinal)));
+    }
+
+    [Theory]
+    [InlineData(7, false)] // It wrote no ledger.
+    [InlineData(8, true)]
+    [InlineData(9, false)]
+    public void The_corrected_proposers_concern_the_ledgers_of_one_release(int revision, bool warns)
+    {
+        var crash = new ScenarioOverride("faults", "[{kind: mec-down, count: 1}]");
+
+        var warnings = ListCorrectionWarnings(ReadReleasedConfig(revision), crash);
+
+        Assert.Equal(warns, warnings.Any(warning => warning.Contains("proposers", StringComparison.Ordinal)));
     }
 
     [Fact]

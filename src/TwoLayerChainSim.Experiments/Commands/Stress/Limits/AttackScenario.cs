@@ -24,7 +24,7 @@ internal static class AttackScenario
         var broken = string.Join(", ", sample.Broken.Select(run => run.Key.Replication));
         var headline = $"{sample.Attack.Definition.Meaning}.\n"
             + $"# Attackers: {sample.Trial.Count}. Broken replications, counted from 0: {broken}.\n"
-            + "# For the runs without attackers, add --attackers 0 --compromised 0.";
+            + StoredConfig.AttackSignature;
         if (limit.Question.CountSimulatedSites(sample.Trial) is not null)
         {
             headline += "\n# The attack stays within local chains, so only their sites and one more are simulated.";

@@ -1,0 +1,57 @@
+using System.Text.RegularExpressions;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Tests.Releases;
+
+namespace TwoLayerChainSim.Tests.Experiments.Scenario;
+
+/// <summary>Each entry of "Results that change" either warns a stored study, or cannot concern one.</summary>
+public class ListedCorrectionTests
+{
+    /// <summary>Words of an entry, and words of its subject in <see cref="ModelRevision.Corrections"/>.</summary>
+    private static readonly (string Entry, string Subject)[] Announced =
+    [
+        ("each dated row", "repeated measurements"), ("the cell beside", "cells of their own"),
+        ("wrote no `site-loads.csv`", "loads of the advice"),
+
+        ("kept queues", "the queues"), ("attackers on probation", "on probation"),
+        ("Proposers took turns", "the proposers"), ("A malicious miner", "mined blocks"),
+        ("at a leader that was down", "leaders that are down"), ("reduced BFT and DPoS", "elected leaders"),
+        ("slow start delayed", "slow start"), ("`devices.csv` disagreed", "devices.csv"),
+        ("that sends a mean", "sends a mean"), ("checked a queued update", "asynchronous FLchain"),
+        ("Among equal reputations", "equal reputations"), ("mark that was not closed", "quotation marks"),
+        ("aligned by spaces", "gaps between spaces"), ("A row of units", "units"), ("An accent", "accents"),
+        ("of a ping table", "pings"), ("ranked other rivals", "ranking"), ("includes zero", "ranking"),
+        ("rows of `--metric`", "tables of lists"), ("transactions overload", "long operation"),
+        ("crashed sites had to lead", "long operation"), ("only with the first leader", "long operation"),
+        ("ignored `--crashed`", "long operation"), ("counted `consensus.workers`", "chain's capacity"),
+
+        ("If a shard went down", "payments of a shard"), ("`--voters` did not reach", "the voters"),
+        ("count as backdoored", "backdoors"), ("Informed attacks", "attackers' knowledge"),
+        ("Headings such as", "headings"), ("day numbers", "day numbers"), ("could put a server", "server's site"),
+        ("a run that had stopped", "stopped runs"), ("half of a site's devices", "attacks and"),
+        ("A limit was `confirmed`", "confirmed limits"),
+    ];
+
+    /// <summary>The entries for which a stored study has the keys or input files of its former results.</summary>
+    private static readonly string[] WithoutEffect =
+    [
+        "tored studies keep", "set or stored still acts", "In the third question", "A DataFrame's column",
+        "timed BlockFL in Fig. 5b", "If an option repeated a default", "kept a file's own layout",
+    ];
+
+    [Fact]
+    public void Every_entry_has_a_correction_of_its_revision()
+    {
+        var entries =
+            from release in Changelog.Read().Split("\n## ").Skip(1).Index()
+            let section = Regex.Match(release.Item, @"(?s)### Results that change\n(.*?)(\n#|\z)").Groups[1].Value
+            from entry in section.Split("\n- ").Skip(1)
+            select (Revision: ModelRevision.Current - release.Index, Text: Regex.Replace(entry, @"\s+", " "));
+
+        Assert.All(Announced, row => Assert.Contains(entries, entry => entry.Text.Contains(row.Entry)));
+        Assert.All(entries.Where(entry => !WithoutEffect.Any(entry.Text.Contains)), entry => Assert.Contains(
+            ModelRevision.Corrections.Where(correction => correction.Revision == entry.Revision),
+            correction =>
+                Announced.Any(row => entry.Text.Contains(row.Entry) && correction.Subject.Contains(row.Subject))));
+    }
+}
