@@ -54,7 +54,7 @@ public class FaultsExampleTests(TinyStudy study) : IClassFixture<TinyStudy>
     private string Run(string scenario, params string[] more)
     {
         var folder = study.NewFolder();
-        var result = InProcessCli.RunFull(
+        var result = InProcessCli.RunReal(
         [
             "run", scenario, "--replications", "1", "--progress", "off", "--output", folder,
             "--set", "learning.mode=timing-only", .. more,

@@ -9,6 +9,10 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// <param name="Name">The display name, e.g. <c>generated digits</c> or the name of the data folder.</param>
 internal sealed record DataSource(string Name, DigitData Images)
 {
+    /// <summary>Generates digits for two sizes and a seed. Tests add a cache, as their studies share a few.</summary>
+    internal static Func<int, int, ulong, DataSource> GenerateDigits { get; set; } =
+        (trainCount, testCount, seed) => new("generated digits", GeneratedDigits.Create(trainCount, testCount, seed));
+
     /// <summary>Returns the settings that, with the seed, determine the images. Equal tuples mean equal data.</summary>
     internal static (
         DigitData? Loaded, ImageOrigin Origin, string? Directory, string Split, int TrainSamples, int TestSamples)
@@ -42,8 +46,7 @@ internal sealed record DataSource(string Name, DigitData Images)
         var learning = scenario.Settings.World.Learning;
         if (learning.Data == ImageOrigin.Generated)
         {
-            var images = GeneratedDigits.Create(learning.TrainSamples, learning.TestSamples, scenario.Seed);
-            return new DataSource("generated digits", images);
+            return GenerateDigits(learning.TrainSamples, learning.TestSamples, scenario.Seed);
         }
 
         if (learning.ProgramFacts?.Data is { } programData)

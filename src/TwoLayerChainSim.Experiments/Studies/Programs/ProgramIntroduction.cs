@@ -100,7 +100,7 @@ internal static class ProgramIntroduction
         }
 
         var trainSamples = Math.Min(learning.SamplesPerDevice, learning.TrainSamples);
-        return GeneratedDigits.Create(trainSamples, TestSamples, scenario.Seed);
+        return DataSource.GenerateDigits(trainSamples, TestSamples, scenario.Seed).Images;
     }
 
     /// <summary>

@@ -37,7 +37,7 @@ public class PaymentCaveatTests : ResultScratch
             attacks: {malicious-fraction: 0, malfunctioning-mec-nodes: 0}
             """);
         var words = command.Split(' ');
-        var result = InProcessCli.RunFull([words[0], $"{Scratch}/s.yaml", .. words[1..], "--output", $"{Scratch}/out"]);
+        var result = InProcessCli.RunReal([words[0], $"{Scratch}/s.yaml", .. words[1..], "--output", $"{Scratch}/out"]);
         Assert.True(result.ExitCode == 0, result.Error);
         Assert.DoesNotContain(" ...", result.Out, StringComparison.Ordinal); // A cut caveat would lose its way out.
         return Regex.Replace(result.Out, @"\s+", " ");

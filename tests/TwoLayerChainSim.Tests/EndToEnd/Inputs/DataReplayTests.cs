@@ -58,5 +58,5 @@ public class DataReplayTests(TinyStudy study) : IClassFixture<TinyStudy>
     }
 
     private CliResult Run(string scenario, params string[] more) =>
-        InProcessCli.RunFull(["run", scenario, "--progress", "off", "--replications", "1", .. more]);
+        InProcessCli.RunReal(["run", scenario, "--progress", "off", "--replications", "1", .. more]);
 }

@@ -142,16 +142,16 @@ public sealed class LedgerCheckTests : IDisposable
     [Fact]
     public void The_command_reports_an_intact_a_cut_and_an_unreadable_ledger()
     {
-        Assert.Contains("links and anchors match", InProcessCli.RunFull("doctor", _run.Folder).Out);
+        Assert.Contains("links and anchors match", InProcessCli.RunReal("doctor", _run.Folder).Out);
 
         Write("blocks.csv", _run.ReadRows("blocks.csv").SkipLast(1));
-        var cut = InProcessCli.RunFull("doctor", _run.Folder);
+        var cut = InProcessCli.RunReal("doctor", _run.Folder);
         Assert.Equal(1, cut.ExitCode);
         Assert.Contains("ledger: the check failed", cut.Out);
         Assert.Contains("block 2 of gmuc-shard-0 is missing", cut.Error);
 
         File.WriteAllText(_run.GetPath("entries.csv"), "");
-        Assert.Contains("cannot be checked: entries.csv", InProcessCli.RunFull("doctor", _run.Folder).Error);
+        Assert.Contains("cannot be checked: entries.csv", InProcessCli.RunReal("doctor", _run.Folder).Error);
     }
 
     [PythonFact("numpy, pandas")]

@@ -5,11 +5,8 @@ using TwoLayerChainSim.Tests.EndToEnd;
 namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
 
 /// <summary>Whatever a learning program does wrong: a message that says it, nothing lost, no process left.</summary>
-/// <remarks>They run alone, because reading an answer in time needs the thread pool that other tests fill.</remarks>
 [Trait("Category", "EndToEnd")]
 [Trait("Category", "Linux")]
-[CollectionDefinition(nameof(ProgramFailureTests), DisableParallelization = true)]
-[Collection(nameof(ProgramFailureTests))]
 public class ProgramFailureTests
 {
     [PythonTheory]
@@ -36,10 +33,16 @@ public class ProgramFailureTests
             serve(net, faulty, score)
             """);
         var patience = name == "hang" ? "5 s" : "5 min";
-        var result = folder.Study(
-            "run", name, "--threads", "1", "--set", "replications=3", "--set", $"learning.program-timeout={patience}",
-            "--scheme", "vanilla-plain",
-            "--set", "attacks.malicious-fraction=0", "--set", "attacks.malfunctioning-mec-nodes=0");
+        string[] arguments =
+        [
+            "run", folder.Scenario, "--output", folder.PathOf(name), "--threads", "1", "--set", "replications=3",
+            "--set", $"learning.program-timeout={patience}", "--scheme", "vanilla-plain",
+            "--set", "attacks.malicious-fraction=0", "--set", "attacks.malfunctioning-mec-nodes=0",
+        ];
+
+        // Reading an answer in time needs the thread pool, which other tests fill in this process.
+        using var cli = new CliRunner();
+        var result = name == "hang" ? cli.Run(arguments) : InProcessCli.RunReal(arguments);
 
         Assert.Equal(1, result.ExitCode);
         Assert.Matches(

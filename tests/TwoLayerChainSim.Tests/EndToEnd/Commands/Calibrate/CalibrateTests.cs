@@ -50,7 +50,7 @@ public class CalibrateTests : ResultScratch
         var moved = Path.Combine(Scratch, "moved");
         Directory.Move(Output, moved);
 
-        var result = InProcessCli.RunFull("run", Path.Combine(moved, scenario), "--output", Output);
+        var result = InProcessCli.RunReal("run", Path.Combine(moved, scenario), "--output", Output);
 
         Assert.True(result.ExitCode == 0, result.Error);
     }
@@ -58,7 +58,7 @@ public class CalibrateTests : ResultScratch
     [Fact]
     public void Two_planted_constants_are_found_again()
     {
-        InProcessCli.RunFull(
+        InProcessCli.RunReal(
             "run", Scenario, "--set", "consensus.processing=7 ms", "--set", "consensus.store=420 ms", "--output",
             $"{Scratch}/real");
         var rows = ResultFolderCheck.Rows($"{Scratch}/real/summary.csv")
@@ -194,13 +194,13 @@ public class CalibrateTests : ResultScratch
             learning: {mode: timing-only, operations: 100000}
             attacks: {malicious-fraction: 0, malfunctioning-mec-nodes: 0}
             """);
-        return InProcessCli.RunFull(
+        return InProcessCli.RunReal(
             ["calibrate", $"{Scratch}/m.csv", $"{Scratch}/s.yaml", "--output", Output, .. options]);
     }
 
     private CliResult Calibrate(string rows, params string[] options)
     {
         File.WriteAllText($"{Scratch}/m.csv", rows);
-        return InProcessCli.RunFull(["calibrate", $"{Scratch}/m.csv", Scenario, "--output", Output, .. options]);
+        return InProcessCli.RunReal(["calibrate", $"{Scratch}/m.csv", Scenario, "--output", Output, .. options]);
     }
 }

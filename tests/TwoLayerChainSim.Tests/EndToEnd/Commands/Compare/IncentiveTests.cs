@@ -71,7 +71,7 @@ public class IncentiveTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Fact]
     public void Run_shows_what_was_paid_in_each_episode()
     {
-        var result = InProcessCli.RunFull(
+        var result = InProcessCli.RunReal(
         [
             "run", study.Scenario, "--set", "incentive=stackelberg", "--format", "csv", "--progress", "off", "--output",
             study.NewFolder(),
@@ -105,7 +105,7 @@ public class IncentiveTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Fact]
     public void Run_says_why_a_device_abstains()
     {
-        var result = InProcessCli.RunFull(
+        var result = InProcessCli.RunReal(
         [
             "run", study.Scenario, "--set", "incentive=stackelberg", "--set", "stackelberg.pace=2.5 GHz", "--progress",
             "off",
@@ -124,7 +124,7 @@ public class IncentiveTests(TinyStudy study) : IClassFixture<TinyStudy>
     public void An_unknown_incentive_is_refused_with_the_known_ones(string words, string key, string problem)
     {
         var result =
-            InProcessCli.RunFull("compare", study.Scenario, "--incentive", words, "--output", study.NewFolder());
+            InProcessCli.RunReal("compare", study.Scenario, "--incentive", words, "--output", study.NewFolder());
 
         Assert.Equal(2, result.ExitCode);
         Assert.Contains($"--incentive: {key}: ", result.Error, StringComparison.Ordinal);

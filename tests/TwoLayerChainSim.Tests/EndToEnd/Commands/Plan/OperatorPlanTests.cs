@@ -171,7 +171,7 @@ public class OperatorPlanTests(TinyStudy study) : IClassFixture<TinyStudy>
     private (CliResult Result, string Folder) Plan(params string[] arguments)
     {
         var folder = Path.Combine(study.NewFolder(), "results");
-        return (InProcessCli.RunFull(["plan", .. arguments, "--output", folder, "--progress", "off"]), folder);
+        return (InProcessCli.RunReal(["plan", .. arguments, "--output", folder, "--progress", "off"]), folder);
     }
 
     /// <summary>A clock that advances by one second at each reading.</summary>

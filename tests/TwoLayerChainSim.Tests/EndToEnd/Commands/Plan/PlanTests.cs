@@ -123,7 +123,7 @@ public class PlanTests(TinyStudy study) : IClassFixture<TinyStudy>
         string[] good = ["  vary: ['gmuc.shards=1,2']", "  targets: ['delay p95 <= 3 s']"];
         Directory.CreateDirectory(Path.GetDirectoryName(file)!);
         File.WriteAllLines(file, ["name: question", "plan:", line, .. good.Where(other => other[..6] != line[..6])]);
-        var result = InProcessCli.RunFull("validate", file);
+        var result = InProcessCli.RunReal("validate", file);
 
         Assert.Equal(2, result.ExitCode);
         Assert.Contains($"{file}:3:", result.Error, StringComparison.Ordinal);
@@ -157,7 +157,7 @@ public class PlanTests(TinyStudy study) : IClassFixture<TinyStudy>
     private (CliResult Result, string Folder) Plan(string[] options, params string[] settings)
     {
         var folder = Path.Combine(study.NewFolder(), "results");
-        var result = InProcessCli.RunFull(
+        var result = InProcessCli.RunReal(
         [
             "plan", Shards, "--output", folder, "--progress", "off", .. options,
             .. Small.Where(setting => !settings.Any(other => KeyOf(other) == KeyOf(setting))).Concat(settings)

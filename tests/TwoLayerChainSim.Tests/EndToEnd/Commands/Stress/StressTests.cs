@@ -13,7 +13,7 @@ public class StressTests(TinyStudy study) : IClassFixture<TinyStudy>
     public void The_shipped_scenario_answers_with_figures_tables_and_verdicts()
     {
         var folder = study.NewFolder();
-        var result = InProcessCli.RunFull(
+        var result = InProcessCli.RunReal(
         [
             "stress", Gmuc, "--quick", "--progress", "off", "--output", folder, "--set", "episodes=1", "--set",
             "stress.trials=10",

@@ -55,7 +55,7 @@ public class SweepTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.All(figure, row => Assert.NotEmpty(row["devices_per_mec_2_messages_gmuc"]));
         Assert.All(figure, row => Assert.NotEmpty(row["devices_per_mec_3_messages_gmuc"]));
         var again = PathOfResults();
-        var replay = InProcessCli.RunFull(
+        var replay = InProcessCli.RunReal(
             "sweep", Path.Combine(folder, "config.yaml"), "--axis", "backbone.delay-mean=2 t,400 ms", "--output", again,
             "--axis", "network.devices-per-mec=2,3", "--metric", "messages_gmuc", "--threads", "1");
         Assert.Equal(0, replay.ExitCode);
@@ -184,8 +184,8 @@ public class SweepTests(TinyStudy study) : IClassFixture<TinyStudy>
         ];
 
         Assert.Contains(
-            "complete already", InProcessCli.RunFull([.. again, "gmuc.shards=1"]).Out, StringComparison.Ordinal);
-        var other = InProcessCli.RunFull([.. again, "gmuc.shards=1,2"]);
+            "complete already", InProcessCli.RunReal([.. again, "gmuc.shards=1"]).Out, StringComparison.Ordinal);
+        var other = InProcessCli.RunReal([.. again, "gmuc.shards=1,2"]);
         Assert.Equal(2, other.ExitCode);
         Assert.Contains("# Swept gmuc.shards was 1, is 1, 2", other.Error, StringComparison.Ordinal);
     }
@@ -199,7 +199,7 @@ public class SweepTests(TinyStudy study) : IClassFixture<TinyStudy>
     {
         var folder = PathOfResults();
         string[] usual = ["--progress", "off", "--output", folder, "--set", "attacks.malicious-fraction=0.5"];
-        return (InProcessCli.RunFull(["sweep", study.Scenario, .. usual, .. arguments]), folder);
+        return (InProcessCli.RunReal(["sweep", study.Scenario, .. usual, .. arguments]), folder);
     }
 
     private string PathOfResults() => Path.Combine(study.NewFolder(), "results");
