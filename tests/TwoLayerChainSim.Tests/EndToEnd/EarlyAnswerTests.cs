@@ -70,6 +70,7 @@ public class EarlyAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
+    [Trait("Category", "LongRandom")]
     public void An_interrupted_comparison_keeps_its_first_block() => AssertSurvivesInterruption(
         () => new CompareExperiment(Comparison.Create(Read(TradeOff))), "Two-layer is");
 
@@ -85,6 +86,7 @@ public class EarlyAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("^Use two-layer with 1 shard", "plan.deadline=2min", "plan.devices=8")]
     [InlineData("^Two-layer misses", "plan.deadline=5s", "plan.devices=8", "plan.runs=100")]
     [InlineData("^Up to", "plan.deadline=1min")]
+    [Trait("Category", "LongRandom")]
     public void A_plan_shows_its_confirmed_verdict_before_its_side_results(string pattern, params string[] keys)
     {
         var scenario = ReadPlan(keys);

@@ -66,6 +66,7 @@ public class IdleDesignTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Theory]
     [InlineData("flchain", "No federated design worked")]
     [InlineData("flchain --variant Clean:scheme=central,attackers=0", @"[Ff]ederating [^.]+ 0\.\d+ with Clean")]
+    [Trait("Category", "LongFindings")]
     public void A_design_with_a_backdoor_does_not_stand_for_federating(string designs, string expected)
     {
         var reply = CommandReply.Ask(

@@ -90,6 +90,7 @@ public class ReplayTests(TinyStudy study) : IClassFixture<TinyStudy>
     [InlineData("de_DE.UTF-8")]
     [InlineData("tr_TR.UTF-8")]
     [InlineData("C")]
+    [Trait("Category", "LongRandom")]
     public void The_culture_of_the_user_changes_no_byte(string culture)
     {
         using var cli = new CliRunner();

@@ -48,6 +48,7 @@ public class TaskTests(TinyStudy study) : IClassFixture<TinyStudy>
     [InlineData("1s,60s", 0, "every task meets its deadline (95 % confidence)")]
     [InlineData("60s,1s", 4, "miss 'task 1 delay p95 <= 1s'")]
     [InlineData("1s", 4, "miss 'task 1 delay p95 <= 1 s'")]
+    [Trait("Category", "LongFindings")]
     public void A_deadline_must_hold_for_each_task(string deadlines, int exitCode, string words) =>
         Assert.Contains(words, Execute($"plan {Unequal} --deadline {deadlines}", exitCode: exitCode).Text);
 

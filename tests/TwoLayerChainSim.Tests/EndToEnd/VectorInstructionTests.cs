@@ -17,11 +17,16 @@ public sealed class VectorInstructionTests
 
     private static readonly Lazy<string> WithAllInstructions = new(() => Simulate(without: null));
 
+    [Fact]
+    [Trait("Category", "Soak")]
+    public void Metrics_have_the_same_bytes_without_AVX2() =>
+        Metrics_have_the_same_bytes_without_vector_instructions("DOTNET_EnableAVX2");
+
     [Theory]
     [InlineData("DOTNET_EnableHWIntrinsic")]
     [InlineData("DOTNET_EnableAVX2")]
     [InlineData("DOTNET_EnableAVX512")]
-    [Trait("Category", "Soak")]
+    [Trait("Category", "LongRandom")]
     public void Metrics_have_the_same_bytes_without_vector_instructions(string instructions)
     {
         Assert.Contains(",loss,", WithAllInstructions.Value, StringComparison.Ordinal);

@@ -138,7 +138,7 @@ public class ClaimCanaryTests
     }
 
     [Fact]
-    [Trait("Category", "Soak")]
+    [Trait("Category", "LongFindings")]
     public void Edge_servers_slow_learning_down_only_by_their_smaller_shares()
     {
         const string claim = "the slower they converge", reading = "105 servers";

@@ -43,6 +43,7 @@ public class FairVerdictTests(TinyStudy scratch, ITestOutputHelper output) : ICl
     [Theory]
     [InlineData(33)] // The gap still closes.
     [InlineData(40)] // Both curves are flat, and the sites overfit later.
+    [Trait("Category", "LongFindings")]
     public void A_win_of_learning_alone_that_vanishes_with_more_episodes_has_a_warning(int episodes)
     {
         var question = Common.With(Sensors).With("--designs central", $"--episodes {episodes}", "--replications 2");

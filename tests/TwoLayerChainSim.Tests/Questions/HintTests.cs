@@ -79,7 +79,7 @@ public class HintTests
     }
 
     [Fact]
-    [Trait("Category", "Soak")]
+    [Trait("Category", "LongManual")]
     public void The_forms_of_every_term_with_a_synonym_can_be_pasted()
     {
         // These need a download or a file.

@@ -65,6 +65,7 @@ public class RandomQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData(361)]
     [InlineData(374)]
     [InlineData(984)]
+    [Trait("Category", "LongRandom")]
     public void All_commands_agree_on_a_few_questions(int seed) => Check(seed, Draw);
 
     [Theory]

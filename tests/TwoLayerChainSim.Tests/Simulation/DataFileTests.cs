@@ -34,7 +34,7 @@ public sealed class DataFileTests : IDisposable
     /// As many bytes as 684,785 images of 28 x 28 pixels have. Memory that is only read costs nothing.
     /// </summary>
     [Fact]
-    [Trait("Category", "Soak")]
+    [Trait("Category", "LongRandom")]
     public void A_training_set_of_2_GiB_has_a_hash()
     {
         var one = new LabelledImages([0], [0], featureCount: 1, classCount: 2);

@@ -56,7 +56,7 @@ public class ZooTests(ZooTests.Hunts hunts) : IClassFixture<ZooTests.Hunts>
 
     [Theory]
     [MemberData(nameof(Bugs))]
-    [Trait("Category", "Soak")]
+    [Trait("Category", "LongRandom")]
     public void A_shrunk_record_fails_in_the_same_way_when_read_from_its_file(string name)
     {
         var bug = InProtocols.Single(candidate => candidate.ToString() == name);

@@ -16,6 +16,7 @@ public sealed class ExplorePresetTests : IDisposable
 
     [Theory]
     [InlineData("The paper", "^Two-layer is the fastest: .* Two-layer has the highest accuracy")]
+    [Trait("Category", "LongManual")]
     public async Task A_preset_shows_its_finding_without_a_further_click(string name, string verdict)
     {
         using var server = Start();
@@ -35,6 +36,7 @@ public sealed class ExplorePresetTests : IDisposable
         A_preset_shows_its_finding_without_a_further_click(name, verdict);
 
     [Fact]
+    [Trait("Category", "LongManual")]
     public async Task The_sliders_change_the_delays_of_the_opening_scenario()
     {
         using var server = Start();

@@ -63,6 +63,7 @@ public sealed class ExploreTests(Chromium chromium) : IClassFixture<Chromium>, I
     }
 
     [BrowserFact]
+    [Trait("Category", "LongRandom")]
     public async Task An_impossible_choice_gets_its_message_and_leaves_the_charts_stale()
     {
         using var server = Start();
@@ -197,6 +198,7 @@ public sealed class ExploreTests(Chromium chromium) : IClassFixture<Chromium>, I
     }
 
     [Fact]
+    [Trait("Category", "LongRandom")]
     public async Task A_closed_tab_stops_its_runs()
     {
         using var server = Start();
@@ -233,6 +235,7 @@ public sealed class ExploreTests(Chromium chromium) : IClassFixture<Chromium>, I
     [InlineData("feng2022", "3 sites")]
     [InlineData("mobility", "7 sites")]
     [InlineData("hospitals", "Permissioned chain")]
+    [Trait("Category", "LongRandom")]
     public async Task A_scenario_is_the_base_and_a_signal_ends_the_command_without_files(string name, string expected)
     {
         using var server = Start(name);
@@ -248,6 +251,7 @@ public sealed class ExploreTests(Chromium chromium) : IClassFixture<Chromium>, I
     }
 
     [Fact]
+    [Trait("Category", "LongRandom")]
     public async Task The_shards_and_the_stages_are_those_of_the_design_in_the_verdict()
     {
         _cli.Write("mine.yaml", """
@@ -275,6 +279,7 @@ public sealed class ExploreTests(Chromium chromium) : IClassFixture<Chromium>, I
     }
 
     [Fact]
+    [Trait("Category", "LongRandom")]
     public async Task The_stages_include_a_late_fault()
     {
         _cli.Write("late.yaml", """

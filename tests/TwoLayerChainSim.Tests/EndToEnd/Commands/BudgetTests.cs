@@ -51,6 +51,7 @@ public class BudgetTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Theory]
     [InlineData("10", 45, 55, 0.2)]
     [InlineData("enough", 1050, 1200, 0.8)]
+    [Trait("Category", "LongFindings")]
     public void Devices_are_hired_at_every_site_and_check_only_hired_updates(
         string budget, int least, int most, double pay)
     {
@@ -78,6 +79,7 @@ public class BudgetTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData(2)]
     [InlineData(3)]
     [InlineData(4)]
+    [Trait("Category", "LongFindings")]
     public void In_the_scenario_honest_devices_work_at_unequal_speeds_and_earn_the_most(int seed)
     {
         var reply = Ask($"run incentives --seed {seed}");

@@ -74,6 +74,7 @@ public class CommandLineTests
     }
 
     [Fact]
+    [Trait("Category", "LongManual")]
     public void The_example_of_every_command_parses()
     {
         foreach (var verb in (string[])["compare", "run", "validate", "show-config", "list", "campaign"])

@@ -16,6 +16,7 @@ public class FabricModelsTests : ResultScratch
     private static readonly string[] Lines = File.ReadAllLines(Path.Combine(Example, "measured.csv"));
 
     [Fact]
+    [Trait("Category", "LongFindings")]
     public void The_manual_states_the_errors_of_the_fit()
     {
         var groups = Fit(Lines).GroupBy(row => (row.Use, row.Clients)).ToArray();
@@ -41,6 +42,7 @@ public class FabricModelsTests : ResultScratch
     [Theory]
     [InlineData("1 Gbit/s", "1 Gbit/s")]
     [InlineData("100 kbit/s", "100 Gbit/s")]
+    [Trait("Category", "LongFindings")]
     public void Rates_are_found_from_a_guess_that_is_far_off(string backbone, string wired)
     {
         var rows = Fit(Lines, "--set", $"backbone.rate={backbone}", "--set", $"network.wired-rate={wired}");

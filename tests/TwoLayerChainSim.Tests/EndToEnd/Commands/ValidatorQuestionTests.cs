@@ -98,6 +98,7 @@ public class ValidatorQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy
     [Theory]
     [InlineData(3, true)]
     [InlineData(25, false)]
+    [Trait("Category", "LongSearch")]
     public void Fewer_validators_are_a_remedy_for_shared_links_if_they_are_safe(int compromised, bool isAdvised)
     {
         var ring = Path.Combine(SourceTree.Root, "examples", "ring-of-hubs", "links.csv");

@@ -21,7 +21,7 @@ public class DataByNameTests
         """;
 
     [Fact]
-    [Trait("Category", "Soak")]
+    [Trait("Category", "LongManual")]
     public void Without_a_source_the_message_names_the_cache_and_a_torchvision_copy_then_works()
     {
         using var server = new LoopbackServer(_ => LoopbackServer.CreateResponse(503, []));

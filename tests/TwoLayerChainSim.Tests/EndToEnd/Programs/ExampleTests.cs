@@ -32,6 +32,7 @@ public sealed class ExampleTests : IDisposable
         Assert.InRange(File.ReadLines(Path.Combine(Examples, name)).Count(), 1, 40);
 
     [PythonFact]
+    [Trait("Category", "LongPrograms")]
     public void A_table_of_ones_own_runs_through_compare() => Compares("my-table.yaml", "numpy", leastAccuracy: 0.6);
 
     [PythonFact("torch")]
@@ -104,6 +105,7 @@ public sealed class ExampleTests : IDisposable
     }
 
     [PythonFact]
+    [Trait("Category", "LongPrograms")]
     public void The_example_of_rules_is_compared_with_the_built_in_ones()
     {
         _cli.Environment["TWOLAYERCHAIN_PYTHON"] = Python.WithNumpy!;

@@ -23,7 +23,7 @@ public class LearningProgramTests
         """;
 
     [PythonFact]
-    [Trait("Category", "Soak")]
+    [Trait("Category", "LongPrograms")]
     public void Every_scheme_learns_with_a_program_and_any_number_of_threads_gives_the_same_bytes()
     {
         using var folder = new ProgramFolder();
@@ -130,6 +130,7 @@ public class LearningProgramTests
     }
 
     [PythonFact]
+    [Trait("Category", "LongPrograms")]
     public void Looking_at_a_scenario_starts_no_program()
     {
         using var folder = new ProgramFolder();

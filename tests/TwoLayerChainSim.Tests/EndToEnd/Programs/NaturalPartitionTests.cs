@@ -31,6 +31,7 @@ public class NaturalPartitionTests
     [InlineData("aggregation.check=cosine", 390, false)]
     [InlineData("aggregation.check=roni", 390 - (6 * 30), true)]
     [InlineData("scheme=two-layer", 390 - (6 * 30), true)]
+    [Trait("Category", "LongPrograms")]
     public void Validation_sets_take_samples_only_for_a_defence_that_reads_them(string defence, int trained, bool warns)
     {
         using var study = new ToyStudy("""

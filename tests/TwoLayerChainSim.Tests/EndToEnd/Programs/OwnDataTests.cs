@@ -105,6 +105,7 @@ public class OwnDataTests(TinyStudy study) : IClassFixture<TinyStudy>
     }
 
     [PythonFact]
+    [Trait("Category", "LongPrograms")]
     public void Stress_counts_the_loss_of_the_rare_class_as_a_break()
     {
         // An attack lowers the plain accuracy only from 0.975 to 0.95.

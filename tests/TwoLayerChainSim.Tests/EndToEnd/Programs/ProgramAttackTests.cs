@@ -25,6 +25,7 @@ public class ProgramAttackTests
     [InlineData("np.array(['walk'] * 200)", "['run', 'sit', 'walk']", 2, "0 = 'run', 1 = 'sit', 2 = 'walk'")]
     [InlineData("[b'b'] * 200", "np.array(['a', 'b', 'c'], object)", 1, "0 = 'a', 1 = 'b', 2 = 'c'")]
     [InlineData("[-7] * 200", "[-7, 1, 900]", 7, "0 = -7, 1 = 1, 2 = 900")]
+    [Trait("Category", "LongPrograms")]
     public void Words_and_any_integers_may_be_labels(string train, string test, int received, string numbering)
     {
         using var study = new ToyStudy($"data = (data[0], {train}, data[2][:3], {test})\n{MeanLabel}");
@@ -80,6 +81,7 @@ public class ProgramAttackTests
     [InlineData("net += 1 + np.sqrt(1000 + net)", "")]
     [InlineData("net += 1 + abs(net); assert abs(net[0]) < 1e8", "")]
     [InlineData("net += 1 + np.sqrt(1000 + net)", ", aggregate=lambda model, rows, _: model + rows.mean(0)")]
+    [Trait("Category", "LongPrograms")]
     public void A_model_that_diverges_under_attack_is_a_marked_result(string train, string aggregate)
     {
         using var study = new ToyStudy($"""
@@ -111,6 +113,7 @@ public class ProgramAttackTests
     }
 
     [PythonFact]
+    [Trait("Category", "LongPrograms")]
     public void An_own_rule_gets_the_update_of_each_device_in_every_scheme()
     {
         using var study = new ToyStudy("""

@@ -37,6 +37,7 @@ public sealed class ProgramDeviceRuleTests
     }
 
     [PythonFact("numpy, pandas")]
+    [Trait("Category", "LongPrograms")]
     public void Sorted_series_give_the_numbers_of_arrays()
     {
         static string[] Run(string conversion)
@@ -101,6 +102,7 @@ public sealed class ProgramDeviceRuleTests
     [PythonTheory]
     [InlineData("")]
     [InlineData("net, train, score, ")]
+    [Trait("Category", "LongPrograms")]
     public void A_comparison_gives_every_call_the_updates_and_a_score(string model)
     {
         using var folder = new ProgramFolder($"""
@@ -123,6 +125,7 @@ public sealed class ProgramDeviceRuleTests
     [InlineData("flchain", "none")]
     [InlineData("two-layer", "none")]
     [InlineData("flchain", "nearest-neighbours")]
+    [Trait("Category", "LongPrograms")]
     public void Updates_that_aggregate_drops_are_paid_as_with_the_built_in_rule(string scheme, string mixing)
     {
         using var folder = new ProgramFolder("""
@@ -192,6 +195,7 @@ public sealed class ProgramDeviceRuleTests
     [PythonTheory]
     [InlineData("")]
     [InlineData("net, train, score, ")]
+    [Trait("Category", "LongPrograms")]
     public void Select_gets_the_last_losses_the_duration_and_the_current_model(string model)
     {
         using var folder = new ProgramFolder($"""
@@ -228,6 +232,7 @@ public sealed class ProgramDeviceRuleTests
     [PythonTheory]
     [InlineData("")]
     [InlineData("net, train, score, ")]
+    [Trait("Category", "LongPrograms")]
     public void An_aggregation_scores_models_and_attackers_dislike_the_best(string model)
     {
         using var folder = new ProgramFolder($"""
@@ -251,6 +256,7 @@ public sealed class ProgramDeviceRuleTests
     }
 
     [PythonFact]
+    [Trait("Category", "LongPrograms")]
     public void An_own_reward_runs_only_where_the_table_shows_it()
     {
         using var folder = new ProgramFolder("serve(reward=lambda d: d.used)");
@@ -264,6 +270,7 @@ public sealed class ProgramDeviceRuleTests
     }
 
     [PythonFact]
+    [Trait("Category", "LongPrograms")]
     public void What_rules_print_is_bounded_repeatable_and_kept_after_a_failure()
     {
         using var folder = new ProgramFolder("""
@@ -312,7 +319,6 @@ public sealed class ProgramDeviceRuleTests
     }
 
     [PythonTheory]
-    [Trait("Category", "Soak")]
     [InlineData("reputation=lambda d: [0.5]", "reputation in episode 1: it returned 1 numbers for 12 devices")]
     [InlineData("reputation=lambda d: d.peer_score", "reputation in episode 1: it returned NaN for device 0")]
     [InlineData("reward=lambda d: -1e6 * d.samples", "reward in episode 1: it returned -20000000")]
@@ -332,6 +338,7 @@ public sealed class ProgramDeviceRuleTests
     [InlineData("select=lambda d: [1 // (2 - d.episode)]", "select in episode 2: ZeroDivisionError")]
     [InlineData("select=lambda d: d.ids", "crowdsensing takes no rules", "--scheme", "crowdsensing")]
     [InlineData("reward=lambda d: d.updates", "test devices.has_updates", "--set", "learning.mode=timing-only")]
+    [Trait("Category", "LongPrograms")]
     public void A_mistake_names_the_rule_and_the_episode(string rule, string expected, params string[] options)
     {
         using var folder = new ProgramFolder($"serve({rule})");

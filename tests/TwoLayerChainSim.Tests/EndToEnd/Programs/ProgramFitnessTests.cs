@@ -13,6 +13,7 @@ public class ProgramFitnessTests
     [InlineData("net += 0.1", "0", false)]
     [InlineData("net += 1e4; net[1] += y[-1]", "0.5", false)]
     [InlineData("assert (y == data[1][x[:, 0].astype(int)]).all() or task.is_malicious; net += 0.1", "0.5", false)]
+    [Trait("Category", "LongPrograms")]
     public void Ignored_labels_are_named_if_they_are_attacked(string train, string attackers, bool warns)
     {
         using var study = new ToyStudy($"""
@@ -34,6 +35,7 @@ public class ProgramFitnessTests
     [InlineData("np.mean([((guess == c) & (y == c)).sum() / max(1, (y == c).sum()) for c in range(10)])", true)]
     [InlineData("((guess == y) | ((guess + 1) % 10 == y)).mean()", true)]
     [InlineData("0.8", true)]
+    [Trait("Category", "LongPrograms")]
     public void A_backdoor_needs_a_plain_accuracy(string accuracy, bool warns)
     {
         using var study = new ToyStudy($"""
@@ -118,6 +120,7 @@ public class ProgramFitnessTests
     }
 
     [PythonFact("torch")]
+    [Trait("Category", "LongPrograms")]
     public void Own_arrays_become_tensors_for_each_function_that_needs_them()
     {
         using var study = new ToyStudy(
@@ -139,7 +142,7 @@ public class ProgramFitnessTests
     }
 
     [PythonFact("torch")]
-    [Trait("Category", "Soak")]
+    [Trait("Category", "LongPrograms")]
     public void Dropout_augmentation_LoRA_FedProx_and_integer_inputs_give_no_false_alarm()
     {
         using var study = new ToyStudy(

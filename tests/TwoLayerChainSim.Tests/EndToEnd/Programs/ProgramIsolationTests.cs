@@ -67,6 +67,7 @@ public class ProgramIsolationTests
     [InlineData("import own, sklearn", "own.py", "set set")]
     [InlineData("import twolayerchain, sklearn", "", "None None")]
     [InlineData("import sklearn", "colorsys.py", "None set set set set")]
+    [Trait("Category", "LongPrograms")]
     public void A_library_is_imported_once_if_nothing_before_it_can_affect_it(string start, string own, string imports)
     {
         using var study = new ToyStudy($"def train(net, x, y): net += 0.1\n{Serve}");
@@ -108,6 +109,7 @@ public class ProgramIsolationTests
     [InlineData("from own import net")]
     [InlineData("os.chdir('site-packages'); sys.path.append(os.getcwd()); from installed import net")]
     [InlineData("import multiprocessing; multiprocessing.set_start_method('spawn'); net = np.random.random(1) / 4")]
+    [Trait("Category", "LongPrograms")]
     public void Copies_give_the_same_results_as_new_processes(string model)
     {
         double[] Run(string setUp, int threads)
@@ -139,7 +141,7 @@ public class ProgramIsolationTests
     [InlineData("os.environ['CACHE'] = str(os.getpid())", "", "sets CACHE")]
     [InlineData("sys.patch = 1", "from sys import patch", "cannot be imported")]
     [InlineData("", "import numpy; numpy.random.random()", "imported beforehand")]
-    [Trait("Category", "Soak")]
+    [Trait("Category", "LongPrograms")]
     public void A_program_that_cannot_be_forked_runs_in_new_processes_and_says_why(
         string setUp, string library, string obstacle)
     {
@@ -192,7 +194,7 @@ public class ProgramIsolationTests
     [InlineData("f'cache{os.getpid()}'", "np.zeros(1)", 2)]
     [InlineData("'cache'", "np.zeros(1)", 2)]
     [InlineData("'cache'", "np.random.random(1) / 1e9", 1)]
-    [Trait("Category", "Soak")]
+    [Trait("Category", "LongPrograms")]
     public void A_program_may_remove_its_files_in_finally_and_at_exit(string folder, string model, int threads)
     {
         using var study = new ToyStudy($"""
@@ -237,6 +239,7 @@ public class ProgramIsolationTests
     [InlineData("", "np.random.random(1) / 2", 1)]
     [InlineData("", "np.zeros(1)", 2)]
     [InlineData(NoFork, "np.random.random(1) / 2", 1)]
+    [Trait("Category", "LongPrograms")]
     public void A_log_that_processes_overwrite_is_named_with_the_remedy(string setUp, string model, int threads)
     {
         // With its rule, a run has two processes even if one thread does all the training.
@@ -300,7 +303,7 @@ public class ProgramIsolationTests
     [PythonTheory]
     [InlineData("$1 -u -m m; true", true)]
     [InlineData("$1 -c pass; $1 m.py", false)]
-    [Trait("Category", "Soak")]
+    [Trait("Category", "LongPrograms")]
     public void A_wrapper_may_start_the_program(string script, bool isForked)
     {
         using var study = new ToyStudy($"def train(net, x, y): net += 0.1\n{Serve}");
@@ -313,6 +316,7 @@ public class ProgramIsolationTests
     }
 
     [PythonFact("torch")]
+    [Trait("Category", "LongPrograms")]
     public void A_layer_that_training_freezes_is_trainable_again_for_the_next_device()
     {
         using var study = new ToyStudy(

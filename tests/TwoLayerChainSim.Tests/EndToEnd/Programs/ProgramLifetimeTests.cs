@@ -18,6 +18,7 @@ public class ProgramLifetimeTests
         """;
 
     [PythonFact]
+    [Trait("Category", "LongPrograms")]
     public void A_program_flushes_its_log_runs_its_exit_handlers_and_leaves_no_child()
     {
         using var folder = new ProgramFolder(StartChildren + """
@@ -42,7 +43,7 @@ public class ProgramLifetimeTests
     [PythonTheory]
     [InlineData("os.kill(os.getpid(), 9)", "10 h", "it ended with exit code 137")]
     [InlineData("time.sleep(1000)", "5 s", "no answer within 5 s")]
-    [Trait("Category", "Soak")]
+    [Trait("Category", "LongPrograms")]
     public void A_failure_is_reported_although_children_keep_the_pipes_open(
         string fault, string timeout, string message)
     {
@@ -61,6 +62,7 @@ public class ProgramLifetimeTests
     [PythonTheory]
     [InlineData("pass", 0)]
     [InlineData("os.kill(os.getpid(), 9)", 1)]
+    [Trait("Category", "LongPrograms")]
     public void Children_that_a_forked_copy_starts_end_with_it(string fault, int exitCode)
     {
         using var folder = new ProgramFolder($"""
@@ -116,6 +118,7 @@ public class ProgramLifetimeTests
     }
 
     [PythonFact]
+    [Trait("Category", "LongPrograms")]
     public void A_thread_that_never_ends_does_not_cost_the_log()
     {
         using var folder = new ProgramFolder("""

@@ -48,6 +48,7 @@ public class ProgramModelTests
     [InlineData("task.device > 1", 0.15)]
     [InlineData("task.device + 1", 0.2)]
     [InlineData("net, np.int64(task.device + 1), {}", 0.2)]
+    [Trait("Category", "LongPrograms")]
     public void Only_a_returned_integer_weights_the_update(string returned, double mean)
     {
         using var study = new ToyStudy($"""
@@ -68,6 +69,7 @@ public class ProgramModelTests
     [InlineData("[np.zeros(3), np.zeros(1, int)]", "net[1] = net[1] + 0.5", "net[1] from integers into floats")]
     [InlineData("[(w := np.zeros(4)), w[:2]]", "pass", "net[0] does not read back as it was loaded")]
     [InlineData("{'w': np.array([np.nan])}", "pass", "net['w'] contains NaN before training")]
+    [Trait("Category", "LongPrograms")]
     public void A_model_that_cannot_be_read_fails_with_the_cause(string net, string train, string message)
     {
         using var study = new ToyStudy($"""
@@ -82,6 +84,7 @@ public class ProgramModelTests
     }
 
     [PythonFact("torch")]
+    [Trait("Category", "LongPrograms")]
     public void PyTorch_weights_may_be_rebound_replaced_tied_or_frozen_beside_any_buffer()
     {
         using var study = new ToyStudy(
@@ -121,7 +124,7 @@ public class ProgramModelTests
     }
 
     [PythonFact("torch")]
-    [Trait("Category", "Soak")]
+    [Trait("Category", "LongPrograms")]
     public void A_frozen_layer_that_training_changes_from_the_start_is_transmitted()
     {
         using var study = new ToyStudy(
@@ -138,7 +141,7 @@ public class ProgramModelTests
     }
 
     [PythonFact("torch")]
-    [Trait("Category", "Soak")]
+    [Trait("Category", "LongPrograms")]
     public void Frozen_layers_must_stay_the_same_in_training_and_in_all_processes()
     {
         static string RunWith(string change)
@@ -164,7 +167,7 @@ public class ProgramModelTests
     }
 
     [PythonFact("torch")]
-    [Trait("Category", "Soak")]
+    [Trait("Category", "LongPrograms")]
     public void Operations_of_PyTorch_layers_are_measured_over_all_passes()
     {
         using var study = new ToyStudy(

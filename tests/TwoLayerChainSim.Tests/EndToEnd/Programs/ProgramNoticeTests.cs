@@ -20,6 +20,7 @@ public sealed class ProgramNoticeTests : IDisposable
     [InlineData("sweep", "sweep: {axes: ['episodes+learning.program=1+[],2+" + Program + "']}")]
     [InlineData("plan", "plan: {vary: ['learning.program=[]," + Program + "'], targets: ['delay p50 <= 100 s']}")]
     [InlineData("map", "map: {x: 'learning.program=[]," + Program + "', y: 'network.devices-per-mec=2,3'}")]
+    [Trait("Category", "LongPrograms")]
     public void A_program_is_named_by_validate_and_before_it_starts(string command, string yaml)
     {
         var scenario = Path.Combine(_cli.Folder, _cli.Write("study.yaml", yaml + "\nepisodes: 1\nreplications: 1\n"));

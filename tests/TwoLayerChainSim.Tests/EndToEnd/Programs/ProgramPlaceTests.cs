@@ -36,6 +36,7 @@ public sealed class ProgramPlaceTests : IDisposable
     [InlineData("calibrate measured.csv s.yaml --fit consensus.processing", "calibrated.yaml", "own/rule.py")]
     [InlineData("run s.yaml", "config.yaml", "own/rule.py")]
     [InlineData("run s.yaml", "config.yaml", "'PROJECT/rule.py'")]
+    [Trait("Category", "LongPrograms")]
     public void A_written_scenario_and_its_rerun_find_the_programs_data(string command, string file, string arguments)
     {
         WriteScenario($"{Python.WithNumpy}, {arguments.Replace("PROJECT", _project.Folder)}");
@@ -47,6 +48,7 @@ public sealed class ProgramPlaceTests : IDisposable
     }
 
     [PythonFact]
+    [Trait("Category", "LongPrograms")]
     public void A_result_far_from_its_program_names_the_key_that_finds_it()
     {
         WriteScenario($"{Python.WithNumpy}, rule.py");
@@ -71,6 +73,7 @@ public sealed class ProgramPlaceTests : IDisposable
     [Trait("Category", "Linux")]
     [InlineData("python3", "py")]
     [InlineData("py", "python")]
+    [Trait("Category", "LongPrograms")]
     public void Python_is_found_under_another_name_and_before_an_alias_of_the_store(string named, string installed)
     {
         WriteScenario($"{named}, rule.py");

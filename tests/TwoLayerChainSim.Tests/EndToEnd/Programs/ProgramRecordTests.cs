@@ -16,6 +16,7 @@ public sealed class ProgramRecordTests : IDisposable
     public ProgramRecordTests() => WriteHelper(1);
 
     [PythonFact]
+    [Trait("Category", "LongPrograms")]
     public void A_result_reruns_without_warnings_until_an_imported_module_changes()
     {
         AssertDone(_folder.Study("run", "results", Small));
@@ -34,6 +35,7 @@ public sealed class ProgramRecordTests : IDisposable
     }
 
     [PythonFact]
+    [Trait("Category", "LongPrograms")]
     public void A_program_below_the_current_folder_is_found_by_its_hash()
     {
         using var cli = new CliRunner();
@@ -53,6 +55,7 @@ public sealed class ProgramRecordTests : IDisposable
     }
 
     [PythonFact]
+    [Trait("Category", "LongPrograms")]
     public void The_program_of_a_variant_is_recorded_too()
     {
         File.WriteAllText(_folder.PathOf("other.py"), "import model");

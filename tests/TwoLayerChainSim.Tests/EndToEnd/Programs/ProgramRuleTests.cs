@@ -76,6 +76,7 @@ public sealed class ProgramRuleTests : IDisposable
     [InlineData("serve(np.zeros(2), aggregate=max)", "serve lacks train, score: call serve(net, train, score)")]
     [InlineData("serve(aggregate=max, operations=5)", "data, owners and operations need a model")]
     [InlineData("serve(aggregate=lambda model, *_: model * np.nan)", "episode 1: parameter 0 of its answer is NaN")]
+    [Trait("Category", "LongPrograms")]
     public void A_mistake_is_named_without_a_stack_trace(string rule, string message)
     {
         var result = Run("wrong", rule, ["replications=1"]);

@@ -52,6 +52,7 @@ public class ProgramSeedTests
     [InlineData("data[0][:] = unseeded.random()", 0, "warning: .*the seed does not determine its samples")]
     [InlineData("unseeded.shuffle(data[1])", 2, "its data differ from process to process.*give other generators")]
     [InlineData("net[:] = data[0][:] = unseeded.random()", 2, "its data differ from process to process")]
+    [Trait("Category", "LongPrograms")]
     public void What_the_seed_does_not_determine_is_named(string change, int exitCode, string message)
     {
         using var study = new ToyStudy($"""
@@ -70,6 +71,7 @@ public class ProgramSeedTests
     [PythonTheory]
     [InlineData("net = np.random.default_rng().random(1)")]
     [InlineData("os.path.exists('cache.npy') or np.save('cache.npy', np.random.random()); net = np.random.random(1)")]
+    [Trait("Category", "LongPrograms")]
     public void The_seed_determines_the_model_with_a_default_generator_or_a_cache(string model)
     {
         using var study = new ToyStudy($"""

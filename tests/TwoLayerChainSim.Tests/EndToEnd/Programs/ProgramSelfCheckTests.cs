@@ -23,6 +23,7 @@ public class ProgramSelfCheckTests
     [InlineData("net = net + 0.1", "net[0], 1", "training changed no parameter.*in place")]
     [InlineData("net += np.random.default_rng().random(3) / 9", "net[0], 1", "two different updates.*unseeded")]
     [InlineData("net += 0.1; other[:] += 0.01", "other[0], 1", "score reads state that is not transmitted")]
+    [Trait("Category", "LongPrograms")]
     public void Behaviour_that_may_be_intended_gives_a_warning(string train, string score, string message)
     {
         using var study = Create(train, score);

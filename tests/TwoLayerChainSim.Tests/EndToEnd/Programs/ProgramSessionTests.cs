@@ -75,6 +75,7 @@ public class ProgramSessionTests
     }
 
     [PythonFact]
+    [Trait("Category", "LongPrograms")]
     public void Every_scheme_runs_under_attack_and_gives_the_same_numbers_with_any_number_of_threads()
     {
         using var folder = Create("def fit(self, device, count): return (count + task.labels.mean()) / 100, 20");
@@ -199,6 +200,7 @@ public class ProgramSessionTests
     [InlineData("def configure_train(self, n, arrays): return []", "no training message")]
     [InlineData("def fit(self, device, count): return np.nan, 20", "not finite")]
     [InlineData("initial_arrays = {'trees': np.zeros(9, np.uint8)}", "no floating-point array")]
+    [Trait("Category", "LongPrograms")]
     public void An_app_that_cannot_give_a_right_result_fails_with_the_cause(string member, string cause)
     {
         using var folder = Create(member);

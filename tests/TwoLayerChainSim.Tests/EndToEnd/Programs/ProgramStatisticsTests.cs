@@ -17,6 +17,7 @@ public class ProgramStatisticsTests
         """;
 
     [PythonFact]
+    [Trait("Category", "LongPrograms")]
     public void The_size_of_the_statistics_changes_no_verdict_and_no_weight()
     {
         string[] defences =

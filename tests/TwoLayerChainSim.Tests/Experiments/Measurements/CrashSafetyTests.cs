@@ -49,7 +49,7 @@ public class CrashSafetyTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    [Trait("Category", "Soak")]
+    [Trait("Category", "LongRandom")]
     public void After_two_kills_at_any_step_a_resumed_run_gives_the_undisturbed_files(bool powerIsLost)
     {
         for (var k = 0; k < StepsOfARun; k++)

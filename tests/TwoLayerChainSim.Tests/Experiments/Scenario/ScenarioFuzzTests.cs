@@ -21,6 +21,7 @@ public class ScenarioFuzzTests
     ];
 
     [Fact]
+    [Trait("Category", "LongRandom")]
     public void A_damaged_file_is_a_scenario_or_a_list_of_errors() =>
         Prop.ForAll(Gen.Choose(0, int.MaxValue).ToArbitrary(), seed =>
         {

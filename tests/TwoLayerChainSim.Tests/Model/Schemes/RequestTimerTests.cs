@@ -49,6 +49,7 @@ public class RequestTimerTests
     }
 
     [Fact]
+    [Trait("Category", "LongRandom")]
     public void A_thousand_replicas_that_all_talk_to_all_decide_in_the_first_view() => Decides("pbft", 1_000);
 
     [Fact]

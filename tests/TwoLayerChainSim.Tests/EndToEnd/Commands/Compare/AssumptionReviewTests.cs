@@ -44,6 +44,7 @@ public class AssumptionReviewTests(TinyStudy study) : IClassFixture<TinyStudy>
     }
 
     [Fact]
+    [Trait("Category", "LongRandom")]
     public void Collected_parts_give_the_tables_of_the_whole_review()
     {
         var whole = ReviewWhole();

@@ -12,6 +12,7 @@ public class CheatingTests(TinyStudy study) : IClassFixture<TinyStudy>
 
     [Theory]
     [InlineData(1)]
+    [Trait("Category", "LongFindings")]
     public void The_check_stops_poisoners_and_only_pay_for_fresh_work_stops_free_riders(int seed)
     {
         var (text, folder) =

@@ -21,8 +21,13 @@ public class GridVerdictTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     public static TheoryData<int> Seeds => RandomQuestionTests.ListSeeds(usual: 8);
 
+    [Fact]
+    public void One_value_has_the_same_rivals_and_caveats_alone_and_in_a_list() =>
+        A_value_has_the_same_rivals_and_caveats_alone_and_in_a_list(seed: 1);
+
     [Theory]
     [MemberData(nameof(Seeds))]
+    [Trait("Category", "LongRandom")]
     public void A_value_has_the_same_rivals_and_caveats_alone_and_in_a_list(int seed)
     {
         var random = new RandomStreams((ulong)seed, 0).Stream("listed-value");
@@ -90,6 +95,7 @@ public class GridVerdictTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Theory]
     [InlineData("--devices 160 --backhaul 100Mbit/s,50Mbit/s", "backhaul 100 Mbit/s")]
     [InlineData("--devices 16,160 --backhaul 100Mbit/s", "160 devices")]
+    [Trait("Category", "LongRandom")]
     public void A_list_warns_of_a_reversal_in_the_public_network_and_so_does_its_rerun(string list, string place)
     {
         var reply = Ask($"compare --sites 8 --designs two-layer,flchain {list} {Timed}");
@@ -101,6 +107,7 @@ public class GridVerdictTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
+    [Trait("Category", "LongRandom")]
     public void The_largest_change_can_be_that_of_an_unranked_server() => Assert.Contains(
         "The largest mean change is in the central server",
         Ask("compare --devices 16 --attackers 0,30% --as-published --designs two-layer,central --episodes 6 "

@@ -39,6 +39,7 @@ public class IncentiveTests(TinyStudy study) : IClassFixture<TinyStudy>
     }
 
     [Fact]
+    [Trait("Category", "LongFindings")]
     public void The_stored_configuration_gives_the_same_bytes_on_any_number_of_threads()
     {
         var first = study.Compare("incentives-1", [.. Both, "--threads", "1"]);

@@ -58,8 +58,13 @@ public class ListedPointTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     public static TheoryData<string> Options => [.. Flag.Listable.Select(flag => flag.Name)];
 
+    [Fact]
+    public void A_listed_number_of_shards_has_the_settings_of_its_single_value() =>
+        A_point_has_the_settings_of_its_single_value("shards");
+
     [Theory]
     [MemberData(nameof(Options))]
+    [Trait("Category", "LongRandom")]
     public void A_point_has_the_settings_of_its_single_value(string name)
     {
         var compromised = new Question().With(Flag.Compromised, "1");

@@ -88,6 +88,7 @@ public class PrivacyAnswerTests(TinyStudy study) : IClassFixture<TinyStudy>
     }
 
     [Fact]
+    [Trait("Category", "LongFindings")]
     public void The_epsilon_of_a_paper_is_called_nominal() => Assert.Contains(
         "! ma2022/fig2: Epsilon per sample is nominal",
         InProcessCli.RunAsTyped(["reproduce", "ma2022/fig2", "--quick", "--output", study.NewFolder()]).Out);

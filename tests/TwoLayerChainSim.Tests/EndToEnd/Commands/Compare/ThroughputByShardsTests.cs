@@ -20,6 +20,7 @@ public class ThroughputByShardsTests(TinyStudy scratch) : IClassFixture<TinyStud
     [InlineData(2)]
     [InlineData(3)]
     [InlineData(4)]
+    [Trait("Category", "LongFindings")]
     public void The_rates_and_latencies_match_a_queue_simulation(int seed)
     {
         var reply = Ask($"compare --sites 32 --shards 1,2,4,8 --transactions 2000,8000 --seed {seed}");
@@ -120,6 +121,7 @@ public class ThroughputByShardsTests(TinyStudy scratch) : IClassFixture<TinyStud
     }
 
     [Fact]
+    [Trait("Category", "LongFindings")]
     public void A_run_says_that_it_dropped_transactions() => Assert.Contains(
         "commits 20 of 400 transactions/s and drops the rest",
         Ask("run --sites 4 --devices 16 --tasks 1 --designs flchain --episodes 1 --set learning.mode=timing-only "

@@ -16,6 +16,7 @@ public class TradeOffTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Theory]
     [InlineData("1Gbit/s", "is slower with public 5G and about as fast with multicast.")]
     [InlineData("5Mbit/s", "is faster.")]
+    [Trait("Category", "LongFindings")]
     public void The_links_between_the_sites_decide_the_verdict(string rate, string expected) => Assert.Matches(
         $"Compared with FLchain, two-layer (needs less traffic between sites, but more radio. It )?{expected}",
         Ask($"backbone.rate={rate}", "learning.mode=timing-only", "replications=6", "--verbose"));
@@ -82,6 +83,7 @@ public class TradeOffTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("radio.fading=ergodic")]
     [InlineData("network.mec-nodes=4")]
     [InlineData("compare.delay-schemes=[two-layer, flchain]")]
+    [Trait("Category", "LongFindings")]
     public void Another_question_on_the_command_line_replaces_the_table(string setting)
     {
         Assert.Contains("two-layer-tuned", InProcessCli.RunAsTyped("compare", "feng2022", "--dry-run").Out);
@@ -92,6 +94,7 @@ public class TradeOffTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
+    [Trait("Category", "LongFindings")]
     public void The_claim_on_delay_has_more_runs_and_names_an_option_that_it_ignores()
     {
         var folder = scratch.NewFolder();
@@ -104,6 +107,7 @@ public class TradeOffTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
+    [Trait("Category", "LongFindings")]
     public void A_stage_that_only_the_further_runs_meet_gets_the_last_columns()
     {
         const string Command = "compare feng2022 --seed 3 --replications 1 --set learning.mode=timing-only "

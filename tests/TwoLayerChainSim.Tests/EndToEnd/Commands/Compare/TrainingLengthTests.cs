@@ -71,6 +71,7 @@ public class TrainingLengthTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
+    [Trait("Category", "LongFindings")]
     public void The_example_settles_by_default_and_warns_after_8_episodes()
     {
         const string Command = $"compare --designs central {Untimed}";

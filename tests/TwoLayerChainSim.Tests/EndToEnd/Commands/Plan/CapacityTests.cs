@@ -40,11 +40,13 @@ public class CapacityTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     /// <summary>FLchain is in time in eight runs with twice the devices, but too closely to pass the test.</summary>
     [Fact]
+    [Trait("Category", "LongSearch")]
     public void A_doubling_that_leaves_no_room_is_not_offered() => Assert.DoesNotMatch(
         "Twice as many [^!]*FLchain",
         Run("plan --sites 12 --model-size 3MB --environment public-lte --deadline 90s").Answer);
 
     [Fact]
+    [Trait("Category", "LongSearch")]
     public void Both_doublings_are_confirmed_and_their_estimates_stay()
     {
         var (_, answer, folder) = Run("plan --sites 4 --model-size 2MB --deadline 8s");

@@ -74,6 +74,7 @@ public class LoadAndSiteTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData($"{Phones} --quick")]
     [InlineData($"{City} --transactions 3500")]
     [InlineData("plan --sites 8 --devices 8 --crashed 1 --deadline 1s --quick")]
+    [Trait("Category", "LongSearch")]
     public void The_stored_question_gives_the_same_files_with_other_threads(string question)
     {
         var first = Ask(question);

@@ -9,6 +9,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 public class StressAttackTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
     [Fact]
+    [Trait("Category", "LongSearch")]
     public void Hiding_a_rare_class_breaks_a_robust_design_and_no_figure_has_the_threshold_of_a_backdoor()
     {
         var table = Path.Combine(SourceTree.Root, "examples", "sensors", "sensors.csv");

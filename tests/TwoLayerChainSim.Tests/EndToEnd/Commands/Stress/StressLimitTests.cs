@@ -137,6 +137,7 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
     }
 
     [Fact]
+    [Trait("Category", "LongSearch")]
     public void A_server_that_averages_falls_to_any_site()
     {
         var (text, _) = Stress(
@@ -160,6 +161,7 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
     }
 
     [Fact]
+    [Trait("Category", "LongSearch")]
     public void The_robust_server_falls_only_with_its_own_site()
     {
         var (text, folder) = Stress("--sites", "7", "--devices", "21", "--designs", "flchain-robust,central-robust");
@@ -298,6 +300,7 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
         InProcessCli.RunAsTyped("stress", "classroom", "--attackers", "2", "--dry-run").Error);
 
     [Fact]
+    [Trait("Category", "LongSearch")]
     public void Parts_and_the_stored_scenario_give_the_same_results()
     {
         var (whole, parts) = (Stress(Trained).Folder, study.NewFolder());

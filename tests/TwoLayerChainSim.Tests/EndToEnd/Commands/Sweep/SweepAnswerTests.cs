@@ -43,7 +43,7 @@ public class SweepAnswerTests : ResultScratch
     }
 
     [Fact]
-    [Trait("Category", "Soak")]
+    [Trait("Category", "LongManual")]
     public void The_page_shows_the_table_for_the_contract()
     {
         var page = File.ReadAllText(Path.Combine(SourceTree.Root, "docs/model/designs/smart-contract.md"));

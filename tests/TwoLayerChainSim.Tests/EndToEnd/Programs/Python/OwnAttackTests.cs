@@ -159,6 +159,7 @@ public sealed class OwnAttackTests : IDisposable
     }
 
     [PythonFact]
+    [Trait("Category", "LongPrograms")]
     public void Stress_leads_with_the_devices_that_it_needs_and_both_kinds_of_break_can_be_repeated()
     {
         var text = _study.Run("own", Reverse, "stress --designs flchain,flchain-robust");
@@ -180,6 +181,7 @@ public sealed class OwnAttackTests : IDisposable
     }
 
     [PythonFact]
+    [Trait("Category", "LongPrograms")]
     public void Stress_says_that_a_design_falls_if_only_the_own_attack_breaks_it()
     {
         // The rule has a weakness that only this attack uses: an update whose first 30 parameters are its largest.

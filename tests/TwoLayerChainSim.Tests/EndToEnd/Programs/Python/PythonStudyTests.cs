@@ -86,6 +86,7 @@ public sealed class PythonStudyTests : IDisposable
     }
 
     [PythonFact("numpy, pandas")]
+    [Trait("Category", "LongPrograms")]
     public void Why_gives_the_tables_of_the_real_simulator_as_data_frames()
     {
         _cli.Environment["TWOLAYERCHAIN"] = $"dotnet {_cli.Program}";
@@ -193,6 +194,7 @@ public sealed class PythonStudyTests : IDisposable
     }
 
     [PythonFact("numpy, pandas")]
+    [Trait("Category", "LongPrograms")]
     public void A_DataFrame_keeps_its_categories_and_the_spelling_of_its_names()
     {
         _cli.Environment["TWOLAYERCHAIN"] = $"dotnet {_cli.Program}";

@@ -26,6 +26,7 @@ public sealed class SiteRuleTests : IDisposable
     [InlineData("central-robust", "auto", $"{AtSites}|{OverSites}", "replaces both medians")]
     [InlineData("two-layer-robust", "at-sites", AtSites, "acts at each site, and the median over the sites")]
     [InlineData("flchain-robust", "over-sites", OverSites, "gets only the median of each site")]
+    [Trait("Category", "LongPrograms")]
     public void A_median_in_python_repeats_a_robust_design(string design, string place, string calls, string words)
     {
         var arguments = $"run --designs {design} --attackers 3";
@@ -45,6 +46,7 @@ public sealed class SiteRuleTests : IDisposable
     [InlineData("--designs two-layer", "over-devices None False")]
     [InlineData("--variant Mine:scheme=flchain-robust,aggregation.rule=fedavg", OverSites)]
     [InlineData("--designs two-layer --set aggregation.program-rule=at-sites", AtSites)]
+    [Trait("Category", "LongPrograms")]
     public void Other_designs_keep_one_call_unless_the_key_asks_for_the_sites(string design, string calls)
     {
         var text = _study.Run("own", Median, $"run {design}");

@@ -15,6 +15,7 @@ public class LimitControlTests
 
     [Theory]
     [MemberData(nameof(Seeds))]
+    [Trait("Category", "LongSearch")]
     public void Attacks_without_strength_break_no_model(int seed)
     {
         var (runs, text) = LimitRuns.Draw(seed, Designs[seed % Designs.Length]);

@@ -26,6 +26,7 @@ public class ProbeRegressionTests(ITestOutputHelper output)
 
     [Theory]
     [InlineData("learning.batch-size=32")]
+    [Trait("Category", "LongFindings")]
     public void The_probe_comes_close_to_a_linear_regression(params string[] settings)
     {
         var results = Enumerable.Range(1, 4)
