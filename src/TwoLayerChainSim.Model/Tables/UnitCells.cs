@@ -1,35 +1,61 @@
 namespace TwoLayerChainSim.Model.Tables;
 
-/// <summary>The columns that hold the unit of the number on their left, which may change from row to row.</summary>
-internal sealed record UnitCells(int[] Columns)
+/// <summary>The columns that hold the units of the numbers on their left, which may change from row to row.</summary>
+internal sealed class UnitCells(IReadOnlyList<(int Number, int Unit)> pairs)
 {
-    public static UnitCells None { get; } = new(Columns: []);
+    public static UnitCells None { get; } = new(pairs: []);
 
-    /// <param name="quantities">The quantity of each column; null if it has none.</param>
-    public static UnitCells Find(NamedQuantity?[] quantities, IReadOnlyList<TableRow> sample)
+    public IEnumerable<int> Columns => pairs.Select(pair => pair.Unit).Distinct();
+
+    /// <param name="findQuantity">Returns the quantity that a heading names; null for none.</param>
+    public static UnitCells Find(UserTable table, Func<string, NamedQuantity?> findQuantity)
     {
-        bool HoldsUnits(int column) => quantities[column - 1] is { } quantity
-            && sample.Any(row => FollowsNumber(row, column) && quantity.ParseUnit(row[column]) is not null);
-        return new UnitCells([.. Enumerable.Range(0, quantities.Length).Skip(1).Where(HoldsUnits)]);
+        var headings = table.Headings;
+        List<(int Number, int Unit)> pairs = [];
+        int? nextUnit = null;
+        for (var column = headings.Length - 1; column >= 0; column--)
+        {
+            if (findQuantity(headings[column]) is not { } quantity)
+            {
+                nextUnit = MayHoldUnits(headings[column]) ? column : null;
+            }
+            else if (nextUnit is { } unit)
+            {
+                // In "download,upload,unit", one column serves both rates.
+                var isServed = unit == column + 1 || ColumnHeading.FindUnit(headings[column]).Length == 0;
+                if (isServed && table.Sample.Any(row => IsWord(row[unit]) && quantity.ParseUnit(row[unit]) is not null))
+                {
+                    pairs.Add((column, unit));
+                }
+            }
+        }
+
+        return new UnitCells(pairs);
     }
 
     /// <summary>Returns a row in which each of those numbers is followed by its unit.</summary>
     public TableRow Join(TableRow row)
     {
-        if (Columns.Length == 0)
+        if (pairs.Count == 0)
         {
             return row;
         }
 
         string[] cells = [.. row.Cells];
-        foreach (var column in Columns.Where(column => FollowsNumber(row, column)))
+        foreach (var (number, unit) in pairs)
         {
-            cells[column - 1] += $" {row[column]}";
+            if (char.IsDigit(row[number].LastOrDefault()) && IsWord(row[unit]))
+            {
+                cells[number] += $" {row[unit]}";
+            }
         }
 
         return row with { Cells = cells };
     }
 
-    private static bool FollowsNumber(TableRow row, int column) =>
-        char.IsDigit(row[column - 1].LastOrDefault()) && !Gaps.IsMissing(row[column]) && !row[column].Any(char.IsDigit);
+    /// <remarks>Below another heading, a cell such as "US" is no unit.</remarks>
+    private static bool MayHoldUnits(string heading) =>
+        ColumnHeading.SplitWords(heading).LastOrDefault() is null or "unit" or "units" or "unnamed" or "einheit";
+
+    private static bool IsWord(string cell) => !Gaps.IsMissing(cell) && !cell.Any(char.IsDigit);
 }

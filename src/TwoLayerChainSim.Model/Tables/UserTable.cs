@@ -134,7 +134,7 @@ internal sealed partial class UserTable
     /// <param name="findQuantity">Returns the quantity that a heading names; null for none.</param>
     public void ReadUnitCells(Func<string, NamedQuantity?> findQuantity)
     {
-        _unitCells = UnitCells.Find([.. Headings.Select(findQuantity)], Sample);
+        _unitCells = UnitCells.Find(this, findQuantity);
         _sample = [.. Sample.Select(_unitCells.Join)];
     }
 

@@ -65,10 +65,21 @@ internal static class TargetedClasses
         return HasOtherNumbers(world) ? [.. positions, $"{ByPositionKey}=true"] : positions;
     }
 
+    /// <summary>Returns true if the user's numbers are positions only because one of them is no label.</summary>
+    public static bool HasNumberWithoutLabel(ResolvedScenario? scenario)
+    {
+        if (scenario?.Settings.World is not { Attacks.TargetsByPosition: false } world || !HasOtherNumbers(world))
+        {
+            return false;
+        }
+
+        return ListChosenKeys(scenario).Any(key => !ReadLabels(world).Contains(scenario[key].Value.Number));
+    }
+
     /// <summary>Lists the keys that a saved scenario needs to keep its classes, even at their defaults.</summary>
     public static string[] ListDecidingKeys(ResolvedScenario scenario)
     {
-        string[] chosen = [.. new[] { FromKey, ToKey }.Where(scenario.IsChosen)];
+        var chosen = ListChosenKeys(scenario);
         return HasOtherNumbers(scenario.Settings.World) && chosen.Length > 0 ? [.. chosen, ByPositionKey] : [];
     }
 
@@ -91,6 +102,9 @@ internal static class TargetedClasses
                $"found {target.Label}, but the data have {classCount} classes",
                Allowed: DescribeAllowed(scenario.Settings.World, classCount)),
     ];
+
+    private static string[] ListChosenKeys(ResolvedScenario scenario) =>
+        Array.FindAll([FromKey, ToKey], scenario.IsChosen);
 
     private static string DescribeAllowed(WorldOptions world, int classCount)
     {

@@ -113,6 +113,14 @@ internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, i
 
         var points = grid.Select(coordinates => (Coordinates: coordinates, Result: ResolvePoint(coordinates)))
             .ToArray();
+        var hasPositions = points.Any(point => TargetedClasses.HasNumberWithoutLabel(point.Result.Scenario));
+        if (hasPositions && points.Length > 1 && !Base.Settings.World.Attacks.TargetsByPosition)
+        {
+            // A number must name the same class at every point.
+            var byPosition = Base.Changed(new ScenarioOverride(TargetedClasses.ByPositionKey, "true"));
+            return (this with { Base = byPosition }).PlanRuns();
+        }
+
         var invalidPoints = points.Where(point => point.Result.Scenario is null);
         var errors = invalidPoints.SelectMany(point => point.Result.Diagnostics).Distinct().ToArray();
         if (errors.Length > 0)

@@ -36,6 +36,17 @@ public sealed class TargetedClassTests : IDisposable
         Assert.Contains($"class '{from}' as '{to}'", Repeat(reply.Config).Text);
     }
 
+    [Theory]
+    [InlineData("0,1", "class '1' as '4' or class '2' as '4'")]
+    [InlineData("1,2", "class '1' as '3' or class '2' as '3'")]
+    public void A_sweep_has_only_labels_or_only_positions(string sources, string expected)
+    {
+        var command = $"sweep --data {_table} --label y --devices 8 --attackers 3 --attack targeted --episodes 1 "
+            + $"--replications 1 --scheme central --set attacks.target-to=3 --axis attacks.target-from={sources}";
+
+        Assert.Contains(expected, CommandReply.Ask(command, Path.Combine(_folder.Path, "sweep")).Text);
+    }
+
     [Fact]
     public void A_mixture_of_a_position_and_a_label_is_refused_with_both_ways() =>
         Assert.Matches("a label .'1', '2', '3', '4'.*a position from 0 to 3", Attack("from=0 to=4").Cause);

@@ -26,6 +26,7 @@ public class ResumedAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     [Fact]
     [Trait("Category", "Linux")]
+    [Trait("Category", "LongSearch")]
     public void A_resumed_plan_has_the_loads_of_an_advice_beyond_its_first_guess()
     {
         using var cli = new CliRunner();

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Tables;
 using TwoLayerChainSim.Model.World;
@@ -27,6 +28,8 @@ public sealed class MisreadFilesTests : IDisposable
     [InlineData("from,to,rate_mbps,rtt_min,rtt_avg_us\nP,Q,8,1,6000\nQ,R,,1,10000")]
     [InlineData("from,to,rate_mbps,delay_ms,avg,mdev\nP,Q,8,3,90,1\nQ,R,,5,90,1")]
     [InlineData("from,to,rate,unit,delay,unit\nP,Q,8000,kbit/s,3,ms\nQ,R,,,0.005,s")]
+    [InlineData("from,to,rate_mbps,delay_ms,country\nP,Q,8,3,US\nQ,R,,5,US")]
+    [InlineData("day,from,to,rate_mbps,rtt_ms\n1,P,Q,16,6\n2,P,Q,0,0\n1,Q,R,,10")]
     public void Links_have_the_values_of_the_clean_table(string text) =>
         Assert.Equal(ReadLinks("from,to,rate_mbps,delay_ms\nP,Q,8,3\nQ,R,,5"), ReadLinks(text));
 
@@ -144,6 +147,11 @@ public sealed class MisreadFilesTests : IDisposable
     [InlineData("checked", "1 Mar 2026", "2 Mar 2026", 1)]
     [InlineData("clock", "9:00", "10:00", 1)]
     [InlineData("time (s)", "0", "60", 1)]
+    [InlineData("collected_at", "1772359200", "1772445600", 1)]
+    [InlineData("polled", "3/1/26", "3/2/26", 1)]
+    [InlineData("seconds_since_start", "0", "60", 1)]
+    [InlineData("id,created_at,port", "1,2026-03-01,40001", "2,2026-03-02,40002", 1)]
+    [InlineData("port,time", "eth0,10:00:00", "eth1,10:00:01", 2)]
     [InlineData("Day", "Mon", "Tue", 1)]
     [InlineData("date", "2026-03-01", "2026-03-01", 2)]
     [InlineData("installed", "2019-03-01", "2024-05-01", 2)]
@@ -158,11 +166,14 @@ public sealed class MisreadFilesTests : IDisposable
     }
 
     [Theory]
-    [InlineData("1,8 2,8 2,8 3,8", 8e6)]
-    [InlineData("1,9 1,2 2,2 2,7 3,2", 8e6, 2e6)]
-    public void A_log_has_as_many_parallel_links_as_most_days_have_rows(string rows, params double[] rates)
+    [InlineData("time,rate_mbps 1:00,8 2:00,8 2:00,8 3:00,8", 8e6)]
+    [InlineData("time,rate_mbps 1:00,9 1:00,2 2:00,2 2:00,7 3:00,2", 8e6, 2e6)]
+    [InlineData("date,rate_mbps 2026-03-01,9 2026-03-01,7 2026-03-02,9 2026-03-02,7", 8e6)]
+    [InlineData("day,id,rate_mbps 1,x,9 1,y,2 2,x,7 2,y,2", 8e6, 2e6)]
+    [InlineData("created,capacity_mbps 2019-03-01,8 2023-03-01,2", 8e6, 2e6)]
+    public void Dated_links_are_parallel_if_simultaneous_named_or_in_an_inventory(string rows, params double[] rates)
     {
-        var import = Import($"from,to,delay_ms,day,rate_mbps {rows}".Replace(" ", "\nP,Q,3,"));
+        var import = Import($"from,to,delay_ms,{rows}".Replace(" ", "\nP,Q,3,"));
 
         Assert.Equal(rates, import.Graph.Links.Select(link => link.RateBitsPerSecond));
     }
@@ -173,6 +184,8 @@ public sealed class MisreadFilesTests : IDisposable
     [InlineData("5.5 Mbits/sec\n500 Kbits/sec", false)]
     [InlineData("time,rate,unit\n0,5.5,Mbit/s\n1,500,kbit/s", false)]
     [InlineData("0,5.5,Mbits/sec\n1,500,Kbits/sec", true)]
+    [InlineData("time,upload,download,unit\n0,5.5,9,Mbps\n1,500,900,kbps", false)]
+    [InlineData("0,5.5,Mbits/sec,0\n1,500,Kbits/sec,0", true)]
     [InlineData("0,5500 kbit/s\n1,500 kbit/s", true)]
     [InlineData("10:00:00,5.5,LTE\n10:00:01,0.5,LTE", true)]
     public void A_log_is_read_with_the_unit_of_each_row_or_its_hint_works(string text, bool needsHint)
@@ -183,6 +196,19 @@ public sealed class MisreadFilesTests : IDisposable
         var trace = Assert.Single(DeviceTraceTable.ReadFile(path, new ColumnNames(hint?.Split(',') ?? [])).All);
 
         Assert.Equal((needsHint, 3e6, 2_000_000_000), (hint is not null, trace.Uplink!.Mean, trace.PeriodNanoseconds));
+    }
+
+    [Theory]
+    [InlineData("1,9 2,8 4,9 3,7 5,9", "\"1=time (s),2=bandwidth (kbit/s)\"")]
+    [InlineData("18.7,Mbits/sec,0 9.1,Mbits/sec,0", "\"1=bandwidth\"")]
+    [InlineData("9,4 3,7 8,2 1,5", "")]
+    public void A_hint_takes_neither_times_for_rates_nor_rates_for_times(string rows, string hint)
+    {
+        var path = Write("log", rows.Replace(' ', '\n'));
+
+        var message = Assert.Throws<TableException>(() => DeviceTraceTable.ReadFile(path)).Message;
+
+        Assert.Equal(hint, Regex.Match(message, "\".*\"").Value);
     }
 
     [Fact]

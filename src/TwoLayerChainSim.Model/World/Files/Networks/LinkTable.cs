@@ -184,7 +184,7 @@ internal sealed partial class LinkTable
         _errors.ThrowIfAny();
 
         var hasCables = !_columns.JoinsRegions && _ping is null;
-        var log = hasCables ? LinkLogColumns.Find(_table, [.. attributes.Except(quantities)]) : null;
+        var log = hasCables ? LinkLogColumns.Find(_table, _columns, [.. attributes.Except(quantities)]) : null;
         var headingByKey = quantities.ToDictionary(column => keyIds[column], column => _headings[column]);
         var links = new RepeatedLinks(_table, edges.Zip(_rows), log, headingByKey);
         var logUses = log is not null && links.HasMeans ? log.Uses : [];

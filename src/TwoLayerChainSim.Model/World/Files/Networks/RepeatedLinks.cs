@@ -9,6 +9,7 @@ internal sealed class RepeatedLinks
     private const int MaximumNamedLines = 3;
 
     private readonly UserTable _table;
+    private readonly bool _mayHaveParallelLinks;
     private readonly Dictionary<string, string> _headingByKey;
 
     /// <summary>The key and heading of the rates, by which the rows of one time are assigned to links.</summary>
@@ -23,7 +24,7 @@ internal sealed class RepeatedLinks
         UserTable table, IEnumerable<(GraphMlEdge Edge, TableRow Row)> rows, LinkLogColumns? log,
         Dictionary<string, string> headingByKey)
     {
-        (_table, _headingByKey) = (table, headingByKey);
+        (_table, _headingByKey, _mayHaveParallelLinks) = (table, headingByKey, log is not null);
         _rate = headingByKey.FirstOrDefault(column => NamedQuantity.Rate.IsNamedBy(column.Value), new("", ""));
         var links = rows.GroupBy(row => (row.Edge.Source, row.Edge.Target, Name: row.Row[log?.Name]))
             .Select(sameEnds => sameEnds.ToLookup(row => log?.GetTime(row.Row) ?? $"{row.Row.Line}", row => row.Edge))
@@ -42,7 +43,8 @@ internal sealed class RepeatedLinks
         GraphMlEdge[][] averaged = [.. _links.Where(link => link.Length > 1)];
         if (averaged.Length > 0)
         {
-            yield return Describe(averaged, "are measurements of one link, and were averaged");
+            yield return Describe(averaged, "are measurements of one link, and were averaged")
+                + (_mayHaveParallelLinks ? "; if they are parallel links, name each in a column 'link'" : "");
         }
 
         GraphMlEdge[][] parallel =
@@ -57,11 +59,13 @@ internal sealed class RepeatedLinks
         }
     }
 
-    /// <summary>Divides rows among as many links as most of their times have rows.</summary>
+    /// <summary>Divides rows among as many links as most of their instants have rows.</summary>
     /// <remarks>The median keeps a missing or repeated row of a log from changing the number of links.</remarks>
     private IEnumerable<GraphMlEdge[]> SeparateParallelLinks(ILookup<string, GraphMlEdge> rowsByTime)
     {
-        var count = rowsByTime.Select(rows => rows.Count()).Order().ElementAt((rowsByTime.Count - 1) / 2);
+        var areSimultaneous = rowsByTime.Count == 1 || rowsByTime.Any(rows => LinkLogColumns.IsInstant(rows.Key));
+        var median = rowsByTime.Select(rows => rows.Count()).Order().ElementAt((rowsByTime.Count - 1) / 2);
+        var count = areSimultaneous ? median : 1;
         return rowsByTime.SelectMany(rows => rows.OrderBy(ReadRate).Index())
             .GroupBy(row => row.Index % count, row => row.Item)
             .Select(link => link.OrderBy(edge => edge.Line).ToArray());
@@ -78,7 +82,8 @@ internal sealed class RepeatedLinks
         var lines = string.Join(", ", rows.Take(MaximumNamedLines).Select(edge => edge.Line));
         var omitted = rows.Length > MaximumNamedLines ? ", ..." : "";
         var ends = $"from '{InputFile.Quote(first.Source)}' to '{InputFile.Quote(first.Target)}'";
-        var others = groups.Length > 1 ? Invariant($"; this concerns {groups.Length:N0} pairs of sites") : "";
+        var total = groups.Sum(group => group.Length);
+        var others = groups.Length > 1 ? Invariant($" ({total:N0} such rows in all)") : "";
         return Invariant($"{_table.Locate(first.Line)}: {rows.Length:N0} rows {ends} (lines {lines}{omitted}) ")
             + treatment + others;
     }
@@ -102,9 +107,13 @@ internal sealed class RepeatedLinks
             cell => CellNumbers.ReadWithPoint(CellNumbers.SplitUnit(cell).Number)
                 * (FindFactor(cell) / FindFactor(cells[0])));
         var invalid = Array.FindIndex(values, value => value is null or < 0);
-        var unit = CellNumbers.SplitUnit(cells[0]).Unit;
-        return invalid >= 0
-            ? cells[invalid]
-            : Invariant($"{values.Average():0.#########} {unit}").TrimEnd();
+        if (invalid >= 0)
+        {
+            return cells[invalid];
+        }
+
+        // Scripts write a delay of 0 for a probe without a reply. A rate of 0 is an outage, and counts.
+        var mean = values.Where(value => value > 0 || quantity != NamedQuantity.Delay).Average() ?? 0;
+        return Invariant($"{mean:0.#########} {CellNumbers.SplitUnit(cells[0]).Unit}").TrimEnd();
     }
 }

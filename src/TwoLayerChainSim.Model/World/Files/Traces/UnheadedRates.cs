@@ -39,12 +39,16 @@ internal static class UnheadedRates
         var time = IsRateUnit(first[1]) ? null : NameTime(table);
         int[] rates =
             [.. Enumerable.Range(0, first.Length).Skip(time is null ? 0 : 1).Where(column => IsRate(first[column]))];
-        if (rates.Length is 0 or > 2)
+        bool HasUnit(int column) => !CellNumbers.IsNumber(first[column]) || IsRateUnit(first[column + 1]);
+        var hasUnits = rates.Any(HasUnit);
+        rates = hasUnits ? Array.FindAll(rates, HasUnit) : rates;
+
+        // Without times and units, nothing shows which numbers are rates.
+        if (rates.Length is 0 or > 2 || (time is null && !hasUnits))
         {
             return string.Empty;
         }
 
-        var hasUnits = rates.All(column => !CellNumbers.IsNumber(first[column]) || IsRateUnit(first[column + 1]));
         var guess = new RateGuess(table.Sample.SelectMany(row => rates.Select(column => row[column])));
         var unit = hasUnits ? "" : $" ({guess.Unit})";
         string[] directions = rates.Length == 1 ? ["bandwidth"] : ["uplink", "downlink"];
@@ -58,7 +62,7 @@ internal static class UnheadedRates
         return hasUnits ? suggestion : suggestion + guess.Describe();
     }
 
-    /// <summary>Returns a heading for the first column if it holds ascending times; else null.</summary>
+    /// <summary>Returns a heading for the first column if it holds times that mostly ascend; else null.</summary>
     private static string? NameTime(UserTable table)
     {
         if ((TraceNode.ParseClockTime(table.FirstRow[0]) ?? TraceNode.ParseDate(table.FirstRow[0])) is not null)
@@ -67,7 +71,8 @@ internal static class UnheadedRates
         }
 
         double?[] times = [.. table.Sample.Select(row => CellNumbers.ReadBelowThousand(row[0]))];
-        if (times.Contains(null) || !times.SequenceEqual(times.Order()))
+        var stepsBack = times.Zip(times.Skip(1)).Count(step => step.Second < step.First);
+        if (times.Contains(null) || 4 * stepsBack >= times.Length)
         {
             return null;
         }

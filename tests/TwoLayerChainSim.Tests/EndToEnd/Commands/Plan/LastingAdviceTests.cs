@@ -12,6 +12,7 @@ public class LastingAdviceTests(TinyStudy scratch, ITestOutputHelper output) : I
     private const int Replications = 20;
 
     [Fact]
+    [Trait("Category", "LongSearch")]
     public void The_advice_for_a_few_questions_lasts() => AssertAdviceLasts(questions: 4);
 
     [Fact]
