@@ -46,8 +46,9 @@ internal sealed class MeasuredColumn(UserTable table, int index, ColumnDeclarati
         return withUnit.FirstOrDefault() ?? named.FirstOrDefault();
     }
 
-    /// <summary>Returns true if the heading or the first value has a unit of the quantity.</summary>
-    public bool HasUnit() => headingFactor is not null || (table.Sample is [var first, ..] && HasUnitIn(first));
+    /// <summary>Returns true if the heading, the next column or the first value has a unit of the quantity.</summary>
+    public bool HasUnit() => headingFactor is not null
+        || table.Sample.Take(table.UnitColumns.Contains(index + 1) ? UserTable.SampleSize : 1).Any(HasUnitIn);
 
     public bool HasUnitIn(TableRow row) => FindFactor(row[index]) is not null;
 

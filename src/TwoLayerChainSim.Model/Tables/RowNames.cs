@@ -20,12 +20,12 @@ internal static class RowNames
     public static TableRow[] ListNamedRows(IEnumerable<TableRow> rows)
     {
         var headings = rows.First();
-        var width = headings.Cells.Length;
         TableRow[] below =
             [.. rows.Take(UserTable.SampleSize).Where(row => row.Length > 1 && !row.HasSameCells(headings))];
 
         // A separator at the end of each row adds only an empty cell.
-        var hasExtraCell = below.All(row => row.Cells.Length == width + 1) && below.Any(row => row.Length > width);
+        var hasExtraCell = below.All(row => row.Cells.Length == headings.Cells.Length + 1)
+            && below.Any(row => row.Length > headings.Length);
         var areDistinct = below.Select(row => row[0]).Except([""]).Count() == below.Length;
         return hasExtraCell && areDistinct ? below : [];
     }

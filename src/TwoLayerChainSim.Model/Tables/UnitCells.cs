@@ -1,6 +1,6 @@
 namespace TwoLayerChainSim.Model.Tables;
 
-/// <summary>The columns that hold the units of the numbers on their left, which may change from row to row.</summary>
+/// <summary>The columns that hold the units of other columns, which may change from row to row.</summary>
 internal sealed class UnitCells(IReadOnlyList<(int Number, int Unit)> pairs)
 {
     public static UnitCells None { get; } = new(pairs: []);
@@ -11,22 +11,21 @@ internal sealed class UnitCells(IReadOnlyList<(int Number, int Unit)> pairs)
     public static UnitCells Find(UserTable table, Func<string, NamedQuantity?> findQuantity)
     {
         var headings = table.Headings;
+        var shared = table.FindColumn("unit", "units");
         List<(int Number, int Unit)> pairs = [];
-        int? nextUnit = null;
-        for (var column = headings.Length - 1; column >= 0; column--)
+        foreach (var (column, heading) in headings.Index())
         {
-            if (findQuantity(headings[column]) is not { } quantity)
+            // In "download,upload,unit", one column serves both rates.
+            var candidate = ColumnHeading.FindUnit(heading).Length == 0 ? shared : null;
+            if (column + 1 < headings.Length && MayHoldUnits(headings[column + 1]))
             {
-                nextUnit = MayHoldUnits(headings[column]) ? column : null;
+                candidate = column + 1;
             }
-            else if (nextUnit is { } unit)
+
+            if (candidate is { } unit && findQuantity(heading) is { } quantity
+                && table.Sample.Any(row => IsWord(row[unit]) && quantity.ParseUnit(row[unit]) is not null))
             {
-                // In "download,upload,unit", one column serves both rates.
-                var isServed = unit == column + 1 || ColumnHeading.FindUnit(headings[column]).Length == 0;
-                if (isServed && table.Sample.Any(row => IsWord(row[unit]) && quantity.ParseUnit(row[unit]) is not null))
-                {
-                    pairs.Add((column, unit));
-                }
+                pairs.Add((column, unit));
             }
         }
 

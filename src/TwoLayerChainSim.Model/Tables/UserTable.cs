@@ -73,7 +73,7 @@ internal sealed partial class UserTable
     /// <summary>The warnings about units and lines, which are complete after <see cref="ReadRows"/>.</summary>
     public IEnumerable<string> Warnings => _unitWarnings.Concat(_doubts?.Warnings ?? []);
 
-    /// <summary>The columns that <see cref="ReadUnitCells"/> has joined to those on their left.</summary>
+    /// <summary>The columns that <see cref="ReadUnitCells"/> has joined to their numbers.</summary>
     public IEnumerable<int> UnitColumns => _unitCells.Columns;
 
     private bool HasSpaces => Separator == RowReader.Space;

@@ -186,6 +186,7 @@ public sealed class MisreadFilesTests : IDisposable
     [InlineData("0,5.5,Mbits/sec\n1,500,Kbits/sec", true)]
     [InlineData("time,upload,download,unit\n0,5.5,9,Mbps\n1,500,900,kbps", false)]
     [InlineData("0,5.5,Mbits/sec,0\n1,500,Kbits/sec,0", true)]
+    [InlineData("unit,rate,time\nMbit/s,5.5,0\nkbit/s,500,1", false)]
     [InlineData("0,5500 kbit/s\n1,500 kbit/s", true)]
     [InlineData("10:00:00,5.5,LTE\n10:00:01,0.5,LTE", true)]
     public void A_log_is_read_with_the_unit_of_each_row_or_its_hint_works(string text, bool needsHint)
@@ -210,6 +211,12 @@ public sealed class MisreadFilesTests : IDisposable
 
         Assert.Equal(hint, Regex.Match(message, "\".*\"").Value);
     }
+
+    [Theory]
+    [InlineData("n/a,Mbits/sec\n5,Mbits/sec", ":1: bandwidth is 'n/a'")]
+    [InlineData("time,rate,unit\n0,n/a,Mbps\n1,5,Mbps", ":2: rate is 'n/a'")]
+    public void A_missing_first_rate_is_named(string text, string expected) =>
+        Assert.Contains(expected, Record.Exception(() => DeviceTraceTable.ReadFile(Write("log", text))).Message);
 
     [Fact]
     public void Speed_tests_without_ids_are_one_device_each()

@@ -146,6 +146,7 @@ public sealed class SharedHabitsTests : IDisposable
                 .Select((line, index) => index == 0 ? line : $"\"{3 * index}\"{separator}{line}");
 
             Assert.Equal(ReadLines(format, rows), ReadLines(format, lines));
+            Assert.Equal(ReadLines(format, rows), ReadLines(format, lines.Select(line => $"{line}{separator}".Trim())));
         }
     }
 

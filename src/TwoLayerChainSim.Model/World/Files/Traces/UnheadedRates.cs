@@ -8,13 +8,16 @@ internal static class UnheadedRates
     /// <summary>Returns the reading of a log whose rows have only a rate and its unit; null for other logs.</summary>
     public static UserTable? FindRatesWithUnits(TableSource source)
     {
-        static bool IsRateWithUnit(TableRow row) =>
-            row.Length == 2 && CellNumbers.IsNumber(row[0]) && IsRateUnit(row[1]);
+        static bool EndsInUnit(TableRow row) => row.Length == 2 && IsRateUnit(row[1]);
+
+        // A first row with an invalid rate must be refused, and not skipped as a title.
+        static bool BeginsLog(UserTable table) => EndsInUnit(table.FirstRow)
+            && table.Sample.Prepend(table.FirstRow).Any(row => EndsInUnit(row) && CellNumbers.IsNumber(row[0]));
 
         // Split at its blank, the row "1,18 Mbit/s" of a time and a rate would have a decimal comma.
         return UserTable.ListReadings(source)
             .Where(table => table.Separator != RowReader.Space || !table.FirstRow[0].Contains(','))
-            .FirstOrDefault(table => IsRateWithUnit(table.FirstRow))?.WithHeadings(["bandwidth", "unit"]);
+            .FirstOrDefault(BeginsLog)?.WithHeadings(["bandwidth", "unit"]);
     }
 
     public static TableException CreateError(TableSource source) => new(
