@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Engine;
+using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Simulation;
@@ -10,6 +11,8 @@ public sealed class OutageTests : IDisposable
 
     /// <summary>A ring whose routes avoid the slow link between C and D.</summary>
     private const string Ring = "A,B,1000,1\nB,C,1000,1\nC,D,10,20\nD,A,1000,1";
+
+    private const string SlowTail = "A,B,1000,1\nB,C,1000,1\nC,D,1,1";
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory();
 
@@ -203,6 +206,57 @@ public sealed class OutageTests : IDisposable
 
         Assert.Equal((0, 12), (run.Last.Counts.Lost, run.Last.Counts.Aggregated));
         Assert.True(run.Last.Delay.Total.TotalSeconds > 6 * 12 * ModelBits / 50e6);
+    }
+
+    [Theory]
+    [MemberData(nameof(Designs))]
+    public void The_link_of_a_dead_site_delays_nobody(string design)
+    {
+        double Measure(int rate) => Run(
+            design, "{kind: mec-down, nodes: [D]}", UseLinks($"A,B,1000,1\nB,C,1000,1\nC,D,{rate},1"),
+            "consensus.leader=first", "blockfl.mining-rate=0 Hz").Last.Delay.Total.TotalSeconds;
+
+        Assert.Equal(Measure(1000), Measure(1), 1e-6);
+    }
+
+    [Fact]
+    public void The_server_stops_waiting_for_a_site_that_fails_during_the_transfer()
+    {
+        var links = UseLinks(SlowTail);
+        var outage = Run("vanilla-plain", "", links).First.EndedAt - SimDuration.FromSeconds(20);
+
+        var run = Run("vanilla-plain", $"{{kind: mec-down, nodes: [D], start: {Format(outage)}}}", links);
+
+        Assert.Equal(outage, run.First.EndedAt);
+    }
+
+    [Theory]
+    [MemberData(nameof(Designs))]
+    public void Devices_that_were_cut_off_train_only_after_their_site_has_fetched_the_model(string design)
+    {
+        const string Fault = "{kind: mec-down, nodes: [D], to-episode: 3}";
+        var run = SchemeRuns.Create(
+            design, [.. Describe(Fault), UseLinks(SlowTail), "blockfl.mining-rate=0 Hz", "consensus.leader=first"]);
+        Episode? last = null;
+        run.EpisodeStarted += episode => last = episode;
+
+        var report = SchemeRuns.Execute(run).Last;
+
+        Assert.Equal(16, report.Counts.Aggregated);
+        Assert.Equal(report.EndedAt - last!.StartedAt, report.Delay.Total);
+        var wait = last.Clock.FindEnd(Stage.Train)!.Value - last.StartedAt - report.Delay.Train - report.Delay.Restarts;
+        Assert.InRange(wait.TotalSeconds, ModelBits / 1e6, 1.2 * ModelBits / 1e6);
+    }
+
+    [Fact]
+    public void Devices_sit_out_while_all_sites_with_the_model_are_down()
+    {
+        const string Faults = "{kind: mec-down, nodes: [A, B], to-episode: 1}, "
+            + "{kind: mec-down, nodes: [C, D], from-episode: 2, to-episode: 3}";
+
+        var run = Run("blockfl-pow", Faults, UseLinks(Ring), "blockfl.mining-rate=0 Hz");
+
+        Assert.Equal([8, 0, 0, 16], run.Reports.Select(report => report.Counts.Selected));
     }
 
     private static SimDuration Blink => SimDuration.FromSeconds(0.001);

@@ -30,6 +30,11 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
     private readonly bool _hasTimedOutages =
         plan.Faults.Any(fault => fault.IsOutage && fault.Window != FaultWindow.Always);
 
+    private readonly Dictionary<int, int> _episodeByTask = [];
+
+    /// <summary>For each episode on shared sites, the episodes that all tasks were in when it began.</summary>
+    private readonly Dictionary<(int Episode, SimTime Start), int[]> _concurrentEpisodes = [];
+
     /// <summary>The outages of MEC nodes that a user's simulated process causes, in addition to the plan.</summary>
     internal UnplannedOutages UnplannedOutages { get; } = new();
 
@@ -61,6 +66,28 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
     public bool IsDown(int mec, int episode, SimTime start) =>
         IsDownWithoutOwnFault(mec, episode, start)
         || (_hasOutages && GetActiveFaults(MecOutage.Entry, mec, episode, start).Any());
+
+    /// <summary>Notes a task's new episode. An outage in episodes lasts while any task is in one of them.</summary>
+    internal void BeginEpisode(int task, int episode, SimTime now, bool sharesSites)
+    {
+        if (!HasOutages)
+        {
+            return;
+        }
+
+        _episodeByTask[task] = episode;
+        int[] episodes = [.. _episodeByTask.Values.Distinct()];
+        Cuts?.SetEpisodes(episodes);
+        if (sharesSites)
+        {
+            _concurrentEpisodes.TryAdd((episode, now), episodes);
+        }
+    }
+
+    /// <summary>Returns the start of a running site's next timed outage; null if there is none.</summary>
+    internal SimTime? FindNextOutage(int site, SimTime now) => HasTimedOutages
+        ? ListTimedOutages(site, now, FaultWindow.Never).Min(outage => (SimTime?)outage.Window.Start)
+        : null;
 
     /// <summary>Returns true, and counts a hit, if a timed outage of a site overlaps a period of its work.</summary>
     internal bool Interrupts(int mec, int episode, SimTime first, SimTime last)
@@ -105,7 +132,7 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
     {
         foreach (var (i, fault) in plan.Faults.Index())
         {
-            var isActive = fault.Kind.LastsEpisodes && fault.On == kind && fault.MayBeOn(episode, start, start);
+            var isActive = fault.Kind.LastsEpisodes && fault.On == kind && CoversEpisode(fault, episode, start);
             if (isActive && nodes.Any(node => _victimFlags[i][node]))
             {
                 _counters[i].AddHit(episode);
@@ -129,7 +156,7 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
             // For a fault that lasts whole episodes, only the episode's start counts; for any other fault, the whole
             // duration of the committee's run.
             var isActive = fault.Kind.LastsEpisodes
-                ? fault.MayBeOn(scene.Episode, scene.EpisodeStart, scene.EpisodeStart)
+                ? CoversEpisode(fault, scene.Episode, scene.EpisodeStart)
                 : fault.MayBeOn(scene.Episode, scene.Now, scene.LatestEnd);
             if (!isActive || (fault.Layers & scene.Layer) == 0 || fault.Kind == LinkOutage.Entry)
             {
@@ -209,7 +236,11 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
     private IEnumerable<FaultSpec> GetActiveFaults(MisbehaviourEntry kind, int index, int episode, SimTime start) =>
         plan.Faults.Where(
             (fault, faultIndex) =>
-                fault.Kind == kind && fault.MayBeOn(episode, start, start) && _victimFlags[faultIndex][index]);
+                fault.Kind == kind && CoversEpisode(fault, episode, start) && _victimFlags[faultIndex][index]);
+
+    private bool CoversEpisode(FaultSpec fault, int episode, SimTime start) => fault.MayBeOn(episode, start, start)
+        || (fault.Kind == MecOutage.Entry && _concurrentEpisodes.TryGetValue((episode, start), out var others)
+            && others.Any(other => fault.MayBeOn(other, start, start)));
 
     /// <summary>
     /// Returns a function from a candidate's id to its random draw, independent of the other candidates.

@@ -14,7 +14,6 @@ internal sealed class LinkCuts(Topology topology, ImmutableArray<(FaultSpec Faul
             .Where(time => time > SimTime.Zero).Append(FaultWindow.Never).Distinct().Order(),
     ];
 
-    private readonly Dictionary<int, int> _episodeByTask = [];
     private readonly Dictionary<int, int> _serverBySite = [];
 
     /// <summary>The network for each set of active faults that has occurred. The key has a digit per fault.</summary>
@@ -23,6 +22,7 @@ internal sealed class LinkCuts(Topology topology, ImmutableArray<(FaultSpec Faul
     /// <summary>The result of <see cref="ListOutages"/> by site, valid until the next episode begins.</summary>
     private readonly Dictionary<int, FaultWindow[]> _outages = [];
     private (BackboneRoutes Routes, SimTime ValidUntil)? _current;
+    private int[] _episodes = [];
 
     /// <summary>Notes that some sites are only up while they reach a central server.</summary>
     public void AddServer(int server, IEnumerable<int> sites)
@@ -33,9 +33,10 @@ internal sealed class LinkCuts(Topology topology, ImmutableArray<(FaultSpec Faul
         }
     }
 
-    public void BeginEpisode(int task, int episode)
+    /// <summary>Notes the episodes that the tasks are in from now on.</summary>
+    public void SetEpisodes(int[] episodes)
     {
-        _episodeByTask[task] = episode;
+        _episodes = episodes;
         _outages.Clear();
         _current = null;
     }
@@ -76,7 +77,7 @@ internal sealed class LinkCuts(Topology topology, ImmutableArray<(FaultSpec Faul
     private Remainder FindRemainder(int episode, SimTime time)
     {
         bool IsActive(FaultSpec fault) => fault.MayBeOn(episode, time, time)
-            || _episodeByTask.Values.Any(current => fault.MayBeOn(current, time, time));
+            || _episodes.Any(current => fault.MayBeOn(current, time, time));
 
         var key = string.Concat(cuts.Select(cut => IsActive(cut.Fault) ? '1' : '0'));
         if (!_remainders.TryGetValue(key, out var remainder))

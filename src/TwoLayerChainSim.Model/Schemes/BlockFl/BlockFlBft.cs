@@ -75,23 +75,15 @@ public sealed class BlockFlBft : IScheme, ITracksExposure
     /// <inheritdoc/>
     public async Task Run(Episode episode)
     {
-        var previousModel = Model;
         episode.SelectByOwnRule(episode.Number, Model);
         var devicesAggregate = Download == BlockFlDownload.Updates;
-        episode.ComputeUpdates(
+        await episode.FetchAndComputeUpdates(
             Model, _devices, consensusCycles: _ => ExpectedWork.OfMessages(_world, _consensus, _devices.Length));
 
         // The uplinks may still carry late votes on the previous block.
         var updates = await BlockFlSharing.CollectAndExchange(_world, episode, uplinksAreIdle: false);
 
-        if (devicesAggregate)
-        {
-            var sizeBits = updates.Length * episode.UpdateBits;
-            await _world.ForEach(_task.Cells, cell => episode.Distribute(
-                cell, new Download(episode.DevicesIn(cell), sizeBits, Stage.CrossChain, Stage.Recovery)));
-            BlockFlSharing.RevealToDevices(episode, updates);
-        }
-
+        var informed = devicesAggregate ? await SendToDevices(episode, updates) : [];
         var recorded = await Decide(episode, updates);
         if (recorded is not null)
         {
@@ -107,6 +99,12 @@ public sealed class BlockFlBft : IScheme, ITracksExposure
             Model = aggregate.Model;
             episode.Aggregated(aggregate.Used);
             episode.Rewards.AddRange(episode.ComputeOwnRewards(episode.Work));
+            if (devicesAggregate)
+            {
+                var findPrevious = episode.Copies.Publish(Model);
+                episode.Copies.AddHolders(informed.Where(
+                    device => !BlockFlSharing.NeedsPreviousModel(episode) || findPrevious(device) is not null));
+            }
         }
 
         episode.Clock.Finish(Stage.GlobalChain);
@@ -118,8 +116,23 @@ public sealed class BlockFlBft : IScheme, ITracksExposure
         episode.RateAndSelectByOwnRules(Model, isRecorded: _ => recorded is not null);
         if (!devicesAggregate)
         {
-            await episode.DistributeRecorded(previousModel, episode.ModelBits);
+            await episode.Deliver(BlockFlSharing.CreateDelivery(episode, Model, episode.ModelBits));
         }
+    }
+
+    /// <summary>Sends all updates to all devices, and returns those that got them.</summary>
+    private async Task<HashSet<int>> SendToDevices(Episode episode, LocalUpdate[] updates)
+    {
+        var reached = new HashSet<int>();
+        var sizeBits = updates.Length * episode.UpdateBits;
+        await _world.ForEach(_task.Cells, async cell =>
+        {
+            var download =
+                new Download(episode.DevicesIn(cell), sizeBits, episode.Number + 1, Stage.CrossChain, Stage.Recovery);
+            reached.UnionWith((await episode.Distribute(cell, download)).Reached);
+        });
+        BlockFlSharing.RevealToDevices(episode, updates);
+        return reached;
     }
 
     /// <summary>Lets the devices agree on a block.</summary>
@@ -133,7 +146,11 @@ public sealed class BlockFlBft : IScheme, ITracksExposure
             && (isNetworkDown || _world.CellOf(device) != CellularNetwork.Nowhere))];
         if (devices.IsEmpty)
         {
-            _chain.RecordLoss(episode, submitted: []);
+            if (!episode.Participation.DoAllDropOut)
+            {
+                _chain.RecordLoss(episode, submitted: []);
+            }
+
             return null;
         }
 

@@ -341,7 +341,10 @@ internal sealed class ModelChain : Chain, ISharedChain, ILoadedChain
         var load = new DecisionLoad(
             Messages: decisions * ConsensusCatalog.FindCommittee(Protocol).MaxMessagesReceived(Nodes.Length),
             ProposalBits: decisions * proposalBits,
-            RateBitsPerSecond: World.Backbone.BroadcastRate(_backboneNodes[leader], _backboneNodes));
+            RateBitsPerSecond: World.Backbone.BroadcastRate(_backboneNodes[leader], _backboneNodes))
+        {
+            SlowStart = World.Backbone.EstimateSlowStart(_backboneNodes[leader], _backboneNodes, proposalBits),
+        };
         return World.Options.Chain.Committee(Protocol, World.Options.TimeUnit, load) with
         {
             FirstLeader = leader,

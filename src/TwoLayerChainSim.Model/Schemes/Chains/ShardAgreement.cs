@@ -18,15 +18,16 @@ internal static class ShardAgreement
         this Episode episode, ShardModel model, ImmutableArray<int> cells, IEnumerable<int> members,
         IEnumerable<int> receivers)
     {
-        int[] holders = [.. cells.Union(members).Where(episode.IsUp)];
+        int[] holders = [.. cells.Union(members).Where(episode.IsUpToDate)];
         if (holders.Length == 0)
         {
             return false;
         }
 
-        var senders = episode.World.Options.Gmuc.SharedSending ? Math.Max(1, cells.Count(episode.IsUp)) : 1;
+        var senders = episode.World.Options.Gmuc.SharedSending ? Math.Max(1, cells.Count(episode.IsUpToDate)) : 1;
         await episode.World.ForEach(
-            receivers.Where(episode.IsUp), receiver => Deliver(episode, model, holders, receiver % senders, receiver));
+            episode.SiteCopies.SelectRunning(receivers),
+            receiver => Deliver(episode, model, holders, receiver % senders, receiver));
         return holders.Any(holder => !episode.Forwarding[holder].Malfunctions);
     }
 
@@ -37,15 +38,14 @@ internal static class ShardAgreement
     /// <returns>False if the validators went down before they could send it.</returns>
     public static async Task<bool> SendFromValidators(this Episode episode, ShardModel model, ShardPart shard)
     {
-        int[] receivers = [.. shard.Cells.Except(shard.Chain.Nodes).Where(episode.IsUp)];
+        var receivers = episode.SiteCopies.SelectRunning(shard.Cells.Except(shard.Chain.Nodes));
         if (receivers.Length == 0)
         {
             return true;
         }
 
         int[] validators = [.. shard.Chain.Nodes.Order()];
-        bool HasModel(int site) => episode.IsUp(site) && !episode.World.Outages.CatchUp.IsBehind(site);
-        int[] holders = [.. validators.Where(HasModel)];
+        int[] holders = [.. validators.Where(episode.IsUpToDate)];
         if (holders.Length == 0)
         {
             return false;
@@ -112,7 +112,7 @@ internal static class ShardAgreement
         Task SendCopy()
         {
             episode.Traffic.CrossingBits += episode.ModelBits;
-            return episode.SendBetweenMecNodes(sender, receiver, episode.ModelBits + model.AttachedBits);
+            return episode.SiteCopies.Send(sender, [receiver], episode.ModelBits + model.AttachedBits);
         }
 
         async Task RequestCopy()

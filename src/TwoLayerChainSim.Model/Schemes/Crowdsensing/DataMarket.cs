@@ -97,7 +97,8 @@ internal sealed class DataMarket
             _payments.PayDevice(cell, device, terms.Payment);
             _income[device] = Income(device) + terms.Payment;
             _unsoldByDevice[device].Remove(datum);
-            _boughtByCell[cell].Add(datum);
+            var behaves = _world.IsMalicious[device] && episode.Number < _world.Options.Attacks.FirstEpisode;
+            _boughtByCell[cell].Add(datum with { IsUntampered = behaves });
             var report = episode.Crowdsensing!;
             episode.Crowdsensing = report with
             {

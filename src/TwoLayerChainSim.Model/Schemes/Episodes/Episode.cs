@@ -93,13 +93,10 @@ public sealed class Episode
     /// <summary>Each MEC node's forwarding behaviour in this episode, honest or malfunctioning, by cell.</summary>
     public IForwarding[] Forwarding { get; }
 
-    /// <summary>The devices that start this episode with a corrupt or outdated model, and that model.</summary>
-    internal IReadOnlyDictionary<int, GlobalModel> Held { get; init; } = new Dictionary<int, GlobalModel>();
+    /// <summary>The models that the task's devices hold.</summary>
+    internal DeviceCopies Copies { get => field ??= new(Task.Learning.InitialModel, areTracked: false); init; }
 
-    /// <summary>
-    /// The devices that end this episode with a corrupt or outdated model; the next episode's <see cref="Held"/>.
-    /// </summary>
-    internal Dictionary<int, GlobalModel> HeldAfterwards { get; } = [];
+    internal SiteCopies SiteCopies => field ??= new(this);
 
     /// <summary>The global model from which the previous episode started; null in the first.</summary>
     internal GlobalModel? EarlierModel { get; init; }
@@ -165,7 +162,7 @@ public sealed class Episode
     /// Computes the updates of all participating devices. The simulated training time passes later, in
     /// <see cref="Train"/>.
     /// </summary>
-    /// <param name="model">The global model. A device in <see cref="Held"/> trains from its own model instead.</param>
+    /// <param name="model">The global model. See <see cref="SetHeldModel"/> for devices that hold another.</param>
     /// <param name="devices">
     /// The candidates. One that is not in the episode's sample, has no cell or declines the incentive takes no part.
     /// </param>
@@ -180,55 +177,20 @@ public sealed class Episode
         Func<int, double>? reputation = null,
         QualityCheck? check = null)
     {
-        Log.Model = model;
-        reputation ??= Task.Book.ReputationRule is null ? null : device => Task.Book[device].Reputation;
-        devices = [.. Sample.Filter(devices).Where(device => World.CellOf(device) != CellularNetwork.Nowhere
-            && (Groups is null || (Groups.Find(device) is { } group
-                && (Groups.HasServer || !World.Faults.IsDown(group.Collector, Number, StartedAt)))))];
-        var participants = Participation.Agree(devices, consensusCycles ?? (_ => 0), reputation);
+        var computation = new UpdateComputation(this, model, reputation, check);
+        return computation.Compute(computation.Enlist(devices, consensusCycles));
+    }
 
-        // In a timing-only run, devices strike only if the scenario gives a rate at which attacks are detected.
-        var isTimingOnly = model.Parameters is null;
-        if ((!isTimingOnly || World.Options.Attacks.StrikesUntrained) && Attacks.ObserveModels(EarlierModel, model))
-        {
-            Attacks.ChooseAttackers(participants.Select(terms => terms.Device), reputation);
-        }
-
-        if (World.Options.Attacks is { SkipTraining: true } or { RidesFree: true })
-        {
-            foreach (var attacker in participants.Select(terms => terms.Device).Where(Attacks.Strikes))
-            {
-                Participation.SkipTraining(attacker);
-            }
-        }
-
-        Minimum.SelectedUpdates = participants.Count;
-        var malicious = participants.Count(terms => World.IsMalicious[terms.Device]);
-        Counts = Counts with { Selected = participants.Count, SelectedMalicious = malicious };
-        if (check is null)
-        {
-            // The default check may compare updates with a reference update, which the MEC nodes start to train now. A
-            // scheme that passes its own check arranges this itself.
-            Processing.StartReferences(MecNodesUp, World.Options.Aggregation.Check);
-        }
-
-        // Train, add privacy noise and watermarks, let attackers tamper, and compress.
-        var noise = new PrescribedNoise(World.Options, Task, Groups);
-        var trainees = participants.Select(terms => new Trainee(terms.Device, terms.TrainingShare)
-        {
-            // A malicious device that does not attack in this episode behaves like an honest one.
-            Behaves = World.IsMalicious[terms.Device] && !Attacks.Strikes(terms.Device),
-            Holds = Held.GetValueOrDefault(terms.Device),
-        }).Select(trainee => noise.Prescribe(trainee, Attacks.OmitsNoise(trainee.Device)));
-        var trained = Task.Learning.Train(model, [.. trainees], Number);
-        check ??= World.Options.Aggregation.Check;
-        var prepared = SentUpdates.Prepare(World, Task, Number, check.Value, trained, Attacks.OmitsNoise);
-        var sent = Attacks.Tamper(prepared, Participation, Task.Learning, model, check.Value);
-        sent = Groups is null
-            ? SentUpdates.Compress(World, Task, Number, sent)
-            : SentUpdates.RoundForMasking(World, Task, Number, sent, Groups, Attacks.Strikes);
-        Work = Work with { Updates = sent };
-        return Work.Updates;
+    /// <summary>Acts like <see cref="ComputeUpdates"/>, but first lets trainers without the model fetch it.</summary>
+    internal async Task<IReadOnlyList<LocalUpdate>> FetchAndComputeUpdates(
+        GlobalModel model, IReadOnlyList<int> devices, Func<int, double>? consensusCycles = null,
+        QualityCheck? check = null)
+    {
+        var computation = new UpdateComputation(this, model, reputation: null, check);
+        var enlisted = computation.Enlist(devices, consensusCycles);
+        var doSitesCheck = (check ?? World.Options.Aggregation.Check) != QualityCheck.None;
+        await this.FetchMissingCopies(model, enlisted.Select(terms => terms.Device), doSitesCheck);
+        return computation.Compute([.. enlisted.Where(terms => !Participation.Abstains(terms.Device))]);
     }
 
     /// <summary>Returns the task's devices that are attached to a cell and do not abstain, in order.</summary>
@@ -240,7 +202,7 @@ public sealed class Episode
     {
         foreach (var device in devices)
         {
-            HeldAfterwards[device] = model;
+            Copies.Substitute(device, model, isForNextEpisode: true);
         }
     }
 

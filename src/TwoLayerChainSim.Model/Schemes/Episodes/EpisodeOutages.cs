@@ -16,6 +16,10 @@ internal static class EpisodeOutages
     public static bool IsUp(this Episode episode, int site) =>
         !episode.IsMissedBy(site) && !episode.WasInterrupted(site, since: episode.World.Simulator.Now);
 
+    /// <summary>Returns whether a site runs now, and has nothing to catch up on.</summary>
+    public static bool IsUpToDate(this Episode episode, int site) =>
+        episode.IsUp(site) && !episode.World.Outages.CatchUp.IsBehind(site);
+
     /// <summary>Returns whether a timed outage has hit a site between a given time and now.</summary>
     public static bool WasInterrupted(this Episode episode, int site, SimTime since) =>
         episode.World.Faults.Interrupts(site, episode.Number, since, episode.World.Simulator.Now);
@@ -55,7 +59,7 @@ internal static class EpisodeOutages
             }
         }
 
-        int CountVoters() => members.Count(site => episode.IsUp(site) && !catchUp.IsBehind(site));
+        int CountVoters() => members.Count(episode.IsUpToDate);
 
         int GetQuorum() => ConsensusCatalog.FindCommittee(protocol).Quorum(members.Count);
     }
@@ -104,24 +108,25 @@ internal static class EpisodeOutages
 
     /// <summary>Notes the sites that have missed an episode's model, and the links that were cut in it.</summary>
     /// <remarks>
-    /// While all sites are down, the episode lasts until the first returns. Otherwise the remaining episodes would pass
-    /// in no time.
+    /// While all sites with the model are down, the episode lasts until a site returns. Otherwise the remaining
+    /// episodes would pass in no time.
     /// </remarks>
     public static async Task EndOutages(this Episode episode, bool hasNewModel)
     {
-        var (world, sites) = (episode.World, episode.Task.Cells);
+        var (world, sites, copies) = (episode.World, episode.Task.Cells, episode.SiteCopies);
         var catchUp = world.Outages.CatchUp;
         foreach (var site in catchUp.IsSimulated ? sites : [])
         {
-            if (catchUp.HasMissed(site) || (hasNewModel && !episode.IsUp(site)))
+            if (catchUp.HasMissed(site) || (hasNewModel && !copies.CanSupply(site) && site != copies.Server))
             {
                 catchUp.MissModel(site, episode.Task, episode.ModelBits);
             }
         }
 
         var now = world.Simulator.Now;
-        if (world.Faults.HasTimedOutages && world.Faults.FindReturn(sites, episode.Number + 1, now) is { } back
-            && back > now && !sites.Any(episode.IsUp))
+        if (world.Faults.HasTimedOutages && !sites.Any(copies.CanSupply)
+            && world.Faults.FindReturn(sites.RemoveAll(episode.IsUp), episode.Number + 1, now) is { } back
+            && back > now)
         {
             await world.Simulator.Delay(back - now, EpisodeCauses.NobodyConnected);
             episode.Clock.Finish(Stage.SecondDownload);

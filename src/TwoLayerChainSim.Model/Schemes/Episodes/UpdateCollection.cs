@@ -351,7 +351,7 @@ public static class UpdateCollections
         this Episode episode, GlobalModel model, IReadOnlyList<int> devices, int? server = null)
     {
         episode.EnableMasking(server);
-        episode.ComputeUpdates(model, devices);
+        await episode.FetchAndComputeUpdates(model, devices);
         if (episode.Groups is { } groups)
         {
             await new SecureSum(episode, groups).ExchangeKeys();

@@ -65,7 +65,6 @@ public abstract class FlChainChannel : IScheme
     /// <inheritdoc/>
     public async Task Run(Episode episode)
     {
-        var previousModel = Model;
         episode.SelectByOwnRule(episode.Number, Model);
         ChannelResult[] results = [.. (await RunChannels(episode)).OfType<ChannelResult>()];
         ShardModel[] decided = [.. results.Select(result => result.Decided)];
@@ -86,10 +85,12 @@ public abstract class FlChainChannel : IScheme
         episode.Handovers.Rejoin();
         episode.RateAndSelectByOwnRules(
             Model, device => results.Any(result => result.Selected?.Contains(device) ?? true));
-        await episode.DistributeRecorded(
-            previousModel, episode.ModelBits, receivers: cell => episode.NextSample.Filter(episode.DevicesIn(cell)));
+        await episode.Deliver(new Delivery(Model) { Busy = ListBusyDevices(isRecorded: decided.Length > 0) });
         Ended(isRecorded: decided.Length > 0);
     }
+
+    /// <summary>Returns the devices that will not start from the new model, as they have an update under way.</summary>
+    private protected virtual IReadOnlySet<int> ListBusyDevices(bool isRecorded) => ImmutableHashSet<int>.Empty;
 
     /// <summary>Lets devices train and upload, and gathers the updates for the next block at its leader.</summary>
     /// <param name="leader">The MEC node that proposes the next block.</param>
@@ -259,7 +260,7 @@ public abstract class FlChainChannel : IScheme
     /// <summary>Sends the new model from the leader to each running member, which stores it.</summary>
     private Task TransferToMembers(Episode episode, int leader, int[] members) => World.ForEach(members, async node =>
     {
-        await episode.SendBetweenMecNodes(leader, node, episode.ModelBits);
+        await episode.SiteCopies.Send(leader, [node], episode.ModelBits);
         await episode.Store(node);
     });
 

@@ -11,6 +11,9 @@ internal sealed class CatchUp(Simulator simulator, Topology topology, BackboneNe
     /// <summary>The latest transfer of each site that has returned.</summary>
     private readonly Dictionary<int, Completion> _transfers = [];
 
+    /// <summary>The first part of each such transfer, which brings the models for which devices wait.</summary>
+    private readonly Dictionary<int, Completion> _modelTransfers = [];
+
     /// <summary>True if sites may have to catch up.</summary>
     public bool IsSimulated => faults is { HasOutages: true, OutageModel: OutageModel.Detailed };
 
@@ -25,6 +28,10 @@ internal sealed class CatchUp(Simulator simulator, Topology topology, BackboneNe
     /// <summary>Returns the end of a site's transfer; null if it is not fetching anything.</summary>
     public Completion? FindTransfer(int site) =>
         _transfers.TryGetValue(site, out var transfer) && !transfer.IsCompleted ? transfer : null;
+
+    /// <summary>Returns the arrival of the models that a site is fetching; null if it fetches none.</summary>
+    public Completion? FindModelTransfer(int site) =>
+        _modelTransfers.TryGetValue(site, out var transfer) && !transfer.IsCompleted ? transfer : null;
 
     /// <param name="holders">The sites that keep the ledger.</param>
     /// <param name="skippedBits">The size of the updates of which the block holds only digests.</param>
@@ -46,25 +53,27 @@ internal sealed class CatchUp(Simulator simulator, Topology topology, BackboneNe
         foreach (var (site, missed) in _missedBySite.Where(entry => isUp(entry.Key)).ToArray())
         {
             var sources = missed.Select(one => one.Holders).Distinct()
-                .ToDictionary(holders => holders, holders => ChooseSource(site, holders.Where(isUp)));
+                .ToDictionary(holders => holders, holders => ChooseSource(site, holders, isUp));
             if (sources.ContainsValue(null) || FindTransfer(site) is not null)
             {
                 continue;
             }
 
             _missedBySite.Remove(site);
-            _transfers[site] = simulator.Spawn(() => Fetch(site, missed, one => sources[one.Holders]!.Value));
+            var models = new Countdown(simulator, missed.Count(one => one.ModelOfTask is not null));
+            _modelTransfers[site] = simulator.Spawn(models.End);
+            _transfers[site] = simulator.Spawn(() => Fetch(site, missed, one => sources[one.Holders]!.Value, models));
             totalBits += missed.Sum(one => one.SizeBits);
         }
 
         return totalBits;
     }
 
-    /// <summary>Joins small items into messages of at most the size of the largest item.</summary>
-    private static Queue<long> Pack(IEnumerable<Missed> items, long maximumBits)
+    /// <summary>Lists the models, and then the blocks, joined into messages of a maximum size.</summary>
+    private static Queue<(long SizeBits, bool IsModel)> Pack(IEnumerable<Missed> items, long maximumBits)
     {
         var messages = new List<long>();
-        foreach (var item in items)
+        foreach (var item in items.Where(item => item.ModelOfTask is null))
         {
             if (messages.Count == 0 || messages[^1] + item.SizeBits > maximumBits)
             {
@@ -74,7 +83,8 @@ internal sealed class CatchUp(Simulator simulator, Topology topology, BackboneNe
             messages[^1] += item.SizeBits;
         }
 
-        return new Queue<long>(messages);
+        var models = items.Where(item => item.ModelOfTask is not null).Select(model => (model.SizeBits, true));
+        return new(models.Concat(messages.Select(sizeBits => (sizeBits, false))));
     }
 
     private void Add(int site, Missed missed)
@@ -86,25 +96,26 @@ internal sealed class CatchUp(Simulator simulator, Topology topology, BackboneNe
         }
     }
 
-    /// <summary>Returns the holder with the fastest route, preferably one that is up to date.</summary>
-    private int? ChooseSource(int site, IEnumerable<int> holders)
+    /// <summary>Returns the running holder with the fastest route that is up to date, unless none is.</summary>
+    private int? ChooseSource(int site, IReadOnlyList<int> holders, Func<int, bool> isUp)
     {
+        var areAllBehind = holders.All(IsBehind);
         var (routes, node) = (backbone.Routes, GetNode(site));
         return holders
             .Where(holder => holder != site && routes.AreConnected(GetNode(holder), node))
-            .OrderBy(IsBehind)
-            .ThenByDescending(holder => routes.FindSlowestRate(GetNode(holder), node))
+            .Where(holder => isUp(holder) && (areAllBehind || !IsBehind(holder)))
+            .OrderByDescending(holder => routes.FindSlowestRate(GetNode(holder), node))
             .ThenBy(holder => routes.Cost(GetNode(holder), node))
             .Cast<int?>()
             .FirstOrDefault();
     }
 
-    private async Task Fetch(int site, List<Missed> missed, Func<Missed, int> getSource)
+    private async Task Fetch(int site, List<Missed> missed, Func<Missed, int> getSource, Countdown models)
     {
         var start = simulator.Now;
         var largestBits = missed.Max(one => one.SizeBits);
         var transfers = missed.GroupBy(getSource)
-            .Select(items => simulator.Spawn(() => FetchFrom(items.Key, site, Pack(items, largestBits))));
+            .Select(items => simulator.Spawn(() => FetchFrom(items.Key, site, Pack(items, largestBits), models)));
         await Simulator.WhenAll([.. transfers]);
 
         var seconds = (simulator.Now - start).TotalSeconds;
@@ -122,7 +133,7 @@ internal sealed class CatchUp(Simulator simulator, Topology topology, BackboneNe
     /// One message more than the route has links is in flight. That keeps the links busy, but other traffic never
     /// queues behind the whole ledger.
     /// </remarks>
-    private async Task FetchFrom(int source, int site, Queue<long> messages)
+    private async Task FetchFrom(int source, int site, Queue<(long SizeBits, bool IsModel)> messages, Countdown models)
     {
         var (from, to) = (GetNode(source), GetNode(site));
         var routes = backbone.Routes;
@@ -132,9 +143,13 @@ internal sealed class CatchUp(Simulator simulator, Topology topology, BackboneNe
 
         async Task SendInTurn()
         {
-            while (messages.TryDequeue(out var sizeBits))
+            while (messages.TryDequeue(out var message))
             {
-                await Send(from, to, sizeBits);
+                await Send(from, to, message.SizeBits);
+                if (message.IsModel)
+                {
+                    models.Handle();
+                }
             }
         }
     }
