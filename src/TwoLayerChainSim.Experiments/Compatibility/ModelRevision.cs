@@ -171,7 +171,7 @@ internal static class ModelRevision
         new(10, MissedModels,
             $"{AnyChain} and attacks.malfunctioning-mec-nodes!=0 "
                 + "and attacks.malfunctioning-mec-nodes!=1 or network.mec-nodes=1 or backbone.file!=none "
-                + "or radio.access=wired"),
+                + "or network.wired-rate!=0"),
         new(10, "transfers to sites that are down", "faults!=none or plan.outages!=0"),
         new(10, "the outages of shared sites", "faults!=none and load.tasks!=0"),
         new(10, "the downloads and waits of asynchronous FLchain", "scheme=flchain and flchain.mode=asynchronous"),

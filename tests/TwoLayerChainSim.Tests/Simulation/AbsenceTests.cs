@@ -16,7 +16,7 @@ public class AbsenceTests
     [InlineData("vanilla-plain")]
     public void Under_a_budget_each_hired_device_downloads_once(string design)
     {
-        var run = Run(design, "incentive=stackelberg", "incentive-budget=0.01", "collection.sample=0.5");
+        var run = Run(design, "incentive=stackelberg", "budget=0.01", "collection.sample=0.5");
 
         Assert.All(run.Reports, report =>
         {

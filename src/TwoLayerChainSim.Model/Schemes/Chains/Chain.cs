@@ -195,8 +195,9 @@ internal class Chain(
         var wiring = world.Faults.Apply(
             new CommitteeWiring(members, request.Transport, world.Keys) { Observer = request.Votes }, scene, applied);
 
+        var mayLackSites = mecNodes is not null && world.Faults.HasOutages;
         return wiring.HasFaults
-            ? wiring
+            ? wiring with { IsDown = mayLackSites ? site => !episode.IsUp(site) : null }
             : wiring with { Transport = request.FaultlessTransport ?? request.Transport };
     }
 
