@@ -214,7 +214,7 @@ public sealed class OutageTests : IDisposable
     {
         double Measure(int rate) => Run(
             design, "{kind: mec-down, nodes: [D]}", UseLinks($"A,B,1000,1\nB,C,1000,1\nC,D,{rate},1"),
-            "consensus.leader=first", "blockfl.mining-rate=0 Hz").Last.Delay.Total.TotalSeconds;
+            "blockfl.mining-rate=0 Hz").Last.EndedAt.TotalSeconds;
 
         Assert.Equal(Measure(1000), Measure(1), 1e-6);
     }

@@ -203,10 +203,14 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
                 continue;
             }
 
-            var outages = ListTimedOutages(site, scene.Now, scene.LatestEnd, scene.Layer);
+            var outages = ListTimedOutages(site, scene.Now, scene.LatestEnd, scene.Layer).ToArray();
             foreach (var (window, counter) in outages.Where(outage => outage.Window.Start > scene.EpisodeStart))
             {
-                yield return (replica, new FaultSpec { Kind = CrashedReplica.Entry, Window = window }, counter);
+                // A member must not recover between two outages that touch or overlap.
+                var end = outages.Select(outage => outage.Window).OrderBy(other => other.Start)
+                    .Aggregate(window.End, (last, other) => other.Start <= last ? SimTime.Max(last, other.End) : last);
+                var crash = new FaultSpec { Kind = CrashedReplica.Entry, Window = new(window.Start, end) };
+                yield return (replica, crash, counter);
             }
         }
     }

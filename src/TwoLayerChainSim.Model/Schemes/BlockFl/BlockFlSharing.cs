@@ -40,7 +40,7 @@ internal static class BlockFlSharing
                 where sender != receiver && episode.IsUp(sender)
                 select (sender, receiver);
             await world.ForEach(
-                pairs, pair => episode.SiteCopies.Send(pair.sender, [pair.receiver], GetBits(pair.sender)));
+                pairs, pair => episode.SendToRunning(pair.sender, [pair.receiver], GetBits(pair.sender)));
         }
         else
         {

@@ -26,7 +26,7 @@ internal static class ShardAgreement
 
         var senders = episode.World.Options.Gmuc.SharedSending ? Math.Max(1, cells.Count(episode.IsUpToDate)) : 1;
         await episode.World.ForEach(
-            episode.SiteCopies.SelectRunning(receivers),
+            episode.SelectRunning(receivers),
             receiver => Deliver(episode, model, holders, receiver % senders, receiver));
         return holders.Any(holder => !episode.Forwarding[holder].Malfunctions);
     }
@@ -38,7 +38,7 @@ internal static class ShardAgreement
     /// <returns>False if the validators went down before they could send it.</returns>
     public static async Task<bool> SendFromValidators(this Episode episode, ShardModel model, ShardPart shard)
     {
-        var receivers = episode.SiteCopies.SelectRunning(shard.Cells.Except(shard.Chain.Nodes));
+        var receivers = episode.SelectRunning(shard.Cells.Except(shard.Chain.Nodes));
         if (receivers.Length == 0)
         {
             return true;
@@ -112,7 +112,7 @@ internal static class ShardAgreement
         Task SendCopy()
         {
             episode.Traffic.CrossingBits += episode.ModelBits;
-            return episode.SiteCopies.Send(sender, [receiver], episode.ModelBits + model.AttachedBits);
+            return episode.SendToRunning(sender, [receiver], episode.ModelBits + model.AttachedBits);
         }
 
         async Task RequestCopy()

@@ -76,7 +76,7 @@ internal sealed class UpdateBroadcast(Episode episode, int source, IEnumerable<i
             // batch only if there are at least as many idle receivers as busy nodes.
             var taskNodes = episode.MecNodesUp.Length;
             var hasIdlePorts = _receivers.Length - taskNodes >= taskNodes;
-            await (hasIdlePorts ? Disperse(batchBits) : episode.SiteCopies.Send(source, _receivers, batchBits));
+            await (hasIdlePorts ? Disperse(batchBits) : episode.SendToRunning(source, _receivers, batchBits));
             foreach (var device in devices)
             {
                 episode.World.Outages.Updates.Release(device, source, episode.Number);
@@ -108,12 +108,12 @@ internal sealed class UpdateBroadcast(Episode episode, int source, IEnumerable<i
     {
         var index = turn % _receivers.Length;
         int[] others = [.. _receivers[(index + 1)..], .. _receivers[..index]];
-        await episode.SiteCopies.Send(source, [_receivers[index]], pieceBits);
-        await episode.SiteCopies.Send(episode.IsUp(_receivers[index]) ? _receivers[index] : source, others, pieceBits);
+        await episode.SendToRunning(source, [_receivers[index]], pieceBits);
+        await episode.SendToRunning(episode.IsUp(_receivers[index]) ? _receivers[index] : source, others, pieceBits);
         if (episode.Forwarding[_receivers[index]].Malfunctions)
         {
             await episode.World.Simulator.Because(
-                EpisodeCauses.NotVerified(_receivers[index]), episode.SiteCopies.Send(source, others, pieceBits));
+                EpisodeCauses.NotVerified(_receivers[index]), episode.SendToRunning(source, others, pieceBits));
         }
     }
 }

@@ -96,7 +96,7 @@ public sealed class Episode
     /// <summary>The models that the task's devices hold.</summary>
     internal DeviceCopies Copies { get => field ??= new(Task.Learning.InitialModel, areTracked: false); init; }
 
-    internal SiteCopies SiteCopies => field ??= new(this);
+    internal SiteCopies SiteCopies { get; } = new();
 
     /// <summary>The global model from which the previous episode started; null in the first.</summary>
     internal GlobalModel? EarlierModel { get; init; }
@@ -175,22 +175,52 @@ public sealed class Episode
         IReadOnlyList<int> devices,
         Func<int, double>? consensusCycles = null,
         Func<int, double>? reputation = null,
-        QualityCheck? check = null)
+        QualityCheck? check = null) =>
+        ComputeUpdatesOf(Enlist(model, devices, consensusCycles, reputation), model, reputation, check);
+
+    /// <summary>Returns the terms of the candidates that take part.</summary>
+    internal IReadOnlyList<DeviceTerms> Enlist(
+        GlobalModel model, IReadOnlyList<int> devices, Func<int, double>? cycles, Func<int, double>? reputation)
     {
-        var computation = new UpdateComputation(this, model, reputation, check);
-        return computation.Compute(computation.Enlist(devices, consensusCycles));
+        Log.Model = model;
+        devices = [.. Sample.Filter(devices).Where(device => World.CellOf(device) != CellularNetwork.Nowhere
+            && (Groups is null || (Groups.Find(device) is { } group
+                && (Groups.HasServer || !World.Faults.IsDown(group.Collector, Number, StartedAt)))))];
+        return Participation.Agree(devices, cycles ?? (_ => 0), reputation ?? Task.Book.ReadReputation);
     }
 
-    /// <summary>Acts like <see cref="ComputeUpdates"/>, but first lets trainers without the model fetch it.</summary>
-    internal async Task<IReadOnlyList<LocalUpdate>> FetchAndComputeUpdates(
-        GlobalModel model, IReadOnlyList<int> devices, Func<int, double>? consensusCycles = null,
-        QualityCheck? check = null)
+    internal IReadOnlyList<LocalUpdate> ComputeUpdatesOf(
+        IReadOnlyList<DeviceTerms> participants, GlobalModel model, Func<int, double>? reputation, QualityCheck? check)
     {
-        var computation = new UpdateComputation(this, model, reputation: null, check);
-        var enlisted = computation.Enlist(devices, consensusCycles);
-        var doSitesCheck = (check ?? World.Options.Aggregation.Check) != QualityCheck.None;
-        await this.FetchMissingCopies(model, enlisted.Select(terms => terms.Device), doSitesCheck);
-        return computation.Compute([.. enlisted.Where(terms => !Participation.Abstains(terms.Device))]);
+        var devices = participants.Select(terms => terms.Device);
+        Attacks.Begin(EarlierModel, model, devices, reputation ?? Task.Book.ReadReputation, Participation);
+        Minimum.SelectedUpdates = participants.Count;
+        var malicious = participants.Count(terms => World.IsMalicious[terms.Device]);
+        Counts = Counts with { Selected = participants.Count, SelectedMalicious = malicious };
+        if (check is null)
+        {
+            // The default check may compare updates with a reference update, which the MEC nodes start to train now. A
+            // scheme that passes its own check arranges this itself.
+            Processing.StartReferences(MecNodesUp, World.Options.Aggregation.Check);
+        }
+
+        // Train, add privacy noise and watermarks, let attackers tamper, and compress.
+        var noise = new PrescribedNoise(World.Options, Task, Groups);
+        var trainees = participants.Select(terms => new Trainee(terms.Device, terms.TrainingShare)
+        {
+            // A malicious device that does not attack in this episode behaves like an honest one.
+            Behaves = World.IsMalicious[terms.Device] && !Attacks.Strikes(terms.Device),
+            Holds = Copies.FindSubstitute(terms.Device),
+        }).Select(trainee => noise.Prescribe(trainee, Attacks.OmitsNoise(trainee.Device)));
+        var trained = Task.Learning.Train(model, [.. trainees], Number);
+        check ??= World.Options.Aggregation.Check;
+        var prepared = SentUpdates.Prepare(World, Task, Number, check.Value, trained, Attacks.OmitsNoise);
+        var sent = Attacks.Tamper(prepared, Participation, Task.Learning, model, check.Value);
+        sent = Groups is null
+            ? SentUpdates.Compress(World, Task, Number, sent)
+            : SentUpdates.RoundForMasking(World, Task, Number, sent, Groups, Attacks.Strikes);
+        Work = Work with { Updates = sent };
+        return Work.Updates;
     }
 
     /// <summary>Returns the task's devices that are attached to a cell and do not abstain, in order.</summary>
@@ -358,5 +388,5 @@ public sealed class Episode
     public DelayAwaitable Store(params ImmutableArray<int> mecNodes) => World.Store(mecNodes);
 
     /// <summary>Returns the traffic and energy of the episode after it has ended.</summary>
-    public Effort Effort() => _effort.Measure(Traffic, Energy, Counts.Selected);
+    public Effort Effort() => _effort.Measure(Traffic, Energy, Counts.Selected + Participation.StillBusyCount);
 }

@@ -20,6 +20,20 @@ internal static class EpisodeOutages
     public static bool IsUpToDate(this Episode episode, int site) =>
         episode.IsUp(site) && !episode.World.Outages.CatchUp.IsBehind(site);
 
+    /// <summary>Returns true if a site runs, and has the model or is receiving it.</summary>
+    public static bool CanSupply(this Episode episode, int site)
+    {
+        var catchUp = episode.World.Outages.CatchUp;
+        if (!catchUp.IsSimulated)
+        {
+            // A site that returns at no cost can serve its devices in the episode that it has missed.
+            return episode.IsUp(site) || !episode.World.DevicesIn(site, episode.Task).IsEmpty;
+        }
+
+        var hasMissed = catchUp.HasMissed(site) || episode.SiteCopies.Unreached.Contains(site);
+        return episode.IsUp(site) && !(hasMissed && episode.Copies.AreTracked);
+    }
+
     /// <summary>Returns whether a timed outage has hit a site between a given time and now.</summary>
     public static bool WasInterrupted(this Episode episode, int site, SimTime since) =>
         episode.World.Faults.Interrupts(site, episode.Number, since, episode.World.Simulator.Now);
@@ -113,18 +127,18 @@ internal static class EpisodeOutages
     /// </remarks>
     public static async Task EndOutages(this Episode episode, bool hasNewModel)
     {
-        var (world, sites, copies) = (episode.World, episode.Task.Cells, episode.SiteCopies);
+        var (world, sites, server) = (episode.World, episode.Task.Cells, episode.SiteCopies.Server);
         var catchUp = world.Outages.CatchUp;
         foreach (var site in catchUp.IsSimulated ? sites : [])
         {
-            if (catchUp.HasMissed(site) || (hasNewModel && !copies.CanSupply(site) && site != copies.Server))
+            if (catchUp.HasMissed(site) || (hasNewModel && !episode.CanSupply(site) && site != server))
             {
                 catchUp.MissModel(site, episode.Task, episode.ModelBits);
             }
         }
 
         var now = world.Simulator.Now;
-        if (world.Faults.HasTimedOutages && !sites.Any(copies.CanSupply)
+        if (world.Faults.HasTimedOutages && !sites.Any(episode.CanSupply)
             && world.Faults.FindReturn(sites.RemoveAll(episode.IsUp), episode.Number + 1, now) is { } back
             && back > now)
         {

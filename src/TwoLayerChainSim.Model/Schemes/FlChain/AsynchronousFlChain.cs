@@ -42,6 +42,7 @@ internal sealed class AsynchronousFlChain : FlChainChannel, ITracksExposure
     protected override async Task<IReadOnlyList<LocalUpdate>> Collect(Episode episode, int leader)
     {
         _currentEpisode = episode;
+        episode.Participation.StillBusyCount = _busy.Count;
 
         // A device without the latest model gets the next one, so that no block waits for its download.
         int[] idleDevices = [.. SelectDevices(episode).Except(_busy).Where(episode.Copies.Holds)];

@@ -260,7 +260,7 @@ public abstract class FlChainChannel : IScheme
     /// <summary>Sends the new model from the leader to each running member, which stores it.</summary>
     private Task TransferToMembers(Episode episode, int leader, int[] members) => World.ForEach(members, async node =>
     {
-        await episode.SiteCopies.Send(leader, [node], episode.ModelBits);
+        await episode.SendToRunning(leader, [node], episode.ModelBits);
         await episode.Store(node);
     });
 

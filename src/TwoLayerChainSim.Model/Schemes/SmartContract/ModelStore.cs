@@ -46,7 +46,7 @@ internal sealed class ModelStore(SimulatedWorld world, SmartContractOptions opti
             await episode.SendBetweenMecNodes(FindSite(episode), node, sizeBits);
         }
 
-        return IsOffChain ? HasRun(episode, start) : await episode.SiteCopies.WaitForModel(node);
+        return IsOffChain ? HasRun(episode, start) : await episode.WaitForModel(node);
     }
 
     public async Task<bool> PutFromDevice(Episode episode, int device, long sizeBits)

@@ -59,7 +59,7 @@ public class LateVoterTests
 
     [Theory]
     [InlineData("collection.deadline=1 us")]
-    [InlineData("collection.drop-out=1")]
+    [InlineData("learning.deadline=1 us")]
     public void A_cell_without_a_punctual_device_loses_its_block(string setting)
     {
         var run = SchemeRuns.Run("two-layer", setting);

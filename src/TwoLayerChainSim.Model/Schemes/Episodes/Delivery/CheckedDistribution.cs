@@ -40,7 +40,7 @@ internal static class CheckedDistribution
             ? world.Neighbours(cell)
             : world.Neighbours(cell).Intersect(episode.Task.Cells)
                 .Where(site => devices.All(device => world.CanServe(site, device))).Prepend(cell);
-        foreach (var site in sites.Where(episode.SiteCopies.CanSupply))
+        foreach (var site in sites.Where(episode.CanSupply))
         {
             var retry = Send(episode, site, download, download.RetryStage);
             await world.Simulator.Because(cause, retry);
@@ -63,7 +63,7 @@ internal static class CheckedDistribution
     private static async Task<bool> Send(Episode episode, int site, Download download, Stage? stage)
     {
         var isSent = false;
-        if (download.Devices.Count > 0 && await episode.SiteCopies.WaitForModel(site))
+        if (download.Devices.Count > 0 && await episode.WaitForModel(site))
         {
             var start = episode.World.Simulator.Now;
             await episode.DistributeFor(download.NeededIn, site, download.Devices, download.SizeBits);

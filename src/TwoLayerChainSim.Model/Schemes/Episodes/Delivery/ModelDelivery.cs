@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Schemes;
@@ -30,15 +31,19 @@ internal static class ModelDelivery
     /// <summary>Sends the new model to the devices that will need it. This is the last step of an episode.</summary>
     public static Task Deliver(this Episode episode, Delivery delivery)
     {
-        var (copies, sites) = (episode.Copies, episode.SiteCopies);
+        var copies = episode.Copies;
         var findPrevious = copies.Publish(delivery.Model);
         copies.AddHolders(delivery.Authors);
-        sites.ExpectModel(delivery.FindSource is null ? [] : episode.Task.Cells);
+        foreach (var site in delivery.FindSource is null ? [] : episode.Task.Cells)
+        {
+            episode.SiteCopies.Arrivals[site] = new Completion(episode.World.Simulator);
+        }
+
         return episode.World.ForEach(episode.Task.Cells, async cell =>
         {
             if (delivery.FindSource is not null)
             {
-                await sites.SendModel(delivery.FindSource(cell), cell);
+                await episode.SendModel(delivery.FindSource(cell), cell);
             }
 
             var (devices, sizeBits) = (ListReceivers(episode, delivery, cell), delivery.BlockBits ?? episode.ModelBits);
@@ -60,10 +65,22 @@ internal static class ModelDelivery
         });
     }
 
+    /// <summary>Acts like <see cref="Episode.ComputeUpdates"/>, once the trainers have the model.</summary>
+    public static async Task<IReadOnlyList<LocalUpdate>> FetchAndComputeUpdates(
+        this Episode episode, GlobalModel model, IReadOnlyList<int> devices, Func<int, double>? consensusCycles = null,
+        QualityCheck? check = null)
+    {
+        var enlisted = episode.Enlist(model, devices, consensusCycles, reputation: null);
+        var doSitesCheck = (check ?? episode.World.Options.Aggregation.Check) != QualityCheck.None;
+        await FetchMissingCopies(episode, model, enlisted.Select(terms => terms.Device), doSitesCheck);
+        var trainers = enlisted.Where(terms => !episode.Participation.Abstains(terms.Device));
+        return episode.ComputeUpdatesOf([.. trainers], model, reputation: null, check);
+    }
+
     /// <summary>Lets the trainers that lack the model fetch it. Those that get none sit out.</summary>
     /// <param name="doSitesCheck">True if the trainers' sites need the model too, to check the updates.</param>
-    public static async Task FetchMissingCopies(
-        this Episode episode, GlobalModel model, IEnumerable<int> trainers, bool doSitesCheck)
+    private static async Task FetchMissingCopies(
+        Episode episode, GlobalModel model, IEnumerable<int> trainers, bool doSitesCheck)
     {
         var (world, copies) = (episode.World, episode.Copies);
         var isFirstHiring = episode.EarlierModel is null && DownloadsOnHiring(episode);
@@ -80,7 +97,7 @@ internal static class ModelDelivery
         var unserved = new List<int>();
         await world.ForEach(cells, async cell =>
         {
-            await episode.SiteCopies.WaitForModel(cell);
+            await episode.WaitForModel(cell);
             var download = new Download([.. lacking[cell]], episode.ModelBits, episode.Number);
             var result = await episode.Distribute(cell, download);
             copies.AddHolders(result.Reached);
