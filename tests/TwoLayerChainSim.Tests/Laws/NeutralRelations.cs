@@ -37,9 +37,12 @@ internal static class NeutralRelations
     private static IEnumerable<Instance> A_link_that_is_always_cut_equals_no_link(Deployment drawn)
     {
         var shortcut = new NetworkLink(From: 0, To: drawn.Sites - 1, Rate: 1e9, RingNetwork.LeastDelay);
-        var cut = new RingNetwork([.. drawn.Network.Links, shortcut]).AddTo(drawn.Faultless)
+
+        // Any cut raises the default of this limit, as it might isolate several leaders.
+        var question = drawn.Faultless.WithKey("consensus.views-max", "8");
+        var cut = new RingNetwork([.. drawn.Network.Links, shortcut]).AddTo(question)
             .WithKey("faults", $"[{{kind: link-down, between: [0, {shortcut.To}]}}]");
-        return Match(drawn.Run(cut), drawn.Run(drawn.Network.AddTo(drawn.Faultless)));
+        return Match(drawn.Run(cut), drawn.Run(drawn.Network.AddTo(question)));
     }
 
     private static IEnumerable<Instance> Limits_that_are_never_reached_change_nothing(Deployment drawn)

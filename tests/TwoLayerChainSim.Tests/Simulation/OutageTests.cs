@@ -248,15 +248,74 @@ public sealed class OutageTests : IDisposable
         Assert.InRange(wait.TotalSeconds, ModelBits / 1e6, 1.2 * ModelBits / 1e6);
     }
 
-    [Fact]
-    public void Devices_sit_out_while_all_sites_with_the_model_are_down()
+    [Theory]
+    [InlineData("blockfl-bft", 0, 2)]
+    [InlineData("blockfl-pow", 8, 3)]
+    [InlineData("blade-fl", 8, 3)]
+    public void Without_the_latest_model_miners_extend_an_older_one_and_others_sit_out(
+        string design, int trainers, int version)
     {
         const string Faults = "{kind: mec-down, nodes: [A, B], to-episode: 1}, "
             + "{kind: mec-down, nodes: [C, D], from-episode: 2, to-episode: 3}";
 
-        var run = Run("blockfl-pow", Faults, UseLinks(Ring), "blockfl.mining-rate=0 Hz");
+        var run = Run(design, Faults, UseLinks(Ring), "blockfl.mining-rate=0 Hz");
 
-        Assert.Equal([8, 0, 0, 16], run.Reports.Select(report => report.Counts.Selected));
+        Assert.Equal([8, trainers, trainers, 16], run.Reports.Select(report => report.Counts.Selected));
+        Assert.Equal(version, run.Model().Version);
+    }
+
+    [Theory]
+    [MemberData(nameof(Designs))]
+    [InlineData("smart-contract")]
+    public void Nobody_waits_for_the_updates_of_a_site_that_has_failed(string design)
+    {
+        string[] settings = [UseLinks(SlowTail.Replace("C,D,1,", "C,D,0.01,")), "blade-fl.block-time=20 s"];
+
+        var run = Run(design, "{kind: mec-down, nodes: [D], start: 30 s}", [.. settings, "blockfl.mining-rate=0.1 Hz"]);
+
+        Assert.InRange(run.First.Delay.Total.TotalSeconds, 30, ModelBits / 1e4 / 2);
+        Assert.Equal(12, run.First.Counts.Aggregated);
+    }
+
+    [Fact]
+    public void An_outage_ends_a_catch_up_and_frees_its_link()
+    {
+        const string Faults = "{kind: mec-down, nodes: [D], to-episode: 1}, "
+            + "{kind: mec-down, nodes: [D], start: 15 s, stop: 15.1 s}";
+
+        var run = Run("vanilla-plain", Faults, UseLinks(SlowTail));
+
+        Assert.Equal([12, 12, 16, 16], CountUpdates(run));
+        Assert.InRange(run.Reports[1].EndedAt.TotalSeconds, 15, 65);
+        Assert.InRange(run.Run.World.Outages.Report!.CatchUp!.Seconds, ModelBits / 1e6, 1.2 * ModelBits / 1e6);
+    }
+
+    [Theory]
+    [InlineData("blockfl-bft")]
+    [InlineData("blockfl-pow")]
+    public void Two_tasks_recover_from_short_outages_of_all_sites(string design)
+    {
+        const string Faults = "faults=[{kind: mec-down, nodes: [0, 1, 2, 3, 4, 5, 7], start: 1.5 s, stop: 1.8 s}, "
+            + "{kind: mec-down, count: 8, start: 10.7 s, stop: 11 s}]";
+
+        var run = SchemeRuns.Run(
+            design, Faults, "environment=cross-silo", "network.mec-nodes=8", "network.devices-per-mec=2",
+            "load.tasks=2", "load.task-cells=8", "episodes=9", "learning.parameters=25557032");
+
+        Assert.All(run.Reports.Where(one => one.Episode > 3), report => Assert.Equal(8, report.Counts.Aggregated));
+    }
+
+    [Theory]
+    [InlineData("kind: mec-down, nodes: [B]")]
+    [InlineData("kind: link-down, between: [A, B]")]
+    public void The_unreported_episodes_of_a_fast_task_start_no_outage(string fault)
+    {
+        string[] settings =
+            [UseLinks(Ring), "load.tasks=2", "load.task-cells=4", "load.parameters=[10000, 1000000]"];
+
+        Assert.Equal(
+            Run("flchain", "", settings).Last.EndedAt,
+            Run("flchain", $"{{{fault}, from-episode: 5}}", settings).Last.EndedAt);
     }
 
     private static SimDuration Blink => SimDuration.FromSeconds(0.001);

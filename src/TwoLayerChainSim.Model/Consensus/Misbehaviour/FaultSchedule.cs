@@ -43,6 +43,9 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
 
     internal OutageModel OutageModel { get; init; }
 
+    /// <summary>The last episode in which a fault of whole episodes, or a cut, may begin.</summary>
+    internal int LastStart { get; set; } = int.MaxValue;
+
     /// <summary>True if any site may be down at some time.</summary>
     internal bool HasOutages => _hasOutages || Cuts is not null || !UnplannedOutages.IsEmpty;
 
@@ -77,7 +80,7 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
 
         _episodeByTask[task] = episode;
         int[] episodes = [.. _episodeByTask.Values.Distinct()];
-        Cuts?.SetEpisodes(episodes);
+        Cuts?.SetEpisodes(episodes, LastStart);
         if (sharesSites)
         {
             _concurrentEpisodes.TryAdd((episode, now), episodes);
@@ -217,7 +220,8 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
 
     /// <summary>Returns true if a user's process or a cut link has taken a site down for an episode.</summary>
     private bool IsDownWithoutOwnFault(int mec, int episode, SimTime start) =>
-        UnplannedOutages.IsDown(mec, start) || (Cuts is not null && Cuts.IsCutOff(mec, episode, start));
+        UnplannedOutages.IsDown(mec, start) || (Cuts is not null
+            && ListConcurrent(episode, start).Prepend(episode).Any(one => Cuts.IsCutOff(mec, one, start)));
 
     /// <summary>Returns the timed outages of a site that overlap a period. A cut link counts its own hits.</summary>
     private IEnumerable<(FaultWindow Window, FaultCounter? Counter)> ListTimedOutages(
@@ -242,9 +246,17 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
             (fault, faultIndex) =>
                 fault.Kind == kind && CoversEpisode(fault, episode, start) && _victimFlags[faultIndex][index]);
 
-    private bool CoversEpisode(FaultSpec fault, int episode, SimTime start) => fault.MayBeOn(episode, start, start)
-        || (fault.Kind == MecOutage.Entry && _concurrentEpisodes.TryGetValue((episode, start), out var others)
-            && others.Any(other => fault.MayBeOn(other, start, start)));
+    private bool CoversEpisode(FaultSpec fault, int episode, SimTime start)
+    {
+        var others = fault.Kind == MecOutage.Entry ? ListConcurrent(episode, start) : [];
+        return fault.FirstEpisode <= LastStart && others.Prepend(episode).Any(one => fault.MayBeOn(one, start, start));
+    }
+
+    /// <summary>Lists the episodes that tasks on shared sites were in when an episode began, or are in now.</summary>
+    private IEnumerable<int> ListConcurrent(int episode, SimTime start) =>
+        !_concurrentEpisodes.TryGetValue((episode, start), out var atStart) ? []
+        : OutageModel == OutageModel.Detailed ? atStart.Union(_episodeByTask.Values)
+        : atStart;
 
     /// <summary>
     /// Returns a function from a candidate's id to its random draw, independent of the other candidates.

@@ -23,6 +23,7 @@ internal sealed class LinkCuts(Topology topology, ImmutableArray<(FaultSpec Faul
     private readonly Dictionary<int, FaultWindow[]> _outages = [];
     private (BackboneRoutes Routes, SimTime ValidUntil)? _current;
     private int[] _episodes = [];
+    private int _lastStart = int.MaxValue;
 
     /// <summary>Notes that some sites are only up while they reach a central server.</summary>
     public void AddServer(int server, IEnumerable<int> sites)
@@ -34,9 +35,10 @@ internal sealed class LinkCuts(Topology topology, ImmutableArray<(FaultSpec Faul
     }
 
     /// <summary>Notes the episodes that the tasks are in from now on.</summary>
-    public void SetEpisodes(int[] episodes)
+    /// <param name="lastStart">The last episode in which a cut may begin.</param>
+    public void SetEpisodes(int[] episodes, int lastStart = int.MaxValue)
     {
-        _episodes = episodes;
+        (_episodes, _lastStart) = (episodes, lastStart);
         _outages.Clear();
         _current = null;
     }
@@ -76,8 +78,8 @@ internal sealed class LinkCuts(Topology topology, ImmutableArray<(FaultSpec Faul
     /// <param name="episode">An episode to consider besides the current ones of the tasks; 0 for none.</param>
     private Remainder FindRemainder(int episode, SimTime time)
     {
-        bool IsActive(FaultSpec fault) => fault.MayBeOn(episode, time, time)
-            || _episodes.Any(current => fault.MayBeOn(current, time, time));
+        bool IsActive(FaultSpec fault) => fault.FirstEpisode <= _lastStart
+            && _episodes.Prepend(episode).Any(current => fault.MayBeOn(current, time, time));
 
         var key = string.Concat(cuts.Select(cut => IsActive(cut.Fault) ? '1' : '0'));
         if (!_remainders.TryGetValue(key, out var remainder))

@@ -72,6 +72,7 @@ public sealed class BladeFlScheme : IScheme, ITracksExposure
     /// <inheritdoc/>
     public async Task Run(Episode episode)
     {
+        Model = episode.ChooseMinedBranch(Model);
         var selected = SelectClients(episode);
         _blockSeconds = _options.BlockTime > SimDuration.Zero
             ? _options.BlockTime.TotalSeconds
@@ -94,6 +95,14 @@ public sealed class BladeFlScheme : IScheme, ITracksExposure
         var pool = await TrainAndSpread(episode, new Gossip(_world, episode, peers), updates);
 
         clients = clients.RemoveAll(episode.Participation.MissedCollection.Contains);
+
+        bool IsCutOff(int client) =>
+            !episode.IsUp(_world.CellOf(client)) || episode.SiteCopies.Unreached.Contains(_world.CellOf(client));
+        if (clients.Any(IsCutOff))
+        {
+            clients = clients.RemoveAll(IsCutOff);
+            peers = new PeerGraph(_world, episode.Number, clients, _options.Peers);
+        }
 
         // Every client aggregates the same updates. A client whose update is rejected may not mine.
         var aggregate = await episode.AggregateOnDevices(clients, Model, pool, samplesOf: validatingCell);

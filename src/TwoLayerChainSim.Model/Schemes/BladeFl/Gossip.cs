@@ -91,7 +91,8 @@ internal sealed class Gossip(SimulatedWorld world, Episode episode, PeerGraph gr
             // The message travels on by itself, while the client already uploads the next one.
             _ = world.Simulator.Spawn(async () =>
             {
-                await episode.SendBetweenMecNodes(station, destination, episode.UpdateBits);
+                // Clients at a site that is down miss the update. Their hops stand for the detours of the others.
+                await episode.SendToRunning(station, [destination], episode.UpdateBits);
                 if (!_isStopped)
                 {
                     await episode.Distribute(destination, [peer], episode.UpdateBits);

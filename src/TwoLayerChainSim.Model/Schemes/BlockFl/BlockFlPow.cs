@@ -62,6 +62,7 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
     /// <inheritdoc/>
     public async Task Run(Episode episode)
     {
+        Model = episode.ChooseMinedBranch(Model);
         episode.SelectByOwnRule(episode.Number, Model);
         var updates = await episode.FetchAndComputeUpdates(Model, _world.DevicesOf(_task));
         var (outcome, collected) = await CollectAndMine(episode, updates.Count);

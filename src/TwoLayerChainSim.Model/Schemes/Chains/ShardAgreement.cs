@@ -97,27 +97,36 @@ internal static class ShardAgreement
         await episode.Store(sites);
     }
 
-    /// <summary>Sends one copy. While it does not match its certificate, the receiver asks the next holder.</summary>
+    /// <summary>Sends one copy. While it fails to arrive or to verify, the receiver asks the next holder.</summary>
     private static async Task Deliver(Episode episode, ShardModel model, int[] holders, int first, int receiver)
     {
         var sender = holders[first];
+        var hasArrived = false;
         await SendCopy();
-        for (var tried = 1; tried < holders.Length && episode.Forwarding[sender].Malfunctions; tried++)
+        for (var tried = 1; tried < holders.Length && (!hasArrived || episode.Forwarding[sender].Malfunctions); tried++)
         {
-            var cause = EpisodeCauses.NotVerified(sender);
+            var cause = hasArrived ? EpisodeCauses.NotVerified(sender) : EpisodeCauses.WentDown(sender);
             sender = holders[(first + tried) % holders.Length];
-            await episode.World.Simulator.Because(cause, RequestCopy());
+            if (episode.IsUp(receiver))
+            {
+                await episode.World.Simulator.Because(cause, RequestCopy());
+            }
         }
 
-        Task SendCopy()
+        if (!hasArrived)
         {
-            episode.Traffic.CrossingBits += episode.ModelBits;
-            return episode.SendToRunning(sender, [receiver], episode.ModelBits + model.AttachedBits);
+            episode.SiteCopies.Unreached.Add(receiver);
+        }
+
+        async Task SendCopy()
+        {
+            hasArrived = await episode.SendWhileUp(sender, receiver, episode.ModelBits + model.AttachedBits);
+            episode.Traffic.CrossingBits += hasArrived ? episode.ModelBits : 0;
         }
 
         async Task RequestCopy()
         {
-            await episode.SendBetweenMecNodes(receiver, sender, episode.World.Options.Chain.VoteBits);
+            await episode.SendWhileUp(receiver, sender, episode.World.Options.Chain.VoteBits);
             await SendCopy();
         }
     }

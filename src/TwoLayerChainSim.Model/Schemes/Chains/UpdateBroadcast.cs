@@ -109,8 +109,8 @@ internal sealed class UpdateBroadcast(Episode episode, int source, IEnumerable<i
         var index = turn % _receivers.Length;
         int[] others = [.. _receivers[(index + 1)..], .. _receivers[..index]];
         await episode.SendToRunning(source, [_receivers[index]], pieceBits);
-        await episode.SendToRunning(episode.IsUp(_receivers[index]) ? _receivers[index] : source, others, pieceBits);
-        if (episode.Forwarding[_receivers[index]].Malfunctions)
+        await episode.SendToRunning(_receivers[index], others, pieceBits);
+        if (episode.Forwarding[_receivers[index]].Malfunctions || !episode.IsUp(_receivers[index]))
         {
             await episode.World.Simulator.Because(
                 EpisodeCauses.NotVerified(_receivers[index]), episode.SendToRunning(source, others, pieceBits));

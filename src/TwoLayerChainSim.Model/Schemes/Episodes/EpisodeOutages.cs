@@ -34,9 +34,10 @@ internal static class EpisodeOutages
         return episode.IsUp(site) && !(hasMissed && episode.Copies.AreTracked);
     }
 
-    /// <summary>Returns whether a timed outage has hit a site between a given time and now.</summary>
+    /// <summary>Returns whether an outage within the episode has hit a site since a given time.</summary>
     public static bool WasInterrupted(this Episode episode, int site, SimTime since) =>
-        episode.World.Faults.Interrupts(site, episode.Number, since, episode.World.Simulator.Now);
+        episode.World.Faults.Interrupts(site, episode.Number, since, episode.World.Simulator.Now)
+        || IsDownByOtherTask(episode, site);
 
     /// <summary>Returns whether the server, store or miner at a site has run from a given time until now.</summary>
     public static bool HasServerRun(this Episode episode, int site, SimTime since) =>
@@ -44,13 +45,13 @@ internal static class EpisodeOutages
 
     /// <summary>Returns whether an outage of a site has destroyed a device's update by now.</summary>
     public static bool HasLost(this Episode episode, int site, int device) =>
-        episode.World.Outages.Updates.IsLost(device, site, episode.Number);
+        episode.World.Outages.Updates.IsLost(device, site, episode.Number, IsDownByOtherTask(episode, site));
 
     /// <summary>Removes the updates that an outage of their site has destroyed. A mean is lost as a whole.</summary>
     public static ImmutableArray<LocalUpdate> DropLost(
         this Episode episode, int site, ImmutableArray<LocalUpdate> updates)
     {
-        if (!episode.World.Faults.HasTimedOutages)
+        if (!episode.World.Faults.HasOutages)
         {
             return updates;
         }
@@ -107,14 +108,13 @@ internal static class EpisodeOutages
         }
     }
 
-    /// <summary>Lets the sites that have returned start to catch up, and counts the displaced devices.</summary>
+    /// <summary>Counts the displaced devices, and the outages that hit an episode.</summary>
     public static void BeginOutages(this Episode episode)
     {
         var world = episode.World;
         if (world.Faults.HasOutages)
         {
             CountDisplacedDevices(episode);
-            episode.Traffic.BackboneBits += world.Outages.CatchUp.Begin(episode.IsUp);
         }
 
         world.Faults.CountEpisodeHits(FaultTarget.MecNodes, episode.Task.Cells, episode.Number, episode.StartedAt);
@@ -125,7 +125,7 @@ internal static class EpisodeOutages
     /// While all sites with the model are down, the episode lasts until a site returns. Otherwise the remaining
     /// episodes would pass in no time.
     /// </remarks>
-    public static async Task EndOutages(this Episode episode, bool hasNewModel)
+    public static async Task EndOutages(this Episode episode, GlobalModel previousModel, bool hasNewModel)
     {
         var (world, sites, server) = (episode.World, episode.Task.Cells, episode.SiteCopies.Server);
         var catchUp = world.Outages.CatchUp;
@@ -133,7 +133,7 @@ internal static class EpisodeOutages
         {
             if (catchUp.HasMissed(site) || (hasNewModel && !episode.CanSupply(site) && site != server))
             {
-                catchUp.MissModel(site, episode.Task, episode.ModelBits);
+                catchUp.MissModel(site, episode.Task, episode.ModelBits, previousModel);
             }
         }
 
@@ -149,6 +149,11 @@ internal static class EpisodeOutages
         world.Faults.CountCuts(episode.Number, episode.StartedAt, world.Simulator.Now);
         world.Outages.NoteSitesCutOff(sites, episode.Number, episode.StartedAt);
     }
+
+    /// <summary>Returns whether another task has reached the episodes of an outage since this episode began.</summary>
+    private static bool IsDownByOtherTask(Episode episode, int site) =>
+        episode.World is { Options.Tasks: > 1, Outages.CatchUp.IsSimulated: true }
+        && episode.MecNodesUp.Contains(site) && episode.IsMissedBy(site);
 
     private static void CountDisplacedDevices(Episode episode)
     {

@@ -295,8 +295,7 @@ public sealed class UpdateCollection : IEventHandler
         else
         {
             _updates[index] = _episode.Forwarding[cell].Forward(_updates[index]!);
-            _episode.SendBetweenMecNodes(
-                cell, server, _episode.UpdateBits, this, CreateToken(Step.AtServer, index, cell));
+            _episode.SendWhileUp(cell, server, _episode.UpdateBits, this, CreateToken(Step.AtServer, index, cell));
         }
     }
 

@@ -101,8 +101,8 @@ internal sealed class AsynchronousFlChain : FlChainChannel, ITracksExposure
     }
 
     /// <inheritdoc/>
-    private protected override IReadOnlySet<int> ListBusyDevices(bool isRecorded) =>
-        _busy.Except(isRecorded ? _block.Select(waiting => waiting.Update.Device) : []).ToHashSet();
+    private protected override HashSet<int> ListBusyDevices(bool isRecorded) =>
+        [.. _busy.Except(isRecorded ? _block.Select(waiting => waiting.Update.Device) : [])];
 
     private void CloseBlockIfNobodyWorks()
     {

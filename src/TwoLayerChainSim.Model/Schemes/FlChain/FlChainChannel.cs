@@ -90,7 +90,7 @@ public abstract class FlChainChannel : IScheme
     }
 
     /// <summary>Returns the devices that will not start from the new model, as they have an update under way.</summary>
-    private protected virtual IReadOnlySet<int> ListBusyDevices(bool isRecorded) => ImmutableHashSet<int>.Empty;
+    private protected virtual HashSet<int> ListBusyDevices(bool isRecorded) => [];
 
     /// <summary>Lets devices train and upload, and gathers the updates for the next block at its leader.</summary>
     /// <param name="leader">The MEC node that proposes the next block.</param>
@@ -241,7 +241,7 @@ public abstract class FlChainChannel : IScheme
             return await Spread(episode, cell, updates, new UpdateBroadcast(episode, cell, members));
         }
 
-        await episode.SendBetweenMecNodes(cell, leader, updates.Sum(episode.SizeOf));
+        await episode.SendToLeader(cell, leader, members, updates.Sum(episode.SizeOf));
         episode.Clock.Finish(Stage.CrossChain);
         return episode.Forwarding[cell].Forward(episode.DropLost(cell, updates));
     }

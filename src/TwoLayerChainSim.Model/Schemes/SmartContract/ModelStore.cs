@@ -30,8 +30,10 @@ internal sealed class ModelStore(SimulatedWorld world, SmartContractOptions opti
         var start = world.Simulator.Now;
         if (IsOffChain && HasRun(episode, start))
         {
-            await episode.SendBetweenMecNodes(node, FindSite(episode), sizeBits);
-            await Serve(sizeBits);
+            if (await episode.SendWhileUp(node, FindSite(episode), sizeBits))
+            {
+                await Serve(sizeBits);
+            }
         }
 
         return HasRun(episode, start);
@@ -43,10 +45,10 @@ internal sealed class ModelStore(SimulatedWorld world, SmartContractOptions opti
         if (IsOffChain && HasRun(episode, start))
         {
             await Serve(sizeBits);
-            await episode.SendBetweenMecNodes(FindSite(episode), node, sizeBits);
+            return await episode.SendWhileUp(FindSite(episode), node, sizeBits) && HasRun(episode, start);
         }
 
-        return IsOffChain ? HasRun(episode, start) : await episode.WaitForModel(node);
+        return !IsOffChain && await episode.WaitForModel(node);
     }
 
     public async Task<bool> PutFromDevice(Episode episode, int device, long sizeBits)

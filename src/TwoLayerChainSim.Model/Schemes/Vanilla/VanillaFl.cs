@@ -124,7 +124,7 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
                 means = world.MaliciousMecNodes.GetBehaviourAsAuthor(cell, episode.Number, episode.Forwarding[cell])
                     .Forward(means);
                 episode.CountForgedMean(cell);
-                await episode.SendBetweenMecNodes(cell, _server, episode.MeanBits);
+                await episode.SendWhileUp(cell, _server, episode.MeanBits);
                 means = episode.DropLost(cell, means);
                 episode.Exposure?.RevealToNodes(means, [_server]);
             }

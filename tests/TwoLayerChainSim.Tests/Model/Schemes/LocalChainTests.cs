@@ -45,8 +45,8 @@ public class LocalChainTests
         var all = SchemeRuns.Run("two-layer", mined);
         var two = SchemeRuns.Run("two-layer", [.. mined, "two-layer.lmuc-committee=2"]);
 
-        // The MEC node wins the smaller race, so it sends the block to the miners, and then to the others.
-        Assert.Equal(0, two.Run.Tasks[0].Scheme.Chains[0].Chain.Blocks[^1].Header.Proposer);
+        // The smaller committee also gets a block that its MEC node mines in a race that forks.
+        Assert.NotEqual(0, two.First.Counts.Forks);
         Assert.Equal(
             (Model, Model + (2 * (200_000 + (5 * 256)))),
             (all.First.Effort.DownlinkBits, two.First.Effort.DownlinkBits));

@@ -170,6 +170,8 @@ public sealed class MisreadFilesTests : IDisposable
     [InlineData("time,rate_mbps 1:00,9 1:00,2 2:00,2 2:00,7 3:00,2", 8e6, 2e6)]
     [InlineData("date,rate_mbps 2026-03-01,9 2026-03-01,7 2026-03-02,9 2026-03-02,7", 8e6)]
     [InlineData("day,id,rate_mbps 1,x,9 1,y,2 2,x,7 2,y,2", 8e6, 2e6)]
+    [InlineData("time,rate 1:00,0 2:00,10Mbit/s 3:00,20Mbit/s", 10e6)]
+    [InlineData("time,rate_mbps 1:00,1 1:00,9 2:00,9 3:00,1 3:00,9", 9e6, 1e6)]
     [InlineData("day,id,rate_mbps 1,x,9 1,y,2 2,x,7", 8e6, 2e6)]
     [InlineData("day,LinkSpeed,LinkSpeedUnits 1,10,M 2,30,M", 20e6)]
     [InlineData("day,LinkSpeed,LinkSpeedUnits 1,,K 2,1,G 3,500,M", 750e6)]
@@ -182,6 +184,12 @@ public sealed class MisreadFilesTests : IDisposable
 
         Assert.Equal(rates, import.Graph.Links.Select(link => link.RateBitsPerSecond));
     }
+
+    [Fact]
+    public void A_link_may_be_measured_on_only_one_day_of_a_log() => Assert.Equal(
+        [8e6, 2e6],
+        Import("day,from,to,rate_mbps,delay_ms\n1,P,Q,9,3\n1,P,Q,7,3\n1,Q,R,2,3\n2,Q,R,2,3").Graph.Links
+            .Select(link => link.RateBitsPerSecond));
 
     [Theory]
     [InlineData(10)]

@@ -13,10 +13,10 @@ internal sealed record Delivery(GlobalModel Model)
     public Func<int, int>? FindSource { get; init; }
 
     /// <summary>The devices that have computed the model themselves.</summary>
-    public IReadOnlySet<int> Authors { get; init; } = ImmutableHashSet<int>.Empty;
+    public HashSet<int> Authors { get; init; } = [];
 
     /// <summary>The devices that still work on an earlier model.</summary>
-    public IReadOnlySet<int> Busy { get; init; } = ImmutableHashSet<int>.Empty;
+    public HashSet<int> Busy { get; init; } = [];
 
     /// <summary>The size of a block that the receivers need even if they will not train; null for none.</summary>
     public long? BlockBits { get; init; }

@@ -10,6 +10,6 @@ internal sealed class SiteCopies
     /// <summary>The end of each site's transfer of the new model; empty if sites compute it.</summary>
     public Dictionary<int, Completion> Arrivals { get; } = [];
 
-    /// <summary>The site of the central server, which keeps its model through an outage; null for none.</summary>
+    /// <summary>The site of the central server or store, whose model outlasts an outage; null for none.</summary>
     public int? Server { get; set; }
 }

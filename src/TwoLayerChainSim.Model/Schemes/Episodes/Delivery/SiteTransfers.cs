@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Model.Ledger;
+
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>The transfers by which sites get the next model, or what they need to compute it.</summary>
@@ -12,7 +14,7 @@ internal static class SiteTransfers
             await arrival;
         }
 
-        if (episode.Copies.AreTracked && episode.CanSupply(site)
+        while (episode.Copies.AreTracked && episode.CanSupply(site)
             && episode.World.Outages.CatchUp.FindModelTransfer(site) is { } fetch)
         {
             await fetch;
@@ -24,9 +26,7 @@ internal static class SiteTransfers
     /// <summary>Sends the new model to a site that expects it, unless that is the sender.</summary>
     public static async Task SendModel(this Episode episode, int from, int to)
     {
-        var start = episode.World.Simulator.Now;
-        await episode.SendToRunning(from, [to], episode.ModelBits);
-        if (from != to && episode.World.Outages.CatchUp.IsSimulated && !episode.HasServerRun(from, start))
+        if (!await episode.SendWhileUp(from, to, episode.ModelBits))
         {
             episode.SiteCopies.Unreached.Add(to);
         }
@@ -38,13 +38,28 @@ internal static class SiteTransfers
     public static Task SendToRunning(this Episode episode, int from, IEnumerable<int> sites, long sizeBits)
     {
         var receivers = episode.SelectRunning(sites.Where(site => site != from));
+        if (!episode.World.Faults.HasOutages)
+        {
+            return episode.SendBetweenMecNodes(from, receivers, sizeBits);
+        }
+
         var messages = new Countdown(episode.World.Simulator, receivers.Length);
         foreach (var site in receivers)
         {
-            episode.SendBetweenMecNodes(from, site, sizeBits, EndAtOutage(episode, site, messages), token: 0);
+            episode.SendWhileUp(from, site, sizeBits, new CallbackHandler(() => OnEnded(site)), token: 0);
         }
 
         return messages.End();
+
+        void OnEnded(int site)
+        {
+            if (!episode.IsUp(site))
+            {
+                episode.SiteCopies.Unreached.Add(site);
+            }
+
+            messages.Handle();
+        }
     }
 
     /// <summary>Returns the receivers that run now. The others will lack the new model.</summary>
@@ -60,37 +75,73 @@ internal static class SiteTransfers
         return [.. isUp[true]];
     }
 
-    /// <summary>Returns a handler that passes on a message's arrival, or the earlier outage of its receiver.</summary>
-    private static IEventHandler EndAtOutage(Episode episode, int site, Countdown messages)
+    /// <summary>Sends a message between two sites. It ends early if one of them is down or goes down.</summary>
+    /// <returns>True if it has arrived.</returns>
+    public static async Task<bool> SendWhileUp(this Episode episode, int from, int to, long sizeBits)
     {
-        var now = episode.World.Simulator.Now;
-        if (episode.World.Faults.FindNextOutage(site, now) is not { } outage)
+        if (from != to)
         {
-            return messages;
+            var ended = new Completion(episode.World.Simulator);
+            episode.SendWhileUp(from, to, sizeBits, new CallbackHandler(ended.Complete), token: 0);
+            await ended;
         }
 
-        // The timer can outlive the episode, so it must not keep the episode in memory.
-        return Race(episode.World.Simulator, outage - now, site, episode.SiteCopies.Unreached, messages);
+        return ListFallible(episode, from, to).All(episode.IsUp);
     }
 
-    private static CallbackHandler Race(
-        Simulator simulator, SimDuration untilOutage, int site, HashSet<int> unreached, Countdown? messages)
+    /// <summary>Starts such a message between two different sites, without allocating a <c>Task</c>.</summary>
+    public static void SendWhileUp(
+        this Episode episode, int from, int to, long sizeBits, IEventHandler done, long token)
     {
-        simulator.After(untilOutage, () =>
+        var (world, ends) = (episode.World, ListFallible(episode, from, to));
+        if (!ends.All(episode.IsUp))
         {
-            if (messages is not null)
+            world.Simulator.After(SimDuration.Zero, done, token);
+        }
+        else if (ends.Min(site => world.Faults.FindNextOutage(site, world.Simulator.Now)) is { } outage)
+        {
+            new InterruptibleMessage(world, from, to).Send(episode, sizeBits, outage, done, token);
+        }
+        else
+        {
+            episode.SendBetweenMecNodes(from, to, sizeBits, done, token);
+        }
+    }
+
+    /// <summary>Sends to the leader of a chain. If it goes down, the next running member takes its place.</summary>
+    public static async Task SendToLeader(
+        this Episode episode, int from, int leader, IEnumerable<int> members, long sizeBits)
+    {
+        foreach (var member in members.Where(member => member > leader).Prepend(leader).Union(members))
+        {
+            if (await episode.SendWhileUp(from, member, sizeBits))
             {
-                simulator.Causes?.Ended(EpisodeCauses.NobodyConnected);
-                unreached.Add(site);
-                End();
+                return;
             }
-        });
-        return new CallbackHandler(End);
-
-        void End()
-        {
-            messages?.Handle();
-            messages = null;
         }
     }
+
+    /// <summary>Lets the sites that have returned start to fetch what they have missed.</summary>
+    public static void BeginCatchUp(this Episode episode) =>
+        episode.World.Outages.CatchUp.Begin(episode.IsUp, episode.SendWhileUp);
+
+    /// <summary>Returns the model that miners extend. If no running site can get the latest, it is older.</summary>
+    public static GlobalModel ChooseMinedBranch(this Episode episode, GlobalModel latest)
+    {
+        if (episode.MecNodesUp.Any(episode.CanSupply)
+            || episode.World.Outages.CatchUp.RollBack(episode.Task, episode.MecNodesUp, latest) is not { } older)
+        {
+            return latest;
+        }
+
+        episode.Copies.Publish(older);
+        episode.BeginCatchUp();
+        return older;
+    }
+
+    /// <summary>Returns those ends of a message whose outage would stop it.</summary>
+    private static int[] ListFallible(Episode episode, int from, int to) =>
+        episode.World.Faults.HasOutages && episode.Copies.AreTracked
+            ? Array.FindAll([from, to], site => episode.World.Options.ServersFail || site != episode.SiteCopies.Server)
+            : [];
 }

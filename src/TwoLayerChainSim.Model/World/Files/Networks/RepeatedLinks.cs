@@ -33,9 +33,10 @@ internal sealed class RepeatedLinks
         _speedKeys = (speedKey ?? "", FindKey(NetworkAttribute.SpeedUnit.IsNamedBy) ?? "");
         _rateKey =
             FindKey(NetworkAttribute.SpeedRaw.IsNamedBy) ?? speedKey ?? FindKey(NamedQuantity.Rate.IsNamedBy) ?? "";
+        var isOfOneTime = log is not null && rows.DistinctBy(row => log.GetTime(row.Row)).Count() == 1;
         var links = rows.GroupBy(row => (row.Edge.Source, row.Edge.Target, Name: row.Row[log?.Name]))
             .Select(sameEnds => sameEnds.ToLookup(row => log?.GetTime(row.Row) ?? $"{row.Row.Line}", row => row.Edge))
-            .SelectMany(SeparateParallelLinks);
+            .SelectMany(rowsByTime => SeparateParallelLinks(rowsByTime, isOfOneTime));
         _links = [.. links.OrderBy(link => link[0].Line)];
     }
 
@@ -68,13 +69,22 @@ internal sealed class RepeatedLinks
 
     /// <summary>Divides rows among as many links as most of their instants have rows.</summary>
     /// <remarks>The median keeps a missing or repeated row of a log from changing the number of links.</remarks>
-    private IEnumerable<GraphMlEdge[]> SeparateParallelLinks(ILookup<string, GraphMlEdge> rowsByTime)
+    private IEnumerable<GraphMlEdge[]> SeparateParallelLinks(ILookup<string, GraphMlEdge> rowsByTime, bool isOfOneTime)
     {
-        var areSimultaneous = rowsByTime.Count == 1 || rowsByTime.Any(rows => LinkLogColumns.IsInstant(rows.Key));
+        var areSimultaneous = isOfOneTime || rowsByTime.All(rows => string.IsNullOrWhiteSpace(rows.Key))
+            || rowsByTime.Any(rows => LinkLogColumns.IsInstant(rows.Key));
         var median = rowsByTime.Select(rows => rows.Count()).Order().ElementAt((rowsByTime.Count - 1) / 2);
         var count = areSimultaneous ? median : 1;
-        return rowsByTime.SelectMany(rows => rows.OrderBy(ReadRate).Index())
-            .GroupBy(row => row.Index % count, row => row.Item)
+
+        // If an instant has too few or too many rows, each belongs to the link with the nearest rate.
+        var usual = rowsByTime.First(rows => rows.Count() == median).Select(ReadRate).Order().ToArray();
+        int FindNearest(double? rate) =>
+            usual.Take(count).Index().MinBy(one => Math.Abs((one.Item - rate) ?? 0)).Index;
+        return rowsByTime
+            .SelectMany(rows => rows.Count() == count
+                ? rows.OrderBy(ReadRate).Index()
+                : rows.Select(row => (Index: FindNearest(ReadRate(row)), Item: row)))
+            .GroupBy(row => row.Index, row => row.Item)
             .Select(link => link.OrderBy(edge => edge.Line).ToArray());
     }
 
@@ -130,8 +140,12 @@ internal sealed class RepeatedLinks
     {
         string GetUnit(GraphMlEdge row) => CellNumbers.SplitUnit(row.Data[key]).Unit;
         var hasUnits = rows.Any(row => FindFactor(row, key) is not null || GetUnit(row).Length > 0);
-        var values = Array.ConvertAll(
-            rows, row => ReadNumber(row, key) * (hasUnits ? FindFactor(row, key) / FindFactor(rows[0], key) : 1));
+        var first = rows.FirstOrDefault(row => FindFactor(row, key) is not null, rows[0]);
+
+        // A 0 needs no unit.
+        double? GetScale(GraphMlEdge row) =>
+            hasUnits && ReadNumber(row, key) != 0 ? FindFactor(row, key) / FindFactor(first, key) : 1;
+        var values = Array.ConvertAll(rows, row => ReadNumber(row, key) * GetScale(row));
         var invalid = Array.FindIndex(values, value => value is null or < 0);
         if (invalid >= 0)
         {
@@ -142,6 +156,6 @@ internal sealed class RepeatedLinks
         var heading = _headingByKey[key];
         var isDelay = NamedQuantity.Delay.IsNamedBy(heading) || NetworkAttribute.Latency.IsNamedBy(heading);
         var mean = values.Where(value => value > 0 || !isDelay).Average() ?? 0;
-        return (Invariant($"{mean:0.#########} {GetUnit(rows[0])}").TrimEnd(), rows[0]);
+        return (Invariant($"{mean:0.#########} {GetUnit(first)}").TrimEnd(), first);
     }
 }
