@@ -1,18 +1,15 @@
 using TwoLayerChainSim.Engine;
-using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Simulation;
 
 /// <summary>Outages within an episode, cut links, and the return of a site.</summary>
-public sealed class OutageTests : IDisposable
+public sealed partial class OutageTests : IDisposable
 {
     private const double ModelBits = 32e6;
 
     /// <summary>A ring whose routes avoid the slow link between C and D.</summary>
     private const string Ring = "A,B,1000,1\nB,C,1000,1\nC,D,10,20\nD,A,1000,1";
-
-    private const string SlowTail = "A,B,1000,1\nB,C,1000,1\nC,D,1,1";
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory();
 
@@ -206,116 +203,6 @@ public sealed class OutageTests : IDisposable
 
         Assert.Equal((0, 12), (run.Last.Counts.Lost, run.Last.Counts.Aggregated));
         Assert.True(run.Last.Delay.Total.TotalSeconds > 6 * 12 * ModelBits / 50e6);
-    }
-
-    [Theory]
-    [MemberData(nameof(Designs))]
-    public void The_link_of_a_dead_site_delays_nobody(string design)
-    {
-        double Measure(int rate) => Run(
-            design, "{kind: mec-down, nodes: [D]}", UseLinks($"A,B,1000,1\nB,C,1000,1\nC,D,{rate},1"),
-            "blockfl.mining-rate=0 Hz").Last.EndedAt.TotalSeconds;
-
-        Assert.Equal(Measure(1000), Measure(1), 1e-6);
-    }
-
-    [Fact]
-    public void The_server_stops_waiting_for_a_site_that_fails_during_the_transfer()
-    {
-        var links = UseLinks(SlowTail);
-        var outage = Run("vanilla-plain", "", links).First.EndedAt - SimDuration.FromSeconds(20);
-
-        var run = Run("vanilla-plain", $"{{kind: mec-down, nodes: [D], start: {Format(outage)}}}", links);
-
-        Assert.Equal(outage, run.First.EndedAt);
-    }
-
-    [Theory]
-    [MemberData(nameof(Designs))]
-    public void Devices_that_were_cut_off_train_only_after_their_site_has_fetched_the_model(string design)
-    {
-        const string Fault = "{kind: mec-down, nodes: [D], to-episode: 3}";
-        var run = SchemeRuns.Create(
-            design, [.. Describe(Fault), UseLinks(SlowTail), "blockfl.mining-rate=0 Hz", "consensus.leader=first"]);
-        Episode? last = null;
-        run.EpisodeStarted += episode => last = episode;
-
-        var report = SchemeRuns.Execute(run).Last;
-
-        Assert.Equal(16, report.Counts.Aggregated);
-        Assert.Equal(report.EndedAt - last!.StartedAt, report.Delay.Total);
-        var wait = last.Clock.FindEnd(Stage.Train)!.Value - last.StartedAt - report.Delay.Train - report.Delay.Restarts;
-        Assert.InRange(wait.TotalSeconds, ModelBits / 1e6, 1.2 * ModelBits / 1e6);
-    }
-
-    [Theory]
-    [InlineData("blockfl-bft", 0, 2)]
-    [InlineData("blockfl-pow", 8, 3)]
-    [InlineData("blade-fl", 8, 3)]
-    public void Without_the_latest_model_miners_extend_an_older_one_and_others_sit_out(
-        string design, int trainers, int version)
-    {
-        const string Faults = "{kind: mec-down, nodes: [A, B], to-episode: 1}, "
-            + "{kind: mec-down, nodes: [C, D], from-episode: 2, to-episode: 3}";
-
-        var run = Run(design, Faults, UseLinks(Ring), "blockfl.mining-rate=0 Hz");
-
-        Assert.Equal([8, trainers, trainers, 16], run.Reports.Select(report => report.Counts.Selected));
-        Assert.Equal(version, run.Model().Version);
-    }
-
-    [Theory]
-    [MemberData(nameof(Designs))]
-    [InlineData("smart-contract")]
-    public void Nobody_waits_for_the_updates_of_a_site_that_has_failed(string design)
-    {
-        string[] settings = [UseLinks(SlowTail.Replace("C,D,1,", "C,D,0.01,")), "blade-fl.block-time=20 s"];
-
-        var run = Run(design, "{kind: mec-down, nodes: [D], start: 30 s}", [.. settings, "blockfl.mining-rate=0.1 Hz"]);
-
-        Assert.InRange(run.First.Delay.Total.TotalSeconds, 30, ModelBits / 1e4 / 2);
-        Assert.Equal(12, run.First.Counts.Aggregated);
-    }
-
-    [Fact]
-    public void An_outage_ends_a_catch_up_and_frees_its_link()
-    {
-        const string Faults = "{kind: mec-down, nodes: [D], to-episode: 1}, "
-            + "{kind: mec-down, nodes: [D], start: 15 s, stop: 15.1 s}";
-
-        var run = Run("vanilla-plain", Faults, UseLinks(SlowTail));
-
-        Assert.Equal([12, 12, 16, 16], CountUpdates(run));
-        Assert.InRange(run.Reports[1].EndedAt.TotalSeconds, 15, 65);
-        Assert.InRange(run.Run.World.Outages.Report!.CatchUp!.Seconds, ModelBits / 1e6, 1.2 * ModelBits / 1e6);
-    }
-
-    [Theory]
-    [InlineData("blockfl-bft")]
-    [InlineData("blockfl-pow")]
-    public void Two_tasks_recover_from_short_outages_of_all_sites(string design)
-    {
-        const string Faults = "faults=[{kind: mec-down, nodes: [0, 1, 2, 3, 4, 5, 7], start: 1.5 s, stop: 1.8 s}, "
-            + "{kind: mec-down, count: 8, start: 10.7 s, stop: 11 s}]";
-
-        var run = SchemeRuns.Run(
-            design, Faults, "environment=cross-silo", "network.mec-nodes=8", "network.devices-per-mec=2",
-            "load.tasks=2", "load.task-cells=8", "episodes=9", "learning.parameters=25557032");
-
-        Assert.All(run.Reports.Where(one => one.Episode > 3), report => Assert.Equal(8, report.Counts.Aggregated));
-    }
-
-    [Theory]
-    [InlineData("kind: mec-down, nodes: [B]")]
-    [InlineData("kind: link-down, between: [A, B]")]
-    public void The_unreported_episodes_of_a_fast_task_start_no_outage(string fault)
-    {
-        string[] settings =
-            [UseLinks(Ring), "load.tasks=2", "load.task-cells=4", "load.parameters=[10000, 1000000]"];
-
-        Assert.Equal(
-            Run("flchain", "", settings).Last.EndedAt,
-            Run("flchain", $"{{{fault}, from-episode: 5}}", settings).Last.EndedAt);
     }
 
     private static SimDuration Blink => SimDuration.FromSeconds(0.001);

@@ -72,7 +72,7 @@ public sealed class BladeFlScheme : IScheme, ITracksExposure
     /// <inheritdoc/>
     public async Task Run(Episode episode)
     {
-        Model = episode.ChooseMinedBranch(Model);
+        Model = episode.ChooseBranch(Model);
         var selected = SelectClients(episode);
         _blockSeconds = _options.BlockTime > SimDuration.Zero
             ? _options.BlockTime.TotalSeconds

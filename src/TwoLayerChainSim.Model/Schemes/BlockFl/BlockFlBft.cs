@@ -75,6 +75,7 @@ public sealed class BlockFlBft : IScheme, ITracksExposure
     /// <inheritdoc/>
     public async Task Run(Episode episode)
     {
+        Model = episode.ChooseBranch(Model);
         episode.SelectByOwnRule(episode.Number, Model);
         var devicesAggregate = Download == BlockFlDownload.Updates;
         await episode.FetchAndComputeUpdates(

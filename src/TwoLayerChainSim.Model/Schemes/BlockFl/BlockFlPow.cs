@@ -62,7 +62,7 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
     /// <inheritdoc/>
     public async Task Run(Episode episode)
     {
-        Model = episode.ChooseMinedBranch(Model);
+        Model = episode.ChooseBranch(Model);
         episode.SelectByOwnRule(episode.Number, Model);
         var updates = await episode.FetchAndComputeUpdates(Model, _world.DevicesOf(_task));
         var (outcome, collected) = await CollectAndMine(episode, updates.Count);
@@ -189,9 +189,9 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
 
     private bool IsMalicious(int miner) => miner == Attacker || _world.MaliciousMecNodes.Colludes(_task.Cells[miner]);
 
-    /// <summary>A miner that cannot fetch the blocks that it has missed has no chain to extend.</summary>
-    private bool IsRunning(Episode episode, int miner) => !_world.Options.ServersFail
-        || (episode.IsUp(_task.Cells[miner]) && !_world.Outages.CatchUp.HasMissed(_task.Cells[miner]));
+    /// <summary>A miner that lacks blocks or updates cannot build the next block.</summary>
+    private bool IsRunning(Episode episode, int miner) =>
+        !_world.Options.ServersFail || episode.CanSupply(_task.Cells[miner]);
 
     private int[] ListRunning(Episode episode) =>
         [.. Enumerable.Range(0, _task.Cells.Length).Where(miner => IsRunning(episode, miner))];

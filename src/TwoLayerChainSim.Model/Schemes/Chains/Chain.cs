@@ -188,7 +188,7 @@ internal class Chain(
             GetSite = node => isGlobal && node >= world.Options.MecNodes
                 ? world.CellOf(node - world.Options.MecNodes)
                 : node,
-            IsBehind = node => isGlobal && world.Outages.CatchUp.IsBehind(node),
+            IsBehind = node => isGlobal && episode.IsBehind(node),
             Variant = BlockProposals.CreateVariant,
             Poisoned = strength => new AgreedProposal(request.Poisoned(strength)),
         };

@@ -25,10 +25,9 @@ internal static class ShardAgreement
         }
 
         var senders = episode.World.Options.Gmuc.SharedSending ? Math.Max(1, cells.Count(episode.IsUpToDate)) : 1;
-        await episode.World.ForEach(
-            episode.SelectRunning(receivers),
-            receiver => Deliver(episode, model, holders, receiver % senders, receiver));
-        return holders.Any(holder => !episode.Forwarding[holder].Malfunctions);
+        var isSent = await SendToEach(
+            episode, episode.SelectRunning(receivers), site => Deliver(episode, model, holders, site % senders, site));
+        return isSent && holders.Any(holder => !episode.Forwarding[holder].Malfunctions);
     }
 
     /// <summary>Sends a decided model to the shard's cells that do not validate, which verify and store it.</summary>
@@ -51,14 +50,18 @@ internal static class ShardAgreement
             return false;
         }
 
-        await episode.World.ForEach(receivers, async site =>
+        return await SendToEach(episode, receivers, async site =>
         {
             var own = validators.LastOrDefault(validator => validator < site, defaultValue: validators[^1]);
             var firstRunning = Math.Max(0, Array.FindIndex(holders, holder => holder >= own));
-            await Deliver(episode, model, holders, firstRunning, site);
+            if (!await Deliver(episode, model, holders, firstRunning, site))
+            {
+                return false;
+            }
+
             await VerifyAndStore(episode, [site], [model]);
+            return true;
         });
-        return true;
     }
 
     /// <summary>Sends a shard's model to the task's sites that lack it: its own, then those of other areas.</summary>
@@ -97,8 +100,23 @@ internal static class ShardAgreement
         await episode.Store(sites);
     }
 
+    /// <param name="send">Sends the model to a site, and returns true if it has arrived.</param>
+    /// <returns>False if the senders went down before any receiver had the model.</returns>
+    private static async Task<bool> SendToEach(Episode episode, int[] receivers, Func<int, Task<bool>> send)
+    {
+        var unreached = new List<int>();
+        await episode.World.ForEach(receivers, async site => unreached.AddRange(await send(site) ? [] : [site]));
+        if (unreached.Count == receivers.Length && receivers.Any(episode.IsUp))
+        {
+            return false;
+        }
+
+        episode.SiteCopies.Unreached.UnionWith(unreached);
+        return true;
+    }
+
     /// <summary>Sends one copy. While it fails to arrive or to verify, the receiver asks the next holder.</summary>
-    private static async Task Deliver(Episode episode, ShardModel model, int[] holders, int first, int receiver)
+    private static async Task<bool> Deliver(Episode episode, ShardModel model, int[] holders, int first, int receiver)
     {
         var sender = holders[first];
         var hasArrived = false;
@@ -113,10 +131,7 @@ internal static class ShardAgreement
             }
         }
 
-        if (!hasArrived)
-        {
-            episode.SiteCopies.Unreached.Add(receiver);
-        }
+        return hasArrived;
 
         async Task SendCopy()
         {

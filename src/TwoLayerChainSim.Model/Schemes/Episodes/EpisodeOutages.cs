@@ -16,9 +16,12 @@ internal static class EpisodeOutages
     public static bool IsUp(this Episode episode, int site) =>
         !episode.IsMissedBy(site) && !episode.WasInterrupted(site, since: episode.World.Simulator.Now);
 
+    /// <summary>Returns whether a site lacks a block, a model or an update, and so cannot vote.</summary>
+    public static bool IsBehind(this Episode episode, int site) =>
+        episode.World.Outages.CatchUp.IsBehind(site) || episode.SiteCopies.Unreached.Contains(site);
+
     /// <summary>Returns whether a site runs now, and has nothing to catch up on.</summary>
-    public static bool IsUpToDate(this Episode episode, int site) =>
-        episode.IsUp(site) && !episode.World.Outages.CatchUp.IsBehind(site);
+    public static bool IsUpToDate(this Episode episode, int site) => episode.IsUp(site) && !episode.IsBehind(site);
 
     /// <summary>Returns true if a site runs, and has the model or is receiving it.</summary>
     public static bool CanSupply(this Episode episode, int site)
@@ -127,11 +130,12 @@ internal static class EpisodeOutages
     /// </remarks>
     public static async Task EndOutages(this Episode episode, GlobalModel previousModel, bool hasNewModel)
     {
-        var (world, sites, server) = (episode.World, episode.Task.Cells, episode.SiteCopies.Server);
+        var (world, sites, copies) = (episode.World, episode.Task.Cells, episode.SiteCopies);
         var catchUp = world.Outages.CatchUp;
         foreach (var site in catchUp.IsSimulated ? sites : [])
         {
-            if (catchUp.HasMissed(site) || (hasNewModel && !episode.CanSupply(site) && site != server))
+            var hasModel = episode.CanSupply(site) || site == copies.Server || copies.Holders.Contains(site);
+            if (catchUp.HasMissed(site) || (hasNewModel && !hasModel))
             {
                 catchUp.MissModel(site, episode.Task, episode.ModelBits, previousModel);
             }

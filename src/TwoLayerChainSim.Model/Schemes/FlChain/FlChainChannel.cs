@@ -260,7 +260,15 @@ public abstract class FlChainChannel : IScheme
     /// <summary>Sends the new model from the leader to each running member, which stores it.</summary>
     private Task TransferToMembers(Episode episode, int leader, int[] members) => World.ForEach(members, async node =>
     {
-        await episode.SendToRunning(leader, [node], episode.ModelBits);
+        // If the leader goes down, another member sends the model that it has computed for its vote.
+        foreach (var sender in members.Where(member => member != node).Prepend(leader))
+        {
+            if (await episode.SendWhileUp(sender, node, episode.ModelBits))
+            {
+                break;
+            }
+        }
+
         await episode.Store(node);
     });
 

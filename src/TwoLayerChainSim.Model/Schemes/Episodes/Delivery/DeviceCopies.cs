@@ -23,16 +23,18 @@ internal sealed class DeviceCopies(GlobalModel initialModel, bool areTracked)
     /// <summary>Returns the corrupt or outdated model that a device trains in this episode; null for none.</summary>
     public GlobalModel? FindSubstitute(int device) => _substitutes.GetValueOrDefault(device);
 
-    /// <summary>Makes a model the latest. If it is a new one, no device holds it yet.</summary>
+    /// <summary>Makes a model the latest. Only devices with a true copy of that very model still hold it.</summary>
     /// <returns>A function that returns the model that a device held until now, or null.</returns>
     public Func<int, GlobalModel?> Publish(GlobalModel model)
     {
         var before = (DeviceCopies)MemberwiseClone();
-        if (!ReferenceEquals(model, _latest))
+        _holders = (BitArray?)_holders?.Clone();
+        foreach (var device in _substitutes.Keys.Where(device => device < _holders?.Length))
         {
-            (_latest, _holders) = (model, new BitArray(0));
+            _holders![device] = false;
         }
 
+        SetLatest(model);
         return device => before.Holds(device) ? before.FindSubstitute(device) ?? before._latest : null;
     }
 
@@ -59,7 +61,15 @@ internal sealed class DeviceCopies(GlobalModel initialModel, bool areTracked)
     /// <summary>Begins an episode. A model that the design has not delivered has reached nobody.</summary>
     public void BeginEpisode(GlobalModel model)
     {
-        Publish(model);
+        SetLatest(model);
         (_substitutes, _nextSubstitutes) = (_nextSubstitutes, []);
+    }
+
+    private void SetLatest(GlobalModel model)
+    {
+        if (!ReferenceEquals(model, _latest))
+        {
+            (_latest, _holders) = (model, new BitArray(0));
+        }
     }
 }

@@ -46,6 +46,11 @@ internal static class ModelDelivery
                 await episode.SendModel(delivery.FindSource(cell), cell);
             }
 
+            if (episode.CanSupply(cell))
+            {
+                episode.SiteCopies.Holders.Add(cell);
+            }
+
             var (devices, sizeBits) = (ListReceivers(episode, delivery, cell), delivery.BlockBits ?? episode.ModelBits);
             var result = await episode.Distribute(
                 cell, new Download(devices, sizeBits, episode.Number + 1, Stage.Download, Stage.SecondDownload));

@@ -7,6 +7,9 @@ internal sealed class SiteCopies
     /// <summary>The sites that an outage has kept from receiving a model, or an update that goes into it.</summary>
     public HashSet<int> Unreached { get; } = [];
 
+    /// <summary>The sites that had the new model when their download began. They keep it through an outage.</summary>
+    public HashSet<int> Holders { get; } = [];
+
     /// <summary>The end of each site's transfer of the new model; empty if sites compute it.</summary>
     public Dictionary<int, Completion> Arrivals { get; } = [];
 

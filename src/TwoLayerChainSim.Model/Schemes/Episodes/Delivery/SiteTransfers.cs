@@ -125,8 +125,9 @@ internal static class SiteTransfers
     public static void BeginCatchUp(this Episode episode) =>
         episode.World.Outages.CatchUp.Begin(episode.IsUp, episode.SendWhileUp);
 
-    /// <summary>Returns the model that miners extend. If no running site can get the latest, it is older.</summary>
-    public static GlobalModel ChooseMinedBranch(this Episode episode, GlobalModel latest)
+    /// <summary>Returns the latest model, or an older one if no running site can get it.</summary>
+    /// <remarks>Only a chain that goes on with whoever is present can abandon its blocks.</remarks>
+    public static GlobalModel ChooseBranch(this Episode episode, GlobalModel latest)
     {
         if (episode.MecNodesUp.Any(episode.CanSupply)
             || episode.World.Outages.CatchUp.RollBack(episode.Task, episode.MecNodesUp, latest) is not { } older)

@@ -127,12 +127,16 @@ internal sealed class CatchUp(Simulator simulator, Topology topology, BackboneNe
         if (missed.Holders.Any(holder => holder != site))
         {
             _missedBySite.TryAdd(site, []);
-            _missedBySite[site].RemoveAll(one => one.ModelOfTask is not null && one.ModelOfTask == missed.ModelOfTask);
+            if (missed.ModelOfTask is { } task)
+            {
+                _missedBySite[site].RemoveAll(one => one.ModelOfTask == task);
+            }
+
             _missedBySite[site].Add(missed);
         }
     }
 
-    /// <summary>Returns the running holder with the fastest route that is up to date, unless none is.</summary>
+    /// <summary>Returns the running holder with the fastest route, but none that lacks what another has.</summary>
     private int? ChooseSource(int site, IReadOnlyList<int> holders, Func<int, bool> isUp)
     {
         var areAllBehind = holders.All(HasMissed);
