@@ -131,6 +131,32 @@ public sealed partial class OutageTests
         Assert.Equal([0, 12, 12, 12], CountUpdates(run));
     }
 
+    [Theory]
+    [InlineData("two-layer", "uplink")]
+    [InlineData("vanilla-plain", "uplink")]
+    [InlineData("vanilla-plain", "downlink")]
+    [InlineData("blade-fl", "uplink")]
+    [InlineData("blade-fl", "downlink")]
+    [InlineData("smart-contract", "uplink")]
+    [InlineData("smart-contract", "downlink")]
+    public void Radio_transfers_end_with_their_site(string design, string link)
+    {
+        string[] slow = [$"radio.{link}-bandwidth=1 kHz", "d2d.enabled=false", "episodes=1"];
+
+        var run = Run(design, "{kind: mec-down, count: 4, start: 100 s}", slow);
+
+        Assert.True(Run(design, "", slow).First.Delay.Total.TotalSeconds > 1000);
+        Assert.InRange(run.First.Delay.Total.TotalSeconds, 100, 150);
+    }
+
+    [Fact]
+    public void A_site_catches_up_from_another_source_if_its_first_fails()
+    {
+        const string Faults = "{kind: mec-down, nodes: [D], to-episode: 1}, {kind: mec-down, nodes: [C], start: 20 s}";
+
+        Assert.Equal([12, 12, 12, 12], CountUpdates(Run("two-layer", Faults, UseLinks(SlowTail))));
+    }
+
     [Fact]
     public void The_model_of_a_shard_is_not_merged_unless_it_arrives() => Assert.Equal(
         [8, 8, 8, 8],

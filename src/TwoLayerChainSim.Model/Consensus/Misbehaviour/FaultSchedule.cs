@@ -87,7 +87,7 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
         }
     }
 
-    /// <summary>Returns the start of a running site's next timed outage; null if there is none.</summary>
+    /// <summary>Returns the start of a site's current or next timed outage; null if there is none.</summary>
     internal SimTime? FindNextOutage(int site, SimTime now) => HasTimedOutages
         ? ListTimedOutages(site, now, FaultWindow.Never).Min(outage => (SimTime?)outage.Window.Start)
         : null;

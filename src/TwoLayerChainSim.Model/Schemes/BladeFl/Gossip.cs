@@ -78,8 +78,11 @@ internal sealed class Gossip(SimulatedWorld world, Episode episode, PeerGraph gr
             var (peer, update, done) = message;
             var station = ChooseStation(client);
             sender.Station = station;
-            episode.Traffic.UplinkBits += episode.UpdateBits;
-            await world.Cellular.Upload(client, station, episode.UpdateBits);
+            await episode.UploadWhileUp(station, client, () =>
+            {
+                episode.Traffic.UplinkBits += episode.UpdateBits;
+                return world.Cellular.Upload(client, station, episode.UpdateBits);
+            });
             if (world.CellOf(peer) == CellularNetwork.Nowhere)
             {
                 // The episode has ended meanwhile, and the peer is offline in the next one.
@@ -95,7 +98,12 @@ internal sealed class Gossip(SimulatedWorld world, Episode episode, PeerGraph gr
                 await episode.SendToRunning(station, [destination], episode.UpdateBits);
                 if (!_isStopped)
                 {
-                    await episode.Distribute(destination, [peer], episode.UpdateBits);
+                    var download = new Download([peer], episode.UpdateBits, episode.Number + 1);
+                    if (!await episode.DistributeWhileUp(destination, download))
+                    {
+                        episode.SiteCopies.Unreached.Add(destination);
+                    }
+
                     Receive(peer, update, done);
                 }
             });

@@ -71,7 +71,7 @@ internal static class EpisodeOutages
         var catchUp = episode.World.Outages.CatchUp;
         foreach (var member in members)
         {
-            if (catchUp.FindTransfer(member) is { } transfer && CountVoters() < GetQuorum())
+            while (catchUp.FindTransfer(member) is { } transfer && CountVoters() < GetQuorum())
             {
                 await transfer;
             }

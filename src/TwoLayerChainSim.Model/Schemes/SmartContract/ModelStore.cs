@@ -59,7 +59,7 @@ internal sealed class ModelStore(SimulatedWorld world, SmartContractOptions opti
         }
 
         var cell = world.CellOf(device);
-        await episode.Upload(device, sizeBits);
+        await episode.UploadWhileUp(cell, device, () => episode.Upload(device, sizeBits));
         return await PutFromNode(episode, cell, sizeBits);
     }
 
@@ -74,7 +74,8 @@ internal sealed class ModelStore(SimulatedWorld world, SmartContractOptions opti
         // A device whose phase has closed may be offline by now, in a later episode.
         if (!hasStopped() && world.CellOf(device) != CellularNetwork.Nowhere)
         {
-            await episode.Download(device, sizeBits);
+            var site = world.CellOf(device);
+            return await episode.DownloadWhileUp(site, [device], () => episode.Download(device, sizeBits));
         }
 
         return true;

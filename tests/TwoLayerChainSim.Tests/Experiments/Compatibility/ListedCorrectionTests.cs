@@ -16,6 +16,7 @@ public class ListedCorrectionTests
         ("still at work", "asynchronous FLchain"), ("If all workers", "without workers"),
         ("Mined blocks took time", "mined blocks"), ("Slow links alone", "slow links"),
         ("every voter withheld", "withheld"), ("Crowdsensing ignored", "crowdsensing"),
+        ("the worst to lose", "worst link"),
 
         ("kept queues", "the queues"), ("attackers on probation", "on probation"),
         ("Proposers took turns", "the proposers"), ("A malicious miner", "mined blocks"),

@@ -59,17 +59,26 @@ internal static class CheckedDistribution
         return new DownloadResult(Sender: null, Reached: [], IsRefused: isSent);
     }
 
+    /// <returns>False if the site was down during the download.</returns>
+    public static async Task<bool> DistributeWhileUp(this Episode episode, int site, Download download)
+    {
+        Task Start() => episode.DistributeFor(download.NeededIn, site, download.Devices, download.SizeBits);
+        if (episode.World.Measured is not { CutsOffDownloads: true })
+        {
+            return await episode.DownloadWhileUp(site, download.Devices, Start);
+        }
+
+        // The deadline bounds this wait, and would take the devices of an aborted download for late.
+        var start = episode.World.Simulator.Now;
+        await Start();
+        return !episode.WasInterrupted(site, start);
+    }
+
     /// <returns>True if the site had the content, and ran until it was sent.</returns>
     private static async Task<bool> Send(Episode episode, int site, Download download, Stage? stage)
     {
-        var isSent = false;
-        if (download.Devices.Count > 0 && await episode.WaitForModel(site))
-        {
-            var start = episode.World.Simulator.Now;
-            await episode.DistributeFor(download.NeededIn, site, download.Devices, download.SizeBits);
-            isSent = !episode.WasInterrupted(site, start);
-        }
-
+        var isSent = download.Devices.Count > 0 && await episode.WaitForModel(site)
+            && await episode.DistributeWhileUp(site, download);
         if (stage is not null)
         {
             episode.Clock.Finish(stage.Value);

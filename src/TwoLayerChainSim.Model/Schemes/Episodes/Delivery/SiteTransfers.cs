@@ -100,7 +100,8 @@ internal static class SiteTransfers
         }
         else if (ends.Min(site => world.Faults.FindNextOutage(site, world.Simulator.Now)) is { } outage)
         {
-            new InterruptibleMessage(world, from, to).Send(episode, sizeBits, outage, done, token);
+            var end = new InterruptibleTransfer(world.Simulator, outage, done, token, CreateAbort(episode, from, to));
+            episode.SendBetweenMecNodes(from, to, sizeBits, end, token);
         }
         else
         {
@@ -139,6 +140,12 @@ internal static class SiteTransfers
         episode.BeginCatchUp();
         return older;
     }
+
+    /// <summary>An episode that has been reported keeps the traffic of an aborted message.</summary>
+    private static Action<IEventHandler> CreateAbort(Episode episode, int from, int to) => done =>
+        episode.Traffic.BackboneBits -= episode.World.Backbone.Abort(
+            episode.World.BackboneNode(from), episode.World.BackboneNode(to), done,
+            correctsTraffic: episode.Traffic.Successor is null);
 
     /// <summary>Returns those ends of a message whose outage would stop it.</summary>
     private static int[] ListFallible(Episode episode, int from, int to) =>

@@ -18,6 +18,9 @@ internal sealed class CatchUp(Simulator simulator, Topology topology, BackboneNe
     /// <summary>The first part of each such transfer, which brings the models for which devices wait.</summary>
     private readonly Dictionary<int, Completion> _modelTransfers = [];
 
+    /// <summary>Repeats the latest call of <see cref="Begin"/>, so that a site can replace a failed source.</summary>
+    private Action? _restart;
+
     private delegate Task<bool> MessageSender(int from, int to, long sizeBits, bool isModel);
 
     /// <summary>True if sites may have to catch up.</summary>
@@ -52,6 +55,12 @@ internal sealed class CatchUp(Simulator simulator, Topology topology, BackboneNe
     /// <summary>Starts the transfers of the sites that are up again. A site whose sources are down waits.</summary>
     public void Begin(Func<int, bool> isUp, SiteSender send)
     {
+        if (!IsSimulated)
+        {
+            return;
+        }
+
+        _restart = () => Begin(isUp, send);
         foreach (var (site, missed) in _missedBySite.Where(entry => isUp(entry.Key)).ToArray())
         {
             var sources = missed.Select(one => one.Holders).Distinct()
@@ -165,6 +174,7 @@ internal sealed class CatchUp(Simulator simulator, Topology topology, BackboneNe
             {
                 isInterrupted = true;
                 missed.ForEach(one => Add(site, one));
+                _restart!();
             }
 
             awaitedModels -= isModel ? 1 : 0;
