@@ -133,6 +133,7 @@ public sealed partial class OutageTests
 
     [Theory]
     [InlineData("two-layer", "uplink")]
+    [InlineData("two-layer", "downlink")]
     [InlineData("vanilla-plain", "uplink")]
     [InlineData("vanilla-plain", "downlink")]
     [InlineData("blade-fl", "uplink")]
@@ -141,7 +142,10 @@ public sealed partial class OutageTests
     [InlineData("smart-contract", "downlink")]
     public void Radio_transfers_end_with_their_site(string design, string link)
     {
-        string[] slow = [$"radio.{link}-bandwidth=1 kHz", "d2d.enabled=false", "episodes=1"];
+        string[] slow =
+        [
+            $"radio.{link}-bandwidth=1 kHz", "d2d.enabled=false", "episodes=1", "two-layer.reference-trainer=mec-node",
+        ];
 
         var run = Run(design, "{kind: mec-down, count: 4, start: 100 s}", slow);
 
