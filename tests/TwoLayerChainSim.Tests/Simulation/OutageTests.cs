@@ -4,7 +4,7 @@ using TwoLayerChainSim.Tests.Model.Schemes;
 namespace TwoLayerChainSim.Tests.Simulation;
 
 /// <summary>Outages within an episode, cut links, and the return of a site.</summary>
-public sealed partial class OutageTests : IDisposable
+public sealed class OutageTests : IDisposable
 {
     private const double ModelBits = 32e6;
 

@@ -42,7 +42,11 @@ internal sealed class SitesAlone(SimulatedWorld world, FederatedTask task) : ISc
         });
 
         episode.Handovers.Rejoin();
-        await episode.Deliver(new Delivery(Model));
+        await world.ForEach(task.Cells, async site =>
+        {
+            await episode.Distribute(site, episode.NextSample.Filter(episode.DevicesIn(site)), episode.ModelBits);
+            episode.Clock.Finish(Stage.Download);
+        });
         episode.Aggregated([.. used.Order()]);
     }
 }

@@ -1,5 +1,4 @@
 using TwoLayerChainSim.Model.Ledger;
-using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Model.Schemes.BladeFl;
 
@@ -36,7 +35,7 @@ internal sealed class Gossip(SimulatedWorld world, Episode episode, PeerGraph gr
     {
         _isStopped = true;
         var clients = _clients.Keys.ToHashSet();
-        foreach (var station in _clients.Values.Select(client => client.Station).OfType<int>().Distinct())
+        foreach (var station in clients.Select(ChooseStation).Distinct())
         {
             // An upload is counted in full when it starts, so subtract the bits that were never sent.
             episode.Traffic.UplinkBits -= world.Cellular.AbortUploads(station, clients);
@@ -77,33 +76,17 @@ internal sealed class Gossip(SimulatedWorld world, Episode episode, PeerGraph gr
         {
             var (peer, update, done) = message;
             var station = ChooseStation(client);
-            sender.Station = station;
-            await episode.UploadWhileUp(station, client, () =>
-            {
-                episode.Traffic.UplinkBits += episode.UpdateBits;
-                return world.Cellular.Upload(client, station, episode.UpdateBits);
-            });
-            if (world.CellOf(peer) == CellularNetwork.Nowhere)
-            {
-                // The episode has ended meanwhile, and the peer is offline in the next one.
-                break;
-            }
-
+            episode.Traffic.UplinkBits += episode.UpdateBits;
+            await world.Cellular.Upload(client, station, episode.UpdateBits);
             var destination = ChooseStation(peer);
 
             // The message travels on by itself, while the client already uploads the next one.
             _ = world.Simulator.Spawn(async () =>
             {
-                // Clients at a site that is down miss the update. Their hops stand for the detours of the others.
-                await episode.SendToRunning(station, [destination], episode.UpdateBits);
+                await episode.SendBetweenMecNodes(station, destination, episode.UpdateBits);
                 if (!_isStopped)
                 {
-                    var download = new Download([peer], episode.UpdateBits, episode.Number + 1);
-                    if (!await episode.DistributeWhileUp(destination, download))
-                    {
-                        episode.SiteCopies.Unreached.Add(destination);
-                    }
-
+                    await episode.Distribute(destination, [peer], episode.UpdateBits);
                     Receive(peer, update, done);
                 }
             });
@@ -160,9 +143,6 @@ internal sealed class Gossip(SimulatedWorld world, Episode episode, PeerGraph gr
 
         /// <summary>The updates that the client has or that are on their way to it.</summary>
         public HashSet<int> Expected { get; } = [];
-
-        /// <summary>The base station of the client's latest upload, which it may have left by now.</summary>
-        public int? Station { get; set; }
 
         public bool IsSending { get; set; }
     }

@@ -18,16 +18,16 @@ internal static class ShardAgreement
         this Episode episode, ShardModel model, ImmutableArray<int> cells, IEnumerable<int> members,
         IEnumerable<int> receivers)
     {
-        int[] holders = [.. cells.Union(members).Where(episode.IsUpToDate)];
+        int[] holders = [.. cells.Union(members).Where(episode.IsUp)];
         if (holders.Length == 0)
         {
             return false;
         }
 
-        var senders = episode.World.Options.Gmuc.SharedSending ? Math.Max(1, cells.Count(episode.IsUpToDate)) : 1;
-        var isSent = await SendToEach(
-            episode, episode.SelectRunning(receivers), site => Deliver(episode, model, holders, site % senders, site));
-        return isSent && holders.Any(holder => !episode.Forwarding[holder].Malfunctions);
+        var senders = episode.World.Options.Gmuc.SharedSending ? Math.Max(1, cells.Count(episode.IsUp)) : 1;
+        await episode.World.ForEach(
+            receivers.Where(episode.IsUp), receiver => Deliver(episode, model, holders, receiver % senders, receiver));
+        return holders.Any(holder => !episode.Forwarding[holder].Malfunctions);
     }
 
     /// <summary>Sends a decided model to the shard's cells that do not validate, which verify and store it.</summary>
@@ -37,31 +37,28 @@ internal static class ShardAgreement
     /// <returns>False if the validators went down before they could send it.</returns>
     public static async Task<bool> SendFromValidators(this Episode episode, ShardModel model, ShardPart shard)
     {
-        var receivers = episode.SelectRunning(shard.Cells.Except(shard.Chain.Nodes));
+        int[] receivers = [.. shard.Cells.Except(shard.Chain.Nodes).Where(episode.IsUp)];
         if (receivers.Length == 0)
         {
             return true;
         }
 
         int[] validators = [.. shard.Chain.Nodes.Order()];
-        int[] holders = [.. validators.Where(episode.IsUpToDate)];
+        bool HasModel(int site) => episode.IsUp(site) && !episode.World.Outages.CatchUp.IsBehind(site);
+        int[] holders = [.. validators.Where(HasModel)];
         if (holders.Length == 0)
         {
             return false;
         }
 
-        return await SendToEach(episode, receivers, async site =>
+        await episode.World.ForEach(receivers, async site =>
         {
             var own = validators.LastOrDefault(validator => validator < site, defaultValue: validators[^1]);
             var firstRunning = Math.Max(0, Array.FindIndex(holders, holder => holder >= own));
-            if (!await Deliver(episode, model, holders, firstRunning, site))
-            {
-                return false;
-            }
-
+            await Deliver(episode, model, holders, firstRunning, site);
             await VerifyAndStore(episode, [site], [model]);
-            return true;
         });
+        return true;
     }
 
     /// <summary>Sends a shard's model to the task's sites that lack it: its own, then those of other areas.</summary>
@@ -100,48 +97,27 @@ internal static class ShardAgreement
         await episode.Store(sites);
     }
 
-    /// <param name="send">Sends the model to a site, and returns true if it has arrived.</param>
-    /// <returns>False if the senders went down before any receiver had the model.</returns>
-    private static async Task<bool> SendToEach(Episode episode, int[] receivers, Func<int, Task<bool>> send)
-    {
-        var unreached = new List<int>();
-        await episode.World.ForEach(receivers, async site => unreached.AddRange(await send(site) ? [] : [site]));
-        if (unreached.Count == receivers.Length && receivers.Any(episode.IsUp))
-        {
-            return false;
-        }
-
-        episode.SiteCopies.Unreached.UnionWith(unreached);
-        return true;
-    }
-
-    /// <summary>Sends one copy. While it fails to arrive or to verify, the receiver asks the next holder.</summary>
-    private static async Task<bool> Deliver(Episode episode, ShardModel model, int[] holders, int first, int receiver)
+    /// <summary>Sends one copy. While it does not match its certificate, the receiver asks the next holder.</summary>
+    private static async Task Deliver(Episode episode, ShardModel model, int[] holders, int first, int receiver)
     {
         var sender = holders[first];
-        var hasArrived = false;
         await SendCopy();
-        for (var tried = 1; tried < holders.Length && (!hasArrived || episode.Forwarding[sender].Malfunctions); tried++)
+        for (var tried = 1; tried < holders.Length && episode.Forwarding[sender].Malfunctions; tried++)
         {
-            var cause = hasArrived ? EpisodeCauses.NotVerified(sender) : EpisodeCauses.WentDown(sender);
+            var cause = EpisodeCauses.NotVerified(sender);
             sender = holders[(first + tried) % holders.Length];
-            if (episode.IsUp(receiver))
-            {
-                await episode.World.Simulator.Because(cause, RequestCopy());
-            }
+            await episode.World.Simulator.Because(cause, RequestCopy());
         }
 
-        return hasArrived;
-
-        async Task SendCopy()
+        Task SendCopy()
         {
-            hasArrived = await episode.SendWhileUp(sender, receiver, episode.ModelBits + model.AttachedBits);
-            episode.Traffic.CrossingBits += hasArrived ? episode.ModelBits : 0;
+            episode.Traffic.CrossingBits += episode.ModelBits;
+            return episode.SendBetweenMecNodes(sender, receiver, episode.ModelBits + model.AttachedBits);
         }
 
         async Task RequestCopy()
         {
-            await episode.SendWhileUp(receiver, sender, episode.World.Options.Chain.VoteBits);
+            await episode.SendBetweenMecNodes(receiver, sender, episode.World.Options.Chain.VoteBits);
             await SendCopy();
         }
     }

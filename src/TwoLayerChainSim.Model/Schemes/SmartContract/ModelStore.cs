@@ -30,10 +30,8 @@ internal sealed class ModelStore(SimulatedWorld world, SmartContractOptions opti
         var start = world.Simulator.Now;
         if (IsOffChain && HasRun(episode, start))
         {
-            if (await episode.SendWhileUp(node, FindSite(episode), sizeBits))
-            {
-                await Serve(sizeBits);
-            }
+            await episode.SendBetweenMecNodes(node, FindSite(episode), sizeBits);
+            await Serve(sizeBits);
         }
 
         return HasRun(episode, start);
@@ -45,10 +43,10 @@ internal sealed class ModelStore(SimulatedWorld world, SmartContractOptions opti
         if (IsOffChain && HasRun(episode, start))
         {
             await Serve(sizeBits);
-            return await episode.SendWhileUp(FindSite(episode), node, sizeBits) && HasRun(episode, start);
+            await episode.SendBetweenMecNodes(FindSite(episode), node, sizeBits);
         }
 
-        return !IsOffChain && await episode.WaitForModel(node);
+        return HasRun(episode, start);
     }
 
     public async Task<bool> PutFromDevice(Episode episode, int device, long sizeBits)
@@ -59,7 +57,7 @@ internal sealed class ModelStore(SimulatedWorld world, SmartContractOptions opti
         }
 
         var cell = world.CellOf(device);
-        await episode.UploadWhileUp(cell, device, () => episode.Upload(device, sizeBits));
+        await episode.Upload(device, sizeBits);
         return await PutFromNode(episode, cell, sizeBits);
     }
 
@@ -74,8 +72,7 @@ internal sealed class ModelStore(SimulatedWorld world, SmartContractOptions opti
         // A device whose phase has closed may be offline by now, in a later episode.
         if (!hasStopped() && world.CellOf(device) != CellularNetwork.Nowhere)
         {
-            var site = world.CellOf(device);
-            return await episode.DownloadWhileUp(site, [device], () => episode.Download(device, sizeBits));
+            await episode.Download(device, sizeBits);
         }
 
         return true;

@@ -15,7 +15,7 @@ internal sealed class HeldUpdates(Simulator simulator, FaultSchedule faults)
     /// <summary>Notes the time at which a device starts to send a new update.</summary>
     public void Add(int device, SimTime sentAt)
     {
-        if (faults.HasOutages)
+        if (faults.HasTimedOutages)
         {
             _sentAt[device] = sentAt;
             _lost.Remove(device);
@@ -23,11 +23,10 @@ internal sealed class HeldUpdates(Simulator simulator, FaultSchedule faults)
     }
 
     /// <summary>Returns true if the site has lost a device's update by now.</summary>
-    /// <param name="isDown">True if the site has gone down for another reason than a timed outage.</param>
-    public bool IsLost(int device, int site, int episode, bool isDown = false)
+    public bool IsLost(int device, int site, int episode)
     {
         if (_sentAt.TryGetValue(device, out var sentAt)
-            && (isDown || faults.Interrupts(site, episode, sentAt, simulator.Now)))
+            && faults.Interrupts(site, episode, sentAt, simulator.Now))
         {
             _sentAt.Remove(device);
             _lost.Add(device);
