@@ -54,6 +54,15 @@ public sealed class BatchQueue<T>(Simulator simulator, BatchLimits limits)
         return server.Batch;
     }
 
+    /// <summary>Hands a partial, possibly empty batch to the longest-idle server, if there is one.</summary>
+    public void Flush()
+    {
+        if (_idleServers.Count > 0)
+        {
+            Begin(_idleServers[0]);
+        }
+    }
+
     /// <summary>Removes a served batch from the system.</summary>
     public void Leave(ImmutableArray<T> batch) => Count -= batch.Length;
 

@@ -26,6 +26,8 @@ internal static class ModelRevision
     private const string CheckTime = "the computing time of update checks";
     private const string LocalVoters = "the choice of devices and voters in local chains";
     private const string TwoLayer = "scheme=two-layer";
+    private const string MissedModels = "the downloads of missed models";
+    private const string SlowTimeouts = "the timeouts on slow links";
     private const string AnyTwoLayer = "scheme=two-layer|two-layer-capped";
     private const string AnyChain = "scheme!=vanilla-plain|vanilla-ideal|local|pooled";
 
@@ -164,6 +166,26 @@ internal static class ModelRevision
         new(10, "units in cells of their own",
             "backbone.file!=none or network.device-file!=none or devices.trace-file!=none"),
         new(10, "the loads of the advice of plan", "plan.targets!=none") { FirstAffected = 7 },
+        new(10, MissedModels, "faults!=none or plan.outages!=0 or incentive!=none or scheme=blade-fl"),
+        new(10, MissedModels, "scheme=blockfl-bft|blockfl-pow and movement.churn!=0 or devices.trace-file!=none"),
+        new(10, MissedModels,
+            $"{AnyChain} and attacks.malfunctioning-mec-nodes!=0 "
+                + "and attacks.malfunctioning-mec-nodes!=1 or network.mec-nodes=1 or backbone.file!=none "
+                + "or network.wired-rate!=0"),
+        new(10, "transfers to sites that are down", "faults!=none or plan.outages!=0"),
+        new(10, "the worst link of plan", "plan.vary!=none and faults!=none and backbone.file!=none"),
+        new(10, "the outages of shared sites", "faults!=none and load.tasks!=0"),
+        new(10, "the downloads and waits of asynchronous FLchain", "scheme=flchain and flchain.mode=asynchronous"),
+        new(10, "the blocks of chains without workers", $"{AnyChain} and collection.drop-out!=0 or incentive!=none"),
+        new(10, "the traffic of mined blocks and slow sites",
+            "scheme=blockfl-pow|blockfl-bft|blade-fl|smart-contract|crowdsensing or two-layer.lmuc-consensus=pow"),
+
+        // A device far from its base station has a slow link whatever the radio's settings.
+        new(10, SlowTimeouts, $"{AnyTwoLayer}|blockfl-bft and delays=all"),
+        new(10, SlowTimeouts, $"{AnyChain} and backbone.transfer=flows and backbone.slow-start=true and delays=all"),
+        new(10, "withheld local blocks",
+            $"{AnyTwoLayer} and two-layer.uplink=certified and attacks.malicious-fraction!=0"),
+        new(10, "the start of attacks in crowdsensing", "scheme=crowdsensing and attacks.first-episode!=1"),
     ];
 
     /// <summary>

@@ -26,8 +26,7 @@ internal static class BlockLaws
     private static IEnumerable<Instance> Verdicts_count_the_blocks(RunFiles run) =>
         from verdict in run.Verdicts
         let unlisted = verdict.ReadInt("blocks") - run.Blocks.Count(block => block["chain"] == verdict["ledger"])
-        let hasUnreportedEpisodes = int.Parse(run.Keys["load.tasks"]) > 1
-        select new Instance(verdict, unlisted == 0 || (hasUnreportedEpisodes && unlisted > 0));
+        select new Instance(verdict, unlisted == 0 || (run.HasUnreportedEpisodes && unlisted > 0));
 
     private static IEnumerable<Instance> Blocks_are_proposed_and_then_decided_in_order(RunFiles run) =>
         from pair in PairWithParents(run.Blocks)

@@ -13,6 +13,8 @@ internal static class CommitteeLaws
         new(A_dead_site_proposes_nothing, (run, block) => block["proposer"] = $"{ListDead(run, block, "time_ns")[0]}"),
         new(A_dead_site_signs_nothing, (run, block) => block["signers"] = $"{ListDead(run, block, "time_ns")[0]}"),
         new(A_dead_site_serves_nobody, (run, device) => device["cell"] = $"{ListAbsent(run, device.Round)[0]}"),
+        new(A_shared_site_is_down_for_all_tasks,
+            (run, device) => device["cell"] = $"{ListDownForOthers(run, device.Round)[0]}"),
         new(A_chain_of_sites_decides_under_tolerated_faults, "stalls", "1"),
         new(Only_attackers_propose_captured_local_blocks, "proposer", "9999"),
         new(An_elected_leader_stays_until_a_view_changes, "proposer", "9999"),
@@ -53,10 +55,16 @@ internal static class CommitteeLaws
     private static IEnumerable<Instance> A_dead_site_serves_nobody(RunFiles run) =>
         from devices in run.Devices.Where(device => device.Has("cell")).GroupBy(device => device.Round)
         let absent = ListAbsent(run, devices.Key)
-        let ignoresFaults = run.Keys["scheme"] is "local" or "vanilla-ideal"
-        where absent.Length > 0 && !ignoresFaults
+        where absent.Length > 0 && !run.IgnoresFaults
         from device in devices
         select new Instance(device, !absent.Contains(device.ReadInt("cell")));
+
+    private static IEnumerable<Instance> A_shared_site_is_down_for_all_tasks(RunFiles run) =>
+        from devices in run.Devices.Where(device => device.Has("cell")).GroupBy(device => device.Round)
+        let down = ListDownForOthers(run, devices.Key)
+        where down.Length > 0 && !run.IgnoresFaults
+        from device in devices
+        select new Instance(device, !down.Contains(device.ReadInt("cell")));
 
     private static IEnumerable<Instance> A_chain_of_sites_decides_under_tolerated_faults(RunFiles run) =>
         from verdict in run.Verdicts
@@ -87,7 +95,7 @@ internal static class CommitteeLaws
     private static bool ToleratesFaults(RunFiles run, string chain)
     {
         var (protocol, validators) = (run.GetProtocol(isLocal: false), run.Sites.ListValidators(chain));
-        var listed = run.Sites.Faults.SelectMany(fault => fault.Sites).Intersect(validators).Count();
+        var listed = run.Sites.ListVictims().Intersect(validators).Count();
         var liars = int.Parse(run.Keys["attacks.malicious-mec-nodes"])
             + int.Parse(run.Keys["attacks.malfunctioning-mec-nodes"]);
         var mayLie = liars > 0 || run.Sites.Faults.Any(fault => fault.Lies);
@@ -138,6 +146,19 @@ internal static class CommitteeLaws
     [
         .. from fault in run.Sites.Faults
            where fault.Kind == "mec-down" && fault.IsActive(round.Episode, run.GetStartSeconds(round))
+           from site in fault.Sites
+           select site,
+    ];
+
+    /// <summary>Lists the sites that are down for another task when an episode begins.</summary>
+    private static int[] ListDownForOthers(RunFiles run, (int Task, int Episode) round) =>
+    [
+        .. from fault in run.Sites.Faults
+           where fault.Kind == "mec-down" && run.HasSeveralTasks
+           let start = run.GetStartSeconds(round)
+           from other in run.ListSeries("delay").Select(delay => delay.Round)
+           where other.Task != round.Task && fault.IsActive(other.Episode, start)
+           where run.GetStartSeconds(other) < start - 1e-9 && start + 1e-9 < run.GetEndSeconds(other)
            from site in fault.Sites
            select site,
     ];

@@ -7,6 +7,9 @@ internal sealed class Row(string file, Dictionary<string, string> cells)
 
     public (string Chain, string Height) Place => (this["chain"], this["height"]);
 
+    /// <summary>The number in a row of metrics.csv.</summary>
+    public double Value => ReadNumber("value");
+
     public string this[string column]
     {
         get => cells[column];
@@ -23,6 +26,13 @@ internal sealed class Row(string file, Dictionary<string, string> cells)
 
     public int[] ReadList(string column) =>
         [.. this[column].Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(int.Parse)];
+
+    /// <summary>Returns an action that undoes all later changes.</summary>
+    public Action Save()
+    {
+        var saved = new Dictionary<string, string>(cells);
+        return () => cells = saved;
+    }
 
     public override string ToString()
     {

@@ -12,6 +12,18 @@ internal sealed class SiteRoles(StoredKeys keys, Row[] loads)
     public SiteFault[] Faults { get; } =
         [.. Regex.Matches(keys["faults"], @"\{[^}]+nodes: \[[^}]+\}").Select(match => new SiteFault(match.Value))];
 
+    /// <summary>True if a site may fail in the middle of an episode: at a time, or by another task's count.</summary>
+    public bool HasOutagesWithinEpisodes => keys["faults"].Contains("-down", StringComparison.Ordinal)
+        && (keys["faults"].Contains("start:", StringComparison.Ordinal) || keys["load.tasks"] is not ("0" or "1"));
+
+    /// <summary>Lists the victims of faults, with the leaf of a <see cref="RingNetwork"/> whose link is cut.</summary>
+    public IEnumerable<int> ListVictims()
+    {
+        var listed = Faults.SelectMany(fault => fault.Sites);
+        var isLeafCut = keys["faults"].Contains($"between: [{Count - 2}, {Count - 1}]", StringComparison.Ordinal);
+        return isLeafCut ? listed.Append(Count - 1) : listed;
+    }
+
     public int[] ListSites(string chain)
     {
         var shard = Regex.Match(chain, @"(?<=shard-)\d+");

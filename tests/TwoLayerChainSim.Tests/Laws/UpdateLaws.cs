@@ -10,6 +10,7 @@ internal static class UpdateLaws
         new(Voters_are_trusted_where_possible, "voter", "1"),
         new(An_update_on_probation_is_not_used, "update", "used"),
         new(Reputations_follow_recorded_opinions, ReverseReputation),
+        new(Honest_devices_stay_trusted_if_nobody_errs_or_lies, "reputation", "0"),
         new(A_used_update_is_accepted_in_one_final_block, "device", "9999"),
         new(Verdicts_in_final_blocks_match_the_devices, "update", "late"),
     ];
@@ -61,9 +62,19 @@ internal static class UpdateLaws
 
             // A history of equal opinions has its extreme value at once.
             var isSaturated = change == 0 && direction == Math.Sign(prior - 0.5);
-            yield return new Instance(device, change == direction || isSaturated);
+            var isNewIdentity = run.Keys["attacks.whitewashing"] == "true" && device.IsSet("malicious")
+                && IsDistrusted(run, device) && device["reputation"] == "0.5";
+            yield return new Instance(device, change == direction || isSaturated || isNewIdentity);
         }
     }
+
+    /// <summary>The check of a trained update can err.</summary>
+    private static IEnumerable<Instance> Honest_devices_stay_trusted_if_nobody_errs_or_lies(RunFiles run) =>
+        from device in run.Devices
+        where run.IsTwoLayer && run.Keys["learning.mode"] == "timing-only"
+        where run.Keys["attacks.malicious-fraction"] == "0" && run.Keys["attacks.malicious-mec-nodes"] == "0"
+        where !run.Sites.Faults.Any(fault => fault.Lies)
+        select new Instance(device, device.ReadNumber("reputation") >= run.ReadKey("two-layer.selection-threshold"));
 
     private static IEnumerable<Instance> A_used_update_is_accepted_in_one_final_block(RunFiles run)
     {

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.Consensus;
+using TwoLayerChainSim.Tests.Laws;
 using static TwoLayerChainSim.Tests.EndToEnd.RandomQuestion;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
@@ -38,8 +39,40 @@ internal static class LongQuestion
             ["--set attacks.label-attack=none", "--set attacks.update-attack=sign-reversal"],
         ];
         question = question.With([.. optional.Where(_ => random.NextDouble() < 0.4).SelectMany(options => options)]);
-        return random.NextDouble() < 0.5 ? question.Trained : question;
+        return random.NextDouble() < 0.3 ? question.Trained : question;
     }
+
+    /// <summary>Adds some of: unequal tasks, absent or moving devices, traces, a network file and an outage.</summary>
+    public static RandomQuestion AddSurroundings(RandomQuestion question, RandomStream random)
+    {
+        string[] optional =
+        [
+            $"--environment {Pick(random, "public-5g", "public-lte", "cross-silo", "feng2022")}",
+            Pick(random, "--set movement.churn=0.3", "--set collection.sample=0.5", "--set collection.deadline=0.5s"),
+            Pick(
+                random, $"--traces {InputTables.WriteTraces(Pick(random, 1, 2, 3))}",
+                "--set movement.model=gauss-markov"),
+        ];
+        question = question.With([.. optional.Where(_ => random.NextDouble() < 0.35)]);
+        if (question.Find("--tasks") is not null && random.NextDouble() < 0.5)
+        {
+            question = question.Without("--parameters").With("--model-size 40kB,100kB");
+        }
+
+        var sites = int.Parse(question.Find("--sites")!);
+        if (random.NextDouble() < 0.4)
+        {
+            question = RingNetwork.Draw(sites, random).AddTo(question);
+        }
+
+        return random.NextDouble() < 0.5 ? AddOutage(question, sites, random) : question;
+    }
+
+    public static RandomQuestion KeepOneTask(RandomQuestion question) =>
+        question.Without("--tasks", "--parameters").With("--model-size 40kB");
+
+    public static RandomQuestion WithProtocol(RandomQuestion question, string protocol) =>
+        question.With([.. CommitteeKeys.Select(key => $"--set {key}={protocol}")]);
 
     public static RandomQuestion AddBudget(RandomQuestion question, RandomStream random) => question.With(
         $"--incentive {Pick(random, "joint", "joint", "stackelberg", "contract", "combined")}",
@@ -48,8 +81,7 @@ internal static class LongQuestion
     /// <summary>Adds a timed fault, several identities, privacy or asynchronous FLchain.</summary>
     public static RandomQuestion AddRareFeature(RandomQuestion question, RandomStream random)
     {
-        var start = 0.05 + (5 * random.NextDouble());
-        var period = $"start: {start:0.###} s, stop: {start + Pick(random, 0.1, 2, 30):0.###} s";
+        var period = DrawTimes(random);
         var victims = $"on: mec-nodes, nodes: {Pick(random, "[0]", "[3]", "[1, 2]")}";
         var kind = Pick(random, "crash", "silent", "partition", "equivocating-leader", "wrong-aggregate");
         return Pick(
@@ -62,5 +94,25 @@ internal static class LongQuestion
                 question.Trained.WithKey("privacy.noise", Pick(random, "gaussian", "laplace", "dp-sgd")),
                 question.With($"--designs {Pick(random, "flchain-edge", "central")}", "--set privacy.group=3")),
             question.Without("--validators").With("--designs flchain", "--set flchain.mode=asynchronous"));
+    }
+
+    private static RandomQuestion AddOutage(RandomQuestion question, int sites, RandomStream random)
+    {
+        var first = Pick(random, 2, 3, 4);
+        var episodes = $"from-episode: {first}, to-episode: {first + Pick(random, 0, 1, 3)}";
+        var outage = $"kind: mec-down, nodes: [{Pick(random, 0, 1, sites - 1)}]";
+        if (question.Find("--network") is not null && random.NextDouble() < 0.5)
+        {
+            var end = Pick(random, 1, sites - 1);
+            outage = $"kind: link-down, between: [{end - 1}, {end}]";
+        }
+
+        return question.WithKey("faults", $"[{{{outage}, {Pick(random, episodes, episodes, DrawTimes(random))}}}]");
+    }
+
+    private static string DrawTimes(RandomStream random)
+    {
+        var start = 0.05 + (5 * random.NextDouble());
+        return $"start: {start:0.###} s, stop: {start + Pick(random, 0.1, 2, 30):0.###} s";
     }
 }

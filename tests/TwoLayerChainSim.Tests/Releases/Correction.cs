@@ -52,6 +52,10 @@ internal sealed record Correction(string ChangelogWords, string Pattern)
         new("the contract ranked its types by device number",
             @"\S+ compare-incentives: Means of (devices_renegotiated|income_honest|payment|payment_ratio): "
                 + "(blockfl-pow|flchain|vanilla-ideal)="),
+        new("Mined blocks took time", @"\S+ .+: Means of bytes_(backbone|total): (\S+/)?blockfl-pow[\w-]*="),
+        new("when newly hired",
+            @"\S+ compare-incentives: Means of (bytes_downlink|delay_download): (flchain|two-layer|vanilla-ideal)"),
+        new("a model that had never reached them", @"\S+ map-file: Means of delay_download: blockfl-bft=0 became"),
     ];
 
     /// <param name="today">The call of today's program that gave the differences.</param>

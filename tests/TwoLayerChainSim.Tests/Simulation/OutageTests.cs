@@ -4,7 +4,7 @@ using TwoLayerChainSim.Tests.Model.Schemes;
 namespace TwoLayerChainSim.Tests.Simulation;
 
 /// <summary>Outages within an episode, cut links, and the return of a site.</summary>
-public sealed class OutageTests : IDisposable
+public sealed partial class OutageTests : IDisposable
 {
     private const double ModelBits = 32e6;
 
@@ -86,7 +86,10 @@ public sealed class OutageTests : IDisposable
         var run = Run("flchain", $"{{kind: mec-down, nodes: [1], start: {Format(start)}}}");
 
         Assert.True(run.Reports[1].Delay.Recovery > SimDuration.Zero);
-        Assert.Equal(second.Effort.DownlinkBits * 5 / 4, run.Reports[1].Effort.DownlinkBits);
+
+        // The aborted download adds only what its site sent in the moment before the outage.
+        var intactBits = second.Effort.DownlinkBits;
+        Assert.InRange(run.Reports[1].Effort.DownlinkBits, intactBits + 1, intactBits * 101 / 100);
     }
 
     [Theory]

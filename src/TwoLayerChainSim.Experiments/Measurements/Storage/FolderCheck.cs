@@ -65,7 +65,7 @@ internal static class FolderCheck
         return items.Where(item => item.Contains(' '));
     }
 
-    private static string HashFile(string path, DiskStore store)
+    internal static string HashFile(string path, IResultStore store)
     {
         using var file = store.Open(path);
         return FileHash.Compute(file);

@@ -80,16 +80,8 @@ internal sealed class ProvisionalFiles(string folder, IResultStore store)
         }
     }
 
-    private bool HasHash(string path, string sha256)
-    {
-        if (store.GetKind(path) != EntryKind.File)
-        {
-            return false;
-        }
-
-        using var file = store.Open(path);
-        return FileHash.Compute(file) == sha256;
-    }
+    private bool HasHash(string path, string sha256) =>
+        store.GetKind(path) == EntryKind.File && FolderCheck.HashFile(path, store) == sha256;
 
     private IEnumerable<(string Name, string Sha256)> ReadList() =>
         from line in ReadText(_listPath)?.Split('\n') ?? []

@@ -23,6 +23,9 @@ public sealed record CommitteeWiring(
     /// </summary>
     public CommitteeProtocol? Protocol { get; init; }
 
+    /// <summary>Tells whether a node is down now, so that nobody can connect to it; null if none ever is.</summary>
+    internal Predicate<int>? IsDown { get; init; }
+
     /// <summary>True if the network or a member is faulty.</summary>
     internal bool HasFaults => Rules.Count > 0 || Members.Any(member => member.Fault is not null || !member.IsAwaited);
 

@@ -30,6 +30,11 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
     private readonly bool _hasTimedOutages =
         plan.Faults.Any(fault => fault.IsOutage && fault.Window != FaultWindow.Always);
 
+    private readonly Dictionary<int, int> _episodeByTask = [];
+
+    /// <summary>For each episode on shared sites, the episodes that all tasks were in when it began.</summary>
+    private readonly Dictionary<(int Episode, SimTime Start), int[]> _concurrentEpisodes = [];
+
     /// <summary>The outages of MEC nodes that a user's simulated process causes, in addition to the plan.</summary>
     internal UnplannedOutages UnplannedOutages { get; } = new();
 
@@ -37,6 +42,9 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
     internal LinkCuts? Cuts { get; init; }
 
     internal OutageModel OutageModel { get; init; }
+
+    /// <summary>The last episode in which a fault of whole episodes, or a cut, may begin.</summary>
+    internal int LastStart { get; set; } = int.MaxValue;
 
     /// <summary>True if any site may be down at some time.</summary>
     internal bool HasOutages => _hasOutages || Cuts is not null || !UnplannedOutages.IsEmpty;
@@ -61,6 +69,28 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
     public bool IsDown(int mec, int episode, SimTime start) =>
         IsDownWithoutOwnFault(mec, episode, start)
         || (_hasOutages && GetActiveFaults(MecOutage.Entry, mec, episode, start).Any());
+
+    /// <summary>Notes a task's new episode. An outage in episodes lasts while any task is in one of them.</summary>
+    internal void BeginEpisode(int task, int episode, SimTime now, bool sharesSites)
+    {
+        if (!HasOutages)
+        {
+            return;
+        }
+
+        _episodeByTask[task] = episode;
+        int[] episodes = [.. _episodeByTask.Values.Distinct()];
+        Cuts?.SetEpisodes(episodes, LastStart);
+        if (sharesSites)
+        {
+            _concurrentEpisodes.TryAdd((episode, now), episodes);
+        }
+    }
+
+    /// <summary>Returns the start of a site's current or next timed outage; null if there is none.</summary>
+    internal SimTime? FindNextOutage(int site, SimTime now) => HasTimedOutages
+        ? ListTimedOutages(site, now, FaultWindow.Never).Min(outage => (SimTime?)outage.Window.Start)
+        : null;
 
     /// <summary>Returns true, and counts a hit, if a timed outage of a site overlaps a period of its work.</summary>
     internal bool Interrupts(int mec, int episode, SimTime first, SimTime last)
@@ -105,7 +135,7 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
     {
         foreach (var (i, fault) in plan.Faults.Index())
         {
-            var isActive = fault.Kind.LastsEpisodes && fault.On == kind && fault.MayBeOn(episode, start, start);
+            var isActive = fault.Kind.LastsEpisodes && fault.On == kind && CoversEpisode(fault, episode, start);
             if (isActive && nodes.Any(node => _victimFlags[i][node]))
             {
                 _counters[i].AddHit(episode);
@@ -129,7 +159,7 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
             // For a fault that lasts whole episodes, only the episode's start counts; for any other fault, the whole
             // duration of the committee's run.
             var isActive = fault.Kind.LastsEpisodes
-                ? fault.MayBeOn(scene.Episode, scene.EpisodeStart, scene.EpisodeStart)
+                ? CoversEpisode(fault, scene.Episode, scene.EpisodeStart)
                 : fault.MayBeOn(scene.Episode, scene.Now, scene.LatestEnd);
             if (!isActive || (fault.Layers & scene.Layer) == 0 || fault.Kind == LinkOutage.Entry)
             {
@@ -176,17 +206,22 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
                 continue;
             }
 
-            var outages = ListTimedOutages(site, scene.Now, scene.LatestEnd, scene.Layer);
+            var outages = ListTimedOutages(site, scene.Now, scene.LatestEnd, scene.Layer).ToArray();
             foreach (var (window, counter) in outages.Where(outage => outage.Window.Start > scene.EpisodeStart))
             {
-                yield return (replica, new FaultSpec { Kind = CrashedReplica.Entry, Window = window }, counter);
+                // A member must not recover between two outages that touch or overlap.
+                var end = outages.Select(outage => outage.Window).OrderBy(other => other.Start)
+                    .Aggregate(window.End, (last, other) => other.Start <= last ? SimTime.Max(last, other.End) : last);
+                var crash = new FaultSpec { Kind = CrashedReplica.Entry, Window = new(window.Start, end) };
+                yield return (replica, crash, counter);
             }
         }
     }
 
     /// <summary>Returns true if a user's process or a cut link has taken a site down for an episode.</summary>
     private bool IsDownWithoutOwnFault(int mec, int episode, SimTime start) =>
-        UnplannedOutages.IsDown(mec, start) || (Cuts is not null && Cuts.IsCutOff(mec, episode, start));
+        UnplannedOutages.IsDown(mec, start) || (Cuts is not null
+            && ListConcurrent(episode, start).Prepend(episode).Any(one => Cuts.IsCutOff(mec, one, start)));
 
     /// <summary>Returns the timed outages of a site that overlap a period. A cut link counts its own hits.</summary>
     private IEnumerable<(FaultWindow Window, FaultCounter? Counter)> ListTimedOutages(
@@ -209,7 +244,19 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
     private IEnumerable<FaultSpec> GetActiveFaults(MisbehaviourEntry kind, int index, int episode, SimTime start) =>
         plan.Faults.Where(
             (fault, faultIndex) =>
-                fault.Kind == kind && fault.MayBeOn(episode, start, start) && _victimFlags[faultIndex][index]);
+                fault.Kind == kind && CoversEpisode(fault, episode, start) && _victimFlags[faultIndex][index]);
+
+    private bool CoversEpisode(FaultSpec fault, int episode, SimTime start)
+    {
+        var others = fault.Kind == MecOutage.Entry ? ListConcurrent(episode, start) : [];
+        return fault.FirstEpisode <= LastStart && others.Prepend(episode).Any(one => fault.MayBeOn(one, start, start));
+    }
+
+    /// <summary>Lists the episodes that tasks on shared sites were in when an episode began, or are in now.</summary>
+    private IEnumerable<int> ListConcurrent(int episode, SimTime start) =>
+        !_concurrentEpisodes.TryGetValue((episode, start), out var atStart) ? []
+        : OutageModel == OutageModel.Detailed ? atStart.Union(_episodeByTask.Values)
+        : atStart;
 
     /// <summary>
     /// Returns a function from a candidate's id to its random draw, independent of the other candidates.

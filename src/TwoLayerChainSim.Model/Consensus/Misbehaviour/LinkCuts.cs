@@ -14,7 +14,6 @@ internal sealed class LinkCuts(Topology topology, ImmutableArray<(FaultSpec Faul
             .Where(time => time > SimTime.Zero).Append(FaultWindow.Never).Distinct().Order(),
     ];
 
-    private readonly Dictionary<int, int> _episodeByTask = [];
     private readonly Dictionary<int, int> _serverBySite = [];
 
     /// <summary>The network for each set of active faults that has occurred. The key has a digit per fault.</summary>
@@ -23,6 +22,8 @@ internal sealed class LinkCuts(Topology topology, ImmutableArray<(FaultSpec Faul
     /// <summary>The result of <see cref="ListOutages"/> by site, valid until the next episode begins.</summary>
     private readonly Dictionary<int, FaultWindow[]> _outages = [];
     private (BackboneRoutes Routes, SimTime ValidUntil)? _current;
+    private int[] _episodes = [];
+    private int _lastStart = int.MaxValue;
 
     /// <summary>Notes that some sites are only up while they reach a central server.</summary>
     public void AddServer(int server, IEnumerable<int> sites)
@@ -33,9 +34,11 @@ internal sealed class LinkCuts(Topology topology, ImmutableArray<(FaultSpec Faul
         }
     }
 
-    public void BeginEpisode(int task, int episode)
+    /// <summary>Notes the episodes that the tasks are in from now on.</summary>
+    /// <param name="lastStart">The last episode in which a cut may begin.</param>
+    public void SetEpisodes(int[] episodes, int lastStart = int.MaxValue)
     {
-        _episodeByTask[task] = episode;
+        (_episodes, _lastStart) = (episodes, lastStart);
         _outages.Clear();
         _current = null;
     }
@@ -75,8 +78,8 @@ internal sealed class LinkCuts(Topology topology, ImmutableArray<(FaultSpec Faul
     /// <param name="episode">An episode to consider besides the current ones of the tasks; 0 for none.</param>
     private Remainder FindRemainder(int episode, SimTime time)
     {
-        bool IsActive(FaultSpec fault) => fault.MayBeOn(episode, time, time)
-            || _episodeByTask.Values.Any(current => fault.MayBeOn(current, time, time));
+        bool IsActive(FaultSpec fault) => fault.FirstEpisode <= _lastStart
+            && _episodes.Prepend(episode).Any(current => fault.MayBeOn(current, time, time));
 
         var key = string.Concat(cuts.Select(cut => IsActive(cut.Fault) ? '1' : '0'));
         if (!_remainders.TryGetValue(key, out var remainder))

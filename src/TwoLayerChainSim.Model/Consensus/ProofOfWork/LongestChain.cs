@@ -127,6 +127,7 @@ internal class LongestChain(Simulator simulator, PowMiners miners) : IEventHandl
     /// <summary>Sends a block from its finder to all others.</summary>
     protected void Send(MinedBlock block)
     {
+        miners.CountBlock(block.Miner);
         for (var other = 0; other < _tips.Length; other++)
         {
             if (other != block.Miner)

@@ -15,6 +15,9 @@ internal sealed record PowMiners(
     /// otherwise never end. The caller then discards that block.
     /// </remarks>
     public Predicate<int> IsRunning { get; init; } = _ => true;
+
+    /// <summary>Counts the traffic of a block that a miner sends to the others.</summary>
+    public Action<int> CountBlock { get; init; } = _ => { };
 }
 
 /// <summary>Result of one race for a block.</summary>
@@ -100,6 +103,7 @@ internal sealed class PowRace(Simulator simulator, PowMiners miners)
 
             simulator.Causes?.Ended(CreateMiningCause(_winner));
             _found = simulator.Now;
+            miners.CountBlock(_winner);
             _pendingDeliveries = _findTimes.Length - 1;
             Action onReceived = OnReceived; // One delegate serves all miners.
             for (var miner = 0; miner < _findTimes.Length; miner++)

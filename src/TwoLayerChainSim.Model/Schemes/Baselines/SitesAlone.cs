@@ -42,11 +42,7 @@ internal sealed class SitesAlone(SimulatedWorld world, FederatedTask task) : ISc
         });
 
         episode.Handovers.Rejoin();
-        await world.ForEach(task.Cells, async site =>
-        {
-            await episode.Distribute(site, episode.NextSample.Filter(episode.DevicesIn(site)), episode.ModelBits);
-            episode.Clock.Finish(Stage.Download);
-        });
+        await episode.Deliver(new Delivery(Model));
         episode.Aggregated([.. used.Order()]);
     }
 }

@@ -72,7 +72,7 @@ public sealed class BladeFlScheme : IScheme, ITracksExposure
     /// <inheritdoc/>
     public async Task Run(Episode episode)
     {
-        var previousModel = Model;
+        Model = episode.ChooseBranch(Model);
         var selected = SelectClients(episode);
         _blockSeconds = _options.BlockTime > SimDuration.Zero
             ? _options.BlockTime.TotalSeconds
@@ -84,7 +84,7 @@ public sealed class BladeFlScheme : IScheme, ITracksExposure
 
         // Every client mines for one block time on average, as long as a lone miner with the block rate of the whole
         // network would.
-        var updates = episode.ComputeUpdates(
+        var updates = await episode.FetchAndComputeUpdates(
             Model,
             selected,
             consensusCycles: _ => ExpectedWork.OfRace(_world, rateHz: 1 / _blockSeconds, members: 1),
@@ -95,6 +95,14 @@ public sealed class BladeFlScheme : IScheme, ITracksExposure
         var pool = await TrainAndSpread(episode, new Gossip(_world, episode, peers), updates);
 
         clients = clients.RemoveAll(episode.Participation.MissedCollection.Contains);
+
+        bool IsCutOff(int client) =>
+            !episode.IsUp(_world.CellOf(client)) || episode.SiteCopies.Unreached.Contains(_world.CellOf(client));
+        if (clients.Any(IsCutOff))
+        {
+            clients = clients.RemoveAll(IsCutOff);
+            peers = new PeerGraph(_world, episode.Number, clients, _options.Peers);
+        }
 
         // Every client aggregates the same updates. A client whose update is rejected may not mine.
         var aggregate = await episode.AggregateOnDevices(clients, Model, pool, samplesOf: validatingCell);
@@ -116,7 +124,8 @@ public sealed class BladeFlScheme : IScheme, ITracksExposure
             _contract.Refund(selected);
         }
 
-        var isRecorded = await _chain.AppendMined(episode, block, blockBits, _chain.ListSubmitted(pool)) is not null;
+        var isRecorded = !episode.Participation.DoAllDropOut
+            && await _chain.AppendMined(episode, block, blockBits, _chain.ListSubmitted(pool)) is not null;
         if (isRecorded)
         {
             episode.Traffic.Storage.AddAtDevices(blockBits + pool.Sum(episode.SizeOf));
@@ -126,14 +135,25 @@ public sealed class BladeFlScheme : IScheme, ITracksExposure
 
         episode.Clock.Finish(Stage.GlobalChain);
 
-        // The clients already hold the model. Other devices get it from their base station, which relayed the block.
-        // Devices that come back online rejoin first, so that they receive it too.
+        var delivery = CreateDelivery(episode, clients, isRecorded);
+
+        // Devices that come back online rejoin first, so that they receive the model too.
         episode.Handovers.Rejoin();
         episode.RateAndSelectByOwnRules(Model, _ => isRecorded);
-        await episode.DistributeRecorded(
-            previousModel,
-            episode.ModelBits,
-            receivers: cell => [.. episode.NextSample.Filter(episode.DevicesIn(cell)).Except(clients)]);
+        await episode.Deliver(delivery);
+    }
+
+    /// <summary>The clients hold the model, and so do the base stations that have relayed their block.</summary>
+    private Delivery CreateDelivery(Episode episode, ImmutableArray<int> clients, bool isRecorded)
+    {
+        var holders = clients.Where(client => !isRecorded || episode.IsUp(_world.CellOf(client))).ToHashSet();
+        SortedSet<int> stations = [.. holders.Select(_world.CellOf)];
+        var needsOtherSites = isRecorded && stations.Count > 0 && holders.Count < _world.DevicesOf(_task).Length;
+        return new Delivery(Model)
+        {
+            Authors = holders,
+            FindSource = needsOtherSites ? site => stations.Contains(site) ? site : stations.Min : null,
+        };
     }
 
     /// <summary>Counts the gossip messages of an episode: every client receives every other update once.</summary>
@@ -245,10 +265,6 @@ public sealed class BladeFlScheme : IScheme, ITracksExposure
 
         episode.CountMining(miners, (_world.Simulator.Now - start).TotalSeconds);
         episode.Counts = episode.Counts with { Forks = outcome.Forks };
-
-        // The winning block reaches each other miner by one upload and one download.
-        episode.Traffic.UplinkBits += (miners.Length - 1) * sizeBits;
-        episode.Traffic.DownlinkBits += (miners.Length - 1) * sizeBits;
         return outcome.Winner is { } winner ? miners[winner] : null;
     }
 
@@ -262,7 +278,20 @@ public sealed class BladeFlScheme : IScheme, ITracksExposure
         var streams = miners.Select(client =>
             _world.Streams.Stream("mining-client", _world.Topology.Devices[client].StableId, episode.Number));
         var delaysByFinder = new Dictionary<int, IReadOnlyDictionary<int, SimDuration>>();
-        return new PowMiners([.. hashPowers.Select(power => power * ratePerHashPower)], GetDelay, [.. streams]);
+        return new PowMiners([.. hashPowers.Select(power => power * ratePerHashPower)], GetDelay, [.. streams])
+        {
+            CountBlock = CountBlock,
+        };
+
+        void CountBlock(int finder)
+        {
+            foreach (var (from, to) in peers.ListHops(miners[finder]).IntersectBy(miners, hop => hop.To))
+            {
+                episode.Traffic.UplinkBits += sizeBits;
+                episode.CountBetweenMecNodes(_world.CellOf(from), _world.CellOf(to), sizeBits);
+                episode.Traffic.DownlinkBits += sizeBits;
+            }
+        }
 
         SimDuration GetDelay(int finder, int receiver)
         {

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Model.Schemes.BladeFl;
 
@@ -35,7 +36,7 @@ internal sealed class Gossip(SimulatedWorld world, Episode episode, PeerGraph gr
     {
         _isStopped = true;
         var clients = _clients.Keys.ToHashSet();
-        foreach (var station in clients.Select(ChooseStation).Distinct())
+        foreach (var station in _clients.Values.Select(client => client.Station).OfType<int>().Distinct())
         {
             // An upload is counted in full when it starts, so subtract the bits that were never sent.
             episode.Traffic.UplinkBits -= world.Cellular.AbortUploads(station, clients);
@@ -76,17 +77,33 @@ internal sealed class Gossip(SimulatedWorld world, Episode episode, PeerGraph gr
         {
             var (peer, update, done) = message;
             var station = ChooseStation(client);
-            episode.Traffic.UplinkBits += episode.UpdateBits;
-            await world.Cellular.Upload(client, station, episode.UpdateBits);
+            sender.Station = station;
+            await episode.UploadWhileUp(station, client, () =>
+            {
+                episode.Traffic.UplinkBits += episode.UpdateBits;
+                return world.Cellular.Upload(client, station, episode.UpdateBits);
+            });
+            if (world.CellOf(peer) == CellularNetwork.Nowhere)
+            {
+                // The episode has ended meanwhile, and the peer is offline in the next one.
+                break;
+            }
+
             var destination = ChooseStation(peer);
 
             // The message travels on by itself, while the client already uploads the next one.
             _ = world.Simulator.Spawn(async () =>
             {
-                await episode.SendBetweenMecNodes(station, destination, episode.UpdateBits);
+                // Clients at a site that is down miss the update. Their hops stand for the detours of the others.
+                await episode.SendToRunning(station, [destination], episode.UpdateBits);
                 if (!_isStopped)
                 {
-                    await episode.Distribute(destination, [peer], episode.UpdateBits);
+                    var download = new Download([peer], episode.UpdateBits, episode.Number + 1);
+                    if (!await episode.DistributeWhileUp(destination, download))
+                    {
+                        episode.SiteCopies.Unreached.Add(destination);
+                    }
+
                     Receive(peer, update, done);
                 }
             });
@@ -143,6 +160,9 @@ internal sealed class Gossip(SimulatedWorld world, Episode episode, PeerGraph gr
 
         /// <summary>The updates that the client has or that are on their way to it.</summary>
         public HashSet<int> Expected { get; } = [];
+
+        /// <summary>The base station of the client's latest upload, which it may have left by now.</summary>
+        public int? Station { get; set; }
 
         public bool IsSending { get; set; }
     }

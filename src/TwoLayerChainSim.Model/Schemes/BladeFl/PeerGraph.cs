@@ -54,20 +54,30 @@ internal sealed class PeerGraph
         var times = new Dictionary<int, SimDuration> { [finder] = SimDuration.Zero };
         var cellular = _world.Cellular;
         var stream = _world.Streams.Stream("block-to-peers", GetStableId(finder), _episode);
-        var holders = new Queue<int>([finder]);
-        while (holders.TryDequeue(out var from))
+        foreach (var (from, to) in ListHops(finder))
         {
-            foreach (var to in _peers[from].Where(peer => !times.ContainsKey(peer)))
-            {
-                var airtime = SimDuration.FromSeconds(
-                    (sizeBits / cellular.EstimateUplinkRate(from)) + (sizeBits / cellular.EstimateDownlinkRate(to)));
-                times[to] = times[from] + airtime
-                    + _world.Backbone.SampleTime(GetBackboneNode(from), GetBackboneNode(to), sizeBits, stream);
-                holders.Enqueue(to);
-            }
+            var airtime = SimDuration.FromSeconds(
+                (sizeBits / cellular.EstimateUplinkRate(from)) + (sizeBits / cellular.EstimateDownlinkRate(to)));
+            times[to] = times[from] + airtime
+                + _world.Backbone.SampleTime(GetBackboneNode(from), GetBackboneNode(to), sizeBits, stream);
         }
 
         return times;
+    }
+
+    /// <summary>Lists the hop by which a block reaches each other client, nearest to its miner first.</summary>
+    public IEnumerable<(int From, int To)> ListHops(int finder)
+    {
+        HashSet<int> reached = [finder];
+        var holders = new Queue<int>([finder]);
+        while (holders.TryDequeue(out var from))
+        {
+            foreach (var to in _peers[from].Where(reached.Add))
+            {
+                yield return (from, to);
+                holders.Enqueue(to);
+            }
+        }
     }
 
     private int GetBackboneNode(int client) => _world.BackboneNode(_world.CellOf(client));

@@ -75,24 +75,17 @@ public sealed class BlockFlBft : IScheme, ITracksExposure
     /// <inheritdoc/>
     public async Task Run(Episode episode)
     {
-        var previousModel = Model;
+        Model = episode.ChooseBranch(Model);
         episode.SelectByOwnRule(episode.Number, Model);
         var devicesAggregate = Download == BlockFlDownload.Updates;
-        episode.ComputeUpdates(
+        await episode.FetchAndComputeUpdates(
             Model, _devices, consensusCycles: _ => ExpectedWork.OfMessages(_world, _consensus, _devices.Length));
 
         // The uplinks may still carry late votes on the previous block.
         var updates = await BlockFlSharing.CollectAndExchange(_world, episode, uplinksAreIdle: false);
 
-        if (devicesAggregate)
-        {
-            var sizeBits = updates.Length * episode.UpdateBits;
-            await _world.ForEach(_task.Cells, cell => episode.Distribute(
-                cell, new Download(episode.DevicesIn(cell), sizeBits, Stage.CrossChain, Stage.Recovery)));
-            BlockFlSharing.RevealToDevices(episode, updates);
-        }
-
-        var recorded = await Decide(episode, updates);
+        var informed = devicesAggregate ? await SendToDevices(episode, updates) : null;
+        var recorded = await Decide(episode, updates, informed);
         if (recorded is not null)
         {
             // The MEC nodes validate and aggregate the updates of the block. Every device also aggregates them (Kim et
@@ -107,6 +100,12 @@ public sealed class BlockFlBft : IScheme, ITracksExposure
             Model = aggregate.Model;
             episode.Aggregated(aggregate.Used);
             episode.Rewards.AddRange(episode.ComputeOwnRewards(episode.Work));
+            if (informed is not null)
+            {
+                var findPrevious = episode.Copies.Publish(Model);
+                episode.Copies.AddHolders(informed.Where(
+                    device => !BlockFlSharing.NeedsPreviousModel(episode) || findPrevious(device) is not null));
+            }
         }
 
         episode.Clock.Finish(Stage.GlobalChain);
@@ -118,28 +117,51 @@ public sealed class BlockFlBft : IScheme, ITracksExposure
         episode.RateAndSelectByOwnRules(Model, isRecorded: _ => recorded is not null);
         if (!devicesAggregate)
         {
-            await episode.DistributeRecorded(previousModel, episode.ModelBits);
+            await episode.Deliver(BlockFlSharing.CreateDelivery(episode, Model, episode.ModelBits));
         }
     }
 
+    /// <summary>Sends all updates to all devices, and returns those that got them.</summary>
+    private async Task<HashSet<int>> SendToDevices(Episode episode, LocalUpdate[] updates)
+    {
+        var reached = new HashSet<int>();
+        var sizeBits = updates.Length * episode.UpdateBits;
+        await _world.ForEach(_task.Cells, async cell =>
+        {
+            var download =
+                new Download(episode.DevicesIn(cell), sizeBits, episode.Number + 1, Stage.CrossChain, Stage.Recovery);
+            reached.UnionWith((await episode.Distribute(cell, download)).Reached);
+        });
+        BlockFlSharing.RevealToDevices(episode, updates);
+        return reached;
+    }
+
     /// <summary>Lets the devices agree on a block.</summary>
+    /// <param name="informed">The devices that have received the updates; null if devices vote without them.</param>
     /// <returns>The updates in the decided block, or null if there was no decision.</returns>
-    private async Task<LocalUpdate[]?> Decide(Episode episode, LocalUpdate[] updates)
+    private async Task<LocalUpdate[]?> Decide(Episode episode, LocalUpdate[] updates, HashSet<int>? informed)
     {
         // Normally, a device without a base station is left out of the committee. If all MEC nodes are down, however,
         // such devices stay in it. The episode then waits for the committee's timeout and loses the block.
         var isNetworkDown = episode.MecNodesUp.IsEmpty;
+
+        // A device whose site has failed in this episode counts as a crashed member.
+        bool IsLate(int device) => informed?.Contains(device) == false && episode.IsUp(_world.CellOf(device));
         ImmutableArray<int> devices = [.. _devices.Where(device => !episode.Participation.IsOut(device)
-            && (isNetworkDown || _world.CellOf(device) != CellularNetwork.Nowhere))];
+            && (isNetworkDown || (_world.CellOf(device) != CellularNetwork.Nowhere && !IsLate(device))))];
         if (devices.IsEmpty)
         {
-            _chain.RecordLoss(episode, submitted: []);
+            if (!episode.Participation.DoAllDropOut)
+            {
+                _chain.RecordLoss(episode, submitted: []);
+            }
+
             return null;
         }
 
         var leader = episode.Number % devices.Length;
         var honest = Propose(episode, devices[leader], updates);
-        var options = CreateCommitteeOptions(leader, devices.Length, honest.SizeBits);
+        var options = CreateCommitteeOptions(episode, leader, devices.Length, honest.SizeBits);
         if (isNetworkDown)
         {
             await _world.Simulator.Delay(options.LongestWait, EpisodeCauses.NobodyConnected);
@@ -190,19 +212,24 @@ public sealed class BlockFlBft : IScheme, ITracksExposure
     /// Chooses the first leader, the seed and the timeouts. The timeouts allow for the worst case, in which one MEC
     /// node relays everything at the estimated rate of the slowest link.
     /// </summary>
-    private CommitteeOptions CreateCommitteeOptions(int leader, int members, long proposalBits)
+    private CommitteeOptions CreateCommitteeOptions(Episode episode, int leader, int members, long proposalBits)
     {
         var protocol = ConsensusCatalog.FindCommittee(_consensus);
         var radio = _world.Options.Radio;
         var sendsCopyPerReceiver =
             _world.Options.Chain.Relay == RelayedCopies.Each || radio.Downlink == DownlinkMode.Unicast;
+        int[] nodes = [.. episode.MecNodesUp.DefaultIfEmpty(_task.Cells[0]).Select(_world.BackboneNode)];
+        var backboneRate = nodes.Min(node => _world.Backbone.BroadcastRate(nodes[0], [node]));
 
         // With one copy per receiver, the relaying MEC node handles every message of the decision. Otherwise, the
         // estimate is the number of messages that the busiest member receives.
         var load = new DecisionLoad(
             Messages: sendsCopyPerReceiver ? protocol.Messages(members) : protocol.MaxMessagesReceived(members),
             ProposalBits: (members - 1) * proposalBits,
-            RateBitsPerSecond: _world.Cellular.EstimateSlowestRate(_world.DevicesOf(_task)));
+            RateBitsPerSecond: Math.Min(_world.Cellular.EstimateSlowestRate(_devices), backboneRate))
+        {
+            SlowStart = _world.Backbone.EstimateSlowStart(nodes[0], nodes, proposalBits),
+        };
         return _world.Options.Chain.Committee(_consensus, _world.Options.TimeUnit, load) with
         {
             FirstLeader = leader,

@@ -62,9 +62,9 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
     /// <inheritdoc/>
     public async Task Run(Episode episode)
     {
-        var previousModel = Model;
+        Model = episode.ChooseBranch(Model);
         episode.SelectByOwnRule(episode.Number, Model);
-        var updates = episode.ComputeUpdates(Model, _world.DevicesOf(_task));
+        var updates = await episode.FetchAndComputeUpdates(Model, _world.DevicesOf(_task));
         var (outcome, collected) = await CollectAndMine(episode, updates.Count);
         episode.Counts = episode.Counts with { Forks = outcome.Forks };
         var isCaptured = outcome.Winner is { } miner && IsMalicious(miner);
@@ -99,20 +99,22 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
         // Attach the devices for the next episode, so that those that come back online also download the block.
         episode.Handovers.Rejoin();
         episode.RateAndSelectByOwnRules(Model, isRecorded: _ => appended is not null);
-        await Download(episode, previousModel, collected);
+        await Download(episode, collected);
     }
 
     /// <summary>Gives every device the new model.</summary>
-    private async Task Download(Episode episode, GlobalModel previousModel, LocalUpdate[] updates)
+    private async Task Download(Episode episode, LocalUpdate[] updates)
     {
         if (_options.Download == BlockFlDownload.Model)
         {
-            await episode.DistributeRecorded(previousModel, _world.Options.Chain.BlockHeaderBits + episode.ModelBits);
+            var sizeBits = _world.Options.Chain.BlockHeaderBits + episode.ModelBits;
+            await episode.Deliver(BlockFlSharing.CreateDelivery(episode, Model, sizeBits));
             return;
         }
 
-        await episode.DistributeRecorded(
-            previousModel, _world.Options.BlockBits(updates.Length, _task.Learning.ParameterCount));
+        var delivery = BlockFlSharing.CreateDelivery(
+            episode, Model, _world.Options.BlockBits(updates.Length, _task.Learning.ParameterCount));
+        await episode.Deliver(delivery with { NeedsPreviousModel = BlockFlSharing.NeedsPreviousModel(episode) });
         BlockFlSharing.RevealToDevices(episode, updates);
         await episode.Processing.AggregateOnDevices(_task.Cells.SelectMany(cell => episode.DevicesIn(cell)), updates);
 
@@ -132,7 +134,7 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
         var mining = new Mining(_world, DescribeMiners(episode, updateCount), Attacker);
         var outcome = await mining.Run(PrepareAttempt, _options.AttemptsMax);
         CountMiningEnergy();
-        var hasMiner = Enumerable.Range(0, _task.Cells.Length).Any(miner => IsRunning(episode, miner));
+        var hasMiner = ListRunning(episode).Length > 0;
         return (hasMiner ? outcome : outcome with { Winner = null }, collected);
 
         // Returns the time at which each miner starts.
@@ -187,8 +189,12 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
 
     private bool IsMalicious(int miner) => miner == Attacker || _world.MaliciousMecNodes.Colludes(_task.Cells[miner]);
 
+    /// <summary>A miner that lacks blocks or updates cannot build the next block.</summary>
     private bool IsRunning(Episode episode, int miner) =>
-        episode.HasServerRun(_task.Cells[miner], since: _world.Simulator.Now);
+        !_world.Options.ServersFail || episode.CanSupply(_task.Cells[miner]);
+
+    private int[] ListRunning(Episode episode) =>
+        [.. Enumerable.Range(0, _task.Cells.Length).Where(miner => IsRunning(episode, miner))];
 
     /// <summary>Returns a miner's blocks per second. The honest miners share what the attacker leaves.</summary>
     private double GetRateHz(int miner, double meanRateHz)
@@ -218,16 +224,16 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
     {
         const double maximumRateHz = 1000;
         var stream = _world.Streams.Stream("mining-rate", _task.Index, episode.Number);
-        var miners = _task.Cells.Length;
+        var miners = ListRunning(episode);
         var delaySumSeconds =
-            Enumerable.Range(1, miners - 1).Sum(miner => SampleDelay(0, miner, blockBits, stream).TotalSeconds);
+            miners.Skip(1).Sum(miner => SampleDelay(miners[0], miner, blockBits, stream).TotalSeconds);
         var secondsBeforeMining = episode.Work.Updates
             .Select(update => episode.Participation.TrainingTime(update.Device).TotalSeconds)
             .Append(_options.Wait.TotalSeconds)
             .Max();
 
         // This form of the quadratic's positive root stays valid when T is 0.
-        var discriminant = delaySumSeconds * (delaySumSeconds + (4 * miners * secondsBeforeMining));
+        var discriminant = delaySumSeconds * (delaySumSeconds + (4 * miners.Length * secondsBeforeMining));
         var rateHz = 2 / (delaySumSeconds + Math.Sqrt(discriminant));
         return Math.Min(rateHz, maximumRateHz);
     }
@@ -284,6 +290,9 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
             [.. _task.Cells.Select((_, miner) => GetRateHz(miner, rateHz))], Propagate, CreateStreams("mining"))
         {
             IsRunning = miner => IsRunning(episode, miner),
+            CountBlock = finder => Array.ForEach(
+                ListRunning(episode),
+                miner => episode.CountBetweenMecNodes(_task.Cells[finder], _task.Cells[miner], blockBits)),
         };
     }
 }

@@ -37,10 +37,10 @@ internal static class BlockFlSharing
             var pairs =
                 from sender in episode.Task.Cells
                 from receiver in episode.Task.Cells
-                where sender != receiver
+                where sender != receiver && episode.IsUp(sender)
                 select (sender, receiver);
             await world.ForEach(
-                pairs, pair => episode.SendBetweenMecNodes(pair.sender, pair.receiver, GetBits(pair.sender)));
+                pairs, pair => episode.SendToRunning(pair.sender, [pair.receiver], GetBits(pair.sender)));
         }
         else
         {
@@ -52,6 +52,14 @@ internal static class BlockFlSharing
         episode.Exposure?.RevealToNodes(all, episode.MecNodesUp);
         return all;
     }
+
+    /// <summary>Returns true unless a block has whole local models, whose mean is the new model.</summary>
+    public static bool NeedsPreviousModel(Episode episode) =>
+        episode.Work.Used.Count == 0 || episode.UpdateBits < episode.ModelBits;
+
+    /// <summary>Returns the delivery of a block to all devices, which keep the ledger.</summary>
+    public static Delivery CreateDelivery(Episode episode, GlobalModel model, long blockBits) =>
+        new(model) { ListReceivers = cell => episode.DevicesIn(cell), BlockBits = blockBits };
 
     /// <summary>Records that all devices have downloaded the updates.</summary>
     public static void RevealToDevices(Episode episode, LocalUpdate[] updates) =>

@@ -188,15 +188,16 @@ internal class Chain(
             GetSite = node => isGlobal && node >= world.Options.MecNodes
                 ? world.CellOf(node - world.Options.MecNodes)
                 : node,
-            IsBehind = node => isGlobal && world.Outages.CatchUp.IsBehind(node),
+            IsBehind = node => isGlobal && episode.IsBehind(node),
             Variant = BlockProposals.CreateVariant,
             Poisoned = strength => new AgreedProposal(request.Poisoned(strength)),
         };
         var wiring = world.Faults.Apply(
             new CommitteeWiring(members, request.Transport, world.Keys) { Observer = request.Votes }, scene, applied);
 
+        var mayLackSites = mecNodes is not null && world.Faults.HasOutages;
         return wiring.HasFaults
-            ? wiring
+            ? wiring with { IsDown = mayLackSites ? site => !episode.IsUp(site) : null }
             : wiring with { Transport = request.FaultlessTransport ?? request.Transport };
     }
 

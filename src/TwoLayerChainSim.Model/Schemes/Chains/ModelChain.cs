@@ -120,7 +120,7 @@ internal sealed class ModelChain : Chain, ISharedChain, ILoadedChain
         // IsOver stops the background transactions. Otherwise the event calendar would never become empty, and the
         // estimate's simulated decisions would not return.
         World.IsOver = true;
-        var options = CreateOptions(turn: 0, World.Options.Chain.BlockHeaderBits);
+        var options = CreateOptions(turn: 0, World.Options.Chain.BlockHeaderBits, _backboneNodes);
         return new ChainCapacity(World, Nodes, _window, options).Bound();
     }
 
@@ -177,7 +177,7 @@ internal sealed class ModelChain : Chain, ISharedChain, ILoadedChain
         // The first part's episode determines the faults and is charged with the block's messages.
         var episode = parts.IsEmpty ? Background!.Episode! : parts[0].Episode;
         var inFlight = _blocksInFlight.Begin();
-        var block = await Decide(episode, BeginTurn(cut, inFlight));
+        var block = await Decide(episode, BeginTurn(episode, cut, inFlight));
         var isOrphaned = !await inFlight.WaitForTurn();
         if (block is not null)
         {
@@ -252,7 +252,7 @@ internal sealed class ModelChain : Chain, ISharedChain, ILoadedChain
     }
 
     /// <summary>Advances to the next turn and prepares the proposals and the committee for its block.</summary>
-    private DecisionRequest BeginTurn(CutBlock cut, BlockInFlight inFlight)
+    private DecisionRequest BeginTurn(Episode episode, CutBlock cut, BlockInFlight inFlight)
     {
         var parts = cut.Parts;
         var transactionEntries = Background?.CreateEntries(cut) ?? [];
@@ -275,7 +275,10 @@ internal sealed class ModelChain : Chain, ISharedChain, ILoadedChain
         var hasOtherTraffic = World.Options.Tasks != 1 || Background is not null;
         var mayQueue = World.Shared is not null && _window != 1 && hasOtherTraffic;
         var backlog = mayQueue ? _backboneNodes.Max(World.Backbone.Backlog) : SimDuration.Zero;
-        var options = World.Options.Chain.ExtendTimeouts(CreateOptions(turn, cut.SizeBits), backlog);
+        var running = World.Faults.HasOutages
+            ? [.. Nodes.Where(node => !episode.IsMissedBy(node)).Select(World.BackboneNode)]
+            : _backboneNodes;
+        var options = World.Options.Chain.ExtendTimeouts(CreateOptions(turn, cut.SizeBits, running), backlog);
         return new DecisionRequest
         {
             Layer = ChainLayers.Global,
@@ -333,15 +336,20 @@ internal sealed class ModelChain : Chain, ISharedChain, ILoadedChain
         .FirstOrDefault(problem => problem is not null);
 
     /// <summary>Chooses a turn's leader and seed, and timeouts that allow for all concurrent decisions.</summary>
-    private CommitteeOptions CreateOptions(int turn, long proposalBits)
+    /// <param name="running">The backbone nodes of the members that are up. Only their links are in use.</param>
+    private CommitteeOptions CreateOptions(int turn, long proposalBits, ImmutableArray<int> running)
     {
         // On shared MEC nodes a decision also competes with those of their other chains.
         var decisions = (World.Shared?.MostChainsOf(Nodes) ?? 1) * Math.Max(1, EstimateConcurrentBlocks());
         var leader = GetLeaderIndex(turn);
+        var sender = _backboneNodes.Skip(leader).Concat(_backboneNodes).FirstOrDefault(running.Contains);
         var load = new DecisionLoad(
             Messages: decisions * ConsensusCatalog.FindCommittee(Protocol).MaxMessagesReceived(Nodes.Length),
             ProposalBits: decisions * proposalBits,
-            RateBitsPerSecond: World.Backbone.BroadcastRate(_backboneNodes[leader], _backboneNodes));
+            RateBitsPerSecond: World.Backbone.BroadcastRate(sender, running))
+        {
+            SlowStart = World.Backbone.EstimateSlowStart(sender, running, proposalBits),
+        };
         return World.Options.Chain.Committee(Protocol, World.Options.TimeUnit, load) with
         {
             FirstLeader = leader,

@@ -39,7 +39,7 @@ internal static class Registration
         });
 
         // Send the initial model to the devices, which verify it against the block.
-        await episode.DistributeRecorded(initialModel, episode.ModelBits);
+        await episode.Deliver(new Delivery(initialModel) { ListReceivers = cell => episode.DevicesIn(cell) });
     }
 
     private static ModelBlock CreateFirstBlock(

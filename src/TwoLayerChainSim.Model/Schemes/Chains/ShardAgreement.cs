@@ -18,16 +18,16 @@ internal static class ShardAgreement
         this Episode episode, ShardModel model, ImmutableArray<int> cells, IEnumerable<int> members,
         IEnumerable<int> receivers)
     {
-        int[] holders = [.. cells.Union(members).Where(episode.IsUp)];
+        int[] holders = [.. cells.Union(members).Where(episode.IsUpToDate)];
         if (holders.Length == 0)
         {
             return false;
         }
 
-        var senders = episode.World.Options.Gmuc.SharedSending ? Math.Max(1, cells.Count(episode.IsUp)) : 1;
-        await episode.World.ForEach(
-            receivers.Where(episode.IsUp), receiver => Deliver(episode, model, holders, receiver % senders, receiver));
-        return holders.Any(holder => !episode.Forwarding[holder].Malfunctions);
+        var senders = episode.World.Options.Gmuc.SharedSending ? Math.Max(1, cells.Count(episode.IsUpToDate)) : 1;
+        var isSent = await SendToEach(
+            episode, episode.SelectRunning(receivers), site => Deliver(episode, model, holders, site % senders, site));
+        return isSent && holders.Any(holder => !episode.Forwarding[holder].Malfunctions);
     }
 
     /// <summary>Sends a decided model to the shard's cells that do not validate, which verify and store it.</summary>
@@ -37,28 +37,31 @@ internal static class ShardAgreement
     /// <returns>False if the validators went down before they could send it.</returns>
     public static async Task<bool> SendFromValidators(this Episode episode, ShardModel model, ShardPart shard)
     {
-        int[] receivers = [.. shard.Cells.Except(shard.Chain.Nodes).Where(episode.IsUp)];
+        var receivers = episode.SelectRunning(shard.Cells.Except(shard.Chain.Nodes));
         if (receivers.Length == 0)
         {
             return true;
         }
 
         int[] validators = [.. shard.Chain.Nodes.Order()];
-        bool HasModel(int site) => episode.IsUp(site) && !episode.World.Outages.CatchUp.IsBehind(site);
-        int[] holders = [.. validators.Where(HasModel)];
+        int[] holders = [.. validators.Where(episode.IsUpToDate)];
         if (holders.Length == 0)
         {
             return false;
         }
 
-        await episode.World.ForEach(receivers, async site =>
+        return await SendToEach(episode, receivers, async site =>
         {
             var own = validators.LastOrDefault(validator => validator < site, defaultValue: validators[^1]);
             var firstRunning = Math.Max(0, Array.FindIndex(holders, holder => holder >= own));
-            await Deliver(episode, model, holders, firstRunning, site);
+            if (!await Deliver(episode, model, holders, firstRunning, site))
+            {
+                return false;
+            }
+
             await VerifyAndStore(episode, [site], [model]);
+            return true;
         });
-        return true;
     }
 
     /// <summary>Sends a shard's model to the task's sites that lack it: its own, then those of other areas.</summary>
@@ -97,27 +100,48 @@ internal static class ShardAgreement
         await episode.Store(sites);
     }
 
-    /// <summary>Sends one copy. While it does not match its certificate, the receiver asks the next holder.</summary>
-    private static async Task Deliver(Episode episode, ShardModel model, int[] holders, int first, int receiver)
+    /// <param name="send">Sends the model to a site, and returns true if it has arrived.</param>
+    /// <returns>False if the senders went down before any receiver had the model.</returns>
+    private static async Task<bool> SendToEach(Episode episode, int[] receivers, Func<int, Task<bool>> send)
     {
-        var sender = holders[first];
-        await SendCopy();
-        for (var tried = 1; tried < holders.Length && episode.Forwarding[sender].Malfunctions; tried++)
+        var unreached = new List<int>();
+        await episode.World.ForEach(receivers, async site => unreached.AddRange(await send(site) ? [] : [site]));
+        if (unreached.Count == receivers.Length && receivers.Any(episode.IsUp))
         {
-            var cause = EpisodeCauses.NotVerified(sender);
-            sender = holders[(first + tried) % holders.Length];
-            await episode.World.Simulator.Because(cause, RequestCopy());
+            return false;
         }
 
-        Task SendCopy()
+        episode.SiteCopies.Unreached.UnionWith(unreached);
+        return true;
+    }
+
+    /// <summary>Sends one copy. While it fails to arrive or to verify, the receiver asks the next holder.</summary>
+    private static async Task<bool> Deliver(Episode episode, ShardModel model, int[] holders, int first, int receiver)
+    {
+        var sender = holders[first];
+        var hasArrived = false;
+        await SendCopy();
+        for (var tried = 1; tried < holders.Length && (!hasArrived || episode.Forwarding[sender].Malfunctions); tried++)
         {
-            episode.Traffic.CrossingBits += episode.ModelBits;
-            return episode.SendBetweenMecNodes(sender, receiver, episode.ModelBits + model.AttachedBits);
+            var cause = hasArrived ? EpisodeCauses.NotVerified(sender) : EpisodeCauses.WentDown(sender);
+            sender = holders[(first + tried) % holders.Length];
+            if (episode.IsUp(receiver))
+            {
+                await episode.World.Simulator.Because(cause, RequestCopy());
+            }
+        }
+
+        return hasArrived;
+
+        async Task SendCopy()
+        {
+            hasArrived = await episode.SendWhileUp(sender, receiver, episode.ModelBits + model.AttachedBits);
+            episode.Traffic.CrossingBits += hasArrived ? episode.ModelBits : 0;
         }
 
         async Task RequestCopy()
         {
-            await episode.SendBetweenMecNodes(receiver, sender, episode.World.Options.Chain.VoteBits);
+            await episode.SendWhileUp(receiver, sender, episode.World.Options.Chain.VoteBits);
             await SendCopy();
         }
     }

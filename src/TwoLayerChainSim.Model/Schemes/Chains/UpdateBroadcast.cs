@@ -20,7 +20,7 @@ internal sealed class UpdateBroadcast(Episode episode, int source, IEnumerable<i
     private readonly int[] _receivers =
     [
         .. members
-            .Where(node => node != source && episode.IsUp(node))
+            .Where(node => node != source && !episode.IsMissedBy(node))
             .OrderBy(node => node < source)
             .ThenBy(node => node),
     ];
@@ -76,7 +76,7 @@ internal sealed class UpdateBroadcast(Episode episode, int source, IEnumerable<i
             // batch only if there are at least as many idle receivers as busy nodes.
             var taskNodes = episode.MecNodesUp.Length;
             var hasIdlePorts = _receivers.Length - taskNodes >= taskNodes;
-            await (hasIdlePorts ? Disperse(batchBits) : episode.SendBetweenMecNodes(source, _receivers, batchBits));
+            await (hasIdlePorts ? Disperse(batchBits) : episode.SendToRunning(source, _receivers, batchBits));
             foreach (var device in devices)
             {
                 episode.World.Outages.Updates.Release(device, source, episode.Number);
@@ -108,12 +108,12 @@ internal sealed class UpdateBroadcast(Episode episode, int source, IEnumerable<i
     {
         var index = turn % _receivers.Length;
         int[] others = [.. _receivers[(index + 1)..], .. _receivers[..index]];
-        await episode.SendBetweenMecNodes(source, _receivers[index], pieceBits);
-        await episode.SendBetweenMecNodes(_receivers[index], others, pieceBits);
-        if (episode.Forwarding[_receivers[index]].Malfunctions)
+        await episode.SendToRunning(source, [_receivers[index]], pieceBits);
+        await episode.SendToRunning(_receivers[index], others, pieceBits);
+        if (episode.Forwarding[_receivers[index]].Malfunctions || !episode.IsUp(_receivers[index]))
         {
             await episode.World.Simulator.Because(
-                EpisodeCauses.NotVerified(_receivers[index]), episode.SendBetweenMecNodes(source, others, pieceBits));
+                EpisodeCauses.NotVerified(_receivers[index]), episode.SendToRunning(source, others, pieceBits));
         }
     }
 }

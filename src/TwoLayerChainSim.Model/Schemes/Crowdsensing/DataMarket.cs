@@ -80,24 +80,25 @@ internal sealed class DataMarket
         var draws = _world.Streams.Stream("data-submission", stableId, episode.Number);
         foreach (var datum in _unsoldByDevice[device].ToArray())
         {
-            if (!await Negotiate(episode, device, cell, terms))
+            if (!episode.IsUp(cell) || !await Negotiate(episode, device, cell, terms))
             {
                 // The next datum would get the same answer, so the device stops for this episode.
                 return;
             }
 
             var keepsDatum = draws.NextDouble() >= terms.Probability;
-            if (keepsDatum)
+            var sizeBits = datum.Samples * _options.SampleSizeBits;
+            if (keepsDatum || !await episode.UploadWhileUp(cell, device, () => episode.Upload(device, sizeBits)))
             {
                 _payments.Release(cell, terms.Payment);
                 continue;
             }
 
-            await episode.Upload(device, datum.Samples * _options.SampleSizeBits);
             _payments.PayDevice(cell, device, terms.Payment);
             _income[device] = Income(device) + terms.Payment;
             _unsoldByDevice[device].Remove(datum);
-            _boughtByCell[cell].Add(datum);
+            var behaves = _world.IsMalicious[device] && episode.Number < _world.Options.Attacks.FirstEpisode;
+            _boughtByCell[cell].Add(datum with { IsUntampered = behaves });
             var report = episode.Crowdsensing!;
             episode.Crowdsensing = report with
             {

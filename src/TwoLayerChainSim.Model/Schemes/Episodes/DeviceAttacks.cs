@@ -25,6 +25,23 @@ internal sealed class DeviceAttacks(
     /// <summary>The cell whose clean samples validate all updates; null if each cell validates its own.</summary>
     public int? ValidatingCell { get; set; }
 
+    /// <summary>Chooses the participants that strike, and lets those skip training whose attack needs none.</summary>
+    public void Begin(
+        GlobalModel? earlier, GlobalModel model, IEnumerable<int> devices, Func<int, double>? reputation,
+        Participation participation)
+    {
+        // In a timing-only run, devices strike only if the scenario gives a rate at which attacks are detected.
+        if ((model.Parameters is not null || _options.StrikesUntrained) && ObserveModels(earlier, model))
+        {
+            ChooseAttackers(devices, reputation);
+        }
+
+        foreach (var attacker in _options.SkipTraining || _options.RidesFree ? devices.Where(Strikes) : [])
+        {
+            participation.SkipTraining(attacker);
+        }
+    }
+
     /// <summary>Shows the attackers the global models of the previous episode and of this one.</summary>
     /// <returns>False if their attack needs a change of the model, and there was none.</returns>
     public bool ObserveModels(GlobalModel? earlier, GlobalModel current)

@@ -93,13 +93,10 @@ public sealed class Episode
     /// <summary>Each MEC node's forwarding behaviour in this episode, honest or malfunctioning, by cell.</summary>
     public IForwarding[] Forwarding { get; }
 
-    /// <summary>The devices that start this episode with a corrupt or outdated model, and that model.</summary>
-    internal IReadOnlyDictionary<int, GlobalModel> Held { get; init; } = new Dictionary<int, GlobalModel>();
+    /// <summary>The models that the task's devices hold.</summary>
+    internal DeviceCopies Copies { get => field ??= new(Task.Learning.InitialModel, areTracked: false); init; }
 
-    /// <summary>
-    /// The devices that end this episode with a corrupt or outdated model; the next episode's <see cref="Held"/>.
-    /// </summary>
-    internal Dictionary<int, GlobalModel> HeldAfterwards { get; } = [];
+    internal SiteCopies SiteCopies { get; } = new();
 
     /// <summary>The global model from which the previous episode started; null in the first.</summary>
     internal GlobalModel? EarlierModel { get; init; }
@@ -165,7 +162,7 @@ public sealed class Episode
     /// Computes the updates of all participating devices. The simulated training time passes later, in
     /// <see cref="Train"/>.
     /// </summary>
-    /// <param name="model">The global model. A device in <see cref="Held"/> trains from its own model instead.</param>
+    /// <param name="model">The global model. See <see cref="SetHeldModel"/> for devices that hold another.</param>
     /// <param name="devices">
     /// The candidates. One that is not in the episode's sample, has no cell or declines the incentive takes no part.
     /// </param>
@@ -178,30 +175,25 @@ public sealed class Episode
         IReadOnlyList<int> devices,
         Func<int, double>? consensusCycles = null,
         Func<int, double>? reputation = null,
-        QualityCheck? check = null)
+        QualityCheck? check = null) =>
+        ComputeUpdatesOf(Enlist(model, devices, consensusCycles, reputation), model, reputation, check);
+
+    /// <summary>Returns the terms of the candidates that take part.</summary>
+    internal IReadOnlyList<DeviceTerms> Enlist(
+        GlobalModel model, IReadOnlyList<int> devices, Func<int, double>? cycles, Func<int, double>? reputation)
     {
         Log.Model = model;
-        reputation ??= Task.Book.ReputationRule is null ? null : device => Task.Book[device].Reputation;
         devices = [.. Sample.Filter(devices).Where(device => World.CellOf(device) != CellularNetwork.Nowhere
             && (Groups is null || (Groups.Find(device) is { } group
                 && (Groups.HasServer || !World.Faults.IsDown(group.Collector, Number, StartedAt)))))];
-        var participants = Participation.Agree(devices, consensusCycles ?? (_ => 0), reputation);
+        return Participation.Agree(devices, cycles ?? (_ => 0), reputation ?? Task.Book.ReadReputation);
+    }
 
-        // In a timing-only run, devices strike only if the scenario gives a rate at which attacks are detected.
-        var isTimingOnly = model.Parameters is null;
-        if ((!isTimingOnly || World.Options.Attacks.StrikesUntrained) && Attacks.ObserveModels(EarlierModel, model))
-        {
-            Attacks.ChooseAttackers(participants.Select(terms => terms.Device), reputation);
-        }
-
-        if (World.Options.Attacks is { SkipTraining: true } or { RidesFree: true })
-        {
-            foreach (var attacker in participants.Select(terms => terms.Device).Where(Attacks.Strikes))
-            {
-                Participation.SkipTraining(attacker);
-            }
-        }
-
+    internal IReadOnlyList<LocalUpdate> ComputeUpdatesOf(
+        IReadOnlyList<DeviceTerms> participants, GlobalModel model, Func<int, double>? reputation, QualityCheck? check)
+    {
+        var devices = participants.Select(terms => terms.Device);
+        Attacks.Begin(EarlierModel, model, devices, reputation ?? Task.Book.ReadReputation, Participation);
         Minimum.SelectedUpdates = participants.Count;
         var malicious = participants.Count(terms => World.IsMalicious[terms.Device]);
         Counts = Counts with { Selected = participants.Count, SelectedMalicious = malicious };
@@ -218,7 +210,7 @@ public sealed class Episode
         {
             // A malicious device that does not attack in this episode behaves like an honest one.
             Behaves = World.IsMalicious[terms.Device] && !Attacks.Strikes(terms.Device),
-            Holds = Held.GetValueOrDefault(terms.Device),
+            Holds = Copies.FindSubstitute(terms.Device),
         }).Select(trainee => noise.Prescribe(trainee, Attacks.OmitsNoise(trainee.Device)));
         var trained = Task.Learning.Train(model, [.. trainees], Number);
         check ??= World.Options.Aggregation.Check;
@@ -240,7 +232,7 @@ public sealed class Episode
     {
         foreach (var device in devices)
         {
-            HeldAfterwards[device] = model;
+            Copies.Substitute(device, model, isForNextEpisode: true);
         }
     }
 
@@ -396,5 +388,5 @@ public sealed class Episode
     public DelayAwaitable Store(params ImmutableArray<int> mecNodes) => World.Store(mecNodes);
 
     /// <summary>Returns the traffic and energy of the episode after it has ended.</summary>
-    public Effort Effort() => _effort.Measure(Traffic, Energy, Counts.Selected);
+    public Effort Effort() => _effort.Measure(Traffic, Energy, Counts.Selected + Participation.StillBusyCount);
 }

@@ -93,7 +93,7 @@ public sealed class EpisodeClock(Simulator simulator)
     public void Close(Stage last) => _lastClosedStage = (int)last;
 
     /// <summary>
-    /// Starts the stages again, as after a fork of a mined chain. All time until now is reported as
+    /// Starts the stages again, as after a fork of a mined chain. All uncounted time is reported as
     /// <see cref="DelayParts.Restarts"/>.
     /// </summary>
     public void Restart()
@@ -127,7 +127,7 @@ public sealed class EpisodeClock(Simulator simulator)
             Recovery: GetPart(Stage.Recovery) + GetPart(Stage.SecondDownload),
             GlobalChain: GetPart(Stage.GlobalChain),
             Download: GetPart(Stage.Download),
-            Restarts: _attemptStart - _start)
+            Restarts: SimTime.Max(_attemptStart, _countedUntil) - _countedUntil)
         {
             Scoring = GetPart(Stage.Score),
             ToVoters = MeasureCopying(upload: GetPart(Stage.Upload)),

@@ -16,9 +16,31 @@ internal static class EpisodeOutages
     public static bool IsUp(this Episode episode, int site) =>
         !episode.IsMissedBy(site) && !episode.WasInterrupted(site, since: episode.World.Simulator.Now);
 
-    /// <summary>Returns whether a timed outage has hit a site between a given time and now.</summary>
+    /// <summary>Returns whether a site lacks a block, a model or an update, and so cannot vote.</summary>
+    public static bool IsBehind(this Episode episode, int site) =>
+        episode.World.Outages.CatchUp.IsBehind(site) || episode.SiteCopies.Unreached.Contains(site);
+
+    /// <summary>Returns whether a site runs now, and has nothing to catch up on.</summary>
+    public static bool IsUpToDate(this Episode episode, int site) => episode.IsUp(site) && !episode.IsBehind(site);
+
+    /// <summary>Returns true if a site runs, and has the model or is receiving it.</summary>
+    public static bool CanSupply(this Episode episode, int site)
+    {
+        var catchUp = episode.World.Outages.CatchUp;
+        if (!catchUp.IsSimulated)
+        {
+            // A site that returns at no cost can serve its devices in the episode that it has missed.
+            return episode.IsUp(site) || !episode.World.DevicesIn(site, episode.Task).IsEmpty;
+        }
+
+        var hasMissed = catchUp.HasMissed(site) || episode.SiteCopies.Unreached.Contains(site);
+        return episode.IsUp(site) && !(hasMissed && episode.Copies.AreTracked);
+    }
+
+    /// <summary>Returns whether an outage within the episode has hit a site since a given time.</summary>
     public static bool WasInterrupted(this Episode episode, int site, SimTime since) =>
-        episode.World.Faults.Interrupts(site, episode.Number, since, episode.World.Simulator.Now);
+        episode.World.Faults.Interrupts(site, episode.Number, since, episode.World.Simulator.Now)
+        || IsDownByOtherTask(episode, site);
 
     /// <summary>Returns whether the server, store or miner at a site has run from a given time until now.</summary>
     public static bool HasServerRun(this Episode episode, int site, SimTime since) =>
@@ -26,13 +48,13 @@ internal static class EpisodeOutages
 
     /// <summary>Returns whether an outage of a site has destroyed a device's update by now.</summary>
     public static bool HasLost(this Episode episode, int site, int device) =>
-        episode.World.Outages.Updates.IsLost(device, site, episode.Number);
+        episode.World.Outages.Updates.IsLost(device, site, episode.Number, IsDownByOtherTask(episode, site));
 
     /// <summary>Removes the updates that an outage of their site has destroyed. A mean is lost as a whole.</summary>
     public static ImmutableArray<LocalUpdate> DropLost(
         this Episode episode, int site, ImmutableArray<LocalUpdate> updates)
     {
-        if (!episode.World.Faults.HasTimedOutages)
+        if (!episode.World.Faults.HasOutages)
         {
             return updates;
         }
@@ -49,13 +71,13 @@ internal static class EpisodeOutages
         var catchUp = episode.World.Outages.CatchUp;
         foreach (var member in members)
         {
-            if (catchUp.FindTransfer(member) is { } transfer && CountVoters() < GetQuorum())
+            while (catchUp.FindTransfer(member) is { } transfer && CountVoters() < GetQuorum())
             {
                 await transfer;
             }
         }
 
-        int CountVoters() => members.Count(site => episode.IsUp(site) && !catchUp.IsBehind(site));
+        int CountVoters() => members.Count(episode.IsUpToDate);
 
         int GetQuorum() => ConsensusCatalog.FindCommittee(protocol).Quorum(members.Count);
     }
@@ -89,14 +111,13 @@ internal static class EpisodeOutages
         }
     }
 
-    /// <summary>Lets the sites that have returned start to catch up, and counts the displaced devices.</summary>
+    /// <summary>Counts the displaced devices, and the outages that hit an episode.</summary>
     public static void BeginOutages(this Episode episode)
     {
         var world = episode.World;
         if (world.Faults.HasOutages)
         {
             CountDisplacedDevices(episode);
-            episode.Traffic.BackboneBits += world.Outages.CatchUp.Begin(episode.IsUp);
         }
 
         world.Faults.CountEpisodeHits(FaultTarget.MecNodes, episode.Task.Cells, episode.Number, episode.StartedAt);
@@ -104,24 +125,26 @@ internal static class EpisodeOutages
 
     /// <summary>Notes the sites that have missed an episode's model, and the links that were cut in it.</summary>
     /// <remarks>
-    /// While all sites are down, the episode lasts until the first returns. Otherwise the remaining episodes would pass
-    /// in no time.
+    /// While all sites with the model are down, the episode lasts until a site returns. Otherwise the remaining
+    /// episodes would pass in no time.
     /// </remarks>
-    public static async Task EndOutages(this Episode episode, bool hasNewModel)
+    public static async Task EndOutages(this Episode episode, GlobalModel previousModel, bool hasNewModel)
     {
-        var (world, sites) = (episode.World, episode.Task.Cells);
+        var (world, sites, copies) = (episode.World, episode.Task.Cells, episode.SiteCopies);
         var catchUp = world.Outages.CatchUp;
         foreach (var site in catchUp.IsSimulated ? sites : [])
         {
-            if (catchUp.HasMissed(site) || (hasNewModel && !episode.IsUp(site)))
+            var hasModel = episode.CanSupply(site) || site == copies.Server || copies.Holders.Contains(site);
+            if (catchUp.HasMissed(site) || (hasNewModel && !hasModel))
             {
-                catchUp.MissModel(site, episode.Task, episode.ModelBits);
+                catchUp.MissModel(site, episode.Task, episode.ModelBits, previousModel);
             }
         }
 
         var now = world.Simulator.Now;
-        if (world.Faults.HasTimedOutages && world.Faults.FindReturn(sites, episode.Number + 1, now) is { } back
-            && back > now && !sites.Any(episode.IsUp))
+        if (world.Faults.HasTimedOutages && !sites.Any(episode.CanSupply)
+            && world.Faults.FindReturn(sites.RemoveAll(episode.IsUp), episode.Number + 1, now) is { } back
+            && back > now)
         {
             await world.Simulator.Delay(back - now, EpisodeCauses.NobodyConnected);
             episode.Clock.Finish(Stage.SecondDownload);
@@ -130,6 +153,11 @@ internal static class EpisodeOutages
         world.Faults.CountCuts(episode.Number, episode.StartedAt, world.Simulator.Now);
         world.Outages.NoteSitesCutOff(sites, episode.Number, episode.StartedAt);
     }
+
+    /// <summary>Returns whether another task has reached the episodes of an outage since this episode began.</summary>
+    private static bool IsDownByOtherTask(Episode episode, int site) =>
+        episode.World is { Options.Tasks: > 1, Outages.CatchUp.IsSimulated: true }
+        && episode.MecNodesUp.Contains(site) && episode.IsMissedBy(site);
 
     private static void CountDisplacedDevices(Episode episode)
     {

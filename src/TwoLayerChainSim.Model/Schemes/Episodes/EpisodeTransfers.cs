@@ -68,7 +68,12 @@ public static class EpisodeTransfers
 
     /// <summary>Sends the same content from a base station to several devices, by multicast or one copy each.</summary>
     /// <param name="devices">The receivers; may be empty.</param>
-    public static async Task Distribute(this Episode episode, int cell, IReadOnlyList<int> devices, long sizeBits)
+    public static Task Distribute(this Episode episode, int cell, IReadOnlyList<int> devices, long sizeBits) =>
+        episode.DistributeFor(episode.Number + 1, cell, devices, sizeBits);
+
+    /// <param name="neededIn">The episode that a device misses if the deadline ends its download.</param>
+    internal static async Task DistributeFor(
+        this Episode episode, int neededIn, int cell, IReadOnlyList<int> devices, long sizeBits)
     {
         if (devices.Count == 0)
         {
@@ -81,7 +86,7 @@ public static class EpisodeTransfers
         episode.Traffic.DownlinkBits += copies * sizeBits;
         if (episode.World.Measured is { CutsOffDownloads: true })
         {
-            var unsentBits = await DownloadWindow.Distribute(episode.World, episode.Number, cell, devices, sizeBits);
+            var unsentBits = await DownloadWindow.Distribute(episode.World, neededIn, cell, devices, sizeBits);
             episode.Traffic.DownlinkBits -= unsentBits;
             return;
         }
@@ -115,6 +120,15 @@ public static class EpisodeTransfers
         }
 
         return messages.End();
+    }
+
+    /// <summary>Counts a message between two MEC nodes whose delay is drawn instead of simulated.</summary>
+    internal static void CountBetweenMecNodes(this Episode episode, int from, int to, long sizeBits)
+    {
+        var world = episode.World;
+        episode.Traffic.BackboneBits += from == to ? 0 : sizeBits;
+        world.Backbone.Traffic.AddRoute(
+            world.Backbone.Routes, world.BackboneNode(from), world.BackboneNode(to), sizeBits);
     }
 
     /// <summary>Starts a message between two different MEC nodes, without allocating a <c>Task</c>.</summary>

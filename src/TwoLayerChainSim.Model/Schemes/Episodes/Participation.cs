@@ -80,6 +80,15 @@ public sealed class Participation
     /// <summary>The work of each candidate.</summary>
     internal IReadOnlyList<DeviceJob> Jobs { get; private set; } = [];
 
+    /// <summary>The number of devices that are still awake for an update of an earlier episode.</summary>
+    internal int StillBusyCount { get; set; }
+
+    /// <summary>True if the incentive has a budget, and has not hired every candidate.</summary>
+    internal bool IsRationed { get; private set; }
+
+    /// <summary>True if devices take part, but all of them drop out.</summary>
+    internal bool DoAllDropOut => DropOutCount > 0 && _agreed.All(terms => !terms.TakesPart || DropsOut(terms.Device));
+
     private bool HasOwnReward => _task.Book.Own.Reward is not null;
 
     /// <summary>Returns the terms of a candidate; null for any other device.</summary>
@@ -136,7 +145,21 @@ public sealed class Participation
     private IReadOnlyList<DeviceTerms> Hire(BudgetPool pool)
     {
         (Jobs, var terms) = pool.Hire(_episode, Jobs, ExpectWork);
+        IsRationed = terms.Any(one => !one.TakesPart);
         return terms;
+    }
+
+    /// <summary>Cancels the terms of devices that the model has not reached.</summary>
+    internal void SitOut(IEnumerable<int> devices)
+    {
+        foreach (var device in devices)
+        {
+            _terms[device] = new DeviceTerms(device) { TakesPart = false, Reason = "the model did not reach it" };
+            _late.Remove(device);
+            _progressAtDropOut.Remove(device);
+        }
+
+        _agreed = [.. _agreed.Select(terms => _terms[terms.Device])];
     }
 
     private void RecordOffers(IReadOnlyList<DeviceTerms> offers)

@@ -132,7 +132,7 @@ internal static class RuleCalls
             var isNew = record.LastLoss?.Episode != episode.Number && record.FirstEpisode <= episode.Number;
             if (isNew && episode.Task.Learning is RealLearning learning)
             {
-                var received = episode.Held.GetValueOrDefault(device) ?? episode.Log.Model!;
+                var received = episode.Copies.FindSubstitute(device) ?? episode.Log.Model!;
 
                 // The untampered samples hide an attack.
                 var honest = new Trainee(device) { Behaves = true };

@@ -6,6 +6,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 public sealed class TrafficMeter
 {
     private readonly SortedDictionary<int, long> _d2dBits = [];
+    private long _backboneBits;
 
     /// <summary>Bits that devices sent to base stations.</summary>
     public long UplinkBits { get; set; }
@@ -23,7 +24,23 @@ public sealed class TrafficMeter
     public SimDuration D2dAirtime { get; set; }
 
     /// <summary>Bits between MEC nodes.</summary>
-    public long BackboneBits { get; set; }
+    public long BackboneBits
+    {
+        get => _backboneBits;
+        set
+        {
+            var latest = this;
+            while (latest.Successor is not null)
+            {
+                latest = latest.Successor;
+            }
+
+            latest._backboneBits += value - _backboneBits;
+        }
+    }
+
+    /// <summary>The meter of the next episode, which counts what slow sites send after this one has ended.</summary>
+    internal TrafficMeter? Successor { get; set; }
 
     /// <summary>The part of <see cref="BackboneBits"/> that carried models from one shard to another.</summary>
     public long CrossingBits { get; set; }

@@ -16,7 +16,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <item>The cells are independent: no device moves, and no tasks share MEC nodes.</item>
 /// <item>The run does not trace the causes of delays.</item>
 /// <item>The uplinks carry no other traffic.</item>
-/// <item>The destinations wait for every update.</item>
+/// <item>The destinations wait for every update, and no timed outage lies ahead.</item>
 /// </list>
 /// </remarks>
 public sealed class UpdateCollection : IEventHandler
@@ -58,7 +58,8 @@ public sealed class UpdateCollection : IEventHandler
             _arrivals.Add(devices.Key, new Arrivals(window, Indices: []));
         }
 
-        if (uplinksAreIdle && world.HasIndependentCells && !world.Options.Collection.CanCloseEarly)
+        var mayEndEarly = world.Options.Collection.CanCloseEarly || episode.MecNodesUp.Any(episode.MayInterrupt);
+        if (uplinksAreIdle && world.HasIndependentCells && !mayEndEarly)
         {
             _separateCells = SimulateCellsSeparately();
         }
@@ -187,15 +188,26 @@ public sealed class UpdateCollection : IEventHandler
         var device = _updates[index]!.Device;
         _episode.EndTraining(device, _world.Simulator.Now);
 
-        if (_episode.Handovers.Sends(device))
-        {
-            _episode.Upload(device, _episode.UpdateBits, this, CreateToken(Step.Uploaded, index, cell));
-        }
-        else
+        var uploaded = CreateToken(Step.Uploaded, index, cell);
+        if (!_episode.Handovers.Sends(device))
         {
             Resolve(index, cell, isLost: true);
         }
+        else if (_world.CellOf(device) == cell && _episode.MayInterrupt(cell))
+        {
+            UploadWhileUp(device, cell, uploaded);
+        }
+        else
+        {
+            _episode.Upload(device, _episode.UpdateBits, this, uploaded);
+        }
     }
+
+    private void UploadWhileUp(int device, int cell, long token) => _world.Simulator.Spawn(async () =>
+    {
+        await _episode.UploadWhileUp(cell, device, () => _episode.Upload(device, _episode.UpdateBits));
+        ((IEventHandler)this).Handle(token);
+    });
 
     /// <summary>
     /// Forwards an update over the backbone to the cell in which its device started the episode, after the device has
@@ -295,8 +307,7 @@ public sealed class UpdateCollection : IEventHandler
         else
         {
             _updates[index] = _episode.Forwarding[cell].Forward(_updates[index]!);
-            _episode.SendBetweenMecNodes(
-                cell, server, _episode.UpdateBits, this, CreateToken(Step.AtServer, index, cell));
+            _episode.SendWhileUp(cell, server, _episode.UpdateBits, this, CreateToken(Step.AtServer, index, cell));
         }
     }
 
@@ -351,7 +362,7 @@ public static class UpdateCollections
         this Episode episode, GlobalModel model, IReadOnlyList<int> devices, int? server = null)
     {
         episode.EnableMasking(server);
-        episode.ComputeUpdates(model, devices);
+        await episode.FetchAndComputeUpdates(model, devices);
         if (episode.Groups is { } groups)
         {
             await new SecureSum(episode, groups).ExchangeKeys();

@@ -5,8 +5,8 @@ namespace TwoLayerChainSim.Model.Schemes.FlChain;
 
 /// <summary>
 /// Asynchronous FLchain (a-FLchain; Wilhelmi, Giupponi and Dini 2022), whose blocks do not wait for every device.
-/// Updates queue at the MEC nodes, and the chain takes the oldest ones as soon as a block is full or its timeout
-/// expires. Stale updates get less weight. One episode is one block.
+/// Updates queue at the MEC nodes, and the chain takes the oldest ones as soon as a block is full, its timeout
+/// expires or no further update can come. Stale updates get less weight. One episode is one block.
 /// </summary>
 /// <remarks>
 /// A device starts to train again, on the latest model, only once its update is in a block. So each device has at most
@@ -42,7 +42,10 @@ internal sealed class AsynchronousFlChain : FlChainChannel, ITracksExposure
     protected override async Task<IReadOnlyList<LocalUpdate>> Collect(Episode episode, int leader)
     {
         _currentEpisode = episode;
-        int[] idleDevices = [.. SelectDevices(episode).Where(device => !_busy.Contains(device))];
+        episode.Participation.StillBusyCount = _busy.Count;
+
+        // A device without the latest model gets the next one, so that no block waits for its download.
+        int[] idleDevices = [.. SelectDevices(episode).Except(_busy).Where(episode.Copies.Holds)];
         foreach (var update in episode.ComputeUpdates(Model, idleDevices))
         {
             _busy.Add(update.Device);
@@ -52,7 +55,9 @@ internal sealed class AsynchronousFlChain : FlChainChannel, ITracksExposure
         // Normally, a minimum share of an episode's selected updates must arrive. The value 0 switches that rule off,
         // because a block here takes updates that were started in several episodes.
         episode.Minimum.SelectedUpdates = 0;
-        _block = await _queue.Take();
+        var taken = _queue.Take();
+        CloseBlockIfNobodyWorks();
+        _block = await taken;
 
         // Devices that are still training or uploading no longer extend this episode's stages.
         episode.Clock.Close(Stage.Upload);
@@ -95,6 +100,18 @@ internal sealed class AsynchronousFlChain : FlChainChannel, ITracksExposure
         }
     }
 
+    /// <inheritdoc/>
+    private protected override HashSet<int> ListBusyDevices(bool isRecorded) =>
+        [.. _busy.Except(isRecorded ? _block.Select(waiting => waiting.Update.Device) : [])];
+
+    private void CloseBlockIfNobodyWorks()
+    {
+        if (_busy.Count == _queue.Count)
+        {
+            _queue.Flush();
+        }
+    }
+
     /// <summary>
     /// Lets a device train, upload and join the queue. Training may outlast the episode in which it starts, so later
     /// steps are counted in the episode that is current by then.
@@ -108,6 +125,7 @@ internal sealed class AsynchronousFlChain : FlChainChannel, ITracksExposure
         if (!startEpisode.Handovers.Sends(update.Device) || cell == CellularNetwork.Nowhere)
         {
             _busy.Remove(update.Device);
+            CloseBlockIfNobodyWorks();
             return;
         }
 
@@ -115,6 +133,7 @@ internal sealed class AsynchronousFlChain : FlChainChannel, ITracksExposure
         _currentEpisode.Arrivals.Add(update.Device);
         _currentEpisode.Clock.Finish(Stage.Upload);
         _queue.Enter(new WaitingUpdate(update, cell, version));
+        CloseBlockIfNobodyWorks();
     }
 
     /// <summary>An update that is not yet in a block.</summary>

@@ -65,7 +65,6 @@ public abstract class FlChainChannel : IScheme
     /// <inheritdoc/>
     public async Task Run(Episode episode)
     {
-        var previousModel = Model;
         episode.SelectByOwnRule(episode.Number, Model);
         ChannelResult[] results = [.. (await RunChannels(episode)).OfType<ChannelResult>()];
         ShardModel[] decided = [.. results.Select(result => result.Decided)];
@@ -86,10 +85,12 @@ public abstract class FlChainChannel : IScheme
         episode.Handovers.Rejoin();
         episode.RateAndSelectByOwnRules(
             Model, device => results.Any(result => result.Selected?.Contains(device) ?? true));
-        await episode.DistributeRecorded(
-            previousModel, episode.ModelBits, receivers: cell => episode.NextSample.Filter(episode.DevicesIn(cell)));
+        await episode.Deliver(new Delivery(Model) { Busy = ListBusyDevices(isRecorded: decided.Length > 0) });
         Ended(isRecorded: decided.Length > 0);
     }
+
+    /// <summary>Returns the devices that will not start from the new model, as they have an update under way.</summary>
+    private protected virtual HashSet<int> ListBusyDevices(bool isRecorded) => [];
 
     /// <summary>Lets devices train and upload, and gathers the updates for the next block at its leader.</summary>
     /// <param name="leader">The MEC node that proposes the next block.</param>
@@ -240,7 +241,7 @@ public abstract class FlChainChannel : IScheme
             return await Spread(episode, cell, updates, new UpdateBroadcast(episode, cell, members));
         }
 
-        await episode.SendBetweenMecNodes(cell, leader, updates.Sum(episode.SizeOf));
+        await episode.SendToLeader(cell, leader, members, updates.Sum(episode.SizeOf));
         episode.Clock.Finish(Stage.CrossChain);
         return episode.Forwarding[cell].Forward(episode.DropLost(cell, updates));
     }
@@ -259,7 +260,15 @@ public abstract class FlChainChannel : IScheme
     /// <summary>Sends the new model from the leader to each running member, which stores it.</summary>
     private Task TransferToMembers(Episode episode, int leader, int[] members) => World.ForEach(members, async node =>
     {
-        await episode.SendBetweenMecNodes(leader, node, episode.ModelBits);
+        // If the leader goes down, another member sends the model that it has computed for its vote.
+        foreach (var sender in members.Where(member => member != node).Prepend(leader))
+        {
+            if (await episode.SendWhileUp(sender, node, episode.ModelBits))
+            {
+                break;
+            }
+        }
+
         await episode.Store(node);
     });
 

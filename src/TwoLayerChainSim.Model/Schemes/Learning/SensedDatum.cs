@@ -7,6 +7,9 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <param name="Samples">Number of samples, at least 1.</param>
 public readonly record struct SensedDatum(int Device, int First, int Samples)
 {
+    /// <summary>True if a malicious device sold the datum before it began to attack.</summary>
+    internal bool IsUntampered { get; init; }
+
     /// <summary>Splits all samples of a device into data items.</summary>
     /// <param name="size">The samples per item, at least 1; the last item may be smaller.</param>
     public static IEnumerable<SensedDatum> Divide(int device, int samples, int size)

@@ -194,7 +194,7 @@ internal sealed class ContractEpisode(ContractSystem system, Episode episode, Ch
     {
         if (!window.HasClosedEarly)
         {
-            await episode.Upload(device, call.SizeBits);
+            await episode.UploadWhileUp(_world.CellOf(device), device, () => episode.Upload(device, call.SizeBits));
         }
 
         if (window.HasClosedEarly || IsLost(device, call))

@@ -30,8 +30,10 @@ internal sealed class ModelStore(SimulatedWorld world, SmartContractOptions opti
         var start = world.Simulator.Now;
         if (IsOffChain && HasRun(episode, start))
         {
-            await episode.SendBetweenMecNodes(node, FindSite(episode), sizeBits);
-            await Serve(sizeBits);
+            if (await episode.SendWhileUp(node, FindSite(episode), sizeBits))
+            {
+                await Serve(sizeBits);
+            }
         }
 
         return HasRun(episode, start);
@@ -43,10 +45,10 @@ internal sealed class ModelStore(SimulatedWorld world, SmartContractOptions opti
         if (IsOffChain && HasRun(episode, start))
         {
             await Serve(sizeBits);
-            await episode.SendBetweenMecNodes(FindSite(episode), node, sizeBits);
+            return await episode.SendWhileUp(FindSite(episode), node, sizeBits) && HasRun(episode, start);
         }
 
-        return HasRun(episode, start);
+        return !IsOffChain && await episode.WaitForModel(node);
     }
 
     public async Task<bool> PutFromDevice(Episode episode, int device, long sizeBits)
@@ -57,7 +59,7 @@ internal sealed class ModelStore(SimulatedWorld world, SmartContractOptions opti
         }
 
         var cell = world.CellOf(device);
-        await episode.Upload(device, sizeBits);
+        await episode.UploadWhileUp(cell, device, () => episode.Upload(device, sizeBits));
         return await PutFromNode(episode, cell, sizeBits);
     }
 
@@ -72,7 +74,8 @@ internal sealed class ModelStore(SimulatedWorld world, SmartContractOptions opti
         // A device whose phase has closed may be offline by now, in a later episode.
         if (!hasStopped() && world.CellOf(device) != CellularNetwork.Nowhere)
         {
-            await episode.Download(device, sizeBits);
+            var site = world.CellOf(device);
+            return await episode.DownloadWhileUp(site, [device], () => episode.Download(device, sizeBits));
         }
 
         return true;

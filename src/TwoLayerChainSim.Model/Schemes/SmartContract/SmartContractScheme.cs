@@ -47,6 +47,8 @@ internal sealed class SmartContractScheme(SimulatedWorld world, FederatedTask ta
     {
         var usage = new ChainUsage(episode, system.Options);
         var phases = new ContractEpisode(system, episode, usage);
+        episode.SiteCopies.Server =
+            system.Options.Payload == ContractPayload.Hash ? ModelStore.FindSite(episode) : null;
         episode.Attacks.ValidatingCell = ValidatingCell;
         system.Scoring.Appoint(episode.SelectByOwnRule(episode.Number, Model)?.Voters);
 

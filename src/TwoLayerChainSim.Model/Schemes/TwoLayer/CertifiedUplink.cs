@@ -13,10 +13,12 @@ internal sealed class CertifiedUplink(SimulatedWorld world, TwoLayerOptions opti
     /// withholds the block, the next full device takes over after one view timeout, and so on.
     /// </summary>
     /// <param name="sizeBits">Size of the block with its certificate and payload.</param>
-    /// <param name="isCaptured">
-    /// True if the decided block is the malicious devices' own. They withhold only honest blocks.
+    /// <param name="suitsAttackers">
+    /// True if the decided block equals the malicious devices' own. They withhold only other blocks.
     /// </param>
-    public async Task SendBlock(LocalRound round, long sizeBits, ImmutableArray<LocalUpdate> payload, bool isCaptured)
+    /// <returns>False if every full device withholds the block.</returns>
+    public async Task<bool> SendBlock(
+        LocalRound round, long sizeBits, ImmutableArray<LocalUpdate> payload, bool suitsAttackers)
     {
         // Local chains may have a view timeout of their own, which applies only if the devices do not move.
         // The timeout is given as a multiple of the scenario's time unit t.
@@ -27,15 +29,17 @@ internal sealed class CertifiedUplink(SimulatedWorld world, TwoLayerOptions opti
             var device = round.FullDevices[(round.LeaderIndex + turn) % round.FullDevices.Length];
             var isAttacker = round.Episode.Attacks.Strikes(device);
             var attacksIncludeConsensus = world.Options.Attacks.MaliciousVotes;
-            var withholdsBlock = !isCaptured && isAttacker && attacksIncludeConsensus;
+            var withholdsBlock = !suitsAttackers && isAttacker && attacksIncludeConsensus;
             if (!withholdsBlock)
             {
                 await round.Radio.Deliver(device, [LocalRadio.Mec], sizeBits, payload);
-                return;
+                return true;
             }
 
             await world.Simulator.Delay(timeout, EpisodeCauses.BlockWithheld(device));
         }
+
+        return false;
     }
 
     /// <summary>

@@ -46,17 +46,9 @@ internal sealed class LinkChoice
         _turnSetFreeAt = new double[schedule.Group.Members.Length];
 
         var channel = radio.Channel(radio.UplinkBandwidthHz, radio.Contention);
-        var uplink = channel.UseRates(world.Measured?.Rates?.Uplinks);
-        var downlink = channel.UseRates(world.Measured?.Rates?.Downlinks);
-        double GetDownlinkSecondsPerBit(IReadOnlyList<int> devices) =>
-            1 / downlink.ComputeMeanRate(world.Cellular.MulticastPath(cell, devices), radio.DownlinkBandwidthHz);
-
-        _uplinkSecondsPerBitByDevice = selection.Selected.ToDictionary(
-            device => device,
-            device => 1 / uplink.ComputeMeanRate(world.Cellular.UplinkPath(device, cell), radio.UplinkBandwidthHz));
-        _downlinkSecondsPerBit = radio.Downlink == DownlinkMode.Multicast
-            ? GetDownlinkSecondsPerBit(voters)
-            : voters.Sum(voter => GetDownlinkSecondsPerBit([voter]));
+        var airtimes = new CellAirtimes(world, cell);
+        _uplinkSecondsPerBitByDevice = selection.Selected.ToDictionary(device => device, airtimes.EstimateUpload);
+        _downlinkSecondsPerBit = airtimes.EstimateDownload(voters);
 
         var group = schedule.Group;
         int[] voterIndices = [.. voters.Select(voter => group.Members.IndexOf(voter))];

@@ -3,6 +3,7 @@ using TwoLayerChainSim.Model.Consensus.Committees;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Consensus.ProofOfWork;
 using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 
@@ -16,6 +17,9 @@ internal sealed class LocalAgreement(SimulatedWorld world, int cell, TwoLayerOpt
     private const int MaxMiningAttempts = 1_000;
 
     private bool UsesProofOfWork => ConsensusCatalog.Find(options.LocalConsensus).Committee is null;
+
+    /// <summary>The rate of a D2D channel at 1 bit/s/Hz; null without D2D.</summary>
+    private double? D2dRate => world.Options.D2d.Enabled ? world.D2d.GetOptions(cell).ChannelBandwidthHz : null;
 
     /// <summary>Estimates the processor cycles that one full device spends on one decision.</summary>
     public double EstimateCycles(CellSelection selection) => UsesProofOfWork
@@ -99,13 +103,19 @@ internal sealed class LocalAgreement(SimulatedWorld world, int cell, TwoLayerOpt
         };
     }
 
-    /// <summary>Returns the rate of a D2D channel at 1 bit/s/Hz, or the slowest voter's share of its trace.</summary>
-    private double EstimateRate(ImmutableArray<int> voters)
+    /// <summary>Returns the rate at which a message reaches all voters on the slower kind of link in use.</summary>
+    private double EstimateRate(ImmutableArray<int> voters) =>
+        Math.Min(D2dRate ?? double.PositiveInfinity, EstimateCellularRate(voters));
+
+    private double EstimateCellularRate(ImmutableArray<int> voters)
     {
-        var d2dRate = world.D2d.GetOptions(cell).ChannelBandwidthHz;
-        return world.Measured?.Rates is null
-            ? d2dRate
-            : Math.Min(d2dRate, world.Cellular.EstimateSlowestRate(voters) / voters.Length);
+        if (world.Measured?.Rates is not null)
+        {
+            return world.Cellular.EstimateSlowestRate(voters) / voters.Length;
+        }
+
+        var airtimes = new CellAirtimes(world, cell);
+        return 1 / (voters.Max(airtimes.EstimateUpload) + airtimes.EstimateDownload(voters));
     }
 
     /// <summary>Lists the committee: the full devices in order, then the MEC node if it votes.</summary>
@@ -141,8 +151,8 @@ internal sealed class LocalAgreement(SimulatedWorld world, int cell, TwoLayerOpt
 
     /// <summary>Runs proof of work among the full devices and the MEC node.</summary>
     /// <remarks>
-    /// A block reaches another miner after a device-to-device (D2D) propagation delay plus its airtime on a D2D channel
-    /// at 1 bit/s/Hz. A fork repeats the mining race, not the training.
+    /// A block reaches another miner after the latency and airtime of a device-to-device (D2D) channel or, without
+    /// D2D, of the cellular links. A fork repeats the mining race, not the training.
     /// </remarks>
     /// <returns>The node number of the winner; null if the miners gave up.</returns>
     private async Task<int?> Mine(LocalRound round, Block block)
@@ -154,8 +164,8 @@ internal sealed class LocalAgreement(SimulatedWorld world, int cell, TwoLayerOpt
         ImmutableArray<RandomStream> CreateStreams(string name) =>
             [.. minerIds.Select(id => world.Streams.Stream(name, id, episode.Number))];
 
-        var airtime =
-            SimDuration.FromSeconds(ToProposal(block).SizeBits / world.D2d.GetOptions(cell).ChannelBandwidthHz);
+        var sizeBits = GetSizeBits(block);
+        var airtime = SimDuration.FromSeconds(sizeBits / (D2dRate ?? EstimateCellularRate(round.FullDevices)));
         var propagationStreams = CreateStreams("lmuc-propagation");
 
         // The mining share is below 1 if a device divides its power among false (sybil) identities. The mining factor
@@ -165,10 +175,11 @@ internal sealed class LocalAgreement(SimulatedWorld world, int cell, TwoLayerOpt
                 / episode.Participation.MiningFactor(device));
         var miners = new PowMiners(
             [.. deviceRatesHz, options.LocalMiningRateHz],
-            (_, receiver) => airtime + world.Options.D2d.Propagation.Sample(propagationStreams[receiver]),
+            (_, receiver) => airtime + DrawLatency(propagationStreams[receiver]),
             CreateStreams("lmuc-mining"))
         {
             IsRunning = miner => miner < round.FullDevices.Length || episode.IsUp(cell),
+            CountBlock = miner => CountMinedBlock(round, miner, sizeBits),
         };
 
         // All miners start each race at once, because they already hold the updates.
@@ -183,5 +194,28 @@ internal sealed class LocalAgreement(SimulatedWorld world, int cell, TwoLayerOpt
         episode.Counts = episode.Counts with { Forks = episode.Counts.Forks + outcome.Forks };
         int[] nodes = [.. round.FullDevices.Select(world.NodeOfDevice), SimulatedWorld.NodeOfMec(cell)];
         return outcome.Winner is { } winner ? nodes[winner] : null;
+    }
+
+    private SimDuration DrawLatency(RandomStream stream) => world.Options switch
+    {
+        { D2d.Enabled: true } => world.Options.D2d.Propagation.Sample(stream),
+        { Radio.Access: { } access } => access.Sample(stream) + access.Sample(stream),
+        _ => SimDuration.Zero,
+    };
+
+    private void CountMinedBlock(LocalRound round, int miner, long sizeBits)
+    {
+        var traffic = round.Episode.Traffic;
+        var isDevice = miner < round.FullDevices.Length;
+        var receivers = round.FullDevices.Length - (isDevice ? 1 : 0);
+        traffic.UplinkBits += isDevice ? sizeBits : 0;
+        if (receivers > 0 && isDevice && world.Options.D2d.Enabled)
+        {
+            traffic.AddD2d(round.FullDevices[miner], sizeBits);
+        }
+        else if (receivers > 0)
+        {
+            traffic.DownlinkBits += sizeBits * (world.Options.Radio.Downlink == DownlinkMode.Multicast ? 1 : receivers);
+        }
     }
 }

@@ -12,6 +12,9 @@ internal sealed record LocalRound(Episode Episode, CellSelection Selection, Loca
     /// </summary>
     public CellSelection Selection { get; set; } = Selection;
 
+    /// <summary>True if an outage has interrupted the voters' download of the MEC node's reference.</summary>
+    public bool LacksReference { get; set; }
+
     /// <summary>The selected devices that also validate updates and vote.</summary>
     public ImmutableArray<int> FullDevices => Selection.FullDevices;
 

@@ -50,15 +50,22 @@ internal sealed class ReferenceUpdate(SimulatedWorld world, int cell, TwoLayerOp
                 return;
             }
 
+            Task Send() => round.Radio.Deliver(LocalRadio.Mec, round.FullDevices, round.Episode.ModelBits);
             if (world.Measured is { CutsOffDownloads: true })
             {
-                await DownloadWindow.Limit(
-                    world, round.Radio.Deliver(LocalRadio.Mec, round.FullDevices, round.Episode.ModelBits));
-                ready.Complete();
+                await DownloadWindow.Limit(world, Send());
+            }
+            else if (options.HasMecVotes && round.Episode.MayInterrupt(cell))
+            {
+                round.LacksReference = !await round.Episode.DownloadWhileUp(cell, round.FullDevices, Send);
+            }
+            else
+            {
+                round.Radio.SendToAll(LocalRadio.Mec, round.FullDevices, round.Episode.ModelBits, ready);
                 return;
             }
 
-            round.Radio.SendToAll(LocalRadio.Mec, round.FullDevices, round.Episode.ModelBits, ready);
+            ready.Complete();
         });
         return ready;
     }
@@ -85,6 +92,10 @@ internal sealed class ReferenceUpdate(SimulatedWorld world, int cell, TwoLayerOp
                 var download = episode.Distribute(node, round.FullDevices, episode.ModelBits);
 
                 await world.Simulator.Because(EpisodeCauses.NotVerified(cell), download);
+            }
+            else if (round.LacksReference && episode.IsUp(cell))
+            {
+                await episode.Distribute(cell, round.FullDevices, episode.ModelBits);
             }
 
             if (!episode.Forwarding[node].Malfunctions)

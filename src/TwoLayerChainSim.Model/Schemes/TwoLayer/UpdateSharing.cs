@@ -145,7 +145,10 @@ internal sealed class UpdateSharing(SimulatedWorld world, int cell, TwoLayerOpti
         {
             var otherDevices = round.FullDevices.Where(device => device != update.Device);
             int[] receivers = options.HasMecVotes ? [.. otherDevices, LocalRadio.Mec] : [.. otherDevices];
-            return round.Radio.Deliver(update.Device, receivers, episode.UpdateBits, update);
+            Task Start() => round.Radio.Deliver(update.Device, receivers, episode.UpdateBits, update);
+
+            // An outage destroys the update only if the MEC node votes.
+            return options.HasMecVotes ? episode.UploadWhileUp(cell, update.Device, Start) : Start();
         }
 
         void RecordArrival(LocalUpdate update)

@@ -48,6 +48,7 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
     /// <inheritdoc/>
     public async Task Run(Episode episode)
     {
+        episode.SiteCopies.Server = _server;
         episode.SelectByOwnRule(episode.Number, Model);
         var previousModel = Model;
         var atEdge = world.Options.Aggregation.AtEdge;
@@ -75,7 +76,7 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
         // Attach the devices to their cells for the next episode, so that devices that come back online get the model.
         episode.Handovers.Rejoin();
         episode.RateAndSelectByOwnRules(Model, isRecorded: _ => true);
-        await world.ForEach(task.Cells, cell => DistributeModel(episode, cell, previousModel));
+        await episode.Deliver(new Delivery(Model) { FindSource = _ => _server });
         episode.Aggregated(aggregate.Used);
     }
 
@@ -103,11 +104,7 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
     {
         episode.Counts = episode.Counts with { Lost = episode.Counts.Lost + 1 };
         episode.Clock.Finish(Stage.GlobalChain);
-        foreach (var (device, model) in episode.Held)
-        {
-            episode.SetHeldModel([device], model);
-        }
-
+        episode.Copies.KeepSubstitutes();
         episode.Handovers.Rejoin();
         episode.RateAndSelectByOwnRules(Model, isRecorded: _ => false);
         episode.Aggregated([]);
@@ -127,7 +124,7 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
                 means = world.MaliciousMecNodes.GetBehaviourAsAuthor(cell, episode.Number, episode.Forwarding[cell])
                     .Forward(means);
                 episode.CountForgedMean(cell);
-                await episode.SendBetweenMecNodes(cell, _server, episode.MeanBits);
+                await episode.SendWhileUp(cell, _server, episode.MeanBits);
                 means = episode.DropLost(cell, means);
                 episode.Exposure?.RevealToNodes(means, [_server]);
             }
@@ -136,36 +133,6 @@ public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISchem
             received.AddRange(means);
         });
         return received;
-    }
-
-    /// <summary>Sends the new model from the server to a cell's MEC node, and on to the devices that need it.</summary>
-    private async Task DistributeModel(Episode episode, int cell, GlobalModel previousModel)
-    {
-        var start = world.Simulator.Now;
-        await episode.SendBetweenMecNodes(_server, cell, episode.ModelBits);
-
-        var devices = episode.NextSample.Filter(episode.DevicesIn(cell));
-        if (cell != _server && !episode.HasServerRun(_server, start))
-        {
-            episode.Clock.Finish(Stage.Download);
-            episode.SetHeldModel(devices, previousModel);
-            return;
-        }
-
-        // Without a ledger the devices cannot detect that a MEC node corrupted the model.
-        var download = new Download(devices, episode.ModelBits, Stage.Download, Stage.SecondDownload)
-        {
-            IsVerified = false,
-            SentAt = start,
-        };
-        if (await episode.Distribute(cell, download) is not { } sender)
-        {
-            episode.SetHeldModel(devices, previousModel);
-        }
-        else if (sender != _server && episode.Forwarding[sender].Malfunctions)
-        {
-            episode.SetHeldModel(devices, episode.Forwarding[sender].Publish(previousModel, Model));
-        }
     }
 
     private static int PlaceServer(SimulatedWorld world, FederatedTask task)

@@ -217,7 +217,7 @@ public sealed record ChainOptions
     {
         var bits = (load.Messages * VoteBits) + load.ProposalBits;
         var processing = timeUnit.Scale(ProcessingUnits * load.Messages);
-        var sending = SimDuration.FromSeconds(bits / load.RateBitsPerSecond);
+        var sending = SimDuration.FromSeconds(bits / load.RateBitsPerSecond) + load.SlowStart;
         return SimDuration.Max(timeUnit.Scale(ViewTimeoutUnits), (processing + sending) * 2);
     }
 

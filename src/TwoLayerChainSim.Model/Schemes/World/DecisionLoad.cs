@@ -7,4 +7,8 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <param name="Messages">The maximum number of messages that the node processes.</param>
 /// <param name="ProposalBits">The proposal's size times the number of copies that the link carries.</param>
 /// <param name="RateBitsPerSecond">The rate of the link, positive.</param>
-public sealed record DecisionLoad(double Messages, long ProposalBits, double RateBitsPerSecond);
+public sealed record DecisionLoad(double Messages, long ProposalBits, double RateBitsPerSecond)
+{
+    /// <summary>The time that the proposal loses to TCP's slow start.</summary>
+    internal SimDuration SlowStart { get; init; }
+}

@@ -36,6 +36,9 @@ internal sealed class DeviceBook(DeviceRules own)
     /// <summary>The user's rule, or else the scheme's; null if the task has no reputations.</summary>
     public IReputationRule? ReputationRule { get; set; } = own.Reputation;
 
+    /// <summary>Returns a device's reputation; null if the scheme records none.</summary>
+    public Func<int, double>? ReadReputation => ReputationRule is null ? null : device => this[device].Reputation;
+
     public double InitialReputation { get; set; } = 0.5;
 
     /// <summary>The tokens that a GHz minute of computing at 1 GHz costs a device.</summary>

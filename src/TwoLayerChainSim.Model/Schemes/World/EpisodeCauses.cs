@@ -18,6 +18,8 @@ internal static class EpisodeCauses
     /// <summary>The wait of a committee that cannot decide because the network is down.</summary>
     public static Cause NobodyConnected { get; } = new("nobody reached anybody");
 
+    public static Cause Interrupted { get; } = new("a transfer ran until an outage ended it");
+
     public static Cause Trained(int device) => new("device {0} trained", device, With: Processor);
 
     /// <summary>The time for which a malicious device waits for other devices' updates, instead of training.</summary>

@@ -56,7 +56,9 @@ internal sealed class MeasuredDevices
 
     /// <summary>Returns true if a device is offline, or lacks the model of an episode.</summary>
     public bool IsAbsent(int device, int episode, SimTime now) =>
-        (_hasOnlineTimes && FindWait(device, now) != 0) || _missedEpisodes.GetValueOrDefault(device, -1) == episode;
+        (_hasOnlineTimes && FindWait(device, now) != 0) || IsExcluded(device, episode);
+
+    public bool IsExcluded(int device, int episode) => _missedEpisodes.GetValueOrDefault(device, -1) == episode;
 
     /// <summary>Keeps a device out of an episode.</summary>
     public void Exclude(int device, int episode) => _missedEpisodes[device] = episode;

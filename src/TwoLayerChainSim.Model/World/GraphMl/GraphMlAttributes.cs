@@ -43,6 +43,8 @@ public sealed record NetworkAttribute(string Domain, ImmutableArray<string> Name
     public static ImmutableArray<NetworkAttribute> All { get; } =
         [Label, Latitude, Longitude, Hyperedge, SpeedRaw, Speed, SpeedUnit, Latency, Loss];
 
+    internal bool IsNamedBy(string name) => Names.Contains(name, StringComparer.OrdinalIgnoreCase);
+
     /// <summary>Returns the GraphML keys that declare this attribute, best match first.</summary>
     /// <remarks>
     /// A file may have several keys for one attribute, because networkx declares one per value type. Cytoscape declares

@@ -93,6 +93,15 @@ internal sealed class Flow(int number, FlowLimit[] limits)
         }
     }
 
+    public void Truncate(QueuedMessage queued, SimTime now)
+    {
+        queued.Message = queued.Message with { SizeBits = 0 };
+        if (queued == First)
+        {
+            (_bitsLeft, _updatedAt) = (0, SimTime.Max(now, ReadyAt));
+        }
+    }
+
     public void SetRate(double rate, SimTime now)
     {
         _bitsLeft = CountBitsLeft(now);

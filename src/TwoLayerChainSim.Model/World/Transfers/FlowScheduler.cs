@@ -66,6 +66,17 @@ internal sealed class FlowScheduler : IEventHandler
         WakeAt(flow.DueAt);
     }
 
+    /// <summary>Lets a queued message leave without its remaining bits.</summary>
+    public void Truncate(Flow flow, QueuedMessage queued)
+    {
+        flow.Truncate(queued, Now);
+        ScheduleDeparture(flow);
+        if (flow.State == FlowState.Sending)
+        {
+            WakeAt(flow.DueAt);
+        }
+    }
+
     /// <summary>Gives a limit its capacity, which a cut of a parallel link or a what-if may change.</summary>
     public void SetCapacity(FlowLimit limit, double capacity)
     {

@@ -23,7 +23,7 @@ internal sealed class FlowTransfers(
 
     public void Send(in BackboneMessage message)
     {
-        network.Traffic.AddRoute(message.Routes, message.From, message.To, message.SizeBits);
+        Count(message, message.SizeBits);
         if (message.IsOnePacket)
         {
             SendPacket(message);
@@ -45,6 +45,21 @@ internal sealed class FlowTransfers(
         _queuedBits[message.From] += message.SizeBits;
         Scheduler.Send(flow, message, AddToWindow(flow, message, roundTrip));
         AwaitRouteChange();
+    }
+
+    public long Abort(int from, int to, IEventHandler done, bool correctsTraffic)
+    {
+        var unsent = _flows.GetValueOrDefault((from, to))?.ListUnsent(simulator.Now) ?? [];
+        if (unsent.FirstOrDefault(one => one.Queued.Message.Done == done) is not ({ } queued, var bitsLeft))
+        {
+            return 0;
+        }
+
+        _queuedBits[from] -= queued.Message.SizeBits;
+        Scheduler.Truncate(_flows[(from, to)], queued);
+        var correction = correctsTraffic ? bitsLeft : 0;
+        Count(queued.Message, -correction);
+        return correction;
     }
 
     public void FollowCuts() => simulator.After(SimDuration.Zero, RerouteFlows);
@@ -76,6 +91,9 @@ internal sealed class FlowTransfers(
         _travelling.Remove((int)token);
         network.Deliver(message);
     }
+
+    private void Count(in BackboneMessage message, long bits) =>
+        network.Traffic.AddRoute(message.Routes, message.From, message.To, message.IsCounted ? bits : 0);
 
     private Flow CreateFlow(FlowLimit[] limits) => new(_flows.Count, limits)
     {
@@ -116,9 +134,9 @@ internal sealed class FlowTransfers(
         foreach (var (queued, bitsLeft) in flow.ListUnsent(simulator.Now))
         {
             var message = queued.Message;
-            network.Traffic.AddRoute(message.Routes, message.From, message.To, -bitsLeft);
-            network.Traffic.AddRoute(routes, message.From, message.To, bitsLeft);
             queued.Message = message with { Routes = routes };
+            Count(message, -bitsLeft);
+            Count(queued.Message, bitsLeft);
         }
 
         var first = flow.First!.Message;

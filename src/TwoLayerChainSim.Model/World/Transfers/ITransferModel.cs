@@ -6,6 +6,11 @@ internal interface ITransferModel
     /// <summary>Carries a message between two different, connected nodes until it arrives or is lost.</summary>
     void Send(in BackboneMessage message);
 
+    /// <summary>Drops what has not left of the message with a given handler. The handler is still called.</summary>
+    /// <param name="correctsTraffic">True to take those bits out of the links' traffic.</param>
+    /// <returns>The bits that were taken out.</returns>
+    long Abort(int from, int to, IEventHandler done, bool correctsTraffic);
+
     /// <summary>Reacts to links that are cut or restored now because an episode begins.</summary>
     void FollowCuts();
 
@@ -26,6 +31,9 @@ internal readonly record struct BackboneMessage(
 {
     /// <summary>The payload of an Ethernet frame. A vote fits into it.</summary>
     public const long PacketBits = 12_000;
+
+    /// <summary>False for a message after the end of the run, which the loads leave out.</summary>
+    public bool IsCounted { get; init; } = true;
 
     public bool IsOnePacket => SizeBits <= PacketBits;
 

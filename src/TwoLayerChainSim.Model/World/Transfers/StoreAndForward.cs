@@ -24,6 +24,9 @@ internal sealed class StoreAndForward(
         EarliestArrival = network.WindowBits > 0 ? ReserveWindow(message) : default,
     }));
 
+    /// <remarks>A whole message keeps its place in the queues.</remarks>
+    public long Abort(int from, int to, IEventHandler done, bool correctsTraffic) => 0;
+
     public void FollowCuts()
     {
         // A message keeps the route on which it was sent.
@@ -114,7 +117,7 @@ internal sealed class StoreAndForward(
         }
 
         var lastBitSentAt = skipsQueue ? simulator.Now + sendingTime : transmitter.Enter(sendingTime);
-        network.Traffic.AddHop(message.Routes, hop, message.From, message.To, message.SizeBits);
+        network.Traffic.AddHop(message.Routes, hop, message.From, message.To, message.IsCounted ? message.SizeBits : 0);
         var delay = draws.DrawDelay(hop);
         if (draws.DrawLoss(hop))
         {

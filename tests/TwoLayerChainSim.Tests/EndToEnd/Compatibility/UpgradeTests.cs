@@ -15,6 +15,7 @@ public class UpgradeTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
     private const string Environments = "measured environments";
     private const string Probation = "on probation";
+    private const string SlowLinks = "on slow links";
     private const string Target = "plan.targets=[delay mean <= 99 s]";
 
     private static readonly string Released = Path.Combine(AppContext.BaseDirectory, "Data", "released");
@@ -153,6 +154,7 @@ public class UpgradeTests(TinyStudy study) : IClassFixture<TinyStudy>
         Environments, "plan", "--dry-run", "--time", "1s", "--set", "plan.vary=[environment=campus]", "--set", Target)]
     [InlineData("learning programs", "show-config", "--set", "learning.program=[python, model.py]")]
     [InlineData(Probation, "run", "--dry-run")]
+    [InlineData(SlowLinks, "run", "--dry-run")]
     [InlineData("in sweeps", "sweep", "--dry-run", "--axis", "episodes=2,3", "--metric", "forks")]
     [InlineData("cells interfere", "run", "--dry-run", "--set", "radio.neighbour-load=0.4")]
     [InlineData("uplink band", "run", "--dry-run", "--set", "d2d.channels=40")]
@@ -166,8 +168,13 @@ public class UpgradeTests(TinyStudy study) : IClassFixture<TinyStudy>
         var subjects = Regex.Matches(result.Error, @"corrected since \(see CHANGELOG.md\): (.*)")
             .SelectMany(warning => warning.Groups[1].Value.Split("; "));
 
-        // The stored study has attackers in two-layer, so that correction concerns it without any option.
+        // The stored study has attackers in two-layer, so two corrections concern it without any option.
         subjects = subjects.Where(named => subject == Probation || !named.Contains(Probation));
+        subjects = subjects.Where(named => subject == SlowLinks || !named.Contains(SlowLinks));
+
+        // The malfunctioning sites of stress can leave devices without a valid copy.
+        Assert.Equal(command == "stress", subjects.Any(named => named.Contains("missed models")));
+        subjects = subjects.Where(named => !named.Contains("missed models"));
         Assert.True(command is not ("compare" or "sweep") || subjects.Any(named => named.Contains("ranking")));
         subjects = subjects.Where(named => command is "run" or "plan" || !named.Contains("ranking"));
         if (subject is null)

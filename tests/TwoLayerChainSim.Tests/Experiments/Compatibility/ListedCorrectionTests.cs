@@ -11,7 +11,12 @@ public class ListedCorrectionTests
     private static readonly (string Entry, string Subject)[] Announced =
     [
         ("each dated row", "repeated measurements"), ("the cell beside", "cells of their own"),
-        ("wrote no `site-loads.csv`", "loads of the advice"),
+        ("wrote no `site-loads.csv`", "loads of the advice"), ("had never reached them", "missed models"),
+        ("sent to a site that was down", "sites that are down"), ("down for one task", "shared sites"),
+        ("still at work", "asynchronous FLchain"), ("If all workers", "without workers"),
+        ("Mined blocks took time", "mined blocks"), ("Slow links alone", "slow links"),
+        ("every voter withheld", "withheld"), ("Crowdsensing ignored", "crowdsensing"),
+        ("the worst to lose", "worst link"),
 
         ("kept queues", "the queues"), ("attackers on probation", "on probation"),
         ("Proposers took turns", "the proposers"), ("A malicious miner", "mined blocks"),

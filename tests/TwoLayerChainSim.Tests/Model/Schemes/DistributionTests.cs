@@ -46,7 +46,8 @@ public class DistributionTests
     [Fact]
     public void Without_a_valid_copy_devices_keep_the_previous_model()
     {
-        var (_, learning) = Run("blockfl-pow", [.. Reversing, "attacks.malfunctioning-mec-nodes=3"]);
+        var (_, learning) = Run("blockfl-pow", [.. Reversing, "attacks.malfunctioning-mec-nodes=3", "episodes=3"]);
+        Assert.All(learning.Held(episode: 3), trainee => Assert.Same(learning.InitialModel, trainee.Model));
         Assert.All(learning.Held(episode: 2), trainee => Assert.Same(learning.InitialModel, trainee.Model));
     }
 

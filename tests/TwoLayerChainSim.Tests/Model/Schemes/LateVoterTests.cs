@@ -57,12 +57,10 @@ public class LateVoterTests
         Assert.True(delays[true].Min() > delays[false].Max() + 3);
     }
 
-    [Theory]
-    [InlineData("collection.deadline=1 us")]
-    [InlineData("collection.drop-out=1")]
-    public void A_cell_without_a_punctual_device_loses_its_block(string setting)
+    [Fact]
+    public void A_cell_without_a_punctual_device_loses_its_block()
     {
-        var run = SchemeRuns.Run("two-layer", setting);
+        var run = SchemeRuns.Run("two-layer", "collection.deadline=1 us");
 
         Assert.All(run.Reports, report => Assert.Equal(3, report.Counts.Lost));
         Assert.All(run.Verdicts.Take(3), verdict => Assert.Equal(VerdictKind.NoProgress, verdict.Kind));

@@ -44,8 +44,12 @@ public class LocalChainTests
         const long Model = 7850 * 32;
         var all = SchemeRuns.Run("two-layer", mined);
         var two = SchemeRuns.Run("two-layer", [.. mined, "two-layer.lmuc-committee=2"]);
+
+        // The smaller committee also gets a block that its MEC node mines in a race that forks.
+        Assert.NotEqual(0, two.First.Counts.Forks);
         Assert.Equal(
-            (Model, Model + 200_000 + (5 * 256)), (all.First.Effort.DownlinkBits, two.First.Effort.DownlinkBits));
+            (Model, Model + (2 * (200_000 + (5 * 256)))),
+            (all.First.Effort.DownlinkBits, two.First.Effort.DownlinkBits));
     }
 
     [Fact]

@@ -170,12 +170,39 @@ public sealed class MisreadFilesTests : IDisposable
     [InlineData("time,rate_mbps 1:00,9 1:00,2 2:00,2 2:00,7 3:00,2", 8e6, 2e6)]
     [InlineData("date,rate_mbps 2026-03-01,9 2026-03-01,7 2026-03-02,9 2026-03-02,7", 8e6)]
     [InlineData("day,id,rate_mbps 1,x,9 1,y,2 2,x,7 2,y,2", 8e6, 2e6)]
+    [InlineData("time,rate 1:00,0 2:00,10Mbit/s 3:00,20Mbit/s", 10e6)]
+    [InlineData("time,rate_mbps 1:00,1 1:00,9 2:00,9 3:00,1 3:00,9", 9e6, 1e6)]
+    [InlineData("day,id,rate_mbps 1,x,9 1,y,2 2,x,7", 8e6, 2e6)]
+    [InlineData("day,LinkSpeed,LinkSpeedUnits 1,10,M 2,30,M", 20e6)]
+    [InlineData("day,LinkSpeed,LinkSpeedUnits 1,,K 2,1,G 3,500,M", 750e6)]
+    [InlineData("time,LinkSpeed,LinkSpeedUnits 1:00,1,G 1:00,2,M 2:00,2,M 2:00,3,G", 2e9, 2e6)]
+    [InlineData("time,LinkSpeedRaw 1:00,900 1:00,200 2:00,200 2:00,700", 800.0, 200.0)]
     [InlineData("created,capacity_mbps 2019-03-01,8 2023-03-01,2", 8e6, 2e6)]
     public void Dated_links_are_parallel_if_simultaneous_named_or_in_an_inventory(string rows, params double[] rates)
     {
         var import = Import($"from,to,delay_ms,{rows}".Replace(" ", "\nP,Q,3,"));
 
         Assert.Equal(rates, import.Graph.Links.Select(link => link.RateBitsPerSecond));
+    }
+
+    [Fact]
+    public void A_link_may_be_measured_on_only_one_day_of_a_log() => Assert.Equal(
+        [8e6, 2e6],
+        Import("day,from,to,rate_mbps,delay_ms\n1,P,Q,9,3\n1,P,Q,7,3\n1,Q,R,2,3\n2,Q,R,2,3").Graph.Links
+            .Select(link => link.RateBitsPerSecond));
+
+    [Theory]
+    [InlineData(10)]
+    [InlineData(40)]
+    [InlineData(300)]
+    public void Ids_name_parallel_links_in_a_log_of_any_length(int pairs)
+    {
+        var rows =
+            from day in Enumerable.Range(1, 4)
+            from link in Enumerable.Range(0, 2 * pairs)
+            select $"\n2026-03-0{day},c{link},hub,s{link / 2},8,3";
+
+        Assert.Equal(2 * pairs, Import($"date,id,from,to,rate_mbps,delay_ms{string.Concat(rows)}").Graph.Links.Length);
     }
 
     [Theory]

@@ -123,7 +123,15 @@ internal sealed class FailureAnalysis(PlanStudy study, PlanCandidate candidate, 
     {
         if (!_intactByEpisodes.TryGetValue(episodes, out var intact))
         {
-            intact = runs.Simulate(candidate, [(SetLength(episodes), 0)]).FirstOrDefault();
+            // A temporary outage would cover different parts of the few episodes that are compared.
+            var variation = SetLength(episodes);
+            if (_scenario.Settings.Faults.Any(PlanVariation.IsTemporaryOutage))
+            {
+                variation = variation.Add(
+                    PlanVariation.AddFaults(_scenario, "intact", "no temporary outage", [], isLasting: true));
+            }
+
+            intact = runs.Simulate(candidate, [(variation, 0)]).FirstOrDefault();
             _intactByEpisodes[episodes] = intact;
         }
 
@@ -157,6 +165,6 @@ internal sealed class FailureAnalysis(PlanStudy study, PlanCandidate candidate, 
 
         // The label of a run has only letters and digits, so it takes the numbers of the nodes.
         var label = $"without-{string.Join('-', failure.Ends.Select(graph.Names.Find))}";
-        return PlanVariation.AddFaults(_scenario, label, $"the loss of {failure.Name}", faults);
+        return PlanVariation.AddFaults(_scenario, label, $"the loss of {failure.Name}", faults, isLasting: true);
     }
 }

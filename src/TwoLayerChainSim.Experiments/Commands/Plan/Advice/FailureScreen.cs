@@ -109,7 +109,7 @@ internal sealed class FailureScreen
             cuts.AddServer(server, sites);
         }
 
-        cuts.BeginEpisode(task: 0, episode: 1);
+        cuts.SetEpisodes([1]);
         var routes = cuts.FindRoutes(SimTime.Zero).Routes;
         var cutOff = sites.Where(site => cuts.IsCutOff(site, episode: 1, SimTime.Zero)).ToHashSet();
         var updates = new Dictionary<Hop, int>();

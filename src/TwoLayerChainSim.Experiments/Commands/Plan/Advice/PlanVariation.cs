@@ -42,11 +42,15 @@ internal sealed record PlanVariation(string Name, string Words, params Immutable
         let outage = AddFaults(candidate, "outages", "1 site down", ["{kind: mec-down, count: 1}"])
         select candidate.With(outage.Changes).Scenario ?? candidate;
 
+    public static bool IsTemporaryOutage(ScenarioFault fault) => fault.Spec is { IsOutage: true, Ends: true };
+
     /// <summary>Returns the variation with further faults, which are given as YAML.</summary>
+    /// <param name="isLasting">True to leave out the scenario's outages that end.</param>
     public static PlanVariation AddFaults(
-        ResolvedScenario scenario, string name, string words, IEnumerable<string> faults)
+        ResolvedScenario scenario, string name, string words, IEnumerable<string> faults, bool isLasting = false)
     {
-        var all = scenario.Settings.Faults.Select(fault => fault.Yaml).Concat(faults);
+        var kept = scenario.Settings.Faults.Where(fault => !isLasting || !IsTemporaryOutage(fault));
+        var all = kept.Select(fault => fault.Yaml).Concat(faults);
         return new(name, words, new ScenarioOverride("faults", $"[{string.Join(", ", all)}]"));
     }
 

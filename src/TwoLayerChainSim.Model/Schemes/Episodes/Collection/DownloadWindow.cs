@@ -3,18 +3,18 @@ using TwoLayerChainSim.Model.World;
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>A download at measured rates, which ends at <c>collection.deadline</c> at the latest.</summary>
-/// <remarks>A device that lacks the content by then misses the next episode.</remarks>
+/// <remarks>A device that lacks the content by then misses the episode that needs it.</remarks>
 internal sealed class DownloadWindow : WaitingWindow, IReceiver
 {
     private readonly MeasuredDevices _measured;
-    private readonly int _nextEpisode;
+    private readonly int _episode;
 
     private DownloadWindow(
         SimulatedWorld world, int episode, IReadOnlyList<int> devices, Action<IReadOnlySet<int>> abortTransfers)
         : base(world, devices, abortTransfers, GetOptions(world))
     {
         _measured = world.Measured!;
-        _nextEpisode = episode + 1;
+        _episode = episode;
     }
 
     /// <summary>Sends the content, and waits until all devices have it or the deadline passes.</summary>
@@ -64,7 +64,7 @@ internal sealed class DownloadWindow : WaitingWindow, IReceiver
     {
         foreach (var device in late)
         {
-            _measured.Exclude(device, _nextEpisode);
+            _measured.Exclude(device, _episode);
         }
     }
 

@@ -1,7 +1,11 @@
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Ledger;
 using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Model.Schemes;
+
+/// <summary>Sends between two sites, and returns false if an outage has ended the transfer.</summary>
+internal delegate Task<bool> SiteSender(int from, int to, long sizeBits);
 
 /// <summary>The blocks and models that sites miss while they are down, and fetch when they return.</summary>
 internal sealed class CatchUp(Simulator simulator, Topology topology, BackboneNetwork backbone, FaultSchedule faults)
@@ -10,6 +14,14 @@ internal sealed class CatchUp(Simulator simulator, Topology topology, BackboneNe
 
     /// <summary>The latest transfer of each site that has returned.</summary>
     private readonly Dictionary<int, Completion> _transfers = [];
+
+    /// <summary>The first part of each such transfer, which brings the models for which devices wait.</summary>
+    private readonly Dictionary<int, Completion> _modelTransfers = [];
+
+    /// <summary>Repeats the latest call of <see cref="Begin"/>, so that a site can replace a failed source.</summary>
+    private Action? _restart;
+
+    private delegate Task<bool> MessageSender(int from, int to, long sizeBits, bool isModel);
 
     /// <summary>True if sites may have to catch up.</summary>
     public bool IsSimulated => faults is { HasOutages: true, OutageModel: OutageModel.Detailed };
@@ -26,45 +38,86 @@ internal sealed class CatchUp(Simulator simulator, Topology topology, BackboneNe
     public Completion? FindTransfer(int site) =>
         _transfers.TryGetValue(site, out var transfer) && !transfer.IsCompleted ? transfer : null;
 
+    /// <summary>Returns the arrival of the models that a site is fetching; null if it fetches none.</summary>
+    public Completion? FindModelTransfer(int site) =>
+        _modelTransfers.TryGetValue(site, out var transfer) && !transfer.IsCompleted ? transfer : null;
+
     /// <param name="holders">The sites that keep the ledger.</param>
     /// <param name="skippedBits">The size of the updates of which the block holds only digests.</param>
     public void MissBlock(int site, IReadOnlyList<int> holders, long sizeBits, long skippedBits) =>
         Add(site, new Missed(holders, sizeBits, skippedBits, ModelOfTask: null));
 
     /// <summary>Notes a task's new model, which replaces any earlier one that the site has missed.</summary>
-    public void MissModel(int site, FederatedTask task, long sizeBits)
-    {
-        _missedBySite.GetValueOrDefault(site)?.RemoveAll(missed => missed.ModelOfTask == task.Index);
-        Add(site, new Missed(task.Cells, sizeBits, SkippedBits: 0, task.Index));
-    }
+    /// <param name="previous">The model before it.</param>
+    public void MissModel(int site, FederatedTask task, long sizeBits, GlobalModel previous) =>
+        Add(site, FindModel(site, task) ?? new Missed(task.Cells, sizeBits, SkippedBits: 0, task.Index, previous));
 
     /// <summary>Starts the transfers of the sites that are up again. A site whose sources are down waits.</summary>
-    /// <returns>The bits that they fetch.</returns>
-    public long Begin(Func<int, bool> isUp)
+    public void Begin(Func<int, bool> isUp, SiteSender send)
     {
-        var totalBits = 0L;
+        if (!IsSimulated)
+        {
+            return;
+        }
+
+        _restart = () => Begin(isUp, send);
         foreach (var (site, missed) in _missedBySite.Where(entry => isUp(entry.Key)).ToArray())
         {
             var sources = missed.Select(one => one.Holders).Distinct()
-                .ToDictionary(holders => holders, holders => ChooseSource(site, holders.Where(isUp)));
-            if (sources.ContainsValue(null) || FindTransfer(site) is not null)
+                .ToDictionary(holders => holders, holders => ChooseSource(site, holders, isUp));
+            if (sources.ContainsValue(null))
             {
                 continue;
             }
 
             _missedBySite.Remove(site);
-            _transfers[site] = simulator.Spawn(() => Fetch(site, missed, one => sources[one.Holders]!.Value));
-            totalBits += missed.Sum(one => one.SizeBits);
+            var earlier = sources.Values.Select(source => source!.Value).Append(site).Select(FindTransfer).ToArray();
+            var models = _modelTransfers[site] = new Completion(simulator);
+            _transfers[site] = simulator.Spawn(async () =>
+            {
+                await Simulator.WhenAll([.. earlier.OfType<Completion>()]);
+                await Fetch(site, missed.ToLookup(one => sources[one.Holders]!.Value), models, send);
+            });
         }
-
-        return totalBits;
     }
 
-    /// <summary>Joins small items into messages of at most the size of the largest item.</summary>
-    private static Queue<long> Pack(IEnumerable<Missed> items, long maximumBits)
+    /// <summary>Makes the newest model of some sites the latest, which the task's other sites then lack.</summary>
+    /// <returns>That model; null if none of the sites has missed one.</returns>
+    public GlobalModel? RollBack(FederatedTask task, IEnumerable<int> running, GlobalModel abandoned)
+    {
+        var missedModels = running.Select(site => FindModel(site, task)).OfType<Missed>();
+        if (missedModels.MaxBy(model => model.Held!.Version) is not { Held: { } newest } missed)
+        {
+            return null;
+        }
+
+        foreach (var site in task.Cells)
+        {
+            if (FindModel(site, task)?.Held != newest)
+            {
+                MissModel(site, task, missed.SizeBits, abandoned);
+            }
+            else
+            {
+                _missedBySite[site].RemoveAll(one => one.ModelOfTask is null || one.ModelOfTask == task.Index);
+                if (_missedBySite[site].Count == 0)
+                {
+                    _missedBySite.Remove(site);
+                }
+            }
+        }
+
+        return newest;
+    }
+
+    private Missed? FindModel(int site, FederatedTask task) =>
+        _missedBySite.GetValueOrDefault(site)?.Find(missed => missed.ModelOfTask == task.Index);
+
+    /// <summary>Lists the models, and then the blocks, joined into messages of a maximum size.</summary>
+    private static Queue<(long SizeBits, bool IsModel)> Pack(IEnumerable<Missed> items, long maximumBits)
     {
         var messages = new List<long>();
-        foreach (var item in items)
+        foreach (var item in items.Where(item => item.ModelOfTask is null))
         {
             if (messages.Count == 0 || messages[^1] + item.SizeBits > maximumBits)
             {
@@ -74,7 +127,8 @@ internal sealed class CatchUp(Simulator simulator, Topology topology, BackboneNe
             messages[^1] += item.SizeBits;
         }
 
-        return new Queue<long>(messages);
+        var models = items.Where(item => item.ModelOfTask is not null).Select(model => (model.SizeBits, true));
+        return new(models.Concat(messages.Select(sizeBits => (sizeBits, false))));
     }
 
     private void Add(int site, Missed missed)
@@ -82,16 +136,23 @@ internal sealed class CatchUp(Simulator simulator, Topology topology, BackboneNe
         if (missed.Holders.Any(holder => holder != site))
         {
             _missedBySite.TryAdd(site, []);
+            if (missed.ModelOfTask is { } task)
+            {
+                _missedBySite[site].RemoveAll(one => one.ModelOfTask == task);
+            }
+
             _missedBySite[site].Add(missed);
         }
     }
 
-    /// <summary>Returns the holder with the fastest route, preferably one that is up to date.</summary>
-    private int? ChooseSource(int site, IEnumerable<int> holders)
+    /// <summary>Returns the running holder with the fastest route, but none that lacks what another has.</summary>
+    private int? ChooseSource(int site, IReadOnlyList<int> holders, Func<int, bool> isUp)
     {
+        var areAllBehind = holders.All(HasMissed);
         var (routes, node) = (backbone.Routes, GetNode(site));
         return holders
             .Where(holder => holder != site && routes.AreConnected(GetNode(holder), node))
+            .Where(holder => isUp(holder) && (areAllBehind || !HasMissed(holder)))
             .OrderBy(IsBehind)
             .ThenByDescending(holder => routes.FindSlowestRate(GetNode(holder), node))
             .ThenBy(holder => routes.Cost(GetNode(holder), node))
@@ -99,16 +160,38 @@ internal sealed class CatchUp(Simulator simulator, Topology topology, BackboneNe
             .FirstOrDefault();
     }
 
-    private async Task Fetch(int site, List<Missed> missed, Func<Missed, int> getSource)
+    /// <summary>Fetches items from their sources. After an interruption, the site must start again.</summary>
+    private async Task Fetch(int site, ILookup<int, Missed> itemsBySource, Completion models, SiteSender send)
     {
-        var start = simulator.Now;
-        var largestBits = missed.Max(one => one.SizeBits);
-        var transfers = missed.GroupBy(getSource)
-            .Select(items => simulator.Spawn(() => FetchFrom(items.Key, site, Pack(items, largestBits))));
+        List<Missed> missed = [.. itemsBySource.SelectMany(items => items)];
+        var (start, largestBits) = (simulator.Now, missed.Max(one => one.SizeBits));
+        var awaitedModels = missed.Count(one => one.ModelOfTask is not null);
+        var isInterrupted = false;
+
+        async Task<bool> Send(int from, int to, long sizeBits, bool isModel)
+        {
+            if (!await send(from, to, sizeBits) && !isInterrupted)
+            {
+                isInterrupted = true;
+                missed.ForEach(one => Add(site, one));
+                _restart!();
+            }
+
+            awaitedModels -= isModel ? 1 : 0;
+            if ((awaitedModels == 0 || isInterrupted) && !models.IsCompleted)
+            {
+                models.Complete();
+            }
+
+            return !isInterrupted;
+        }
+
+        var transfers = itemsBySource
+            .Select(items => simulator.Spawn(() => FetchFrom(items.Key, site, Pack(items, largestBits), Send)));
         await Simulator.WhenAll([.. transfers]);
 
         var seconds = (simulator.Now - start).TotalSeconds;
-        if (Longest is null || seconds > Longest.Seconds)
+        if (!isInterrupted && (Longest is null || seconds > Longest.Seconds))
         {
             var blocks = missed.Count(one => one.ModelOfTask is null);
             Longest = new CatchUpReport(
@@ -122,34 +205,30 @@ internal sealed class CatchUp(Simulator simulator, Topology topology, BackboneNe
     /// One message more than the route has links is in flight. That keeps the links busy, but other traffic never
     /// queues behind the whole ledger.
     /// </remarks>
-    private async Task FetchFrom(int source, int site, Queue<long> messages)
+    private async Task FetchFrom(
+        int source, int site, Queue<(long SizeBits, bool IsModel)> messages, MessageSender send)
     {
         var (from, to) = (GetNode(source), GetNode(site));
         var routes = backbone.Routes;
         var inFlight = 1 + (routes.AreConnected(from, to) ? routes.Route(from, to).Count() : 0);
-        await Send(to, from, sizeBits: 0);
+        var isRunning = await send(site, source, sizeBits: 0, isModel: false);
         await Simulator.WhenAll([.. Enumerable.Range(0, inFlight).Select(_ => simulator.Spawn(SendInTurn))]);
 
         async Task SendInTurn()
         {
-            while (messages.TryDequeue(out var sizeBits))
+            while (isRunning && messages.TryDequeue(out var message))
             {
-                await Send(from, to, sizeBits);
+                isRunning = await send(source, site, message.SizeBits, message.IsModel);
             }
         }
     }
 
     private int GetNode(int site) => topology.Cells[site].BackboneNode;
 
-    private Completion Send(int from, int to, long sizeBits)
-    {
-        var arrived = new Completion(simulator);
-        backbone.Send(from, to, sizeBits, new CallbackHandler(arrived.Complete), token: 0);
-        return arrived;
-    }
-
     /// <summary>A block or a model.</summary>
     /// <param name="Holders">The sites from which it can be fetched.</param>
     /// <param name="ModelOfTask">The index of the task of a model; null for a block.</param>
-    private sealed record Missed(IReadOnlyList<int> Holders, long SizeBits, long SkippedBits, int? ModelOfTask);
+    /// <param name="Held">The older model that the site has in place of a model.</param>
+    private sealed record Missed(
+        IReadOnlyList<int> Holders, long SizeBits, long SkippedBits, int? ModelOfTask, GlobalModel? Held = null);
 }

@@ -15,7 +15,7 @@ internal sealed class HeldUpdates(Simulator simulator, FaultSchedule faults)
     /// <summary>Notes the time at which a device starts to send a new update.</summary>
     public void Add(int device, SimTime sentAt)
     {
-        if (faults.HasTimedOutages)
+        if (faults.HasOutages)
         {
             _sentAt[device] = sentAt;
             _lost.Remove(device);
@@ -23,10 +23,11 @@ internal sealed class HeldUpdates(Simulator simulator, FaultSchedule faults)
     }
 
     /// <summary>Returns true if the site has lost a device's update by now.</summary>
-    public bool IsLost(int device, int site, int episode)
+    /// <param name="isDown">True if the site has gone down for another reason than a timed outage.</param>
+    public bool IsLost(int device, int site, int episode, bool isDown = false)
     {
         if (_sentAt.TryGetValue(device, out var sentAt)
-            && faults.Interrupts(site, episode, sentAt, simulator.Now))
+            && (isDown || faults.Interrupts(site, episode, sentAt, simulator.Now)))
         {
             _sentAt.Remove(device);
             _lost.Add(device);

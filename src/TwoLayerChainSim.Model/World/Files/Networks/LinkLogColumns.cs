@@ -15,7 +15,7 @@ internal sealed partial record LinkLogColumns(int[] Times, int? Name)
         Times.Select(column => ((int?)column, "time of the measurement")).Append((Name, "name of the link"));
 
     /// <param name="candidates">The columns that hold neither an end nor a quantity.</param>
-    public static LinkLogColumns Find(UserTable table, LinkColumns ends, int[] candidates)
+    public static LinkLogColumns Find(UserTable table, IReadOnlyList<TableRow> rows, LinkColumns ends, int[] candidates)
     {
         string GetName(int column) => ColumnHeading.JoinWords(ColumnHeading.Parse(table.Headings[column]).Name);
         var hasCapacities = table.Headings.Any(heading => ColumnHeading.SplitWords(heading).Contains("capacity"));
@@ -25,17 +25,21 @@ internal sealed partial record LinkLogColumns(int[] Times, int? Name)
         // A numbered port may be that of one test's connection, and an id may number the rows of a log.
         bool IsName(int column) => GetName(column) switch
         {
-            "port" => !table.Sample.Any(row => CellNumbers.IsNumber(row[column])),
-            "id" => 2 * table.Sample.DistinctBy(row => (row[ends.Source.Id], row[ends.Target.Id], row[column])).Count()
-                <= table.Sample.Count,
+            "port" => !rows.Any(row => CellNumbers.IsNumber(row[column])),
+            "id" => IsRepeated(column),
             var name => NameHeading().IsMatch(name),
         };
+
+        // A few repeated or missing rows must not change the reading.
+        bool IsRepeated(int column) => 2 * rows
+            .CountBy(row => (row[ends.Source.Id], row[ends.Target.Id], row[column]))
+            .Count(id => id.Value == 1) < rows.Count;
 
         bool IsTime(int column)
         {
             var name = GetName(column);
             var isOfCable = CableHeading().IsMatch(name) || (hasCapacities && RecordHeading().IsMatch(name));
-            var hasDates = 2 * table.Sample.Count(row => Date().IsMatch(row[column])) > table.Sample.Count;
+            var hasDates = 2 * rows.Count(row => Date().IsMatch(row[column])) > rows.Count;
             return TimeHeading().IsMatch(name) || (hasDates && !isOfCable);
         }
     }

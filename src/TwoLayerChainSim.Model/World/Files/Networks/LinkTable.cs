@@ -88,8 +88,8 @@ internal sealed partial class LinkTable
     private static bool IsQuantity(string heading) =>
         NamedQuantity.FindOfLink(heading) is not null || IsGraphAttribute(heading);
 
-    private static bool IsGraphAttribute(string heading) => NetworkAttribute.All.Any(
-        known => known.Domain == "edge" && known.Names.Contains(heading, StringComparer.OrdinalIgnoreCase));
+    private static bool IsGraphAttribute(string heading) =>
+        NetworkAttribute.All.Any(known => known.Domain == "edge" && known.IsNamedBy(heading));
 
     /// <summary>Returns the id of an end. pandas and numpy may write the id 3 as 3.0 or 3.000e+00.</summary>
     private static string GetId(TableRow row, EndColumns end)
@@ -184,7 +184,7 @@ internal sealed partial class LinkTable
         _errors.ThrowIfAny();
 
         var hasCables = !_columns.JoinsRegions && _ping is null;
-        var log = hasCables ? LinkLogColumns.Find(_table, _columns, [.. attributes.Except(quantities)]) : null;
+        var log = hasCables ? LinkLogColumns.Find(_table, _rows, _columns, [.. attributes.Except(quantities)]) : null;
         var headingByKey = quantities.ToDictionary(column => keyIds[column], column => _headings[column]);
         var links = new RepeatedLinks(_table, edges.Zip(_rows), log, headingByKey);
         var logUses = log is not null && links.HasMeans ? log.Uses : [];

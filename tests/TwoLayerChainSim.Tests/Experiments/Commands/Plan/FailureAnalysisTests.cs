@@ -33,11 +33,24 @@ public sealed class FailureAnalysisTests : IDisposable
         }
     }
 
-    private static FailureAnalysis Analyse(string network, int devices, string design)
+    [Fact]
+    public void A_temporary_outage_does_not_change_the_effects_of_lasting_failures()
+    {
+        IEnumerable<(string, double)> Rank(string faults)
+        {
+            var analysis = Analyse(WriteRandomNetwork(1, sites: 4, extraLinks: 1), devices: 8, "two-layer", faults);
+            return analysis.Rank(analysis.CreateScreen()!.AllLinks).Select(one => (one.Failure.Name, one.Slowdown));
+        }
+
+        Assert.NotEmpty(Rank("[]"));
+        Assert.Equal(Rank("[]"), Rank("[{kind: mec-down, count: 1, start: 20 s, stop: 60 s}]"));
+    }
+
+    private static FailureAnalysis Analyse(string network, int devices, string design, string faults = "[]")
     {
         var read = ScenarioReader.ReadText(
             $"plan: {{devices: {devices}, model-size: 3 MB, deadline: 1 h}}", "question.yaml",
-            [new("backbone.file", network), new("scheme", design)]);
+            [new("backbone.file", network), new("scheme", design), new("faults", faults)]);
         var study = new PlanStudy(OperatorQuestion.Expand(read).Scenario!);
         var candidate = study.Candidates()[0];
         return new FailureAnalysis(study, candidate, new VariationRuns(study, new PlanBudget(1000), () => { }));

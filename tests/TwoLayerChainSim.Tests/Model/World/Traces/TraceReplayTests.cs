@@ -28,7 +28,6 @@ public sealed class TraceReplayTests : IDisposable
             {
                 { "two-layer", "two-layer.reference-trainer=mec-node" },
                 { "two-layer", "two-layer.lmuc-committee=2" },
-                { "flchain", "flchain.mode=asynchronous" },
                 { "vanilla-plain", "privacy.group=3" },
             };
             foreach (var scheme in SchemeRuns.AllSchemes.Except(["crowdsensing"]))
@@ -147,6 +146,19 @@ public sealed class TraceReplayTests : IDisposable
         Assert.Null(cut.Run.World.Measured!.Waits.Report.Slowest);
         Assert.InRange(cut.Last.EndedAt.TotalSeconds, 60, 900);
         Assert.InRange(cut.Last.Counts.Aggregated, 6, 11);
+    }
+
+    [Fact]
+    public void Asynchronous_blocks_need_no_deadline_for_a_device_at_rate_zero()
+    {
+        var run = SchemeRuns.Run("flchain",
+        [
+            _files.Set(TraceFiles.StallOne(12, uplink: 0, downlink: 0)), .. _files.ListDevices(12, perSite: 4),
+            "episodes=3", "flchain.mode=asynchronous",
+        ]);
+
+        Assert.InRange(run.Last.EndedAt.TotalSeconds, 0.01, 60);
+        Assert.Equal(6, run.Last.Counts.Aggregated);
     }
 
     [Theory]

@@ -1,0 +1,89 @@
+namespace TwoLayerChainSim.Model.Schemes;
+
+/// <summary>The same content for some devices of a cell.</summary>
+/// <param name="NeededIn">The episode that a device misses if the deadline ends its download.</param>
+/// <param name="FirstStage">The stage that the first download ends; null if the caller counts the time.</param>
+/// <param name="RetryStage">The stage that further downloads end.</param>
+internal sealed record Download(
+    IReadOnlyList<int> Devices, long SizeBits, int NeededIn, Stage? FirstStage = null, Stage? RetryStage = null);
+
+/// <param name="Sender">The site whose copy the devices took; null if they got none.</param>
+/// <param name="Reached">The devices that have the content.</param>
+/// <param name="IsRefused">True if their site sent a copy that did not verify, and none had a better one.</param>
+internal sealed record DownloadResult(int? Sender, IEnumerable<int> Reached, bool IsRefused = false);
+
+/// <summary>The download of a model or block by devices that turn to other sites if their own fails.</summary>
+internal static class CheckedDistribution
+{
+    /// <summary>
+    /// Sends content to devices of a cell. If their site goes down, lacks the content or sends a copy that does not
+    /// verify, they download it from the other base stations, nearest first.
+    /// </summary>
+    public static async Task<DownloadResult> Distribute(this Episode episode, int cell, Download download)
+    {
+        var (world, devices) = (episode.World, download.Devices);
+
+        // With a central server there is no ledger against which devices could verify their copy.
+        bool IsRefused(int site) => episode.SiteCopies.Server is null && episode.Forwarding[site].Malfunctions;
+        DownloadResult Accept(int site) =>
+            new(site, devices.Where(device => world.Measured?.IsExcluded(device, download.NeededIn) != true));
+
+        var isSent = await Send(episode, cell, download, download.FirstStage);
+        if (devices.Count == 0 || (isSent && !IsRefused(cell)))
+        {
+            return Accept(cell);
+        }
+
+        // After a short outage, the devices' own site is the nearest one again.
+        var cause = isSent ? EpisodeCauses.NotVerified(cell) : EpisodeCauses.WentDown(cell);
+        var sites = isSent
+            ? world.Neighbours(cell)
+            : world.Neighbours(cell).Intersect(episode.Task.Cells)
+                .Where(site => devices.All(device => world.CanServe(site, device))).Prepend(cell);
+        foreach (var site in sites.Where(episode.CanSupply))
+        {
+            var retry = Send(episode, site, download, download.RetryStage);
+            await world.Simulator.Because(cause, retry);
+            var isValid = await retry && !IsRefused(site);
+            if (isSent)
+            {
+                episode.Observer?.Invoke(new DownloadRepeated(cell, site, isValid));
+            }
+
+            if (isValid)
+            {
+                return Accept(site);
+            }
+        }
+
+        return new DownloadResult(Sender: null, Reached: [], IsRefused: isSent);
+    }
+
+    /// <returns>False if the site was down during the download.</returns>
+    public static async Task<bool> DistributeWhileUp(this Episode episode, int site, Download download)
+    {
+        Task Start() => episode.DistributeFor(download.NeededIn, site, download.Devices, download.SizeBits);
+        if (episode.World.Measured is not { CutsOffDownloads: true })
+        {
+            return await episode.DownloadWhileUp(site, download.Devices, Start);
+        }
+
+        // The deadline bounds this wait, and would take the devices of an aborted download for late.
+        var start = episode.World.Simulator.Now;
+        await Start();
+        return !episode.WasInterrupted(site, start);
+    }
+
+    /// <returns>True if the site had the content, and ran until it was sent.</returns>
+    private static async Task<bool> Send(Episode episode, int site, Download download, Stage? stage)
+    {
+        var isSent = download.Devices.Count > 0 && await episode.WaitForModel(site)
+            && await episode.DistributeWhileUp(site, download);
+        if (stage is not null)
+        {
+            episode.Clock.Finish(stage.Value);
+        }
+
+        return isSent;
+    }
+}

@@ -1,0 +1,55 @@
+namespace TwoLayerChainSim.Model.Schemes;
+
+/// <summary>The transfers between devices and a site, as far as timed outages of that site let them run.</summary>
+internal static class DeviceTransfers
+{
+    /// <summary>Returns true if an outage may hit a site's transfers from now on.</summary>
+    public static bool MayInterrupt(this Episode episode, int site) =>
+        episode.Copies.AreTracked && episode.World.Faults.FindNextOutage(site, episode.World.Simulator.Now) is not null;
+
+    /// <returns>False if an outage has prevented or ended the upload.</returns>
+    public static Task<bool> UploadWhileUp(this Episode episode, int site, int device, Func<Task> start) =>
+        episode.TransferWhileUp(site, start, abort: () =>
+            episode.Traffic.UplinkBits -= episode.World.Cellular.AbortUploads(site, new HashSet<int> { device }));
+
+    /// <returns>False if an outage has prevented or ended the download.</returns>
+    public static Task<bool> DownloadWhileUp(
+        this Episode episode, int site, IEnumerable<int> devices, Func<Task> start) =>
+        episode.TransferWhileUp(site, start, abort: () =>
+            episode.Traffic.DownlinkBits -= episode.World.Cellular.AbortDownloads(site, devices.ToHashSet()));
+
+    /// <summary>Starts a transfer unless its site is down, and waits until it ends or the site goes down.</summary>
+    private static async Task<bool> TransferWhileUp(this Episode episode, int site, Func<Task> start, Action abort)
+    {
+        var simulator = episode.World.Simulator;
+        var startedAt = simulator.Now;
+        if (!episode.MayInterrupt(site))
+        {
+            await start();
+        }
+        else if (!episode.WasInterrupted(site, startedAt))
+        {
+            var (transfer, ended) = (start(), new Completion(simulator));
+            var outage = episode.World.Faults.FindNextOutage(site, startedAt)!.Value;
+            var end = new InterruptibleTransfer(
+                simulator, outage, new CallbackHandler(ended.Complete), token: 0, _ => AbortInEpisode());
+            _ = simulator.Spawn(async () =>
+            {
+                await transfer;
+                end.Handle(token: 0);
+            });
+            await ended;
+        }
+
+        return !episode.WasInterrupted(site, startedAt);
+
+        // A transfer that a deadline has stopped never ends. Its device may have another in a later episode.
+        void AbortInEpisode()
+        {
+            if (episode.Traffic.Successor is null)
+            {
+                abort();
+            }
+        }
+    }
+}

@@ -1,0 +1,18 @@
+namespace TwoLayerChainSim.Model.Schemes;
+
+/// <summary>The record of which sites get one episode's new model.</summary>
+/// <remarks>A site receives that model, or computes it from the current one and all that is sent to it.</remarks>
+internal sealed class SiteCopies
+{
+    /// <summary>The sites that an outage has kept from receiving a model, or an update that goes into it.</summary>
+    public HashSet<int> Unreached { get; } = [];
+
+    /// <summary>The sites that had the new model when their download began. They keep it through an outage.</summary>
+    public HashSet<int> Holders { get; } = [];
+
+    /// <summary>The end of each site's transfer of the new model; empty if sites compute it.</summary>
+    public Dictionary<int, Completion> Arrivals { get; } = [];
+
+    /// <summary>The site of the central server or store, whose model outlasts an outage; null for none.</summary>
+    public int? Server { get; set; }
+}

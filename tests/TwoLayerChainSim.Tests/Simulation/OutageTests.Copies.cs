@@ -1,0 +1,181 @@
+using TwoLayerChainSim.Engine;
+using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Tests.Model.Schemes;
+
+namespace TwoLayerChainSim.Tests.Simulation;
+
+/// <summary>Who gets the model during and after an outage, and who is waited for.</summary>
+public sealed partial class OutageTests
+{
+    private const string SlowTail = "A,B,1000,1\nB,C,1000,1\nC,D,1,1";
+
+    [Theory]
+    [MemberData(nameof(Designs))]
+    public void The_link_of_a_dead_site_delays_nobody(string design)
+    {
+        double Measure(int rate) => Run(
+            design, "{kind: mec-down, nodes: [D]}", UseLinks($"A,B,1000,1\nB,C,1000,1\nC,D,{rate},1"),
+            "blockfl.mining-rate=0 Hz").Last.EndedAt.TotalSeconds;
+
+        Assert.Equal(Measure(1000), Measure(1), 1e-6);
+    }
+
+    [Fact]
+    public void The_server_stops_waiting_for_a_site_that_fails_during_the_transfer()
+    {
+        var links = UseLinks(SlowTail);
+        var outage = Run("vanilla-plain", "", links).First.EndedAt - SimDuration.FromSeconds(20);
+
+        var run = Run("vanilla-plain", $"{{kind: mec-down, nodes: [D], start: {Format(outage)}}}", links);
+
+        Assert.Equal(outage, run.First.EndedAt);
+    }
+
+    [Theory]
+    [MemberData(nameof(Designs))]
+    public void Devices_that_were_cut_off_train_only_after_their_site_has_fetched_the_model(string design)
+    {
+        const string Fault = "{kind: mec-down, nodes: [D], to-episode: 3}";
+        var run = SchemeRuns.Create(
+            design, [.. Describe(Fault), UseLinks(SlowTail), "blockfl.mining-rate=0 Hz", "consensus.leader=first"]);
+        Episode? last = null;
+        run.EpisodeStarted += episode => last = episode;
+
+        var report = SchemeRuns.Execute(run).Last;
+
+        Assert.Equal(16, report.Counts.Aggregated);
+        Assert.Equal(report.EndedAt - last!.StartedAt, report.Delay.Total);
+        var wait = last.Clock.FindEnd(Stage.Train)!.Value - last.StartedAt - report.Delay.Train - report.Delay.Restarts;
+        Assert.InRange(wait.TotalSeconds, ModelBits / 1e6, 1.2 * ModelBits / 1e6);
+    }
+
+    [Theory]
+    [InlineData("blockfl-bft")]
+    [InlineData("blockfl-pow")]
+    [InlineData("blade-fl")]
+    public void Without_the_latest_model_an_open_chain_extends_an_older_one(string design)
+    {
+        const string Faults = "{kind: mec-down, nodes: [A, B], to-episode: 1}, "
+            + "{kind: mec-down, nodes: [C, D], from-episode: 2, to-episode: 3}";
+
+        var run = Run(design, Faults, UseLinks(Ring), "blockfl.mining-rate=0 Hz");
+
+        Assert.Equal([8, 8, 8, 16], run.Reports.Select(report => report.Counts.Selected));
+        Assert.Equal(3, run.Model().Version);
+    }
+
+    [Theory]
+    [MemberData(nameof(Designs))]
+    [InlineData("smart-contract")]
+    public void Nobody_waits_for_the_updates_of_a_site_that_has_failed(string design)
+    {
+        string[] settings = [UseLinks(SlowTail.Replace("C,D,1,", "C,D,0.01,")), "blade-fl.block-time=20 s"];
+
+        var run = Run(design, "{kind: mec-down, nodes: [D], start: 30 s}", [.. settings, "blockfl.mining-rate=0.1 Hz"]);
+
+        Assert.InRange(run.First.Delay.Total.TotalSeconds, 30, ModelBits / 1e4 / 2);
+        Assert.Equal(12, run.First.Counts.Aggregated);
+    }
+
+    [Fact]
+    public void An_outage_ends_a_catch_up_and_frees_its_link()
+    {
+        const string Faults = "{kind: mec-down, nodes: [D], to-episode: 1}, "
+            + "{kind: mec-down, nodes: [D], start: 15 s, stop: 15.1 s}";
+
+        var run = Run("vanilla-plain", Faults, UseLinks(SlowTail));
+
+        Assert.Equal([12, 12, 16, 16], CountUpdates(run));
+        Assert.InRange(run.Reports[1].EndedAt.TotalSeconds, 15, 65);
+        Assert.InRange(run.Run.World.Outages.Report!.CatchUp!.Seconds, ModelBits / 1e6, 1.2 * ModelBits / 1e6);
+    }
+
+    [Theory]
+    [InlineData("blockfl-bft")]
+    [InlineData("blockfl-pow")]
+    public void Two_tasks_recover_from_short_outages_of_all_sites(string design)
+    {
+        const string Faults = "faults=[{kind: mec-down, nodes: [0, 1, 2, 3, 4, 5, 7], start: 1.5 s, stop: 1.8 s}, "
+            + "{kind: mec-down, count: 8, start: 10.7 s, stop: 11 s}]";
+
+        var run = SchemeRuns.Run(
+            design, Faults, "environment=cross-silo", "network.mec-nodes=8", "network.devices-per-mec=1",
+            "load.tasks=2", "load.task-cells=8", "episodes=9", "learning.parameters=25557032");
+
+        Assert.All(run.Reports.Where(one => one.Episode > 3), report => Assert.Equal(8, report.Counts.Aggregated));
+    }
+
+    [Theory]
+    [InlineData("kind: mec-down, nodes: [B]")]
+    [InlineData("kind: link-down, between: [A, B]")]
+    public void The_unreported_episodes_of_a_fast_task_start_no_outage(string fault)
+    {
+        string[] settings =
+            [UseLinks(Ring), "load.tasks=2", "load.task-cells=4", "load.parameters=[10000, 1000000]"];
+
+        Assert.Equal(
+            Run("flchain", "", settings).Last.EndedAt,
+            Run("flchain", $"{{{fault}, from-episode: 5}}", settings).Last.EndedAt);
+    }
+
+    [Theory]
+    [InlineData("two-layer")]
+    [InlineData("flchain")]
+    public void Sites_do_not_vote_for_updates_that_they_have_missed(string design)
+    {
+        const string Faults = "{kind: mec-down, nodes: [A, B, C], start: 20 s, stop: 20.1 s}, "
+            + "{kind: mec-down, nodes: [D], start: 21 s}";
+
+        var run = Run(design, Faults, UseLinks(SlowTail), "consensus.early-broadcast=true");
+
+        Assert.Equal([0, 12, 12, 12], CountUpdates(run));
+    }
+
+    [Theory]
+    [InlineData("two-layer", "uplink")]
+    [InlineData("two-layer", "downlink")]
+    [InlineData("vanilla-plain", "uplink")]
+    [InlineData("vanilla-plain", "downlink")]
+    [InlineData("blade-fl", "uplink")]
+    [InlineData("blade-fl", "downlink")]
+    [InlineData("smart-contract", "uplink")]
+    [InlineData("smart-contract", "downlink")]
+    public void Radio_transfers_end_with_their_site(string design, string link)
+    {
+        string[] slow =
+        [
+            $"radio.{link}-bandwidth=1 kHz", "d2d.enabled=false", "episodes=1", "two-layer.reference-trainer=mec-node",
+        ];
+
+        var run = Run(design, "{kind: mec-down, count: 4, start: 100 s}", slow);
+
+        Assert.True(Run(design, "", slow).First.Delay.Total.TotalSeconds > 1000);
+        Assert.InRange(run.First.Delay.Total.TotalSeconds, 100, 150);
+    }
+
+    [Fact]
+    public void A_site_catches_up_from_another_source_if_its_first_fails()
+    {
+        const string Faults = "{kind: mec-down, nodes: [D], to-episode: 1}, {kind: mec-down, nodes: [C], start: 20 s}";
+
+        Assert.Equal([12, 12, 12, 12], CountUpdates(Run("two-layer", Faults, UseLinks(SlowTail))));
+    }
+
+    [Fact]
+    public void The_model_of_a_shard_is_not_merged_unless_it_arrives() => Assert.Equal(
+        [8, 8, 8, 8],
+        CountUpdates(Run(
+            "two-layer", "{kind: mec-down, nodes: [C, D], start: 30 s}", UseLinks("A,B,1000,1\nB,C,1,1\nC,D,1000,1"),
+            "load.tasks=1", "load.task-cells=0", "gmuc.shards=2", "gmuc.chains=area")));
+
+    [Fact]
+    public void Another_member_repeats_the_separate_transfer_of_a_leader_that_fails()
+    {
+        string[] settings = [UseLinks(SlowTail), "flchain.transfer=separate"];
+        var outage = Run("flchain", "", settings).First.EndedAt - SimDuration.FromSeconds(20);
+
+        var run = Run("flchain", $"{{kind: mec-down, nodes: [B], start: {Format(outage)}}}", settings);
+
+        Assert.InRange((run.First.EndedAt - outage).TotalSeconds, ModelBits / 1e6, 2 * ModelBits / 1e6);
+    }
+}
