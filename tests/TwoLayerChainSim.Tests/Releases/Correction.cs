@@ -55,7 +55,12 @@ internal sealed record Correction(string ChangelogWords, string Pattern)
         new("Mined blocks took time", @"\S+ .+: Means of bytes_(backbone|total): (\S+/)?blockfl-pow[\w-]*="),
         new("when newly hired",
             @"\S+ compare-incentives: Means of (bytes_downlink|delay_download): (flchain|two-layer|vanilla-ideal)"),
-        new("a model that had never reached them", @"\S+ map-file: Means of delay_download: blockfl-bft=0 became"),
+        new("after being offline", @"\S+ (map-file|compare feng2022 .+): Means of delay_download: blockfl-bft=0 "),
+        new("What slow sites send after their episode",
+            @"\S+ compare (overview|feng2022) .+: Means of bytes_(backbone|total): blockfl-bft="),
+        new("Chains of sites send it no blocks or votes",
+            @"\S+ .+mec-down.+: Means of (bytes_(backbone|total)|messages_gmuc|decided_leader|energy_(mec|total)): "
+                + "(limit-)?(flchain|two-layer)="),
     ];
 
     /// <param name="today">The call of today's program that gave the differences.</param>

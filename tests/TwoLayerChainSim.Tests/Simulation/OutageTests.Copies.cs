@@ -8,6 +8,8 @@ namespace TwoLayerChainSim.Tests.Simulation;
 public sealed partial class OutageTests
 {
     private const string SlowTail = "A,B,1000,1\nB,C,1000,1\nC,D,1,1";
+    private const string TwoOutages =
+        "{kind: mec-down, nodes: [D], to-episode: 1}, {kind: mec-down, nodes: [D], start: 15 s, stop: 15.1 s}";
 
     [Theory]
     [MemberData(nameof(Designs))]
@@ -77,16 +79,18 @@ public sealed partial class OutageTests
         Assert.Equal(12, run.First.Counts.Aggregated);
     }
 
+    [Theory]
+    [InlineData("vanilla-plain")]
+    [InlineData("two-layer")]
+    public void Nobody_waits_for_a_site_whose_catch_up_was_interrupted(string design) => Assert.InRange(
+        Run(design, TwoOutages, UseLinks(SlowTail)).Reports[1].EndedAt.TotalSeconds, 15, 15 + (ModelBits / 1e6));
+
     [Fact]
     public void An_outage_ends_a_catch_up_and_frees_its_link()
     {
-        const string Faults = "{kind: mec-down, nodes: [D], to-episode: 1}, "
-            + "{kind: mec-down, nodes: [D], start: 15 s, stop: 15.1 s}";
-
-        var run = Run("vanilla-plain", Faults, UseLinks(SlowTail));
+        var run = Run("vanilla-plain", TwoOutages, UseLinks(SlowTail));
 
         Assert.Equal([12, 12, 16, 16], CountUpdates(run));
-        Assert.InRange(run.Reports[1].EndedAt.TotalSeconds, 15, 65);
         Assert.InRange(run.Run.World.Outages.Report!.CatchUp!.Seconds, ModelBits / 1e6, 1.2 * ModelBits / 1e6);
     }
 
@@ -131,28 +135,6 @@ public sealed partial class OutageTests
         Assert.Equal([0, 12, 12, 12], CountUpdates(run));
     }
 
-    [Theory]
-    [InlineData("two-layer", "uplink")]
-    [InlineData("two-layer", "downlink")]
-    [InlineData("vanilla-plain", "uplink")]
-    [InlineData("vanilla-plain", "downlink")]
-    [InlineData("blade-fl", "uplink")]
-    [InlineData("blade-fl", "downlink")]
-    [InlineData("smart-contract", "uplink")]
-    [InlineData("smart-contract", "downlink")]
-    public void Radio_transfers_end_with_their_site(string design, string link)
-    {
-        string[] slow =
-        [
-            $"radio.{link}-bandwidth=1 kHz", "d2d.enabled=false", "episodes=1", "two-layer.reference-trainer=mec-node",
-        ];
-
-        var run = Run(design, "{kind: mec-down, count: 4, start: 100 s}", slow);
-
-        Assert.True(Run(design, "", slow).First.Delay.Total.TotalSeconds > 1000);
-        Assert.InRange(run.First.Delay.Total.TotalSeconds, 100, 150);
-    }
-
     [Fact]
     public void A_site_catches_up_from_another_source_if_its_first_fails()
     {
@@ -167,6 +149,20 @@ public sealed partial class OutageTests
         CountUpdates(Run(
             "two-layer", "{kind: mec-down, nodes: [C, D], start: 30 s}", UseLinks("A,B,1000,1\nB,C,1,1\nC,D,1000,1"),
             "load.tasks=1", "load.task-cells=0", "gmuc.shards=2", "gmuc.chains=area")));
+
+    [Theory]
+    [InlineData("two-layer")]
+    [InlineData("flchain")]
+    public void A_cooperating_shard_fetches_the_merged_model_that_it_has_missed(string design)
+    {
+        var run = Run(
+            design, "{kind: mec-down, nodes: [C, D], start: 30 s, stop: 35 s}",
+            UseLinks("A,B,1000,1\nB,C,1,1\nC,D,1000,1"), "gmuc.shards=2", "gmuc.strategy=cooperation",
+            "gmuc.exchange-interval=2", "episodes=3");
+
+        Assert.Equal(8, run.Last.Counts.Aggregated);
+        Assert.InRange(run.Last.Delay.Download.TotalSeconds, ModelBits / 1e6, 3 * ModelBits / 1e6);
+    }
 
     [Fact]
     public void Another_member_repeats_the_separate_transfer_of_a_leader_that_fails()

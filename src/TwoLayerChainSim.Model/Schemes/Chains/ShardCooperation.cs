@@ -46,6 +46,7 @@ internal sealed class ShardCooperation(SimulatedWorld world, ImmutableArray<Fede
         var isSent = _unsent.Remove(shard.Index, out var own)
             && await episode.SendToOtherShards(own, shard.Cells, shard.Cells, receivers);
         exchange.Models.Add(shard.Index, isSent ? own : null);
+        exchange.Unreached.UnionWith(isSent ? receivers.Intersect(episode.SiteCopies.Unreached) : []);
         if (exchange.Models.Count == shards.Length)
         {
             _open = null;
@@ -53,6 +54,12 @@ internal sealed class ShardCooperation(SimulatedWorld world, ImmutableArray<Fede
         }
 
         await exchange.Ended;
+        episode.SiteCopies.Unreached.UnionWith(shard.Cells.Intersect(exchange.Unreached));
+        if (exchange.Unreached.IsSupersetOf(shard.Cells))
+        {
+            episode.SiteCopies.Sources = [.. shard.Cells, .. receivers];
+        }
+
         ShardModel[] models = [.. exchange.Models.Values.OfType<ShardModel>()];
         var merged = models.Length > 0 ? await episode.MergeShards(models) : current;
         episode.Observer?.Invoke(new ModelsExchanged(models.Length - (isSent ? 1 : 0)));
@@ -65,5 +72,8 @@ internal sealed class ShardCooperation(SimulatedWorld world, ImmutableArray<Fede
     {
         /// <summary>The model of each shard that has reached the exchange; null for a silent one.</summary>
         public SortedDictionary<int, ShardModel?> Models { get; } = [];
+
+        /// <summary>The sites that lack one of those models.</summary>
+        public HashSet<int> Unreached { get; } = [];
     }
 }

@@ -125,8 +125,8 @@ internal static class EpisodeOutages
 
     /// <summary>Notes the sites that have missed an episode's model, and the links that were cut in it.</summary>
     /// <remarks>
-    /// While all sites with the model are down, the episode lasts until a site returns. Otherwise the remaining
-    /// episodes would pass in no time.
+    /// The episode lasts while an outage keeps every device from training. Otherwise the remaining episodes would pass
+    /// in no time.
     /// </remarks>
     public static async Task EndOutages(this Episode episode, GlobalModel previousModel, bool hasNewModel)
     {
@@ -137,14 +137,12 @@ internal static class EpisodeOutages
             var hasModel = episode.CanSupply(site) || site == copies.Server || copies.Holders.Contains(site);
             if (catchUp.HasMissed(site) || (hasNewModel && !hasModel))
             {
-                catchUp.MissModel(site, episode.Task, episode.ModelBits, previousModel);
+                catchUp.MissModel(site, episode.Task, episode.ModelBits, previousModel, copies.Sources);
             }
         }
 
         var now = world.Simulator.Now;
-        if (world.Faults.HasTimedOutages && !sites.Any(episode.CanSupply)
-            && world.Faults.FindReturn(sites.RemoveAll(episode.IsUp), episode.Number + 1, now) is { } back
-            && back > now)
+        if (catchUp.IsSimulated && FindEndOfStandstill(episode) is { } back && back > now)
         {
             await world.Simulator.Delay(back - now, EpisodeCauses.NobodyConnected);
             episode.Clock.Finish(Stage.SecondDownload);
@@ -152,6 +150,25 @@ internal static class EpisodeOutages
 
         world.Faults.CountCuts(episode.Number, episode.StartedAt, world.Simulator.Now);
         world.Outages.NoteSitesCutOff(sites, episode.Number, episode.StartedAt);
+    }
+
+    /// <summary>Returns when a site returns, or a device is online at a site with the model.</summary>
+    /// <returns>Null if the episode had trainers and a site has its model, or if neither ever happens.</returns>
+    private static SimTime? FindEndOfStandstill(Episode episode)
+    {
+        var (world, sites, now) = (episode.World, episode.Task.Cells, episode.World.Simulator.Now);
+        var down = sites.RemoveAll(episode.IsUp);
+        int[] suppliers = [.. sites.Where(episode.CanSupply)];
+        var hadTrainers = episode.Counts.Selected + episode.Participation.StillBusyCount > 0;
+        if (down.IsEmpty || (hadTrainers && suppliers.Length > 0))
+        {
+            return null;
+        }
+
+        return world.DevicesOf(episode.Task).Where(device => suppliers.Any(site => world.CanServe(site, device)))
+            .Select(device => world.Measured is { } measured ? now + measured.FindWaitForAny([device], now) : now)
+            .Append(world.Faults.FindReturn(down, episode.Number + 1, now))
+            .Min();
     }
 
     /// <summary>Returns whether another task has reached the episodes of an outage since this episode began.</summary>

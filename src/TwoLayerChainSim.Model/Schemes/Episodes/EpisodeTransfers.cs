@@ -69,11 +69,12 @@ public static class EpisodeTransfers
     /// <summary>Sends the same content from a base station to several devices, by multicast or one copy each.</summary>
     /// <param name="devices">The receivers; may be empty.</param>
     public static Task Distribute(this Episode episode, int cell, IReadOnlyList<int> devices, long sizeBits) =>
-        episode.DistributeFor(episode.Number + 1, cell, devices, sizeBits);
+        episode.DistributeFor(episode.Number + 1, cell, devices, sizeBits, isAborted: () => false);
 
+    /// <param name="isAborted">Returns true once an outage has ended the download.</param>
     /// <param name="neededIn">The episode that a device misses if the deadline ends its download.</param>
     internal static async Task DistributeFor(
-        this Episode episode, int neededIn, int cell, IReadOnlyList<int> devices, long sizeBits)
+        this Episode episode, int neededIn, int cell, IReadOnlyList<int> devices, long sizeBits, Func<bool> isAborted)
     {
         if (devices.Count == 0)
         {
@@ -82,11 +83,17 @@ public static class EpisodeTransfers
 
         // A MEC node cannot send a model that it is still computing.
         await episode.Processing.WaitFor([cell]);
+        if (isAborted())
+        {
+            return;
+        }
+
         var copies = episode.World.Options.Radio.Downlink == DownlinkMode.Multicast ? 1 : devices.Count;
         episode.Traffic.DownlinkBits += copies * sizeBits;
         if (episode.World.Measured is { CutsOffDownloads: true })
         {
-            var unsentBits = await DownloadWindow.Distribute(episode.World, neededIn, cell, devices, sizeBits);
+            var unsentBits =
+                await DownloadWindow.Distribute(episode.World, neededIn, cell, devices, sizeBits, isAborted);
             episode.Traffic.DownlinkBits -= unsentBits;
             return;
         }

@@ -47,7 +47,7 @@ internal sealed class Handovers
     /// </summary>
     public bool Sends(int device) => !_silent.Contains(device);
 
-    /// <summary>Attaches a moving device to the best base station for its current position.</summary>
+    /// <summary>Attaches a moving device to the best running base station for its current position.</summary>
     /// <returns>True if the base station changed.</returns>
     public bool Reattach(int device)
     {
@@ -57,7 +57,9 @@ internal sealed class Handovers
         }
 
         var former = _world.CellOf(device);
-        _world.Cellular.Attach(device, _world.Cellular.BestCell(device, MecNodesUp));
+        var now = _world.Simulator.Now;
+        var running = MecNodesUp.Where(cell => !_world.Faults.Interrupts(cell, _episode, now, now));
+        _world.Cellular.Attach(device, _world.Cellular.BestCell(device, running.DefaultIfEmpty(former)));
         return _world.CellOf(device) != former;
     }
 

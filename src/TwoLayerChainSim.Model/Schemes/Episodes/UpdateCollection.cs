@@ -193,7 +193,7 @@ public sealed class UpdateCollection : IEventHandler
         {
             Resolve(index, cell, isLost: true);
         }
-        else if (_world.CellOf(device) == cell && _episode.MayInterrupt(cell))
+        else if (_episode.MayInterrupt(cell) || _episode.MayInterrupt(_world.CellOf(device)))
         {
             UploadWhileUp(device, cell, uploaded);
         }
@@ -205,7 +205,14 @@ public sealed class UpdateCollection : IEventHandler
 
     private void UploadWhileUp(int device, int cell, long token) => _world.Simulator.Spawn(async () =>
     {
-        await _episode.UploadWhileUp(cell, device, () => _episode.Upload(device, _episode.UpdateBits));
+        var hasArrived = await _episode.WaitWhileUp(
+            [cell, _world.CellOf(device)], _episode.Upload(device, _episode.UpdateBits),
+            abort: () => _episode.AbortUploads(new HashSet<int> { device }));
+        if (!hasArrived && !HasClosedEarly(cell))
+        {
+            _world.Outages.Updates.Lose(device);
+        }
+
         ((IEventHandler)this).Handle(token);
     });
 
@@ -217,11 +224,15 @@ public sealed class UpdateCollection : IEventHandler
     {
         var device = _updates[index]!.Device;
         Reveal(device, _world.CellOf(device));
-        await _world.Simulator.Because(
-            EpisodeCauses.Moved(device),
-            _episode.SendBetweenMecNodes(_world.CellOf(device), cell, _episode.UpdateBits));
+        var transfer = _episode.SendWhileUp(_world.CellOf(device), cell, _episode.UpdateBits);
+        await _world.Simulator.Because(EpisodeCauses.Moved(device), transfer);
         if (!HasClosedEarly(cell))
         {
+            if (!await transfer)
+            {
+                _world.Outages.Updates.Lose(device);
+            }
+
             OnArrivedAtMecNode(index, device, cell);
         }
     }

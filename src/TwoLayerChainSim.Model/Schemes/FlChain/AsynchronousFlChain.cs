@@ -122,18 +122,33 @@ internal sealed class AsynchronousFlChain : FlChainChannel, ITracksExposure
         _currentEpisode!.Clock.Finish(Stage.Train);
         var cell = World.CellOf(update.Device);
 
-        if (!startEpisode.Handovers.Sends(update.Device) || cell == CellularNetwork.Nowhere)
+        if (!startEpisode.Handovers.Sends(update.Device) || cell == CellularNetwork.Nowhere
+            || !await Upload(_currentEpisode, update.Device, cell))
         {
             _busy.Remove(update.Device);
             CloseBlockIfNobodyWorks();
             return;
         }
 
-        await _currentEpisode.Upload(update.Device, startEpisode.UpdateBits);
         _currentEpisode.Arrivals.Add(update.Device);
         _currentEpisode.Clock.Finish(Stage.Upload);
         _queue.Enter(new WaitingUpdate(update, cell, version));
         CloseBlockIfNobodyWorks();
+    }
+
+    /// <returns>False if an outage has destroyed the update.</returns>
+    private async Task<bool> Upload(Episode episode, int device, int cell)
+    {
+        if (await episode.UploadWhileUp(cell, device, () => episode.Upload(device, episode.UpdateBits)))
+        {
+            return true;
+        }
+
+        // The upload may have outlasted its episode, which then has not aborted it.
+        World.Cellular.AbortUploads(cell, new HashSet<int> { device });
+        World.Outages.Updates.Lose(device);
+        _currentEpisode!.Clock.Finish(Stage.Upload);
+        return false;
     }
 
     /// <summary>An update that is not yet in a block.</summary>

@@ -30,9 +30,9 @@ internal sealed class CertifiedUplink(SimulatedWorld world, TwoLayerOptions opti
             var isAttacker = round.Episode.Attacks.Strikes(device);
             var attacksIncludeConsensus = world.Options.Attacks.MaliciousVotes;
             var withholdsBlock = !suitsAttackers && isAttacker && attacksIncludeConsensus;
-            if (!withholdsBlock)
+            if (!withholdsBlock
+                && (await round.Radio.Deliver(device, [LocalRadio.Mec], sizeBits, payload) || !round.Radio.IsSiteUp))
             {
-                await round.Radio.Deliver(device, [LocalRadio.Mec], sizeBits, payload);
                 return true;
             }
 

@@ -50,24 +50,19 @@ internal sealed class ReferenceUpdate(SimulatedWorld world, int cell, TwoLayerOp
                 return;
             }
 
-            Task Send() => round.Radio.Deliver(LocalRadio.Mec, round.FullDevices, round.Episode.ModelBits);
-            if (world.Measured is { CutsOffDownloads: true })
+            if (world.Measured is { CutsOffDownloads: true } || round.Episode.MayInterrupt(cell))
             {
                 await DownloadWindow.Limit(world, Send());
-            }
-            else if (options.HasMecVotes && round.Episode.MayInterrupt(cell))
-            {
-                round.LacksReference = !await round.Episode.DownloadWhileUp(cell, round.FullDevices, Send);
-            }
-            else
-            {
-                round.Radio.SendToAll(LocalRadio.Mec, round.FullDevices, round.Episode.ModelBits, ready);
+                ready.Complete();
                 return;
             }
 
-            ready.Complete();
+            round.Radio.SendToAll(LocalRadio.Mec, round.FullDevices, round.Episode.ModelBits, ready);
         });
         return ready;
+
+        async Task Send() => round.LacksReference =
+            !await round.Radio.Deliver(LocalRadio.Mec, round.FullDevices, round.Episode.ModelBits);
     }
 
     /// <summary>
@@ -89,13 +84,16 @@ internal sealed class ReferenceUpdate(SimulatedWorld world, int cell, TwoLayerOp
             if (node != cell)
             {
                 await WaitForTraining(episode, node);
-                var download = episode.Distribute(node, round.FullDevices, episode.ModelBits);
-
+                var download = Download(episode, node, round.FullDevices);
                 await world.Simulator.Because(EpisodeCauses.NotVerified(cell), download);
+                if (!await download)
+                {
+                    continue;
+                }
             }
             else if (round.LacksReference && episode.IsUp(cell))
             {
-                await episode.Distribute(cell, round.FullDevices, episode.ModelBits);
+                await Download(episode, cell, round.FullDevices);
             }
 
             if (!episode.Forwarding[node].Malfunctions)
@@ -110,6 +108,10 @@ internal sealed class ReferenceUpdate(SimulatedWorld world, int cell, TwoLayerOp
 
         return null;
     }
+
+    /// <returns>False if an outage of the provider has prevented or ended the download.</returns>
+    public static Task<bool> Download(Episode episode, int provider, ImmutableArray<int> devices) =>
+        episode.DistributeWhileUp(provider, new Download(devices, episode.ModelBits, episode.Number + 1));
 
     /// <summary>Lists the cell's own MEC node and then, only when needed, its neighbours in the task.</summary>
     private IEnumerable<int> ListProviders(Episode episode)

@@ -141,14 +141,15 @@ internal sealed class UpdateSharing(SimulatedWorld world, int cell, TwoLayerOpti
         round.Selection = round.Selection.Without(episode.Participation.MissedCollection.Contains);
         return arrived;
 
-        Task SendToCommittee(LocalUpdate update)
+        async Task SendToCommittee(LocalUpdate update)
         {
             var otherDevices = round.FullDevices.Where(device => device != update.Device);
             int[] receivers = options.HasMecVotes ? [.. otherDevices, LocalRadio.Mec] : [.. otherDevices];
-            Task Start() => round.Radio.Deliver(update.Device, receivers, episode.UpdateBits, update);
-
-            // An outage destroys the update only if the MEC node votes.
-            return options.HasMecVotes ? episode.UploadWhileUp(cell, update.Device, Start) : Start();
+            if (!await round.Radio.Deliver(update.Device, receivers, episode.UpdateBits, update)
+                && !window.HasClosedEarly)
+            {
+                world.Outages.Updates.Lose(update.Device);
+            }
         }
 
         void RecordArrival(LocalUpdate update)

@@ -46,10 +46,11 @@ internal sealed class VoterSubstitution(SimulatedWorld world, int cell, TwoLayer
         {
             await (provider == cell
                 ? round.Radio.Deliver(LocalRadio.Mec, substitutes, episode.ModelBits)
-                : episode.Distribute(provider, substitutes, episode.ModelBits));
+                : ReferenceUpdate.Download(episode, provider, substitutes));
         }
 
-        await world.ForEach(arrived, update => round.Radio.Deliver(
+        var intact = arrived.Where(update => !world.Outages.Updates.IsKnownLost(update.Device));
+        await world.ForEach(intact, update => round.Radio.Deliver(
             from: options.HasMecVotes ? LocalRadio.Mec : update.Device,
             to: substitutes.Remove(update.Device),
             episode.UpdateBits,

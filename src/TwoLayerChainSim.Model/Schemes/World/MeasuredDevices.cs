@@ -63,9 +63,9 @@ internal sealed class MeasuredDevices
     /// <summary>Keeps a device out of an episode.</summary>
     public void Exclude(int device, int episode) => _missedEpisodes[device] = episode;
 
-    /// <summary>Returns the time until one of some devices is online; zero if none ever is.</summary>
-    public SimDuration FindWaitForAny(IEnumerable<int> devices, SimTime now) =>
-        new(_hasOnlineTimes ? devices.Min(device => FindWait(device, now)) ?? 0 : 0);
+    /// <summary>Returns the time until one of some devices is online; null if none ever is.</summary>
+    public SimDuration? FindWaitForAny(IEnumerable<int> devices, SimTime now) =>
+        (_hasOnlineTimes ? devices.Min(device => FindWait(device, now)) : 0) is { } wait ? new SimDuration(wait) : null;
 
     private long? FindWait(int device, SimTime now) =>
         _replays[device].Trace.Online!.FindWaitUntilPositive(_replays[device].ToTraceTime(now));

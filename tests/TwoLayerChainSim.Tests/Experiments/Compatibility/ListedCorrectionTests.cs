@@ -16,7 +16,8 @@ public class ListedCorrectionTests
         ("still at work", "asynchronous FLchain"), ("If all workers", "without workers"),
         ("Mined blocks took time", "mined blocks"), ("Slow links alone", "slow links"),
         ("every voter withheld", "withheld"), ("Crowdsensing ignored", "crowdsensing"),
-        ("the worst to lose", "worst link"),
+        ("the worst to lose", "worst link"), ("Dead sites relayed", "sites that are down"),
+        ("cut off all devices", "are cut off"),
 
         ("kept queues", "the queues"), ("attackers on probation", "on probation"),
         ("Proposers took turns", "the proposers"), ("A malicious miner", "mined blocks"),

@@ -8,23 +8,28 @@ internal sealed class DownloadWindow : WaitingWindow, IReceiver
 {
     private readonly MeasuredDevices _measured;
     private readonly int _episode;
+    private readonly Func<bool> _isAborted;
 
     private DownloadWindow(
-        SimulatedWorld world, int episode, IReadOnlyList<int> devices, Action<IReadOnlySet<int>> abortTransfers)
+        SimulatedWorld world, int episode, IReadOnlyList<int> devices, Action<IReadOnlySet<int>> abortTransfers,
+        Func<bool> isAborted)
         : base(world, devices, abortTransfers, GetOptions(world))
     {
         _measured = world.Measured!;
         _episode = episode;
+        _isAborted = isAborted;
     }
 
     /// <summary>Sends the content, and waits until all devices have it or the deadline passes.</summary>
+    /// <param name="isAborted">Returns true once an outage has ended the download, so that nobody is late.</param>
     /// <returns>The bits that were not sent.</returns>
     public static async Task<long> Distribute(
-        SimulatedWorld world, int episode, int cell, IReadOnlyList<int> devices, long sizeBits)
+        SimulatedWorld world, int episode, int cell, IReadOnlyList<int> devices, long sizeBits, Func<bool> isAborted)
     {
         var unsentBits = 0L;
         var window = new DownloadWindow(
-            world, episode, devices, late => unsentBits = world.Cellular.AbortDownloads(cell, late));
+            world, episode, devices, late => unsentBits = isAborted() ? 0 : world.Cellular.AbortDownloads(cell, late),
+            isAborted);
         world.Cellular.Distribute(cell, devices, sizeBits, window, token: 0);
         await window.WaitUntilClosed();
         return unsentBits;
@@ -62,7 +67,7 @@ internal sealed class DownloadWindow : WaitingWindow, IReceiver
     /// <inheritdoc/>
     protected override void OnClosedEarly(SortedSet<int> late, bool isAtDeadline)
     {
-        foreach (var device in late)
+        foreach (var device in _isAborted() ? [] : late)
         {
             _measured.Exclude(device, _episode);
         }

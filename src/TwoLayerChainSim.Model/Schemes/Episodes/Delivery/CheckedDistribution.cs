@@ -16,8 +16,8 @@ internal sealed record DownloadResult(int? Sender, IEnumerable<int> Reached, boo
 internal static class CheckedDistribution
 {
     /// <summary>
-    /// Sends content to devices of a cell. If their site goes down, lacks the content or sends a copy that does not
-    /// verify, they download it from the other base stations, nearest first.
+    /// Sends content to devices of a cell. If their site goes down, cannot get the content or sends a copy that does
+    /// not verify, they download it from the other base stations, nearest first.
     /// </summary>
     public static async Task<DownloadResult> Distribute(this Episode episode, int cell, Download download)
     {
@@ -32,6 +32,12 @@ internal static class CheckedDistribution
         if (devices.Count == 0 || (isSent && !IsRefused(cell)))
         {
             return Accept(cell);
+        }
+
+        // A site that runs again fetches the model when the next episode begins, so its devices stay with it.
+        if (!isSent && download.NeededIn > episode.Number && episode.IsUp(cell) && !episode.CanSupply(cell))
+        {
+            return new DownloadResult(Sender: null, Reached: []);
         }
 
         // After a short outage, the devices' own site is the nearest one again.
@@ -62,16 +68,11 @@ internal static class CheckedDistribution
     /// <returns>False if the site was down during the download.</returns>
     public static async Task<bool> DistributeWhileUp(this Episode episode, int site, Download download)
     {
-        Task Start() => episode.DistributeFor(download.NeededIn, site, download.Devices, download.SizeBits);
-        if (episode.World.Measured is not { CutsOffDownloads: true })
-        {
-            return await episode.DownloadWhileUp(site, download.Devices, Start);
-        }
-
-        // The deadline bounds this wait, and would take the devices of an aborted download for late.
-        var start = episode.World.Simulator.Now;
-        await Start();
-        return !episode.WasInterrupted(site, start);
+        var hasEnded = false;
+        var isSent = await episode.DownloadWhileUp(site, download.Devices, () =>
+            episode.DistributeFor(download.NeededIn, site, download.Devices, download.SizeBits, () => hasEnded));
+        hasEnded = true;
+        return isSent;
     }
 
     /// <returns>True if the site had the content, and ran until it was sent.</returns>

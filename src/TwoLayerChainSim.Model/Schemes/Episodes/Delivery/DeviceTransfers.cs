@@ -18,21 +18,18 @@ internal static class DeviceTransfers
         episode.TransferWhileUp(site, start, abort: () =>
             episode.Traffic.DownlinkBits -= episode.World.Cellular.AbortDownloads(site, devices.ToHashSet()));
 
-    /// <summary>Starts a transfer unless its site is down, and waits until it ends or the site goes down.</summary>
-    private static async Task<bool> TransferWhileUp(this Episode episode, int site, Func<Task> start, Action abort)
+    /// <summary>Waits for a transfer that has just begun, until it ends or one of its sites is down.</summary>
+    /// <returns>False if an outage has ended it.</returns>
+    public static async Task<bool> WaitWhileUp(this Episode episode, int[] sites, Task transfer, Action abort)
     {
-        var simulator = episode.World.Simulator;
+        var (simulator, faults) = (episode.World.Simulator, episode.World.Faults);
         var startedAt = simulator.Now;
-        if (!episode.MayInterrupt(site))
+        if (episode.Copies.AreTracked && sites.Min(site => faults.FindNextOutage(site, startedAt)) is { } outage)
         {
-            await start();
-        }
-        else if (!episode.WasInterrupted(site, startedAt))
-        {
-            var (transfer, ended) = (start(), new Completion(simulator));
-            var outage = episode.World.Faults.FindNextOutage(site, startedAt)!.Value;
+            var ended = new Completion(simulator);
             var end = new InterruptibleTransfer(
-                simulator, outage, new CallbackHandler(ended.Complete), token: 0, _ => AbortInEpisode());
+                simulator, SimTime.Max(outage, startedAt), new CallbackHandler(ended.Complete), token: 0,
+                _ => AbortInEpisode());
             _ = simulator.Spawn(async () =>
             {
                 await transfer;
@@ -40,8 +37,12 @@ internal static class DeviceTransfers
             });
             await ended;
         }
+        else
+        {
+            await transfer;
+        }
 
-        return !episode.WasInterrupted(site, startedAt);
+        return !sites.Any(site => episode.WasInterrupted(site, startedAt));
 
         // A transfer that a deadline has stopped never ends. Its device may have another in a later episode.
         void AbortInEpisode()
@@ -52,4 +53,10 @@ internal static class DeviceTransfers
             }
         }
     }
+
+    /// <summary>Starts a transfer unless its site is down, and waits until it ends or the site goes down.</summary>
+    private static Task<bool> TransferWhileUp(this Episode episode, int site, Func<Task> start, Action abort) =>
+        episode.MayInterrupt(site) && episode.WasInterrupted(site, episode.World.Simulator.Now)
+            ? Task.FromResult(false)
+            : episode.WaitWhileUp([site], start(), abort);
 }

@@ -13,6 +13,9 @@ internal sealed class SiteCopies
     /// <summary>The end of each site's transfer of the new model; empty if sites compute it.</summary>
     public Dictionary<int, Completion> Arrivals { get; } = [];
 
+    /// <summary>The sites to ask for a new model that only other shards have; null if the task has it.</summary>
+    public IReadOnlyList<int>? Sources { get; set; }
+
     /// <summary>The site of the central server or store, whose model outlasts an outage; null for none.</summary>
     public int? Server { get; set; }
 }

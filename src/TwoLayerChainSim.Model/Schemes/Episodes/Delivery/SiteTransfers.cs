@@ -26,7 +26,7 @@ internal static class SiteTransfers
     /// <summary>Sends the new model to a site that expects it, unless that is the sender.</summary>
     public static async Task SendModel(this Episode episode, int from, int to)
     {
-        if (!await episode.SendWhileUp(from, to, episode.ModelBits))
+        if (!episode.CanSupply(to) || !await episode.SendWhileUp(from, to, episode.ModelBits))
         {
             episode.SiteCopies.Unreached.Add(to);
         }
@@ -62,7 +62,7 @@ internal static class SiteTransfers
         }
     }
 
-    /// <summary>Returns the receivers that run now. The others will lack the new model.</summary>
+    /// <summary>Returns the receivers that run and have missed nothing. The others fetch the model later.</summary>
     public static int[] SelectRunning(this Episode episode, IEnumerable<int> receivers)
     {
         if (!episode.World.Faults.HasOutages)
@@ -70,7 +70,7 @@ internal static class SiteTransfers
             return [.. receivers];
         }
 
-        var isUp = receivers.ToLookup(episode.IsUp);
+        var isUp = receivers.ToLookup(site => episode.IsUp(site) && episode.CanSupply(site));
         episode.SiteCopies.Unreached.UnionWith(isUp[false]);
         return [.. isUp[true]];
     }

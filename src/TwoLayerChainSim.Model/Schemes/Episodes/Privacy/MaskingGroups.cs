@@ -74,6 +74,9 @@ internal sealed class MaskingGroup(int collector, int[] members)
     /// <summary>The members that take part in this episode.</summary>
     public List<int> Present { get; } = [];
 
+    /// <summary>The members that have missed a round because of an outage.</summary>
+    public HashSet<int> CutOff { get; } = [];
+
     /// <summary>The number of honest devices in the group's sum; null unless that was unmasked.</summary>
     public int? HonestInSum { get; set; }
 

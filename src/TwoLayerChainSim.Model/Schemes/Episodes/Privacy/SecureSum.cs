@@ -38,10 +38,16 @@ internal sealed class SecureSum(Episode episode, MaskingGroups groups)
     /// <returns>The mean of each group in which enough members remain.</returns>
     public async Task<IReadOnlyList<LocalUpdate>> Unmask(int collector, IReadOnlyList<LocalUpdate> updates)
     {
-        var threshold = _world.Options.Privacy.Threshold;
-        IGrouping<MaskingGroup, LocalUpdate>[] sums = [.. updates.OrderBy(update => update.Device)
+        // A device that an outage has cut off from the exchange of keys has no valid mask.
+        var lacksKeys = updates.ToLookup(update => groups.Find(update.Device)!.CutOff.Contains(update.Device));
+        foreach (var update in lacksKeys[true])
+        {
+            _world.Outages.Updates.Lose(update.Device);
+        }
+
+        IGrouping<MaskingGroup, LocalUpdate>[] sums = [.. lacksKeys[false].OrderBy(update => update.Device)
             .GroupBy(update => groups.Find(update.Device)!)
-            .Where(sum => sum.Count() >= SecureSumCosts.CountRequired(threshold, sum.Key.Members.Length))];
+            .Where(HasEnoughMembers)];
         episode.Processing.Aggregate([collector], updates, UpdateProcessing.AveragingRule);
         await _world.ForEach(sums, async sum =>
         {
@@ -49,6 +55,10 @@ internal sealed class SecureSum(Episode episode, MaskingGroups groups)
             var shares = sum.Key.Present.Count;
             var dropped = shares - senders.Length;
             await RunRound(sum.Key, senders, _costs.ListRounds(shares, dropped)[^1]);
+            if (!HasEnoughMembers(sum))
+            {
+                return;
+            }
 
             var cycles = _costs.CountCycles(SecureSumCosts.CountUnmaskingWork(shares, senders.Length, dropped));
             var doneAt = episode.Processing.Queue(collector, cycles, _world.Options.MecCpuHz);
@@ -56,22 +66,26 @@ internal sealed class SecureSum(Episode episode, MaskingGroups groups)
             sum.Key.HonestInSum = senders.Count(device => !_world.IsMalicious[device]);
             sum.Key.Mean = Average([.. sum]);
         });
-        return [.. sums.Select(sum => sum.Key.Mean!)];
+        return [.. sums.Select(sum => sum.Key.Mean).OfType<LocalUpdate>()];
     }
+
+    private bool HasEnoughMembers(IGrouping<MaskingGroup, LocalUpdate> sum) =>
+        sum.Count(update => !sum.Key.CutOff.Contains(update.Device))
+            >= SecureSumCosts.CountRequired(_world.Options.Privacy.Threshold, sum.Key.Members.Length);
 
     /// <summary>Lets the collector send to each device, which computes and replies; waits for the last one.</summary>
     private Task RunRound(
         MaskingGroup group, IReadOnlyList<int> devices, (long DownBits, long UpBits) sizes, double cycles = 0)
     {
-        return DownloadWindow.Limit(_world, _world.ForEach(devices, Exchange));
+        return DownloadWindow.Limit(_world, _world.ForEach(devices.Except(group.CutOff), Exchange));
 
         async Task Exchange(int device)
         {
             var cell = _world.CellOf(device);
-            if (sizes.DownBits > 0)
+            if (sizes.DownBits > 0 && !await SendRequest(device, cell))
             {
-                await episode.SendBetweenMecNodes(group.Collector, cell, sizes.DownBits);
-                await episode.Download(device, sizes.DownBits);
+                group.CutOff.Add(device);
+                return;
             }
 
             if (cycles > 0)
@@ -81,12 +95,19 @@ internal sealed class SecureSum(Episode episode, MaskingGroups groups)
             }
 
             // A device that the deadline has cut off may be offline by now.
-            if (sizes.UpBits > 0 && _world.CellOf(device) != CellularNetwork.Nowhere)
+            if (sizes.UpBits > 0 && _world.CellOf(device) != CellularNetwork.Nowhere && !await SendReply(device, cell))
             {
-                await episode.Upload(device, sizes.UpBits);
-                await episode.SendBetweenMecNodes(cell, group.Collector, sizes.UpBits);
+                group.CutOff.Add(device);
             }
         }
+
+        async Task<bool> SendRequest(int device, int cell) =>
+            await episode.SendWhileUp(group.Collector, cell, sizes.DownBits)
+            && await episode.DownloadWhileUp(cell, [device], () => episode.Download(device, sizes.DownBits));
+
+        async Task<bool> SendReply(int device, int cell) =>
+            await episode.UploadWhileUp(cell, device, () => episode.Upload(device, sizes.UpBits))
+            && await episode.SendWhileUp(cell, group.Collector, sizes.UpBits);
     }
 
     /// <summary>Returns a group's weighted mean. No rule can leave a member out, even for non-finite values.</summary>

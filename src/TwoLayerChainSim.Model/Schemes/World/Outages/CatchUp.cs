@@ -49,8 +49,13 @@ internal sealed class CatchUp(Simulator simulator, Topology topology, BackboneNe
 
     /// <summary>Notes a task's new model, which replaces any earlier one that the site has missed.</summary>
     /// <param name="previous">The model before it.</param>
-    public void MissModel(int site, FederatedTask task, long sizeBits, GlobalModel previous) =>
-        Add(site, FindModel(site, task) ?? new Missed(task.Cells, sizeBits, SkippedBits: 0, task.Index, previous));
+    /// <param name="holders">The sites from which to fetch it, if they are not just those of the task.</param>
+    public void MissModel(
+        int site, FederatedTask task, long sizeBits, GlobalModel previous, IReadOnlyList<int>? holders = null)
+    {
+        var missed = FindModel(site, task) ?? new Missed(task.Cells, sizeBits, SkippedBits: 0, task.Index, previous);
+        Add(site, missed with { Holders = holders ?? missed.Holders });
+    }
 
     /// <summary>Starts the transfers of the sites that are up again. A site whose sources are down waits.</summary>
     public void Begin(Func<int, bool> isUp, SiteSender send)

@@ -29,12 +29,20 @@ internal sealed class HeldUpdates(Simulator simulator, FaultSchedule faults)
         if (_sentAt.TryGetValue(device, out var sentAt)
             && (isDown || faults.Interrupts(site, episode, sentAt, simulator.Now)))
         {
-            _sentAt.Remove(device);
-            _lost.Add(device);
-            CountLosses(1);
+            Lose(device);
         }
 
-        return _lost.Contains(device);
+        return IsKnownLost(device);
+    }
+
+    /// <summary>Returns true if a device's latest update has been found lost, at whichever site.</summary>
+    public bool IsKnownLost(int device) => _lost.Contains(device);
+
+    /// <summary>Notes that an outage has destroyed a device's update.</summary>
+    public void Lose(int device)
+    {
+        _sentAt.Remove(device);
+        CountLosses(_lost.Add(device) ? 1 : 0);
     }
 
     /// <summary>Notes that a site has passed an update on. A later outage of the site no longer destroys it.</summary>

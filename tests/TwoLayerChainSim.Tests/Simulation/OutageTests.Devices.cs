@@ -1,0 +1,125 @@
+namespace TwoLayerChainSim.Tests.Simulation;
+
+/// <summary>The transfers of devices whose site goes down.</summary>
+public sealed partial class OutageTests
+{
+    private const string Rates = "device_id,uplink (Mbit/s),downlink (Mbit/s)\n";
+
+    [Theory]
+    [InlineData("two-layer", "uplink")]
+    [InlineData("two-layer", "downlink")]
+    [InlineData("two-layer", "uplink", "two-layer.uplink=certified")]
+    [InlineData("two-layer", "downlink", "two-layer.uplink=certified")]
+    [InlineData("flchain", "uplink", "flchain.mode=asynchronous")]
+    [InlineData("vanilla-plain", "uplink")]
+    [InlineData("vanilla-plain", "downlink")]
+    [InlineData("blade-fl", "uplink")]
+    [InlineData("blade-fl", "downlink")]
+    [InlineData("smart-contract", "uplink")]
+    [InlineData("smart-contract", "downlink")]
+    public void Radio_transfers_end_with_their_site(string design, string link, params string[] settings)
+    {
+        string[] slow =
+        [
+            $"radio.{link}-bandwidth=1 kHz", "d2d.enabled=false", "episodes=1", "two-layer.reference-trainer=mec-node",
+            .. settings,
+        ];
+
+        var run = Run(design, "{kind: mec-down, count: 4, start: 100 s}", slow);
+
+        Assert.True(Run(design, "", slow).First.Delay.Total.TotalSeconds > 1000);
+        Assert.InRange(run.First.Delay.Total.TotalSeconds, 100, 150);
+    }
+
+    [Theory]
+    [InlineData("updates")]
+    [InlineData("certified")]
+    public void The_model_does_not_queue_behind_lost_updates(string uplink)
+    {
+        string[] settings = [UseTraces($"{Rates}1,100,1"), "d2d.enabled=false", $"two-layer.uplink={uplink}"];
+        var download = Run("two-layer", "", settings).First.Delay.Download.TotalSeconds;
+
+        var first = Run("two-layer", "{kind: mec-down, count: 4, start: 60 s, stop: 61 s}", settings).First;
+
+        Assert.Equal(0, first.Counts.Aggregated);
+        Assert.InRange(first.Delay.Total.TotalSeconds, 61, 80 + download);
+    }
+
+    [Theory]
+    [InlineData("vanilla-plain")]
+    [InlineData("two-layer")]
+    [InlineData("blade-fl")]
+    public void A_distant_deadline_does_not_prolong_the_downloads_of_dead_sites(string design)
+    {
+        const string Fault = "{kind: mec-down, count: 4, start: 30 s, stop: 35 s}";
+        var traces = UseTraces($"{Rates}1,100,1");
+
+        Assert.Equal(
+            Run(design, Fault, traces).Last.EndedAt.TotalSeconds,
+            Run(design, Fault, traces, "collection.deadline=10 h").Last.EndedAt.TotalSeconds, 1e-3);
+    }
+
+    [Fact]
+    public void Devices_stay_with_a_site_that_runs_again_but_has_missed_updates()
+    {
+        const string Broadcast = "consensus.early-broadcast=true";
+        var intact = Run("flchain", "", Broadcast).First;
+        var start = intact.EndedAt - intact.Delay.Download - intact.Delay.GlobalChain - intact.Delay.CrossChain + Blink;
+
+        var run = Run("flchain", Down("3", start, start + Blink), Broadcast);
+
+        Assert.Equal([3, 5], run.Reports.Take(2).Select(report => report.Effort.DownlinkBits / ModelBits));
+    }
+
+    [Fact]
+    public void A_device_that_has_moved_stops_uploading_to_a_dead_site()
+    {
+        string[] settings =
+        [
+            UseTraces($"{Rates}1,0.01,100"), "movement.model=gauss-markov", "movement.speed=130 km/h", "episodes=1",
+            "devices.cpu-min=0.01 GHz", "devices.cpu-max=0.01 GHz",
+        ];
+
+        var first = Run("vanilla-plain", "{kind: mec-down, count: 4, start: 1000 s}", settings).First;
+
+        Assert.Equal(1000, first.Delay.Total.TotalSeconds, 1e-3);
+    }
+
+    [Theory]
+    [InlineData("B", 16)]
+    [InlineData("B, C", 0)]
+    public void Only_devices_at_running_sites_help_to_unmask_a_sum(string sites, int updates)
+    {
+        var fault = $"{{kind: mec-down, nodes: [{sites}], start: 60 s}}";
+
+        var run = Run("vanilla-plain", fault, UseLinks(SlowTail), "privacy.group=16");
+
+        Assert.Equal(updates, run.First.Counts.Aggregated);
+    }
+
+    [Theory]
+    [InlineData("two-layer", ", stop: 50 s", 50)]
+    [InlineData("blade-fl", ", stop: 50 s", 50)]
+    [InlineData("vanilla-plain", "", 1000)]
+    public void An_episode_lasts_while_all_online_devices_are_cut_off(string design, string stop, int seconds)
+    {
+        var (sites, devices) = (Path.Combine(_folder.FullName, "s.csv"), Path.Combine(_folder.FullName, "d.csv"));
+        File.WriteAllText(sites, "name,latitude,longitude\nA,48,16\nB,48,17\nC,49,16\nD,49,17\n");
+        File.WriteAllText(devices, "id,latitude,longitude\n0,48.001,16\n1,48.001,17\n2,49.001,16\n3,49.001,17\n");
+        var rows = Enumerable.Range(0, 4).Select(id => $"{id},0,{(id == 3 ? 1 : 0)}\n{id},1000,1\n{id},9000,1");
+
+        var run = Run(
+            design, $"{{kind: mec-down, nodes: [D], start: 0 s{stop}}}", $"backbone.file={sites}",
+            $"network.device-file={devices}", UseTraces($"device_id,time (s),available\n{string.Join('\n', rows)}"));
+
+        Assert.Equal(seconds, run.First.EndedAt.TotalSeconds, 1e-3);
+        Assert.DoesNotContain(0, CountUpdates(run).Skip(1));
+    }
+
+    private string UseTraces(string table)
+    {
+        var path = Path.Combine(_folder.FullName, "traces.csv");
+        File.WriteAllText(path, $"{table}\n");
+        return $"devices.trace-file={path}";
+    }
+}
