@@ -173,7 +173,7 @@ internal static class ModelRevision
                 + "and attacks.malfunctioning-mec-nodes!=1 or network.mec-nodes=1 or backbone.file!=none "
                 + "or network.wired-rate!=0"),
         new(10, "transfers to sites that are down", "faults!=none or plan.outages!=0"),
-        new(10, "the wait for devices that are cut off", "faults!=none or plan.outages!=0"),
+        new(10, "the wait for devices and servers that are cut off", "faults!=none or plan.outages!=0"),
         new(10, "the worst link of plan", "plan.vary!=none and faults!=none and backbone.file!=none"),
         new(10, "the outages of shared sites", "faults!=none and load.tasks!=0"),
         new(10, "the downloads and waits of asynchronous FLchain", "scheme=flchain and flchain.mode=asynchronous"),

@@ -165,6 +165,53 @@ public sealed partial class OutageTests
     }
 
     [Fact]
+    public void A_cooperating_shard_gets_no_model_from_a_dead_one()
+    {
+        const string Faults = "{kind: mec-down, nodes: [C, D], to-episode: 2}, "
+            + "{kind: mec-down, nodes: [A, B], from-episode: 3}";
+
+        var run = Run(
+            "two-layer", Faults, UseLinks(Ring), "gmuc.shards=2", "gmuc.strategy=cooperation",
+            "gmuc.exchange-interval=1", "episodes=6");
+
+        Assert.Equal(2 * 8, CountUpdates(run).Sum());
+    }
+
+    [Theory]
+    [InlineData("vanilla-plain")]
+    [InlineData("smart-contract")]
+    public void An_episode_without_its_server_lasts_until_that_returns(string design)
+    {
+        var run = Run(design, "{kind: mec-down, nodes: [0], start: 0.1 s, stop: 1000 s}");
+
+        Assert.Equal([0, 16, 16, 16], CountUpdates(run));
+        Assert.Equal(1000, run.First.EndedAt.TotalSeconds, 1e-6);
+    }
+
+    [Fact]
+    public void A_stalled_task_waits_until_the_others_have_passed_the_outage()
+    {
+        var run = Run(
+            "vanilla-plain", "{kind: mec-down, nodes: [0, 1, 2], from-episode: 3, to-episode: 3}",
+            "network.mec-nodes=8", "load.tasks=2", "load.task-cells=3", "episodes=12");
+
+        Assert.InRange(CountUpdates(run).Count(updates => updates == 0), 1, 2);
+    }
+
+    [Fact]
+    public void A_model_that_nobody_can_supply_does_not_keep_a_site_from_other_tasks()
+    {
+        const string Lasting = "{kind: mec-down, nodes: [0, 1], from-episode: 4}";
+        int CountLastUpdates(string faults) =>
+            Run("vanilla-plain", faults, "network.mec-nodes=8", "load.tasks=4", "load.task-cells=3", "episodes=8")
+                .Reports.Last(report => report.Task == 1).Counts.Aggregated;
+
+        Assert.Equal(
+            CountLastUpdates(Lasting),
+            CountLastUpdates($"{Lasting}, {{kind: mec-down, nodes: [2], from-episode: 2, to-episode: 3}}"));
+    }
+
+    [Fact]
     public void Another_member_repeats_the_separate_transfer_of_a_leader_that_fails()
     {
         string[] settings = [UseLinks(SlowTail), "flchain.transfer=separate"];

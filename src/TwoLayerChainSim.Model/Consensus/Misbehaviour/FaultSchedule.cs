@@ -87,6 +87,10 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
         }
     }
 
+    /// <summary>Counts the outages that cover an episode, and that end by another.</summary>
+    internal int CountOutages(int episode, int lastEpisode, SimTime now) => plan.Faults.Count(
+        fault => fault.IsOutage && fault.LastEpisode <= lastEpisode && fault.MayBeOn(episode, now, now));
+
     /// <summary>Returns the start of a site's current or next timed outage; null if there is none.</summary>
     internal SimTime? FindNextOutage(int site, SimTime now) => HasTimedOutages
         ? ListTimedOutages(site, now, FaultWindow.Never).Min(outage => (SimTime?)outage.Window.Start)

@@ -65,7 +65,7 @@ internal sealed class ShardCooperation(SimulatedWorld world, ImmutableArray<Fede
         episode.Observer?.Invoke(new ModelsExchanged(models.Length - (isSent ? 1 : 0)));
 
         // The version counts a shard's own blocks, by which it ages its updates.
-        return merged with { Version = current.Version };
+        return models.Length > 0 ? merged with { Version = current.Version } : current;
     }
 
     private sealed record Exchange(Completion Ended)

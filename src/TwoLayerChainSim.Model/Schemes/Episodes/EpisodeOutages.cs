@@ -18,7 +18,7 @@ internal static class EpisodeOutages
 
     /// <summary>Returns whether a site lacks a block, a model or an update, and so cannot vote.</summary>
     public static bool IsBehind(this Episode episode, int site) =>
-        episode.World.Outages.CatchUp.IsBehind(site) || episode.SiteCopies.Unreached.Contains(site);
+        episode.World.Outages.CatchUp.IsBehind(site, episode.Task) || episode.SiteCopies.Unreached.Contains(site);
 
     /// <summary>Returns whether a site runs now, and has nothing to catch up on.</summary>
     public static bool IsUpToDate(this Episode episode, int site) => episode.IsUp(site) && !episode.IsBehind(site);
@@ -33,7 +33,7 @@ internal static class EpisodeOutages
             return episode.IsUp(site) || !episode.World.DevicesIn(site, episode.Task).IsEmpty;
         }
 
-        var hasMissed = catchUp.HasMissed(site) || episode.SiteCopies.Unreached.Contains(site);
+        var hasMissed = catchUp.HasMissed(site, episode.Task) || episode.SiteCopies.Unreached.Contains(site);
         return episode.IsUp(site) && !(hasMissed && episode.Copies.AreTracked);
     }
 
@@ -107,7 +107,7 @@ internal static class EpisodeOutages
         var catchUp = episode.World.Outages.CatchUp;
         foreach (var site in catchUp.IsSimulated ? holders.Where(site => !episode.IsUp(site)) : [])
         {
-            catchUp.MissBlock(site, holders, sizeBits, skippedBits);
+            catchUp.MissBlock(site, episode.Task, holders, sizeBits, skippedBits);
         }
     }
 
@@ -135,7 +135,7 @@ internal static class EpisodeOutages
         foreach (var site in catchUp.IsSimulated ? sites : [])
         {
             var hasModel = episode.CanSupply(site) || site == copies.Server || copies.Holders.Contains(site);
-            if (catchUp.HasMissed(site) || (hasNewModel && !hasModel))
+            if (catchUp.HasMissed(site, episode.Task) || (hasNewModel && !hasModel))
             {
                 catchUp.MissModel(site, episode.Task, episode.ModelBits, previousModel, copies.Sources);
             }
@@ -152,11 +152,16 @@ internal static class EpisodeOutages
         world.Outages.NoteSitesCutOff(sites, episode.Number, episode.StartedAt);
     }
 
-    /// <summary>Returns when a site returns, or a device is online at a site with the model.</summary>
-    /// <returns>Null if the episode had trainers and a site has its model, or if neither ever happens.</returns>
+    /// <summary>Returns when the server or a site is back, or a device is online at a site with the model.</summary>
+    /// <returns>Null if learning can go on now, or if that time never comes.</returns>
     private static SimTime? FindEndOfStandstill(Episode episode)
     {
         var (world, sites, now) = (episode.World, episode.Task.Cells, episode.World.Simulator.Now);
+        if (episode.SiteCopies.Server is { } server && !episode.HasServerRun(server, since: now))
+        {
+            return world.Faults.FindReturn([server], episode.Number + 1, now);
+        }
+
         var down = sites.RemoveAll(episode.IsUp);
         int[] suppliers = [.. sites.Where(episode.CanSupply)];
         var hadTrainers = episode.Counts.Selected + episode.Participation.StillBusyCount > 0;

@@ -29,10 +29,13 @@ internal sealed class CatchUp(Simulator simulator, Topology topology, BackboneNe
     public CatchUpReport? Longest { get; private set; }
 
     /// <summary>Returns true if a site lacks a block or a model that it has not begun to fetch.</summary>
-    public bool HasMissed(int site) => _missedBySite.ContainsKey(site);
+    /// <param name="task">The task that needs the site; null for any.</param>
+    public bool HasMissed(int site, FederatedTask? task) =>
+        _missedBySite.TryGetValue(site, out var missed) && (task is null || missed.Exists(one => one.Hinders(task)));
 
     /// <summary>Returns true if a site lacks a block or a model, and so cannot vote.</summary>
-    public bool IsBehind(int site) => HasMissed(site) || FindTransfer(site) is not null;
+    public bool IsBehind(int site, FederatedTask? task = null) =>
+        HasMissed(site, task) || FindTransfer(site) is not null;
 
     /// <summary>Returns the end of a site's transfer; null if it is not fetching anything.</summary>
     public Completion? FindTransfer(int site) =>
@@ -44,8 +47,8 @@ internal sealed class CatchUp(Simulator simulator, Topology topology, BackboneNe
 
     /// <param name="holders">The sites that keep the ledger.</param>
     /// <param name="skippedBits">The size of the updates of which the block holds only digests.</param>
-    public void MissBlock(int site, IReadOnlyList<int> holders, long sizeBits, long skippedBits) =>
-        Add(site, new Missed(holders, sizeBits, skippedBits, ModelOfTask: null));
+    public void MissBlock(int site, FederatedTask task, IReadOnlyList<int> holders, long sizeBits, long skippedBits) =>
+        Add(site, new Missed(holders, sizeBits, skippedBits, task));
 
     /// <summary>Notes a task's new model, which replaces any earlier one that the site has missed.</summary>
     /// <param name="previous">The model before it.</param>
@@ -53,7 +56,7 @@ internal sealed class CatchUp(Simulator simulator, Topology topology, BackboneNe
     public void MissModel(
         int site, FederatedTask task, long sizeBits, GlobalModel previous, IReadOnlyList<int>? holders = null)
     {
-        var missed = FindModel(site, task) ?? new Missed(task.Cells, sizeBits, SkippedBits: 0, task.Index, previous);
+        var missed = FindModel(site, task) ?? new Missed(task.Cells, sizeBits, SkippedBits: 0, task, previous);
         Add(site, missed with { Holders = holders ?? missed.Holders });
     }
 
@@ -66,22 +69,20 @@ internal sealed class CatchUp(Simulator simulator, Topology topology, BackboneNe
         }
 
         _restart = () => Begin(isUp, send);
-        foreach (var (site, missed) in _missedBySite.Where(entry => isUp(entry.Key)).ToArray())
+        foreach (var site in _missedBySite.Keys.Where(isUp).ToArray())
         {
-            var sources = missed.Select(one => one.Holders).Distinct()
-                .ToDictionary(holders => holders, holders => ChooseSource(site, holders, isUp));
-            if (sources.ContainsValue(null))
+            var itemsBySource = TakeAvailable(site, isUp);
+            if (itemsBySource.Count == 0)
             {
                 continue;
             }
 
-            _missedBySite.Remove(site);
-            var earlier = sources.Values.Select(source => source!.Value).Append(site).Select(FindTransfer).ToArray();
+            var earlier = itemsBySource.Select(items => items.Key).Append(site).Select(FindTransfer).ToArray();
             var models = _modelTransfers[site] = new Completion(simulator);
             _transfers[site] = simulator.Spawn(async () =>
             {
                 await Simulator.WhenAll([.. earlier.OfType<Completion>()]);
-                await Fetch(site, missed.ToLookup(one => sources[one.Holders]!.Value), models, send);
+                await Fetch(site, itemsBySource, models, send);
             });
         }
     }
@@ -118,6 +119,24 @@ internal sealed class CatchUp(Simulator simulator, Topology topology, BackboneNe
     private Missed? FindModel(int site, FederatedTask task) =>
         _missedBySite.GetValueOrDefault(site)?.Find(missed => missed.ModelOfTask == task.Index);
 
+    /// <summary>Removes what a site can fetch now, by source. It fetches all items of a task, or none.</summary>
+    private ILookup<int, Missed> TakeAvailable(int site, Func<int, bool> isUp)
+    {
+        var missed = _missedBySite[site];
+        var sources = missed.DistinctBy(one => one.Origin)
+            .ToDictionary(one => one.Origin, one => ChooseSource(site, one, isUp));
+        HashSet<int> strandedTasks = [.. sources.Where(one => one.Value is null).Select(one => one.Key.Task)];
+        var isStranded = missed.Select(one => one with { IsStranded = strandedTasks.Contains(one.Task.Index) })
+            .ToLookup(one => one.IsStranded);
+        _missedBySite[site] = [.. isStranded[true]];
+        if (strandedTasks.Count == 0)
+        {
+            _missedBySite.Remove(site);
+        }
+
+        return isStranded[false].ToLookup(one => sources[one.Origin]!.Value);
+    }
+
     /// <summary>Lists the models, and then the blocks, joined into messages of a maximum size.</summary>
     private static Queue<(long SizeBits, bool IsModel)> Pack(IEnumerable<Missed> items, long maximumBits)
     {
@@ -151,14 +170,15 @@ internal sealed class CatchUp(Simulator simulator, Topology topology, BackboneNe
     }
 
     /// <summary>Returns the running holder with the fastest route, but none that lacks what another has.</summary>
-    private int? ChooseSource(int site, IReadOnlyList<int> holders, Func<int, bool> isUp)
+    private int? ChooseSource(int site, Missed item, Func<int, bool> isUp)
     {
-        var areAllBehind = holders.All(HasMissed);
+        var (holders, task) = (item.Holders, item.Task);
+        var areAllBehind = holders.All(holder => HasMissed(holder, task));
         var (routes, node) = (backbone.Routes, GetNode(site));
         return holders
             .Where(holder => holder != site && routes.AreConnected(GetNode(holder), node))
-            .Where(holder => isUp(holder) && (areAllBehind || !HasMissed(holder)))
-            .OrderBy(IsBehind)
+            .Where(holder => isUp(holder) && (areAllBehind || !HasMissed(holder, task)))
+            .OrderBy(holder => IsBehind(holder, task))
             .ThenByDescending(holder => routes.FindSlowestRate(GetNode(holder), node))
             .ThenBy(holder => routes.Cost(GetNode(holder), node))
             .Cast<int?>()
@@ -232,8 +252,20 @@ internal sealed class CatchUp(Simulator simulator, Topology topology, BackboneNe
 
     /// <summary>A block or a model.</summary>
     /// <param name="Holders">The sites from which it can be fetched.</param>
-    /// <param name="ModelOfTask">The index of the task of a model; null for a block.</param>
-    /// <param name="Held">The older model that the site has in place of a model.</param>
+    /// <param name="Held">The older model that the site has in place of a model; null for a block.</param>
     private sealed record Missed(
-        IReadOnlyList<int> Holders, long SizeBits, long SkippedBits, int? ModelOfTask, GlobalModel? Held = null);
+        IReadOnlyList<int> Holders, long SizeBits, long SkippedBits, FederatedTask Task, GlobalModel? Held = null)
+    {
+        /// <summary>The index of the task of a model; null for a block.</summary>
+        public int? ModelOfTask => Held is null ? null : Task.Index;
+
+        public (IReadOnlyList<int> Holders, int Task) Origin => (Holders, Task.Index);
+
+        /// <summary>True if the site has returned, but found no source for one of the task's items.</summary>
+        public bool IsStranded { get; init; }
+
+        /// <summary>A stranded item hinders another task only if it is a block of a ledger that both use.</summary>
+        public bool Hinders(FederatedTask task) =>
+            !IsStranded || task.Index == Task.Index || (Held is null && task.Cells.All(Holders.Contains));
+    }
 }

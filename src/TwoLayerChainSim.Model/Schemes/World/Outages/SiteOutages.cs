@@ -28,7 +28,7 @@ internal sealed class SiteOutages(
             _mostMoved, _mostCutOff, Updates.LostCount, [.. _sitesCutOff.Select(topology.NumberSite)],
             CatchUp.Longest)
         {
-            IsSiteBehind = Enumerable.Range(0, topology.Cells.Length).Any(CatchUp.IsBehind),
+            IsSiteBehind = Enumerable.Range(0, topology.Cells.Length).Any(site => CatchUp.IsBehind(site)),
             FailedServer = _failedServer,
             HasServerStopped = _tasksWithoutServer.Count > 0,
         }
