@@ -188,6 +188,30 @@ public sealed partial class OutageTests
         Assert.Equal(1000, run.First.EndedAt.TotalSeconds, 1e-6);
     }
 
+    [Theory]
+    [InlineData("two-layer")]
+    [InlineData("flchain")]
+    public void An_episode_without_a_quorum_lasts_until_that_returns(string design)
+    {
+        var run = Run(design, "{kind: mec-down, nodes: [0, 1], start: 0.1 s, stop: 1000 s}");
+
+        Assert.Equal([0, 16, 16, 16], CountUpdates(run));
+        Assert.Equal(1000, run.First.EndedAt.TotalSeconds, 1e-6);
+    }
+
+    [Theory]
+    [InlineData(1001, 1001)]
+    [InlineData(2000, 1000)]
+    public void A_standstill_also_waits_for_the_sites_that_return_a_moment_later(int stop, int end)
+    {
+        var run = Run(
+            "blade-fl",
+            "{kind: mec-down, nodes: [0], start: 0.1 s, stop: 1000 s}, "
+                + $"{{kind: mec-down, nodes: [1, 2, 3], start: 0.1 s, stop: {stop} s}}");
+
+        Assert.Equal(end, run.First.EndedAt.TotalSeconds, 1e-6);
+    }
+
     [Fact]
     public void A_stalled_task_waits_until_the_others_have_passed_the_outage()
     {

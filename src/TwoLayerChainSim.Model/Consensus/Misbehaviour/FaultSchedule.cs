@@ -114,11 +114,11 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
         return isInterrupted;
     }
 
-    /// <summary>Returns the next time at which one of some sites is up for an episode; null for never.</summary>
-    internal SimTime? FindReturn(IReadOnlyList<int> sites, int episode, SimTime now) => sites
-        .SelectMany(site => ListTimedOutages(site, now, FaultWindow.Never).Select(outage => outage.Window.End)
-            .Prepend(now)
-            .Where(time => time < FaultWindow.Never && !IsDown(site, episode, time)))
+    /// <summary>Returns the next time at which enough of some sites are up for an episode; null for never.</summary>
+    internal SimTime? FindReturn(IReadOnlyList<int> sites, int episode, SimTime now, int needed = 1) => sites
+        .SelectMany(site => ListTimedOutages(site, now, FaultWindow.Never), (_, outage) => outage.Window.End)
+        .Prepend(now).Distinct()
+        .Where(time => time < FaultWindow.Never && sites.Count(site => !IsDown(site, episode, time)) >= needed)
         .Min(time => (SimTime?)time);
 
     /// <summary>Counts the faults <c>link-down</c> that were active in an episode that has ended.</summary>

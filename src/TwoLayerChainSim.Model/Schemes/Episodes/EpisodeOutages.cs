@@ -8,6 +8,9 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <summary>The outages of sites as the steps of an episode see them.</summary>
 internal static class EpisodeOutages
 {
+    /// <summary>The share by which a stalled episode may grow, so that further sites are back for the next.</summary>
+    private const double GraceShare = 0.1;
+
     /// <summary>Returns whether a site of any task is down for the whole episode.</summary>
     public static bool IsMissedBy(this Episode episode, int site) =>
         episode.World.Faults.IsDown(site, episode.Number, episode.StartedAt);
@@ -124,11 +127,9 @@ internal static class EpisodeOutages
     }
 
     /// <summary>Notes the sites that have missed an episode's model, and the links that were cut in it.</summary>
-    /// <remarks>
-    /// The episode lasts while an outage keeps every device from training. Otherwise the remaining episodes would pass
-    /// in no time.
-    /// </remarks>
-    public static async Task EndOutages(this Episode episode, GlobalModel previousModel, bool hasNewModel)
+    /// <param name="chains">The chains of sites that decide on the task's model.</param>
+    public static async Task EndOutages(
+        this Episode episode, GlobalModel previousModel, bool hasNewModel, IEnumerable<ISharedChain> chains)
     {
         var (world, sites, copies) = (episode.World, episode.Task.Cells, episode.SiteCopies);
         var catchUp = world.Outages.CatchUp;
@@ -141,15 +142,36 @@ internal static class EpisodeOutages
             }
         }
 
-        var now = world.Simulator.Now;
-        if (catchUp.IsSimulated && FindEndOfStandstill(episode) is { } back && back > now)
+        if (catchUp.IsSimulated)
         {
-            await world.Simulator.Delay(back - now, EpisodeCauses.NobodyConnected);
-            episode.Clock.Finish(Stage.SecondDownload);
+            await WaitOutStandstill(episode, hasNewModel ? [] : chains);
         }
 
         world.Faults.CountCuts(episode.Number, episode.StartedAt, world.Simulator.Now);
         world.Outages.NoteSitesCutOff(sites, episode.Number, episode.StartedAt);
+    }
+
+    /// <summary>Prolongs an episode until learning can go on, so that an outage does not use up episodes.</summary>
+    private static async Task WaitOutStandstill(Episode episode, IEnumerable<ISharedChain> stalledChains)
+    {
+        var (world, now, next) = (episode.World, episode.World.Simulator.Now, episode.Number + 1);
+
+        // A cooperating shard must not hold up the others, which wait for it at their exchange.
+        var quorumAt = world.Options.Gmuc.Strategy == ShardStrategy.Cooperation && world.Options.Tasks > 1
+            ? null
+            : stalledChains.Min(chain => world.Faults.FindReturn(
+                chain.Nodes, next, now, ConsensusCatalog.FindCommittee(chain.Protocol).Quorum(chain.Nodes.Length)));
+        var back = SimTime.Max(quorumAt ?? now, FindEndOfStandstill(episode) ?? now);
+        if (back == now)
+        {
+            return;
+        }
+
+        var latest = back + (back - episode.StartedAt).Scale(GraceShare);
+        var lastReturn = episode.Task.Cells.Select(site => world.Faults.FindReturn([site], next, back))
+            .Where(time => time <= latest).Max();
+        await world.Simulator.Delay((lastReturn ?? back) - now, EpisodeCauses.NobodyConnected);
+        episode.Clock.Finish(Stage.SecondDownload);
     }
 
     /// <summary>Returns when the server or a site is back, or a device is online at a site with the model.</summary>

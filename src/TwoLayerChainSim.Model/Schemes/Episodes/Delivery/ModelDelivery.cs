@@ -91,7 +91,8 @@ internal static class ModelDelivery
         var isFirstHiring = episode.EarlierModel is null && DownloadsOnHiring(episode);
         var lacking = trainers.Where(device => isFirstHiring || !copies.Holds(device)).ToLookup(world.CellOf);
         var returned = doSitesCheck && copies.AreTracked && world.Faults.HasOutages
-            ? trainers.Select(world.CellOf).Where(cell => world.Outages.CatchUp.FindModelTransfer(cell) is not null)
+            ? trainers.Select(world.CellOf)
+                .Where(cell => world.Outages.CatchUp.FindModelTransfer(cell, episode.Task) is not null)
             : [];
         int[] cells = [.. lacking.Select(cell => cell.Key).Union(returned)];
         if (cells.Length == 0)

@@ -15,7 +15,7 @@ internal static class SiteTransfers
         }
 
         while (episode.Copies.AreTracked && episode.CanSupply(site)
-            && episode.World.Outages.CatchUp.FindModelTransfer(site) is { } fetch)
+            && episode.World.Outages.CatchUp.FindModelTransfer(site, episode.Task) is { } fetch)
         {
             await fetch;
         }

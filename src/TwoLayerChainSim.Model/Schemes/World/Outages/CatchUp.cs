@@ -15,13 +15,13 @@ internal sealed class CatchUp(Simulator simulator, Topology topology, BackboneNe
     /// <summary>The latest transfer of each site that has returned.</summary>
     private readonly Dictionary<int, Completion> _transfers = [];
 
-    /// <summary>The first part of each such transfer, which brings the models for which devices wait.</summary>
-    private readonly Dictionary<int, Completion> _modelTransfers = [];
+    /// <summary>The arrival of each model in such a transfer, for which the task's devices wait.</summary>
+    private readonly Dictionary<(int Site, int Task), Completion> _modelTransfers = [];
 
     /// <summary>Repeats the latest call of <see cref="Begin"/>, so that a site can replace a failed source.</summary>
     private Action? _restart;
 
-    private delegate Task<bool> MessageSender(int from, int to, long sizeBits, bool isModel);
+    private delegate Task<bool> MessageSender(int from, int to, long sizeBits, int? modelOfTask);
 
     /// <summary>True if sites may have to catch up.</summary>
     public bool IsSimulated => faults is { HasOutages: true, OutageModel: OutageModel.Detailed };
@@ -41,9 +41,9 @@ internal sealed class CatchUp(Simulator simulator, Topology topology, BackboneNe
     public Completion? FindTransfer(int site) =>
         _transfers.TryGetValue(site, out var transfer) && !transfer.IsCompleted ? transfer : null;
 
-    /// <summary>Returns the arrival of the models that a site is fetching; null if it fetches none.</summary>
-    public Completion? FindModelTransfer(int site) =>
-        _modelTransfers.TryGetValue(site, out var transfer) && !transfer.IsCompleted ? transfer : null;
+    /// <summary>Returns the arrival of a task's model at a site; null if the site is not fetching it.</summary>
+    public Completion? FindModelTransfer(int site, FederatedTask task) =>
+        _modelTransfers.TryGetValue((site, task.Index), out var transfer) && !transfer.IsCompleted ? transfer : null;
 
     /// <param name="holders">The sites that keep the ledger.</param>
     /// <param name="skippedBits">The size of the updates of which the block holds only digests.</param>
@@ -78,7 +78,12 @@ internal sealed class CatchUp(Simulator simulator, Topology topology, BackboneNe
             }
 
             var earlier = itemsBySource.Select(items => items.Key).Append(site).Select(FindTransfer).ToArray();
-            var models = _modelTransfers[site] = new Completion(simulator);
+            var models = new Dictionary<int, Completion>();
+            foreach (var task in itemsBySource.SelectMany(items => items).Select(one => one.ModelOfTask).OfType<int>())
+            {
+                models[task] = _modelTransfers[(site, task)] = new Completion(simulator);
+            }
+
             _transfers[site] = simulator.Spawn(async () =>
             {
                 await Simulator.WhenAll([.. earlier.OfType<Completion>()]);
@@ -137,8 +142,8 @@ internal sealed class CatchUp(Simulator simulator, Topology topology, BackboneNe
         return isStranded[false].ToLookup(one => sources[one.Origin]!.Value);
     }
 
-    /// <summary>Lists the models, and then the blocks, joined into messages of a maximum size.</summary>
-    private static Queue<(long SizeBits, bool IsModel)> Pack(IEnumerable<Missed> items, long maximumBits)
+    /// <summary>Lists the models by size, and then the blocks, joined into messages of a maximum size.</summary>
+    private static Queue<(long SizeBits, int? ModelOfTask)> Pack(IEnumerable<Missed> items, long maximumBits)
     {
         var messages = new List<long>();
         foreach (var item in items.Where(item => item.ModelOfTask is null))
@@ -151,8 +156,8 @@ internal sealed class CatchUp(Simulator simulator, Topology topology, BackboneNe
             messages[^1] += item.SizeBits;
         }
 
-        var models = items.Where(item => item.ModelOfTask is not null).Select(model => (model.SizeBits, true));
-        return new(models.Concat(messages.Select(sizeBits => (sizeBits, false))));
+        var models = items.Where(item => item.ModelOfTask is not null).Select(one => (one.SizeBits, one.ModelOfTask));
+        return new(models.Order().Concat(messages.Select(sizeBits => (sizeBits, (int?)null))));
     }
 
     private void Add(int site, Missed missed)
@@ -186,14 +191,14 @@ internal sealed class CatchUp(Simulator simulator, Topology topology, BackboneNe
     }
 
     /// <summary>Fetches items from their sources. After an interruption, the site must start again.</summary>
-    private async Task Fetch(int site, ILookup<int, Missed> itemsBySource, Completion models, SiteSender send)
+    private async Task Fetch(
+        int site, ILookup<int, Missed> itemsBySource, Dictionary<int, Completion> models, SiteSender send)
     {
         List<Missed> missed = [.. itemsBySource.SelectMany(items => items)];
         var (start, largestBits) = (simulator.Now, missed.Max(one => one.SizeBits));
-        var awaitedModels = missed.Count(one => one.ModelOfTask is not null);
         var isInterrupted = false;
 
-        async Task<bool> Send(int from, int to, long sizeBits, bool isModel)
+        async Task<bool> Send(int from, int to, long sizeBits, int? modelOfTask)
         {
             if (!await send(from, to, sizeBits) && !isInterrupted)
             {
@@ -202,10 +207,12 @@ internal sealed class CatchUp(Simulator simulator, Topology topology, BackboneNe
                 _restart!();
             }
 
-            awaitedModels -= isModel ? 1 : 0;
-            if ((awaitedModels == 0 || isInterrupted) && !models.IsCompleted)
+            foreach (var (task, arrival) in models)
             {
-                models.Complete();
+                if ((task == modelOfTask || isInterrupted) && !arrival.IsCompleted)
+                {
+                    arrival.Complete();
+                }
             }
 
             return !isInterrupted;
@@ -231,19 +238,19 @@ internal sealed class CatchUp(Simulator simulator, Topology topology, BackboneNe
     /// queues behind the whole ledger.
     /// </remarks>
     private async Task FetchFrom(
-        int source, int site, Queue<(long SizeBits, bool IsModel)> messages, MessageSender send)
+        int source, int site, Queue<(long SizeBits, int? ModelOfTask)> messages, MessageSender send)
     {
         var (from, to) = (GetNode(source), GetNode(site));
         var routes = backbone.Routes;
         var inFlight = 1 + (routes.AreConnected(from, to) ? routes.Route(from, to).Count() : 0);
-        var isRunning = await send(site, source, sizeBits: 0, isModel: false);
+        var isRunning = await send(site, source, sizeBits: 0, modelOfTask: null);
         await Simulator.WhenAll([.. Enumerable.Range(0, inFlight).Select(_ => simulator.Spawn(SendInTurn))]);
 
         async Task SendInTurn()
         {
             while (isRunning && messages.TryDequeue(out var message))
             {
-                isRunning = await send(source, site, message.SizeBits, message.IsModel);
+                isRunning = await send(source, site, message.SizeBits, message.ModelOfTask);
             }
         }
     }
