@@ -143,6 +143,7 @@ internal sealed class QuestionResolver
     private void Derive()
     {
         RecordOverrides();
+        _flags.AssumeLeaders();
         if (_question.Transactions > 0 && !_terms.Plans && _terms != CommandTerms.Stress)
         {
             LoadAssumptions.AssumeShortStudy(_layers, _question, isComparison: _terms.Lists == ListUse.Comparison);

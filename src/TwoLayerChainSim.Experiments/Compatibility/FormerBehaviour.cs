@@ -116,6 +116,9 @@ internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision
     /// <summary>A comparison with lists tries public-5g at most with its first values.</summary>
     public bool ListsSkipPublicNetwork => ResumedRevision < 9;
 
+    /// <summary>A question from options does not choose <c>consensus.leader: auto</c>.</summary>
+    public bool LeadersTakeTurns => ResumedRevision < 10;
+
     /// <summary>Returns whether a scenario without <c>compare.answer</c> is about Fig. 5 alone.</summary>
     /// <remarks>No scenario file of release 0.8.0 has the published exchange, so those keep their answers.</remarks>
     public static bool LooksLikePaper(ResolvedScenario scenario) =>

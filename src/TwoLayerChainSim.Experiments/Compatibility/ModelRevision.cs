@@ -187,6 +187,9 @@ internal static class ModelRevision
         new(10, "withheld local blocks",
             $"{AnyTwoLayer} and two-layer.uplink=certified and attacks.malicious-fraction!=0"),
         new(10, "the start of attacks in crowdsensing", "scheme=crowdsensing and attacks.first-episode!=1"),
+        new(10, "the steady state and the relays of transactions",
+            "transactions.total!=0 or transactions.rate!=0 and transactions.arrivals!=batches"),
+        new(10, "the elections of blocks in flight", "consensus.leader=elected and load.tasks!=0"),
     ];
 
     /// <summary>

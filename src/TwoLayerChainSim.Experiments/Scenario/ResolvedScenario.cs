@@ -1,6 +1,8 @@
 using System.Security.Cryptography;
 using System.Text;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
+using TwoLayerChainSim.Model.Consensus;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
@@ -47,6 +49,15 @@ internal sealed class ResolvedScenario
 
     /// <summary>Whether devices really train; else only delays are measured.</summary>
     public bool Trains => Settings.World.Learning.Mode == LearningMode.Real;
+
+    /// <summary>The key of the protocol by which the sites agree; null if they keep no chain.</summary>
+    public string? ConsensusKey => SchemeCatalog.Find(Settings.Scheme).Committees
+        .Where(committee => committee.Layer == ChainLayers.Global && !committee.IsRelayed)
+        .FirstOrDefault(committee => committee.Members.Contains(FaultTarget.MecNodes))?.Consensus;
+
+    /// <summary>Whether the sites keep a chain, and lead it in turn.</summary>
+    public bool RotatesLeaders =>
+        ConsensusKey is { } key && Settings.World.GetLeaderOrder(this[key].Value.Text) == LeaderOrder.Turns;
 
     /// <summary>The voters per site of two-layer; null if all devices vote, and in other designs.</summary>
     public int? FewerVoters

@@ -6,8 +6,8 @@ namespace TwoLayerChainSim.Experiments.Scenario;
 /// <remarks>A key that no layer sets has the value of the environment, or else its default.</remarks>
 internal sealed class ScenarioLayers(KeyBinder binder, DiagnosticList diagnostics, FormerBehaviour former)
 {
-    private readonly HashSet<string> _invalidKeys = [];
     private ResolvedScenario? _draft;
+    private bool _hasInvalidValues;
 
     public DiagnosticList Diagnostics => diagnostics;
 
@@ -24,7 +24,7 @@ internal sealed class ScenarioLayers(KeyBinder binder, DiagnosticList diagnostic
     public bool CheckValues()
     {
         _ = Draft;
-        if (_invalidKeys.Count > 0)
+        if (_hasInvalidValues)
         {
             _ = Parse(diagnostics);
         }
@@ -68,12 +68,15 @@ internal sealed class ScenarioLayers(KeyBinder binder, DiagnosticList diagnostic
 
     private ResolvedScenario Parse(DiagnosticList errors)
     {
-        _invalidKeys.Clear();
+        HashSet<string> invalidKeys = [];
         var defaults = new ScenarioDefaults(ScenarioKeys.Table, binder.Written, former);
-        var values = ScenarioResolver.ParseValues(ScenarioKeys.All, binder.Written, errors, _invalidKeys, defaults);
+        var values = ScenarioResolver.ParseValues(ScenarioKeys.All, binder.Written, errors, invalidKeys, defaults);
+
+        // A list with a wrong item still has a value, so its key is not among the invalid ones.
+        _hasInvalidValues = invalidKeys.Count > 0 || errors.HasErrors;
 
         // All later drafts keep the parsed path, so that they share one reading of its table.
-        if (!_invalidKeys.Contains(DataFiles.PathKey))
+        if (!invalidKeys.Contains(DataFiles.PathKey))
         {
             binder.BindResolved([values[ScenarioKeys.IndexOf(DataFiles.PathKey)]]);
         }

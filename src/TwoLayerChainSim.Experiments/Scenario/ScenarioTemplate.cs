@@ -19,6 +19,7 @@ internal static class ScenarioTemplate
         ("load.tasks", null, "models that all shards train"),
         ("load.task-cells", null, "sites of each task; 0 for all"),
         ("two-layer.lmuc-committee", null, "voters at each site"),
+        ("consensus.leader", null, "Raft keeps its leader, and so does PBFT under a load"),
         ("learning.program", null, "trains and scores the model"),
         ("learning.parameters", null, "model size for transfers and training times"),
         ("learning.mode", null, "real also measures accuracy"),

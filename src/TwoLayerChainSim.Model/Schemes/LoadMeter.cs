@@ -16,17 +16,29 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
     /// <summary>The longest warm-up of a window that closes early or late. It bounds the number of snapshots.</summary>
     private const int MaxEarlyWarmUp = 20;
 
+    /// <summary>Under a load, the ratio between the rounds of two later snapshots.</summary>
+    private const double SnapshotSpacing = 1.1;
+
     /// <summary>The counters at each moment at which the warm-up may turn out to end.</summary>
     private readonly List<(int Rounds, int Episodes, Snapshot? Counters)> _starts = [(0, 0, null)];
     private readonly List<EpisodeReport> _reports = [];
 
-    public TaskWindow Window => field ??= new(tasks, episodes) { NeedsMoreTime = IsMeasuringTransactions };
+    /// <summary>The last round with an election, or with the start or end of a fault; 0 for none.</summary>
+    private int _lastUntypicalRound;
+    private int _elections;
+
+    public TaskWindow Window => field ??= new(tasks, episodes) { EndRound = EndRound };
+
+    /// <summary>True if the warm-up includes all elections and changes of faults, as it does under a load.</summary>
+    public bool SkipsUntypicalRounds { get => field || SteadyLoad is not null; set; }
 
     /// <summary>The result; null until every task has finished its episodes.</summary>
     public LoadReport? Report { get; private set; }
 
+    private TransactionMeter? SteadyLoad => world.TransactionMeter is { ExtendsRun: true } meter ? meter : null;
+
     /// <summary>Records an episode that has just ended.</summary>
-    /// <param name="createReport">Creates the episode's report, which a single task does not need.</param>
+    /// <param name="createReport">Creates the episode's report, which a single task needs only under a load.</param>
     public void RecordEpisode(Episode episode, Func<EpisodeReport> createReport)
     {
         if (Report is not null)
@@ -34,7 +46,13 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
             return;
         }
 
-        if (tasks > 1)
+        var elections = nodes.Chains.OfType<Chain>().Sum(chain => chain.Leaders.Elections);
+        if (elections > _elections || world.Faults.Changes(episode.Number, episode.StartedAt, world.Simulator.Now))
+        {
+            (_lastUntypicalRound, _elections) = (Window.Rounds + 1, elections);
+        }
+
+        if (tasks > 1 || SteadyLoad is not null)
         {
             _reports.Add(createReport());
         }
@@ -52,7 +70,7 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
         }
     }
 
-    /// <summary>Adds the result of a total load of transactions, known once the queues have drained.</summary>
+    /// <summary>Adds the result of a total load of transactions, known once the arrivals have ended.</summary>
     public void Finish()
     {
         if (Report is not null && world.Options.Transactions.Total > 0)
@@ -61,17 +79,27 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
         }
     }
 
-    /// <remarks>A site that is down stalls its chain only in its turn, so the measurement must reach that.</remarks>
-    private bool IsMeasuringTransactions() => world.TransactionMeter is { ExtendsRun: true } meter
-        && (meter.NeedsMoreTime || nodes.Chains.OfType<Chain>().Any(chain => chain.Leaders.EpisodesForAllTurns > 0));
+    private bool EndRound()
+    {
+        world.TransactionMeter?.EndEpisode(_lastUntypicalRound);
+        return SteadyLoad is { NeedsMoreTime: true } || (SkipsUntypicalRounds && Window.Rounds == _lastUntypicalRound);
+    }
 
     private bool CanEndWarmUp(int rounds) =>
-        rounds <= MaxEarlyWarmUp || rounds == Window.CountWarmUpRounds(Window.MaxRounds);
+        rounds <= MaxEarlyWarmUp || rounds == Window.CountWarmUpRounds(Window.MaxRounds)
+        || (SkipsUntypicalRounds
+            && (rounds == _lastUntypicalRound || rounds >= SnapshotSpacing * _starts[^1].Rounds));
+
+    private int CountWarmUpRounds()
+    {
+        var untypical = SkipsUntypicalRounds ? Math.Min(_lastUntypicalRound, Window.Rounds - 1) : 0;
+        return Math.Max(Window.CountWarmUpRounds(Window.Rounds), SteadyLoad?.WarmUpEpisodes ?? untypical);
+    }
 
     /// <summary>Computes the report from the growth of the counters since the warm-up.</summary>
     private LoadReport CreateReport()
     {
-        var (_, warmUp, start) = _starts.Last(one => one.Rounds <= Window.CountWarmUpRounds(Window.Rounds));
+        var (_, warmUp, start) = _starts.Last(one => one.Rounds <= CountWarmUpRounds());
         var measured = Window.Episodes[warmUp..];
         var end = TakeSnapshot();
         var length = end.At - (start?.At ?? SimTime.Zero);
@@ -86,6 +114,7 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
             [.. Enumerable.Range(0, end.Busy[kind].Length).Select(resource => ComputeUtilisation(kind, resource))];
 
         double[][] utilisationsByKind = [.. Enumerable.Range(0, end.Busy.Length).Select(ComputeUtilisations)];
+        NoteBusiestLink(utilisationsByKind[(int)StationKind.Port]);
         return new LoadReport
         {
             Length = length,
@@ -112,6 +141,16 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
             // computed for 1 to MaxByzantineNodes Byzantine MEC nodes, drawn at random.
             CaptureProbabilities = [.. Enumerable.Range(1, MaxByzantineNodes).Select(nodes.CaptureProbabilityOf)],
         };
+    }
+
+    private void NoteBusiestLink(double[] utilisations)
+    {
+        if (world.TransactionMeter is { } meter && utilisations.Length > 0)
+        {
+            meter.LinkUtilisation = utilisations.Max();
+            var sender = Array.IndexOf(utilisations, meter.LinkUtilisation);
+            meter.BusiestLink = world.Options.HasNetwork ? world.Backbone.NameLink(sender) : null;
+        }
     }
 
     /// <summary>

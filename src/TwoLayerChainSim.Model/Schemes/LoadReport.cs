@@ -55,7 +55,7 @@ public sealed record LoadReport
     /// <summary>The outcome of <c>transactions.total</c>; null without such a load.</summary>
     internal TransactionReport? TotalLoad { get; init; }
 
-    /// <summary>The episodes of a <see cref="TaskWindow"/>; empty for a single task.</summary>
+    /// <summary>The episodes of a <see cref="TaskWindow"/>; empty for a single task without a load.</summary>
     internal IReadOnlyList<EpisodeReport> TimedEpisodes { get; init; } = [];
 
     /// <summary>The number of <see cref="TimedEpisodes"/> that belong to the warm-up.</summary>

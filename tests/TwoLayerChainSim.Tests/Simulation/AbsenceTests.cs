@@ -70,6 +70,13 @@ public class AbsenceTests
     }
 
     [Theory]
+    [InlineData("blockfl-bft")]
+    [InlineData("blade-fl")]
+    public void No_block_is_due_if_a_budget_hires_nobody(string design) => Assert.All(
+        Run(design, "incentive=stackelberg", "budget=0.000001").Reports,
+        report => Assert.Equal((0, 0), (report.Counts.Aggregated, report.Counts.Lost)));
+
+    [Theory]
     [MemberData(nameof(Seeds))]
     public void Late_clients_of_blade_fl_may_go_offline(int seed) => Assert.All(
         Run("blade-fl", "collection.deadline=20 ms", "movement.churn=0.3", $"seed={seed}").Reports,

@@ -52,7 +52,6 @@ public sealed partial class OutageTests
     }
 
     [Theory]
-    [InlineData("blockfl-bft")]
     [InlineData("blockfl-pow")]
     [InlineData("blade-fl")]
     public void Without_the_latest_model_an_open_chain_extends_an_older_one(string design)
@@ -158,10 +157,10 @@ public sealed partial class OutageTests
         var run = Run(
             design, "{kind: mec-down, nodes: [C, D], start: 30 s, stop: 35 s}",
             UseLinks("A,B,1000,1\nB,C,1,1\nC,D,1000,1"), "gmuc.shards=2", "gmuc.strategy=cooperation",
-            "gmuc.exchange-interval=2", "episodes=3");
+            "gmuc.exchange-interval=3", "episodes=5");
 
-        Assert.Equal(8, run.Last.Counts.Aggregated);
-        Assert.InRange(run.Last.Delay.Download.TotalSeconds, ModelBits / 1e6, 3 * ModelBits / 1e6);
+        Assert.Equal([8, 8, 8, 0, 8], run.Of(1).Select(report => report.Counts.Aggregated));
+        Assert.InRange(run.Of(1).Last().Delay.Download.TotalSeconds, ModelBits / 1e6, 3 * ModelBits / 1e6);
     }
 
     [Fact]
@@ -191,12 +190,29 @@ public sealed partial class OutageTests
     [Theory]
     [InlineData("two-layer")]
     [InlineData("flchain")]
-    public void An_episode_without_a_quorum_lasts_until_that_returns(string design)
+    [InlineData("smart-contract")]
+    [InlineData("two-layer", 10, "dpos")]
+    [InlineData("two-layer", 7, "pbft", ", {kind: crash, nodes: [1]}")]
+    public void An_episode_without_a_quorum_lasts_until_that_returns(
+        string design, int sites = 4, string protocol = "pbft", string otherFault = "")
     {
-        var run = Run(design, "{kind: mec-down, nodes: [0, 1], start: 0.1 s, stop: 1000 s}");
+        var run = Run(
+            design, "{kind: mec-down, nodes: [2, 3], start: 0.1 s, stop: 1000 s}" + otherFault,
+            $"network.mec-nodes={sites}", $"gmuc.consensus={protocol}");
 
-        Assert.Equal([0, 16, 16, 16], CountUpdates(run));
+        Assert.Equal([0, 4 * sites, 4 * sites, 4 * sites], CountUpdates(run));
         Assert.Equal(1000, run.First.EndedAt.TotalSeconds, 1e-6);
+    }
+
+    [Fact]
+    public void An_episode_that_has_made_its_model_does_not_wait_for_the_server()
+    {
+        var outage = Run("vanilla-plain", "").First.EndedAt - SimDuration.FromMilliseconds(1);
+
+        var run = Run("vanilla-plain", $"{{kind: mec-down, nodes: [0], start: {Format(outage)}, stop: 10000 s}}");
+
+        Assert.Equal([16, 0, 16, 16], CountUpdates(run));
+        Assert.Equal(10000, run.Reports[1].EndedAt.TotalSeconds, 1e-6);
     }
 
     [Theory]
@@ -210,6 +226,55 @@ public sealed partial class OutageTests
                 + $"{{kind: mec-down, nodes: [1, 2, 3], start: 0.1 s, stop: {stop} s}}");
 
         Assert.Equal(end, run.First.EndedAt.TotalSeconds, 1e-6);
+    }
+
+    [Fact]
+    public void The_wait_for_further_sites_leaves_the_time_before_the_next_outage()
+    {
+        var run = Run(
+            "vanilla-plain",
+            "{kind: mec-down, nodes: [0], start: 0.1 s, stop: 6000 s}, "
+                + "{kind: mec-down, nodes: [2], start: 0.1 s, stop: 6500 s}, "
+                + "{kind: mec-down, nodes: [0], start: 6400 s, stop: 50000 s}");
+
+        Assert.Equal(6000, run.First.EndedAt.TotalSeconds, 1e-6);
+        Assert.Equal([0, 16, 16, 16], CountUpdates(run));
+    }
+
+    [Theory]
+    [InlineData("two-layer")]
+    [InlineData("flchain")]
+    public void Cooperating_shards_wait_only_while_none_has_a_quorum(string design)
+    {
+        FinishedRun Cooperate(string fault) => Run(
+            design, $"{{kind: mec-down, start: 0.1 s, {fault}}}", "network.mec-nodes=8", "gmuc.shards=2",
+            "gmuc.strategy=cooperation", "gmuc.exchange-interval=2");
+
+        Assert.Equal(
+            Cooperate("nodes: [0, 1, 2, 3]").Of(1).Select(report => report.EndedAt),
+            Cooperate("nodes: [0, 1, 2, 3], stop: 9000 s").Of(1).Select(report => report.EndedAt));
+        Assert.Equal(
+            [0, 16, 16, 16],
+            Cooperate("nodes: [0, 1, 4, 5], stop: 9000 s").Of(1).Select(report => report.Counts.Aggregated));
+    }
+
+    [Theory]
+    [InlineData("D", 12)]
+    [InlineData("C, D", 0)]
+    public void Only_a_quorum_of_devices_goes_on_without_those_that_are_cut_off(string sites, int updates)
+    {
+        var lasting = Run("blockfl-bft", $"{{kind: mec-down, nodes: [{sites}], from-episode: 2}}", UseLinks(Ring));
+
+        Assert.Equal([16, updates, updates, updates], CountUpdates(lasting));
+    }
+
+    [Fact]
+    public void Devices_without_a_quorum_wait_for_their_sites()
+    {
+        var run = Run("blockfl-bft", "{kind: mec-down, nodes: [C, D], start: 0.1 s, stop: 9000 s}", UseLinks(Ring));
+
+        Assert.Equal([0, 16, 16, 16], CountUpdates(run));
+        Assert.Equal(9000, run.First.EndedAt.TotalSeconds, 1e-6);
     }
 
     [Fact]

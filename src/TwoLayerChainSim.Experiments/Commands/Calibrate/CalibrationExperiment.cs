@@ -48,6 +48,11 @@ internal sealed class CalibrationExperiment(ResolvedScenario scenario, MeasuredF
 
         // With wide steps, a default key that is unrelated to the errors could absorb them with an absurd value.
         _constants = areNamed ? fit.RetryWithWideSteps(_candidates, first) : first;
+        if (!areNamed && FitConstant.LacksSaturatedRow(Scenario, file))
+        {
+            fit.Remarks.Add($"To fit {LoadAssumptions.CostKey}, fit a row whose load exceeds what the chain commits.");
+        }
+
         _fitRemarks = [.. fit.Remarks];
         _predictions = _trials.Predict(runner, file.Rows, _constants);
         return true;

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Commands.Calibrate;
 
@@ -11,6 +12,9 @@ internal sealed record FitConstant(ScenarioKey Key, double Value, double Minimum
     private const string UpdateGas = "smart-contract.update-gas";
     private const string RoundGas = "smart-contract.round-gas";
 
+    /// <summary>The share of the offered load below which a measured throughput is the chain's capacity.</summary>
+    private const double SaturatedShare = 0.9;
+
     /// <summary>
     /// The keys that are fitted by default, because their values cannot be looked up in a hardware data sheet. Each has
     /// the words that follow its value in a sentence, as in "2 ms per message".
@@ -18,7 +22,7 @@ internal sealed record FitConstant(ScenarioKey Key, double Value, double Minimum
     private static readonly (string Key, string Words)[] DefaultKeys =
     [
         ("consensus.processing", "per message"), ("consensus.store", "to store a block"),
-        ("radio.access-mean", "of access delay"),
+        ("radio.access-mean", "of access delay"), (LoadAssumptions.CostKey, "per transaction"),
         (UpdateGas, "gas per update"), (RoundGas, "gas per round"),
     ];
 
@@ -81,17 +85,29 @@ internal sealed record FitConstant(ScenarioKey Key, double Value, double Minimum
     /// <summary>
     /// Returns the constants that the user named, or else the default keys. A default key is left out if the
     /// measurements file has a column for it, because each row then gives that key its own value. The keys for
-    /// gas are left out unless a fitted row measures gas.
+    /// gas are left out unless a fitted row measures gas. Throughputs fit only the cost of a transaction.
     /// </summary>
     /// <exception cref="InputException">A key cannot be fitted.</exception>
     public static ImmutableArray<FitConstant> Candidates(
         ResolvedScenario scenario, MeasuredFile file, IReadOnlyList<string> named)
     {
-        var keys = named.Count > 0
-            ? named.Select(ScenarioKeys.GetCurrentName).Distinct()
-            : DefaultKeys.Select(entry => entry.Key).Except(file.Keys);
-        var mayFitGas = named.Count > 0 || file.Rows.Any(row => row.IsFitted && row.Metric.Name == "gas");
-        return [.. keys.Select(key => Create(scenario, file, key)).Where(constant => mayFitGas || !constant.IsGas)];
+        if (named.Count > 0)
+        {
+            return [.. named.Select(ScenarioKeys.GetCurrentName).Distinct().Select(key => Create(scenario, file, key))];
+        }
+
+        var fitted = file.Rows.Where(row => row.IsFitted);
+        var cost = GuessCost(scenario, file);
+        return
+        [
+            .. from key in DefaultKeys.Select(entry => entry.Key).Except(file.Keys)
+               let constant = Create(scenario, file, key)
+               let isCost = key == LoadAssumptions.CostKey
+               where isCost
+                   ? cost is not null
+                   : fitted.Any(row => constant.IsGas ? row.Metric.Name == "gas" : !IsThroughput(row))
+               select isCost ? constant.WithValue(cost!.Value) : constant,
+        ];
     }
 
     /// <summary>
@@ -120,6 +136,27 @@ internal sealed record FitConstant(ScenarioKey Key, double Value, double Minimum
         // From the top of the range, even a wide step would show no effect, and the rate could never return.
         var fastest = WideFactor is null ? Maximum : 10 * Value;
         return WithValue(reciprocal > 0 ? Math.Min(1 / reciprocal, fastest) : fastest);
+    }
+
+    /// <summary>Returns true if a fitted row has a throughput, but none shows the chain's capacity.</summary>
+    public static bool LacksSaturatedRow(ResolvedScenario scenario, MeasuredFile file) =>
+        file.Rows.Any(row => row.IsFitted && IsThroughput(row)) && GuessCost(scenario, file) is null;
+
+    private static bool IsThroughput(MeasuredRow row) =>
+        row.Metric == LoadMetrics.TransactionThroughput || row.Metric == LoadMetrics.TransactionsCommitted;
+
+    /// <summary>Returns a cost that saturates the chain, since a lower one has no effect on its throughput.</summary>
+    /// <returns>Null if no fitted row is saturated.</returns>
+    private static double? GuessCost(ResolvedScenario scenario, MeasuredFile file)
+    {
+        var costs =
+            from row in file.Rows
+            where row.IsFitted && IsThroughput(row)
+            let world = (scenario.With(row.Keys).Scenario ?? scenario).Settings.World
+            let perChain = row.Value / (row.Metric == LoadMetrics.TransactionsCommitted ? world.Shards : 1)
+            where perChain < SaturatedShare * world.Transactions.GetRatePerChain(world.Shards)
+            select (double?)world.Chain.Workers / perChain;
+        return costs.Min();
     }
 
     private static double Round(double value, int digits) =>

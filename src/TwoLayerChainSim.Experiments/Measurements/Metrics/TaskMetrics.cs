@@ -26,9 +26,13 @@ internal static class TaskMetrics
             return ofEpisodes;
         }
 
+        // Under a load of transactions, only the times of the steady state count.
+        var steady = Measurement.Collect(run.Load.TotalLoad is null ? [] : [.. timed.Skip(run.Load.WarmUpEpisodes)])
+            .Where(one => one.Metric.Unit == "s");
+        var concurrent = Measurement.Collect(run.Tasks.Count > 1 ? timed : [], warmUpEpisodes);
         Measurement[] all =
         [
-            .. Measurement.Collect(timed, warmUpEpisodes).Where(one => one.Episode is null).Concat(ofEpisodes)
+            .. steady.Concat(concurrent).Where(one => one.Episode is null).Concat(ofEpisodes)
                 .DistinctBy(one => (one.Metric.Name, one.Task, one.Episode)),
         ];
         if (!run.Load.HasUnequalTasks)

@@ -16,7 +16,7 @@ internal static class ProtocolText
     /// </summary>
     private const int EpisodesPerTimeout = 3;
 
-    private const string LeaderKey = "consensus.leader";
+    private const string LeaderKey = ChainOptions.LeaderKey;
 
     /// <summary>Says what the protocols tolerate, for each layer on which a study compares some.</summary>
     public static IEnumerable<string> DescribeTolerances(IEnumerable<ObservedPoint> points) =>
@@ -49,7 +49,7 @@ internal static class ProtocolText
             return timeout;
         }
 
-        var takesTurns = repeating.Settings.World.Chain.Leader == LeaderOrder.Turns;
+        var takesTurns = repeating.Settings.World.Chain.Leader != LeaderOrder.First;
         var cause = takesTurns ? "Leaders take turns, so it leads again" : "It then leads again";
         return $"{timeout} {cause}; --set {LeaderKey}=elected keeps its successor.";
     }

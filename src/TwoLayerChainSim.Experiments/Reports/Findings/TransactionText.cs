@@ -34,8 +34,12 @@ internal static class TransactionText
         var cost = $"{Phrases.FormatRange(costs, "0.####")} ms";
         var source = cost == LoadAssumptions.FabricCost ? "Fabric's peak; calibrate fits your " : string.Empty;
         var blocks = Phrases.FindCommon(worlds.Select(DescribeBlocks));
-        var text = $"Checking a transaction takes {cost} ({source}{LoadAssumptions.CostKey}).{blocks}";
-        return [new(Id, Importance.Setup, text + DescribeRelays(worlds) + DescribeIdleWorkers(worlds))];
+        var size = Phrases.FormatRange(worlds.Select(world => world.Transactions.SizeBits / 8.0), "0.#");
+        var text = $"Checking a transaction of {size} B takes {cost} ({source}{LoadAssumptions.CostKey}).{blocks}"
+            + DescribeRelays(worlds) + DescribeIdleWorkers(loaded);
+        var hasFaults = worlds.Any(world => world.Faults.Faults.Any(fault => !fault.IsNothing));
+        var warmUp = hasFaults ? " Times are measured after the last start or end of a fault." : string.Empty;
+        return [new(Id, Importance.Setup, text + warmUp)];
     }
 
     /// <summary>Gives the rate and the latency of a total load that some runs carried; otherwise empty.</summary>
@@ -49,8 +53,12 @@ internal static class TransactionText
         }
 
         return $"All {FormatRate(world.Transactions.Total)} transactions/s are committed, after "
-            + $"{FormatSeconds(latency)} on average.";
+            + $"{FormatSeconds(latency)} on average."
+            + (reports.Any(run => run.HasDropped) ? " Some were dropped before the chain settled." : string.Empty);
     }
+
+    public static string DescribeBottleneck(ObservedPoint point) =>
+        LoadLimitText.Describe(point.Run.Scenario, point.Counts.Select(run => run.Transactions));
 
     public static string FormatRate(double perSecond) =>
         perSecond.ToString(perSecond < 100 ? "0.#" : "N0", CultureInfo.InvariantCulture);
@@ -80,15 +88,18 @@ internal static class TransactionText
         var effect = load.HasDropped
             ? " and drops the rest. Episodes wait behind a full queue"
             : ", so its queue grows and later episodes take longer";
-        return $"{opening} commits {FormatRate(load.Committed)} of {FormatRate(load.Offered)} transactions/s{effect}.";
+        var rates = $"{FormatRate(load.Committed)} of {FormatRate(load.Offered)} transactions/s";
+        return $"{opening} commits {rates}{effect}. {DescribeBottleneck(worst)}".TrimEnd();
     }
 
     private static string DescribeBlocks(WorldOptions world)
     {
-        var count = world.Gmuc.BatchCount > 0 ? $"at {FormatRate(world.Gmuc.BatchCount)} or " : string.Empty;
+        var limit = LoadLimitText.IsLimitedByBytes(world)
+            ? $"{ReadableUnit.Format(world.Gmuc.BlockLimitBits / 8.0, "B")} (gmuc.block-limit)"
+            : FormatRate(world.Gmuc.BatchCount);
         var arrivals = world.Transactions.Arrivals == TransactionArrivals.Even ? "evenly" : "at random";
         return FormattableString.Invariant(
-            $" They arrive {arrivals}; blocks close {count}after {world.Gmuc.BatchTime.TotalSeconds:0.###} s.");
+            $" They arrive {arrivals}; blocks close at {limit} or after {world.Gmuc.BatchTime.TotalSeconds:0.###} s.");
     }
 
     private static string DescribeRelays(WorldOptions[] worlds)
@@ -100,12 +111,12 @@ internal static class TransactionText
             return string.Empty;
         }
 
-        return $" {Phrases.FormatRange(percentages, "0")} % cross shards ({LoadAssumptions.CrossShardKey})"
-            + (percentages.Max() > 0 ? "; these relays have no outside measurement yet." : ".");
+        return $" Shards get equal loads, and {Phrases.FormatRange(percentages, "0")} % cross shards "
+            + $"({LoadAssumptions.CrossShardKey}).";
     }
 
-    private static string DescribeIdleWorkers(WorldOptions[] worlds) =>
-        worlds.Any(world => world.Chain is { Workers: > 1, Leader: LeaderOrder.Turns })
+    private static string DescribeIdleWorkers(ResolvedScenario[] scenarios) =>
+        scenarios.Any(scenario => scenario is { Settings.World.Chain.Workers: > 1, RotatesLeaders: true })
             ? " Further workers add nothing while leaders take turns (consensus.leader)."
             : string.Empty;
 }

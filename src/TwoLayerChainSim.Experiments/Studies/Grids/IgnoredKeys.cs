@@ -78,7 +78,9 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
     public bool HasDelayCurves { get; init; }
 
     /// <summary>The points that have each value that the user set. A command's own changes do not count.</summary>
-    /// <remarks>A variant that repeats the user's value has that value too.</remarks>
+    /// <remarks>
+    /// A variant that repeats the user's value has that value too. Automatic leaders suit any design.
+    /// </remarks>
     private ILookup<(string Key, ValueOrigin Origin), ResolvedScenario> Uses => field ??= (
         from point in points
         from own in point.Values
@@ -88,6 +90,7 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
             ? given
             : own
         where scenario.IsNewlyChosen(value) && !IgnoredFlags.Covers(value.Origin)
+            && value is not { Key.Path: ChainOptions.LeaderKey, Value.Text: "auto" }
             && !(point.Settings.HasOwnCode && KeysOfOwnRules.Contains(value.Key.Path))
             && (value.Origin == given.Origin || point.IsVaried(value.Key.Path))
         select (Value: (value.Key.Path, value.Origin), Point: point)).ToLookup(use => use.Value, use => use.Point);

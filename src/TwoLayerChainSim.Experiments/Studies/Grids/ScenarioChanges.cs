@@ -32,6 +32,11 @@ internal static class ScenarioChanges
             || AxisKeys.Any(axisKey => origin.Source.EndsWith($": {axisKey}", StringComparison.Ordinal));
     }
 
+    /// <summary>Returns true if a sweep or a comparison lists values of a key, or of its option.</summary>
+    public static bool HasAxis(this ResolvedScenario scenario, string key) =>
+        scenario.Settings.Sweep.Axes.Concat(scenario.Settings.Compare.Axes)
+            .Any(axis => Flag.GetKey(axis.Split('=')[0].Trim()) == key);
+
     /// <summary>Lists the values that any variant or what-if of the scenario sets.</summary>
     public static IEnumerable<ResolvedValue> ListVariantChanges(this ResolvedScenario scenario) =>
         scenario.Values.SelectMany(value => value.Value.Variants).SelectMany(variant => variant.Changes);

@@ -9,6 +9,7 @@ namespace TwoLayerChainSim.Experiments.Studies;
 internal sealed class FlagTranslator(Question question, ScenarioLayers layers, Predicate<string> isKept)
 {
     public const string TaskCellsKey = "load.task-cells";
+    private const string RateKey = "transactions.rate";
 
     /// <summary>Each shard is the chain of one area, and its sites divide the sending to other shards.</summary>
     public static readonly (string Key, string Value)[] AreaShards =
@@ -57,12 +58,29 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
         Crash();
     }
 
+    /// <summary>Lets the protocol choose how leaders change. A file without that key keeps its results.</summary>
+    public void AssumeLeaders()
+    {
+        if (question.File is null && !layers.Draft.Former.LeadersTakeTurns)
+        {
+            Imply(ValueOrigin.BuiltInQuestion, (ChainOptions.LeaderKey, "auto"));
+        }
+    }
+
     /// <summary>Applies <c>--transactions</c>, with the shards and the chain that it assumes.</summary>
     public void OfferTransactions()
     {
         if (question.Transactions is { } load)
         {
             Set(Flag.Transactions, NumberText.FormatShortest(load));
+            if (load > 0 && World.Transactions.Rate > 0 && IsReplaceable(RateKey))
+            {
+                // A calibrated scenario has the load of its measurements, and may have a task on only one site.
+                Warn(Flag.Transactions, $"it replaces {RateKey}, and the tasks use all sites");
+                Reset(RateKey);
+                Imply(Flag.Transactions.Option, (TaskCellsKey, "0"));
+            }
+
             ShardByArea(Flag.Transactions.Option);
             LoadAssumptions.AssumeChain(layers, hasLoad: load > 0);
         }

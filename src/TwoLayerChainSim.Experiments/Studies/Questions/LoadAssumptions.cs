@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
@@ -36,6 +37,12 @@ internal static class LoadAssumptions
             {
                 layers.Unset(key);
             }
+        }
+
+        // The point without a load has the leaders of those with one.
+        if (!hasLoad && layers.Draft.Settings.World.Chain.Leader == LeaderOrder.Auto)
+        {
+            Assume(layers, ChainOptions.LeaderKey, "by-protocol");
         }
     }
 

@@ -207,6 +207,7 @@ internal sealed class RunFactory(
         var schemeOfEachTask = entry.Create(new(world, tasks, scenario.Settings.Schemes));
         return new SchemeRun(world, [.. tasks.Zip(schemeOfEachTask)], episodes)
         {
+            IsComparedWithLoads = scenario.HasAxis(Flag.Transactions.Key),
             CreateSuccessor = (earlier, scheme) =>
             {
                 var task = CreateTask(earlier.Cells, earlier.Index, earlier);

@@ -34,6 +34,12 @@ public sealed class FaultScene(
     /// <summary>The counter of the fault's hits; null if nobody reads them.</summary>
     internal FaultCounter? Counter { get; init; }
 
+    /// <summary>Lists the victims that will not vote correctly again, apart from sites that are down.</summary>
+    internal IEnumerable<int> ListLastingFailures() =>
+        Fault is { Ends: false, Kind.LastsEpisodes: false, On: FaultTarget.MecNodes or FaultTarget.Validators }
+            ? Replicas.Where(replica => !_members[replica].IsAwaitedAt(Committee.Now))
+            : [];
+
     /// <summary>Applies the fault and returns the changed committee.</summary>
     public CommitteeWiring Play()
     {

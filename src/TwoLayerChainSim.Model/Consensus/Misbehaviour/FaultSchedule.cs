@@ -87,6 +87,11 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
         }
     }
 
+    /// <summary>Returns true if a fault has begun or ended with an episode, or during it.</summary>
+    internal bool Changes(int episode, SimTime start, SimTime end) => plan.Faults.Any(fault => !fault.IsNothing
+        && (fault.FirstEpisode == episode || fault.LastEpisode == episode - 1
+            || new[] { fault.Window.Start, fault.Window.End }.Any(time => time >= start && time <= end)));
+
     /// <summary>Counts the outages that cover an episode, and that end by another.</summary>
     internal int CountOutages(int episode, int lastEpisode, SimTime now) => plan.Faults.Count(
         fault => fault.IsOutage && fault.LastEpisode <= lastEpisode && fault.MayBeOn(episode, now, now));
@@ -120,6 +125,11 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
         .Prepend(now).Distinct()
         .Where(time => time < FaultWindow.Never && sites.Count(site => !IsDown(site, episode, time)) >= needed)
         .Min(time => (SimTime?)time);
+
+    /// <summary>Returns the next start of a timed outage at one of some sites; null if there is none.</summary>
+    internal SimTime? FindNextOutage(IEnumerable<int> sites, SimTime now) => sites
+        .SelectMany(site => ListTimedOutages(site, now, FaultWindow.Never), (_, outage) => outage.Window.Start)
+        .Where(time => time > now).Min(time => (SimTime?)time);
 
     /// <summary>Counts the faults <c>link-down</c> that were active in an episode that has ended.</summary>
     internal void CountCuts(int episode, SimTime start, SimTime end)

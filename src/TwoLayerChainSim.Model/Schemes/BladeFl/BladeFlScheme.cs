@@ -124,7 +124,7 @@ public sealed class BladeFlScheme : IScheme, ITracksExposure
             _contract.Refund(selected);
         }
 
-        var isRecorded = !episode.Participation.DoAllDropOut
+        var isRecorded = !episode.Participation.HasNoWorkers
             && await _chain.AppendMined(episode, block, blockBits, _chain.ListSubmitted(pool)) is not null;
         if (isRecorded)
         {

@@ -107,6 +107,10 @@ public sealed class BlockFlBft : IScheme, ITracksExposure
                     device => !BlockFlSharing.NeedsPreviousModel(episode) || findPrevious(device) is not null));
             }
         }
+        else if (_world.Outages.CatchUp.IsSimulated)
+        {
+            episode.SiteCopies.Quorums.Add(FindQuorum(episode));
+        }
 
         episode.Clock.Finish(Stage.GlobalChain);
         if (!devicesAggregate || _task.Book.Own.Selection is not null)
@@ -141,17 +145,19 @@ public sealed class BlockFlBft : IScheme, ITracksExposure
     /// <returns>The updates in the decided block, or null if there was no decision.</returns>
     private async Task<LocalUpdate[]?> Decide(Episode episode, LocalUpdate[] updates, HashSet<int>? informed)
     {
-        // Normally, a device without a base station is left out of the committee. If all MEC nodes are down, however,
-        // such devices stay in it. The episode then waits for the committee's timeout and loses the block.
-        var isNetworkDown = episode.MecNodesUp.IsEmpty;
+        // Only a quorum can leave the devices that an outage has cut off out of the committee. Otherwise they stay in
+        // it, and the episode waits for the committee's timeout and loses the block.
+        var quorum = _world.Outages.CatchUp.IsSimulated ? FindQuorum(episode) : null;
+        var lacksQuorum = episode.MecNodesUp.IsEmpty
+            || quorum?.Voters.Count(site => !episode.IsMissedBy(site)) < quorum?.Size;
 
         // A device whose site has failed in this episode counts as a crashed member.
         bool IsLate(int device) => informed?.Contains(device) == false && episode.IsUp(_world.CellOf(device));
         ImmutableArray<int> devices = [.. _devices.Where(device => !episode.Participation.IsOut(device)
-            && (isNetworkDown || (_world.CellOf(device) != CellularNetwork.Nowhere && !IsLate(device))))];
+            && (lacksQuorum || (_world.CellOf(device) != CellularNetwork.Nowhere && !IsLate(device))))];
         if (devices.IsEmpty)
         {
-            if (!episode.Participation.DoAllDropOut)
+            if (!episode.Participation.HasNoWorkers)
             {
                 _chain.RecordLoss(episode, submitted: []);
             }
@@ -162,8 +168,9 @@ public sealed class BlockFlBft : IScheme, ITracksExposure
         var leader = episode.Number % devices.Length;
         var honest = Propose(episode, devices[leader], updates);
         var options = CreateCommitteeOptions(episode, leader, devices.Length, honest.SizeBits);
-        if (isNetworkDown)
+        if (lacksQuorum)
         {
+            options = quorum is null ? options : episode.LimitWait(quorum, options);
             await _world.Simulator.Delay(options.LongestWait, EpisodeCauses.NobodyConnected);
             _chain.RecordLoss(episode, submitted: []);
             return null;
@@ -200,6 +207,23 @@ public sealed class BlockFlBft : IScheme, ITracksExposure
         episode.Counts = episode.Counts with { Captured = episode.Counts.Captured + (isCaptured ? 1 : 0) };
         _world.LedgerLog?.FindBlock(block.Digest)?.IsCaptured = isCaptured;
         return isCaptured ? malicious : updates;
+    }
+
+    /// <summary>Represents each online device by a running site that can serve it, or else by its own site.</summary>
+    private SiteQuorum FindQuorum(Episode episode)
+    {
+        int[] running = [.. _task.Cells.Where(episode.IsUp)];
+        int FindSite(int device) =>
+            running.FirstOrDefault(site => _world.CanServe(site, device), _world.Topology.Devices[device].Cell);
+        int[] sites = [.. _devices.Where(device => !episode.Participation.IsOut(device)).Select(FindSite)];
+        if (sites.Length == 0)
+        {
+            return new(sites, Size: 0);
+        }
+
+        // Some protocols let only a part of the members vote.
+        var protocol = ConsensusCatalog.FindCommittee(_consensus);
+        return new(sites, protocol.Quorum(sites.Length) * sites.Length / protocol.Voters(sites.Length));
     }
 
     private Proposal Propose(Episode episode, int leaderDevice, LocalUpdate[] updates)

@@ -1,3 +1,5 @@
+using System.Runtime.InteropServices;
+
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>
@@ -10,11 +12,14 @@ internal sealed class BlockCutter(WorldOptions options)
 {
     private readonly List<ChainRequest> _requests = [];
 
+    /// <summary>The index of the oldest request. Earlier ones are removed in bulk, as the queue may be long.</summary>
+    private int _first;
+
     /// <summary>The sum of the payloads of all queued requests.</summary>
     private long _queuedBits;
 
     /// <summary>The number of queued requests.</summary>
-    public int Count => _requests.Count;
+    public int Count => _requests.Count - _first;
 
     /// <summary>
     /// The time for which a block that is not full waits for more requests. It is zero if each task has its own chain.
@@ -22,7 +27,7 @@ internal sealed class BlockCutter(WorldOptions options)
     public SimDuration BatchTime => DoTasksShareChains ? options.Gmuc.BatchTime : SimDuration.Zero;
 
     /// <summary>The request whose batch time ends first; null if the queue is empty.</summary>
-    public ChainRequest? Oldest => Count > 0 ? _requests[0] : null;
+    public ChainRequest? Oldest => Count > 0 ? _requests[_first] : null;
 
     /// <summary>True if tasks share chains. The setting <c>load.tasks: 0</c> gives each task its own chains.</summary>
     private bool DoTasksShareChains => options.Load.Tasks > 0;
@@ -48,7 +53,7 @@ internal sealed class BlockCutter(WorldOptions options)
             return false;
         }
 
-        var hasTimedOut = _requests[0].QueuedAt + BatchTime <= now;
+        var hasTimedOut = _requests[_first].QueuedAt + BatchTime <= now;
 
         // A block counts as full if it has no room for one more request as large as the newest one.
         var isFull = Count >= MaxCount || _queuedBits + _requests[^1].PayloadBits > MaxPayloadBits;
@@ -58,25 +63,32 @@ internal sealed class BlockCutter(WorldOptions options)
     /// <summary>Removes the requests of the next block: the oldest, and the following ones while they fit.</summary>
     public CutBlock Cut()
     {
+        var queue = CollectionsMarshal.AsSpan(_requests)[_first..];
         var count = 1;
-        var payloadBits = _requests[0].PayloadBits;
-        while (count < Math.Min(Count, MaxCount) && payloadBits + _requests[count].PayloadBits <= MaxPayloadBits)
+        var payloadBits = queue[0].PayloadBits;
+        while (count < Math.Min(Count, MaxCount) && payloadBits + queue[count].PayloadBits <= MaxPayloadBits)
         {
-            payloadBits += _requests[count].PayloadBits;
+            payloadBits += queue[count].PayloadBits;
             count++;
         }
 
-        var block = new CutBlock([.. _requests.Take(count)], SizeBits: options.Chain.BlockHeaderBits + payloadBits);
-        _requests.RemoveRange(0, count);
+        var block = new CutBlock([.. queue[..count]], SizeBits: options.Chain.BlockHeaderBits + payloadBits);
+        _first += count;
         _queuedBits -= payloadBits;
-        return block;
+        if (_first >= Count)
+        {
+            _requests.RemoveRange(0, _first);
+            _first = 0;
+        }
+
+        return block with { IsFull = Count > 0 };
     }
 
     /// <summary>Puts the requests of an abandoned block back into the queue, in order of their arrival.</summary>
     public void PutBack(CutBlock block)
     {
-        var firstLater = _requests.FindIndex(other => other.QueuedAt > block.Requests[0].QueuedAt);
-        _requests.InsertRange(firstLater < 0 ? Count : firstLater, block.Requests);
+        var firstLater = _requests.FindIndex(_first, other => other.QueuedAt > block.Requests[0].QueuedAt);
+        _requests.InsertRange(firstLater < 0 ? _requests.Count : firstLater, block.Requests);
         _queuedBits += block.Requests.Sum(request => request.PayloadBits);
     }
 }
@@ -104,6 +116,9 @@ internal sealed record CutBlock(ImmutableArray<ChainRequest> Requests, long Size
 
     /// <summary>The other users' transactions in the block.</summary>
     public IEnumerable<ChainRequest> Transactions => Requests.Where(request => request.Part is null);
+
+    /// <summary>True if the block had no room for all waiting requests.</summary>
+    public bool IsFull { get; init; }
 
     public int TransactionCount => Requests.Length - Parts.Length;
 }

@@ -35,9 +35,10 @@ internal sealed class BlockPipeline(Simulator simulator, Func<Task> proposeNext,
     /// <summary>Decides on a single block in a consensus run of its own.</summary>
     /// <param name="wiring">The committee's members, each with its version of the block, and their links.</param>
     public static async Task<BlockOutcome> DecideAlone(
-        Simulator simulator, CommitteeOptions options, CommitteeWiring wiring)
+        Simulator simulator, CommitteeOptions options, CommitteeWiring wiring, BlockInFlight? inFlight = null)
     {
         var run = CommitteeRun.Start(simulator, options, wiring);
+        inFlight?.Run = run;
         await run.Finished;
         return new BlockOutcome(run, Height: 0, run.Outcome);
     }

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Model.Consensus.Committees;
 using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Schemes;
@@ -50,6 +51,7 @@ internal sealed class BlocksInFlight(Simulator simulator, int window, int full)
         var previousEnded = _lastBlockEnded is { IsCompleted: false } ? _lastBlockEnded : null;
         var inFlight = new BlockInFlight(Tip, previousEnded, ended: new Completion(simulator));
         _lastBlockEnded = inFlight.Ended;
+        Tip?.Child = inFlight;
         CountTime();
         _blocks.Add(inFlight);
         return inFlight;
@@ -81,6 +83,12 @@ internal sealed class BlockInFlight(BlockInFlight? parent, Completion? previousE
 
     public Completion Ended => ended;
 
+    /// <summary>The block that was proposed on top of this one while it was in flight.</summary>
+    public BlockInFlight? Child { get; set; }
+
+    /// <summary>The consensus run of this block alone; null in a chained protocol's pipeline.</summary>
+    public CommitteeRun? Run { get; set; }
+
     /// <summary>The block as a correct leader proposes it.</summary>
     public Block? Proposed { get; set; }
 
@@ -105,13 +113,29 @@ internal sealed class BlockInFlight(BlockInFlight? parent, Completion? previousE
         return !IsOrphaned;
     }
 
+    /// <summary>Lets only the oldest block of a failed leader elect a successor, who proposes the rest again.</summary>
+    /// <returns>False if this block must be proposed again, so that its consensus run does not count.</returns>
+    public async Task<bool> SettleElection(bool hasLeaderFailed)
+    {
+        if (hasLeaderFailed && await WaitForTurn())
+        {
+            for (var later = Child; later is not null; later = later.Child)
+            {
+                later._isLostOrChanged = true;
+                later.Run?.Stop("the leader was replaced");
+            }
+        }
+
+        return !IsOrphaned;
+    }
+
     /// <summary>Records the result, and lets the next block return from <see cref="WaitForTurn"/>.</summary>
     public void End()
     {
         _isLostOrChanged = Decided?.Header != Proposed!.Header;
 
-        // An ended block no longer depends on its parent. Dropping the link keeps the list of ancestors short.
-        _parent = null;
+        // An ended block no longer depends on its parent. Dropping the links frees the other blocks.
+        (_parent, Child, Run) = (null, null, null);
         ended.Complete();
     }
 }

@@ -24,7 +24,10 @@ internal class Chain(
     /// <summary>The chain with its committees, for verification.</summary>
     public CertifiedChain Certified => new(_blocks, _committees, _audit) { MecNodes = mecNodes, Sites = sites ?? [] };
 
-    public LeaderHistory Leaders { get; } = new(world.Options.Chain);
+    public LeaderHistory Leaders { get; protected init; } = new(world.Options.Chain.Leader);
+
+    /// <summary>The voters without a lasting fault at the latest decision; null unless MEC nodes decide.</summary>
+    public SiteQuorum? Quorum { get; protected set; }
 
     /// <summary>The simulated world.</summary>
     protected SimulatedWorld World => world;
@@ -53,11 +56,11 @@ internal class Chain(
         }
 
         var members = world.Options.Chain.WithStakes(request.Members);
-        if (world.Outages.CatchUp.IsSimulated && mecNodes is not null)
+        if (world.Outages.CatchUp.IsSimulated && Quorum is not null)
         {
             // A pipeline needs its next block at once.
-            await episode.WaitForQuorum(request.Pipeline is null ? mecNodes : [], request.Options.Protocol);
-            request = request with { Options = episode.LimitWait(mecNodes, request.Options) };
+            await (request.Pipeline is null ? episode.WaitForQuorum(Quorum) : Task.CompletedTask);
+            request = request with { Options = episode.LimitWait(Quorum, request.Options) };
         }
 
         var faults = new List<FaultScene>();
@@ -74,6 +77,12 @@ internal class Chain(
         var (committeeRun, heightInRun, outcome) = await RunConsensus(request, wiring, members);
         var hadToleratedFaults = mecNodes is not null && wiring.HasFaults && committeeRun.HasFaultlessQuorum;
         faults.ForEach(fault => fault.Finish(world.Simulator.Now));
+        if (Leaders.Order == LeaderOrder.Elected && request is { Pipeline: null, InFlight: { } inFlight }
+            && !await inFlight.SettleElection(outcome.HasLeaderFailed))
+        {
+            return null;
+        }
+
         _audit.NoteVote(mecNodes is null ? null : SiteVote.Count(world, request.Options.Protocol, wiring, members));
         episode.Observer?.Invoke(new VoteHeld(
             name, request.Layer, [.. members.Select(member => member.Node)], startedAt, outcome.ViewChanges));
@@ -85,6 +94,8 @@ internal class Chain(
         if (mecNodes is not null && world.Faults.HasOutages)
         {
             Leaders.NoteOutages(request.Options, members, outcome, episode);
+            var voters = committeeRun.Voters.Except(faults.SelectMany(fault => fault.ListLastingFailures()));
+            Quorum = new([.. voters.Select(replica => mecNodes[replica])], committeeRun.Committee.Quorum);
         }
 
         if (request.IsChargedToEpisode)
@@ -209,7 +220,7 @@ internal class Chain(
         var tracked = BlockAuthorship.Track(wiring, world.Simulator);
         if (request.Pipeline is null)
         {
-            return BlockPipeline.DecideAlone(world.Simulator, request.Options, tracked);
+            return BlockPipeline.DecideAlone(world.Simulator, request.Options, tracked, request.InFlight);
         }
 
         // The block is attacked if applying the faults has replaced a member by an incorrect one.

@@ -40,7 +40,7 @@ internal sealed class ChainCapacity(
         // other member: the proposal and a vote.
         var isChained = protocol.ChainedBlocks > 0 && window > 1;
         var messagesPerMember = (isChained ? 2.0 * (members - 1) : protocol.Messages(members)) / members;
-        var rotatesLeader = _chain.Leader == LeaderOrder.Turns || isChained;
+        var rotatesLeader = world.Options.GetLeaderOrder(options.Protocol) == LeaderOrder.Turns || isChained;
 
         // With several blocks in flight, the change of leader limits the rate: a new leader must first receive the
         // previous block and, in a chained protocol, a quorum of votes for it. With a window of 1, the measured time of

@@ -4,13 +4,24 @@ using TwoLayerChainSim.Model.Consensus.Committees;
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>What a chain remembers of its leaders, because each block has a consensus run of its own.</summary>
-internal sealed class LeaderHistory(ChainOptions chain)
+internal sealed class LeaderHistory(LeaderOrder order)
 {
     private readonly HashSet<int> _replacedNodes = [];
     private int? _nodeInOffice;
 
     /// <summary>The sites whose turn came while they were down.</summary>
     private readonly HashSet<int> _absentLeaders = [];
+
+    public LeaderOrder Order => order;
+
+    /// <summary>The decisions in which a leader timed out, or which failed.</summary>
+    public long Failures { get; private set; }
+
+    /// <summary>True if the last decision failed, so that nobody is known to lead.</summary>
+    public bool IsVacant { get; private set; }
+
+    /// <summary>The members that have lost a lasting office. Such an election does not recur.</summary>
+    public int Elections => order == LeaderOrder.Elected ? _replacedNodes.Count : 0;
 
     /// <summary>The episodes after which each site that is down has had its turn; null if all had it.</summary>
     public int? EpisodesForAllTurns { get; private set; }
@@ -29,7 +40,7 @@ internal sealed class LeaderHistory(ChainOptions chain)
     /// <param name="nodes">The node numbers of the next committee, in the order of their turns.</param>
     public int? FindElected(IEnumerable<int> nodes)
     {
-        if (chain.Leader != LeaderOrder.Elected || _nodeInOffice is not { } node)
+        if (order != LeaderOrder.Elected || _nodeInOffice is not { } node)
         {
             return null;
         }
@@ -44,6 +55,8 @@ internal sealed class LeaderHistory(ChainOptions chain)
     {
         var leaders = ListLeaders(options.Protocol, members);
         _nodeInOffice = leaders[FindLastLeader(options, outcome) % leaders.Length];
+        IsVacant = outcome.Decisions.IsEmpty;
+        Failures += outcome.HasLeaderFailed ? 1 : 0;
         if (outcome.ViewChanges == 0)
         {
             return null;
@@ -61,7 +74,7 @@ internal sealed class LeaderHistory(ChainOptions chain)
         EpisodesForAllTurns = null;
         var leaders = ListLeaders(options.Protocol, members);
         int[] down = [.. leaders.Where(episode.IsMissedBy)];
-        if (down.Length == 0 || chain.Leader != LeaderOrder.Turns || outcome.Status != ConsensusStatus.Decided)
+        if (down.Length == 0 || order != LeaderOrder.Turns || outcome.Status != ConsensusStatus.Decided)
         {
             return;
         }

@@ -10,7 +10,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// Each task's <see cref="ModelPart"/> waits in a <see cref="BlockCutter"/>, which groups the parts into blocks. The
 /// committee then decides on each block.
 /// </remarks>
-internal sealed class ModelChain : Chain, ISharedChain, ILoadedChain
+internal sealed class ModelChain : Chain, ILoadedChain
 {
     private const int MaxSkippedTurns = 1_000_000;
 
@@ -24,8 +24,6 @@ internal sealed class ModelChain : Chain, ISharedChain, ILoadedChain
     /// <summary>The maximum number of blocks that are decided concurrently.</summary>
     private readonly int _window;
 
-    /// <summary>The replica index of the leader, if the scenario does not rotate leaders.</summary>
-    private readonly int _fixedLeader;
     private readonly BlocksInFlight _blocksInFlight;
 
     /// <summary>The block that the next leader must receive before it can propose; null if it need not wait.</summary>
@@ -35,6 +33,9 @@ internal sealed class ModelChain : Chain, ISharedChain, ILoadedChain
     /// The number of the next turn. A turn is one proposal of a block. By default each has a new leader.
     /// </summary>
     private int _turn = 1;
+
+    /// <summary>The replica index of the first leader, if the scenario does not rotate leaders.</summary>
+    private int? _fixedLeader;
 
     private ChainWaitMeter Waits => field ??= new(Certified.Chain.Name);
 
@@ -47,11 +48,13 @@ internal sealed class ModelChain : Chain, ISharedChain, ILoadedChain
         Nodes = [.. Certified.MecNodes!];
         Sites = sites;
         Protocol = protocol;
+        Leaders = new(world.Options.GetLeaderOrder(protocol));
         _backboneNodes = [.. Nodes.Select(world.BackboneNode)];
 
         // Pipelining is used only if tasks share MEC nodes, as a single task never has two blocks ready. A chained
         // protocol limits its blocks in flight itself, to ChainedBlocks, so it needs no window.
         var committee = ConsensusCatalog.FindCommittee(protocol);
+        Quorum = new(Nodes[..committee.Voters(Nodes.Length)], committee.Quorum(Nodes.Length));
         var isChained = committee.ChainedBlocks > 0 && world.Shared is not null
             && world.Options.Gmuc.Window != 1 && Nodes.Length > 1;
         _window = world.Options.Gmuc.Window ?? (isChained ? int.MaxValue : committee.Window);
@@ -60,6 +63,7 @@ internal sealed class ModelChain : Chain, ISharedChain, ILoadedChain
         _pipeline = isChained ? new BlockPipeline(world.Simulator, DecideBlock, skipTurn: () => _turn++) : null;
         _cutter = new BlockCutter(world.Options);
         Background = world.TransactionMeter is { } meter ? new(world, this, _cutter, meter, DecideBlock) : null;
+        world.TransactionMeter?.AddChain(this, Background!.ReadCounters);
 
         // All shards skip the same turns, as they would in a long run.
         if (world.Options.HasRandomStart)
@@ -67,13 +71,7 @@ internal sealed class ModelChain : Chain, ISharedChain, ILoadedChain
             _turn += (int)(world.Streams.Stream("first-turn").NextDouble() * MaxSkippedTurns);
         }
 
-        // If the scenario names no leader, or one that is not a member, the first member leads.
-        if (world.Options.Chain.LeaderNode is { } named && world.Topology.Backbone.Names.Find(named) is { } leader)
-        {
-            _fixedLeader = Math.Max(0, _backboneNodes.IndexOf(leader));
-        }
-
-        var sendsToNextLeaderFirst = _window > 1 && world.Options.Chain.Leader == LeaderOrder.Turns;
+        var sendsToNextLeaderFirst = _window > 1 && Leaders.Order == LeaderOrder.Turns;
         _transport = ChainTransports.CreateBackbone(world, Nodes, sendsToNextLeaderFirst);
         world.Shared?.Add(this);
         world.MecChains.Add(this);
@@ -160,7 +158,7 @@ internal sealed class ModelChain : Chain, ISharedChain, ILoadedChain
     private async Task DecideBlock()
     {
         var isReady = _blocksInFlight.HasRoom && _awaitedByNextLeader is null && (_pipeline?.TakesBlock ?? true);
-        if (!isReady || !_cutter.IsBlockDue(World.Simulator.Now))
+        if (!isReady || !_cutter.IsBlockDue(World.Simulator.Now) || World.TransactionMeter is { AbandonsQueues: true })
         {
             return;
         }
@@ -263,8 +261,9 @@ internal sealed class ModelChain : Chain, ISharedChain, ILoadedChain
         inFlight.Proposed = (Block)honest.Content!;
 
         // Without a pipeline, a window with room lets the next block start early: at once if the leader stays in
-        // office, and otherwise when the new leader has received this block.
-        var nextLeaderMustWait = _pipeline is null && _window > 1 && nextLeader != leader;
+        // office, and otherwise when the new leader has received this block or is elected.
+        var awaitsElection = Leaders.Order == LeaderOrder.Elected && (Leaders.IsVacant || !episode.IsUp(leader));
+        var nextLeaderMustWait = _pipeline is null && _window > 1 && (nextLeader != leader || awaitsElection);
         _awaitedByNextLeader = nextLeaderMustWait ? inFlight : null;
         if (_pipeline is null && !nextLeaderMustWait && _blocksInFlight.HasRoom)
         {
@@ -275,6 +274,7 @@ internal sealed class ModelChain : Chain, ISharedChain, ILoadedChain
         var hasOtherTraffic = World.Options.Tasks != 1 || Background is not null;
         var mayQueue = World.Shared is not null && _window != 1 && hasOtherTraffic;
         var backlog = mayQueue ? _backboneNodes.Max(World.Backbone.Backlog) : SimDuration.Zero;
+        backlog = SimDuration.Max(backlog, Background?.ExchangeTime ?? SimDuration.Zero);
         var running = World.Faults.HasOutages
             ? [.. Nodes.Where(node => !episode.IsMissedBy(node)).Select(World.BackboneNode)]
             : _backboneNodes;
@@ -322,7 +322,7 @@ internal sealed class ModelChain : Chain, ISharedChain, ILoadedChain
 
         void OnNextLeaderReceivedBlock()
         {
-            if (_awaitedByNextLeader == inFlight)
+            if (_awaitedByNextLeader == inFlight && !awaitsElection)
             {
                 _awaitedByNextLeader = null;
                 ScheduleNextBlock();
@@ -366,13 +366,31 @@ internal sealed class ModelChain : Chain, ISharedChain, ILoadedChain
         }
 
         // A fixed leader may fill the window at once. Without other users' transactions, it has one block per task.
-        var hasFixedLeader = World.Options.Chain.Leader != LeaderOrder.Turns;
+        var hasFixedLeader = Leaders.Order != LeaderOrder.Turns;
         var maxBlocks = Background is null ? Math.Min(_window, World.Options.Load.Tasks) : _window;
         return hasFixedLeader ? Math.Max(_blocksInFlight.Count, maxBlocks) : _blocksInFlight.Count;
     }
 
     /// <summary>Returns the replica index of a turn's first leader.</summary>
-    private int GetLeaderIndex(int turn) => World.Options.Chain.Leader == LeaderOrder.Turns
+    private int GetLeaderIndex(int turn) => Leaders.Order == LeaderOrder.Turns
         ? turn % Nodes.Length
-        : Leaders.FindElected(Nodes.Select(SimulatedWorld.NodeOfMec)) ?? _fixedLeader;
+        : Leaders.FindElected(Nodes.Select(SimulatedWorld.NodeOfMec)) ?? (_fixedLeader ??= ChooseFirstLeader());
+
+    /// <summary>Returns the replica index of the named leader, the best connected member or else the first.</summary>
+    private int ChooseFirstLeader()
+    {
+        if (World.Options.Chain.LeaderNode is { } named && World.Topology.Backbone.Names.Find(named) is { } leader)
+        {
+            return Math.Max(0, _backboneNodes.IndexOf(leader));
+        }
+
+        if (World.Options is not { HasNetwork: true, Chain.Leader: LeaderOrder.Auto or LeaderOrder.ByProtocol })
+        {
+            return 0;
+        }
+
+        // The choice must not depend on the order of the sites, which plan changes.
+        var best = _backboneNodes.MinBy(node => (-World.Backbone.BroadcastRate(node, _backboneNodes), node));
+        return _backboneNodes.IndexOf(best);
+    }
 }

@@ -61,11 +61,11 @@ internal sealed class ShardCooperation(SimulatedWorld world, ImmutableArray<Fede
         }
 
         ShardModel[] models = [.. exchange.Models.Values.OfType<ShardModel>()];
-        var merged = models.Length > 0 ? await episode.MergeShards(models) : current;
-        episode.Observer?.Invoke(new ModelsExchanged(models.Length - (isSent ? 1 : 0)));
 
         // The version counts a shard's own blocks, by which it ages its updates.
-        return models.Length > 0 ? merged with { Version = current.Version } : current;
+        var merged = models.Length > 0 ? await episode.MergeShards(models) with { Version = current.Version } : current;
+        episode.Observer?.Invoke(new ModelsExchanged(models.Length - (isSent ? 1 : 0)));
+        return merged;
     }
 
     private sealed record Exchange(Completion Ended)

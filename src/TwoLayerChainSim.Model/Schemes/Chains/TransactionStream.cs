@@ -3,8 +3,10 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>What a <see cref="TransactionStream"/> needs of its own chain, and of those that it relays to.</summary>
-internal interface ILoadedChain
+internal interface ILoadedChain : ISharedChain
 {
+    LeaderHistory Leaders { get; }
+
     CertifiedChain Certified { get; }
 
     long ProofBits { get; }
@@ -30,9 +32,21 @@ internal sealed class TransactionStream(
     /// The queue length at which an overloaded chain rejects transactions. Without a limit, each episode would wait
     /// behind a longer queue than the previous one, and the run would never end.
     /// </summary>
-    private const int MaxBacklog = 10_000;
+    private const int FirstQueueLimit = 10_000;
 
-    /// <summary>The maximum number of arrivals at a chain, which bounds the time and memory of a run.</summary>
+    /// <summary>The length to which that limit may grow under a total load.</summary>
+    private const int MaxQueueLimit = 640_000;
+
+    /// <summary>
+    /// The multiple of a shard's limit at which other shards reject transactions for it. It exceeds 1, so that equally
+    /// overloaded shards keep their share of relays.
+    /// </summary>
+    private const double RelayFactor = 1.2;
+
+    /// <summary>The arrivals of a total load that a full queue rejects at once, which saves their events.</summary>
+    private const int RejectedAtOnce = 100;
+
+    /// <summary>The maximum number of arrivals at a chain if each has its own ledger entry.</summary>
     private const int MaxArrivals = 2_000_000;
 
     /// <summary>Arrivals end after about 30 years, so that a tiny rate cannot overflow the clock.</summary>
@@ -47,7 +61,13 @@ internal sealed class TransactionStream(
     private static readonly Cause WaitForArrival = new("a block waited for more transactions");
 
     private readonly TransactionOptions _options = world.Options.Transactions;
-    private readonly ChainPace _pace = meter.AddChain();
+    private ChainCounters _ofBlocks = new();
+    private long _queued;
+    private int _relaysInTransit;
+    private int _queueLimit = FirstQueueLimit;
+
+    /// <summary>The commits until the latest rejection; null if there was none at the present limit.</summary>
+    private long? _commitsAtOverflow;
 
     /// <summary>The latest end of a batch time for which a timer was set.</summary>
     private SimTime _timerAt;
@@ -58,9 +78,22 @@ internal sealed class TransactionStream(
     /// <summary>The episode whose faults apply to blocks without a task's part; null before the first.</summary>
     public Episode? Episode { get; private set; }
 
+    /// <summary>The longest time for which the models of an episode have filled the links, or are about to.</summary>
+    /// <remarks>An exchange may begin after a block, and then delays its votes although nobody is faulty.</remarks>
+    public SimDuration ExchangeTime { get; private set; }
+
     private string ChainName => chain.Certified.Chain.Name;
 
     private ILoadedChain[] OtherShards => field ??= [.. world.Shared!.Chains.OfType<ILoadedChain>().Except([chain])];
+
+    public ChainCounters ReadCounters() => _ofBlocks with
+    {
+        Entries = Counts,
+        Queued = _queued,
+        FailedLeaders = chain.Leaders.Failures,
+        OverheadSeconds = chain.Nodes.Max(
+            node => (world.Shared!.Processors[node].TimeServed + world.Shared.Stores[node].TimeServed).TotalSeconds),
+    };
 
     /// <summary>Sets the <see cref="Episode"/>. The first call starts the arrivals.</summary>
     public void Follow(Episode episode)
@@ -68,6 +101,14 @@ internal sealed class TransactionStream(
         if (Episode is null)
         {
             world.Simulator.Spawn(GenerateArrivals);
+        }
+
+        if (_options.Total > 0)
+        {
+            var sites = episode.Task.Cells.Select(world.BackboneNode);
+            var longest = Episode?.Clock.Parts().CrossChain ?? SimDuration.FromSeconds(chain.Nodes.Max(
+                node => episode.ModelBits / world.Backbone.BroadcastRate(world.BackboneNode(node), sites)));
+            ExchangeTime = SimDuration.Max(ExchangeTime, longest);
         }
 
         Episode = episode;
@@ -108,22 +149,42 @@ internal sealed class TransactionStream(
     /// <param name="stored">Null if the committee reached no decision; the transactions are then dropped.</param>
     public void Conclude(CutBlock block, Block? stored)
     {
-        foreach (var transaction in block.Transactions)
+        _ofBlocks = _ofBlocks with
         {
-            if (stored is null)
-            {
-                CountDrop();
-            }
-            else
-            {
-                CountCommit(transaction);
-            }
+            Blocks = _ofBlocks.Blocks + 1,
+            FullBlocks = _ofBlocks.FullBlocks + (block.IsFull ? 1 : 0),
+        };
+        if (stored is null)
+        {
+            CountDrops(block.TransactionCount);
+            return;
         }
 
-        if (stored is not null)
+        foreach (var transaction in block.Transactions)
         {
-            meter.CountBlock(_pace, block.Requests[0].QueuedAt, block.TransactionCount);
-            Relay(block, leader: stored.Header.Proposer);
+            CountCommit(transaction);
+        }
+
+        var leader = stored.Header.Proposer;
+        var rate = world.Backbone.BroadcastRate(world.BackboneNode(leader), chain.Nodes.Select(world.BackboneNode));
+        _ofBlocks = _ofBlocks with
+        {
+            StoredAtSeconds = world.Simulator.Now.TotalSeconds,
+            SendingSeconds = _ofBlocks.SendingSeconds + (block.SizeBits / rate),
+        };
+        Relay(block, leader);
+        WidenQueueAfterBurst();
+    }
+
+    /// <summary>Doubles the limit of a queue that overflowed only for a while, as during an exchange.</summary>
+    /// <remarks>Under overload, the overflow goes on while the chain works off half of its queue.</remarks>
+    private void WidenQueueAfterBurst()
+    {
+        var hasRecovered = Counts.Committed - _commitsAtOverflow >= _queueLimit / 2;
+        if (hasRecovered && _options.Total > 0 && _queueLimit < MaxQueueLimit && meter.Offered < meter.Bound)
+        {
+            (_queueLimit, _commitsAtOverflow) = (2 * _queueLimit, null);
+            meter.ProlongWarmUp();
         }
     }
 
@@ -136,12 +197,14 @@ internal sealed class TransactionStream(
 
         // Shards that start together would cut their blocks in step, which shifts the latency of relays.
         var offset = _options.Total > 0 ? world.Streams.Stream($"transaction-start-{ChainName}").NextDouble() : 0;
-        var start = world.Simulator.Now + cutter.BatchTime.Scale(offset);
+        var perBlock = Math.Min(world.Options.Gmuc.MaxRequestsPerBlock, world.Options.TransactionsInBlockLimit);
+        var blockSeconds = Math.Min(cutter.BatchTime.TotalSeconds, perBlock / rate);
+        var start = world.Simulator.Now + SimDuration.FromSeconds(offset * blockSeconds);
 
         // The time since the start, in units of the mean gap between arrivals. Each gap adds 1, or an exponential draw
         // with mean 1. Only the sum is rounded to clock ticks, so rounding errors do not accumulate.
         var elapsedGaps = 0.0;
-        for (var arrivals = 0; arrivals < MaxArrivals; arrivals++)
+        for (var arrivals = 0L; arrivals < MaxArrivals || _options.Total > 0; arrivals++)
         {
             elapsedGaps += _options.Arrivals == TransactionArrivals.Poisson ? -Math.Log(1 - draws.NextDouble()) : 1;
             var seconds = elapsedGaps / rate;
@@ -164,14 +227,19 @@ internal sealed class TransactionStream(
                 return;
             }
 
+            if (_options.Total > 0 && IsFull())
+            {
+                Reject(RejectedAtOnce);
+                elapsedGaps += RejectedAtOnce - 1;
+                continue;
+            }
+
             world.Simulator.After(SimDuration.Zero, () => SubmitOrReject(DrawTarget(targets)), ArrivalPriority);
         }
 
-        var wayOut = _options.Total > 0
-            ? "lower transactions.total, the episodes or the size of the model"
-            : "lower transactions.rate or episodes, or set transactions.arrivals to batches";
+        const string WayOut = "lower transactions.rate or episodes, or set transactions.arrivals to batches";
         throw new SimulationException(
-            FormattableString.Invariant($"more than {MaxArrivals:N0} transactions arrived at {ChainName}; {wayOut}"));
+            FormattableString.Invariant($"more than {MaxArrivals:N0} transactions arrived at {ChainName}; {WayOut}"));
     }
 
     private int? DrawTarget(RandomStream draws) =>
@@ -179,28 +247,41 @@ internal sealed class TransactionStream(
             ? (int)(draws.NextDouble() * OtherShards.Length)
             : null;
 
+    /// <remarks>Unless a block is due, a long queue is one large block that is still filling.</remarks>
+    private bool IsFull(double factor = 1)
+    {
+        var limit = factor * _queueLimit;
+        return _relaysInTransit >= limit
+            || (cutter.Count + _relaysInTransit >= limit && cutter.IsBlockDue(world.Simulator.Now));
+    }
+
     private void SubmitOrReject(int? target)
     {
-        // A long queue means overload only if a block is due. Otherwise it is one large block that is still filling.
-        if (cutter.Count >= MaxBacklog && cutter.IsBlockDue(world.Simulator.Now))
+        var targetShard = target is { } index ? OtherShards[index].Background : null;
+        var refusing = IsFull() ? this : targetShard?.IsFull(RelayFactor) == true ? targetShard : null;
+        if (refusing is not null)
         {
-            CountDrop();
+            refusing.Reject(1);
             return;
         }
 
+        meter.CountArrival();
         Submit(new ChainRequest(world.Simulator.Now, _options.SizeBits, Part: null) { Target = target });
     }
 
     /// <summary>Queues transactions, and starts a block if one is due.</summary>
     private void Submit(params ReadOnlySpan<ChainRequest> transactions)
     {
+        // The chain takes a block that is already due as soon as it is ready.
+        var wasDue = cutter.IsBlockDue(world.Simulator.Now);
         foreach (var transaction in transactions)
         {
             cutter.Add(transaction);
         }
 
+        _queued += transactions.Length;
         SetBatchTimer();
-        if (cutter.IsBlockDue(world.Simulator.Now))
+        if (!wasDue && cutter.IsBlockDue(world.Simulator.Now))
         {
             world.Simulator.Spawn(decideBlock);
         }
@@ -215,14 +296,18 @@ internal sealed class TransactionStream(
             var target = OtherShards[message.Key];
             var receiver = world.BackboneNode(target.FindRunningLeader(Episode!));
             var sizeBits = chain.ProofBits + message.Sum(transaction => transaction.PayloadBits);
+            target.Background!._relaysInTransit += message.Count();
             var arrival = new CallbackHandler(() => target.Background!.ReceiveRelay(message));
             world.Backbone.Send(world.BackboneNode(leader), receiver, sizeBits, arrival, token: 0);
         }
     }
 
     /// <summary>Queues relayed transactions. None is rejected, because its first shard has committed it.</summary>
-    private void ReceiveRelay(IEnumerable<ChainRequest> relayed) =>
+    private void ReceiveRelay(IEnumerable<ChainRequest> relayed)
+    {
+        _relaysInTransit -= relayed.Count();
         Submit([.. relayed.Select(transaction => transaction with { QueuedAt = world.Simulator.Now, Target = null })]);
+    }
 
     private void CountCommit(ChainRequest transaction)
     {
@@ -233,9 +318,11 @@ internal sealed class TransactionStream(
         }
     }
 
-    private void CountDrop()
+    private void Reject(int count)
     {
-        Counts = Counts.Add(TransactionCounts.OneDrop);
-        meter.CountDrop();
+        CountDrops(count);
+        _commitsAtOverflow = Counts.Committed;
     }
+
+    private void CountDrops(int count) => Counts = Counts with { Dropped = Counts.Dropped + count };
 }

@@ -1,4 +1,3 @@
-using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Committees;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Ledger;
@@ -69,30 +68,27 @@ internal static class EpisodeOutages
     }
 
     /// <summary>Waits for the sites that are catching up, if their committee has no quorum without them.</summary>
-    public static async Task WaitForQuorum(this Episode episode, IReadOnlyList<int> members, string protocol)
+    public static async Task WaitForQuorum(this Episode episode, SiteQuorum quorum)
     {
         var catchUp = episode.World.Outages.CatchUp;
-        foreach (var member in members)
+        foreach (var member in quorum.Voters)
         {
-            while (catchUp.FindTransfer(member) is { } transfer && CountVoters() < GetQuorum())
+            while (catchUp.FindTransfer(member) is { } transfer && CountVoters() < quorum.Size)
             {
                 await transfer;
             }
         }
 
-        int CountVoters() => members.Count(episode.IsUpToDate);
-
-        int GetQuorum() => ConsensusCatalog.FindCommittee(protocol).Quorum(members.Count);
+        int CountVoters() => quorum.Voters.Count(episode.IsUpToDate);
     }
 
     /// <summary>Ends a decision that has no quorum in this episode as soon as a missing site returns.</summary>
     /// <remarks>That site can only vote in the next episode, so a longer wait would outlast the outage.</remarks>
-    public static CommitteeOptions LimitWait(this Episode episode, IReadOnlyList<int> members, CommitteeOptions options)
+    public static CommitteeOptions LimitWait(this Episode episode, SiteQuorum quorum, CommitteeOptions options)
     {
         var (faults, now) = (episode.World.Faults, episode.World.Simulator.Now);
-        int[] missing = faults.HasTimedOutages ? [.. members.Where(episode.IsMissedBy)] : [];
-        if (missing.Length == 0
-            || members.Count - missing.Length >= ConsensusCatalog.FindCommittee(options.Protocol).Quorum(members.Count)
+        int[] missing = faults.HasTimedOutages ? [.. quorum.Voters.Where(episode.IsMissedBy)] : [];
+        if (missing.Length == 0 || quorum.Voters.Count - missing.Length >= quorum.Size
             || faults.FindReturn(missing, episode.Number, now) is not { } back)
         {
             return options;
@@ -127,9 +123,7 @@ internal static class EpisodeOutages
     }
 
     /// <summary>Notes the sites that have missed an episode's model, and the links that were cut in it.</summary>
-    /// <param name="chains">The chains of sites that decide on the task's model.</param>
-    public static async Task EndOutages(
-        this Episode episode, GlobalModel previousModel, bool hasNewModel, IEnumerable<ISharedChain> chains)
+    public static async Task EndOutages(this Episode episode, GlobalModel previousModel, bool hasNewModel)
     {
         var (world, sites, copies) = (episode.World, episode.Task.Cells, episode.SiteCopies);
         var catchUp = world.Outages.CatchUp;
@@ -142,9 +136,10 @@ internal static class EpisodeOutages
             }
         }
 
-        if (catchUp.IsSimulated)
+        // An episode that has made its model is complete, so the next one does the waiting.
+        if (catchUp.IsSimulated && episode.Counts.Aggregated == 0)
         {
-            await WaitOutStandstill(episode, hasNewModel ? [] : chains);
+            await WaitOutStandstill(episode);
         }
 
         world.Faults.CountCuts(episode.Number, episode.StartedAt, world.Simulator.Now);
@@ -152,22 +147,26 @@ internal static class EpisodeOutages
     }
 
     /// <summary>Prolongs an episode until learning can go on, so that an outage does not use up episodes.</summary>
-    private static async Task WaitOutStandstill(Episode episode, IEnumerable<ISharedChain> stalledChains)
+    private static async Task WaitOutStandstill(Episode episode)
     {
         var (world, now, next) = (episode.World, episode.World.Simulator.Now, episode.Number + 1);
+        SimTime FindFirstQuorum(IEnumerable<SiteQuorum> quorums) =>
+            quorums.Min(quorum => world.Faults.FindReturn(quorum.Voters, next, now, quorum.Size)) ?? now;
 
-        // A cooperating shard must not hold up the others, which wait for it at their exchange.
-        var quorumAt = world.Options.Gmuc.Strategy == ShardStrategy.Cooperation && world.Options.Tasks > 1
-            ? null
-            : stalledChains.Min(chain => world.Faults.FindReturn(
-                chain.Nodes, next, now, ConsensusCatalog.FindCommittee(chain.Protocol).Quorum(chain.Nodes.Length)));
-        var back = SimTime.Max(quorumAt ?? now, FindEndOfStandstill(episode) ?? now);
+        // Cooperating shards meet at their exchanges, so one of them must not wait while another can go on.
+        var cooperates = world.Options is { Gmuc.Strategy: ShardStrategy.Cooperation, Tasks: > 1 }
+            && world.MecChains.Count > 0;
+        var back = cooperates
+            ? FindFirstQuorum(world.MecChains.OfType<ModelChain>().Select(chain => chain.Quorum!))
+            : SimTime.Max(FindFirstQuorum(episode.SiteCopies.Quorums), FindEndOfStandstill(episode) ?? now);
         if (back == now)
         {
             return;
         }
 
-        var latest = back + (back - episode.StartedAt).Scale(GraceShare);
+        // The wait for further sites must not use up the time before the next outage either.
+        var untilNextOutage = (world.Faults.FindNextOutage(episode.Task.Cells, back) ?? FaultWindow.Never) - back;
+        var latest = back + SimDuration.Min(back - episode.StartedAt, untilNextOutage).Scale(GraceShare);
         var lastReturn = episode.Task.Cells.Select(site => world.Faults.FindReturn([site], next, back))
             .Where(time => time <= latest).Max();
         await world.Simulator.Delay((lastReturn ?? back) - now, EpisodeCauses.NobodyConnected);

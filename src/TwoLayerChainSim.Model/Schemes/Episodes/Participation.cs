@@ -86,8 +86,9 @@ public sealed class Participation
     /// <summary>True if the incentive has a budget, and has not hired every candidate.</summary>
     internal bool IsRationed { get; private set; }
 
-    /// <summary>True if devices take part, but all of them drop out.</summary>
-    internal bool DoAllDropOut => DropOutCount > 0 && _agreed.All(terms => !terms.TakesPart || DropsOut(terms.Device));
+    /// <summary>True if all devices that take part drop out, or if the budget hires none.</summary>
+    internal bool HasNoWorkers =>
+        (DropOutCount > 0 || IsRationed) && _agreed.All(terms => !terms.TakesPart || DropsOut(terms.Device));
 
     private bool HasOwnReward => _task.Book.Own.Reward is not null;
 

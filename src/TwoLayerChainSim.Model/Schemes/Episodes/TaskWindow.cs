@@ -33,8 +33,8 @@ internal sealed class TaskWindow(int tasks, int episodes)
     /// <summary>The most rounds for which the window waits for steady delays; null not to wait.</summary>
     public int? MaxSettlingRounds { get; set; }
 
-    /// <summary>Tells whether another measurement keeps the window open beyond its rounds.</summary>
-    public Func<bool> NeedsMoreTime { get; init; } = () => false;
+    /// <summary>Is called after each round, and returns whether another measurement keeps the window open.</summary>
+    public Func<bool> EndRound { get; init; } = () => false;
 
     /// <summary>The number of episodes that every task has finished.</summary>
     public int Rounds => _roundEnds.Count - 1;
@@ -55,7 +55,7 @@ internal sealed class TaskWindow(int tasks, int episodes)
         }
 
         _roundEnds.Add(Episodes.Count);
-        if (NeedsMoreTime())
+        if (EndRound())
         {
             return extra < MaxEpisodes;
         }

@@ -9,6 +9,9 @@ internal sealed class ServerVote(SimulatedWorld world, FederatedTask task, Contr
     private readonly Dictionary<int, Completion> _processes = [];
     private int _lastEndedEpisode;
 
+    /// <summary>More than half of the servers, including those that are down.</summary>
+    public SiteQuorum Majority { get; } = new(task.Cells, Size: (task.Cells.Length / 2) + 1);
+
     /// <summary>Runs the vote until a majority agrees or every running server has voted.</summary>
     /// <param name="submitted">The updates that each server fetches.</param>
     /// <param name="kept">The updates that each server validates and aggregates.</param>
@@ -34,8 +37,7 @@ internal sealed class ServerVote(SimulatedWorld world, FederatedTask task, Contr
                 var hasVoted = await Vote(episode, usage, server, submitted, kept, model.Digest, timeline);
                 votes.Add(hasVoted ? model.Digest : null);
 
-                // Servers that are down count too.
-                var hasMajority = 2 * votes.Count(vote => vote == model.Digest) > task.Cells.Length;
+                var hasMajority = votes.Count(vote => vote == model.Digest) >= Majority.Size;
                 if (!closed.IsCompleted && (hasMajority || votes.Count == episode.MecNodesUp.Length))
                 {
                     winner = hasMajority ? model : null;

@@ -45,6 +45,7 @@ internal sealed class SmartContractScheme(SimulatedWorld world, FederatedTask ta
     /// <inheritdoc/>
     public async Task Run(Episode episode)
     {
+        episode.SiteCopies.Quorums.Add(_vote.Majority);
         var usage = new ChainUsage(episode, system.Options);
         var phases = new ContractEpisode(system, episode, usage);
         episode.SiteCopies.Server =

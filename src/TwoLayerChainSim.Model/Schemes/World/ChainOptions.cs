@@ -40,6 +40,13 @@ public enum LeaderOrder
     [Choice("The leader stays until it fails, and then its successor does; also in local chains",
         "Ongaro & Ousterhout 2014, Sec. 5.2")]
     Elected,
+
+    [Choice("As by-protocol under transactions.total; otherwise only Raft keeps its leader", "[P]")]
+    Auto,
+
+    [Choice("Raft, PBFT and RBFT keep their leader until it fails; other protocols take turns",
+        "Castro & Liskov 1999; Ongaro & Ousterhout 2014")]
+    ByProtocol,
 }
 
 /// <summary>The attribute of a text setting that suggests the members of an enumeration but accepts any name.</summary>
@@ -57,6 +64,7 @@ internal sealed class WordOrNameAttribute(Type words, string meaning, string sou
 public sealed record ChainOptions
 {
     internal const double UsualPatience = 2;
+    internal const string LeaderKey = "consensus.leader";
 
     [Setting("Time to process a received consensus message, first come first served at each node",
         "[P] without it a larger committee is not slower", "0 t", "10000 t")]
@@ -123,7 +131,7 @@ public sealed record ChainOptions
 
     [WordOrName(
         typeof(LeaderOrder),
-        "Which MEC node starts as the leader of each decision: turns, first, elected, or the name of its backbone "
+        "Which MEC node starts as the leader of each decision: one of these rules, or the name of its backbone "
             + "node; a chain without that node takes its first", "[P]", Name = "leader")]
     public string LeaderName { get; init; } = "turns";
 
@@ -134,13 +142,15 @@ public sealed record ChainOptions
         {
             "turns" => LeaderOrder.Turns,
             "elected" => LeaderOrder.Elected,
+            "auto" => LeaderOrder.Auto,
+            "by-protocol" => LeaderOrder.ByProtocol,
             _ => LeaderOrder.First,
         };
         init => LeaderName = KeyChoice.Word(value.ToString());
     }
 
     /// <summary>The backbone node that always starts as the leader; null when none is named.</summary>
-    public string? LeaderNode => LeaderName is "turns" or "first" or "elected" ? null : LeaderName;
+    public string? LeaderNode => Leader == LeaderOrder.First && LeaderName != "first" ? LeaderName : null;
 
     [Setting(
         "Backbone node or region of a client that requests each block and waits for replies (metric client_wait); the "

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Learning.Aggregation;
@@ -132,6 +133,10 @@ public sealed record WorldOptions
     /// <summary>True if background transactions arrive one by one and go into the blocks of shared chains.</summary>
     internal bool HasSingleTransactions => Load.Tasks > 0 && Transactions.GetRatePerChain(Shards) > 0
         && Transactions.Arrivals != TransactionArrivals.Batches;
+
+    /// <summary>The most background transactions that fit into <c>gmuc.block-limit</c>.</summary>
+    internal long TransactionsInBlockLimit =>
+        Math.Max(1, (Gmuc.BlockLimitBits - Chain.BlockHeaderBits) / Transactions.SizeBits);
 
     /// <summary>Minimum number of validators of a chain in the global layer.</summary>
     internal int ValidatorsPerChain => Gmuc.CountValidators(ChainSize);
@@ -276,4 +281,18 @@ public sealed record WorldOptions
     /// <summary>Returns the size in bits of a block that contains a number of full updates.</summary>
     public long BlockBits(int updates, int parameterCount) =>
         Chain.BlockHeaderBits + (updates * UpdateBits(parameterCount));
+
+    /// <summary>Returns the rule that a chain of sites follows with a protocol: turns, first or elected.</summary>
+    internal LeaderOrder GetLeaderOrder(string protocol)
+    {
+        if (Chain.Leader is not (LeaderOrder.Auto or LeaderOrder.ByProtocol))
+        {
+            return Chain.Leader;
+        }
+
+        var committee = ConsensusCatalog.FindCommittee(protocol);
+        var isLikeRealOne = Chain.Leader == LeaderOrder.ByProtocol || Transactions.Total > 0;
+        var keepsLeader = isLikeRealOne ? committee.KeepsLeader : committee.HoldsElections;
+        return keepsLeader ? LeaderOrder.Elected : LeaderOrder.Turns;
+    }
 }

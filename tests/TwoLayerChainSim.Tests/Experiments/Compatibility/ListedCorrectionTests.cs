@@ -10,6 +10,7 @@ public class ListedCorrectionTests
     /// <summary>Words of an entry, and words of its subject in <see cref="ModelRevision.Corrections"/>.</summary>
     private static readonly (string Entry, string Subject)[] Announced =
     [
+        ("rose only for a while", "steady state"), ("Relays piled up", "relays"), ("its own election", "elections"),
         ("each dated row", "repeated measurements"), ("the cell beside", "cells of their own"),
         ("wrote no `site-loads.csv`", "loads of the advice"), ("had never reached them", "missed models"),
         ("sent to a site that was down", "sites that are down"), ("down for one task", "shared sites"),

@@ -25,7 +25,10 @@ internal sealed record FailureEffect(NetworkFailure Failure, PlanVariation Varia
     /// <summary>The factor by which the time per used update grows. A shorter episode makes up for no device.</summary>
     public double Harm { get; init; }
 
-    public bool IsHarmless => !Stalls && DevicesCutOff == 0 && Slowdown < MinSlowdown;
+    /// <summary>The outcome of the transactions if the failure overloads the chains; otherwise null.</summary>
+    public TransactionReport? Overload { get; init; }
+
+    public bool IsHarmless => !Stalls && Overload is null && DevicesCutOff == 0 && Slowdown < MinSlowdown;
 }
 
 /// <summary>The link and the site of a network whose loss hurts most.</summary>
@@ -72,7 +75,10 @@ internal sealed class FailureAnalysis(PlanStudy study, PlanCandidate candidate, 
     /// <summary>Simulates some failures briefly, and returns their effects, the worst first.</summary>
     /// <returns>Nothing if a run is missing, because that failure might be the worst.</returns>
     public FailureEffect[] Rank(IEnumerable<NetworkFailure> failures) =>
-        [.. Measure([.. failures], ScreeningEpisodes).OrderByDescending(effect => (effect.Stalls, effect.Harm))];
+    [
+        .. Measure([.. failures], ScreeningEpisodes)
+            .OrderByDescending(effect => (effect.Stalls, effect.Overload is not null, effect.Harm)),
+    ];
 
     private static FailureEffect Compare(
         NetworkFailure failure, PlanVariation variation, ReplicationResult failed, ReplicationResult intact)
@@ -83,6 +89,7 @@ internal sealed class FailureAnalysis(PlanStudy study, PlanCandidate candidate, 
         return new FailureEffect(failure, variation, after.MeanSeconds, after.MeanSeconds / before.MeanSeconds)
         {
             Stalls = after.HasLedgerProblem || after.Updates == 0,
+            Overload = after.IsOverloaded && !before.IsOverloaded ? after.Transactions : null,
             DevicesCutOff = CountCutOff(failed) - CountCutOff(intact),
             Harm = Math.Max(1, typicalSlowdown) * before.Updates / after.Updates,
         };

@@ -166,7 +166,7 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLi
             .Select(seconds => CreateStep(Key, seconds, Invariant($"a leader timeout of {seconds} s"), "s"));
 
         // Under a load, a failed site's turn comes every few blocks, so a short timeout alone does not help.
-        if (_world is { Transactions.Total: > 0, Chain.Leader: LeaderOrder.Turns })
+        if (_world.Transactions.Total > 0 && scenario.RotatesLeaders)
         {
             steps = steps.Select(ElectedLeader.Add);
         }

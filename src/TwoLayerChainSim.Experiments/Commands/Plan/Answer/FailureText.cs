@@ -59,6 +59,12 @@ internal static class FailureText
             return hasCutOff ? $"{devices} and stalls learning" : "stalls learning";
         }
 
+        if (effect.Overload is { } load)
+        {
+            var overload = $"lets the chain commit only {TransactionText.FormatRate(load.Committed)} transactions/s";
+            return hasCutOff ? $"{devices} and {overload}" : overload;
+        }
+
         var seconds = WithUnit(effect.Seconds, "s", digits: 2);
         if (effect.Slowdown < FailureEffect.MinSlowdown)
         {

@@ -15,12 +15,14 @@ internal sealed class LoadText(PlanStudy study, PlanState state)
 
     private readonly PlanCandidate[] _safe = [.. state.Candidates.Where(row => row.Load is not null && !row.IsUnsafe)];
 
+    private string DuringOutage => LoadScreen.IncludesOutages(study) ? $" with {PlanWords.NameOutage(study)}" : "";
+
     public IEnumerable<string> Explain()
     {
         if (state.Best is { } best)
         {
             var world = study.ScenarioOf(best).Settings.World;
-            return [DescribeCarried(world, best.Samples.Select(run => run.Transactions))];
+            return [DescribeCarried(world, best.Samples.Select(run => run.Transactions)), DescribeFewerShards(best)];
         }
 
         if (_safe.Length == 0 || !_safe.All(row => row.IsOverloaded))
@@ -28,11 +30,14 @@ internal sealed class LoadText(PlanStudy study, PlanState state)
             return [];
         }
 
-        var strongest = _safe.MaxBy(row => FindCapacity(row) ?? row.Load!.Bound)!;
-        var isLimitedByChecks = strongest.Load!.Offered > (1 - Reserve) * strongest.Load.Bound;
+        // A bound may be far above the capacity, so it counts only if none was measured.
+        var strongest = _safe.MaxBy(row => (FindCapacity(row), row.Load!.Bound))!;
+        var isLimitedByChecks = strongest.Load!.Offered > (1 - Reserve) * strongest.Load.Bound
+            && strongest.Load.Overload?.Bottleneck is null or ChainLimit.Checking;
 
         // Without a survey or runs, the verdict already gives the limit of the first candidate.
-        var isInVerdict = study.Survey == SurveyKind.None && state.Runs == 0 && strongest == state.Candidates[0];
+        var isInVerdict = study.Survey == SurveyKind.None && state.Runs == 0 && strongest == state.Candidates[0]
+            && (isLimitedByChecks || !strongest.Load.IsBeyondBound);
         var limit = isInVerdict ? string.Empty : DescribeLimit(strongest);
         return isLimitedByChecks
             ? [limit, DescribeSufficientShards(strongest), DescribeCheaperLoad(strongest)]
@@ -43,7 +48,7 @@ internal sealed class LoadText(PlanStudy study, PlanState state)
     {
         var rows = state.Best is { } best ? [best] : state.Candidates.Where(row => row.Load is not null);
         var headroom = state.Best?.Load?.Capacity is { } capacity
-            ? $"Little headroom: the advice carries at most about {FormatRate(capacity)} transactions/s."
+            ? $"Little headroom: the advice carries at most about {FormatRate(capacity)} transactions/s{DuringOutage}."
             : string.Empty;
         return [.. ListAssumptions(rows.Select(study.ScenarioOf)), .. Caveat.From(CaveatKind.LittleHeadroom, headroom)];
     }
@@ -52,18 +57,31 @@ internal sealed class LoadText(PlanStudy study, PlanState state)
     private static double? FindCapacity(PlanCandidate row) =>
         row.Samples.Select(run => run.Transactions?.Capacity).Append(row.Load!.Capacity).Min();
 
-    private static string DescribeLimit(PlanCandidate row)
+    private string DescribeLimit(PlanCandidate row)
     {
         var limit = FindCapacity(row) is { } capacity
             ? $"carry only about {FormatRate(capacity)}"
             : $"check at most {FormatRate(row.Load!.Bound)}";
         return $"At best, with {PlanWords.Names(row)}, the sites {limit} of {FormatRate(row.Load!.Offered)} "
-            + "transactions/s.";
+            + $"transactions/s{DuringOutage}.";
     }
 
-    private string DescribeOtherLimit(PlanCandidate row) => LongOperation.CoversRotations(study.ScenarioOf(row))
-        ? "Transactions pile up while a faulty site leads; try --set consensus.leader=elected."
-        : "Checking is not the limit; try a faster --backhaul, fewer --validators or a larger gmuc.batch-count.";
+    /// <summary>Names the limit of fewer shards whose runs were overloaded, although their bound suffices.</summary>
+    private string DescribeFewerShards(PlanCandidate best)
+    {
+        var measured = _safe.Where(row => row.IsOverloaded && row.Shards < best.Shards && FindCapacity(row) > 0);
+        if (measured.MaxBy(FindCapacity) is not { } row)
+        {
+            return string.Empty;
+        }
+
+        var capacity = FormatRate(FindCapacity(row)!.Value);
+        return $"With {PlanWords.Names(row)}, the sites carry only about {capacity}{DuringOutage}. "
+            + DescribeOtherLimit(row);
+    }
+
+    private string DescribeOtherLimit(PlanCandidate row) => LoadLimitText.Describe(
+        study.ScenarioOf(row), row.Samples.Select(run => run.Transactions).Append(row.Load!.Overload));
 
     private string DescribeSufficientShards(PlanCandidate strongest)
     {

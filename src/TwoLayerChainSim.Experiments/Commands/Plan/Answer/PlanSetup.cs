@@ -171,7 +171,7 @@ internal sealed class PlanSetup(PlanStudy study, PlanResult result)
     private string DescribeDesign(bool namesProtocol)
     {
         var design = new PlanDesign(Scenario);
-        if (namesProtocol && design.ConsensusKey is { } key && !PlanStudy.IsVaried(Scenario, key))
+        if (namesProtocol && Scenario.ConsensusKey is { } key && !PlanStudy.IsVaried(Scenario, key))
         {
             return $"Design: {design.Name} with {Scenario[key].Value.Text} among the sites.";
         }

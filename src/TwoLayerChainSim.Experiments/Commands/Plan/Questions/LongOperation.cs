@@ -22,12 +22,12 @@ internal static class LongOperation
     private const int TimedPerWarmUp = 4;
 
     /// <summary>Returns whether runs last whole rotations of the leaders, because some of them are faulty.</summary>
-    public static bool CoversRotations(ResolvedScenario scenario) => IsLengthened(scenario) && RotatesLeaders(scenario);
+    public static bool CoversRotations(ResolvedScenario scenario) => IsLengthened(scenario) && scenario.RotatesLeaders;
 
     /// <summary>Returns whether runs time only the episodes after the onset of lasting faults.</summary>
     public static bool IsLengthened(ResolvedScenario scenario) =>
         OperatorQuestion.IsAsked(scenario) && !scenario.Trains && !scenario.Former.PlanTimesOnlyStart
-        && scenario.Settings.World.Load.TaskEpisodes == 0 && new PlanDesign(scenario).ConsensusKey is not null
+        && scenario.Settings.World.Load.TaskEpisodes == 0 && scenario.ConsensusKey is not null
         && ListLastingFaults(scenario).Any();
 
     /// <summary>Lengthens a candidate's run, so that each site leads equally often in its timed episodes.</summary>
@@ -49,7 +49,7 @@ internal static class LongOperation
 
         var rotation = world.Gmuc.CountValidators(ShardLayout.ListSites(world).Max(sites => sites.Length));
         var isTested = settings.Plan.Confirm && settings.Plan.Deadline > SimDuration.Zero;
-        if (RotatesLeaders(run.Scenario) && rotation <= (isTested ? MaxTestedRotation : MaxEstimatedRotation))
+        if (run.Scenario.RotatesLeaders && rotation <= (isTested ? MaxTestedRotation : MaxEstimatedRotation))
         {
             timed = rotation * Rounding.Up((double)timed / rotation);
         }
@@ -86,12 +86,9 @@ internal static class LongOperation
         var (scenario, world) = (factory.Scenario, factory.World);
         var hasUnequalLeaders = world.HasNetwork || world.Attacks.MaliciousMecNodes > 0
             || ListLastingFaults(scenario).Any(fault => fault.Select is { Count: 0, Fraction: 0 });
-        return (hasUnequalLeaders && RotatesLeaders(scenario))
+        return (hasUnequalLeaders && scenario.RotatesLeaders)
             || world.DeviceTraces?.BelongTo(world.DeviceList) == true;
     }
-
-    private static bool RotatesLeaders(ResolvedScenario scenario) =>
-        scenario.Settings.World.Chain.Leader == LeaderOrder.Turns && new PlanDesign(scenario).ConsensusKey is not null;
 
     /// <summary>Lists the faults that keep certain sites from leading, for the rest of the operation.</summary>
     private static IEnumerable<FaultSpec> ListLastingFaults(ResolvedScenario scenario) =>

@@ -347,7 +347,7 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
 
         var hasAttackers = CompromisedSites.AreDeclared(scenario.Settings)
             || (plan.ByzantineMecNodes > 0 && scenario.IsNewlyChosen(scenario[CompromisedSites.Key]));
-        if (hasAttackers && new PlanDesign(scenario).ConsensusKey is not null)
+        if (hasAttackers && scenario.ConsensusKey is not null)
         {
             targets = CompromisedSites.LimitRisk(targets);
         }

@@ -29,13 +29,8 @@ internal sealed class PlanDesign(ResolvedScenario scenario)
         }
     }
 
-    /// <summary>The key of the protocol by which the sites agree; null if they keep no chain.</summary>
-    public string? ConsensusKey => _entry.Committees
-        .Where(committee => committee.Layer == ChainLayers.Global && !committee.IsRelayed)
-        .FirstOrDefault(committee => committee.Members.Contains(FaultTarget.MecNodes))?.Consensus;
-
     /// <summary>Whether <c>gmuc.shards</c> divides the design's chain by area.</summary>
-    public bool HasShards => ConsensusKey is not null && scenario.Settings.HasAreaShards;
+    public bool HasShards => scenario.ConsensusKey is not null && scenario.Settings.HasAreaShards;
 
     /// <summary>Whether tasks can share a chain. In FLchain, each has its own in every area.</summary>
     public bool SharesChains => HasShards && Reads("gmuc.members");

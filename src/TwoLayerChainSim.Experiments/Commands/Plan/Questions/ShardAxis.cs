@@ -45,7 +45,7 @@ internal static class ShardAxis
     public static IEnumerable<int> ListForLoad(ResolvedScenario scenario)
     {
         var world = scenario.Settings.World;
-        if (world.Transactions.Total == 0 || new PlanDesign(scenario).ConsensusKey is not { } key)
+        if (world.Transactions.Total == 0 || scenario.ConsensusKey is not { } key)
         {
             return [];
         }

@@ -60,7 +60,7 @@ internal sealed class SiteAxis(Question question, ResolvedScenario draft)
         var down = draft.Settings.Plan.Outages + CountSites(Flag.Crashed, question.Crashed);
         var declared = CompromisedSites.AreDeclared(draft.Settings) ? CompromisedSites.Count(draft.Settings) : 0;
         var faulty = down + Math.Max(declared, CountSites(Flag.Compromised, question.Compromised));
-        var forFaults = new PlanDesign(draft).ConsensusKey is null
+        var forFaults = draft.ConsensusKey is null
             ? faulty + 1
             : Math.Max(PlanSettings.MinSites, (3 * faulty) + 1);
         return Math.Max(forFaults, Divide(_devices, CapacitySearch.MaxDevicesPerSite));

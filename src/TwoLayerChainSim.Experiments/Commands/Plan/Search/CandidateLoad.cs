@@ -6,8 +6,10 @@ namespace TwoLayerChainSim.Experiments.Commands.Plan.Search;
 /// <param name="Bound">The <see cref="CheckingBound"/>.</param>
 internal sealed record CandidateLoad(double Offered, double Bound)
 {
-    /// <summary>The capacity that the <see cref="LoadScreen"/> measured; null if it caused no overload.</summary>
-    public double? Capacity { get; init; }
+    /// <summary>The outcome of the <see cref="LoadScreen"/>; null if it caused no overload.</summary>
+    public TransactionReport? Overload { get; init; }
+
+    public double? Capacity => Overload?.Capacity;
 
     public bool IsBeyondBound => Offered >= Bound;
 

@@ -2,6 +2,7 @@ using TwoLayerChainSim.Experiments.Commands.Plan.Advice;
 using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Commands.Plan.Search;
 
@@ -29,12 +30,12 @@ internal static class LoadScreen
             }
 
             // Once a candidate has headroom, the more expensive ones are left to their own runs.
-            if (MeasureCapacity(study, runs, candidate) is not { } capacity)
+            if (FindOverload(study, runs, candidate) is not { Capacity: { } capacity } overload)
             {
                 break;
             }
 
-            screened[index] = candidate with { Load = load with { Capacity = capacity } };
+            screened[index] = candidate with { Load = load with { Overload = overload } };
             if (capacity < load.Offered)
             {
                 screened[index] = screened[index].LeaveOutAsOverloaded(FormattableString.Invariant(
@@ -46,16 +47,37 @@ internal static class LoadScreen
             }
         }
 
-        return screened.ToImmutable();
+        return study.HasTotalLoad ? FindTighterLimit(study, runs, screened.ToImmutable()) : screened.ToImmutable();
     }
 
-    /// <summary>Returns the capacity that the higher load reveals; null unless it overloads the chains.</summary>
-    private static double? MeasureCapacity(PlanStudy study, VariationRuns runs, PlanCandidate candidate)
+    /// <summary>Returns whether the capacity is measured during the question's outages.</summary>
+    /// <remarks>With targets, the plan reports the outages after its search instead.</remarks>
+    public static bool IncludesOutages(PlanStudy study) =>
+        study is { HasTotalLoad: true, HasTargets: false, Scenario.Settings.Plan.Outages: > 0 };
+
+    /// <summary>If all safe candidates are beyond their bound, tests whether it is the strongest one's limit.</summary>
+    private static ImmutableArray<PlanCandidate> FindTighterLimit(
+        PlanStudy study, VariationRuns runs, ImmutableArray<PlanCandidate> candidates)
+    {
+        var strongest = candidates.Where(row => row.Load is not null && !row.IsUnsafe).MaxBy(row => row.Load!.Bound);
+        if (strongest is not { Load: { IsBeyondBound: true } load }
+            || FindOverload(study, runs, strongest) is not { Bottleneck: not ChainLimit.Checking } overload)
+        {
+            return candidates;
+        }
+
+        var measured = strongest with { Load = load with { Overload = overload } };
+        return candidates.SetItem(candidates.IndexOf(strongest), measured);
+    }
+
+    /// <summary>Returns the outcome of the higher load; null unless it overloads the chains.</summary>
+    private static TransactionReport? FindOverload(PlanStudy study, VariationRuns runs, PlanCandidate candidate)
     {
         var key = study.HasTotalLoad ? Flag.Transactions.Key : Overload.Key;
         var load = NumberText.FormatShortest(Factor * study.ScenarioOf(candidate)[key].Value.Number);
         var variation = new PlanVariation("higher-load", "a higher load", new ScenarioOverride(key, load));
+        variation = IncludesOutages(study) ? variation.AddOutage(study.ScenarioOf(candidate)) : variation;
         return runs.Simulate(candidate, [(variation, 0)]).Select(result => PlanSample.FromResult(result))
-            .FirstOrDefault(run => run.IsOverloaded)?.Transactions!.Capacity;
+            .FirstOrDefault(run => run.IsOverloaded)?.Transactions;
     }
 }

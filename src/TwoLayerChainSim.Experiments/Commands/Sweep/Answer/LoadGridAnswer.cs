@@ -6,7 +6,7 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Commands.Sweep.Answer;
 
 /// <summary>The verdict and the table of a <see cref="LoadGrid"/>.</summary>
-internal sealed class LoadGridAnswer(LoadGrid grid, SweepLabels labels)
+internal sealed class LoadGridAnswer(LoadGrid grid, SweepLabels labels, ImmutableArray<ObservedPoint> observed)
 {
     /// <summary>The most series that get a sentence. The table has all.</summary>
     private const int MaxSentences = 3;
@@ -15,7 +15,7 @@ internal sealed class LoadGridAnswer(LoadGrid grid, SweepLabels labels)
     {
         var answer = new StudyAnswer(string.Join(' ', ChooseSeries().Select(DescribeSeries)), BuildTable())
         {
-            Explanation = [.. DescribeEpisodes()],
+            Explanation = [.. DescribeBottlenecks(), .. DescribeEpisodes()],
             Findings = [.. TransactionText.ListAssumptions(grid.Points.Select(point => point.Scenario))],
         };
         return new ReportContent([.. new LoadGridFigure(grid, labels).Draw()], answer);
@@ -58,6 +58,24 @@ internal sealed class LoadGridAnswer(LoadGrid grid, SweepLabels labels)
         var carries = fewest.Shards == 1 ? "carries" : "carry";
         var fewer = overloaded is null ? "" : $"; with {CountShards(overloaded)}, only {limit} are committed";
         return $"{place}{CountShards(fewest)} {carries} {load} at a latency of {latency}{fewer}.";
+    }
+
+    /// <summary>Names the limits of the overloaded points. If they differ, each comes with its last point.</summary>
+    private IEnumerable<string> DescribeBottlenecks()
+    {
+        IGrouping<string, LoadPoint>[] limits =
+        [
+            .. from point in grid.Points
+               join runs in observed on point.Key.Point equals runs.Run.Key.Point
+               let text = TransactionText.DescribeBottleneck(runs)
+               where point.IsOverloaded && text.Length > 0
+               group point by text,
+        ];
+        string Name(LoadPoint point) => CountShards(point)
+            + (grid.OtherAxes.Length > 0 ? $" and {labels.Describe(point.Key, grid.OtherAxes)}" : "");
+        return limits.Select(same => limits.Length == 1
+            ? same.Key
+            : $"With {Name(same.Last())}, {char.ToLowerInvariant(same.Key[0])}{same.Key[1..]}");
     }
 
     private IEnumerable<string> DescribeEpisodes()

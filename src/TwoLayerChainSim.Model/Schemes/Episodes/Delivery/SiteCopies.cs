@@ -18,4 +18,7 @@ internal sealed class SiteCopies
 
     /// <summary>The site of the central server or store, whose model outlasts an outage; null for none.</summary>
     public int? Server { get; set; }
+
+    /// <summary>The quorums of which one must run to decide a new model; empty if sites do not vote.</summary>
+    public List<SiteQuorum> Quorums { get; } = [];
 }

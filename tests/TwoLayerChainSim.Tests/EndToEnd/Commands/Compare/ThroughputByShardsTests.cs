@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Tests.Architecture;
 using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
@@ -38,7 +39,7 @@ public class ThroughputByShardsTests(TinyStudy scratch) : IClassFixture<TinyStud
             }
         }
 
-        Assert.Matches(@"8000 4 6\d{3} overloaded overloaded .*0\.33 ms.*no outside measurement", reply.Text);
+        Assert.Matches(@"8000 4 6\d{3} overloaded overloaded .*0\.33 ms.*equal loads", reply.Text);
         Assert.Empty(ResultFolderCheck.Problems(reply.Folder));
     }
 
@@ -47,9 +48,82 @@ public class ThroughputByShardsTests(TinyStudy scratch) : IClassFixture<TinyStud
         Assert.Contains("a block waited for more transactions", Ask("why --transactions 1000").Text);
 
     [Fact]
+    public void Run_and_compare_time_the_same_episodes_after_an_election()
+    {
+        const string Question = $"{Small} --transactions 300 --crashed 1 --replications 1";
+
+        var grid = Ask($"compare {Question}");
+
+        var loaded = grid.Measure("load_delay", ("transactions", "300"));
+        Assert.Equal(loaded, Ask($"run {Question}").Measure("delay"), 1e-9);
+        Assert.InRange(loaded, grid.Measure("load_delay", ("transactions", "0")), 1);
+    }
+
+    [Theory]
+    [InlineData("--crashed 1 --set consensus.leader=elected")]
+    [InlineData("--episodes 4 --set faults=[{kind:~mec-down,nodes:~[0],from-episode:~2,to-episode:~4}]")]
+    public void The_row_without_a_load_has_the_same_warm_up(string fault)
+    {
+        var grid = Ask($"compare {Small} --transactions 300 {fault}");
+
+        Assert.InRange(grid.Measure("load_delay", ("transactions", "0")), 0.2, 0.5);
+    }
+
+    [Theory]
+    [InlineData("compare --backhaul 10Mbit/s", "The limit is the leader's link")]
+    [InlineData("plan --consensus ibft --set backbone.delay-mean=200ms", "The limit is the round trips")]
+    [InlineData("run --replications 1 --set gmuc.batch-count=0", "512 B .* close at 2.* MB .gmuc.block-limit.")]
+    [InlineData("plan --backhaul 10Mbit/s --set consensus.entry-processing=1ms", "only about 7.* the leader's link")]
+    [InlineData("plan --consensus ibft --outages 1", "with 1 site down.* a faulty site leads")]
+    [InlineData(
+        "compare --consensus ibft --set transactions.size=4kB --set backbone.delay-mean=100ms",
+        "gmuc.batch-count and gmuc.block-limit")]
+    public void An_answer_names_the_limit_that_binds(string question, string limit) =>
+        Assert.Matches(limit, Ask($"{question} --sites 4 --devices 4 --transactions 2000").Text);
+
+    [Fact]
+    public void A_plan_names_the_limit_of_fewer_shards() => Assert.Matches(
+        "Use 2 shards.*With 1 shard, the sites carry only about .* The limit is the leader's link",
+        Ask("plan --sites 8 --devices 8 --backhaul 20Mbit/s --transactions 800").Text);
+
+    [Fact]
+    public void Plan_and_compare_have_the_same_leader_and_name_the_slow_link()
+    {
+        var network = WriteLinks("A,B,1000\nA,C,1000\nB,C,1000\nC,D,1000\nD,E,2");
+        var question = $"--network {network} --devices 5 --model-size 1kB --consensus raft";
+
+        Assert.Contains("1 shard carries 200", Ask($"compare {question} --transactions 200").Text);
+        Assert.Contains("Use 1 shard", Ask($"plan {question} --transactions 200 --quick").Text);
+        Assert.Contains("The limit is the link D–E", Ask($"compare {question} --transactions 1000").Text);
+    }
+
+    [Fact]
+    public void Relays_do_not_pile_up_on_a_slow_link()
+    {
+        var network = WriteLinks("A,B,1000\nB,C,1000\nC,D,1000\nD,E,1\nE,F,1000\nF,G,1000\nG,H,1000");
+
+        var reply = Ask($"compare --network {network} --devices 8 --shards 2 --model-size 1kB --transactions 1500");
+
+        Assert.Contains("The limit is the link D–E", reply.Text);
+    }
+
+    [Fact]
+    public void Throughputs_calibrate_the_cost_with_which_a_plan_then_works()
+    {
+        var measured = scratch.NewFolder() + ".csv";
+        File.WriteAllText(measured, "metric,value,unit,transactions.rate\ntransaction_throughput,97,1/s,140\n");
+
+        var fit = CommandReply.Ask(
+            "calibrate", scratch.NewFolder(), measured, Path.Combine(SourceTree.Root, "examples/fabric/fabric.yaml"));
+        var plan = CommandReply.Ask("plan --transactions 50", scratch.NewFolder(), fit.GetPath("calibrated.yaml"));
+
+        Assert.Matches(@"All 50 transactions/s are committed.* takes (9|10)(\.\d+)? ms", plan.Text);
+    }
+
+    [Fact]
     public void A_question_with_a_crash_keeps_its_episodes()
     {
-        var reply = Ask($"compare {Small} --transactions 500 --crashed 0,1");
+        var reply = Ask($"compare {Small} --transactions 500 --crashed 0,1 --consensus ibft");
 
         double Measure(string crashed) => reply.Measure("confirmation_latency", ("crashed", crashed));
         Assert.True(Measure("1") > Measure("0"), reply.Text);
@@ -69,7 +143,8 @@ public class ThroughputByShardsTests(TinyStudy scratch) : IClassFixture<TinyStud
     [Fact]
     public void The_added_load_of_zero_has_neither_checking_nor_a_batch_time()
     {
-        var plain = Ask($"run {Small} --shards 2 --model-size 100kB --episodes 1 --set learning.mode=timing-only");
+        var plain = Ask($"run {Small} --shards 2 --model-size 100kB --episodes 1 --set learning.mode=timing-only "
+            + "--set consensus.leader=first");
 
         var grid = Ask($"compare {Small} --shards 2 --transactions 500");
 
@@ -80,8 +155,8 @@ public class ThroughputByShardsTests(TinyStudy scratch) : IClassFixture<TinyStud
     [InlineData("--shards 2 --set transactions.cross-shard=0", 6061)]
     [InlineData("--shards 2 --set transactions.cross-shard=100%", 3030)]
     [InlineData("--shards 2 --designs flchain", 4040)]
-    [InlineData("--set consensus.workers=2", 3030)]
-    [InlineData("--set consensus.workers=2 --set consensus.leader=first", 6061)]
+    [InlineData("--set consensus.workers=2 --set consensus.leader=turns", 3030)]
+    [InlineData("--set consensus.workers=2", 6061)]
     public void An_overloaded_chain_commits_just_below_its_bound(string options, double bound)
     {
         var reply = Ask($"run {Small} --transactions 7000 --replications 1 {options}");
@@ -91,10 +166,10 @@ public class ThroughputByShardsTests(TinyStudy scratch) : IClassFixture<TinyStud
     }
 
     [Theory]
-    [InlineData("--transactions 300 --backhaul 2Mbit/s")]
-    [InlineData("--transactions 2000 --crashed 1")]
+    [InlineData("--sites 32 --transactions 300 --backhaul 2Mbit/s")]
+    [InlineData("--sites 8 --transactions 2000 --crashed 1 --set consensus.leader=turns")]
     public void An_overload_below_the_bound_is_found(string options) => Assert.Equal(
-        1, Ask($"run --sites 32 --devices 32 --model-size 1kB --replications 1 {options}")
+        1, Ask($"run --devices 32 --model-size 1kB --replications 1 {options}")
             .Measure("transactions_overloaded"));
 
     [Theory]
@@ -127,6 +202,14 @@ public class ThroughputByShardsTests(TinyStudy scratch) : IClassFixture<TinyStud
         Ask("run --sites 4 --devices 16 --tasks 1 --designs flchain --episodes 1 --set learning.mode=timing-only "
             + "--replications 1 --set transactions.rate=400 --set transactions.arrivals=even "
             + "--set consensus.entry-processing=50ms").Text);
+
+    /// <summary>Writes a table of links, and returns its path as one word of a command.</summary>
+    private string WriteLinks(string rows)
+    {
+        var path = scratch.NewFolder() + ".csv";
+        File.WriteAllText(path, $"from,to,rate_mbps,delay_ms\n{rows.Replace("\n", ",1\n")},1\n");
+        return path.Replace(' ', '~');
+    }
 
     private CommandReply Ask(string command) => CommandReply.Ask(command, scratch.NewFolder());
 }

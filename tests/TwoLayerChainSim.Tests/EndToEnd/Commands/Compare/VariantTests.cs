@@ -63,10 +63,13 @@ public class VariantTests(TinyStudy study) : IClassFixture<TinyStudy>
         var file = Path.Combine(study.NewFolder(), "wrong.yaml");
         File.WriteAllText(file, $"compare:\n  variants:\n    {variant}\n");
 
-        var result = InProcessCli.RunReal("compare", file, "--dry-run");
+        foreach (var option in new[] { "--seed", "--sites" })
+        {
+            var result = InProcessCli.RunReal("compare", file, "--dry-run", option, "4");
 
-        Assert.Equal(2, result.ExitCode);
-        Assert.Contains(message, result.Error, StringComparison.Ordinal);
+            Assert.Equal(2, result.ExitCode);
+            Assert.Contains(message, result.Error, StringComparison.Ordinal);
+        }
     }
 
     [Fact]

@@ -10,7 +10,7 @@ internal static class CheckingBound
     public static int CountUsefulWorkers(WorldOptions world, string protocol)
     {
         var committee = ConsensusCatalog.FindCommittee(protocol);
-        var changesLeader = world.Chain.Leader == LeaderOrder.Turns || committee.ChainedBlocks > 0;
+        var changesLeader = world.GetLeaderOrder(protocol) == LeaderOrder.Turns || committee.ChainedBlocks > 0;
         return changesLeader ? 1 : Math.Min(world.Chain.Workers, world.Gmuc.Window ?? committee.Window);
     }
 

@@ -6,8 +6,8 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <param name="TotalLatencySeconds">The sum of the committed transactions' times from arrival to storage.</param>
 internal readonly record struct TransactionCounts(long Committed, long Dropped, double TotalLatencySeconds)
 {
-    /// <summary>The counts of a single dropped transaction.</summary>
-    public static TransactionCounts OneDrop => new(Committed: 0, Dropped: 1, TotalLatencySeconds: 0);
+    /// <summary>NaN if nothing was committed.</summary>
+    public double MeanLatencySeconds => TotalLatencySeconds / Committed;
 
     /// <summary>Returns the counts of a single committed transaction.</summary>
     public static TransactionCounts CountCommit(double latencySeconds) => new(Committed: 1, Dropped: 0, latencySeconds);

@@ -1,0 +1,53 @@
+using TwoLayerChainSim.Model.Consensus;
+using TwoLayerChainSim.Model.World;
+
+namespace TwoLayerChainSim.Model.Schemes;
+
+/// <summary>The search for the resource on which an overloaded chain has spent most of its time.</summary>
+internal static class BottleneckFinder
+{
+    /// <summary>The utilisation from which a resource limits overlapping blocks, and not their window.</summary>
+    public const double BindingUtilisation = 0.7;
+
+    private const double FullUtilisation = 0.98;
+
+    /// <param name="linkUtilisation">That of the busiest link or port, with the traffic of the episodes.</param>
+    public static ChainLimit Find(WorldOptions world, ISharedChain chain, ChainPeriod period, double linkUtilisation)
+    {
+        var protocol = ConsensusCatalog.FindCommittee(chain.Protocol);
+        var window = protocol.ChainedBlocks > 0 ? 1 : world.Gmuc.Window ?? protocol.Window;
+        var checking = period.Rate * CheckingBound.GetSecondsPerCheck(world)
+            / CheckingBound.CountUsefulWorkers(world, chain.Protocol);
+        if (checking >= FullUtilisation)
+        {
+            // The link before the checks may be full too, but a faster one would change nothing.
+            return ChainLimit.Checking;
+        }
+
+        if (period.Rate == 0 || (period.HasFailedLeaders && checking < BindingUtilisation))
+        {
+            return ChainLimit.FailedLeaders;
+        }
+
+        // Leaders in turn each use their own links, so no single link shows how long the chain waits for them.
+        var members = chain.Nodes.Length;
+        var senders = world.Backbone.Port == PortSharing.Shared ? Math.Min(window, members) : 1;
+        var sending = (period.End.SendingSeconds - period.Start.SendingSeconds) / period.Seconds;
+        var link = Math.Max(linkUtilisation, Math.Min(sending, members * linkUtilisation) / senders);
+        var overhead = (period.End.OverheadSeconds - period.Start.OverheadSeconds) / period.Seconds;
+        var hasMostlyHeaders = (double)period.Blocks * world.Chain.BlockHeaderBits
+            > (double)period.Entries.Committed * world.Transactions.SizeBits;
+        var isSequential = window == 1 || world.GetLeaderOrder(chain.Protocol) == LeaderOrder.Turns;
+
+        // A queue that overflows and then empties has waited for the models on the links.
+        var waiting = period.IsSaturated ? ChainLimit.RoundTrips : ChainLimit.LeadersLink;
+        (ChainLimit Limit, double Share)[] shares =
+        [
+            (ChainLimit.Checking, checking),
+            (hasMostlyHeaders && period.IsSaturated ? ChainLimit.BlockSize : ChainLimit.LeadersLink, link),
+            (ChainLimit.BlockSize, overhead),
+            (waiting, isSequential ? 1 - checking - link - overhead : BindingUtilisation),
+        ];
+        return shares.MaxBy(one => one.Share).Limit;
+    }
+}

@@ -1,0 +1,85 @@
+using MathNet.Numerics.Statistics;
+
+namespace TwoLayerChainSim.Model.Schemes;
+
+/// <summary>The counters of all chains at the end of an episode.</summary>
+/// <param name="Confirmed">The transactions that their last shard has stored.</param>
+internal sealed record LoadCheckpoint(
+    double Seconds, long Arrivals, TransactionCounts Confirmed, ChainCounters[] Chains);
+
+/// <summary>Some whole episodes under a load, and the tests of whether the backlog settles or grows in them.</summary>
+/// <remarks>By Little's law, the mean backlog is proportional to the mean latency, which the tests compare.</remarks>
+internal sealed class LoadPeriod(List<LoadCheckpoint> checkpoints, int first, int last)
+{
+    private const int Batches = 4;
+
+    /// <summary>The latencies that a period lasts at least. An overload of 10 % then adds 30 % per half.</summary>
+    private const int MinLatencies = 6;
+
+    /// <summary>The relative difference between two halves, and the standard error, of a steady value.</summary>
+    private const double Tolerance = 0.04;
+
+    /// <summary>The tolerance of a single chain, whose values vary more.</summary>
+    private const double WideTolerance = 0.15;
+
+    /// <summary>The smallest relative growth that is not put down to chance.</summary>
+    private const double MinGrowth = 0.01;
+
+    public int Episodes => last - first;
+
+    public double Seconds => checkpoints[last].Seconds - checkpoints[first].Seconds;
+
+    public long Arrivals => checkpoints[last].Arrivals - checkpoints[first].Arrivals;
+
+    /// <summary>The mean time until confirmation; NaN if there was none.</summary>
+    public double LatencySeconds => Confirmed.MeanLatencySeconds;
+
+    /// <summary>The share of the stored entries that confirmed a transaction. The others were relayed.</summary>
+    public double ConfirmedShare =>
+        Confirmed.Committed / Math.Max(1.0, Chains.Sum(chain => chain.Entries.Committed));
+
+    public ChainPeriod[] Chains => field ??=
+        [.. checkpoints[first].Chains.Zip(checkpoints[last].Chains, (start, end) => new ChainPeriod(start, end))];
+
+    /// <summary>The stored entries per second on all chains.</summary>
+    public double Rate => Chains.Sum(chain => chain.Rate);
+
+    public LoadPeriod FirstHalf => field ??= GetPart(0, parts: 2);
+
+    public LoadPeriod SecondHalf => field ??= GetPart(1, parts: 2);
+
+    public bool HasDropped => Chains.Any(chain => chain.Entries.Dropped > 0);
+
+    public bool HasSteadyRate => AreClose(FirstHalf.Rate, SecondHalf.Rate, Tolerance);
+
+    /// <summary>True if the latency has no trend.</summary>
+    public bool HasSettled => Episodes >= Batches && Seconds >= MinLatencies * LatencySeconds && !HasDropped
+        && !IsRising && Halves.All(chain => AreClose(
+            chain.First.Entries.MeanLatencySeconds, chain.Second.Entries.MeanLatencySeconds, WideTolerance));
+
+    /// <summary>True if the latency has a small error by the method of batch means.</summary>
+    public bool IsPrecise => AreClose(FirstHalf.LatencySeconds, SecondHalf.LatencySeconds, Tolerance)
+        && BatchMeans.StandardDeviation() / Math.Sqrt(Batches) <= Tolerance * LatencySeconds;
+
+    /// <summary>True if the backlog of a chain with full blocks grows, and that growth does not slow down.</summary>
+    /// <remarks>A period of one episode has no first half, whose values are then NaN.</remarks>
+    public bool IsGrowing => Halves.Any(chain => chain.Second is { IsSaturated: true, Deficit: > MinGrowth }
+        && !(chain.Second.Deficit < (1 - WideTolerance) * chain.First.Deficit)
+        && !(chain.Second.Entries.MeanLatencySeconds < (1 + WideTolerance) * chain.First.Entries.MeanLatencySeconds));
+
+    private TransactionCounts Confirmed => checkpoints[last].Confirmed.Subtract(checkpoints[first].Confirmed);
+
+    private IEnumerable<(ChainPeriod First, ChainPeriod Second)> Halves => FirstHalf.Chains.Zip(SecondHalf.Chains);
+
+    private double[] BatchMeans =>
+        field ??= [.. Enumerable.Range(0, Batches).Select(batch => GetPart(batch, Batches).LatencySeconds)];
+
+    private bool IsRising =>
+        BatchMeans.SequenceEqual(BatchMeans.Order()) && !AreClose(BatchMeans[0], BatchMeans[^1], MinGrowth);
+
+    private static bool AreClose(double one, double other, double tolerance) =>
+        Math.Abs(one - other) <= tolerance * Math.Min(one, other);
+
+    private LoadPeriod GetPart(int index, int parts) =>
+        new(checkpoints, first + (Episodes * index / parts), first + (Episodes * (index + 1) / parts));
+}

@@ -1,0 +1,184 @@
+namespace TwoLayerChainSim.Model.Schemes;
+
+/// <summary>The measurement of single background transactions over all chains, and its length.</summary>
+internal sealed class TransactionMeter(Simulator simulator, WorldOptions options, SharedNodes nodes)
+{
+    private const double MinSeconds = 4;
+
+    /// <summary>The batch times, and the gaps between arrivals, that a measurement lasts at least.</summary>
+    private const int MinIntervals = 20;
+
+    /// <summary>The blocks of each chain from which a rate is measured.</summary>
+    private const int MinBlocks = 12;
+
+    private const int MinRotations = 2;
+
+    /// <summary>The episodes and the blocks of each chain after which a less precise result is accepted.</summary>
+    private const int ManyEpisodes = 16, ManyBlocks = 1000;
+
+    /// <summary>The episodes and the blocks of each chain in which a growth would have slowed down.</summary>
+    private const int GrowthEpisodes = 4, GrowthBlocks = 300;
+
+    /// <summary>The multiple of the shortest measurement from which a growing backlog means overload.</summary>
+    private const int GrowthFactor = 2;
+
+    private readonly double _lengthSeconds = ComputeLengthSeconds(options);
+    private readonly List<(ISharedChain Chain, Func<ChainCounters> Read)> _chains = [];
+    private double _endSeconds = double.PositiveInfinity;
+    private long _arrivals;
+    private TransactionCounts _confirmed;
+    private int _minWarmUpEpisodes = 1;
+
+    /// <summary>True if episodes repeat until the measurement is complete.</summary>
+    public bool ExtendsRun { get; set; } = options.Transactions.Total > 0;
+
+    /// <summary>The episodes that the measurement leaves out. It is less than those that have ended.</summary>
+    public int WarmUpEpisodes { get; private set; }
+
+    /// <summary>True unless the episodes so far show a steady state or an overload.</summary>
+    public bool NeedsMoreTime { get; private set; }
+
+    /// <summary>The measured utilisation of the busiest link or port.</summary>
+    public double LinkUtilisation { get; set; }
+
+    /// <summary>The ends of that link; null for a port, and in a uniform mesh.</summary>
+    public string? BusiestLink { get; set; }
+
+    /// <summary>True if the waiting transactions of a finished measurement need not be decided.</summary>
+    public bool AbandonsQueues { get; private set; }
+
+    public bool HaveArrivalsEnded => NowSeconds >= _endSeconds;
+
+    /// <summary>The arrivals per second at all chains together.</summary>
+    public double Offered =>
+        options.Transactions.Total > 0 ? options.Transactions.Total : options.Transactions.Rate * nodes.Chains.Count;
+
+    /// <summary>The <see cref="CheckingBound"/> of all chains; infinite if there is none.</summary>
+    public double Bound => nodes.Chains
+        .Select(chain =>
+            CheckingBound.Compute(options, chain.Protocol, nodes.Chains.Count, nodes.MostChainsOf(chain.Nodes)))
+        .DefaultIfEmpty(double.PositiveInfinity).Min();
+
+    private double NowSeconds => simulator.Now.TotalSeconds;
+
+    private List<LoadCheckpoint> Checkpoints =>
+        field ??= [new(Seconds: 0, Arrivals: 0, Confirmed: default, [.. _chains.Select(_ => new ChainCounters())])];
+
+    private LoadPeriod Measured => new(Checkpoints, WarmUpEpisodes, Checkpoints.Count - 1);
+
+    /// <summary>Returns the shortest measurement.</summary>
+    public static double ComputeLengthSeconds(WorldOptions options)
+    {
+        // Unlike a total, transactions.rate has no lower limit that would bound its gaps.
+        var gap = options.Transactions.Total > 0 ? 1 / options.Transactions.GetRatePerChain(options.Shards) : 0;
+        return Math.Max(MinSeconds, MinIntervals * Math.Max(gap, options.Gmuc.BatchTime.TotalSeconds));
+    }
+
+    public void AddChain(ISharedChain chain, Func<ChainCounters> read) => _chains.Add((chain, read));
+
+    public void CountArrival() => _arrivals++;
+
+    /// <summary>Counts a transaction that its last shard has just stored.</summary>
+    public void CountCommit(SimTime arrivedAt) =>
+        _confirmed = _confirmed.Add(TransactionCounts.CountCommit((simulator.Now - arrivedAt).TotalSeconds));
+
+    /// <summary>Adds the running episode to the warm-up.</summary>
+    public void ProlongWarmUp() => _minWarmUpEpisodes = Checkpoints.Count;
+
+    /// <summary>Notes that every task has finished another episode.</summary>
+    /// <param name="lastUntypical">The last episode that must belong to the warm-up.</param>
+    public void EndEpisode(int lastUntypical)
+    {
+        AddCheckpoint();
+        var episodes = Checkpoints.Count - 1;
+        WarmUpEpisodes = Math.Min(episodes - 1, Math.Max(lastUntypical, Math.Max(_minWarmUpEpisodes, episodes / 3)));
+        NeedsMoreTime = ExtendsRun && _chains.Count > 0 && (NowSeconds < _lengthSeconds || !IsConclusive(Measured));
+    }
+
+    /// <summary>Ends the arrivals once all tasks have finished.</summary>
+    public void EndArrivals()
+    {
+        _endSeconds = ExtendsRun ? Math.Max(NowSeconds, _lengthSeconds) : NowSeconds;
+        if (NeedsMoreTime || Checkpoints.Count == 1)
+        {
+            // The limit on episodes has cut the measurement short.
+            simulator.After(SimDuration.FromSeconds(_endSeconds - NowSeconds), AddCheckpoint);
+        }
+        else
+        {
+            AbandonsQueues = options.Transactions.Total > 0 && IsOverloaded(Measured);
+        }
+    }
+
+    /// <summary>Returns the result after the end of the run; null if the design has no such chain.</summary>
+    public TransactionReport? CreateReport()
+    {
+        if (_chains.Count == 0 || Measured is not { Seconds: > 0 } period)
+        {
+            return null;
+        }
+
+        if (!IsOverloaded(period))
+        {
+            double? latency = double.IsNaN(period.LatencySeconds) ? null : period.LatencySeconds;
+            var hasDropped = Checkpoints[^1].Chains.Any(chain => chain.Entries.Dropped > 0);
+            return new(Offered, period.Arrivals / period.Seconds, latency, IsOverloaded: false, hasDropped);
+        }
+
+        var (index, slowest) = period.Chains.Index().MinBy(chain => chain.Item.Rate);
+        var balancedShare = 1 / (1 + options.Transactions.GetCrossShare(options.Shards));
+
+        // Beside a slow shard, the others reject the transactions for it, so that fewer need two entries.
+        var committed = LimitRate(period.Rate * Math.Max(balancedShare, period.ConfirmedShare));
+        return new(Offered, committed, LatencySeconds: null, IsOverloaded: true, period.HasDropped)
+        {
+            Capacity = LimitRate(_chains.Count * slowest.Rate * balancedShare),
+            Bottleneck = BottleneckFinder.Find(options, _chains[index].Chain, slowest, LinkUtilisation),
+            FullLink = LinkUtilisation >= BottleneckFinder.BindingUtilisation ? BusiestLink : null,
+        };
+    }
+
+    private void AddCheckpoint() =>
+        Checkpoints.Add(new(NowSeconds, _arrivals, _confirmed, [.. _chains.Select(chain => chain.Read())]));
+
+    private bool IsOverloaded(LoadPeriod period) =>
+        Offered >= Bound || period.SecondHalf.HasDropped || IsGrowing(period);
+
+    private bool IsGrowing(LoadPeriod period) => period.IsGrowing && period.Seconds >= GrowthFactor * _lengthSeconds;
+
+    private bool IsConclusive(LoadPeriod period)
+    {
+        var hasEnoughBlocks = period.Chains.Zip(_chains).All(
+            chain => chain.First.Blocks >= CountNeededBlocks(chain.Second.Chain));
+        if (period.Episodes < 2 || !hasEnoughBlocks)
+        {
+            return false;
+        }
+
+        if (Offered >= Bound || (period.FirstHalf.HasDropped && period.SecondHalf.HasDropped))
+        {
+            return period.HasSteadyRate || period.Episodes >= ManyEpisodes;
+        }
+
+        var blocks = period.Chains.Min(chain => chain.Blocks);
+        var isLong = period.Episodes >= ManyEpisodes && blocks >= ManyBlocks;
+
+        // Random arrivals that overfill blocks cause rare long queues, which a short period may miss.
+        var hasRandomQueues = options.Transactions.Arrivals == TransactionArrivals.Poisson
+            && period.Chains.Any(chain => chain.FullBlocks > 0);
+        return (period is { HasSettled: true, IsPrecise: true } && !hasRandomQueues)
+            || (period.Episodes >= GrowthEpisodes && blocks >= GrowthBlocks && IsGrowing(period))
+            || (isLong && (period.HasSettled || period.SecondHalf.HasDropped));
+    }
+
+    /// <summary>A faulty or distant member delays its chain only in its turn, which a measurement must reach.</summary>
+    private int CountNeededBlocks(ISharedChain chain)
+    {
+        var mayLeadersDiffer = options.HasNetwork || !options.Faults.Faults.IsEmpty
+            || options.Attacks.MaliciousMecNodes > 0;
+        var rotates = options.GetLeaderOrder(chain.Protocol) == LeaderOrder.Turns;
+        return Math.Max(MinBlocks, mayLeadersDiffer && rotates ? MinRotations * chain.Nodes.Length : 0);
+    }
+
+    private double LimitRate(double perSecond) => Math.Min(Math.Min(Offered, Bound), perSecond);
+}

@@ -1,0 +1,32 @@
+namespace TwoLayerChainSim.Model.Schemes;
+
+/// <summary>What keeps a chain from committing more transactions. The journal stores these values.</summary>
+internal enum ChainLimit
+{
+    Checking,
+    LeadersLink,
+    RoundTrips,
+
+    /// <summary>The work that each block needs, however few transactions it holds.</summary>
+    BlockSize,
+
+    FailedLeaders,
+}
+
+/// <summary>What all chains of a run did with their background transactions. The journal stores it.</summary>
+/// <param name="Offered">The arrivals per second.</param>
+/// <param name="Committed">The commits per second. A relayed transaction counts once.</param>
+/// <param name="LatencySeconds">The mean time from arrival to the last storage; null under overload.</param>
+/// <param name="HasDropped">Without overload, the drops were in the warm-up.</param>
+internal sealed record TransactionReport(
+    double Offered, double Committed, double? LatencySeconds, bool IsOverloaded, bool HasDropped)
+{
+    /// <summary>Under overload, the load at which the slowest chain would just keep up; otherwise null.</summary>
+    public double? Capacity { get; init; }
+
+    /// <summary>The limit of that chain; null without overload, and for a run of an earlier release.</summary>
+    public ChainLimit? Bottleneck { get; init; }
+
+    /// <summary>Under overload, the ends of a busy link of the user's network; null if there is none.</summary>
+    public string? FullLink { get; init; }
+}

@@ -1,0 +1,139 @@
+using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Tests.Model.Schemes;
+
+namespace TwoLayerChainSim.Tests.Simulation;
+
+/// <summary>A load of transactions is measured in its steady state, under leaders like real ones.</summary>
+public class SteadyLoadTests
+{
+    private const string Crash = "faults=[{kind:~mec-down,nodes:~[0],from-episode:~2}]";
+    private const string TwoCrashes = "faults=[{kind:~mec-down,nodes:~[0,1],from-episode:~2}]";
+
+    /// <summary>What the option --transactions assumes.</summary>
+    private const string Assumed = "environment=metro-5g episodes=1 network.mec-nodes=7 network.devices-per-mec=1 "
+        + "load.tasks=1 load.task-cells=0 gmuc.chains=area gmuc.shared-sending=true learning.parameters=25000 "
+        + "consensus.leader=auto consensus.entry-processing=0.33ms gmuc.batch-count=500 gmuc.batch-time=0.2s "
+        + "transactions.arrivals=even";
+
+    public static TheoryData<int> Seeds => [.. Enumerable.Range(1, 40)];
+
+    [Theory]
+    [MemberData(nameof(Seeds))]
+    [Trait("Category", "LongRandom")]
+    public void A_run_ten_times_longer_gives_the_same_answer(int seed)
+    {
+        var question = DrawQuestion(seed);
+        var capacity = Measure(question, 20_000).Capacity!.Value;
+
+        var lower = AssertSameWhenLonger(question, capacity * (seed % 3 == 0 ? 0.5 : 0.89));
+        var higher = AssertSameWhenLonger(question, capacity * 1.11);
+
+        Assert.True(!lower.IsOverloaded && higher.IsOverloaded, $"{question}\n{capacity}\n{lower}\n{higher}");
+    }
+
+    [Theory]
+    [InlineData($"gmuc.consensus=ibft {TwoCrashes}", 50)]
+    [InlineData($"gmuc.consensus=raft {Crash}", 300)]
+    [InlineData("gmuc.consensus=raft backbone.rate=6Mbit/s transactions.size=4kB learning.parameters=25", 16)]
+    [InlineData("backbone.rate=20Mbit/s learning.parameters=500000 network.mec-nodes=4 transactions.size=4kB", 100)]
+    [InlineData("gmuc.consensus=raft backbone.rate=10Mbit/s learning.parameters=1250000 network.mec-nodes=4", 100)]
+    [InlineData("backbone.rate=100Mbit/s learning.parameters=5000000 network.mec-nodes=8", 1600)]
+    public void A_queue_that_rises_only_for_a_while_is_no_overload(string question, double load) =>
+        Assert.InRange(AssertSameWhenLonger(question, load).Committed / load, 0.98, 1.02);
+
+    [Theory]
+    [InlineData("Checking", "consensus.entry-processing=1ms", "consensus.entry-processing=0.5ms")]
+    [InlineData("LeadersLink", "backbone.rate=20Mbit/s", "backbone.rate=40Mbit/s")]
+    [InlineData("LeadersLink", "gmuc.consensus=ibft backbone.rate=10Mbit/s", "backbone.rate=20Mbit/s")]
+    [InlineData("RoundTrips", "gmuc.consensus=ibft backbone.delay-mean=200ms", "backbone.delay-mean=50ms")]
+    [InlineData("RoundTrips", "gmuc.consensus=raft backbone.delay-mean=200ms gmuc.batch-count=99", "gmuc.window=10")]
+    [InlineData("BlockSize", "consensus.store=500ms", "gmuc.batch-count=1000")]
+    [InlineData("FailedLeaders", $"gmuc.consensus=ibft {Crash}", "consensus.leader=elected")]
+    public void Relieving_the_named_limit_raises_the_capacity(string limit, string question, string relief)
+    {
+        var overloaded = Measure(question, 2900);
+
+        Assert.Equal(limit, $"{overloaded.Bottleneck}");
+        Assert.InRange(Measure($"{question} {relief}", 2900).Committed / overloaded.Committed, 1.4, 10);
+    }
+
+    [Theory]
+    [InlineData("gmuc.consensus=raft", 0, 1)]
+    [InlineData("gmuc.consensus=pbft", 0, 7)]
+    [InlineData("gmuc.consensus=pbft", 100, 1)]
+    [InlineData("gmuc.consensus=pbft consensus.leader=by-protocol", 0, 1)]
+    [InlineData("gmuc.consensus=ibft", 100, 7)]
+    [InlineData("gmuc.consensus=raft consensus.leader=turns", 100, 7)]
+    public void The_protocol_and_the_load_decide_whether_leaders_stay(string question, double load, int leaders) =>
+        Assert.Equal(leaders, ListProposers(Run($"{question} episodes=7", load)).Distinct().Count());
+
+    [Theory]
+    [InlineData("raft", Crash)]
+    [InlineData("raft", "faults=[{kind:~mec-down,nodes:~[0],start:~2s}]")]
+    [InlineData("raft", "faults=[{kind:~crash,nodes:~[0],start:~2s}]")]
+    [InlineData("pbft", "faults=[{kind:~crash,nodes:~[0],start:~2s}]")]
+    public void A_chain_elects_one_successor(string protocol, string fault)
+    {
+        var run = Run($"gmuc.consensus={protocol} {fault}", 500);
+
+        var proposers = ListProposers(run);
+        Assert.Single(proposers.Zip(proposers.Skip(1)), pair => pair.First != pair.Second);
+        Assert.Equal(1, run.World.MecChains.OfType<Chain>().Single().Leaders.Failures);
+        Assert.InRange(run.Load!.TotalLoad!.LatencySeconds!.Value, 0.1, 0.3);
+    }
+
+    [Fact]
+    public void The_link_of_a_lasting_leader_bounds_the_rate() =>
+        Assert.InRange(Measure("backbone.rate=20Mbit/s", 2000).Committed / (20e6 / 6 / 4096), 0.8, 1);
+
+    [Fact]
+    public void Relays_do_not_pile_up_at_a_stopped_shard() =>
+        Assert.InRange(Run($"network.mec-nodes=8 gmuc.shards=2 {TwoCrashes}", 1000).Load!.DelaySeconds(1), 7, 250);
+
+    [Fact]
+    public void Beside_a_stopped_shard_only_local_transactions_are_committed() => Assert.InRange(
+        Measure($"network.mec-nodes=8 gmuc.shards=2 {TwoCrashes}", 1000).Committed, 240, 260);
+
+    private static string DrawQuestion(int seed)
+    {
+        var random = new Random(seed);
+        string Draw(params string[] choices) => choices[random.Next(choices.Length)];
+        return string.Join(
+            ' ', $"seed={seed}", "gmuc.consensus=" + Draw("pbft", "pbft", "raft", "raft", "ibft", "hotstuff-chained"),
+            Draw("network.mec-nodes=4", "network.mec-nodes=7", "network.mec-nodes=8 gmuc.shards=2"),
+            Draw("", "", Crash), Draw("", "backbone.rate=10Mbit/s", "backbone.rate=50Mbit/s"),
+            Draw("", "backbone.delay-mean=40ms", "backbone.delay-mean=40ms backbone.transfer=flows"),
+            Draw("", "", "learning.parameters=1250000"), Draw("", "", "transactions.size=4kB"),
+            Draw("", "", "", "consensus.leader=turns", "transactions.arrivals=poisson"));
+    }
+
+    private static TransactionReport AssertSameWhenLonger(string question, double load)
+    {
+        var run = Run(question, load).Load!;
+        var longer = $"{question} episodes={10 * run.TimedEpisodes.Count}";
+        var (usual, expected) = (run.TotalLoad!, Measure(longer, load));
+        var message = $"{longer}\n{usual}\n{expected}";
+        if (usual.IsOverloaded != expected.IsOverloaded)
+        {
+            var isNearCapacity = Measure(longer, load * 1.1).IsOverloaded && !Measure(longer, load / 1.1).IsOverloaded;
+            Assert.True(isNearCapacity, message);
+        }
+        else if (!usual.IsOverloaded)
+        {
+            Assert.True(usual.LatencySeconds / expected.LatencySeconds is > 0.85 and < 1.15, message);
+        }
+
+        return usual;
+    }
+
+    private static int[] ListProposers(SchemeRun run) =>
+        [.. run.World.MecChains.OfType<Chain>().Single().Certified.Chain.Blocks.Select(block => block.Header.Proposer)];
+
+    private static TransactionReport Measure(string question, double load) => Run(question, load).Load!.TotalLoad!;
+
+    /// <param name="question">Settings between spaces. A tilde stands for a space within one.</param>
+    private static SchemeRun Run(string question, double load) => SchemeRuns.Run(
+        "two-layer",
+        $"{Assumed} {question} transactions.total={Math.Round(load)}".Split(' ', StringSplitOptions.RemoveEmptyEntries)
+            .Select(setting => setting.Replace('~', ' '))).Run;
+}
