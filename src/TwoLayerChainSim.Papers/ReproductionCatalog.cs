@@ -32,6 +32,7 @@ public static class ReproductionCatalog
         new Deployments.FabricBlockCutter(),
         new Deployments.ContractTestbed(),
         new Deployments.TcpBackhaul(),
+        new Deployments.RaftPorts(),
         new Ns3.Lte(),
         new Ma2022.Fig2(),
         new Ma2022.Fig3(),
