@@ -1,6 +1,4 @@
 using TwoLayerChainSim.Experiments.Reports.Figures;
-using TwoLayerChainSim.Model.Schemes.FlChain;
-using TwoLayerChainSim.Model.Schemes.Vanilla;
 
 namespace TwoLayerChainSim.Papers.Deployments;
 

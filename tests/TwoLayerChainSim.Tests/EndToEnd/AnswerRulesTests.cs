@@ -213,8 +213,8 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
 
         var answer = Ask(Run, Timed, "episodes=4", faults);
 
-        Assert.Equal(hasCaveat, answer.Contains("2 of the global chain's 4 sites", StringComparison.Ordinal));
-        Assert.DoesNotContain("faulty voters", answer, StringComparison.Ordinal);
+        Assert.Equal(hasCaveat, answer.Contains("tolerates 1 faulty, but has 2", StringComparison.Ordinal));
+        Assert.DoesNotContain("stopped", answer, StringComparison.Ordinal);
     }
 
     [Fact]

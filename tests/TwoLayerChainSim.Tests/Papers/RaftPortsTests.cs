@@ -1,6 +1,5 @@
 using TwoLayerChainSim.Papers;
 using TwoLayerChainSim.Papers.Deployments;
-using TwoLayerChainSim.Tests.Architecture;
 
 namespace TwoLayerChainSim.Tests.Papers;
 

@@ -47,15 +47,16 @@ internal sealed class LoadText(PlanStudy study, PlanState state)
     public IEnumerable<StudyFinding> ListFindings()
     {
         var rows = state.Best is { } best ? [best] : state.Candidates.Where(row => row.Load is not null);
-        var headroom = state.Best?.Load?.Capacity is { } capacity
-            ? $"Little headroom: the advice carries at most about {FormatRate(capacity)} transactions/s{DuringOutage}."
+        var headroom = state.Best?.Load?.HigherOverload is { } higher
+            ? $"Little headroom: {FormatRate(higher.Offered)} transactions/s overload the advice{DuringOutage}, "
+                + $"which then commits about {FormatRate(higher.Committed)}."
             : string.Empty;
         return [.. ListAssumptions(rows.Select(study.ScenarioOf)), .. Caveat.From(CaveatKind.LittleHeadroom, headroom)];
     }
 
     /// <summary>Returns the lowest capacity that an overloaded run has shown; null without such a run.</summary>
     private static double? FindCapacity(PlanCandidate row) =>
-        row.Samples.Select(run => run.Transactions?.Capacity).Append(row.Load!.Capacity).Min();
+        row.Samples.Select(run => run.Transactions?.Capacity).Append(row.Load!.Overload?.Capacity).Min();
 
     private string DescribeLimit(PlanCandidate row)
     {

@@ -6,14 +6,15 @@ namespace TwoLayerChainSim.Experiments.Commands.Plan.Search;
 /// <param name="Bound">The <see cref="CheckingBound"/>.</param>
 internal sealed record CandidateLoad(double Offered, double Bound)
 {
-    /// <summary>The outcome of the <see cref="LoadScreen"/>; null if it caused no overload.</summary>
+    /// <summary>The outcome of this load in the <see cref="LoadScreen"/>; null unless it was an overload.</summary>
     public TransactionReport? Overload { get; init; }
 
-    public double? Capacity => Overload?.Capacity;
+    /// <summary>The same for the screen's higher load.</summary>
+    public TransactionReport? HigherOverload { get; init; }
 
     public bool IsBeyondBound => Offered >= Bound;
 
-    public bool IsTooHigh => IsBeyondBound || Capacity < Offered;
+    public bool IsTooHigh => IsBeyondBound || Overload is not null;
 
     /// <summary>Examines a run that has been built; null if it has no such transactions.</summary>
     public static CandidateLoad? Create(SimulatedWorld world) =>

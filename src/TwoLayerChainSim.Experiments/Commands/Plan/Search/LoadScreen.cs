@@ -12,6 +12,9 @@ internal static class LoadScreen
 {
     public const double Factor = 1.25;
 
+    /// <summary>The share of an episode from which exchanges of models lower the rate under overload.</summary>
+    private const double MinExchangeShare = 0.02;
+
     /// <summary>Measures the capacity of the cheapest candidates, and leaves out those that have too little.</summary>
     public static ImmutableArray<PlanCandidate> Apply(PlanStudy study, ImmutableArray<PlanCandidate> candidates)
     {
@@ -20,7 +23,7 @@ internal static class LoadScreen
             return candidates;
         }
 
-        var runs = new VariationRuns(study, new PlanBudget(candidates.Length), onRun: () => { });
+        var runs = new VariationRuns(study, new PlanBudget(2 * candidates.Length), onRun: () => { });
         var screened = candidates.ToBuilder();
         foreach (var (index, candidate) in candidates.Index())
         {
@@ -30,16 +33,23 @@ internal static class LoadScreen
             }
 
             // Once a candidate has headroom, the more expensive ones are left to their own runs.
-            if (FindOverload(study, runs, candidate) is not { Capacity: { } capacity } overload)
+            if (FindOverload(study, runs, candidate, Factor) is not { Transactions: { } higher } run)
             {
                 break;
             }
 
-            screened[index] = candidate with { Load = load with { Overload = overload } };
-            if (capacity < load.Offered)
+            // A longer queue makes exchanges of models rarer, so a lower load may reach a higher rate.
+            var overload = higher.Capacity < load.Offered ? higher : null;
+            if (overload is not null && run.ExchangeSeconds > MinExchangeShare * run.MeanSeconds)
+            {
+                overload = FindOverload(study, runs, candidate, factor: 1)?.Transactions;
+            }
+
+            screened[index] = candidate with { Load = load with { Overload = overload, HigherOverload = higher } };
+            if (overload is not null)
             {
                 screened[index] = screened[index].LeaveOutAsOverloaded(FormattableString.Invariant(
-                    $"its chains carry at most {capacity:0.#} of {load.Offered:0.#} transactions/s"));
+                    $"its chains carry at most {overload.Capacity:0.#} of {load.Offered:0.#} transactions/s"));
             }
             else if (study.HasTotalLoad && !study.HasTargets)
             {
@@ -61,7 +71,8 @@ internal static class LoadScreen
     {
         var strongest = candidates.Where(row => row.Load is not null && !row.IsUnsafe).MaxBy(row => row.Load!.Bound);
         if (strongest is not { Load: { IsBeyondBound: true } load }
-            || FindOverload(study, runs, strongest) is not { Bottleneck: not ChainLimit.Checking } overload)
+            || FindOverload(study, runs, strongest, factor: 1)?.Transactions
+                is not { Bottleneck: not ChainLimit.Checking } overload)
         {
             return candidates;
         }
@@ -70,14 +81,15 @@ internal static class LoadScreen
         return candidates.SetItem(candidates.IndexOf(strongest), measured);
     }
 
-    /// <summary>Returns the outcome of the higher load; null unless it overloads the chains.</summary>
-    private static TransactionReport? FindOverload(PlanStudy study, VariationRuns runs, PlanCandidate candidate)
+    /// <summary>Returns a run with a multiple of the load; null unless it overloads the chains.</summary>
+    private static PlanSample? FindOverload(
+        PlanStudy study, VariationRuns runs, PlanCandidate candidate, double factor)
     {
         var key = study.HasTotalLoad ? Flag.Transactions.Key : Overload.Key;
-        var load = NumberText.FormatShortest(Factor * study.ScenarioOf(candidate)[key].Value.Number);
-        var variation = new PlanVariation("higher-load", "a higher load", new ScenarioOverride(key, load));
+        var load = NumberText.FormatShortest(factor * study.ScenarioOf(candidate)[key].Value.Number);
+        var variation = new PlanVariation("load", "another load", new ScenarioOverride(key, load));
         variation = IncludesOutages(study) ? variation.AddOutage(study.ScenarioOf(candidate)) : variation;
         return runs.Simulate(candidate, [(variation, 0)]).Select(result => PlanSample.FromResult(result))
-            .FirstOrDefault(run => run.IsOverloaded)?.Transactions;
+            .FirstOrDefault(run => run.IsOverloaded);
     }
 }

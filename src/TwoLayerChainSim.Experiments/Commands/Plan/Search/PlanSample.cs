@@ -73,6 +73,9 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
     /// <summary>The mean time until the last device of an episode has finished training, in seconds.</summary>
     public double TrainingSeconds => Stages.FirstOrDefault(stage => stage.Stage == DelayStage.Training).Seconds;
 
+    /// <summary>The mean time of an episode's exchange between the sites, in seconds.</summary>
+    public double ExchangeSeconds => Stages.FirstOrDefault(stage => stage.Stage == DelayStage.Exchange).Seconds;
+
     /// <summary>Lists the loads of a candidate's first runs.</summary>
     public static IEnumerable<NetworkLoads> ListLoads(IEnumerable<PlanSample> samples) => samples
         .OrderBy(sample => sample.Replication).Select(sample => sample.Loads).OfType<NetworkLoads>()

@@ -16,6 +16,12 @@ internal sealed class LoadPeriod(List<LoadCheckpoint> checkpoints, int first, in
     /// <summary>The latencies that a period lasts at least. An overload of 10 % then adds 30 % per half.</summary>
     private const int MinLatencies = 6;
 
+    /// <summary>The relaxation times that a precise period lasts at least.</summary>
+    private const int MinRelaxations = 4;
+
+    /// <summary>The episodes in which a backlog behind the exchanges of models has long reached its level.</summary>
+    private const int CreepEpisodes = 100;
+
     /// <summary>The relative difference between two halves, and the standard error, of a steady value.</summary>
     private const double Tolerance = 0.04;
 
@@ -59,7 +65,10 @@ internal sealed class LoadPeriod(List<LoadCheckpoint> checkpoints, int first, in
 
     /// <summary>True if the latency has a small error by the method of batch means.</summary>
     public bool IsPrecise => AreClose(FirstHalf.LatencySeconds, SecondHalf.LatencySeconds, Tolerance)
-        && BatchMeans.StandardDeviation() / Math.Sqrt(Batches) <= Tolerance * LatencySeconds;
+        && HasSmallError(Batches) && Seconds >= MinRelaxations * RelaxationSeconds;
+
+    /// <summary>True if the error is small with twice as many batches, among which a rare burst stands out.</summary>
+    public bool HasFewBursts => Episodes < 4 * Batches || HasSmallError(2 * Batches);
 
     /// <summary>True if the backlog of a chain with full blocks grows, and that growth does not slow down.</summary>
     /// <remarks>A period of one episode has no first half, whose values are then NaN.</remarks>
@@ -67,18 +76,32 @@ internal sealed class LoadPeriod(List<LoadCheckpoint> checkpoints, int first, in
         && !(chain.Second.Deficit < (1 - WideTolerance) * chain.First.Deficit)
         && !(chain.Second.Entries.MeanLatencySeconds < (1 + WideTolerance) * chain.First.Entries.MeanLatencySeconds));
 
+    /// <summary>True if the latency rises throughout many episodes, as it does just above the capacity.</summary>
+    public bool IsCreeping => Episodes >= CreepEpisodes && IsAscending(ListLatencies(2 * Batches))
+        && !AreClose(FirstHalf.LatencySeconds, SecondHalf.LatencySeconds, WideTolerance);
+
     private TransactionCounts Confirmed => checkpoints[last].Confirmed.Subtract(checkpoints[first].Confirmed);
 
     private IEnumerable<(ChainPeriod First, ChainPeriod Second)> Halves => FirstHalf.Chains.Zip(SecondHalf.Chains);
 
-    private double[] BatchMeans =>
-        field ??= [.. Enumerable.Range(0, Batches).Select(batch => GetPart(batch, Batches).LatencySeconds)];
+    /// <summary>The time in which a queue forgets its start: the square of its wait, over the service time.</summary>
+    private double RelaxationSeconds => LatencySeconds * LatencySeconds * Chains.Max(chain => chain.Blocks) / Seconds;
 
-    private bool IsRising =>
-        BatchMeans.SequenceEqual(BatchMeans.Order()) && !AreClose(BatchMeans[0], BatchMeans[^1], MinGrowth);
+    private double[] BatchMeans => field ??= ListLatencies(Batches);
+
+    private bool IsRising => IsAscending(BatchMeans) && !AreClose(BatchMeans[0], BatchMeans[^1], MinGrowth);
+
+    private static bool IsAscending(double[] values) =>
+        values.Zip(values.Skip(1)).All(pair => pair.First < pair.Second);
 
     private static bool AreClose(double one, double other, double tolerance) =>
         Math.Abs(one - other) <= tolerance * Math.Min(one, other);
+
+    private bool HasSmallError(int batches) =>
+        ListLatencies(batches).StandardDeviation() / Math.Sqrt(batches) <= Tolerance * LatencySeconds;
+
+    private double[] ListLatencies(int batches) =>
+        [.. Enumerable.Range(0, batches).Select(batch => GetPart(batch, batches).LatencySeconds)];
 
     private LoadPeriod GetPart(int index, int parts) =>
         new(checkpoints, first + (Episodes * index / parts), first + (Episodes * (index + 1) / parts));

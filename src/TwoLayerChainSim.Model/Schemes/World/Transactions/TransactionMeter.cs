@@ -16,6 +16,12 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
     /// <summary>The episodes and the blocks of each chain after which a less precise result is accepted.</summary>
     private const int ManyEpisodes = 16, ManyBlocks = 1000;
 
+    /// <summary>The blocks of each chain after which a result with rare bursts is accepted too.</summary>
+    private const int BlocksForBursts = 5000;
+
+    /// <summary>The latency, in batch times, from which transactions also queue elsewhere than for a block.</summary>
+    private const int QueueingLatency = 2;
+
     /// <summary>The episodes and the blocks of each chain in which a growth would have slowed down.</summary>
     private const int GrowthEpisodes = 4, GrowthBlocks = 300;
 
@@ -144,7 +150,9 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
     private bool IsOverloaded(LoadPeriod period) =>
         Offered >= Bound || period.SecondHalf.HasDropped || IsGrowing(period);
 
-    private bool IsGrowing(LoadPeriod period) => period.IsGrowing && period.Seconds >= GrowthFactor * _lengthSeconds;
+    private bool IsGrowing(LoadPeriod period) =>
+        (period.IsGrowing && period.Seconds >= GrowthFactor * _lengthSeconds)
+        || (period.Chains.All(chain => chain.Blocks >= ManyBlocks) && period.IsCreeping);
 
     private bool IsConclusive(LoadPeriod period)
     {
@@ -162,14 +170,20 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
 
         var blocks = period.Chains.Min(chain => chain.Blocks);
         var isLong = period.Episodes >= ManyEpisodes && blocks >= ManyBlocks;
+        if ((period.Episodes >= GrowthEpisodes && blocks >= GrowthBlocks && IsGrowing(period))
+            || (isLong && period.SecondHalf.HasDropped))
+        {
+            return true;
+        }
 
-        // Random arrivals that overfill blocks cause rare long queues, which a short period may miss.
-        var hasRandomQueues = options.Transactions.Arrivals == TransactionArrivals.Poisson
-            && period.Chains.Any(chain => chain.FullBlocks > 0);
-        return (period is { HasSettled: true, IsPrecise: true } && !hasRandomQueues)
-            || (period.Episodes >= GrowthEpisodes && blocks >= GrowthBlocks && IsGrowing(period))
-            || (isLong && (period.HasSettled || period.SecondHalf.HasDropped));
+        var hasEnoughData = isLong || (period.IsPrecise && !HasRandomQueues(period));
+        return period.HasSettled && hasEnoughData && (period.HasFewBursts || blocks >= BlocksForBursts);
     }
+
+    /// <summary>Random arrivals at a busy chain cause rare long queues, which a short period may miss.</summary>
+    private bool HasRandomQueues(LoadPeriod period) => options.Transactions.Arrivals == TransactionArrivals.Poisson
+        && (period.Chains.Any(chain => chain.FullBlocks > 0)
+            || period.LatencySeconds > QueueingLatency * options.Gmuc.BatchTime.TotalSeconds);
 
     /// <summary>A faulty or distant member delays its chain only in its turn, which a measurement must reach.</summary>
     private int CountNeededBlocks(ISharedChain chain)

@@ -16,7 +16,7 @@ public class LoadAndSiteTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var reply = Ask($"{City} --transactions 5000");
 
         Assert.Equal(0, reply.Result.ExitCode);
-        Assert.Matches(@"^Use 3 shards.* Little headroom.* 5,\d{3} transactions/s.* 67 % cross", reply.Text);
+        Assert.Matches(@"^Use 3 shards.* Little headroom.* commits about 5,\d{3}.* 67 % cross", reply.Text);
         Assert.Equal(["0", "0"], reply.ReadRows("shards.csv").Take(2).Select(row => row["runs"]));
         Assert.Empty(ResultFolderCheck.Problems(reply.Folder));
     }
@@ -33,7 +33,13 @@ public class LoadAndSiteTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.StartsWith("Use 3 shards", Ask($"{City} --transactions 8000 --set {setting}").Text);
     }
 
-    /// <summary>One shard has a bound of 3,030, but commits about 2,950.</summary>
+    [Fact]
+    public void A_load_that_a_run_carries_is_not_refused_for_the_rate_under_overload() => Assert.Matches(
+        "^Use 1 shard.* Little headroom: 800 transactions/s overload",
+        Ask("plan --sites 4 --devices 4 --consensus raft --backhaul 10Mbit/s --model-size 5MB --as-published "
+            + "--transactions 640 --quick").Text);
+
+    /// <summary>One shard has a bound of 3,030, but commits about 3,000.</summary>
     [Fact]
     public void A_slight_overload_is_refused() => Assert.StartsWith("Use 2 ", Ask($"{City} --transactions 3010").Text);
 
