@@ -275,6 +275,19 @@ public sealed partial class OutageTests
 
         Assert.Equal([0, 16, 16, 16], CountUpdates(run));
         Assert.Equal(9000, run.First.EndedAt.TotalSeconds, 1e-6);
+        Assert.Equal(8, run.Run.World.Outages.Report!.DevicesCutOff);
+    }
+
+    [Theory]
+    [InlineData("collection.drop-out=0.5")]
+    [InlineData("incentive=stackelberg", "stackelberg.pace=1 GHz", "budget=0.1")]
+    public void Absent_devices_cost_no_quorum_beside_a_tolerated_outage(params string[] absence)
+    {
+        var run = Run(
+            "blockfl-bft", "{kind: mec-down, nodes: [A], stop: 90000 s}", [UseLinks(Ring), "episodes=10", .. absence]);
+
+        Assert.All(run.Reports, report => Assert.Equal(0, report.Counts.Lost));
+        Assert.Contains(run.Reports, report => report.Counts.Aggregated is > 0 and < 8);
     }
 
     [Fact]

@@ -40,9 +40,14 @@ public class SteadyLoadTests
     [InlineData("gmuc.consensus=raft backbone.rate=6Mbit/s transactions.size=4kB learning.parameters=25", 16)]
     [InlineData("backbone.rate=20Mbit/s learning.parameters=500000 network.mec-nodes=4 transactions.size=4kB", 100)]
     [InlineData("gmuc.consensus=raft backbone.rate=10Mbit/s learning.parameters=1250000 network.mec-nodes=4", 100)]
-    [InlineData("backbone.rate=100Mbit/s learning.parameters=5000000 network.mec-nodes=8", 1600)]
     public void A_queue_that_rises_only_for_a_while_is_no_overload(string question, double load) =>
         Assert.InRange(AssertSameWhenLonger(question, load).Committed / load, 0.98, 1.02);
+
+    [Theory]
+    [InlineData("backbone.rate=100Mbit/s learning.parameters=5000000 network.mec-nodes=8", 1600)]
+    [InlineData("gmuc.consensus=raft backbone.rate=10Mbit/s learning.parameters=1250000 network.mec-nodes=4", 450)]
+    public void A_backlog_behind_large_models_is_no_overload(string question, double load) =>
+        Assert.False(Measure($"{question} episodes=12", load).IsOverloaded);
 
     [Theory]
     [InlineData("Checking", "consensus.entry-processing=1ms", "consensus.entry-processing=0.5ms")]
@@ -91,7 +96,7 @@ public class SteadyLoadTests
 
     [Fact]
     public void Relays_do_not_pile_up_at_a_stopped_shard() =>
-        Assert.InRange(Run($"network.mec-nodes=8 gmuc.shards=2 {TwoCrashes}", 1000).Load!.DelaySeconds(1), 7, 250);
+        Assert.InRange(Run($"network.mec-nodes=8 gmuc.shards=2 {TwoCrashes}", 1000).Load!.DelaySeconds(1), 7, 30);
 
     [Fact]
     public void Beside_a_stopped_shard_only_local_transactions_are_committed() => Assert.InRange(

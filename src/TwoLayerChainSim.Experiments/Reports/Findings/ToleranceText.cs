@@ -132,7 +132,7 @@ internal static class ToleranceText
             return excess;
         }
 
-        return excess with { Text = $"{excess.Text}. It kept deciding in these runs, but that is not guaranteed" };
+        return excess with { Text = $"{excess.Text}. It lost no block in these runs, but that is not guaranteed" };
     }
 
     /// <summary>One device outvotes no committee, until its compromised site has shut the honest voters out.</summary>

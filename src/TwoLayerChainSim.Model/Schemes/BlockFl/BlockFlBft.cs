@@ -209,13 +209,14 @@ public sealed class BlockFlBft : IScheme, ITracksExposure
         return isCaptured ? malicious : updates;
     }
 
-    /// <summary>Represents each online device by a running site that can serve it, or else by its own site.</summary>
+    /// <summary>Represents each device by a running site that can serve it, or else by its own site.</summary>
+    /// <remarks>Absent and unhired devices count too, because the next episode may have others.</remarks>
     private SiteQuorum FindQuorum(Episode episode)
     {
         int[] running = [.. _task.Cells.Where(episode.IsUp)];
         int FindSite(int device) =>
             running.FirstOrDefault(site => _world.CanServe(site, device), _world.Topology.Devices[device].Cell);
-        int[] sites = [.. _devices.Where(device => !episode.Participation.IsOut(device)).Select(FindSite)];
+        int[] sites = [.. _devices.Select(FindSite)];
         if (sites.Length == 0)
         {
             return new(sites, Size: 0);

@@ -84,6 +84,15 @@ internal sealed class BlockCutter(WorldOptions options)
         return block with { IsFull = Count > 0 };
     }
 
+    /// <summary>Moves the tasks' models ahead of all transactions.</summary>
+    public void PromoteParts()
+    {
+        var byIsPart = _requests.Skip(_first).ToLookup(request => request.Part is not null);
+        _requests.Clear();
+        _requests.AddRange(byIsPart[true].Concat(byIsPart[false]));
+        _first = 0;
+    }
+
     /// <summary>Puts the requests of an abandoned block back into the queue, in order of their arrival.</summary>
     public void PutBack(CutBlock block)
     {

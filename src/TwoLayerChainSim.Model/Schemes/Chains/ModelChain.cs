@@ -213,6 +213,11 @@ internal sealed class ModelChain : Chain, ILoadedChain
         else
         {
             Background?.Conclude(cut, block);
+            if (block is null && World.Options.Transactions.Total > 0)
+            {
+                // Otherwise an episode would wait until each earlier block of a stopped chain has timed out.
+                _cutter.PromoteParts();
+            }
 
             // Only the first part's episode has recorded the latencies of the decision; copy them to the others.
             foreach (var part in parts)

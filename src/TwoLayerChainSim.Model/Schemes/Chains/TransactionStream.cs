@@ -58,6 +58,9 @@ internal sealed class TransactionStream(
     /// </summary>
     private const int ArrivalPriority = 2;
 
+    /// <summary>Relays have their own connection, so that no model waits behind them by chance.</summary>
+    private const int RelayConnection = 1;
+
     private static readonly Cause WaitForArrival = new("a block waited for more transactions");
 
     private readonly TransactionOptions _options = world.Options.Transactions;
@@ -298,7 +301,7 @@ internal sealed class TransactionStream(
             var sizeBits = chain.ProofBits + message.Sum(transaction => transaction.PayloadBits);
             target.Background!._relaysInTransit += message.Count();
             var arrival = new CallbackHandler(() => target.Background!.ReceiveRelay(message));
-            world.Backbone.Send(world.BackboneNode(leader), receiver, sizeBits, arrival, token: 0);
+            world.Backbone.SendOver(RelayConnection, world.BackboneNode(leader), receiver, sizeBits, arrival, token: 0);
         }
     }
 

@@ -116,7 +116,8 @@ internal static class EpisodeOutages
         var world = episode.World;
         if (world.Faults.HasOutages)
         {
-            CountDisplacedDevices(episode);
+            var (moved, cutOff) = CountDisplacedDevices(episode, [.. episode.MecNodesUp]);
+            world.Outages.NoteDisplacedDevices(episode.Task.Index, moved, cutOff);
         }
 
         world.Faults.CountEpisodeHits(FaultTarget.MecNodes, episode.Task.Cells, episode.Number, episode.StartedAt);
@@ -164,6 +165,10 @@ internal static class EpisodeOutages
             return;
         }
 
+        // No episode may begin during this outage, so its devices are counted here.
+        var (_, cutOff) = CountDisplacedDevices(episode, [.. episode.Task.Cells.Where(episode.IsUp)]);
+        world.Outages.NoteDisplacedDevices(episode.Task.Index, moved: 0, cutOff);
+
         // The wait for further sites must not use up the time before the next outage either.
         var untilNextOutage = (world.Faults.FindNextOutage(episode.Task.Cells, back) ?? FaultWindow.Never) - back;
         var latest = back + SimDuration.Min(back - episode.StartedAt, untilNextOutage).Scale(GraceShare);
@@ -202,15 +207,15 @@ internal static class EpisodeOutages
         episode.World is { Options.Tasks: > 1, Outages.CatchUp.IsSimulated: true }
         && episode.MecNodesUp.Contains(site) && episode.IsMissedBy(site);
 
-    private static void CountDisplacedDevices(Episode episode)
+    private static (int Moved, int CutOff) CountDisplacedDevices(Episode episode, HashSet<int> sitesUp)
     {
-        var (world, sitesUp) = (episode.World, episode.MecNodesUp.ToHashSet());
+        var world = episode.World;
         int[] displaced =
         [
             .. world.DevicesOf(episode.Task).Where(device =>
                 world.Topology.Devices[device] is { SybilOwner: null, Cell: var home } && !sitesUp.Contains(home)),
         ];
         var cutOff = displaced.Count(device => !sitesUp.Any(site => world.CanServe(site, device)));
-        world.Outages.NoteDisplacedDevices(episode.Task.Index, moved: displaced.Length - cutOff, cutOff);
+        return (displaced.Length - cutOff, cutOff);
     }
 }

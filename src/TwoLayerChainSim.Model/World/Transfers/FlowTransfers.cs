@@ -8,7 +8,7 @@ internal sealed class FlowTransfers(
     Simulator simulator, BackboneGraph graph, BackboneNetwork network, LinkDraws draws, FlowOptions options)
     : ITransferModel, IEventHandler
 {
-    private readonly Dictionary<(int From, int To), Flow> _flows = [];
+    private readonly Dictionary<(int From, int To, int Connection), Flow> _flows = [];
     private readonly SlotPool<BackboneMessage> _travelling = new();
 
     /// <summary>For each node, the size of its messages that have not left completely.</summary>
@@ -32,7 +32,7 @@ internal sealed class FlowTransfers(
 
         var roundTrip = ComputeRoundTrip(message);
         var limits = Limits.Collect(message, roundTrip);
-        var ends = (message.From, message.To);
+        var ends = (message.From, message.To, message.Connection);
         if (_flows.TryGetValue(ends, out var flow))
         {
             Scheduler.SetLimits(flow, limits);
@@ -49,14 +49,14 @@ internal sealed class FlowTransfers(
 
     public long Abort(int from, int to, IEventHandler done, bool correctsTraffic)
     {
-        var unsent = _flows.GetValueOrDefault((from, to))?.ListUnsent(simulator.Now) ?? [];
+        var unsent = _flows.GetValueOrDefault((from, to, Connection: 0))?.ListUnsent(simulator.Now) ?? [];
         if (unsent.FirstOrDefault(one => one.Queued.Message.Done == done) is not ({ } queued, var bitsLeft))
         {
             return 0;
         }
 
         _queuedBits[from] -= queued.Message.SizeBits;
-        Scheduler.Truncate(_flows[(from, to)], queued);
+        Scheduler.Truncate(_flows[(from, to, Connection: 0)], queued);
         var correction = correctsTraffic ? bitsLeft : 0;
         Count(queued.Message, -correction);
         return correction;
@@ -117,7 +117,7 @@ internal sealed class FlowTransfers(
     private void RerouteFlows()
     {
         var routes = network.Routes;
-        foreach (var ((from, to), flow) in _flows.Where(entry => entry.Value.First is not null))
+        foreach (var ((from, to, _), flow) in _flows.Where(entry => entry.Value.First is not null))
         {
             if (routes.AreConnected(from, to))
             {

@@ -35,6 +35,9 @@ internal readonly record struct BackboneMessage(
     /// <summary>False for a message after the end of the run, which the loads leave out.</summary>
     public bool IsCounted { get; init; } = true;
 
+    /// <summary>The flow that it joins among those between its two nodes.</summary>
+    public int Connection { get; init; }
+
     public bool IsOnePacket => SizeBits <= PacketBits;
 
     public RouteWalk Hops => Routes.Walk(From, To);

@@ -39,8 +39,10 @@ internal static class PlanAssumptions
         new("backbone.port", "pair", "a port per link", HasRouters),
         new("backbone.port", "shared", "one port per site"),
 
-        // A committee that gave up would end its episode early, without a model.
-        new("consensus.patience", "0", "chains that never give up"),
+        // A committee that gave up would end its episode early, without a model. Under a load, however, every
+        // block of a stopped shard would run through all timeouts, and the other shards would be simulated meanwhile.
+        new("consensus.patience", "0", "chains that never give up",
+            draft => draft.Settings.World.Transactions.Total == 0),
 
         // A much smaller task already runs many episodes during one of the largest.
         AssumeSettling("1", draft => draft.Settings.World.Load.SizeRatio > MaxSizeRatio),

@@ -29,7 +29,7 @@ internal sealed class LoadPeriod(List<LoadCheckpoint> checkpoints, int first, in
     private const double WideTolerance = 0.15;
 
     /// <summary>The smallest relative growth that is not put down to chance.</summary>
-    private const double MinGrowth = 0.01;
+    public const double MinGrowth = 0.01;
 
     public int Episodes => last - first;
 
@@ -70,12 +70,6 @@ internal sealed class LoadPeriod(List<LoadCheckpoint> checkpoints, int first, in
     /// <summary>True if the error is small with twice as many batches, among which a rare burst stands out.</summary>
     public bool HasFewBursts => Episodes < 4 * Batches || HasSmallError(2 * Batches);
 
-    /// <summary>True if the backlog of a chain with full blocks grows, and that growth does not slow down.</summary>
-    /// <remarks>A period of one episode has no first half, whose values are then NaN.</remarks>
-    public bool IsGrowing => Halves.Any(chain => chain.Second is { IsSaturated: true, Deficit: > MinGrowth }
-        && !(chain.Second.Deficit < (1 - WideTolerance) * chain.First.Deficit)
-        && !(chain.Second.Entries.MeanLatencySeconds < (1 + WideTolerance) * chain.First.Entries.MeanLatencySeconds));
-
     /// <summary>True if the latency rises throughout many episodes, as it does just above the capacity.</summary>
     public bool IsCreeping => Episodes >= CreepEpisodes && IsAscending(ListLatencies(2 * Batches))
         && !AreClose(FirstHalf.LatencySeconds, SecondHalf.LatencySeconds, WideTolerance);
@@ -90,6 +84,13 @@ internal sealed class LoadPeriod(List<LoadCheckpoint> checkpoints, int first, in
     private double[] BatchMeans => field ??= ListLatencies(Batches);
 
     private bool IsRising => IsAscending(BatchMeans) && !AreClose(BatchMeans[0], BatchMeans[^1], MinGrowth);
+
+    /// <summary>Returns true if the backlog of a chain with full blocks keeps growing, without slowing down.</summary>
+    /// <remarks>A period of one episode has no first half, whose values are then NaN.</remarks>
+    public bool IsGrowing(double minDeficit) => Halves.Any(chain => chain.Second.IsSaturated
+        && chain.Second.Deficit > minDeficit && !(chain.First.Deficit <= minDeficit)
+        && !(chain.Second.Deficit < (1 - WideTolerance) * chain.First.Deficit)
+        && !(chain.Second.Entries.MeanLatencySeconds < (1 + WideTolerance) * chain.First.Entries.MeanLatencySeconds));
 
     private static bool IsAscending(double[] values) =>
         values.Zip(values.Skip(1)).All(pair => pair.First < pair.Second);

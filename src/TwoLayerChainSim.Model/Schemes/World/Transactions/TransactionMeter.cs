@@ -28,6 +28,9 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
     /// <summary>The multiple of the shortest measurement from which a growing backlog means overload.</summary>
     private const int GrowthFactor = 2;
 
+    /// <summary>The deficit from which a short period shows growth. A stable backlog can swing by less.</summary>
+    private const double ClearDeficit = 0.05;
+
     private readonly double _lengthSeconds = ComputeLengthSeconds(options);
     private readonly List<(ISharedChain Chain, Func<ChainCounters> Read)> _chains = [];
     private double _endSeconds = double.PositiveInfinity;
@@ -138,7 +141,8 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
         var committed = LimitRate(period.Rate * Math.Max(balancedShare, period.ConfirmedShare));
         return new(Offered, committed, LatencySeconds: null, IsOverloaded: true, period.HasDropped)
         {
-            Capacity = LimitRate(_chains.Count * slowest.Rate * balancedShare),
+            // A chain with room in its blocks is short of entries, because they wait on the links.
+            Capacity = slowest.IsSaturated ? LimitRate(_chains.Count * slowest.Rate * balancedShare) : committed,
             Bottleneck = BottleneckFinder.Find(options, _chains[index].Chain, slowest, LinkUtilisation),
             FullLink = LinkUtilisation >= BottleneckFinder.BindingUtilisation ? BusiestLink : null,
         };
@@ -150,9 +154,12 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
     private bool IsOverloaded(LoadPeriod period) =>
         Offered >= Bound || period.SecondHalf.HasDropped || IsGrowing(period);
 
-    private bool IsGrowing(LoadPeriod period) =>
-        (period.IsGrowing && period.Seconds >= GrowthFactor * _lengthSeconds)
-        || (period.Chains.All(chain => chain.Blocks >= ManyBlocks) && period.IsCreeping);
+    private static bool IsLong(LoadPeriod period) =>
+        period.Episodes >= ManyEpisodes && period.Chains.All(chain => chain.Blocks >= ManyBlocks);
+
+    private bool IsGrowing(LoadPeriod period) => IsLong(period)
+        ? period.IsGrowing(LoadPeriod.MinGrowth) || period.IsCreeping
+        : period.IsGrowing(ClearDeficit) && period.Seconds >= GrowthFactor * _lengthSeconds;
 
     private bool IsConclusive(LoadPeriod period)
     {
@@ -169,7 +176,7 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
         }
 
         var blocks = period.Chains.Min(chain => chain.Blocks);
-        var isLong = period.Episodes >= ManyEpisodes && blocks >= ManyBlocks;
+        var isLong = IsLong(period);
         if ((period.Episodes >= GrowthEpisodes && blocks >= GrowthBlocks && IsGrowing(period))
             || (isLong && period.SecondHalf.HasDropped))
         {

@@ -8,6 +8,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 public class ThroughputByShardsTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 {
     private const string Small = "--sites 8 --devices 8";
+    private const string TwoRings = "A,B,1000\nB,C,1000\nC,D,1000\nD,A,1000\nE,F,1000\nF,G,1000\nG,H,1000\nH,E,1000";
 
     /// <summary>The values of an independent queue simulation for 32 sites. Overloaded rows have no latency.</summary>
     private static readonly (int Shards, int Offered, double Committed, double? Latency)[] WorkedValues =
@@ -100,12 +101,27 @@ public class ThroughputByShardsTests(TinyStudy scratch) : IClassFixture<TinyStud
     [Fact]
     public void Relays_do_not_pile_up_on_a_slow_link()
     {
-        var network = WriteLinks("A,B,1000\nB,C,1000\nC,D,1000\nD,E,1\nE,F,1000\nF,G,1000\nG,H,1000");
+        var network = WriteLinks($"{TwoRings}\nD,E,1");
 
         var reply = Ask($"compare --network {network} --devices 8 --shards 2 --model-size 1kB --transactions 1500");
 
         Assert.Contains("The limit is the link D–E", reply.Text);
     }
+
+    [Fact]
+    public void The_order_of_the_sites_does_not_decide_the_rate_of_relays()
+    {
+        var question = $"run --network {WriteLinks($"{TwoRings}\nD,E,5")} --devices 8 --shards 2 --transactions 2500 "
+            + "--replications 1 --set backbone.sites=by-name --set backbone.site-names=";
+        double Measure(string sites) => Ask($"{question}[{sites}]").Measure("transactions_committed");
+
+        Assert.InRange(Measure("A,B,C,D,E,F,G,H") / Measure("B,A,C,D,E,F,G,H"), 0.9, 1.1);
+    }
+
+    [Fact]
+    public void A_plan_finds_the_link_that_stops_a_loaded_shard() => Assert.Matches(
+        "Worst link to lose: D–E, which .*stalls learning",
+        Ask($"plan --network {WriteLinks($"{TwoRings}\nD,E,1000")} --devices 8 --shards 2 --transactions 100").Text);
 
     [Fact]
     public void Throughputs_calibrate_the_cost_with_which_a_plan_then_works()

@@ -36,7 +36,7 @@ public class LoadAndSiteTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Fact]
     public void A_load_that_a_run_carries_is_not_refused_for_the_rate_under_overload() => Assert.Matches(
         "^Use 1 shard.* Little headroom: 800 transactions/s overload",
-        Ask("plan --sites 4 --devices 4 --consensus raft --backhaul 10Mbit/s --model-size 5MB --as-published "
+        Ask("plan --sites 4 --devices 4 --consensus raft --backhaul 10Mbit/s --model-size 5MB "
             + "--transactions 640 --quick").Text);
 
     /// <summary>One shard has a bound of 3,030, but commits about 3,000.</summary>
