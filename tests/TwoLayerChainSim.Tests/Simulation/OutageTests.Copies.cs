@@ -280,7 +280,7 @@ public sealed partial class OutageTests
 
     [Theory]
     [InlineData("collection.drop-out=0.5")]
-    [InlineData("incentive=stackelberg", "stackelberg.pace=1 GHz", "budget=0.1")]
+    [InlineData("incentive=stackelberg", "stackelberg.pace=1 GHz", "budget=0.035")]
     public void Absent_devices_cost_no_quorum_beside_a_tolerated_outage(params string[] absence)
     {
         var run = Run(
