@@ -189,6 +189,8 @@ internal static class ModelRevision
         new(10, "the start of attacks in crowdsensing", "scheme=crowdsensing and attacks.first-episode!=1"),
         new(10, "the steady state and the relays of transactions",
             "transactions.total!=0 or transactions.rate!=0 and transactions.arrivals!=batches"),
+        new(10, "the quorum of devices that are cut off", "scheme=blockfl-bft and faults!=none"),
+        new(10, "the outages of a plan with transactions", "transactions.total!=0 and plan.outages!=0"),
         new(10, "the elections of blocks in flight", "consensus.leader=elected and load.tasks!=0"),
     ];
 

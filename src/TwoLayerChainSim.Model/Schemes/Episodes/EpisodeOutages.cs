@@ -110,6 +110,9 @@ internal static class EpisodeOutages
         }
     }
 
+    public static bool IsOfCooperatingShard(this Episode episode) =>
+        episode.World is { Options: { Gmuc.Strategy: ShardStrategy.Cooperation, Tasks: > 1 }, MecChains.Count: > 0 };
+
     /// <summary>Counts the displaced devices, and the outages that hit an episode.</summary>
     public static void BeginOutages(this Episode episode)
     {
@@ -151,15 +154,13 @@ internal static class EpisodeOutages
     private static async Task WaitOutStandstill(Episode episode)
     {
         var (world, now, next) = (episode.World, episode.World.Simulator.Now, episode.Number + 1);
-        SimTime FindFirstQuorum(IEnumerable<SiteQuorum> quorums) =>
-            quorums.Min(quorum => world.Faults.FindReturn(quorum.Voters, next, now, quorum.Size)) ?? now;
+        var quorumAt = episode.SiteCopies.Quorums
+            .Min(quorum => world.Faults.FindReturn(quorum.Voters, next, now, quorum.Size)) ?? now;
 
         // Cooperating shards meet at their exchanges, so one of them must not wait while another can go on.
-        var cooperates = world.Options is { Gmuc.Strategy: ShardStrategy.Cooperation, Tasks: > 1 }
-            && world.MecChains.Count > 0;
-        var back = cooperates
-            ? FindFirstQuorum(world.MecChains.OfType<ModelChain>().Select(chain => chain.Quorum!))
-            : SimTime.Max(FindFirstQuorum(episode.SiteCopies.Quorums), FindEndOfStandstill(episode) ?? now);
+        var back = episode.IsOfCooperatingShard()
+            ? quorumAt
+            : SimTime.Max(quorumAt, FindEndOfStandstill(episode) ?? now);
         if (back == now)
         {
             return;

@@ -11,6 +11,7 @@ public class ListedCorrectionTests
     private static readonly (string Entry, string Subject)[] Announced =
     [
         ("rose only for a while", "steady state"), ("Relays piled up", "relays"), ("its own election", "elections"),
+        ("a minority of the devices", "quorum of devices"), ("tested its load", "plan with transactions"),
         ("each dated row", "repeated measurements"), ("the cell beside", "cells of their own"),
         ("wrote no `site-loads.csv`", "loads of the advice"), ("had never reached them", "missed models"),
         ("sent to a site that was down", "sites that are down"), ("down for one task", "shared sites"),
