@@ -278,6 +278,18 @@ public sealed partial class OutageTests
         Assert.Equal(8, run.Run.World.Outages.Report!.DevicesCutOff);
     }
 
+    [Fact]
+    public void Devices_have_a_quorum_as_soon_as_one_site_can_serve_them_all()
+    {
+        var run = Run(
+            "blockfl-bft",
+            "{kind: mec-down, nodes: [0], start: 0.1 s, stop: 1000 s}, "
+                + "{kind: mec-down, nodes: [1, 2, 3], start: 0.1 s, stop: 9000 s}");
+
+        Assert.Equal([0, 16, 16, 16], CountUpdates(run));
+        Assert.Equal(1000, run.First.EndedAt.TotalSeconds, 1e-6);
+    }
+
     [Theory]
     [InlineData("collection.drop-out=0.5")]
     [InlineData("incentive=stackelberg", "stackelberg.pace=1 GHz", "budget=0.035")]

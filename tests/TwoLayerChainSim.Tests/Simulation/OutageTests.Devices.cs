@@ -116,6 +116,26 @@ public sealed partial class OutageTests
         Assert.DoesNotContain(0, CountUpdates(run).Skip(1));
     }
 
+    [Theory]
+    [InlineData("two-layer")]
+    [InlineData("flchain")]
+    public void Cooperating_shards_wait_while_all_online_devices_are_cut_off(string design)
+    {
+        var (sites, devices) = (Path.Combine(_folder.FullName, "s.csv"), Path.Combine(_folder.FullName, "d.csv"));
+        var ids = Enumerable.Range(0, 8);
+        File.WriteAllLines(sites, ["name,latitude,longitude", .. ids.Select(id => $"S{id},48,{10 + id}")]);
+        File.WriteAllLines(devices, ["id,latitude,longitude", .. ids.Select(id => $"{id},48.001,{10 + id}")]);
+        var rows = ids.Select(id => $"{id},0,{(id is 2 or 6 ? 1 : 0)}\n{id},1000,1\n{id},9000,1");
+
+        var run = Run(
+            design, "{kind: mec-down, nodes: [S2, S6], start: 0 s, stop: 500 s}", $"backbone.file={sites}",
+            "network.mec-nodes=8", "gmuc.shards=2", "gmuc.strategy=cooperation", "gmuc.exchange-interval=2",
+            $"network.device-file={devices}", UseTraces($"device_id,time (s),available\n{string.Join('\n', rows)}"));
+
+        Assert.Equal(500, run.First.EndedAt.TotalSeconds, 1e-3);
+        Assert.All(run.Reports.Where(one => one.Episode > 1), report => Assert.NotEqual(0, report.Counts.Aggregated));
+    }
+
     private string UseTraces(string table)
     {
         var path = Path.Combine(_folder.FullName, "traces.csv");

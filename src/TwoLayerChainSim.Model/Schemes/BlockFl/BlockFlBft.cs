@@ -148,8 +148,7 @@ public sealed class BlockFlBft : IScheme, ITracksExposure
         // Only a quorum can leave the devices that an outage has cut off out of the committee. Otherwise they stay in
         // it, and the episode waits for the committee's timeout and loses the block.
         var quorum = _world.Outages.CatchUp.IsSimulated ? FindQuorum(episode) : null;
-        var lacksQuorum = episode.MecNodesUp.IsEmpty
-            || quorum?.Voters.Count(site => !episode.IsMissedBy(site)) < quorum?.Size;
+        var lacksQuorum = episode.MecNodesUp.IsEmpty || (quorum is not null && episode.Lacks(quorum));
 
         // A device whose site has failed in this episode counts as a crashed member.
         bool IsLate(int device) => informed?.Contains(device) == false && episode.IsUp(_world.CellOf(device));
@@ -209,13 +208,15 @@ public sealed class BlockFlBft : IScheme, ITracksExposure
         return isCaptured ? malicious : updates;
     }
 
-    /// <summary>Represents each device by a running site that can serve it, or else by its own site.</summary>
+    /// <summary>Represents each device by the site that can serve it first.</summary>
     /// <remarks>Absent and unhired devices count too, because the next episode may have others.</remarks>
     private SiteQuorum FindQuorum(Episode episode)
     {
-        int[] running = [.. _task.Cells.Where(episode.IsUp)];
+        SimTime FindReturn(int site) =>
+            _world.Faults.FindReturn([site], episode.Number + 1, _world.Simulator.Now) ?? FaultWindow.Never;
+        int[] inOrder = [.. _task.Cells.OrderByDescending(episode.IsUp).ThenBy(FindReturn)];
         int FindSite(int device) =>
-            running.FirstOrDefault(site => _world.CanServe(site, device), _world.Topology.Devices[device].Cell);
+            inOrder.FirstOrDefault(site => _world.CanServe(site, device), _world.Topology.Devices[device].Cell);
         int[] sites = [.. _devices.Select(FindSite)];
         if (sites.Length == 0)
         {

@@ -1,0 +1,125 @@
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Ledger;
+
+namespace TwoLayerChainSim.Model.Schemes;
+
+/// <summary>A task, and the quorums of its chains.</summary>
+internal sealed record TaskQuorums(FederatedTask Task, IEnumerable<SiteQuorum> Quorums);
+
+/// <summary>The steps that outages add to the start and the end of an episode.</summary>
+internal static class OutageSteps
+{
+    /// <summary>The share by which a stalled episode may grow, so that further sites are back for the next.</summary>
+    private const double GraceShare = 0.1;
+
+    /// <summary>Counts the displaced devices, and the outages that hit an episode.</summary>
+    public static void BeginOutages(this Episode episode)
+    {
+        var world = episode.World;
+        if (world.Faults.HasOutages)
+        {
+            var (moved, cutOff) = CountDisplacedDevices(episode, [.. episode.MecNodesUp]);
+            world.Outages.NoteDisplacedDevices(episode.Task.Index, moved, cutOff);
+        }
+
+        world.Faults.CountEpisodeHits(FaultTarget.MecNodes, episode.Task.Cells, episode.Number, episode.StartedAt);
+    }
+
+    /// <summary>Notes the sites that have missed an episode's model, and the links that were cut in it.</summary>
+    /// <param name="partners">The episode's task, and the shards that cooperate with it.</param>
+    public static async Task EndOutages(
+        this Episode episode, GlobalModel previousModel, bool hasNewModel, IEnumerable<TaskQuorums> partners)
+    {
+        var (world, sites, copies) = (episode.World, episode.Task.Cells, episode.SiteCopies);
+        var catchUp = world.Outages.CatchUp;
+        foreach (var site in catchUp.IsSimulated ? sites : [])
+        {
+            var hasModel = episode.CanSupply(site) || site == copies.Server || copies.Holders.Contains(site);
+            if (catchUp.HasMissed(site, episode.Task) || (hasNewModel && !hasModel))
+            {
+                catchUp.MissModel(site, episode.Task, episode.ModelBits, previousModel, copies.Sources);
+            }
+        }
+
+        // An episode that has made its model is complete, so the next one does the waiting.
+        if (catchUp.IsSimulated && episode.Counts.Aggregated == 0)
+        {
+            await WaitOutStandstill(episode, partners);
+        }
+
+        world.Faults.CountCuts(episode.Number, episode.StartedAt, world.Simulator.Now);
+        world.Outages.NoteSitesCutOff(sites, episode.Number, episode.StartedAt);
+    }
+
+    /// <summary>Prolongs an episode until learning can go on, so that an outage does not use up episodes.</summary>
+    /// <param name="partners">They meet at their exchanges, so none of them may wait while another can go on.</param>
+    private static async Task WaitOutStandstill(Episode episode, IEnumerable<TaskQuorums> partners)
+    {
+        var (world, now, next) = (episode.World, episode.World.Simulator.Now, episode.Number + 1);
+        var back = partners.Min(partner => FindRestart(episode, partner)) ?? FindTrainer(episode, episode.Task) ?? now;
+        if (back == now)
+        {
+            return;
+        }
+
+        // No episode may begin during this outage, so its devices are counted here.
+        var (_, cutOff) = CountDisplacedDevices(episode, [.. episode.Task.Cells.Where(episode.IsUp)]);
+        world.Outages.NoteDisplacedDevices(episode.Task.Index, moved: 0, cutOff);
+
+        // The wait for further sites must not use up the time before the next outage either.
+        var untilNextOutage = (world.Faults.FindNextOutage(episode.Task.Cells, back) ?? FaultWindow.Never) - back;
+        var latest = back + SimDuration.Min(back - episode.StartedAt, untilNextOutage).Scale(GraceShare);
+        var lastReturn = episode.Task.Cells.Select(site => world.Faults.FindReturn([site], next, back))
+            .Where(time => time <= latest).Max();
+        await world.Simulator.Delay((lastReturn ?? back) - now, EpisodeCauses.NobodyConnected);
+        episode.Clock.Finish(Stage.SecondDownload);
+    }
+
+    /// <summary>Returns when a task has both a quorum and a device that can train; null for never.</summary>
+    private static SimTime? FindRestart(Episode episode, TaskQuorums partner)
+    {
+        var (faults, now) = (episode.World.Faults, episode.World.Simulator.Now);
+        var quorumAt = partner.Quorums.Concat(episode.SiteCopies.Quorums)
+            .Select(quorum => faults.FindReturn(quorum.Voters, episode.Number + 1, now, quorum.Size))
+            .DefaultIfEmpty(now).Min();
+        return quorumAt is { } first && FindTrainer(episode, partner.Task) is { } second
+            ? SimTime.Max(first, second)
+            : null;
+    }
+
+    /// <summary>Returns when the server or a site is back, or a device is online at a site with the model.</summary>
+    /// <returns>Null if that time never comes.</returns>
+    private static SimTime? FindTrainer(Episode episode, FederatedTask task)
+    {
+        var (world, now) = (episode.World, episode.World.Simulator.Now);
+        if (episode.SiteCopies.Server is { } server && !episode.HasServerRun(server, since: now))
+        {
+            return world.Faults.FindReturn([server], episode.Number + 1, now);
+        }
+
+        var down = task.Cells.RemoveAll(episode.IsUp);
+        int[] suppliers = [.. task.Cells.Where(episode.CanSupply)];
+        var hadTrainers = episode.Counts.Selected + episode.Participation.StillBusyCount > 0;
+        if (task == episode.Task && (down.IsEmpty || (hadTrainers && suppliers.Length > 0)))
+        {
+            return now;
+        }
+
+        return world.DevicesOf(task).Where(device => suppliers.Any(site => world.CanServe(site, device)))
+            .Select(device => world.Measured is { } measured ? now + measured.FindWaitForAny([device], now) : now)
+            .Append(world.Faults.FindReturn(down, episode.Number + 1, now))
+            .Min();
+    }
+
+    private static (int Moved, int CutOff) CountDisplacedDevices(Episode episode, HashSet<int> sitesUp)
+    {
+        var world = episode.World;
+        int[] displaced =
+        [
+            .. world.DevicesOf(episode.Task).Where(device =>
+                world.Topology.Devices[device] is { SybilOwner: null, Cell: var home } && !sitesUp.Contains(home)),
+        ];
+        var cutOff = displaced.Count(device => !sitesUp.Any(site => world.CanServe(site, device)));
+        return (displaced.Length - cutOff, cutOff);
+    }
+}
