@@ -223,6 +223,9 @@ internal sealed class Explainer(
         var episodes = Load.HasUnequalTasks && !isAlone ? null : number;
         var run = new RunFactory(scenario, data: null, () => calendar).Create(
             replication, change: new(episodes ?? scenario.Settings.Episodes, world ?? (options => options)));
+
+        // Only reported episodes are explained, so a load need not run on to its steady state.
+        run.World.TransactionMeter?.ExtendsRun = false;
         var hasEnded = false;
         run.ReportsExtraEpisodes = Load.HasUnequalTasks;
         run.IsWanted = one => !hasEnded && (!isAlone || one == task);

@@ -33,7 +33,7 @@ internal sealed class LoadText(PlanStudy study, PlanState state)
         // A bound may be far above the capacity, so it counts only if none was measured.
         var strongest = _safe.MaxBy(row => (FindCapacity(row), row.Load!.Bound))!;
         var isLimitedByChecks = strongest.Load!.Offered > (1 - Reserve) * strongest.Load.Bound
-            && strongest.Load.Overload?.Bottleneck is null or ChainLimit.Checking;
+            && strongest.Load.Overload?.Transactions?.Bottleneck is null or ChainLimit.Checking;
 
         // Without a survey or runs, the verdict already gives the limit of the first candidate.
         var isInVerdict = study.Survey == SurveyKind.None && state.Runs == 0 && strongest == state.Candidates[0]
@@ -54,35 +54,36 @@ internal sealed class LoadText(PlanStudy study, PlanState state)
         return [.. ListAssumptions(rows.Select(study.ScenarioOf)), .. Caveat.From(CaveatKind.LittleHeadroom, headroom)];
     }
 
-    /// <summary>Returns the lowest capacity that an overloaded run has shown; null without such a run.</summary>
-    private static double? FindCapacity(PlanCandidate row) =>
-        row.Samples.Select(run => run.Transactions?.Capacity).Append(row.Load!.Overload?.Capacity).Min();
+    /// <summary>Lists a candidate's overloaded runs, that with the lowest capacity first.</summary>
+    private static IEnumerable<PlanSample> ListOverloads(PlanCandidate row) => row.Samples.Append(row.Load!.Overload)
+        .OfType<PlanSample>().Where(run => run.Transactions?.Capacity is not null)
+        .OrderBy(run => run.Transactions!.Capacity);
 
-    private string DescribeLimit(PlanCandidate row)
+    private static double? FindCapacity(PlanCandidate row) =>
+        ListOverloads(row).FirstOrDefault()?.Transactions!.Capacity;
+
+    private static string DescribeRate(PlanCandidate row) => ListOverloads(row).FirstOrDefault() switch
     {
-        var limit = FindCapacity(row) is { } capacity
-            ? $"carry only about {FormatRate(capacity)}"
-            : $"check at most {FormatRate(row.Load!.Bound)}";
-        return $"At best, with {PlanWords.Names(row)}, the sites {limit} of {FormatRate(row.Load!.Offered)} "
-            + $"transactions/s{DuringOutage}.";
-    }
+        null => $"check at most {FormatRate(row.Load!.Bound)}",
+        { UnderstatesCapacity: true } run => $"commit only about {FormatRate(run.Transactions!.Committed)}",
+        var run => $"carry only about {FormatRate(run.Transactions!.Capacity!.Value)}",
+    };
+
+    private string DescribeLimit(PlanCandidate row) =>
+        $"At best, with {PlanWords.Names(row)}, the sites {DescribeRate(row)} of {FormatRate(row.Load!.Offered)} "
+        + $"transactions/s{DuringOutage}.";
 
     /// <summary>Names the limit of fewer shards whose runs were overloaded, although their bound suffices.</summary>
     private string DescribeFewerShards(PlanCandidate best)
     {
         var measured = _safe.Where(row => row.IsOverloaded && row.Shards < best.Shards && FindCapacity(row) > 0);
-        if (measured.MaxBy(FindCapacity) is not { } row)
-        {
-            return string.Empty;
-        }
-
-        var capacity = FormatRate(FindCapacity(row)!.Value);
-        return $"With {PlanWords.Names(row)}, the sites carry only about {capacity}{DuringOutage}. "
-            + DescribeOtherLimit(row);
+        return measured.MaxBy(FindCapacity) is { } row
+            ? $"With {PlanWords.Names(row)}, the sites {DescribeRate(row)}{DuringOutage}. {DescribeOtherLimit(row)}"
+            : string.Empty;
     }
 
-    private string DescribeOtherLimit(PlanCandidate row) => LoadLimitText.Describe(
-        study.ScenarioOf(row), row.Samples.Select(run => run.Transactions).Append(row.Load!.Overload));
+    private string DescribeOtherLimit(PlanCandidate row) =>
+        LoadLimitText.Describe(study.ScenarioOf(row), ListOverloads(row).Select(run => run.Transactions));
 
     private string DescribeSufficientShards(PlanCandidate strongest)
     {

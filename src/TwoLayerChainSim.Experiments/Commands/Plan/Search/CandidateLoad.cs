@@ -6,10 +6,10 @@ namespace TwoLayerChainSim.Experiments.Commands.Plan.Search;
 /// <param name="Bound">The <see cref="CheckingBound"/>.</param>
 internal sealed record CandidateLoad(double Offered, double Bound)
 {
-    /// <summary>The outcome of this load in the <see cref="LoadScreen"/>; null unless it was an overload.</summary>
-    public TransactionReport? Overload { get; init; }
+    /// <summary>The run of the <see cref="LoadScreen"/> that shows this load to be too high; null if none.</summary>
+    public PlanSample? Overload { get; init; }
 
-    /// <summary>The same for the screen's higher load.</summary>
+    /// <summary>The outcome of the screen's higher load; null unless it was an overload.</summary>
     public TransactionReport? HigherOverload { get; init; }
 
     public bool IsBeyondBound => Offered >= Bound;

@@ -12,9 +12,6 @@ internal static class LoadScreen
 {
     public const double Factor = 1.25;
 
-    /// <summary>The share of an episode from which exchanges of models lower the rate under overload.</summary>
-    private const double MinExchangeShare = 0.02;
-
     /// <summary>Measures the capacity of the cheapest candidates, and leaves out those that have too little.</summary>
     public static ImmutableArray<PlanCandidate> Apply(PlanStudy study, ImmutableArray<PlanCandidate> candidates)
     {
@@ -38,18 +35,20 @@ internal static class LoadScreen
                 break;
             }
 
-            // A longer queue makes exchanges of models rarer, so a lower load may reach a higher rate.
-            var overload = higher.Capacity < load.Offered ? higher : null;
-            if (overload is not null && run.ExchangeSeconds > MinExchangeShare * run.MeanSeconds)
+            var overload = higher.Capacity < load.Offered ? run : null;
+            if (overload is { UnderstatesCapacity: true })
             {
-                overload = FindOverload(study, runs, candidate, factor: 1)?.Transactions;
+                overload = FindOverload(study, runs, candidate, factor: 1);
             }
 
             screened[index] = candidate with { Load = load with { Overload = overload, HigherOverload = higher } };
-            if (overload is not null)
+            if (overload is { Transactions: { } report })
             {
+                var (verb, rate) = overload.UnderstatesCapacity
+                    ? ("commit", report.Committed)
+                    : ("carry at most", report.Capacity);
                 screened[index] = screened[index].LeaveOutAsOverloaded(FormattableString.Invariant(
-                    $"its chains carry at most {overload.Capacity:0.#} of {load.Offered:0.#} transactions/s"));
+                    $"its chains {verb} {rate:0.#} of {load.Offered:0.#} transactions/s"));
             }
             else if (study.HasTotalLoad && !study.HasTargets)
             {
@@ -71,8 +70,8 @@ internal static class LoadScreen
     {
         var strongest = candidates.Where(row => row.Load is not null && !row.IsUnsafe).MaxBy(row => row.Load!.Bound);
         if (strongest is not { Load: { IsBeyondBound: true } load }
-            || FindOverload(study, runs, strongest, factor: 1)?.Transactions
-                is not { Bottleneck: not ChainLimit.Checking } overload)
+            || FindOverload(study, runs, strongest, factor: 1)
+                is not { Transactions.Bottleneck: not ChainLimit.Checking } overload)
         {
             return candidates;
         }

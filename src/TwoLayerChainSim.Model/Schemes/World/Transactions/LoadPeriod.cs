@@ -19,7 +19,7 @@ internal sealed class LoadPeriod(List<LoadCheckpoint> checkpoints, int first, in
     /// <summary>The relaxation times that a precise period lasts at least.</summary>
     private const int MinRelaxations = 4;
 
-    /// <summary>The episodes in which a backlog behind the exchanges of models has long reached its level.</summary>
+    /// <summary>The episodes in which a backlog behind the exchanges of models has covered its range.</summary>
     private const int CreepEpisodes = 100;
 
     /// <summary>The relative difference between two halves, and the standard error, of a steady value.</summary>
@@ -73,6 +73,10 @@ internal sealed class LoadPeriod(List<LoadCheckpoint> checkpoints, int first, in
     /// <summary>True if the latency rises throughout many episodes, as it does just above the capacity.</summary>
     public bool IsCreeping => Episodes >= CreepEpisodes && IsAscending(ListLatencies(2 * Batches))
         && !AreClose(FirstHalf.LatencySeconds, SecondHalf.LatencySeconds, WideTolerance);
+
+    /// <summary>True if the backlogs of the shards may not have covered their range yet.</summary>
+    /// <remarks>An episode waits only for its slowest shard, so the backlog of another is a slow random walk.</remarks>
+    public bool MayDrift => Chains.Length > 1 && Episodes < CreepEpisodes && Seconds < RelaxationSeconds;
 
     private TransactionCounts Confirmed => checkpoints[last].Confirmed.Subtract(checkpoints[first].Confirmed);
 

@@ -183,7 +183,7 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
             return true;
         }
 
-        var hasEnoughData = isLong || (period.IsPrecise && !HasRandomQueues(period));
+        var hasEnoughData = (isLong && !period.MayDrift) || (period.IsPrecise && !HasRandomQueues(period));
         return period.HasSettled && hasEnoughData && (period.HasFewBursts || blocks >= BlocksForBursts);
     }
 

@@ -84,7 +84,7 @@ public class ThroughputByShardsTests(TinyStudy scratch) : IClassFixture<TinyStud
 
     [Fact]
     public void A_plan_names_the_limit_of_fewer_shards() => Assert.Matches(
-        "Use 2 shards.*With 1 shard, the sites carry only about .* The limit is the leader's link",
+        "Use 2 shards.*With 1 shard, the sites commit only about .* The limit is the leader's link",
         Ask("plan --sites 8 --devices 8 --backhaul 20Mbit/s --transactions 800").Text);
 
     [Fact]
@@ -122,6 +122,26 @@ public class ThroughputByShardsTests(TinyStudy scratch) : IClassFixture<TinyStud
     public void A_plan_finds_the_link_that_stops_a_loaded_shard() => Assert.Matches(
         "Worst link to lose: D–E, which .*stalls learning",
         Ask($"plan --network {WriteLinks($"{TwoRings}\nD,E,1000")} --devices 8 --shards 2 --transactions 100").Text);
+
+    [Fact]
+    public void A_plan_finds_the_link_whose_loss_overloads_the_chain()
+    {
+        var network = WriteLinks("A,B,1000\nB,C,1000\nC,D,1000\nD,A,2");
+
+        var reply = Ask($"plan --network {network} --devices 4 --model-size 1kB --consensus raft --transactions 800");
+
+        Assert.Matches(@"Worst link to lose: .–., which lets the chain commit only [1-4]\d\d trans", reply.Text);
+    }
+
+    [Fact]
+    public void With_large_models_a_plan_gives_the_rate_under_its_load_and_no_capacity()
+    {
+        const string Question =
+            "--sites 4 --devices 4 --consensus raft --backhaul 10Mbit/s --model-size 5MB --transactions 1000";
+
+        Assert.Matches(@"the sites commit only about [45]\d\d of 1,000", Ask($"plan {Question}").Text);
+        Assert.InRange(Ask($"run {Question} --replications 1").Measure("transactions_committed"), 450, 550);
+    }
 
     [Fact]
     public void Throughputs_calibrate_the_cost_with_which_a_plan_then_works()
