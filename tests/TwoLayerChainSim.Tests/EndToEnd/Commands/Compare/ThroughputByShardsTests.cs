@@ -44,9 +44,11 @@ public class ThroughputByShardsTests(TinyStudy scratch) : IClassFixture<TinyStud
         Assert.Empty(ResultFolderCheck.Problems(reply.Folder));
     }
 
-    [Fact]
-    public void A_delay_under_a_load_is_explained() =>
-        Assert.Contains("a block waited for more transactions", Ask("why --transactions 1000").Text);
+    [Theory]
+    [InlineData("--transactions 1000")]
+    [InlineData($"{Small} --shards 2 --transactions 1400")]
+    public void A_delay_under_a_load_is_explained(string question) =>
+        Assert.Contains("a block waited for more transactions", Ask($"why {question}").Text);
 
     [Fact]
     public void Run_and_compare_time_the_same_episodes_after_an_election()
