@@ -278,6 +278,34 @@ public sealed partial class OutageTests
         Assert.Equal(8, run.Run.World.Outages.Report!.DevicesCutOff);
     }
 
+    [Theory]
+    [InlineData("D", true)]
+    [InlineData("B, C, D", false)]
+    public void Devices_that_an_outage_kept_from_the_updates_do_not_vote(string sites, bool isDecided)
+    {
+        var links = UseLinks(Ring);
+        var intact = Run("blockfl-bft", "", links).First.Delay;
+        var exchange = SimTime.Zero + intact.Train + intact.Upload + Blink;
+
+        var run = Run("blockfl-bft", Down(sites, exchange, exchange + intact.CrossChain), links);
+
+        Assert.Equal(isDecided, run.First.Counts.Aggregated > 0);
+        Assert.Equal(16, run.Last.Counts.Aggregated);
+    }
+
+    [Theory]
+    [InlineData("blockfl-bft")]
+    [InlineData("flchain")]
+    public void A_decision_without_a_quorum_waits_for_no_timeout_once_the_sites_are_back(string design)
+    {
+        var run = Run(
+            design, "{kind: mec-down, nodes: [A, B], start: 0 s, stop: 0.1 s}", UseLinks(Ring),
+            "consensus.view-timeout=5000 s");
+
+        Assert.Equal([0, 16, 16, 16], CountUpdates(run));
+        Assert.True(run.First.Delay.Total < run.Last.Delay.Total);
+    }
+
     [Fact]
     public void Devices_have_a_quorum_as_soon_as_one_site_can_serve_them_all()
     {

@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Tests.Model.Schemes;
+
 namespace TwoLayerChainSim.Tests.Simulation;
 
 /// <summary>The transfers of devices whose site goes down.</summary>
@@ -101,7 +103,7 @@ public sealed partial class OutageTests
     [InlineData("two-layer", ", stop: 50 s", 50)]
     [InlineData("blade-fl", ", stop: 50 s", 50)]
     [InlineData("vanilla-plain", "", 1000)]
-    public void An_episode_lasts_while_all_online_devices_are_cut_off(string design, string stop, int seconds)
+    public void An_episode_waits_while_all_online_devices_are_cut_off(string design, string stop, int seconds)
     {
         var (sites, devices) = (Path.Combine(_folder.FullName, "s.csv"), Path.Combine(_folder.FullName, "d.csv"));
         File.WriteAllText(sites, "name,latitude,longitude\nA,48,16\nB,48,17\nC,49,16\nD,49,17\n");
@@ -112,8 +114,9 @@ public sealed partial class OutageTests
             design, $"{{kind: mec-down, nodes: [D], start: 0 s{stop}}}", $"backbone.file={sites}",
             $"network.device-file={devices}", UseTraces($"device_id,time (s),available\n{string.Join('\n', rows)}"));
 
-        Assert.Equal(seconds, run.First.EndedAt.TotalSeconds, 1e-3);
-        Assert.DoesNotContain(0, CountUpdates(run).Skip(1));
+        Assert.InRange(run.First.Delay.Train.TotalSeconds - seconds, 0, 20);
+        Assert.DoesNotContain(0, CountUpdates(run));
+        Assert.Equal(1, run.Run.World.Outages.Report!.DevicesCutOff);
     }
 
     [Theory]
@@ -121,19 +124,35 @@ public sealed partial class OutageTests
     [InlineData("flchain")]
     public void Cooperating_shards_wait_while_all_online_devices_are_cut_off(string design)
     {
+        var run = Cooperate(design, "nodes: [S2, S6], start: 0 s, stop: 500 s", isOnlineEarly: id => id is 2 or 6);
+
+        Assert.InRange(run.First.EndedAt.TotalSeconds, 500, 520);
+        Assert.DoesNotContain(0, CountUpdates(run));
+    }
+
+    [Theory]
+    [InlineData("S0, S1, S2, S3")]
+    [InlineData("S0, S1")]
+    public void No_shard_waits_for_the_offline_devices_of_one_that_cannot_decide(string sites)
+    {
+        var run = Cooperate("flchain", $"nodes: [{sites}], start: 0 s", isOnlineEarly: id => id >= 4);
+
+        Assert.InRange(run.Reports.Max(report => report.EndedAt.TotalSeconds), 1, 500);
+        Assert.Equal(16, CountUpdates(run).Sum());
+    }
+
+    /// <summary>Runs two cooperating shards of distant sites, whose devices are all online from 1,000 s.</summary>
+    private FinishedRun Cooperate(string design, string outage, Predicate<int> isOnlineEarly)
+    {
         var (sites, devices) = (Path.Combine(_folder.FullName, "s.csv"), Path.Combine(_folder.FullName, "d.csv"));
         var ids = Enumerable.Range(0, 8);
         File.WriteAllLines(sites, ["name,latitude,longitude", .. ids.Select(id => $"S{id},48,{10 + id}")]);
         File.WriteAllLines(devices, ["id,latitude,longitude", .. ids.Select(id => $"{id},48.001,{10 + id}")]);
-        var rows = ids.Select(id => $"{id},0,{(id is 2 or 6 ? 1 : 0)}\n{id},1000,1\n{id},9000,1");
-
-        var run = Run(
-            design, "{kind: mec-down, nodes: [S2, S6], start: 0 s, stop: 500 s}", $"backbone.file={sites}",
-            "network.mec-nodes=8", "gmuc.shards=2", "gmuc.strategy=cooperation", "gmuc.exchange-interval=2",
-            $"network.device-file={devices}", UseTraces($"device_id,time (s),available\n{string.Join('\n', rows)}"));
-
-        Assert.Equal(500, run.First.EndedAt.TotalSeconds, 1e-3);
-        Assert.All(run.Reports.Where(one => one.Episode > 1), report => Assert.NotEqual(0, report.Counts.Aggregated));
+        var rows = ids.Select(id => $"{id},0,{(isOnlineEarly(id) ? 1 : 0)}\n{id},1000,1\n{id},9000,1");
+        return Run(
+            design, $"{{kind: mec-down, {outage}}}", $"backbone.file={sites}", "network.mec-nodes=8", "gmuc.shards=2",
+            "gmuc.strategy=cooperation", "gmuc.exchange-interval=2", $"network.device-file={devices}",
+            UseTraces($"device_id,time (s),available\n{string.Join('\n', rows)}"));
     }
 
     private string UseTraces(string table)

@@ -148,12 +148,12 @@ public sealed class BlockFlBft : IScheme, ITracksExposure
         // Only a quorum can leave the devices that an outage has cut off out of the committee. Otherwise they stay in
         // it, and the episode waits for the committee's timeout and loses the block.
         var quorum = _world.Outages.CatchUp.IsSimulated ? FindQuorum(episode) : null;
-        var lacksQuorum = episode.MecNodesUp.IsEmpty || (quorum is not null && episode.Lacks(quorum));
-
-        // A device whose site has failed in this episode counts as a crashed member.
-        bool IsLate(int device) => informed?.Contains(device) == false && episode.IsUp(_world.CellOf(device));
-        ImmutableArray<int> devices = [.. _devices.Where(device => !episode.Participation.IsOut(device)
-            && (lacksQuorum || (_world.CellOf(device) != CellularNetwork.Nowhere && !IsLate(device))))];
+        bool CanVote(int device) =>
+            _world.CellOf(device) != CellularNetwork.Nowhere && informed?.Contains(device) != false;
+        int[] missing = quorum is null ? [] : [.. ListMissingVoters(episode, quorum, CanVote)];
+        var lacksQuorum = episode.MecNodesUp.IsEmpty || quorum?.IsReachedWithout(missing.Length) == false;
+        ImmutableArray<int> devices =
+            [.. _devices.Where(device => !episode.Participation.IsOut(device) && (lacksQuorum || CanVote(device)))];
         if (devices.IsEmpty)
         {
             if (!episode.Participation.HasNoWorkers)
@@ -169,7 +169,7 @@ public sealed class BlockFlBft : IScheme, ITracksExposure
         var options = CreateCommitteeOptions(episode, leader, devices.Length, honest.SizeBits);
         if (lacksQuorum)
         {
-            options = quorum is null ? options : episode.LimitWait(quorum, options);
+            options = quorum is null ? options : episode.LimitWait(quorum, missing, options);
             await _world.Simulator.Delay(options.LongestWait, EpisodeCauses.NobodyConnected);
             _chain.RecordLoss(episode, submitted: []);
             return null;
@@ -227,6 +227,15 @@ public sealed class BlockFlBft : IScheme, ITracksExposure
         var protocol = ConsensusCatalog.FindCommittee(_consensus);
         return new(sites, protocol.Quorum(sites.Length) * sites.Length / protocol.Voters(sites.Length));
     }
+
+    /// <summary>Lists the site of each device that an outage has cut off, or has kept from the updates.</summary>
+    private IEnumerable<int> ListMissingVoters(Episode episode, SiteQuorum quorum, Predicate<int> canVote) =>
+        from voter in _devices.Zip(quorum.Voters, (device, site) => (Device: device, Site: site))
+        let cell = _world.CellOf(voter.Device)
+        let hasMissedUpdates = cell != CellularNetwork.Nowhere && !episode.Participation.IsOut(voter.Device)
+            && !canVote(voter.Device) && episode.WasInterrupted(cell, episode.StartedAt)
+        where hasMissedUpdates || episode.IsMissedBy(voter.Site)
+        select hasMissedUpdates ? cell : voter.Site;
 
     private Proposal Propose(Episode episode, int leaderDevice, LocalUpdate[] updates)
     {

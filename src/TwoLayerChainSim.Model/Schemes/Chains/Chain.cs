@@ -60,7 +60,8 @@ internal class Chain(
         {
             // A pipeline needs its next block at once.
             await (request.Pipeline is null ? episode.WaitForQuorum(Quorum) : Task.CompletedTask);
-            request = request with { Options = episode.LimitWait(Quorum, request.Options) };
+            int[] missing = [.. Quorum.Voters.Where(episode.IsMissedBy)];
+            request = request with { Options = episode.LimitWait(Quorum, missing, request.Options) };
         }
 
         var faults = new List<FaultScene>();

@@ -63,10 +63,6 @@ internal static class EpisodeOutages
         return updates.RemoveAll(update => CountLost(update) > 0);
     }
 
-    /// <summary>Returns whether too many voters are down for the whole episode.</summary>
-    public static bool Lacks(this Episode episode, SiteQuorum quorum) =>
-        quorum.Voters.Count(site => !episode.IsMissedBy(site)) < quorum.Size;
-
     /// <summary>Waits for the sites that are catching up, if their committee has no quorum without them.</summary>
     public static async Task WaitForQuorum(this Episode episode, SiteQuorum quorum)
     {
@@ -84,16 +80,19 @@ internal static class EpisodeOutages
 
     /// <summary>Ends a decision that has no quorum in this episode as soon as a missing site returns.</summary>
     /// <remarks>That site can only vote in the next episode, so a longer wait would outlast the outage.</remarks>
-    public static CommitteeOptions LimitWait(this Episode episode, SiteQuorum quorum, CommitteeOptions options)
+    /// <param name="missing">The site of each voter that cannot vote in this episode.</param>
+    public static CommitteeOptions LimitWait(
+        this Episode episode, SiteQuorum quorum, int[] missing, CommitteeOptions options)
     {
         var (faults, now) = (episode.World.Faults, episode.World.Simulator.Now);
-        if (!faults.HasTimedOutages || !episode.Lacks(quorum)
-            || faults.FindReturn([.. quorum.Voters.Where(episode.IsMissedBy)], episode.Number, now) is not { } back)
+        if (!faults.HasTimedOutages || quorum.IsReachedWithout(missing.Length)
+            || faults.FindReturn([.. missing.Distinct()], episode.Number, now) is not { } back)
         {
             return options;
         }
 
-        var wait = SimDuration.Max(back - now, options.BaseTimeout);
+        // A patience of zero would mean no limit.
+        var wait = SimDuration.Max(back - now, new SimDuration(1));
         return options with { Patience = SimDuration.Min(wait, options.LongestWait) };
     }
 

@@ -87,8 +87,8 @@ internal static class OutageSteps
             : null;
     }
 
-    /// <summary>Returns when the server or a site is back, or a device is online at a site with the model.</summary>
-    /// <returns>Null if that time never comes.</returns>
+    /// <summary>Returns when the server is back, or a site with the model can serve a device; null for never.</summary>
+    /// <remarks>If those devices are offline, the next episode begins with an <see cref="OnlineWait"/>.</remarks>
     private static SimTime? FindTrainer(Episode episode, FederatedTask task)
     {
         var (world, now) = (episode.World, episode.World.Simulator.Now);
@@ -99,16 +99,9 @@ internal static class OutageSteps
 
         var down = task.Cells.RemoveAll(episode.IsUp);
         int[] suppliers = [.. task.Cells.Where(episode.CanSupply)];
-        var hadTrainers = episode.Counts.Selected + episode.Participation.StillBusyCount > 0;
-        if (task == episode.Task && (down.IsEmpty || (hadTrainers && suppliers.Length > 0)))
-        {
-            return now;
-        }
-
-        return world.DevicesOf(task).Where(device => suppliers.Any(site => world.CanServe(site, device)))
-            .Select(device => world.Measured is { } measured ? now + measured.FindWaitForAny([device], now) : now)
-            .Append(world.Faults.FindReturn(down, episode.Number + 1, now))
-            .Min();
+        return down.IsEmpty || world.DevicesOf(task).Any(device => suppliers.Any(site => world.CanServe(site, device)))
+            ? now
+            : world.Faults.FindReturn(down, episode.Number + 1, now);
     }
 
     private static (int Moved, int CutOff) CountDisplacedDevices(Episode episode, HashSet<int> sitesUp)
