@@ -71,6 +71,7 @@ internal sealed class HintFinder(Command command, TypedOption[] others)
             from rank in Enumerable.Range(0, MaxTerms)
             where matches.All(terms => terms.Length > 0) && matches.Any(terms => terms.Length > rank)
             let chosen = matches.Select(terms => terms.ElementAtOrDefault(rank) ?? terms[0]).Distinct().ToArray()
+            where chosen.All(term => term.Kind != TermKind.Key || TermForms.ListValues(term, given: null).Any())
             let options = WriteList(option, known, chosen)
             where IsValid(options)
             select CreateHint(options, string.Join("; ", chosen.Select(term => term.Description.TrimEnd('.'))));

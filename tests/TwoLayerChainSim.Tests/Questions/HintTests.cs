@@ -65,6 +65,16 @@ public class HintTests
         AssertCanBePasted(words[..^2], result.Error);
     }
 
+    [Fact]
+    public void A_guess_that_matches_a_key_without_an_example_gets_its_error()
+    {
+        var result = InProcessCli.RunAsTyped(["run", "--designs", "central-server", "--dry-run"]);
+
+        Assert.Equal(2, result.ExitCode);
+        Assert.Contains("did you mean 'central'?", result.Error);
+        Assert.DoesNotContain(ListForms(result.Error), form => form.TrimEnd('"', '\'').EndsWith('='));
+    }
+
     [Theory]
     [InlineData("slow devices", "slow-device")]
     [InlineData("start poisoning", "attacks.first-episode=5 --attackers 20%")]
