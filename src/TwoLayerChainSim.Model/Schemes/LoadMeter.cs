@@ -35,6 +35,9 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
     /// <summary>The result; null until every task has finished its episodes.</summary>
     public LoadReport? Report { get; private set; }
 
+    /// <summary>A bound on the time of the blocks after a measurement. No fault may hit only those.</summary>
+    private SimDuration DrainTime => (world.Simulator.Now - SimTime.Zero).Scale(0.5);
+
     private TransactionMeter? SteadyLoad => world.TransactionMeter is { ExtendsRun: true } meter ? meter : null;
 
     /// <summary>Records an episode that has just ended.</summary>
@@ -82,7 +85,8 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
     private bool EndRound()
     {
         world.TransactionMeter?.EndEpisode(_lastUntypicalRound);
-        return SteadyLoad is { NeedsMoreTime: true } || (SkipsUntypicalRounds && Window.Rounds == _lastUntypicalRound);
+        return SteadyLoad is { NeedsMoreTime: true } || (SkipsUntypicalRounds && Window.Rounds == _lastUntypicalRound)
+            || (SteadyLoad is not null && world.Faults.BeginsWithin(world.Simulator.Now, DrainTime));
     }
 
     private bool CanEndWarmUp(int rounds) =>
@@ -114,7 +118,8 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
             [.. Enumerable.Range(0, end.Busy[kind].Length).Select(resource => ComputeUtilisation(kind, resource))];
 
         double[][] utilisationsByKind = [.. Enumerable.Range(0, end.Busy.Length).Select(ComputeUtilisations)];
-        NoteBusiestLink(utilisationsByKind[(int)StationKind.Port]);
+        var ofLinks = utilisationsByKind[(int)StationKind.Port];
+        world.TransactionMeter?.FindBusiestLink = chain => FindBusiestLink(chain, ofLinks);
         return new LoadReport
         {
             Length = length,
@@ -143,14 +148,23 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
         };
     }
 
-    private void NoteBusiestLink(double[] utilisations)
+    /// <summary>Leaves out the links of a user's network that carry none of a chain's blocks and relays.</summary>
+    private (double, string?) FindBusiestLink(ISharedChain chain, double[] utilisations)
     {
-        if (world.TransactionMeter is { } meter && utilisations.Length > 0)
+        if (!world.Options.HasNetwork)
         {
-            meter.LinkUtilisation = utilisations.Max();
-            var sender = Array.IndexOf(utilisations, meter.LinkUtilisation);
-            meter.BusiestLink = world.Options.HasNetwork ? world.Backbone.NameLink(sender) : null;
+            return (utilisations.DefaultIfEmpty().Max(), null);
         }
+
+        var hasRelays = world.Options.Transactions.GetCrossShare(world.Options.Shards) > 0;
+        var used =
+            from sender in hasRelays ? nodes.Chains.SelectMany(other => other.Nodes).Distinct() : chain.Nodes
+            from receiver in chain.Nodes
+            from index in world.Backbone.ListSenders(world.BackboneNode(sender), world.BackboneNode(receiver))
+            select (int?)index;
+        return used.Distinct().Order().MaxBy(index => utilisations[index!.Value]) is { } busiest
+            ? (utilisations[busiest], world.Backbone.NameLink(busiest))
+            : (0, null);
     }
 
     /// <summary>

@@ -23,16 +23,21 @@ internal sealed record PartialStop(
 
         string[] stopped = [.. stalled.Select(chain => chain.Shard).Distinct()];
         var liveTasks = chains.Where(chain => !stopped.Contains(chain.Shard)).Select(chain => chain.Task).ToHashSet();
-        var byTask = reports.ToLookup(report => report.Task);
+
+        // Under a load, a shard may stop in the unreported episodes.
+        var timed = run.Load is { TotalLoad: not null, TimedEpisodes: [_, ..] all } ? all : reports;
+        var byTask = timed.ToLookup(report => report.Task);
         var firstEpisode = stalled.Max(chain => FindFirstStall(chain.Audit, byTask[chain.Task]));
         EpisodeReport[] later =
-            [.. reports.Where(report => liveTasks.Contains(report.Task) && report.Episode >= firstEpisode)];
+            [.. timed.Where(report => liveTasks.Contains(report.Task) && report.Episode >= firstEpisode)];
         if (!later.Any(report => Metrics.Aggregated.Of(report) > 0))
         {
             return null;
         }
 
-        var finalScore = later.GroupBy(report => report.Task).Average(task => score.Metric.Of(task.Last()));
+        var finalScore = reports.GroupBy(report => report.Task)
+            .IntersectBy(later.Select(report => report.Task), task => task.Key)
+            .Average(task => score.Metric.Of(task.Last()));
         var sharding = run.World.Options.Gmuc;
         var hasExchange = sharding.Strategy == ShardStrategy.Cooperation
             && later.Any(report => report.Episode % sharding.ExchangeInterval == 0);

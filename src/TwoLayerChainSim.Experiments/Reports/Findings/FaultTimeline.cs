@@ -118,6 +118,11 @@ internal static class FaultTimeline
         var recovery = phases[^1][0].HasStalled ? "" : ", and recovers";
         var subject = point.Settings.HasServer ? "Learning" : "A chain";
         var acting = faults.Length < point.Faults.Count() ? "the faults that acted" : "the faults";
+        if (hasStopped && stalled.Length == 0)
+        {
+            return (table, "The stop comes after the episodes of the table.");
+        }
+
         return (table, stalled.Length == 0
             ? $"No episode stalls under {acting}.{DescribeLongest(phases)}"
             : $"{subject} stalls in {episodes} {Phrases.JoinFirst(stalled.Select(FormatNumbers))}{runs}{recovery}.");

@@ -92,6 +92,10 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
         && (fault.FirstEpisode == episode || fault.LastEpisode == episode - 1
             || new[] { fault.Window.Start, fault.Window.End }.Any(time => time >= start && time <= end)));
 
+    /// <summary>Returns true if a timed fault begins within some time.</summary>
+    internal bool BeginsWithin(SimTime now, SimDuration time) =>
+        plan.Faults.Any(fault => !fault.IsNothing && fault.Window.Start > now && fault.Window.Start <= now + time);
+
     /// <summary>Counts the outages that cover an episode, and that end by another.</summary>
     internal int CountOutages(int episode, int lastEpisode, SimTime now) => plan.Faults.Count(
         fault => fault.IsOutage && fault.LastEpisode <= lastEpisode && fault.MayBeOn(episode, now, now));

@@ -93,6 +93,7 @@ internal sealed class TransactionStream(
     {
         Entries = Counts,
         Queued = _queued,
+        RelaysInTransit = _relaysInTransit,
         FailedLeaders = chain.Leaders.Failures,
         OverheadSeconds = chain.Nodes.Max(
             node => (world.Shared!.Processors[node].TimeServed + world.Shared.Stores[node].TimeServed).TotalSeconds),

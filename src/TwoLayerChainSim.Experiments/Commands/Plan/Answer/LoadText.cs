@@ -31,9 +31,9 @@ internal sealed class LoadText(PlanStudy study, PlanState state)
         }
 
         // A bound may be far above the capacity, so it counts only if none was measured.
-        var strongest = _safe.MaxBy(row => (FindCapacity(row), row.Load!.Bound))!;
+        var strongest = _safe.MaxBy(row => (FindRate(row)?.PerSecond, row.Load!.Bound))!;
         var isLimitedByChecks = strongest.Load!.Offered > (1 - Reserve) * strongest.Load.Bound
-            && strongest.Load.Overload?.Transactions?.Bottleneck is null or ChainLimit.Checking;
+            && strongest.Load.Overload?.Bottleneck is null or ChainLimit.Checking;
 
         // Without a survey or runs, the verdict already gives the limit of the first candidate.
         var isInVerdict = study.Survey == SurveyKind.None && state.Runs == 0 && strongest == state.Candidates[0]
@@ -54,20 +54,16 @@ internal sealed class LoadText(PlanStudy study, PlanState state)
         return [.. ListAssumptions(rows.Select(study.ScenarioOf)), .. Caveat.From(CaveatKind.LittleHeadroom, headroom)];
     }
 
-    /// <summary>Lists a candidate's overloaded runs, that with the lowest capacity first.</summary>
-    private static IEnumerable<PlanSample> ListOverloads(PlanCandidate row) => row.Samples.Append(row.Load!.Overload)
-        .OfType<PlanSample>().Where(run => run.Transactions?.Capacity is not null)
-        .OrderBy(run => run.Transactions!.Capacity);
+    private static IEnumerable<TransactionReport?> ListReports(PlanCandidate row) =>
+        row.Samples.Select(run => run.Transactions).Append(row.Load!.Overload);
 
-    private static double? FindCapacity(PlanCandidate row) =>
-        ListOverloads(row).FirstOrDefault()?.Transactions!.Capacity;
+    /// <summary>Returns the lowest rate that an overloaded run has shown; null without such a run.</summary>
+    private static OverloadRate? FindRate(PlanCandidate row) =>
+        ListReports(row).Select(OverloadRate.Find).MinBy(rate => rate?.PerSecond);
 
-    private static string DescribeRate(PlanCandidate row) => ListOverloads(row).FirstOrDefault() switch
-    {
-        null => $"check at most {FormatRate(row.Load!.Bound)}",
-        { UnderstatesCapacity: true } run => $"commit only about {FormatRate(run.Transactions!.Committed)}",
-        var run => $"carry only about {FormatRate(run.Transactions!.Capacity!.Value)}",
-    };
+    private static string DescribeRate(PlanCandidate row) => FindRate(row) is { } rate
+        ? $"{(rate.IsCapacity ? "carry" : "commit")} only about {FormatRate(rate.PerSecond)}"
+        : $"check at most {FormatRate(row.Load!.Bound)}";
 
     private string DescribeLimit(PlanCandidate row) =>
         $"At best, with {PlanWords.Names(row)}, the sites {DescribeRate(row)} of {FormatRate(row.Load!.Offered)} "
@@ -76,14 +72,14 @@ internal sealed class LoadText(PlanStudy study, PlanState state)
     /// <summary>Names the limit of fewer shards whose runs were overloaded, although their bound suffices.</summary>
     private string DescribeFewerShards(PlanCandidate best)
     {
-        var measured = _safe.Where(row => row.IsOverloaded && row.Shards < best.Shards && FindCapacity(row) > 0);
-        return measured.MaxBy(FindCapacity) is { } row
+        var measured = _safe.Where(row => row.IsOverloaded && row.Shards < best.Shards && FindRate(row)?.PerSecond > 0);
+        return measured.MaxBy(row => FindRate(row)!.PerSecond) is { } row
             ? $"With {PlanWords.Names(row)}, the sites {DescribeRate(row)}{DuringOutage}. {DescribeOtherLimit(row)}"
             : string.Empty;
     }
 
     private string DescribeOtherLimit(PlanCandidate row) =>
-        LoadLimitText.Describe(study.ScenarioOf(row), ListOverloads(row).Select(run => run.Transactions));
+        LoadLimitText.Describe(study.ScenarioOf(row), ListReports(row));
 
     private string DescribeSufficientShards(PlanCandidate strongest)
     {

@@ -6,17 +6,24 @@ namespace TwoLayerChainSim.Experiments.Commands.Plan.Search;
 /// <param name="Bound">The <see cref="CheckingBound"/>.</param>
 internal sealed record CandidateLoad(double Offered, double Bound)
 {
-    /// <summary>The run of the <see cref="LoadScreen"/> that shows this load to be too high; null if none.</summary>
-    public PlanSample? Overload { get; init; }
+    /// <summary>The outcome of this load in the <see cref="LoadScreen"/>; null unless it was an overload.</summary>
+    public TransactionReport? Overload { get; init; }
 
-    /// <summary>The outcome of the screen's higher load; null unless it was an overload.</summary>
+    /// <summary>The same for the screen's higher load.</summary>
     public TransactionReport? HigherOverload { get; init; }
+
+    /// <summary>The sites of each chain, in the order in which they would lead.</summary>
+    public ImmutableArray<int[]> Leaders { get; private init; } = [];
 
     public bool IsBeyondBound => Offered >= Bound;
 
     public bool IsTooHigh => IsBeyondBound || Overload is not null;
 
     /// <summary>Examines a run that has been built; null if it has no such transactions.</summary>
-    public static CandidateLoad? Create(SimulatedWorld world) =>
-        world.TransactionMeter is { } meter ? new(meter.Offered, meter.Bound) : null;
+    public static CandidateLoad? Create(SimulatedWorld world) => world.TransactionMeter is { } meter
+        ? new(meter.Offered, meter.Bound)
+        {
+            Leaders = [.. world.MecChains.OfType<ModelChain>().Select(chain => chain.ListLeaders().ToArray())],
+        }
+        : null;
 }

@@ -20,7 +20,8 @@ internal static class LoadScreen
             return candidates;
         }
 
-        var runs = new VariationRuns(study, new PlanBudget(2 * candidates.Length), onRun: () => { });
+        var budget = new PlanBudget(2 * candidates.Sum(candidate => 1 + (candidate.Load?.Leaders.Length ?? 0)));
+        var runs = new VariationRuns(study, budget, onRun: () => { });
         var screened = candidates.ToBuilder();
         foreach (var (index, candidate) in candidates.Index())
         {
@@ -30,25 +31,20 @@ internal static class LoadScreen
             }
 
             // Once a candidate has headroom, the more expensive ones are left to their own runs.
-            if (FindOverload(study, runs, candidate, Factor) is not { Transactions: { } higher } run)
+            if (FindOverload(study, runs, candidate, Factor) is not { } higher)
             {
                 break;
             }
 
-            var overload = higher.Capacity < load.Offered ? run : null;
-            if (overload is { UnderstatesCapacity: true })
-            {
-                overload = FindOverload(study, runs, candidate, factor: 1);
-            }
-
+            var overload = OverloadRate.Find(higher) is { IsCapacity: true } capacity
+                ? (capacity.PerSecond < load.Offered ? higher : null)
+                : FindOverload(study, runs, candidate, factor: 1);
             screened[index] = candidate with { Load = load with { Overload = overload, HigherOverload = higher } };
-            if (overload is { Transactions: { } report })
+            if (OverloadRate.Find(overload) is { } rate)
             {
-                var (verb, rate) = overload.UnderstatesCapacity
-                    ? ("commit", report.Committed)
-                    : ("carry at most", report.Capacity);
+                var verb = rate.IsCapacity ? "carry at most" : "commit";
                 screened[index] = screened[index].LeaveOutAsOverloaded(FormattableString.Invariant(
-                    $"its chains {verb} {rate:0.#} of {load.Offered:0.#} transactions/s"));
+                    $"its chains {verb} {rate.PerSecond:0.#} of {load.Offered:0.#} transactions/s"));
             }
             else if (study.HasTotalLoad && !study.HasTargets)
             {
@@ -71,7 +67,7 @@ internal static class LoadScreen
         var strongest = candidates.Where(row => row.Load is not null && !row.IsUnsafe).MaxBy(row => row.Load!.Bound);
         if (strongest is not { Load: { IsBeyondBound: true } load }
             || FindOverload(study, runs, strongest, factor: 1)
-                is not { Transactions.Bottleneck: not ChainLimit.Checking } overload)
+                is not { Bottleneck: not ChainLimit.Checking } overload)
         {
             return candidates;
         }
@@ -80,15 +76,25 @@ internal static class LoadScreen
         return candidates.SetItem(candidates.IndexOf(strongest), measured);
     }
 
-    /// <summary>Returns a run with a multiple of the load; null unless it overloads the chains.</summary>
-    private static PlanSample? FindOverload(
+    /// <summary>Returns the outcome of a multiple of the load; null unless it overloads the chains.</summary>
+    private static TransactionReport? FindOverload(
         PlanStudy study, VariationRuns runs, PlanCandidate candidate, double factor)
     {
         var key = study.HasTotalLoad ? Flag.Transactions.Key : Overload.Key;
         var load = NumberText.FormatShortest(factor * study.ScenarioOf(candidate)[key].Value.Number);
         var variation = new PlanVariation("load", "another load", new ScenarioOverride(key, load));
-        variation = IncludesOutages(study) ? variation.AddOutage(study.ScenarioOf(candidate)) : variation;
-        return runs.Simulate(candidate, [(variation, 0)]).Select(result => PlanSample.FromResult(result))
-            .FirstOrDefault(run => run.IsOverloaded);
+        var variations = IncludesOutages(study) ? ListOutages(study, candidate).Select(variation.Add) : [variation];
+        return runs.Simulate(candidate, [.. variations.Select(one => (one, 0))])
+            .Select(result => PlanSample.FromResult(result))
+            .Where(run => run.IsOverloaded).Select(run => run.Transactions!).MinBy(report => report.Committed);
+    }
+
+    /// <summary>On a user's network, a lasting leader's successor may be slower, so each leader fails.</summary>
+    private static IEnumerable<PlanVariation> ListOutages(PlanStudy study, PlanCandidate candidate)
+    {
+        var scenario = study.ScenarioOf(candidate);
+        return scenario is { Settings.World.HasNetwork: true, RotatesLeaders: false }
+            ? candidate.Load!.Leaders.Select(sites => PlanVariation.Outage(scenario, sites))
+            : [PlanVariation.Outage(scenario)];
     }
 }

@@ -16,9 +16,6 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
     /// <summary>The replications that record their loads. A search may make thousands, which differ little.</summary>
     private const int RunsWithLoads = 5;
 
-    /// <summary>The share of an episode from which exchanges of models lower the rate under overload.</summary>
-    private const double MinExchangeShare = 0.02;
-
     /// <summary>The mean episode. For unequal tasks, it is that of the largest.</summary>
     public double MeanSeconds => Stages.Sum(stage => stage.Seconds);
 
@@ -75,11 +72,6 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
 
     /// <summary>The mean time until the last device of an episode has finished training, in seconds.</summary>
     public double TrainingSeconds => Stages.FirstOrDefault(stage => stage.Stage == DelayStage.Training).Seconds;
-
-    /// <summary>True if the chains may carry a higher load than they commit under this run's overload.</summary>
-    /// <remarks>A longer queue makes the exchanges of models rarer, which leaves more of the links.</remarks>
-    public bool UnderstatesCapacity =>
-        Stages.FirstOrDefault(stage => stage.Stage == DelayStage.Exchange).Seconds > MinExchangeShare * MeanSeconds;
 
     /// <summary>Lists the loads of a candidate's first runs.</summary>
     public static IEnumerable<NetworkLoads> ListLoads(IEnumerable<PlanSample> samples) => samples

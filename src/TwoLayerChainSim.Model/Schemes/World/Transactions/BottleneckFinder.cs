@@ -11,7 +11,7 @@ internal static class BottleneckFinder
 
     private const double FullUtilisation = 0.98;
 
-    /// <param name="linkUtilisation">That of the busiest link or port, with the traffic of the episodes.</param>
+    /// <param name="linkUtilisation">That of its busiest link or port, with the traffic of the episodes.</param>
     public static ChainLimit Find(WorldOptions world, ISharedChain chain, ChainPeriod period, double linkUtilisation)
     {
         var protocol = ConsensusCatalog.FindCommittee(chain.Protocol);

@@ -9,6 +9,9 @@ internal sealed record ChainCounters
     /// <summary>The entries that have joined its queue.</summary>
     public long Queued { get; init; }
 
+    /// <summary>The relayed transactions that are on their way to it.</summary>
+    public long RelaysInTransit { get; init; }
+
     /// <summary>The blocks that were stored or lost.</summary>
     public long Blocks { get; init; }
 

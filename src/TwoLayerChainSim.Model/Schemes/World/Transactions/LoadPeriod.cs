@@ -28,6 +28,9 @@ internal sealed class LoadPeriod(List<LoadCheckpoint> checkpoints, int first, in
     /// <summary>The tolerance of a single chain, whose values vary more.</summary>
     private const double WideTolerance = 0.15;
 
+    /// <summary>The relays on their way to a chain, as a share of the entries that it stores in a period.</summary>
+    private const double MaxTransitShare = 0.08;
+
     /// <summary>The smallest relative growth that is not put down to chance.</summary>
     public const double MinGrowth = 0.01;
 
@@ -57,6 +60,10 @@ internal sealed class LoadPeriod(List<LoadCheckpoint> checkpoints, int first, in
     public bool HasDropped => Chains.Any(chain => chain.Entries.Dropped > 0);
 
     public bool HasSteadyRate => AreClose(FirstHalf.Rate, SecondHalf.Rate, Tolerance);
+
+    /// <summary>True if too many relays wait on the links for the period to show how many get through.</summary>
+    public bool HasManyRelaysInTransit =>
+        Chains.Any(chain => chain.End.RelaysInTransit > MaxTransitShare * chain.Entries.Committed);
 
     /// <summary>True if the latency has no trend.</summary>
     public bool HasSettled => Episodes >= Batches && Seconds >= MinLatencies * LatencySeconds && !HasDropped

@@ -47,11 +47,8 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
     /// <summary>True unless the episodes so far show a steady state or an overload.</summary>
     public bool NeedsMoreTime { get; private set; }
 
-    /// <summary>The measured utilisation of the busiest link or port.</summary>
-    public double LinkUtilisation { get; set; }
-
-    /// <summary>The ends of that link; null for a port, and in a uniform mesh.</summary>
-    public string? BusiestLink { get; set; }
+    /// <summary>Returns the busiest link or port that a chain uses. Only a link of a user has a name.</summary>
+    public Func<ISharedChain, (double Utilisation, string? Name)> FindBusiestLink { get; set; } = _ => (0, null);
 
     /// <summary>True if the waiting transactions of a finished measurement need not be decided.</summary>
     public bool AbandonsQueues { get; private set; }
@@ -135,6 +132,7 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
         }
 
         var (index, slowest) = period.Chains.Index().MinBy(chain => chain.Item.Rate);
+        var link = FindBusiestLink(_chains[index].Chain);
         var balancedShare = 1 / (1 + options.Transactions.GetCrossShare(options.Shards));
 
         // Beside a slow shard, the others reject the transactions for it, so that fewer need two entries.
@@ -143,8 +141,8 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
         {
             // A chain with room in its blocks is short of entries, because they wait on the links.
             Capacity = slowest.IsSaturated ? LimitRate(_chains.Count * slowest.Rate * balancedShare) : committed,
-            Bottleneck = BottleneckFinder.Find(options, _chains[index].Chain, slowest, LinkUtilisation),
-            FullLink = LinkUtilisation >= BottleneckFinder.BindingUtilisation ? BusiestLink : null,
+            Bottleneck = BottleneckFinder.Find(options, _chains[index].Chain, slowest, link.Utilisation),
+            FullLink = link.Utilisation >= BottleneckFinder.BindingUtilisation ? link.Name : null,
         };
     }
 
@@ -165,7 +163,7 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
     {
         var hasEnoughBlocks = period.Chains.Zip(_chains).All(
             chain => chain.First.Blocks >= CountNeededBlocks(chain.Second.Chain));
-        if (period.Episodes < 2 || !hasEnoughBlocks)
+        if (period.Episodes < 2 || !hasEnoughBlocks || period.HasManyRelaysInTransit)
         {
             return false;
         }

@@ -111,6 +111,60 @@ public class ThroughputByShardsTests(TinyStudy scratch) : IClassFixture<TinyStud
     }
 
     [Fact]
+    [Trait("Category", "LongFindings")]
+    public void The_rate_behind_a_slow_link_is_that_of_a_longer_run()
+    {
+        var question = $"run --network {WriteLinks($"{TwoRings}\nD,E,2")} --devices 8 --shards 2 --transactions 800 "
+            + "--replications 1";
+        double Measure(int episodes) => Ask($"{question} --episodes {episodes}").Measure("transactions_committed");
+
+        Assert.InRange(Measure(1) / Measure(2000), 0.9, 1.1);
+    }
+
+    [Fact]
+    public void A_plan_accepts_a_load_whose_relays_a_link_just_carries()
+    {
+        var network = WriteLinks("A,B,1000\nA,C,1000\nA,D,1000\nE,F,1000\nE,G,1000\nE,H,1000\nA,E,5", lastDelay: 40);
+
+        var reply = Ask($"plan --network {network} --devices 8 --shards 2 --transactions 1200 --quick");
+
+        Assert.Matches("^Use 2 shards.*Little headroom", reply.Text);
+    }
+
+    [Fact]
+    public void A_link_that_carries_only_models_is_not_the_limit()
+    {
+        var network = WriteLinks($"{TwoRings}\nD,E,0.5".Replace("1000", "20"));
+
+        var reply = Ask($"run --network {network} --devices 8 --shards 2 --replications 1 --transactions 5000 "
+            + "--consensus ibft --model-size 1MB --set transactions.cross-shard=0");
+
+        Assert.Matches("busiest link, D–E.* The limit is the (?!link D–E)", reply.Text);
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    public void A_plan_tests_its_load_without_the_best_connected_leader(int seed)
+    {
+        var star = WriteLinks(string.Join('\n', "BCDEFG".Select(site => $"A,{site},20")));
+
+        var reply = Ask($"plan --network {star} --devices 7 --transactions 2000 --outages 1 --seed {seed}");
+
+        Assert.Matches(@"commit only about [78]\d\d of 2,000 transactions/s with 1 site down", reply.Text);
+    }
+
+    [Fact]
+    public void A_fault_just_after_the_reported_episodes_is_measured()
+    {
+        var reply = Ask($"run {Small} --shards 2 --transactions 2000 --replications 1 "
+            + "--set faults=[{kind:~mec-down,nodes:~[0,1],start:~5s}]");
+
+        Assert.InRange(reply.Measure("transactions_committed"), 475, 525);
+        Assert.Matches(@"goes on at 1\d(\.\d)? s per episode.* The stop comes after", reply.Text);
+    }
+
+    [Fact]
     public void The_order_of_the_sites_does_not_decide_the_rate_of_relays()
     {
         var question = $"run --network {WriteLinks($"{TwoRings}\nD,E,5")} --devices 8 --shards 2 --transactions 2500 "
@@ -242,10 +296,10 @@ public class ThroughputByShardsTests(TinyStudy scratch) : IClassFixture<TinyStud
             + "--set consensus.entry-processing=50ms").Text);
 
     /// <summary>Writes a table of links, and returns its path as one word of a command.</summary>
-    private string WriteLinks(string rows)
+    private string WriteLinks(string rows, int lastDelay = 1)
     {
         var path = scratch.NewFolder() + ".csv";
-        File.WriteAllText(path, $"from,to,rate_mbps,delay_ms\n{rows.Replace("\n", ",1\n")},1\n");
+        File.WriteAllText(path, $"from,to,rate_mbps,delay_ms\n{rows.Replace("\n", ",1\n")},{lastDelay}\n");
         return path.Replace(' ', '~');
     }
 
