@@ -19,11 +19,14 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
     /// <summary>Under a load, the ratio between the rounds of two later snapshots.</summary>
     private const double SnapshotSpacing = 1.1;
 
+    /// <summary>A bound on the time of the blocks that follow a measurement, as a share of its length.</summary>
+    private const double DrainShare = 0.5;
+
     /// <summary>The counters at each moment at which the warm-up may turn out to end.</summary>
     private readonly List<(int Rounds, int Episodes, Snapshot? Counters)> _starts = [(0, 0, null)];
     private readonly List<EpisodeReport> _reports = [];
 
-    /// <summary>The last round with an election, or with the start or end of a fault; 0 for none.</summary>
+    /// <summary>The last round with an election, a change of faults or a catch-up; 0 for none.</summary>
     private int _lastUntypicalRound;
     private int _elections;
 
@@ -34,9 +37,6 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
 
     /// <summary>The result; null until every task has finished its episodes.</summary>
     public LoadReport? Report { get; private set; }
-
-    /// <summary>A bound on the time of the blocks after a measurement. No fault may hit only those.</summary>
-    private SimDuration DrainTime => (world.Simulator.Now - SimTime.Zero).Scale(0.5);
 
     private TransactionMeter? SteadyLoad => world.TransactionMeter is { ExtendsRun: true } meter ? meter : null;
 
@@ -49,10 +49,9 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
             return;
         }
 
-        var elections = nodes.Chains.OfType<Chain>().Sum(chain => chain.Leaders.Elections);
-        if (elections > _elections || world.Faults.Changes(episode.Number, episode.StartedAt, world.Simulator.Now))
+        if (SkipsUntypicalRounds || world.TransactionMeter is not null)
         {
-            (_lastUntypicalRound, _elections) = (Window.Rounds + 1, elections);
+            NoteIfUntypical(episode);
         }
 
         if (tasks > 1 || SteadyLoad is not null)
@@ -82,11 +81,36 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
         }
     }
 
+    private void NoteIfUntypical(Episode episode)
+    {
+        var elections = nodes.Chains.OfType<Chain>().Sum(chain => chain.Leaders.Elections);
+        if (elections > _elections || world.Faults.Changes(episode.Number))
+        {
+            (_lastUntypicalRound, _elections) = (Math.Max(_lastUntypicalRound, Window.Rounds + 1), elections);
+        }
+
+        // A site that has returned or is catching up takes part only in a later episode.
+        if (world.Faults.Changes(episode.StartedAt, world.Simulator.Now)
+            || episode.Task.Cells.Any(site => world.Outages.CatchUp.FindTransfer(site) is not null))
+        {
+            _lastUntypicalRound = Window.Rounds + 2;
+        }
+    }
+
     private bool EndRound()
     {
         world.TransactionMeter?.EndEpisode(_lastUntypicalRound);
-        return SteadyLoad is { NeedsMoreTime: true } || (SkipsUntypicalRounds && Window.Rounds == _lastUntypicalRound)
-            || (SteadyLoad is not null && world.Faults.BeginsWithin(world.Simulator.Now, DrainTime));
+        return (SkipsUntypicalRounds && Window.Rounds <= _lastUntypicalRound)
+            || (SteadyLoad is { } meter && (meter.NeedsMoreTime || AwaitsFault(meter)));
+    }
+
+    /// <summary>Returns true if a fault begins or ends soon, or if its end may end an overload.</summary>
+    private bool AwaitsFault(TransactionMeter meter)
+    {
+        // Otherwise a fault could hit only the blocks that follow the measurement.
+        var now = world.Simulator.Now;
+        return world.Faults.Changes(now, now + (now - SimTime.Zero).Scale(DrainShare))
+            || (world.Faults.HasTemporaryFault(Window.Rounds, now) && meter.IsOverloadedSoFar);
     }
 
     private bool CanEndWarmUp(int rounds) =>
@@ -119,7 +143,7 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
 
         double[][] utilisationsByKind = [.. Enumerable.Range(0, end.Busy.Length).Select(ComputeUtilisations)];
         var ofLinks = utilisationsByKind[(int)StationKind.Port];
-        world.TransactionMeter?.FindBusiestLink = chain => FindBusiestLink(chain, ofLinks);
+        world.TransactionMeter?.FindBusiestLink = chain => BusiestLink.Find(world, (ModelChain)chain, ofLinks);
         return new LoadReport
         {
             Length = length,
@@ -146,25 +170,6 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
             // computed for 1 to MaxByzantineNodes Byzantine MEC nodes, drawn at random.
             CaptureProbabilities = [.. Enumerable.Range(1, MaxByzantineNodes).Select(nodes.CaptureProbabilityOf)],
         };
-    }
-
-    /// <summary>Leaves out the links of a user's network that carry none of a chain's blocks and relays.</summary>
-    private (double, string?) FindBusiestLink(ISharedChain chain, double[] utilisations)
-    {
-        if (!world.Options.HasNetwork)
-        {
-            return (utilisations.DefaultIfEmpty().Max(), null);
-        }
-
-        var hasRelays = world.Options.Transactions.GetCrossShare(world.Options.Shards) > 0;
-        var used =
-            from sender in hasRelays ? nodes.Chains.SelectMany(other => other.Nodes).Distinct() : chain.Nodes
-            from receiver in chain.Nodes
-            from index in world.Backbone.ListSenders(world.BackboneNode(sender), world.BackboneNode(receiver))
-            select (int?)index;
-        return used.Distinct().Order().MaxBy(index => utilisations[index!.Value]) is { } busiest
-            ? (utilisations[busiest], world.Backbone.NameLink(busiest))
-            : (0, null);
     }
 
     /// <summary>

@@ -279,15 +279,16 @@ public sealed partial class OutageTests
     }
 
     [Theory]
-    [InlineData("D", true)]
-    [InlineData("B, C, D", false)]
-    public void Devices_that_an_outage_kept_from_the_updates_do_not_vote(string sites, bool isDecided)
+    [InlineData("D", "updates", true)]
+    [InlineData("B, C, D", "updates", false)]
+    [InlineData("B, C, D", "model", false)]
+    public void Devices_that_an_outage_kept_from_the_updates_do_not_vote(string sites, string download, bool isDecided)
     {
-        var links = UseLinks(Ring);
-        var intact = Run("blockfl-bft", "", links).First.Delay;
+        string[] settings = [UseLinks(Ring), $"blockfl.download={download}"];
+        var intact = Run("blockfl-bft", "", settings).First.Delay;
         var exchange = SimTime.Zero + intact.Train + intact.Upload + Blink;
 
-        var run = Run("blockfl-bft", Down(sites, exchange, exchange + intact.CrossChain), links);
+        var run = Run("blockfl-bft", Down(sites, exchange, exchange + intact.CrossChain), settings);
 
         Assert.Equal(isDecided, run.First.Counts.Aggregated > 0);
         Assert.Equal(16, run.Last.Counts.Aggregated);
@@ -304,6 +305,30 @@ public sealed partial class OutageTests
 
         Assert.Equal([0, 16, 16, 16], CountUpdates(run));
         Assert.True(run.First.Delay.Total < run.Last.Delay.Total);
+    }
+
+    [Theory]
+    [InlineData("two-layer")]
+    [InlineData("flchain")]
+    public void A_patient_chain_does_not_outlast_an_outage_that_began_in_its_episode(string design)
+    {
+        var run = Run(
+            design, "{kind: mec-down, nodes: [A, B], start: 0.1 s, stop: 50 s}", UseLinks(Ring),
+            "consensus.view-timeout=5000 s");
+
+        Assert.InRange(run.First.EndedAt.TotalSeconds, 50, 52);
+    }
+
+    [Fact]
+    public void Devices_vote_through_the_site_that_has_repeated_their_download()
+    {
+        var intact = Run("blockfl-bft", "").First;
+        var download = intact.EndedAt - intact.Delay.GlobalChain - intact.Delay.CrossChain.Scale(0.1);
+
+        var run = Run("blockfl-bft", $"{{kind: mec-down, nodes: [2, 3], start: {Format(download)}}}");
+
+        Assert.Equal(16, run.First.Counts.Aggregated);
+        Assert.True(run.First.EndedAt > intact.EndedAt);
     }
 
     [Fact]

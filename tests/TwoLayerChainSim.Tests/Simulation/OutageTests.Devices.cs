@@ -141,18 +141,60 @@ public sealed partial class OutageTests
         Assert.Equal(16, CountUpdates(run).Sum());
     }
 
-    /// <summary>Runs two cooperating shards of distant sites, whose devices are all online from 1,000 s.</summary>
-    private FinishedRun Cooperate(string design, string outage, Predicate<int> isOnlineEarly)
+    [Fact]
+    public void No_shard_waits_for_one_that_loses_its_quorum_before_its_devices_are_online()
+    {
+        var run = Cooperate("flchain", "nodes: [S0, S1], start: 900 s", isOnlineEarly: id => id >= 4);
+
+        Assert.InRange(run.Reports.Max(report => report.EndedAt.TotalSeconds), 1, 500);
+    }
+
+    [Fact]
+    public void A_short_outage_at_the_end_of_a_wait_for_devices_costs_at_most_one_episode()
+    {
+        var run = Cooperate("flchain", "nodes: [S0, S1], start: 999 s, stop: 1001 s", isOnlineEarly: id => id >= 4);
+
+        Assert.InRange(run.Of(0).Count(report => report.Counts.Aggregated == 0), 0, 1);
+    }
+
+    [Fact]
+    public void A_shard_waits_out_its_outage_while_the_other_has_no_device_online()
+    {
+        var run = Cooperate("flchain", "nodes: [S0, S1], start: 0.1 s, stop: 500 s", isOnlineEarly: id => id < 4);
+
+        Assert.Single(CountUpdates(run), 0);
+    }
+
+    [Fact]
+    public void A_cut_of_one_episode_ends_before_the_next_waits_for_devices()
+    {
+        var cuts = Enumerable.Range(0, 7).Select(site => $"{{kind: link-down, between: [S{site}, S7], to-episode: 1}}");
+
+        var run = RunOnDistantSites(
+            "flchain", string.Join(", ", cuts), id => id switch { 0 => 1, 7 => 999, _ => 0 });
+
+        Assert.InRange(run.Last.EndedAt.TotalSeconds, 1, 500);
+    }
+
+    private FinishedRun Cooperate(string design, string outage, Predicate<int> isOnlineEarly) => RunOnDistantSites(
+        design, $"{{kind: mec-down, {outage}}}", id => isOnlineEarly(id) ? 999 : 0, "gmuc.shards=2",
+        "gmuc.strategy=cooperation", "gmuc.exchange-interval=2");
+
+    /// <summary>Runs eight sites with one device each. All devices are online from 1,000 s.</summary>
+    /// <param name="getEarlySeconds">Returns the time for which a device is online at the start.</param>
+    private FinishedRun RunOnDistantSites(
+        string design, string faults, Func<int, int> getEarlySeconds, params string[] settings)
     {
         var (sites, devices) = (Path.Combine(_folder.FullName, "s.csv"), Path.Combine(_folder.FullName, "d.csv"));
         var ids = Enumerable.Range(0, 8);
         File.WriteAllLines(sites, ["name,latitude,longitude", .. ids.Select(id => $"S{id},48,{10 + id}")]);
         File.WriteAllLines(devices, ["id,latitude,longitude", .. ids.Select(id => $"{id},48.001,{10 + id}")]);
-        var rows = ids.Select(id => $"{id},0,{(isOnlineEarly(id) ? 1 : 0)}\n{id},1000,1\n{id},9000,1");
+        var rows = ids.Select(id => (getEarlySeconds(id) > 0 ? $"{id},0,1\n" : "")
+            + $"{id},{getEarlySeconds(id)},0\n{id},1000,1\n{id},9000,1");
+        var traces = UseTraces($"device_id,time (s),available\n{string.Join('\n', rows)}");
         return Run(
-            design, $"{{kind: mec-down, {outage}}}", $"backbone.file={sites}", "network.mec-nodes=8", "gmuc.shards=2",
-            "gmuc.strategy=cooperation", "gmuc.exchange-interval=2", $"network.device-file={devices}",
-            UseTraces($"device_id,time (s),available\n{string.Join('\n', rows)}"));
+            design, faults,
+            [$"backbone.file={sites}", "network.mec-nodes=8", $"network.device-file={devices}", traces, .. settings]);
     }
 
     private string UseTraces(string table)

@@ -39,7 +39,9 @@ internal static class TraceText
 
         if (runs.Max(run => (double?)run.Waits.OfflineSeconds) is > 0 and var offline)
         {
-            var wait = $"An episode waited {Format(offline, "s")} until a device was online; that counts as training.";
+            var hasOutages = runs.Any(run => run.Settings.World.Faults.Faults.Any(fault => fault.IsOutage));
+            var wait = $"An episode waited {Format(offline, "s")} until a device was online"
+                + $"{(hasOutages ? " at a running site" : "")}; that counts as training.";
             yield return new Caveat(CaveatKind.SlowDevice, wait);
         }
     }

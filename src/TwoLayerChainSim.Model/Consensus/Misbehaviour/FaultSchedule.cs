@@ -87,14 +87,24 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
         }
     }
 
-    /// <summary>Returns true if a fault has begun or ended with an episode, or during it.</summary>
-    internal bool Changes(int episode, SimTime start, SimTime end) => plan.Faults.Any(fault => !fault.IsNothing
-        && (fault.FirstEpisode == episode || fault.LastEpisode == episode - 1
-            || new[] { fault.Window.Start, fault.Window.End }.Any(time => time >= start && time <= end)));
+    /// <summary>Notes that a task is between two episodes, so that it keeps no outage going.</summary>
+    internal void EndEpisode(int task)
+    {
+        _episodeByTask.Remove(task);
+        Cuts?.SetEpisodes([.. _episodeByTask.Values.Distinct()], LastStart);
+    }
 
-    /// <summary>Returns true if a timed fault begins within some time.</summary>
-    internal bool BeginsWithin(SimTime now, SimDuration time) =>
-        plan.Faults.Any(fault => !fault.IsNothing && fault.Window.Start > now && fault.Window.Start <= now + time);
+    /// <summary>Returns true if a fault has begun or ended with the start of an episode.</summary>
+    internal bool Changes(int episode) => plan.Faults.Any(
+        fault => !fault.IsNothing && (fault.FirstEpisode == episode || fault.LastEpisode == episode - 1));
+
+    /// <summary>Returns true if a timed fault begins or ends between two times.</summary>
+    internal bool Changes(SimTime start, SimTime end) => plan.Faults.Any(fault => !fault.IsNothing
+        && new[] { fault.Window.Start, fault.Window.End }.Any(time => time >= start && time <= end));
+
+    /// <summary>Returns true if a fault is active that will end.</summary>
+    internal bool HasTemporaryFault(int episode, SimTime now) =>
+        plan.Faults.Any(fault => !fault.IsNothing && fault.Ends && fault.MayBeOn(episode, now, now));
 
     /// <summary>Counts the outages that cover an episode, and that end by another.</summary>
     internal int CountOutages(int episode, int lastEpisode, SimTime now) => plan.Faults.Count(

@@ -128,16 +128,26 @@ public sealed class BlockFlBft : IScheme, ITracksExposure
     /// <summary>Sends all updates to all devices, and returns those that got them.</summary>
     private async Task<HashSet<int>> SendToDevices(Episode episode, LocalUpdate[] updates)
     {
-        var reached = new HashSet<int>();
+        var results = new SortedDictionary<int, DownloadResult>();
         var sizeBits = updates.Length * episode.UpdateBits;
         await _world.ForEach(_task.Cells, async cell =>
         {
             var download =
                 new Download(episode.DevicesIn(cell), sizeBits, episode.Number + 1, Stage.CrossChain, Stage.Recovery);
-            reached.UnionWith((await episode.Distribute(cell, download)).Reached);
+            results.Add(cell, await episode.Distribute(cell, download));
         });
+
+        // The devices of a failed site vote through the site that has served them.
+        foreach (var (_, result) in results.Where(one => !episode.IsUp(one.Key) && one.Value.Sender != one.Key))
+        {
+            foreach (var device in result.Reached)
+            {
+                _world.Cellular.Attach(device, result.Sender!.Value);
+            }
+        }
+
         BlockFlSharing.RevealToDevices(episode, updates);
-        return reached;
+        return [.. results.Values.SelectMany(result => result.Reached)];
     }
 
     /// <summary>Lets the devices agree on a block.</summary>
@@ -148,8 +158,8 @@ public sealed class BlockFlBft : IScheme, ITracksExposure
         // Only a quorum can leave the devices that an outage has cut off out of the committee. Otherwise they stay in
         // it, and the episode waits for the committee's timeout and loses the block.
         var quorum = _world.Outages.CatchUp.IsSimulated ? FindQuorum(episode) : null;
-        bool CanVote(int device) =>
-            _world.CellOf(device) != CellularNetwork.Nowhere && informed?.Contains(device) != false;
+        bool CanVote(int device) => _world.CellOf(device) is var cell and not CellularNetwork.Nowhere
+            && (informed?.Contains(device) ?? !episode.SiteCopies.Unreached.Contains(cell));
         int[] missing = quorum is null ? [] : [.. ListMissingVoters(episode, quorum, CanVote)];
         var lacksQuorum = episode.MecNodesUp.IsEmpty || quorum?.IsReachedWithout(missing.Length) == false;
         ImmutableArray<int> devices =

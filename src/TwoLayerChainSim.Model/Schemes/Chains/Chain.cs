@@ -60,7 +60,7 @@ internal class Chain(
         {
             // A pipeline needs its next block at once.
             await (request.Pipeline is null ? episode.WaitForQuorum(Quorum) : Task.CompletedTask);
-            int[] missing = [.. Quorum.Voters.Where(episode.IsMissedBy)];
+            int[] missing = [.. Quorum.Voters.Where(episode.CannotVote)];
             request = request with { Options = episode.LimitWait(Quorum, missing, request.Options) };
         }
 

@@ -109,10 +109,8 @@ internal sealed class ModelChain : Chain, ILoadedChain
     public SimDuration BusyTime => _blocksInFlight.BusyTime;
 
     /// <summary>Returns the MEC node that gathers the next block's entries: the first leader that is up.</summary>
-    public int FindRunningLeader(Episode episode) => ListLeaders().FirstOrDefault(episode.IsUp, defaultValue: Leader);
-
-    /// <summary>Lists the next block's first leader, and those that would replace it in turn.</summary>
-    public IEnumerable<int> ListLeaders() => Nodes.Skip(GetLeaderIndex(_turn)).Concat(Nodes).Take(Nodes.Length);
+    public int FindRunningLeader(Episode episode) =>
+        Nodes.Skip(GetLeaderIndex(_turn)).Concat(Nodes).FirstOrDefault(episode.IsUp, defaultValue: Leader);
 
     /// <summary>Estimates the chain's maximum throughput. Afterwards the world cannot be used for a run.</summary>
     public ChainBound Bound()

@@ -18,6 +18,10 @@ internal static class EpisodeOutages
     public static bool IsBehind(this Episode episode, int site) =>
         episode.World.Outages.CatchUp.IsBehind(site, episode.Task) || episode.SiteCopies.Unreached.Contains(site);
 
+    /// <summary>Returns whether a site has missed an episode or its updates, so that it votes in the next.</summary>
+    public static bool CannotVote(this Episode episode, int site) =>
+        episode.IsMissedBy(site) || episode.SiteCopies.Unreached.Contains(site);
+
     /// <summary>Returns whether a site runs now, and has nothing to catch up on.</summary>
     public static bool IsUpToDate(this Episode episode, int site) => episode.IsUp(site) && !episode.IsBehind(site);
 

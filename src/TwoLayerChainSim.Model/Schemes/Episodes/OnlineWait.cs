@@ -6,53 +6,43 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <remarks>Without it, all episodes could pass in one instant.</remarks>
 internal static class OnlineWait
 {
-    /// <param name="shardQuorums">Those of a cooperating shard; null for any other task.</param>
-    public static async Task Run(
-        SimulatedWorld world, FederatedTask task, int episode, IEnumerable<SiteQuorum>? shardQuorums)
-    {
-        var wait = world.Measured?.FindWaitForAny(world.DevicesOf(task), world.Simulator.Now);
-        if (wait is { } forAny && world.Faults.HasOutages && world.Outages.CatchUp.IsSimulated)
-        {
-            wait = FindWaitUnderOutages(world, task, episode, shardQuorums, forAny);
-        }
-
-        if (wait is { Nanoseconds: > 0 } time)
-        {
-            world.Measured!.Waits.AddOffline(time);
-            await world.Simulator.Delay(time, new Cause("no device was online"));
-        }
-    }
-
-    /// <summary>Returns the wait, and counts the devices that it must leave out; null if it would not help.</summary>
-    private static SimDuration? FindWaitUnderOutages(
-        SimulatedWorld world, FederatedTask task, int episode, IEnumerable<SiteQuorum>? shardQuorums,
-        SimDuration forAny)
+    /// <summary>Returns the wait; null without traces, or if it would not help.</summary>
+    /// <param name="shardQuorum">That of a cooperating shard; null for any other task.</param>
+    public static SimDuration? Find(SimulatedWorld world, FederatedTask task, int episode, SiteQuorum? shardQuorum)
     {
         var (faults, devices, now) = (world.Faults, world.DevicesOf(task), world.Simulator.Now);
-        var running = task.Cells.Where(site => !faults.IsDown(site, episode, now)).ToHashSet();
-        int[] served = [.. devices.Where(device => running.Any(site => world.CanServe(site, device)))];
-        if (shardQuorums is not null
-            && (served is [] || shardQuorums.Any(quorum => quorum.Voters.Count(running.Contains) < quorum.Size)))
-        {
-            // A shard that cannot decide anyway must not keep the others waiting at their exchange.
-            return null;
-        }
-
-        // A complete outage stalls the episode, as it does without traces.
-        if (served is [] || world.Measured!.FindWaitForAny(served, now) == SimDuration.Zero)
+        var forAny = world.Measured?.FindWaitForAny(devices, now);
+        if (forAny is not { } shortest || !faults.HasOutages || !world.Outages.CatchUp.IsSimulated)
         {
             return forAny;
         }
 
-        var wait = devices.Min(device => FindArrival(world, task, episode, device)) - now;
-        if (wait > forAny)
+        faults.EndEpisode(task.Index);
+        int[] running = [.. task.Cells.Where(site => !faults.IsDown(site, episode, now))];
+        int[] served = [.. devices.Where(device => running.Any(site => world.CanServe(site, device)))];
+
+        // A complete outage stalls the episode, as it does without traces.
+        var wait = served is [] || world.Measured!.FindWaitForAny(served, now) == SimDuration.Zero
+            ? shortest
+            : devices.Min(device => FindArrival(world, task, episode, device)) - now;
+
+        // A shard must not hold up the others while it is down, or if it could never decide after its wait.
+        SimTime? FindQuorum(SimTime time) =>
+            shardQuorum is null ? time : faults.FindReturn(shardQuorum.Voters, episode, time, shardQuorum.Size);
+        var isDown = FindQuorum(now) != now && FindQuorum(now + shortest) != now + shortest;
+        if (wait is not { } found || isDown || FindQuorum(now + found) is null)
+        {
+            return null;
+        }
+
+        if (found > shortest)
         {
             // No episode may begin during this outage, so it is counted here.
             world.Outages.NoteDisplacedDevices(task.Index, moved: 0, cutOff: devices.Length - served.Length);
-            faults.CountEpisodeHits(FaultTarget.MecNodes, task.Cells, episode, now + forAny);
+            faults.CountEpisodeHits(FaultTarget.MecNodes, task.Cells, episode, now + shortest);
         }
 
-        return wait;
+        return found;
     }
 
     /// <summary>Returns when a device is next online while one of its sites runs; null for never.</summary>

@@ -3,8 +3,9 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>A task, and the quorums of its chains.</summary>
-internal sealed record TaskQuorums(FederatedTask Task, IEnumerable<SiteQuorum> Quorums);
+/// <summary>A task whose progress ends a standstill, with the quorums of its chains.</summary>
+/// <param name="OnlineAt">The time until which it waits for a device; in the past if it does not.</param>
+internal sealed record Partner(FederatedTask Task, SimTime OnlineAt, IEnumerable<SiteQuorum> Quorums);
 
 /// <summary>The steps that outages add to the start and the end of an episode.</summary>
 internal static class OutageSteps
@@ -28,7 +29,7 @@ internal static class OutageSteps
     /// <summary>Notes the sites that have missed an episode's model, and the links that were cut in it.</summary>
     /// <param name="partners">The episode's task, and the shards that cooperate with it.</param>
     public static async Task EndOutages(
-        this Episode episode, GlobalModel previousModel, bool hasNewModel, IEnumerable<TaskQuorums> partners)
+        this Episode episode, GlobalModel previousModel, bool hasNewModel, IEnumerable<Partner> partners)
     {
         var (world, sites, copies) = (episode.World, episode.Task.Cells, episode.SiteCopies);
         var catchUp = world.Outages.CatchUp;
@@ -53,7 +54,7 @@ internal static class OutageSteps
 
     /// <summary>Prolongs an episode until learning can go on, so that an outage does not use up episodes.</summary>
     /// <param name="partners">They meet at their exchanges, so none of them may wait while another can go on.</param>
-    private static async Task WaitOutStandstill(Episode episode, IEnumerable<TaskQuorums> partners)
+    private static async Task WaitOutStandstill(Episode episode, IEnumerable<Partner> partners)
     {
         var (world, now, next) = (episode.World, episode.World.Simulator.Now, episode.Number + 1);
         var back = partners.Min(partner => FindRestart(episode, partner)) ?? FindTrainer(episode, episode.Task) ?? now;
@@ -76,14 +77,14 @@ internal static class OutageSteps
     }
 
     /// <summary>Returns when a task has both a quorum and a device that can train; null for never.</summary>
-    private static SimTime? FindRestart(Episode episode, TaskQuorums partner)
+    private static SimTime? FindRestart(Episode episode, Partner partner)
     {
         var (faults, now) = (episode.World.Faults, episode.World.Simulator.Now);
         var quorumAt = partner.Quorums.Concat(episode.SiteCopies.Quorums)
             .Select(quorum => faults.FindReturn(quorum.Voters, episode.Number + 1, now, quorum.Size))
             .DefaultIfEmpty(now).Min();
         return quorumAt is { } first && FindTrainer(episode, partner.Task) is { } second
-            ? SimTime.Max(first, second)
+            ? SimTime.Max(SimTime.Max(first, second), partner.OnlineAt)
             : null;
     }
 

@@ -25,14 +25,12 @@ internal sealed record PlanVariation(string Name, string Words, params Immutable
     /// They are drawn anew in each replication. A server's site and a few validators come first, because a plan must
     /// survive any such outage, and a few runs may never draw those sites.
     /// </remarks>
-    /// <param name="order">The sites that fail first, in place of those; null for none.</param>
-    public static PlanVariation Outage(ResolvedScenario scenario, int[]? order = null)
+    public static PlanVariation Outage(ResolvedScenario scenario)
     {
         var count = scenario.Settings.Plan.Outages;
         var words = count == 1 ? "1 site down" : $"{count} sites down";
-        var hasKeySites = (scenario.Settings.StopsWithServer || scenario.Settings.HasFewValidators) && count > 0;
-        var sites = order is not null ? $"nodes: [{string.Join(", ", order.Take(count))}]"
-            : hasKeySites ? $"nodes: {ServerSite.ListSitesFrom(scenario, count)}"
+        var sites = (scenario.Settings.StopsWithServer || scenario.Settings.HasFewValidators) && count > 0
+            ? $"nodes: {ServerSite.ListSitesFrom(scenario, count)}"
             : $"count: {count}";
         return AddFaults(scenario, "outages", words, [$"{{kind: mec-down, {sites}}}"]);
     }

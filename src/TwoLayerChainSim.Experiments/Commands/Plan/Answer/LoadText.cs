@@ -15,7 +15,9 @@ internal sealed class LoadText(PlanStudy study, PlanState state)
 
     private readonly PlanCandidate[] _safe = [.. state.Candidates.Where(row => row.Load is not null && !row.IsUnsafe)];
 
-    private string DuringOutage => LoadScreen.IncludesOutages(study) ? $" with {PlanWords.NameOutage(study)}" : "";
+    private string DuringOutage => LoadScreen.IncludesOutages(study)
+        ? $" with {(study.Scenario.Settings.Plan.Outages > 1 ? "up to " : "")}{PlanWords.NameOutage(study)}"
+        : "";
 
     public IEnumerable<string> Explain()
     {

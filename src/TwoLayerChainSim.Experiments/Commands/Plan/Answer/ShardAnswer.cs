@@ -49,8 +49,10 @@ internal sealed class ShardAnswer(PlanStudy study, ShardResult result) : PlanAns
 
         if (Study.Scenario.Settings.Plan.Outages > 0)
         {
-            const string Text = "The delays are with all sites up. With --deadline, the outages are simulated too.";
-            yield return new Caveat(CaveatKind.OutagesNotSimulated, Text);
+            var outages = LoadScreen.IncludesOutages(Study)
+                ? "The load was also tested with the outages."
+                : "With --deadline, the outages are simulated too.";
+            yield return new Caveat(CaveatKind.OutagesNotSimulated, $"The delays are with all sites up. {outages}");
         }
     }
 

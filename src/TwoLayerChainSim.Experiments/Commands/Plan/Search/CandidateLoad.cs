@@ -12,8 +12,8 @@ internal sealed record CandidateLoad(double Offered, double Bound)
     /// <summary>The same for the screen's higher load.</summary>
     public TransactionReport? HigherOverload { get; init; }
 
-    /// <summary>The sites of each chain, in the order in which they would lead.</summary>
-    public ImmutableArray<int[]> Leaders { get; private init; } = [];
+    /// <summary>On a user's network, the worst failure of each chain's lasting leader; otherwise empty.</summary>
+    public ImmutableArray<LeaderFailure> LeaderFailures { get; private init; } = [];
 
     public bool IsBeyondBound => Offered >= Bound;
 
@@ -21,9 +21,6 @@ internal sealed record CandidateLoad(double Offered, double Bound)
 
     /// <summary>Examines a run that has been built; null if it has no such transactions.</summary>
     public static CandidateLoad? Create(SimulatedWorld world) => world.TransactionMeter is { } meter
-        ? new(meter.Offered, meter.Bound)
-        {
-            Leaders = [.. world.MecChains.OfType<ModelChain>().Select(chain => chain.ListLeaders().ToArray())],
-        }
+        ? new(meter.Offered, meter.Bound) { LeaderFailures = [.. LeaderFailure.List(world)] }
         : null;
 }

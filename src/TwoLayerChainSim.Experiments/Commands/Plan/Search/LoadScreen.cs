@@ -20,7 +20,7 @@ internal static class LoadScreen
             return candidates;
         }
 
-        var budget = new PlanBudget(2 * candidates.Sum(candidate => 1 + (candidate.Load?.Leaders.Length ?? 0)));
+        var budget = new PlanBudget(2 * candidates.Sum(candidate => 1 + (candidate.Load?.LeaderFailures.Length ?? 0)));
         var runs = new VariationRuns(study, budget, onRun: () => { });
         var screened = candidates.ToBuilder();
         foreach (var (index, candidate) in candidates.Index())
@@ -89,12 +89,17 @@ internal static class LoadScreen
             .Where(run => run.IsOverloaded).Select(run => run.Transactions!).MinBy(report => report.Committed);
     }
 
-    /// <summary>On a user's network, a lasting leader's successor may be slower, so each leader fails.</summary>
+    /// <summary>Random outages would rarely hit a lasting leader, and any member may succeed it.</summary>
     private static IEnumerable<PlanVariation> ListOutages(PlanStudy study, PlanCandidate candidate)
     {
         var scenario = study.ScenarioOf(candidate);
-        return scenario is { Settings.World.HasNetwork: true, RotatesLeaders: false }
-            ? candidate.Load!.Leaders.Select(sites => PlanVariation.Outage(scenario, sites))
-            : [PlanVariation.Outage(scenario)];
+        var ofLeaders =
+            from failure in candidate.Load!.LeaderFailures
+            let outage = PlanVariation.AddFaults(
+                scenario, "leader", "its leader down", [$"{{kind: mec-down, nodes: [{failure.Site}]}}"])
+            select failure.Successor is { } name
+                ? outage with { Changes = outage.Changes.Add(new(ChainOptions.LeaderKey, name)) }
+                : outage;
+        return ofLeaders.Prepend(PlanVariation.Outage(scenario));
     }
 }

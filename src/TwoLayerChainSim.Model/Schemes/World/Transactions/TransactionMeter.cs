@@ -47,11 +47,13 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
     /// <summary>True unless the episodes so far show a steady state or an overload.</summary>
     public bool NeedsMoreTime { get; private set; }
 
-    /// <summary>Returns the busiest link or port that a chain uses. Only a link of a user has a name.</summary>
+    /// <summary>Returns the utilisation of the busiest link or port that a chain uses, and any name.</summary>
     public Func<ISharedChain, (double Utilisation, string? Name)> FindBusiestLink { get; set; } = _ => (0, null);
 
     /// <summary>True if the waiting transactions of a finished measurement need not be decided.</summary>
     public bool AbandonsQueues { get; private set; }
+
+    public bool IsOverloadedSoFar => _chains.Count > 0 && IsOverloaded(Measured);
 
     public bool HaveArrivalsEnded => NowSeconds >= _endSeconds;
 

@@ -143,16 +143,41 @@ public class ThroughputByShardsTests(TinyStudy scratch) : IClassFixture<TinyStud
     }
 
     [Theory]
-    [InlineData(1)]
-    [InlineData(2)]
-    public void A_plan_tests_its_load_without_the_best_connected_leader(int seed)
+    [InlineData(20, 20, 1, "1 site")]
+    [InlineData(20, 100, 1, "1 site")]
+    [InlineData(100, 20, 2, "up to 2 sites")]
+    public void A_plan_tests_its_load_under_the_worst_successor(int usual, int ofThird, int outages, string down)
     {
-        var star = WriteLinks(string.Join('\n', "BCDEFG".Select(site => $"A,{site},20")));
+        var star = WriteStar(site => site == 'C' ? ofThird : usual);
 
-        var reply = Ask($"plan --network {star} --devices 7 --transactions 2000 --outages 1 --seed {seed}");
+        var reply = Ask($"plan --network {star} --devices 7 --transactions 1500 --outages {outages}");
 
-        Assert.Matches(@"commit only about [78]\d\d of 2,000 transactions/s with 1 site down", reply.Text);
+        Assert.Matches($@"commit only about [78]\d\d of 1,500 transactions/s with {down} down", reply.Text);
     }
+
+    [Fact]
+    public void None_of_several_full_links_is_named() => Assert.Contains(
+        "The limit is the leader's link; try faster links",
+        Ask($"run --network {WriteStar(_ => 5)} --devices 7 --transactions 2000 --replications 1").Text);
+
+    [Fact]
+    public void A_link_between_followers_is_not_the_limit()
+    {
+        var mesh = WriteLinks("A,B,1000\nA,C,1000\nA,D,1000\nB,D,1000\nC,D,1000\nB,C,1", delay: 40);
+
+        var reply = Ask($"run --network {mesh} --devices 4 --transactions 2500 --replications 1 --model-size 4MB "
+            + "--set gmuc.window=1 --set backbone.routes=lowest-delay --set consensus.leader=A");
+
+        Assert.Matches("busiest link, B–C.* The limit is the round trips", reply.Text);
+    }
+
+    [Theory]
+    [InlineData("run --replications 1")]
+    [InlineData("plan --quick")]
+    public void An_overload_that_ends_with_its_fault_is_none(string command) => Assert.Contains(
+        "All 2,500 transactions/s are committed",
+        Ask($"{command} --sites 4 --devices 4 --transactions 2500 --set consensus.leader=turns "
+            + "--set faults=[{kind:~mec-down,nodes:~[1],start:~2s,stop:~400s}]").Text);
 
     [Fact]
     public void A_fault_just_after_the_reported_episodes_is_measured()
@@ -295,11 +320,14 @@ public class ThroughputByShardsTests(TinyStudy scratch) : IClassFixture<TinyStud
             + "--replications 1 --set transactions.rate=400 --set transactions.arrivals=even "
             + "--set consensus.entry-processing=50ms").Text);
 
+    private string WriteStar(Func<char, int> getRate) =>
+        WriteLinks(string.Join('\n', "BCDEFG".Select(site => $"A,{site},{getRate(site)}")));
+
     /// <summary>Writes a table of links, and returns its path as one word of a command.</summary>
-    private string WriteLinks(string rows, int lastDelay = 1)
+    private string WriteLinks(string rows, int delay = 1, int lastDelay = 1)
     {
         var path = scratch.NewFolder() + ".csv";
-        File.WriteAllText(path, $"from,to,rate_mbps,delay_ms\n{rows.Replace("\n", ",1\n")},{lastDelay}\n");
+        File.WriteAllText(path, $"from,to,rate_mbps,delay_ms\n{rows.Replace("\n", $",{delay}\n")},{lastDelay}\n");
         return path.Replace(' ', '~');
     }
 
