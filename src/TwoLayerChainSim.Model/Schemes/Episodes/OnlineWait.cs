@@ -6,9 +6,9 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <remarks>Without it, all episodes could pass in one instant.</remarks>
 internal static class OnlineWait
 {
-    /// <summary>Returns the wait; null without traces, or if it would not help.</summary>
+    /// <summary>Ends the last episode's outages, and returns the wait; null if there is none to make.</summary>
     /// <param name="shardQuorum">That of a cooperating shard; null for any other task.</param>
-    public static SimDuration? Find(SimulatedWorld world, FederatedTask task, int episode, SiteQuorum? shardQuorum)
+    public static SimDuration? Begin(SimulatedWorld world, FederatedTask task, int episode, SiteQuorum? shardQuorum)
     {
         var (faults, devices, now) = (world.Faults, world.DevicesOf(task), world.Simulator.Now);
         var forAny = world.Measured?.FindWaitForAny(devices, now);

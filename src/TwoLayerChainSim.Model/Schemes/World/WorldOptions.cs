@@ -282,6 +282,8 @@ public sealed record WorldOptions
     public long BlockBits(int updates, int parameterCount) =>
         Chain.BlockHeaderBits + (updates * UpdateBits(parameterCount));
 
+    internal bool MayHaveFaultySites => !Faults.Faults.IsEmpty || Attacks.MaliciousMecNodes > 0;
+
     /// <summary>Returns the rule that a chain of sites follows with a protocol: turns, first or elected.</summary>
     internal LeaderOrder GetLeaderOrder(string protocol)
     {

@@ -57,8 +57,8 @@ internal static class LoadScreen
 
     /// <summary>Returns whether the capacity is measured during the question's outages.</summary>
     /// <remarks>With targets, the plan reports the outages after its search instead.</remarks>
-    public static bool IncludesOutages(PlanStudy study) =>
-        study is { HasTotalLoad: true, HasTargets: false, Scenario.Settings.Plan.Outages: > 0 };
+    public static bool IncludesOutages(PlanStudy study) => !study.Scenario.Former.PlanTimesOnlyStart
+        && study is { HasTotalLoad: true, HasTargets: false, Scenario.Settings.Plan.Outages: > 0 };
 
     /// <summary>If all safe candidates are beyond their bound, tests whether it is the strongest one's limit.</summary>
     private static ImmutableArray<PlanCandidate> FindTighterLimit(
@@ -66,8 +66,7 @@ internal static class LoadScreen
     {
         var strongest = candidates.Where(row => row.Load is not null && !row.IsUnsafe).MaxBy(row => row.Load!.Bound);
         if (strongest is not { Load: { IsBeyondBound: true } load }
-            || FindOverload(study, runs, strongest, factor: 1)
-                is not { Bottleneck: not ChainLimit.Checking } overload)
+            || FindOverload(study, runs, strongest, factor: 1) is not { Bottleneck: not ChainLimit.Checking } overload)
         {
             return candidates;
         }

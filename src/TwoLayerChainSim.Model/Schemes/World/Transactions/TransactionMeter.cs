@@ -195,8 +195,7 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
     /// <summary>A faulty or distant member delays its chain only in its turn, which a measurement must reach.</summary>
     private int CountNeededBlocks(ISharedChain chain)
     {
-        var mayLeadersDiffer = options.HasNetwork || !options.Faults.Faults.IsEmpty
-            || options.Attacks.MaliciousMecNodes > 0;
+        var mayLeadersDiffer = options.HasNetwork || options.MayHaveFaultySites;
         var rotates = options.GetLeaderOrder(chain.Protocol) == LeaderOrder.Turns;
         return Math.Max(MinBlocks, mayLeadersDiffer && rotates ? MinRotations * chain.Nodes.Length : 0);
     }
