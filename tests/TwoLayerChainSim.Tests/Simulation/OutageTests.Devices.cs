@@ -110,11 +110,16 @@ public sealed partial class OutageTests
         File.WriteAllText(devices, "id,latitude,longitude\n0,48.001,16\n1,48.001,17\n2,49.001,16\n3,49.001,17\n");
         var rows = Enumerable.Range(0, 4).Select(id => $"{id},0,{(id == 3 ? 1 : 0)}\n{id},1000,1\n{id},9000,1");
 
-        var run = Run(
-            design, $"{{kind: mec-down, nodes: [D], start: 0 s{stop}}}", $"backbone.file={sites}",
-            $"network.device-file={devices}", UseTraces($"device_id,time (s),available\n{string.Join('\n', rows)}"));
+        string[] settings =
+        [
+            $"backbone.file={sites}", $"network.device-file={devices}",
+            UseTraces($"device_id,time (s),available\n{string.Join('\n', rows)}"),
+        ];
 
-        Assert.InRange(run.First.Delay.Train.TotalSeconds - seconds, 0, 20);
+        var run = Run(design, $"{{kind: mec-down, nodes: [D], start: 0 s{stop}}}", settings);
+
+        var training = Run(design, "", settings).First.Delay.Train.TotalSeconds;
+        Assert.Equal(seconds + training, run.First.Delay.Train.TotalSeconds, 1e-3);
         Assert.DoesNotContain(0, CountUpdates(run));
         Assert.Equal(1, run.Run.World.Outages.Report!.DevicesCutOff);
     }
@@ -126,7 +131,8 @@ public sealed partial class OutageTests
     {
         var run = Cooperate(design, "nodes: [S2, S6], start: 0 s, stop: 500 s", isOnlineEarly: id => id is 2 or 6);
 
-        Assert.InRange(run.First.EndedAt.TotalSeconds, 500, 520);
+        var intact = Cooperate(design, "count: 0", isOnlineEarly: id => id is 2 or 6);
+        Assert.Equal(500 + intact.First.EndedAt.TotalSeconds, run.First.EndedAt.TotalSeconds, 1e-3);
         Assert.DoesNotContain(0, CountUpdates(run));
     }
 
@@ -174,6 +180,37 @@ public sealed partial class OutageTests
             "flchain", string.Join(", ", cuts), id => id switch { 0 => 1, 7 => 999, _ => 0 });
 
         Assert.InRange(run.Last.EndedAt.TotalSeconds, 1, 500);
+    }
+
+    [Theory]
+    [InlineData("flchain", 0)]
+    [InlineData("flchain", 1)]
+    [InlineData("two-layer", 1)]
+    [InlineData("vanilla-plain", 1)]
+    public void The_wait_for_devices_ends_with_a_timed_cut_as_with_an_outage(string design, int start)
+    {
+        var period = $"start: {start} s, stop: 500 s";
+        var cuts = Enumerable.Range(0, 7).Select(site => $"{{kind: link-down, between: [S{site}, S7], {period}}}");
+        FinishedRun RunWith(string faults) => RunOnDistantSites(design, faults, id => id == 7 ? 999 : start);
+
+        var (cut, down) = (RunWith(string.Join(", ", cuts)), RunWith($"{{kind: mec-down, nodes: [S7], {period}}}"));
+
+        Assert.InRange(down.Last.EndedAt.TotalSeconds, 500, 999);
+        Assert.Equal(down.Last.EndedAt.TotalSeconds, cut.Last.EndedAt.TotalSeconds, 0.1);
+        var firstHit = down.Run.World.Faults.Hits.Single().FirstEpisode;
+        Assert.InRange(firstHit, 1, 2);
+        Assert.All(cut.Run.World.Faults.Hits, hits => Assert.Equal(firstHit, hits.FirstEpisode));
+        Assert.Single(cut.Run.World.Outages.Report!.SitesCutOff);
+    }
+
+    [Fact]
+    public void A_wait_counts_no_sybil_identity_as_cut_off()
+    {
+        var run = RunOnDistantSites(
+            "flchain", "{kind: mec-down, nodes: [S7], start: 0 s, stop: 500 s}", id => id == 7 ? 999 : 0,
+            "attacks.malicious-fraction=1", "attacks.sybil-identities=3");
+
+        Assert.Equal(1, run.Run.World.Outages.Report!.DevicesCutOff);
     }
 
     private FinishedRun Cooperate(string design, string outage, Predicate<int> isOnlineEarly) => RunOnDistantSites(

@@ -87,11 +87,12 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
         }
     }
 
-    /// <summary>Notes that a task is between two episodes, so that it keeps no outage going.</summary>
-    internal void EndEpisode(int task)
+    /// <summary>Notes that a task is between two episodes, so that it keeps no outage going for the others.</summary>
+    /// <param name="nextEpisode">Its cuts apply if no other task is in an episode.</param>
+    internal void EndEpisode(int task, int nextEpisode)
     {
         _episodeByTask.Remove(task);
-        Cuts?.SetEpisodes([.. _episodeByTask.Values.Distinct()], LastStart);
+        Cuts?.SetEpisodes([.. _episodeByTask.Values.Distinct().DefaultIfEmpty(nextEpisode)], LastStart);
     }
 
     /// <summary>Returns true if a fault has begun or ended with the start of an episode.</summary>

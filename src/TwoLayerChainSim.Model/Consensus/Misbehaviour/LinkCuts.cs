@@ -10,8 +10,8 @@ internal sealed class LinkCuts(Topology topology, ImmutableArray<(FaultSpec Faul
     /// <summary>The times at which a timed cut begins or ends, ascending. The last is never reached.</summary>
     private readonly SimTime[] _changes =
     [
-        .. cuts.SelectMany(cut => new[] { cut.Fault.Window.Start, cut.Fault.Window.End })
-            .Where(time => time > SimTime.Zero).Append(FaultWindow.Never).Distinct().Order(),
+        .. cuts.Select(cut => cut.Fault.Window).Where(window => window != FaultWindow.Always)
+            .SelectMany(window => new[] { window.Start, window.End }).Append(FaultWindow.Never).Distinct().Order(),
     ];
 
     private readonly Dictionary<int, int> _serverBySite = [];

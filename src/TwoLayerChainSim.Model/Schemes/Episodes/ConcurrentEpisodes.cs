@@ -6,7 +6,43 @@ internal sealed class ConcurrentEpisodes(SimulatedWorld world, int episodes)
 {
     /// <summary>The episode of each task that neither waits nor has ended. Only these are waited for.</summary>
     private readonly Dictionary<int, int> _running = [];
+    private readonly Dictionary<int, SimTime> _onlineAt = [];
     private Completion? _nextChange;
+
+    /// <summary>Returns the end of a task's latest <see cref="OnlineWait"/>.</summary>
+    public SimTime GetOnlineTime(int task) => _onlineAt.GetValueOrDefault(task);
+
+    /// <summary>Ends the outages of a task's last episode, and waits for a device for its next.</summary>
+    /// <param name="shardQuorum">That of a cooperating shard; null for any other task.</param>
+    public async Task WaitForDevices(FederatedTask task, int episode, SiteQuorum? shardQuorum)
+    {
+        if (world.Measured is null)
+        {
+            return;
+        }
+
+        if (world.Outages.CatchUp.IsSimulated)
+        {
+            world.Faults.EndEpisode(task.Index, nextEpisode: episode);
+        }
+
+        var wait = OnlineWait.Find(world, task, episode, shardQuorum);
+        if (wait.Total == SimDuration.Zero)
+        {
+            return;
+        }
+
+        _onlineAt[task.Index] = world.Simulator.Now + wait.Total;
+        Stop(task.Index);
+        FollowCuts();
+        world.Measured.Waits.AddOffline(wait.Total);
+        await world.Simulator.Delay(wait.Offline, EpisodeCauses.NobodyOnline);
+        if (wait.CutOff > SimDuration.Zero)
+        {
+            OutageSteps.CountOutagesInWait(world, task, episode);
+            await world.Simulator.Delay(wait.CutOff, EpisodeCauses.NobodyConnected);
+        }
+    }
 
     public void Begin(int task, int episode)
     {
@@ -51,6 +87,11 @@ internal sealed class ConcurrentEpisodes(SimulatedWorld world, int episodes)
     private void ApplyOutages(int task, int episode, bool sharesSites)
     {
         world.Faults.BeginEpisode(task, episode, world.Simulator.Now, sharesSites);
+        FollowCuts();
+    }
+
+    private void FollowCuts()
+    {
         if (world.Faults.Cuts is not null)
         {
             world.Backbone.FollowCuts();

@@ -1,28 +1,29 @@
-using TwoLayerChainSim.Model.Consensus.Misbehaviour;
-
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>The wait before an episode, until a device with a trace is online at a site that runs.</summary>
 /// <remarks>Without it, all episodes could pass in one instant.</remarks>
-internal static class OnlineWait
+/// <param name="Offline">The time until any device is online.</param>
+/// <param name="CutOff">The further time for which outages keep the online devices from their task.</param>
+internal readonly record struct OnlineWait(SimDuration Offline, SimDuration CutOff = default)
 {
-    /// <summary>Ends the last episode's outages, and returns the wait; null if there is none to make.</summary>
+    public SimDuration Total => Offline + CutOff;
+
+    /// <summary>Returns the wait that begins now. It is zero if waiting would not help.</summary>
     /// <param name="shardQuorum">That of a cooperating shard; null for any other task.</param>
-    public static SimDuration? Begin(SimulatedWorld world, FederatedTask task, int episode, SiteQuorum? shardQuorum)
+    public static OnlineWait Find(SimulatedWorld world, FederatedTask task, int episode, SiteQuorum? shardQuorum)
     {
         var (faults, devices, now) = (world.Faults, world.DevicesOf(task), world.Simulator.Now);
-        var forAny = world.Measured?.FindWaitForAny(devices, now);
+        var forAny = world.Measured!.FindWaitForAny(devices, now);
         if (forAny is not { } shortest || !faults.HasOutages || !world.Outages.CatchUp.IsSimulated)
         {
-            return forAny;
+            return new(forAny ?? SimDuration.Zero);
         }
 
-        faults.EndEpisode(task.Index);
         int[] running = [.. task.Cells.Where(site => !faults.IsDown(site, episode, now))];
-        int[] served = [.. devices.Where(device => running.Any(site => world.CanServe(site, device)))];
+        int[] served = [.. devices.Where(device => world.CanAnyServe(running, device))];
 
         // A complete outage stalls the episode, as it does without traces.
-        var wait = served is [] || world.Measured!.FindWaitForAny(served, now) == SimDuration.Zero
+        var wait = served.Length == 0 || world.Measured.FindWaitForAny(served, now) == SimDuration.Zero
             ? shortest
             : devices.Min(device => FindArrival(world, task, episode, device)) - now;
 
@@ -32,17 +33,10 @@ internal static class OnlineWait
         var isDown = FindQuorum(now) != now && FindQuorum(now + shortest) != now + shortest;
         if (wait is not { } found || isDown || FindQuorum(now + found) is null)
         {
-            return null;
+            return default;
         }
 
-        if (found > shortest)
-        {
-            // No episode may begin during this outage, so it is counted here.
-            world.Outages.NoteDisplacedDevices(task.Index, moved: 0, cutOff: devices.Length - served.Length);
-            faults.CountEpisodeHits(FaultTarget.MecNodes, task.Cells, episode, now + shortest);
-        }
-
-        return found;
+        return new(shortest, found - shortest);
     }
 
     /// <summary>Returns when a device is next online while one of its sites runs; null for never.</summary>

@@ -19,11 +19,24 @@ internal static class OutageSteps
         var world = episode.World;
         if (world.Faults.HasOutages)
         {
-            var (moved, cutOff) = CountDisplacedDevices(episode, [.. episode.MecNodesUp]);
+            var (moved, cutOff) = CountDisplacedDevices(world, episode.Task, [.. episode.MecNodesUp]);
             world.Outages.NoteDisplacedDevices(episode.Task.Index, moved, cutOff);
         }
 
         world.Faults.CountEpisodeHits(FaultTarget.MecNodes, episode.Task.Cells, episode.Number, episode.StartedAt);
+    }
+
+    /// <summary>Counts the outages that keep an online device from its task before an episode.</summary>
+    /// <remarks>No episode may begin during them, so nothing else would count them.</remarks>
+    public static void CountOutagesInWait(SimulatedWorld world, FederatedTask task, int episode)
+    {
+        var (faults, now) = (world.Faults, world.Simulator.Now);
+        var running = task.Cells.Where(site => !faults.IsDown(site, episode, now));
+        var (_, cutOff) = CountDisplacedDevices(world, task, [.. running]);
+        world.Outages.NoteDisplacedDevices(task.Index, moved: 0, cutOff);
+        world.Outages.NoteSitesCutOff(task.Cells, episode, now);
+        faults.CountEpisodeHits(FaultTarget.MecNodes, task.Cells, episode, now);
+        faults.CountCuts(episode, now, now);
     }
 
     /// <summary>Notes the sites that have missed an episode's model, and the links that were cut in it.</summary>
@@ -64,7 +77,7 @@ internal static class OutageSteps
         }
 
         // No episode may begin during this outage, so its devices are counted here.
-        var (_, cutOff) = CountDisplacedDevices(episode, [.. episode.Task.Cells.Where(episode.IsUp)]);
+        var (_, cutOff) = CountDisplacedDevices(world, episode.Task, [.. episode.Task.Cells.Where(episode.IsUp)]);
         world.Outages.NoteDisplacedDevices(episode.Task.Index, moved: 0, cutOff);
 
         // The wait for further sites must not use up the time before the next outage either.
@@ -100,20 +113,20 @@ internal static class OutageSteps
 
         var down = task.Cells.RemoveAll(episode.IsUp);
         int[] suppliers = [.. task.Cells.Where(episode.CanSupply)];
-        return down.IsEmpty || world.DevicesOf(task).Any(device => suppliers.Any(site => world.CanServe(site, device)))
+        return down.IsEmpty || world.DevicesOf(task).Any(device => world.CanAnyServe(suppliers, device))
             ? now
             : world.Faults.FindReturn(down, episode.Number + 1, now);
     }
 
-    private static (int Moved, int CutOff) CountDisplacedDevices(Episode episode, HashSet<int> sitesUp)
+    private static (int Moved, int CutOff) CountDisplacedDevices(
+        SimulatedWorld world, FederatedTask task, HashSet<int> sitesUp)
     {
-        var world = episode.World;
         int[] displaced =
         [
-            .. world.DevicesOf(episode.Task).Where(device =>
+            .. world.DevicesOf(task).Where(device =>
                 world.Topology.Devices[device] is { SybilOwner: null, Cell: var home } && !sitesUp.Contains(home)),
         ];
-        var cutOff = displaced.Count(device => !sitesUp.Any(site => world.CanServe(site, device)));
+        var cutOff = displaced.Count(device => !world.CanAnyServe(sitesUp, device));
         return (displaced.Length - cutOff, cutOff);
     }
 }

@@ -18,6 +18,16 @@ internal static class EpisodeCauses
     /// <summary>The wait of a committee that cannot decide because the network is down.</summary>
     public static Cause NobodyConnected { get; } = new("nobody reached anybody");
 
+    internal static Cause NobodyOnline { get; } = new("no device was online");
+
+    internal static Cause WaitedForTasks { get; } = new("a block waited for more tasks");
+
+    internal static Cause WaitedForTransactions { get; } = new("a block waited for more transactions");
+
+    /// <summary>The waits that end at a given time, so that a rerun must not shorten them.</summary>
+    internal static ImmutableArray<Cause> FixedWaits { get; } =
+        [NobodyConnected, NobodyOnline, WaitedForTasks, WaitedForTransactions];
+
     public static Cause Interrupted { get; } = new("a transfer ran until an outage ended it");
 
     public static Cause Trained(int device) => new("device {0} trained", device, With: Processor);

@@ -365,6 +365,8 @@ public sealed class SimulatedWorld
     internal bool CanServe(int cell, int device) => Reaches(device, cell)
         && (!_hasUnknownNeighbours || BackboneNode(cell) == BackboneNode(Topology.Devices[device].Cell));
 
+    internal bool CanAnyServe(IEnumerable<int> cells, int device) => cells.Any(cell => CanServe(cell, device));
+
     private bool AreInReach(int cell, int other) => !Options.IsWired
         && Topology.Cells[cell].BaseStation.DistanceMetres(Topology.Cells[other].BaseStation) <= _reachMetres;
 
