@@ -116,6 +116,19 @@ public sealed class CausalStep(CausalStep? before, SimTime at)
         }
     }
 
+    /// <summary>Copies the part of this step that follows another step.</summary>
+    internal CausalStep CopyAfter(CausalStep other)
+    {
+        var isWhole = Before?.At == other.At;
+        return new CausalStep(other, At)
+        {
+            Cause = Cause,
+            Times = isWhole ? Times : 1,
+            Shared = SimDuration.Min(Shared, At - other.At),
+            _annotation = _annotation,
+        };
+    }
+
     /// <summary>Rarely used fields, stored separately because millions of steps are kept.</summary>
     private sealed class Annotation
     {

@@ -127,6 +127,28 @@ public sealed class CauseRecorder(IEventCalendar inner, params ImmutableArray<Re
         return step;
     }
 
+    /// <summary>Replaces the beginning of the current chain of causes, if another process has started it.</summary>
+    /// <param name="origin">The step from which the chain should descend.</param>
+    /// <param name="since">A later step of that origin. Its chain replaces the current one up to its time.</param>
+    public void Attach(CausalStep origin, CausalStep since)
+    {
+        var later = new Stack<CausalStep>();
+        for (var step = Current; step is not null && step.At >= origin.At; step = step.Before)
+        {
+            if (step == origin)
+            {
+                return;
+            }
+
+            if (step.At > since.At)
+            {
+                later.Push(step);
+            }
+        }
+
+        Current = later.Aggregate(since, (before, step) => step.CopyAfter(before));
+    }
+
     /// <summary>Restores an earlier step as the current one.</summary>
     public void Return(CausalStep step) => Current = step;
 

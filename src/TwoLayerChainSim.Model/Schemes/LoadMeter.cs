@@ -116,7 +116,8 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
     private bool CanEndWarmUp(int rounds) =>
         rounds <= MaxEarlyWarmUp || rounds == Window.CountWarmUpRounds(Window.MaxRounds)
         || (SkipsUntypicalRounds
-            && (rounds == _lastUntypicalRound || rounds >= SnapshotSpacing * _starts[^1].Rounds));
+            && (rounds == _lastUntypicalRound || rounds == SteadyLoad?.MinWarmUpEpisodes
+                || rounds >= SnapshotSpacing * _starts[^1].Rounds));
 
     private int CountWarmUpRounds()
     {
@@ -124,10 +125,19 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
         return Math.Max(Window.CountWarmUpRounds(Window.Rounds), SteadyLoad?.WarmUpEpisodes ?? untypical);
     }
 
+    /// <remarks>Under a load, an earlier snapshot could include an episode that works off a backlog.</remarks>
+    private (int Rounds, int Episodes, Snapshot? Counters) FindStart()
+    {
+        var warmUp = CountWarmUpRounds();
+        return SkipsUntypicalRounds
+            ? _starts.FirstOrDefault(start => start.Rounds >= warmUp, defaultValue: _starts[^1])
+            : _starts.Last(start => start.Rounds <= warmUp);
+    }
+
     /// <summary>Computes the report from the growth of the counters since the warm-up.</summary>
     private LoadReport CreateReport()
     {
-        var (_, warmUp, start) = _starts.Last(one => one.Rounds <= CountWarmUpRounds());
+        var (_, warmUp, start) = FindStart();
         var measured = Window.Episodes[warmUp..];
         var end = TakeSnapshot();
         var length = end.At - (start?.At ?? SimTime.Zero);

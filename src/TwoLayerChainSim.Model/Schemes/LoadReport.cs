@@ -61,6 +61,9 @@ public sealed record LoadReport
     /// <summary>The number of <see cref="TimedEpisodes"/> that belong to the warm-up.</summary>
     internal int WarmUpEpisodes { get; init; }
 
+    /// <summary>The episodes behind the mean times under a <see cref="TotalLoad"/>; otherwise empty.</summary>
+    internal EpisodeReport[] SteadyEpisodes => TotalLoad is null ? [] : [.. TimedEpisodes.Skip(WarmUpEpisodes)];
+
     internal bool HasUnequalTasks { get; init; }
 
     /// <summary>Number of chains of MEC nodes.</summary>

@@ -29,6 +29,20 @@ public class WhyTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.Equal(savings.OrderDescending(), savings);
     }
 
+    [Fact]
+    public void Only_the_removal_of_a_timed_outage_saves_its_time()
+    {
+        const string Question = "why --designs flchain --sites 4 --devices 8 --episodes 2 --episode 2 --format json";
+        static JsonElement Ask(string faults) => JsonDocument.Parse(
+            InProcessCli.RunAsTyped([.. Question.Split(' '), "--set", $"faults=[{faults}]"]).Out).RootElement;
+
+        var stalled = Ask("{kind: mec-down, count: 2, start: 120 s, stop: 500 s}");
+
+        var cost = stalled.GetProperty("delay_s").GetDouble() - Ask("").GetProperty("delay_s").GetDouble();
+        var saving = Assert.Single(stalled.GetProperty("tables").GetProperty("savings").EnumerateArray());
+        Assert.Equal(cost, saving.GetProperty("saved_s").GetDouble(), 1e-6);
+    }
+
     [Theory]
     [InlineData("80", @"largest part, [0-9.]+ s in [0-9]+ steps, went to transfers from sites to devices")]
     [InlineData("8", @"Its longest step \([0-9.]+ s\): device [0-9]+ trained")]

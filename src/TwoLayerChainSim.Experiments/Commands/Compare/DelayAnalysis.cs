@@ -41,11 +41,15 @@ internal sealed class DelayAnalysis(IReadOnlyList<PlannedRun> runs, ResultFolder
             && run.Key.Replication == replication
             && run.Key.Swept.SequenceEqual(slowRun.Key.Swept));
 
-        // To need fewer simulations, only whole kinds of resource are sped up, and no single link or node.
-        var episode = FindMedianEpisode(medianRow, slowRun.WarmUpEpisodes);
         var task = int.Parse(medianRow.Measurement.Task, CultureInfo.InvariantCulture);
-        var slow = new Explainer(slowRun.Scenario, replication)
-            .Explain(episode, threads, CancellationToken.None, areKindsEnough: true, task);
+        var explainer = new Explainer(slowRun.Scenario, replication);
+        var steady = explainer.ListSteadyEpisodes(task, CancellationToken.None);
+        var episode = steady.Length > 0
+            ? SelectMedian(steady, report => report.Delay.Total.TotalSeconds).Episode
+            : FindMedianEpisode(medianRow, slowRun.WarmUpEpisodes);
+
+        // To need fewer simulations, only whole kinds of resource are sped up, and no single link or node.
+        var slow = explainer.Explain(episode, threads, CancellationToken.None, areKindsEnough: true, task);
         var fastPath =
             new Explainer(fastRun.Scenario, replication).FindCriticalPath(episode, task, CancellationToken.None);
 

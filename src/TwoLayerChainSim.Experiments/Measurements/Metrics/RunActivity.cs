@@ -105,6 +105,10 @@ internal sealed record RunActivity(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public TransactionReport? Transactions { get; init; }
 
+    /// <summary>The result of <see cref="EpisodeOutcome.ListAdded"/>. These episodes have no measurements.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<EpisodeOutcome>? AddedEpisodes { get; init; }
+
     /// <inheritdoc cref="LeaderHistory.EpisodesForAllTurns"/>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? EpisodesForAllTurns { get; init; }
@@ -138,6 +142,7 @@ internal sealed record RunActivity(
         var readsLabels = run.World.Options.Learning.ProgramFacts is not { UsesLabels: false };
         var hasFaults = !run.World.Options.Faults.Faults.IsEmpty;
         var lastEpisode = reports.Select(report => report.Episode).DefaultIfEmpty().Max();
+        var allEpisodes = reports.Concat(run.Load?.TimedEpisodes ?? []);
         return new RunActivity(
             Devices: run.World.IsMalicious.Length,
             MaliciousDevices: run.World.IsMalicious.Count(isMalicious => isMalicious),
@@ -154,7 +159,7 @@ internal sealed record RunActivity(
             CompromisedValidators = run.World.MaliciousMecNodes.CountAmongFewValidators(),
             AttackersUsed = reports.Max(report => 1 - report.Counts.MaliciousKeptOut) ?? 0,
             LeaderChanges = LeaderChanges.Combine(counters.Select(counter => counter.LeaderChanges)),
-            ShortTimeout = FindShortTimeout(counters, reports),
+            ShortTimeout = FindShortTimeout(counters, allEpisodes),
             ReachedLimit = counters.Min(counter => counter.ReachedLimit),
             ForgedMeans = counters.Sum(counter => counter.ForgedMeans),
             NamesDropped = counters.Any(counter => counter.NamesDropped),
@@ -170,7 +175,7 @@ internal sealed record RunActivity(
             TraceWaits = run.World.Measured?.Waits.Report,
             Pay = run.Pay.Summarise(run.World, nameDevices),
             Exclusion = run.Exclusion.Summarise(run.World),
-            EndSeconds = hasFaults ? reports.Max(report => (report.EndedAt - SimTime.Zero).TotalSeconds) : null,
+            EndSeconds = hasFaults ? allEpisodes.Max(report => report.EndedAt.TotalSeconds) : null,
             Samples = Enumerable.Range(0, run.World.Topology.PhysicalDeviceCount)
                 .Sum(device => (long)run.LargestTask.Learning.SamplesOf(device)),
         };

@@ -27,8 +27,7 @@ internal static class TaskMetrics
         }
 
         // Under a load of transactions, only the times of the steady state count.
-        var steady = Measurement.Collect(run.Load.TotalLoad is null ? [] : [.. timed.Skip(run.Load.WarmUpEpisodes)])
-            .Where(one => one.Metric.Unit == "s");
+        var steady = Measurement.Collect(run.Load.SteadyEpisodes).Where(one => one.Metric.Unit == "s");
         var concurrent = Measurement.Collect(run.Tasks.Count > 1 ? timed : [], warmUpEpisodes);
         Measurement[] all =
         [

@@ -28,9 +28,10 @@ internal static class ExplanationAnswer
         var subject = load.HasUnequalTasks
             ? $"task {task} ({ScenarioWork.FormatModelSize(load.FindParameters(task)!.Value)}) in {first.Scheme}"
             : first.Scheme;
+        var choice = first.IsAfterWarmUp ? "the first run's longest after its warm-up" : "the first run's longest";
         var verdict = first.Mean is { Mean: { } mean, Count: var runs }
             ? $"An episode of {subject} takes {Seconds(mean)} on average ({Phrases.Count([runs], "run")}). "
-                + $"Episode {first.Episode.Episode}, the first run's longest, took {Seconds(GetDelay(first))}."
+                + $"Episode {first.Episode.Episode}, {choice}, took {Seconds(GetDelay(first))}."
             : $"Episode {first.Episode.Episode} of {subject} took {Seconds(GetDelay(first))}.";
         if (first.Wait is { } wait)
         {

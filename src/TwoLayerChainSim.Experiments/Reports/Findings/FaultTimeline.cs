@@ -26,7 +26,7 @@ internal static class FaultTimeline
             from fault in point.Faults
             where !point.IsMissedBy(fault)
             orderby fault.FirstEpisode, fault.Window.Start
-            group (Point: point, Fault: fault) by DescribePeriod(fault, point.Settings.Episodes) into period
+            group (Point: point, Fault: fault) by DescribePeriod(fault, point) into period
             let kinds = period.GroupBy(one => one.Fault.Kind.Name)
             select $"{Phrases.Join(kinds.Select(DescribeKind))} {period.Key}";
         return string.Join("; ", periods) is { Length: > 0 } list ? $"Faults: {list}." : string.Empty;
@@ -78,13 +78,11 @@ internal static class FaultTimeline
 
         var phases = new List<List<Episode>>();
         var start = 0.0;
-        foreach (var tasks in means.Episodes.GroupBy(entry => entry.Episode, entry => entry.Task).OrderBy(e => e.Key))
+        foreach (var (number, seconds, hasStalled) in ListOutcomes(point, means).OrderBy(outcome => outcome.Number))
         {
-            var seconds = tasks.Average(task => means.GetMean(task, tasks.Key, Metrics.Delay)) ?? 0;
-            var active = faults.Where(fault => HasHit(point, fault, tasks.Key, start, start + seconds));
-            var episode = new Episode(
-                tasks.Key, string.Join(", ", active.Select(fault => fault.Kind.Name).Distinct()), seconds,
-                HasStalled: tasks.Any(task => means.GetMean(task, tasks.Key, Lost) > 0));
+            var active = faults.Where(fault => HasHit(point, fault, number, start, start + seconds));
+            var kinds = string.Join(", ", active.Select(fault => fault.Kind.Name).Distinct());
+            var episode = new Episode(number, kinds, seconds, hasStalled);
             if (phases is not [.., [var last, ..]]
                 || (last.Faults, last.HasStalled) != (episode.Faults, episode.HasStalled))
             {
@@ -126,6 +124,22 @@ internal static class FaultTimeline
         return (table, stalled.Length == 0
             ? $"No episode stalls under {acting}.{DescribeLongest(phases)}"
             : $"{subject} stalls in {episodes} {Phrases.JoinFirst(stalled.Select(FormatNumbers))}{runs}{recovery}.");
+    }
+
+    /// <summary>Averages each episode over the runs that have it, including those that a load has added.</summary>
+    private static IEnumerable<EpisodeOutcome> ListOutcomes(ObservedPoint point, RunMeans means)
+    {
+        var reported =
+            from entry in means.Episodes
+            group entry.Task by entry.Episode into tasks
+            select new EpisodeOutcome(
+                tasks.Key, tasks.Average(task => means.GetMean(task, tasks.Key, Metrics.Delay)) ?? 0,
+                HasStalled: tasks.Any(task => means.GetMean(task, tasks.Key, Lost) > 0));
+        var added =
+            from outcome in point.Counts.SelectMany(run => run.AddedEpisodes ?? [])
+            group outcome by outcome.Number into runs
+            select new EpisodeOutcome(runs.Key, runs.Average(run => run.Seconds), runs.Any(run => run.HasStalled));
+        return reported.Concat(added);
     }
 
     /// <summary>Returns a further sentence if the mean of a phase hides a much longer episode.</summary>
@@ -210,7 +224,7 @@ internal static class FaultTimeline
     private static string FormatNumbers(List<Episode> phase) =>
         Phrases.FormatRange(phase.Select(episode => (double)episode.Number));
 
-    private static string DescribePeriod(FaultSpec fault, int episodes)
+    private static string DescribePeriod(FaultSpec fault, ObservedPoint point)
     {
         if (fault.Window != FaultWindow.Always)
         {
@@ -218,6 +232,15 @@ internal static class FaultTimeline
             return $"from {FormatTime(fault.Window.Start)} {end}";
         }
 
+        // A load adds episodes, also to the row without it, and their number differs between runs.
+        var isLengthened =
+            point.Settings.World.Transactions.Total > 0 || point.Run.Scenario.HasAxis(Flag.Transactions.Key);
+        if (isLengthened && !fault.Ends)
+        {
+            return fault.FirstEpisode == 1 ? "throughout" : $"from episode {fault.FirstEpisode} on";
+        }
+
+        var episodes = isLengthened ? int.MaxValue : point.Settings.Episodes;
         var last = Math.Min(fault.LastEpisode, episodes);
         return (last - fault.FirstEpisode + 1) switch
         {

@@ -87,7 +87,9 @@ internal sealed class FaultRules(ResolvedScenario scenario, IReadOnlySet<string>
     {
         // The command compare measures delays in runs with their own number of episodes.
         var episodes = Math.Max(Settings.Episodes, Settings.Compare.DelayEpisodes);
-        if (fault.Spec.FirstEpisode > episodes)
+
+        // A load adds episodes, so only the answer can say that a fault came too late.
+        if (fault.Spec.FirstEpisode > episodes && Settings.World.Transactions.Total == 0)
         {
             Warn(
                 $"{fault.Path}.from-episode", FormattableString.Invariant(

@@ -15,6 +15,9 @@ internal sealed record Explanation(
     /// <summary>The mean delay of all episodes over some replications; null if one episode was asked for.</summary>
     public Estimate? Mean { get; init; }
 
+    /// <summary>True if the episode was chosen among those after the warm-up of a load.</summary>
+    public bool IsAfterWarmUp { get; init; }
+
     public DesignStatus Status { get; init; }
 
     /// <summary>The attacks and faults that acted in each measured run.</summary>
@@ -47,6 +50,8 @@ internal sealed class Explainer(
     public IReadOnlyList<ScenarioDiagnostic> FileWarnings { get; private init; } = [];
 
     private LoadOptions Load => scenario.Settings.World.Load;
+
+    private bool HasTotalLoad => scenario.Settings.World.Transactions.Total > 0;
 
     /// <summary>
     /// Creates the explainer of a scenario's first replication, after the checks that precede any study.
@@ -82,8 +87,22 @@ internal sealed class Explainer(
         return (Estimate.OfMean([.. delays.OfType<double>()]), status, [.. counts]);
     }
 
+    /// <summary>Lists the episodes behind the mean delay under a load of transactions; none without one.</summary>
+    /// <param name="task">Number of the task; null for all.</param>
+    public EpisodeReport[] ListSteadyEpisodes(int? task, CancellationToken cancellation)
+    {
+        if (!HasTotalLoad)
+        {
+            return [];
+        }
+
+        var run = new RunFactory(scenario, data: null).Create(replication);
+        run.Execute(cancellation);
+        return Array.FindAll(run.Load?.SteadyEpisodes ?? [], report => task is null || report.Task == task);
+    }
+
     /// <summary>Finds the critical path of an episode and measures the saving of each change.</summary>
-    /// <param name="number">Number of the episode, from 1; null for the longest.</param>
+    /// <param name="number">Number of the episode, from 1; null for the longest of those behind the mean.</param>
     /// <param name="threads">The number of parallel runs, at least 1.</param>
     /// <param name="areKindsEnough">
     /// True to speed up only whole kinds of resource, such as all cellular links, and no single ones. This saves most
@@ -94,11 +113,14 @@ internal sealed class Explainer(
         int? number, int threads, CancellationToken cancellation, bool areKindsEnough = false, int? task = null)
     {
         task ??= Load.HasUnequalTasks ? Load.GroupTasksBySize()[0].First() : null;
-        var (explained, path, recordedRun) = FindLongestEpisode(number, task, cancellation);
+        var steady = number is null ? ListSteadyEpisodes(task, cancellation).MaxBy(report => report.Delay.Total) : null;
+        var (explained, path, recordedRun) =
+            FindLongestEpisode(steady?.Episode ?? number, steady?.Task ?? task, cancellation);
         var names = new CauseNames(recordedRun.World);
         var start = explained.EndedAt - explained.Delay.Total;
 
         var suspects = path is null ? [] : Suspects.Find(path, recordedRun.World.Simulator.Causes!.MeanSeconds);
+        var faults = new EpisodeFaults(scenario.Settings.World, explained);
         var whatIfs = new List<WhatIf>();
         foreach (var suspect in suspects.Where(suspect => suspect.IsKind || !(areKindsEnough || Load.HasUnequalTasks)))
         {
@@ -106,7 +128,7 @@ internal sealed class Explainer(
             whatIfs.Add(new WhatIf(names.DescribeChange(suspect), suspect.Resource, change, ChangeWorld: null));
         }
 
-        foreach (var (condition, changeWorld) in ListFaultRemovals(explained.Episode))
+        foreach (var (condition, changeWorld) in faults.ListRemovals())
         {
             whatIfs.Add(new WhatIf(condition, Resource: default, Change: null, changeWorld));
         }
@@ -117,6 +139,7 @@ internal sealed class Explainer(
             .OrderByDescending(saving => saving.Time);
         return new Explanation(scenario.Settings.Scheme, explained, path, [.. savings], names)
         {
+            IsAfterWarmUp = steady is not null,
             Wait = path is not null && Load.Tasks > 1 && !areKindsEnough
                 && FindLongestEpisode(explained.Episode, explained.Task, cancellation, isAlone: true)
                     is (var alone, { } pathAlone, _)
@@ -127,7 +150,11 @@ internal sealed class Explainer(
         Saving MeasureSaving(WhatIf whatIf)
         {
             var changed = Rerun(explained, cancellation, whatIf.Change, whatIf.ChangeWorld);
-            return new Saving(whatIf.Condition, explained.Delay.Total - changed.Delay.Total, whatIf.Resource);
+
+            // An episode that ends before an outage saves nothing of it, because a later episode then has to wait.
+            var escapesOutage = whatIf.Change is not null && faults.HasOutageFrom(changed.EndedAt);
+            var saved = escapesOutage ? SimDuration.Zero : explained.Delay.Total - changed.Delay.Total;
+            return new Saving(whatIf.Condition, saved, whatIf.Resource);
         }
     }
 
@@ -219,12 +246,12 @@ internal sealed class Explainer(
         IEventCalendar calendar, int? number, int? task, Func<WorldOptions, WorldOptions>? world = null,
         bool isAlone = false)
     {
-        // A slow task need not reach the episode of a fast one.
-        var episodes = Load.HasUnequalTasks && !isAlone ? null : number;
+        // A slow task need not reach the episode of a fast one. A load may have taken all tasks beyond their last.
+        var episodes = Load.HasUnequalTasks && !isAlone && !HasTotalLoad ? null : number;
         var run = new RunFactory(scenario, data: null, () => calendar).Create(
             replication, change: new(episodes ?? scenario.Settings.Episodes, world ?? (options => options)));
 
-        // Only reported episodes are explained, so a load need not run on to its steady state.
+        // A load need not run on after the explained episode.
         run.World.TransactionMeter?.ExtendsRun = false;
         var hasEnded = false;
         run.ReportsExtraEpisodes = Load.HasUnequalTasks;
@@ -232,30 +259,6 @@ internal sealed class Explainer(
         run.EpisodeCompleted += report =>
             hasEnded |= (Load.HasUnequalTasks || isAlone) && report.Episode == number && report.Task == task;
         return run;
-    }
-
-    /// <summary>
-    /// Returns, for each fault that is active in an episode, a description and a change of the world's options. The
-    /// change ends the fault just before that episode, so that earlier episodes stay the same.
-    /// </summary>
-    private IEnumerable<(string Condition, Func<WorldOptions, WorldOptions> World)> ListFaultRemovals(int episode)
-    {
-        var attacks = scenario.Settings.World.Attacks;
-        var faults = scenario.Settings.World.Faults.Faults;
-        if (attacks is { MalfunctioningMecNodes: > 0, MalfunctionStrength: > 0 })
-        {
-            yield return ("if no MEC node malfunctioned", world => world with
-            {
-                Attacks = attacks with { LastMalfunction = episode - 1 },
-            });
-        }
-
-        foreach (var fault in faults.Where(fault => fault.FirstEpisode <= episode && fault.LastEpisode >= episode))
-        {
-            var name = fault.Name.Length > 0 ? fault.Name : fault.Kind.Name;
-            var shortenedFaults = faults.Replace(fault, fault with { LastEpisode = episode - 1 });
-            yield return ($"without the fault {name}", world => world with { Faults = new(shortenedFaults) });
-        }
     }
 
     /// <summary>A run that differs from the explained one in a resource's speed or in the world's options.</summary>

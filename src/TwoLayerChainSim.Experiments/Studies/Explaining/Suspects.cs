@@ -1,4 +1,5 @@
 using MathNet.Numerics.Statistics;
+using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
@@ -44,7 +45,9 @@ internal static class Suspects
         // Of two middle values, the upper one counts as the median.
         var medians = meanSeconds.GroupBy(mean => mean.Key.What, mean => mean.Value)
             .ToDictionary(kind => kind.Key!, kind => Statistics.OrderStatistic(kind, (kind.Count() / 2) + 1));
-        var labelled = path.Segments.Where(segment => segment.Cause.What is not null).ToArray();
+        var labelled = path.Segments
+            .Where(segment => segment.Cause.What is not null && !EpisodeCauses.FixedWaits.Contains(segment.Cause))
+            .ToArray();
 
         // The factor that shortens a cause's mean duration to the median of its kind; 1 if it is not above the median.
         double GetFactorToMedian(Cause cause) => Math.Min(1, medians[cause.What!] / meanSeconds[cause]);

@@ -233,6 +233,7 @@ internal sealed class RunBatch
             Activity = RunActivity.Count(run, reports, SampleDivision.NameDevices) with
             {
                 IsJudgedBalanced = judging == LearningScore.Balanced,
+                AddedEpisodes = EpisodeOutcome.ListAdded(run),
                 PartialStop = PartialStop.Find(run, reports, judging),
             },
             Captured = reports.Sum(report => report.Counts.Captured),

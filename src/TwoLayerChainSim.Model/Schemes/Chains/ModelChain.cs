@@ -150,15 +150,8 @@ internal sealed class ModelChain : Chain, ILoadedChain
     /// <summary>Schedules an attempt at a block for the end of a request's batch time.</summary>
     public void DecideAfter(SimDuration wait) => _ = World.Simulator.Spawn(async () =>
     {
-        var dueAt = World.Simulator.Now + wait;
-        await World.Simulator.Delay(wait, new Cause("a block waited for more tasks"));
-
-        // A rerun that explains a delay may shorten the wait. No later attempt would then find the block due.
-        if (World.Simulator.Now < dueAt)
-        {
-            await World.Simulator.Until(dueAt);
-        }
-
+        var cause = Background is null ? EpisodeCauses.WaitedForTasks : EpisodeCauses.WaitedForTransactions;
+        await World.Simulator.Delay(wait, cause);
         await DecideBlock();
     });
 

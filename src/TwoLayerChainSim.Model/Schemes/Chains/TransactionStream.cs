@@ -61,8 +61,6 @@ internal sealed class TransactionStream(
     /// <summary>Relays have their own connection, so that no model waits behind them by chance.</summary>
     private const int RelayConnection = 1;
 
-    private static readonly Cause WaitForArrival = new("a block waited for more transactions");
-
     private readonly TransactionOptions _options = world.Options.Transactions;
     private ChainCounters _ofBlocks = new();
     private long _queued;
@@ -218,14 +216,7 @@ internal sealed class TransactionStream(
             }
 
             var arrivesAt = start + SimDuration.FromSeconds(seconds);
-            await world.Simulator.Delay(arrivesAt - world.Simulator.Now, WaitForArrival);
-
-            // A rerun that explains a delay may shorten the wait, but it must not raise the load.
-            if (world.Simulator.Now < arrivesAt)
-            {
-                await world.Simulator.Until(arrivesAt);
-            }
-
+            await world.Simulator.Delay(arrivesAt - world.Simulator.Now, EpisodeCauses.WaitedForTransactions);
             if (meter.HaveArrivalsEnded)
             {
                 return;

@@ -29,7 +29,10 @@ public sealed class Episode
         _devices = world.DevicesOf(task);
         _effort = new EffortMeter(world, _devices);
         Handovers = new Handovers(world, task, number);
-        Clock = new EpisodeClock(world.Simulator);
+        Clock = new EpisodeClock(world.Simulator)
+        {
+            Causes = world.Options.HasSingleTransactions && world.Simulator.Causes is { } causes ? new(causes) : null,
+        };
         Participation = new Participation(world, task, number);
         Minimum = new CollectionMinimum(world.Options.Collection.Minimum);
         var activity = (task.Learning as ICountsActivity)?.Activity ?? new ActivityCounter();

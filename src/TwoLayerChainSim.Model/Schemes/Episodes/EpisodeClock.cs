@@ -59,11 +59,18 @@ public sealed class EpisodeClock(Simulator simulator)
     /// <summary>The time at which the last update left an uplink; null if no updates are copied to voters.</summary>
     private SimTime? _uplinksEnd;
 
+    /// <summary>Null unless an episode under a load is being explained.</summary>
+    internal StageCauses? Causes { get; init; }
+
     /// <summary>Counts a wait before the episode's start as part of its training.</summary>
     internal void AddWaitSince(SimTime since) => _counted[(int)Stage.Train] += _start - since;
 
     /// <summary>Records that a device or node has finished <paramref name="stage"/> now.</summary>
-    public void Finish(Stage stage) => Finish(stage, simulator.Now);
+    public void Finish(Stage stage)
+    {
+        Causes?.Finish(stage);
+        Finish(stage, simulator.Now);
+    }
 
     /// <summary>Records that a device or node finishes <paramref name="stage"/> at a given time.</summary>
     public void Finish(Stage stage, SimTime at)

@@ -36,13 +36,15 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
     private double _endSeconds = double.PositiveInfinity;
     private long _arrivals;
     private TransactionCounts _confirmed;
-    private int _minWarmUpEpisodes = 1;
 
     /// <summary>True if episodes repeat until the measurement is complete.</summary>
     public bool ExtendsRun { get; set; } = options.Transactions.Total > 0;
 
     /// <summary>The episodes that the measurement leaves out. It is less than those that have ended.</summary>
     public int WarmUpEpisodes { get; private set; }
+
+    /// <summary>The last episode in which a queue's limit grew, or else the first.</summary>
+    public int MinWarmUpEpisodes { get; private set; } = 1;
 
     /// <summary>True unless the episodes so far show a steady state or an overload.</summary>
     public bool NeedsMoreTime { get; private set; }
@@ -91,7 +93,7 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
         _confirmed = _confirmed.Add(TransactionCounts.CountCommit((simulator.Now - arrivedAt).TotalSeconds));
 
     /// <summary>Adds the running episode to the warm-up.</summary>
-    public void ProlongWarmUp() => _minWarmUpEpisodes = Checkpoints.Count;
+    public void ProlongWarmUp() => MinWarmUpEpisodes = Checkpoints.Count;
 
     /// <summary>Notes that every task has finished another episode.</summary>
     /// <param name="lastUntypical">The last episode that must belong to the warm-up.</param>
@@ -99,7 +101,7 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
     {
         AddCheckpoint();
         var episodes = Checkpoints.Count - 1;
-        WarmUpEpisodes = Math.Min(episodes - 1, Math.Max(lastUntypical, Math.Max(_minWarmUpEpisodes, episodes / 3)));
+        WarmUpEpisodes = Math.Min(episodes - 1, Math.Max(lastUntypical, Math.Max(MinWarmUpEpisodes, episodes / 3)));
         NeedsMoreTime = ExtendsRun && _chains.Count > 0 && (NowSeconds < _lengthSeconds || !IsConclusive(Measured));
     }
 

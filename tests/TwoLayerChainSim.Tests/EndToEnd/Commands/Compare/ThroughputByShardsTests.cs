@@ -48,7 +48,7 @@ public class ThroughputByShardsTests(TinyStudy scratch) : IClassFixture<TinyStud
     [InlineData("--transactions 1000")]
     [InlineData($"{Small} --shards 2 --transactions 1400")]
     public void A_delay_under_a_load_is_explained(string question) =>
-        Assert.Contains("a block waited for more transactions", Ask($"why {question}").Text);
+        Assert.Contains("a block waited for more transactions", Ask($"why {question} --verbose").Text);
 
     [Fact]
     public void Run_and_compare_time_the_same_episodes_after_an_election()
@@ -186,7 +186,7 @@ public class ThroughputByShardsTests(TinyStudy scratch) : IClassFixture<TinyStud
             + "--set faults=[{kind:~mec-down,nodes:~[0,1],start:~5s}]");
 
         Assert.InRange(reply.Measure("transactions_committed"), 475, 525);
-        Assert.Matches(@"goes on at 1\d(\.\d)? s per episode.* The stop comes after", reply.Text);
+        Assert.Matches(@"goes on at 1\d(\.\d)? s per episode.* A chain stalls in episodes 9 to", reply.Text);
     }
 
     [Fact]
