@@ -63,6 +63,16 @@ public sealed class BatchQueue<T>(Simulator simulator, BatchLimits limits)
         }
     }
 
+    /// <summary>Removes the waiting items that match, and returns them.</summary>
+    public ImmutableArray<T> Discard(Func<T, bool> matches)
+    {
+        var isDiscarded = _waiting.ToLookup(matches);
+        _waiting.Clear();
+        _waiting.AddRange(isDiscarded[false]);
+        Count -= isDiscarded[true].Count();
+        return [.. isDiscarded[true]];
+    }
+
     /// <summary>Removes a served batch from the system.</summary>
     public void Leave(ImmutableArray<T> batch) => Count -= batch.Length;
 

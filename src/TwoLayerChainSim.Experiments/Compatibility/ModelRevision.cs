@@ -175,6 +175,7 @@ internal static class ModelRevision
         new(10, "transfers to sites that are down", "faults!=none or plan.outages!=0"),
         new(10, "the wait for devices and servers that are cut off", "faults!=none or plan.outages!=0"),
         new(10, "the worst link of plan", "plan.vary!=none and faults!=none and backbone.file!=none"),
+        new(10, "the test of a deadline with sites down", "plan.outages!=0 and plan.targets!=none"),
         new(10, "the outages of shared sites", "faults!=none and load.tasks!=0"),
         new(10, "the downloads and waits of asynchronous FLchain", "scheme=flchain and flchain.mode=asynchronous"),
         new(10, "the blocks of chains without workers", $"{AnyChain} and collection.drop-out!=0 or incentive!=none"),

@@ -124,10 +124,13 @@ internal static class FaultRelations
 
     private static IEnumerable<Instance> A_site_without_a_route_contributes_as_little_as_a_dead_one(Deployment drawn)
     {
-        const string Period = "from-episode: 2, to-episode: 3";
-        var (question, leaf) = (drawn.Network.AddTo(drawn.Steady), drawn.Sites - 1);
-        var cut = question.WithKey("faults", $"[{{kind: link-down, between: [{leaf - 1}, {leaf}], {Period}}}]");
-        return NeutralRelations.Match(drawn.Run(cut), drawn.Run(AddFault(question, "mec-down", leaf, Period)))
+        var (question, leaf) = (drawn.Network.AddTo(drawn.Honest), drawn.Sites - 1);
+        var episode = drawn.Run(question).GetDelay((0, 1));
+        var stop = $"stop: {3.5 * episode:0.#########} s";
+        var period = drawn.Pick(
+            "from-episode: 2, to-episode: 3", stop, $"start: {1.5 * episode:0.#########} s, {stop}");
+        var cut = question.WithKey("faults", $"[{{kind: link-down, between: [{leaf - 1}, {leaf}], {period}}}]");
+        return NeutralRelations.Match(drawn.Run(cut), drawn.Run(AddFault(question, "mec-down", leaf, period)))
             .Where(instance => instance.Row["metric"] is "devices_selected" or "updates_aggregated" or "lost");
     }
 

@@ -73,6 +73,7 @@ public class LawTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("Nobody_waits_for_a_transfer", "--designs central")]
     [InlineData("Nobody_waits_for_a_transfer", "--designs blockfl-pow --environment feng2022")]
     [InlineData("Devices_of_a_returned", "--environment cross-silo")]
+    [InlineData("A_site_without", "--designs smart-contract")]
     [InlineData("A_shared_site", $"--designs flchain --tasks 2 --model-size 40kB,100kB {Outage}")]
     [InlineData("Attackers_that_start", "--designs crowdsensing --set learning.mode=real")]
     [InlineData("A_deadline", "--designs blade-fl --environment public-5g --set movement.churn=0.3")]

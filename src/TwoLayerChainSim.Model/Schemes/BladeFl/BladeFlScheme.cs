@@ -92,16 +92,17 @@ public sealed class BladeFlScheme : IScheme, ITracksExposure
 
         ImmutableArray<int> clients = [.. selected.Where(client => !episode.Participation.IsOut(client))];
         var peers = new PeerGraph(_world, episode.Number, clients, _options.Peers);
-        var pool = await TrainAndSpread(episode, new Gossip(_world, episode, peers), updates);
+        var gossip = new Gossip(_world, episode, peers);
+        var pool = await TrainAndSpread(episode, gossip, updates);
 
         clients = clients.RemoveAll(episode.Participation.MissedCollection.Contains);
 
-        bool IsCutOff(int client) =>
-            !episode.IsUp(_world.CellOf(client)) || episode.SiteCopies.Unreached.Contains(_world.CellOf(client));
+        bool IsCutOff(int client) => !gossip.IsConnected(client) || !episode.IsUp(_world.CellOf(client))
+            || episode.SiteCopies.Unreached.Contains(_world.CellOf(client));
         if (clients.Any(IsCutOff))
         {
             clients = clients.RemoveAll(IsCutOff);
-            peers = new PeerGraph(_world, episode.Number, clients, _options.Peers);
+            peers = peers.RestrictTo(clients);
         }
 
         // Every client aggregates the same updates. A client whose update is rejected may not mine.

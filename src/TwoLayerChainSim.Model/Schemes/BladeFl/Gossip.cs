@@ -8,26 +8,30 @@ namespace TwoLayerChainSim.Model.Schemes.BladeFl;
 /// An update is identified by the client that computed it. A client offers each update that it holds to each of its
 /// peers: it sends the update, unless the peer has it or is about to receive it. It uploads one message at a time, to
 /// the peer with the fewest offers so far. A message travels up to a base station, over the backbone and down to the
-/// peer.
+/// peer. Clients whose site fails during a transfer receive nothing further, and the others choose new peers.
 /// </remarks>
 internal sealed class Gossip(SimulatedWorld world, Episode episode, PeerGraph graph)
 {
     private readonly Dictionary<int, Client> _clients =
         graph.Clients.ToDictionary(client => client, client => new Client([.. graph.GetPeers(client)]));
 
-    /// <summary>For each update, the number of clients that do not have it yet.</summary>
-    private readonly Dictionary<int, int> _missing = [];
+    private readonly Dictionary<int, Progress> _progressByUpdate = [];
+
+    /// <summary>The clients that still receive and relay updates.</summary>
+    private readonly SortedSet<int> _connected = [.. graph.Clients];
     private bool _isStopped;
 
-    /// <summary>Spreads the update of the client <paramref name="from"/>. Completes when every client has it.</summary>
+    /// <summary>Spreads a client's update. Completes when every connected client has it, or it is lost.</summary>
     public async Task Spread(int from)
     {
-        var done = new Completion(world.Simulator);
-        _missing[from] = _clients.Count;
+        var progress = _progressByUpdate[from] = new Progress(world.Simulator) { Missing = _connected.Count };
         _clients[from].Expected.Add(from);
-        Receive(client: from, update: from, done);
-        await done;
+        Receive(client: from, update: from);
+        await progress.Done;
     }
+
+    /// <summary>Returns false if an outage has kept a client from receiving all updates.</summary>
+    public bool IsConnected(int client) => _connected.Contains(client);
 
     /// <summary>
     /// Stops all spreading and aborts the uploads. Downloads that have already been queued still finish.
@@ -48,14 +52,15 @@ internal sealed class Gossip(SimulatedWorld world, Episode episode, PeerGraph gr
         updates, [.. _clients.Keys], _clients.Count > 1 ? [.. _clients.Keys.Select(ChooseStation)] : []);
 
     /// <summary>Gives an update to a client, which then starts to pass it on to its peers.</summary>
-    private void Receive(int client, int update, Completion done)
+    private void Receive(int client, int update)
     {
-        _clients[client].Held.Add((update, done));
-        if (--_missing[update] == 0)
-        {
-            done.Complete();
-        }
+        _clients[client].Held.Add(update);
+        _progressByUpdate[update].Resolve(IsConnected(client) ? 1 : 0);
+        StartSending(client);
+    }
 
+    private void StartSending(int client)
+    {
         if (!_clients[client].IsSending)
         {
             world.Simulator.Spawn(() => Send(client));
@@ -73,58 +78,119 @@ internal sealed class Gossip(SimulatedWorld world, Episode episode, PeerGraph gr
         }
 
         sender.IsSending = true;
-        while (!_isStopped && TakeNextMessage(sender) is { } message)
+        while (!_isStopped && TakeNextMessage(client) is { } message)
         {
-            var (peer, update, done) = message;
+            var (peer, update) = message;
             var station = ChooseStation(client);
             sender.Station = station;
-            await episode.UploadWhileUp(station, client, () =>
-            {
-                episode.Traffic.UplinkBits += episode.UpdateBits;
-                return world.Cellular.Upload(client, station, episode.UpdateBits);
-            });
+            var isUploaded = await episode.UploadWhileUp(
+                station, client, () => episode.UploadTo(station, client, episode.UpdateBits));
             if (world.CellOf(peer) == CellularNetwork.Nowhere)
             {
                 // The episode has ended meanwhile, and the peer is offline in the next one.
                 break;
             }
 
-            var destination = ChooseStation(peer);
+            if (!isUploaded)
+            {
+                HandleFailure(failed: client, peer, update);
+                continue;
+            }
 
             // The message travels on by itself, while the client already uploads the next one.
-            _ = world.Simulator.Spawn(async () =>
-            {
-                // Clients at a site that is down miss the update. Their hops stand for the detours of the others.
-                await episode.SendToRunning(station, [destination], episode.UpdateBits);
-                if (!_isStopped)
-                {
-                    var download = new Download([peer], episode.UpdateBits, episode.Number + 1);
-                    if (!await episode.DistributeWhileUp(destination, download))
-                    {
-                        episode.SiteCopies.Unreached.Add(destination);
-                    }
-
-                    Receive(peer, update, done);
-                }
-            });
+            var destination = ChooseStation(peer);
+            _ = world.Simulator.Spawn(() => Forward(client, station, peer, destination, update));
         }
 
         sender.IsSending = false;
     }
 
-    /// <summary>Chooses the next peer and the update to send to it; returns null if the peers lack nothing.</summary>
-    private (int Peer, int Update, Completion Done)? TakeNextMessage(Client sender)
+    private async Task Forward(int client, int station, int peer, int destination, int update)
     {
+        await episode.SendToRunning(station, [destination], episode.UpdateBits);
+        if (_isStopped || _progressByUpdate[update].Done.IsCompleted || !IsConnected(peer))
+        {
+            return;
+        }
+
+        if (!episode.IsUp(station))
+        {
+            HandleFailure(failed: client, peer, update);
+            return;
+        }
+
+        var download = new Download([peer], episode.UpdateBits, episode.Number + 1);
+        if (episode.SiteCopies.Unreached.Contains(destination)
+            || !await episode.DistributeWhileUp(destination, download))
+        {
+            HandleFailure(failed: peer, peer, update);
+            return;
+        }
+
+        Receive(peer, update);
+    }
+
+    /// <summary>Repeats a message without the clients at the site of its failed sender or receiver.</summary>
+    private void HandleFailure(int failed, int peer, int update)
+    {
+        if (_isStopped || _progressByUpdate[update].Done.IsCompleted)
+        {
+            return;
+        }
+
+        if (failed == update)
+        {
+            world.Outages.Updates.Lose(update);
+        }
+
+        Disconnect(world.CellOf(failed));
+        _clients[peer].Expected.Remove(update);
+        foreach (var (number, client) in _clients)
+        {
+            Array.Clear(client.Offered);
+            StartSending(number);
+        }
+    }
+
+    private void Disconnect(int site)
+    {
+        episode.SiteCopies.Unreached.Add(site);
+        int[] leaving = [.. _connected.Where(client => world.CellOf(client) == site)];
+        _connected.ExceptWith(leaving);
+        foreach (var (update, progress) in _progressByUpdate.Where(entry => !entry.Value.Done.IsCompleted))
+        {
+            var isLost = world.CellOf(update) == site && episode.HasLost(site, update);
+            var lacking = leaving.Count(client => !_clients[client].Held.Contains(update));
+            progress.Resolve(isLost ? progress.Missing : lacking);
+        }
+
+        if (leaving.Length == 0)
+        {
+            return;
+        }
+
+        // After a short outage, a client that has left can still hand its own update to another.
+        var remaining = graph.RestrictTo([.. _connected]);
+        foreach (var (number, client) in _clients)
+        {
+            client.SetPeers([.. IsConnected(number) ? remaining.GetPeers(number) : _connected.Take(1)]);
+        }
+    }
+
+    /// <summary>Chooses the next peer and the update to send to it; returns null if the peers lack nothing.</summary>
+    private (int Peer, int Update)? TakeNextMessage(int client)
+    {
+        var sender = _clients[client];
         var leastOfferedFirst = Enumerable.Range(0, sender.Peers.Length).OrderBy(i => sender.Offered[i]);
         foreach (var i in leastOfferedFirst)
         {
             while (sender.Offered[i] < sender.Held.Count)
             {
-                var (update, done) = sender.Held[sender.Offered[i]++];
-                var isNewToPeer = _clients[sender.Peers[i]].Expected.Add(update);
-                if (isNewToPeer)
+                var update = sender.Held[sender.Offered[i]++];
+                var maySend = (update == client || IsConnected(client)) && !_progressByUpdate[update].Done.IsCompleted;
+                if (maySend && _clients[sender.Peers[i]].Expected.Add(update))
                 {
-                    return (sender.Peers[i], update, done);
+                    return (sender.Peers[i], update);
                 }
             }
         }
@@ -140,23 +206,39 @@ internal sealed class Gossip(SimulatedWorld world, Episode episode, PeerGraph gr
     {
         var cell = world.CellOf(client);
 
-        return episode.Forwarding[cell].Malfunctions
-            ? world.Neighbours(cell).FirstOrDefault(other => !episode.Forwarding[other].Malfunctions, cell)
-            : cell;
+        bool Works(int other) => !episode.Forwarding[other].Malfunctions && episode.CanSupply(other);
+        return episode.Forwarding[cell].Malfunctions ? world.Neighbours(cell).FirstOrDefault(Works, cell) : cell;
+    }
+
+    private sealed class Progress(Simulator simulator)
+    {
+        /// <summary>The connected clients that still wait for an update.</summary>
+        public int Missing { get; set; }
+
+        public Completion Done { get; } = new(simulator);
+
+        public void Resolve(int clients)
+        {
+            Missing -= clients;
+            if (Missing == 0 && !Done.IsCompleted)
+            {
+                Done.Complete();
+            }
+        }
     }
 
     private sealed class Client(ImmutableArray<int> peers)
     {
-        public ImmutableArray<int> Peers => peers;
+        public ImmutableArray<int> Peers { get; private set; } = peers;
 
         /// <summary>
         /// For each peer, the number of updates at the start of <see cref="Held"/> that it has been offered: they were
         /// sent to it, or skipped because it already expected them.
         /// </summary>
-        public int[] Offered { get; } = new int[peers.Length];
+        public int[] Offered { get; private set; } = new int[peers.Length];
 
-        /// <summary>The client's updates in order of arrival, each with the signal that all clients have it.</summary>
-        public List<(int Update, Completion Done)> Held { get; } = [];
+        /// <summary>The client's updates in order of arrival.</summary>
+        public List<int> Held { get; } = [];
 
         /// <summary>The updates that the client has or that are on their way to it.</summary>
         public HashSet<int> Expected { get; } = [];
@@ -165,5 +247,7 @@ internal sealed class Gossip(SimulatedWorld world, Episode episode, PeerGraph gr
         public int? Station { get; set; }
 
         public bool IsSending { get; set; }
+
+        public void SetPeers(ImmutableArray<int> chosen) => (Peers, Offered) = (chosen, new int[chosen.Length]);
     }
 }

@@ -5,6 +5,7 @@ internal sealed class PeerGraph
 {
     private readonly SimulatedWorld _world;
     private readonly int _episode;
+    private readonly int _maxPeers;
     private readonly Dictionary<int, SortedSet<int>> _peers;
 
     /// <summary>Builds the graph as a union of rings, each through all clients in a new random order.</summary>
@@ -17,6 +18,7 @@ internal sealed class PeerGraph
     {
         _world = world;
         _episode = episode;
+        _maxPeers = peers;
         Clients = clients;
         _peers = clients.ToDictionary(client => client, _ => new SortedSet<int>());
 
@@ -39,6 +41,9 @@ internal sealed class PeerGraph
 
     /// <summary>The clients' device numbers, ascending.</summary>
     public ImmutableArray<int> Clients { get; }
+
+    /// <summary>Builds a new graph among the clients that remain.</summary>
+    public PeerGraph RestrictTo(ImmutableArray<int> clients) => new(_world, _episode, clients, _maxPeers);
 
     /// <summary>Returns a client's peers, ascending.</summary>
     public IReadOnlyCollection<int> GetPeers(int client) => _peers[client];

@@ -15,6 +15,13 @@ public static class EpisodeTransfers
         return episode.World.Cellular.Upload(device, sizeBits);
     }
 
+    /// <summary>Uploads from a device to a base station to which it need not be attached.</summary>
+    internal static Task UploadTo(this Episode episode, int cell, int device, long sizeBits)
+    {
+        episode.Traffic.UplinkBits += sizeBits;
+        return episode.World.Cellular.Upload(device, cell, sizeBits);
+    }
+
     /// <summary>Starts an upload to the device's base station, without allocating a <c>Task</c>.</summary>
     /// <param name="done">Called with <paramref name="token"/> when the upload is complete.</param>
     internal static void Upload(this Episode episode, int device, long sizeBits, IEventHandler done, long token)

@@ -13,7 +13,7 @@ internal static class OutageSteps
     /// <summary>The share by which a stalled episode may grow, so that further sites are back for the next.</summary>
     private const double GraceShare = 0.1;
 
-    /// <summary>Counts the displaced devices, and the outages that hit an episode.</summary>
+    /// <summary>Counts the outages that hit an episode and their devices, and ends their transfers.</summary>
     public static void BeginOutages(this Episode episode)
     {
         var world = episode.World;
@@ -21,6 +21,7 @@ internal static class OutageSteps
         {
             var (moved, cutOff) = CountDisplacedDevices(world, episode.Task, [.. episode.MecNodesUp]);
             world.Outages.NoteDisplacedDevices(episode.Task.Index, moved, cutOff);
+            world.Outages.InterruptTransfers(episode.Task.Index, episode.IsMissedBy);
         }
 
         world.Faults.CountEpisodeHits(FaultTarget.MecNodes, episode.Task.Cells, episode.Number, episode.StartedAt);

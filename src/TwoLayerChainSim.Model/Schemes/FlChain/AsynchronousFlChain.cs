@@ -15,6 +15,7 @@ namespace TwoLayerChainSim.Model.Schemes.FlChain;
 internal sealed class AsynchronousFlChain : FlChainChannel, ITracksExposure
 {
     private readonly FlChainOptions _options;
+    private readonly int _updatesPerBlock;
     private readonly BatchQueue<WaitingUpdate> _queue;
 
     /// <summary>The devices that are training or whose update is not yet on the chain.</summary>
@@ -23,6 +24,7 @@ internal sealed class AsynchronousFlChain : FlChainChannel, ITracksExposure
     /// <summary>The updates of the block that is being decided.</summary>
     private ImmutableArray<WaitingUpdate> _block = [];
     private Episode? _currentEpisode;
+    private SimTime _lossesCheckedAt;
 
     /// <summary>Creates the scheme for one task.</summary>
     public AsynchronousFlChain(SimulatedWorld world, FederatedTask task, FlChainOptions options)
@@ -32,8 +34,8 @@ internal sealed class AsynchronousFlChain : FlChainChannel, ITracksExposure
 
         Transfer = options.Transfer;
 
-        var updatesPerBlock = options.CountUpdatesPerBlock(world.Options, world.DevicesOf(task).Length);
-        _queue = new BatchQueue<WaitingUpdate>(world.Simulator, new(updatesPerBlock, options.BlockTimeout));
+        _updatesPerBlock = options.CountUpdatesPerBlock(world.Options, world.DevicesOf(task).Length);
+        _queue = new BatchQueue<WaitingUpdate>(world.Simulator, new(_updatesPerBlock, options.BlockTimeout));
     }
 
     /// <summary>
@@ -42,11 +44,9 @@ internal sealed class AsynchronousFlChain : FlChainChannel, ITracksExposure
     protected override async Task<IReadOnlyList<LocalUpdate>> Collect(Episode episode, int leader)
     {
         _currentEpisode = episode;
+        DiscardLostUpdates(episode);
         episode.Participation.StillBusyCount = _busy.Count;
-
-        // A device without the latest model gets the next one, so that no block waits for its download.
-        int[] idleDevices = [.. SelectDevices(episode).Except(_busy).Where(episode.Copies.Holds)];
-        foreach (var update in episode.ComputeUpdates(Model, idleDevices))
+        foreach (var update in await StartIdleDevices(episode))
         {
             _busy.Add(update.Device);
             _ = World.Simulator.Spawn(() => TrainAndQueue(episode, update, Model.Version));
@@ -62,12 +62,8 @@ internal sealed class AsynchronousFlChain : FlChainChannel, ITracksExposure
         // Devices that are still training or uploading no longer extend this episode's stages.
         episode.Clock.Close(Stage.Upload);
 
-        // Updates that wait at a MEC node that has since gone down are lost.
         var collected = new List<LocalUpdate>();
-        var groupsAtRunningNodes = _block
-            .GroupBy(waiting => waiting.Cell)
-            .Where(group => episode.MecNodesUp.Contains(group.Key));
-        await World.ForEach(groupsAtRunningNodes, async group =>
+        await World.ForEach(_block.GroupBy(waiting => waiting.Cell), async group =>
         {
             var held = episode.DropLost(group.Key, [.. group.Select(waiting => waiting.Update)]);
             var forwarded = await ForwardInChannel(episode, group.Key, held, leader);
@@ -104,6 +100,30 @@ internal sealed class AsynchronousFlChain : FlChainChannel, ITracksExposure
     private protected override HashSet<int> ListBusyDevices(bool isRecorded) =>
         [.. _busy.Except(isRecorded ? _block.Select(waiting => waiting.Update.Device) : [])];
 
+    /// <summary>A device without the latest model waits for the next one, unless the block needs its update.</summary>
+    private async Task<IReadOnlyList<LocalUpdate>> StartIdleDevices(Episode episode)
+    {
+        int[] idle = [.. SelectDevices(episode).Except(_busy)];
+        int[] holders = [.. idle.Where(episode.Copies.Holds)];
+        var ready = episode.Sample.Filter(holders).Count(device => World.CellOf(device) != CellularNetwork.Nowhere);
+        return _busy.Count + ready < _updatesPerBlock
+            ? await episode.FetchAndComputeUpdates(Model, idle)
+            : episode.ComputeUpdates(Model, holders);
+    }
+
+    /// <summary>Frees the devices whose waiting updates an outage has destroyed. These must not fill a block.</summary>
+    private void DiscardLostUpdates(Episode episode)
+    {
+        _lossesCheckedAt = World.Simulator.Now;
+        bool IsLost(WaitingUpdate waiting) =>
+            episode.IsMissedBy(waiting.Cell) || episode.HasLost(waiting.Cell, waiting.Update.Device);
+        foreach (var lost in World.Faults.HasOutages ? _queue.Discard(IsLost) : [])
+        {
+            World.Outages.Updates.Lose(lost.Update.Device);
+            _busy.Remove(lost.Update.Device);
+        }
+    }
+
     private void CloseBlockIfNobodyWorks()
     {
         if (_busy.Count == _queue.Count)
@@ -118,16 +138,22 @@ internal sealed class AsynchronousFlChain : FlChainChannel, ITracksExposure
     /// </summary>
     private async Task TrainAndQueue(Episode startEpisode, LocalUpdate update, int version)
     {
+        var startCell = World.CellOf(update.Device);
         await startEpisode.Train(update.Device);
         _currentEpisode!.Clock.Finish(Stage.Train);
-        var cell = World.CellOf(update.Device);
 
-        if (!startEpisode.Handovers.Sends(update.Device) || cell == CellularNetwork.Nowhere
-            || !await Upload(_currentEpisode, update.Device, cell))
+        // As in a synchronous episode, a device that has gone offline meanwhile still delivers.
+        var cell = World.CellOf(update.Device) == CellularNetwork.Nowhere ? startCell : World.CellOf(update.Device);
+        if (!startEpisode.Handovers.Sends(update.Device) || !await Upload(_currentEpisode, update.Device, cell))
         {
             _busy.Remove(update.Device);
             CloseBlockIfNobodyWorks();
             return;
+        }
+
+        if (World.Faults.Changes(_lossesCheckedAt, World.Simulator.Now))
+        {
+            DiscardLostUpdates(_currentEpisode);
         }
 
         _currentEpisode.Arrivals.Add(update.Device);
@@ -139,7 +165,11 @@ internal sealed class AsynchronousFlChain : FlChainChannel, ITracksExposure
     /// <returns>False if an outage has destroyed the update.</returns>
     private async Task<bool> Upload(Episode episode, int device, int cell)
     {
-        if (await episode.UploadWhileUp(cell, device, () => episode.Upload(device, episode.UpdateBits)))
+        Task Start() => World.CellOf(device) == cell
+            ? episode.Upload(device, episode.UpdateBits)
+            : episode.UploadTo(cell, device, episode.UpdateBits);
+        if (!episode.IsMissedBy(cell) && await episode.UploadWhileUp(cell, device, Start)
+            && !_currentEpisode!.IsMissedBy(cell))
         {
             return true;
         }

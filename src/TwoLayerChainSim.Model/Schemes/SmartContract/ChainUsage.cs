@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Model.Schemes.SmartContract;
 
@@ -10,7 +11,7 @@ internal sealed record ContractTransaction(ContractCall Call, int SenderNode, Di
 internal sealed class ChainUsage(Episode episode, SmartContractOptions options)
 {
     /// <summary>The bits that each site has passed to the other nodes of the chain.</summary>
-    private readonly Dictionary<int, long> _spreadBits = [];
+    private readonly Dictionary<Broadcast, long> _spreadBits = [];
     private readonly HashSet<Digest> _storedModels = [];
     private long _gas;
     private int _blocks;
@@ -74,12 +75,11 @@ internal sealed class ChainUsage(Episode episode, SmartContractOptions options)
     {
         var world = episode.World;
         episode.Traffic.Storage.AddAtSites(_spreadBits.Values.Sum(), episode.Task.Cells.AsSpan());
-        foreach (var (site, bits) in _spreadBits)
+        foreach (var ((site, receivers, routes), bits) in _spreadBits)
         {
-            foreach (var receiver in episode.MecNodesUp)
+            foreach (var receiver in receivers)
             {
-                world.Backbone.Traffic.AddRoute(
-                    world.Backbone.Routes, world.BackboneNode(site), world.BackboneNode(receiver), bits);
+                world.Backbone.Traffic.AddRoute(routes, world.BackboneNode(site), world.BackboneNode(receiver), bits);
             }
         }
     }
@@ -98,16 +98,21 @@ internal sealed class ChainUsage(Episode episode, SmartContractOptions options)
     private static Metric<EpisodeReport> Define(string name, string unit, string meaning, Func<Report, double> get) =>
         new(name, unit, meaning, report => report.Own is Report own ? get(own) : null) { HasMean = true };
 
-    private int FirstRunningSite => episode.MecNodesUp.IsEmpty ? episode.Task.Cells[0] : episode.MecNodesUp[0];
-
     private void AddToLedger(int senderNode, long sizeBits)
     {
         episode.Traffic.LedgerBits += sizeBits;
-        episode.Traffic.BackboneBits += CountCopies() * sizeBits;
-        var device = senderNode - episode.World.Options.MecNodes;
-        var site = device < 0 ? senderNode : episode.World.CellOf(device);
-        var origin = episode.MecNodesUp.Contains(site) ? site : FirstRunningSite;
-        _spreadBits[origin] = _spreadBits.GetValueOrDefault(origin) + sizeBits;
+        var world = episode.World;
+        var running = world.Faults.HasTimedOutages
+            ? episode.MecNodesUp.RemoveAll(site => !episode.IsUp(site))
+            : episode.MecNodesUp;
+
+        // Every running MEC node of the task is a node of the chain, and one of them has the original.
+        episode.Traffic.BackboneBits += Math.Max(0, running.Length - 1) * sizeBits;
+        var device = senderNode - world.Options.MecNodes;
+        var sender = device < 0 ? senderNode : world.CellOf(device);
+        var origin = running.Contains(sender) ? sender : running.FirstOrDefault();
+        var broadcast = new Broadcast(origin, running, world.Backbone.Routes);
+        _spreadBits[broadcast] = _spreadBits.GetValueOrDefault(broadcast) + sizeBits;
     }
 
     /// <summary>Counts the update or model behind a call's digest. Servers that agree submit the same model.</summary>
@@ -123,8 +128,7 @@ internal sealed class ChainUsage(Episode episode, SmartContractOptions options)
         }
     }
 
-    /// <summary>Every running MEC node of the task is a node of the chain, and one of them has the original.</summary>
-    private int CountCopies() => Math.Max(0, episode.MecNodesUp.Length - 1);
-
     internal sealed record Report(long Gas, int Blocks, double MeanLatencySeconds);
+
+    private readonly record struct Broadcast(int Site, ImmutableArray<int> Receivers, BackboneRoutes Routes);
 }

@@ -38,6 +38,11 @@ internal sealed class PlanSensitivity(
     /// <summary>A quick plan needs as many, because only a few random outages hit a leader.</summary>
     private const int OutageRuns = 40;
 
+    /// <summary>The runs after which the estimate decides a close call.</summary>
+    private const int MaxOutageRuns = 200;
+
+    private const double ErrorProbability = 0.05;
+
     /// <summary>The runs per changed assumption and candidate, each paired with an unchanged run.</summary>
     private const int PairedRuns = 2;
 
@@ -60,7 +65,7 @@ internal sealed class PlanSensitivity(
     public OutageEffect? Outage()
     {
         var variation = PlanVariation.Outage(scenario);
-        PlanSample[] samples = scenario.Settings.Plan.Outages > 0 ? [.. runs(chosen, variation).Take(OutageRuns)] : [];
+        PlanSample[] samples = scenario.Settings.Plan.Outages > 0 ? [.. RunUntilDecided(variation)] : [];
         var pairs = PairWithBaseline(samples);
         if (pairs.Length == 0)
         {
@@ -125,6 +130,22 @@ internal sealed class PlanSensitivity(
                 .ThenByDescending(effect => effect.Variation.Name == PublicNetwork.Name)
                 .ThenByDescending(effect => Math.Abs(effect.Seconds - _baselineSeconds)),
         ];
+    }
+
+    private IEnumerable<PlanSample> RunUntilDecided(PlanVariation outage)
+    {
+        var isTested = scenario.Settings is { Plan.Confirm: true, StopsWithServer: false }
+            && !scenario.Former.PlanEstimatesOutages;
+        var trial = new Trial([new SequentialMeanTest(deadline.Least, deadline.Demand.Slack)], ErrorProbability);
+        foreach (var run in runs(chosen, outage).Take(isTested ? MaxOutageRuns : OutageRuns))
+        {
+            yield return run;
+            trial.Add([run.IsOverloaded ? 0 : deadline.Score(run)]);
+            if (trial is { Meets: not null, Runs: >= OutageRuns })
+            {
+                yield break;
+            }
+        }
     }
 
     /// <summary>Lists the assumptions to change. A quick plan changes only the network, to save runs.</summary>

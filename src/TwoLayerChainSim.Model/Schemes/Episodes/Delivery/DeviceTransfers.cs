@@ -28,8 +28,8 @@ internal static class DeviceTransfers
         {
             var ended = new Completion(simulator);
             var end = new InterruptibleTransfer(
-                simulator, SimTime.Max(outage, startedAt), new CallbackHandler(ended.Complete), token: 0,
-                _ => AbortInEpisode());
+                simulator, new CallbackHandler(ended.Complete), token: 0, _ => AbortInEpisode());
+            end.InterruptAt(SimTime.Max(outage, startedAt));
             _ = simulator.Spawn(async () =>
             {
                 await transfer;

@@ -1,31 +1,33 @@
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>The end of a transfer: its arrival, or an earlier outage.</summary>
-internal sealed class InterruptibleTransfer : IEventHandler
+/// <param name="token">The token with which an outage calls <paramref name="done"/>.</param>
+/// <param name="abort">Stops the transfer, which has the given handler.</param>
+internal sealed class InterruptibleTransfer(
+    Simulator simulator, IEventHandler done, long token, Action<IEventHandler> abort) : IEventHandler
 {
     /// <summary>Null after the end, so that the timer of a distant outage keeps no episode in memory.</summary>
-    private (IEventHandler Done, Action<IEventHandler> Abort)? _pending;
+    private (IEventHandler Done, Action<IEventHandler> Abort)? _pending = (done, abort);
 
-    /// <param name="abort">Stops the transfer, which has the given handler.</param>
-    public InterruptibleTransfer(
-        Simulator simulator, SimTime outage, IEventHandler done, long token, Action<IEventHandler> abort)
+    public bool HasEnded => _pending is null;
+
+    public bool WasInterrupted { get; private set; }
+
+    public void InterruptAt(SimTime outage) => simulator.After(outage - simulator.Now, () =>
     {
-        _pending = (done, abort);
-        simulator.After(outage - simulator.Now, () =>
+        if (_pending is { } pending)
         {
-            if (_pending is { } pending)
-            {
-                simulator.Causes?.Ended(EpisodeCauses.Interrupted);
-                pending.Abort(this);
-                Handle(token);
-            }
-        });
-    }
+            WasInterrupted = true;
+            simulator.Causes?.Ended(EpisodeCauses.Interrupted);
+            pending.Abort(this);
+            Handle(token);
+        }
+    });
 
     public void Handle(long token)
     {
-        var done = _pending?.Done;
+        var handler = _pending?.Done;
         _pending = null;
-        done?.Handle(token);
+        handler?.Handle(token);
     }
 }

@@ -82,31 +82,45 @@ internal static class SiteTransfers
         if (from != to)
         {
             var ended = new Completion(episode.World.Simulator);
-            episode.SendWhileUp(from, to, sizeBits, new CallbackHandler(ended.Complete), token: 0);
+            var end = episode.SendWhileUp(from, to, sizeBits, new CallbackHandler(ended.Complete), token: 0);
             await ended;
+            if (end is { WasInterrupted: true } && episode.Traffic.Successor is not null)
+            {
+                // An episode that has ended does not know the outages of later ones.
+                return false;
+            }
         }
 
         return ListFallible(episode, from, to).All(episode.IsUp);
     }
 
     /// <summary>Starts such a message between two different sites, without allocating a <c>Task</c>.</summary>
-    public static void SendWhileUp(
+    /// <returns>Its end; null if no outage can interrupt it.</returns>
+    public static InterruptibleTransfer? SendWhileUp(
         this Episode episode, int from, int to, long sizeBits, IEventHandler done, long token)
     {
         var (world, ends) = (episode.World, ListFallible(episode, from, to));
         if (!ends.All(episode.IsUp))
         {
             world.Simulator.After(SimDuration.Zero, done, token);
+            return null;
         }
-        else if (ends.Min(site => world.Faults.FindNextOutage(site, world.Simulator.Now)) is { } outage)
-        {
-            var end = new InterruptibleTransfer(world.Simulator, outage, done, token, CreateAbort(episode, from, to));
-            episode.SendBetweenMecNodes(from, to, sizeBits, end, token);
-        }
-        else
+
+        if (ends.Length == 0 || !world.Outages.CatchUp.IsSimulated)
         {
             episode.SendBetweenMecNodes(from, to, sizeBits, done, token);
+            return null;
         }
+
+        var end = new InterruptibleTransfer(world.Simulator, done, token, CreateAbort(episode, from, to));
+        if (ends.Min(site => world.Faults.FindNextOutage(site, world.Simulator.Now)) is { } outage)
+        {
+            end.InterruptAt(outage);
+        }
+
+        world.Outages.AddTransfer(episode.Task.Index, ends, end);
+        episode.SendBetweenMecNodes(from, to, sizeBits, end, token);
+        return end;
     }
 
     /// <summary>Sends to the leader of a chain. If it goes down, the next running member takes its place.</summary>

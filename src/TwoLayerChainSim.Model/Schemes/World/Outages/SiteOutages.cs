@@ -14,6 +14,9 @@ internal sealed class SiteOutages(
 
     /// <summary>The tasks whose latest episode was lost with their server.</summary>
     private readonly HashSet<int> _tasksWithoutServer = [];
+
+    /// <summary>The transfers between sites that may outlast their episode.</summary>
+    private readonly List<(int Task, int[] Sites, InterruptibleTransfer End)> _transfers = [];
     private string? _failedServer;
     private int _mostMoved;
     private int _mostCutOff;
@@ -33,6 +36,18 @@ internal sealed class SiteOutages(
             HasServerStopped = _tasksWithoutServer.Count > 0,
         }
         : null;
+
+    public void AddTransfer(int task, int[] sites, InterruptibleTransfer end) => _transfers.Add((task, sites, end));
+
+    /// <summary>Ends the transfers of a task's earlier episodes at the sites that miss its new one.</summary>
+    public void InterruptTransfers(int task, Func<int, bool> isDown)
+    {
+        _transfers.RemoveAll(transfer => transfer.End.HasEnded);
+        foreach (var transfer in _transfers.Where(transfer => transfer.Task == task && transfer.Sites.Any(isDown)))
+        {
+            transfer.End.InterruptAt(simulator.Now);
+        }
+    }
 
     /// <summary>Notes the devices whose sites are down in the episode that a task begins now.</summary>
     public void NoteDisplacedDevices(int task, int moved, int cutOff)

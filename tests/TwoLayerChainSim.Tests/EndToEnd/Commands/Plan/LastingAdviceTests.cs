@@ -39,6 +39,19 @@ public class LastingAdviceTests(TinyStudy scratch, ITestOutputHelper output) : I
         Assert.DoesNotContain("never had to lead", Ask($"{command} --episodes 13").Text);
     }
 
+    /// <summary>An eighth of the episodes is late, but only 2 of the first 40 are.</summary>
+    [Fact]
+    public void Lucky_outages_confirm_no_deadline()
+    {
+        var ring = Write(
+            "ring.csv", "from,to,rate (Mbit/s),delay (ms)",
+            ["A,B,1000,3", "B,C,1000,3", "C,D,1000,3", "D,A,1000,3"]);
+
+        var reply = Ask($"plan --environment cross-silo --network {ring} --devices 8 --deadline 6s --outages 1");
+
+        Assert.Matches("^With 1 site down, .* miss your 6 s deadline", reply.Text);
+    }
+
     [Fact]
     public void An_overloaded_chain_meets_no_deadline()
     {
