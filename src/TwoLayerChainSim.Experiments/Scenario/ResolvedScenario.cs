@@ -59,6 +59,10 @@ internal sealed class ResolvedScenario
     public bool RotatesLeaders =>
         ConsensusKey is { } key && Settings.World.GetLeaderOrder(this[key].Value.Text) == LeaderOrder.Turns;
 
+    /// <summary>The protocol by which the sites vote; null if they keep no chain, or mine it.</summary>
+    internal CommitteeProtocol? SiteProtocol =>
+        ConsensusKey is { } key ? ConsensusCatalog.Find(this[key].Value.Text).Committee : null;
+
     /// <summary>The voters per site of two-layer; null if all devices vote, and in other designs.</summary>
     public int? FewerVoters
     {

@@ -7,6 +7,7 @@ namespace TwoLayerChainSim.Tests.Simulation;
 public class SteadyLoadTests
 {
     private const string Crash = "faults=[{kind:~mec-down,nodes:~[0],from-episode:~2}]";
+    private const string SlowLeader = "faults=[{kind:~delayed-leader,count:~1,delay:~1.5s,layer:~global}]";
     private const string TwoCrashes = "faults=[{kind:~mec-down,nodes:~[0,1],from-episode:~2}]";
 
     /// <summary>What the option --transactions assumes.</summary>
@@ -57,6 +58,8 @@ public class SteadyLoadTests
     [InlineData("RoundTrips", "gmuc.consensus=raft backbone.delay-mean=200ms gmuc.batch-count=99", "gmuc.window=10")]
     [InlineData("BlockSize", "consensus.store=500ms", "gmuc.batch-count=1000")]
     [InlineData("FailedLeaders", $"gmuc.consensus=ibft {Crash}", "consensus.leader=elected")]
+    [InlineData("DisturbedVotes", $"gmuc.consensus=hotstuff {SlowLeader}", "gmuc.batch-count=2000")]
+    [InlineData("RoundTrips", "environment=wide-area backbone.tcp-window=64kB", "backbone.tcp-window=1MB")]
     public void Relieving_the_named_limit_raises_the_capacity(string limit, string question, string relief)
     {
         var overloaded = Measure(question, 2900);
@@ -101,6 +104,15 @@ public class SteadyLoadTests
     [Fact]
     public void Beside_a_stopped_shard_only_local_transactions_are_committed() => Assert.InRange(
         Measure($"network.mec-nodes=8 gmuc.shards=2 {TwoCrashes}", 1000).Committed, 240, 260);
+
+    [Fact]
+    public void A_chained_protocol_keeps_the_leader_of_its_last_block()
+    {
+        const string Question = "gmuc.consensus=hotstuff-chained consensus.leader=elected";
+
+        Assert.All([0, 1, 2, 3], site => Assert.InRange(
+            Measure($"{Question} {Crash.Replace("[0]", $"[{site}]")}", 2000).LatencySeconds!.Value, 0.2, 0.35));
+    }
 
     private static string DrawQuestion(int seed)
     {

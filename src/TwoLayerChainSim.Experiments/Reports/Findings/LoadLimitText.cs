@@ -32,8 +32,10 @@ internal static class LoadLimitText
                 $"The limit is the round trips of a block; try {blocks} and backbone.tcp-window.",
             ChainLimit.RoundTrips => $"The limit is the round trips of a block{slowStart}; try {blocks}.",
             ChainLimit.BlockSize => $"The limit is the size of blocks; try {blocks}.",
-            ChainLimit.FailedLeaders when scenario.RotatesLeaders || world.Chain.Leader == LeaderOrder.First =>
+            ChainLimit.FailedLeaders when WouldGainFromElection(scenario) =>
                 $"Transactions pile up while a faulty site leads; try {lastingLeader}.",
+            ChainLimit.FailedLeaders or ChainLimit.DisturbedVotes when world.MayHaveFaultySites =>
+                "Faults delay the votes; try a shorter consensus.view-timeout or larger blocks.",
             ChainLimit.FailedLeaders => "Transactions pile up because decisions keep timing out.",
             _ => string.Empty,
         };
@@ -42,6 +44,15 @@ internal static class LoadLimitText
     /// <summary>Returns true if a block of transactions reaches its size limit before its count.</summary>
     public static bool IsLimitedByBytes(WorldOptions world) =>
         world.TransactionsInBlockLimit < world.Gmuc.MaxRequestsPerBlock;
+
+    private static bool WouldGainFromElection(ResolvedScenario scenario)
+    {
+        var world = scenario.Settings.World;
+        var hasOnlyFaultyLinks = world is { Faults.Faults.IsEmpty: false, Attacks.MaliciousMecNodes: 0 }
+            && world.Faults.Faults.All(fault => fault.CountFaultySites(world.MecNodes) == 0);
+        return !hasOnlyFaultyLinks && scenario.SiteProtocol is { DrawsLeaders: false }
+            && (scenario.RotatesLeaders || world.Chain.Leader == LeaderOrder.First);
+    }
 
     private static string NameBlockLimits(WorldOptions world) =>
         ((double)world.TransactionsInBlockLimit / world.Gmuc.MaxRequestsPerBlock) switch

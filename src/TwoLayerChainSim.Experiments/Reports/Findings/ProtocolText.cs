@@ -121,7 +121,7 @@ internal static class ProtocolText
     private static bool WouldGainFromElection(ObservedPoint point) =>
         FindChanges(point) is { IsRepeated: true }
         && point.Settings.World.Chain.Leader != LeaderOrder.Elected
-        && point.Scheme.Reads(LeaderKey)
+        && point.Scheme.Reads(LeaderKey) && point.Run.Scenario.SiteProtocol is not { DrawsLeaders: true }
         && point.Settings.World.Faults.Faults.Any(fault => fault.On is not (FaultTarget.Leaders or FaultTarget.Links));
 
     private static string DescribeBound(ConsensusEntry protocol, int members) =>

@@ -11,6 +11,11 @@ internal sealed class EpisodeFaults(WorldOptions options, EpisodeReport episode)
     private IEnumerable<FaultSpec> Active =>
         options.Faults.Faults.Where(fault => fault.MayBeOn(episode.Episode, Start, episode.EndedAt));
 
+    /// <summary>Returns the last start or end of a timed fault before the episode; zero if there is none.</summary>
+    public SimTime FindLastChange() => options.Faults.Faults
+        .SelectMany(fault => new[] { fault.Window.Start, fault.Window.End })
+        .Where(time => time <= Start).Append(SimTime.Zero).Max();
+
     /// <summary>Returns true if a timed outage begins between a given time and the end of the episode.</summary>
     public bool HasOutageFrom(SimTime time) =>
         Active.Any(fault => fault.IsOutage && fault.Window.Start > Start && fault.Window.Start >= time);

@@ -124,7 +124,9 @@ internal sealed class Explainer(
         var whatIfs = new List<WhatIf>();
         foreach (var suspect in suspects.Where(suspect => suspect.IsKind || !(areKindsEnough || Load.HasUnequalTasks)))
         {
-            var change = new ResourceChange(suspect.Resource, suspect.Factor, start);
+            // Under a load, the episode would otherwise still wait behind the backlog of the slow resource.
+            var since = HasTotalLoad && suspect.IsKind ? faults.FindLastChange() : start;
+            var change = new ResourceChange(suspect.Resource, suspect.Factor, since);
             whatIfs.Add(new WhatIf(names.DescribeChange(suspect), suspect.Resource, change, ChangeWorld: null));
         }
 

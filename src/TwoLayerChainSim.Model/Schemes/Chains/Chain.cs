@@ -92,6 +92,12 @@ internal class Chain(
             (episode.Task.Learning as ICountsActivity)?.Activity.AddLeaderChange(change);
         }
 
+        // A site that is down delays a vote only as its leader.
+        if (faults.Exists(scene => !scene.Fault.IsOutage))
+        {
+            Leaders.NoteFaultyVote(request.Options, world.Simulator.Now - startedAt);
+        }
+
         if (mecNodes is not null && world.Faults.HasOutages)
         {
             Leaders.NoteOutages(request.Options, members, outcome, episode);

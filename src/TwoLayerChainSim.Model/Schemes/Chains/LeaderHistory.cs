@@ -6,8 +6,12 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <summary>What a chain remembers of its leaders, because each block has a consensus run of its own.</summary>
 internal sealed class LeaderHistory(LeaderOrder order)
 {
+    /// <summary>The multiple of the previous vote's length from which a vote counts as disturbed.</summary>
+    private const int OutlierFactor = 2;
+
     private readonly HashSet<int> _replacedNodes = [];
     private int? _nodeInOffice;
+    private SimDuration? _lastFaultyVote;
 
     /// <summary>The sites whose turn came while they were down.</summary>
     private readonly HashSet<int> _absentLeaders = [];
@@ -16,6 +20,9 @@ internal sealed class LeaderHistory(LeaderOrder order)
 
     /// <summary>The decisions in which a leader timed out, or which failed.</summary>
     public long Failures { get; private set; }
+
+    /// <summary>The time of the votes that faults have made slow.</summary>
+    public SimDuration DisturbedTime { get; private set; }
 
     /// <summary>True if the last decision failed, so that nobody is known to lead.</summary>
     public bool IsVacant { get; private set; }
@@ -54,7 +61,11 @@ internal sealed class LeaderHistory(LeaderOrder order)
         CommitteeOptions options, IReadOnlyList<CommitteeMember> members, ConsensusOutcome outcome)
     {
         var leaders = ListLeaders(options.Protocol, members);
-        _nodeInOffice = leaders[FindLastLeader(options, outcome) % leaders.Length];
+
+        // A chained protocol rotates within one run, so the first leader and the view do not tell who has led.
+        var isChained = ConsensusCatalog.FindCommittee(options.Protocol).ChainedBlocks > 0;
+        var proposer = isChained ? outcome.Decisions.FirstOrDefault()?.Proposal.Origin?.Node : null;
+        _nodeInOffice = proposer ?? leaders[FindLastLeader(options, outcome) % leaders.Length];
         IsVacant = outcome.Decisions.IsEmpty;
         Failures += outcome.HasLeaderFailed ? 1 : 0;
         if (outcome.ViewChanges == 0)
@@ -65,6 +76,14 @@ internal sealed class LeaderHistory(LeaderOrder order)
         var seconds = options.BaseTimeout.TotalSeconds;
         var isRepeated = !_replacedNodes.Add(leaders[options.FirstLeader % leaders.Length]);
         return new LeaderChanges(seconds, seconds, isRepeated, outcome.ViewChanges);
+    }
+
+    /// <summary>Notes the length of a vote with faults. An undisturbed one takes at most half its timeout.</summary>
+    public void NoteFaultyVote(CommitteeOptions options, SimDuration length)
+    {
+        var isDisturbed = length > options.BaseTimeout.Scale(0.5) || length > _lastFaultyVote * OutlierFactor;
+        DisturbedTime += isDisturbed ? length : SimDuration.Zero;
+        _lastFaultyVote = length;
     }
 
     /// <summary>Notes which sites were down during a decision of MEC nodes, and which of them had to lead.</summary>

@@ -93,6 +93,7 @@ internal sealed class TransactionStream(
         Queued = _queued,
         RelaysInTransit = _relaysInTransit,
         FailedLeaders = chain.Leaders.Failures,
+        DisturbedSeconds = chain.Leaders.DisturbedTime.TotalSeconds,
         OverheadSeconds = chain.Nodes.Max(
             node => (world.Shared!.Processors[node].TimeServed + world.Shared.Stores[node].TimeServed).TotalSeconds),
     };

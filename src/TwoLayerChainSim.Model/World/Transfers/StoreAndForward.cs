@@ -110,12 +110,6 @@ internal sealed class StoreAndForward(
         var sendingTime = SimDuration.FromSeconds(message.SizeBits / message.Routes.Bundles.GetRate(hop));
         var skipsQueue = network.SharesPorts && message.IsOnePacket;
         var queuesAtReceiver = network.LimitsReceiving && network.SharesPorts && !skipsQueue;
-        if (queuesAtReceiver && simulator.Causes is { } causes)
-        {
-            // An explanation counts the sending of such a message towards its hop, so a faster link must shorten it.
-            sendingTime = causes.Changed(transit.Step!.Cause, sendingTime);
-        }
-
         var lastBitSentAt = skipsQueue ? simulator.Now + sendingTime : transmitter.Enter(sendingTime);
         network.Traffic.AddHop(message.Routes, hop, message.From, message.To, message.IsCounted ? message.SizeBits : 0);
         var delay = draws.DrawDelay(hop);
@@ -134,7 +128,8 @@ internal sealed class StoreAndForward(
         {
             // Schedule the arrival of the first bit, from which the message occupies the receiver's port.
             // The minimum keeps that arrival from lying in the past.
-            transit.ReceivingTime = sendingTime < untilLastBit ? sendingTime : untilLastBit;
+            var receivingTime = simulator.Causes?.Changed(BackboneCauses.DescribeReceivingPort(hop.To), sendingTime);
+            transit.ReceivingTime = SimDuration.Min(receivingTime ?? sendingTime, untilLastBit);
             simulator.After(untilLastBit - transit.ReceivingTime, this, token: ~slot);
         }
         else
@@ -150,10 +145,10 @@ internal sealed class StoreAndForward(
         var arrivedAt = simulator.Now + transit.ReceivingTime;
         var receivedAt = SimTime.Max(_receivingUntil[transit.Node], simulator.Now) + transit.ReceivingTime;
         _receivingUntil[transit.Node] = receivedAt;
-        if (simulator.Causes is { } causes)
+        if (simulator.Causes is { Remembers: true } causes)
         {
-            // The hop began when the message was sent. If the port is busy, the wait for it follows the hop.
-            var (hop, since) = transit.Step!;
+            // The hop follows the sending, which has caused this event. A wait for the port follows the hop.
+            var (hop, since) = (transit.Step!.Cause, causes.Current.Before!);
             causes.Return(since);
             if (receivedAt > arrivedAt)
             {
@@ -165,13 +160,13 @@ internal sealed class StoreAndForward(
         simulator.After(receivedAt - simulator.Now, this, slot);
     }
 
-    private PendingStep? Explain(Cause cause) => simulator.Causes is { } causes ? new(cause, causes.Current) : null;
+    private PendingStep? Explain(Cause cause) => simulator.Causes is null ? null : new(cause);
 
     private FifoServer CreateTransmitter(Hop hop) => network.SharesPorts
         ? _ports[hop.From] ??= new FifoServer(simulator, name: BackboneCauses.DescribeSendingPort(hop.From))
         : new FifoServer(simulator, name: BackboneCauses.DescribeSending(hop));
 
-    private sealed record PendingStep(Cause Cause, CausalStep Since);
+    private sealed record PendingStep(Cause Cause);
 
     /// <summary>A message on its way.</summary>
     private struct Transit

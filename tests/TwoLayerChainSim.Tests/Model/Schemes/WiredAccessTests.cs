@@ -105,7 +105,7 @@ public class WiredAccessTests
     }
 
     [Fact]
-    public void Instant_backbone_links_save_the_time_of_sending()
+    public void Instant_backbone_transfers_save_the_time_of_sending()
     {
         var scenario = SchemeRuns.Scenario(
             Wired, "scheme=flchain", "consensus.early-broadcast=true", "learning.parameters=250000",
@@ -114,7 +114,7 @@ public class WiredAccessTests
         var explanation = Explainer.Create(scenario).Explain(1, threads: 1, CancellationToken.None);
 
         // Each site sends an update of 8 Mbit to two others.
-        var saving = explanation.Savings.Single(change => change.Condition == "with instant backbone links");
+        var saving = explanation.Savings.Single(change => change.Condition == "with instant backbone transfers");
         Assert.InRange(saving.Time.TotalSeconds, 15, 18);
     }
 

@@ -10,9 +10,6 @@ namespace TwoLayerChainSim.Experiments.Commands.Plan.Answer;
 /// <summary>The sentences of a plan on its single background transactions: what carries them, or what would.</summary>
 internal sealed class LoadText(PlanStudy study, PlanState state)
 {
-    /// <summary>The share of the bound that an advised change leaves unused, for the entries of the tasks.</summary>
-    private const double Reserve = 0.05;
-
     private readonly PlanCandidate[] _safe = [.. state.Candidates.Where(row => row.Load is not null && !row.IsUnsafe)];
 
     private string DuringOutage => LoadScreen.IncludesOutages(study)
@@ -34,15 +31,13 @@ internal sealed class LoadText(PlanStudy study, PlanState state)
 
         // A bound may be far above the capacity, so it counts only if none was measured.
         var strongest = _safe.MaxBy(row => (FindRate(row)?.PerSecond, row.Load!.Bound))!;
-        var isLimitedByChecks = strongest.Load!.Offered > (1 - Reserve) * strongest.Load.Bound
-            && strongest.Load.Overload?.Bottleneck is null or ChainLimit.Checking;
 
         // Without a survey or runs, the verdict already gives the limit of the first candidate.
         var isInVerdict = study.Survey == SurveyKind.None && state.Runs == 0 && strongest == state.Candidates[0]
-            && (isLimitedByChecks || !strongest.Load.IsBeyondBound);
+            && strongest.Load is { Overload: null } or { IsBeyondBound: false };
         var limit = isInVerdict ? string.Empty : DescribeLimit(strongest);
-        return isLimitedByChecks
-            ? [limit, DescribeSufficientShards(strongest), DescribeCheaperLoad(strongest)]
+        return strongest.Load!.Cheaper is { } cheaper
+            ? [limit, DescribeSufficientShards(strongest), DescribeCheaperLoad(strongest, cheaper)]
             : [limit, DescribeOtherLimit(strongest)];
     }
 
@@ -90,14 +85,15 @@ internal sealed class LoadText(PlanStudy study, PlanState state)
             return string.Empty;
         }
 
-        var shards =
-            ShardAxis.ListForLoad(study.ScenarioOf(strongest)).FirstOrDefault(count => count > strongest.Shards);
+        var efficiency = FindRate(strongest)?.PerSecond / strongest.Load!.Bound ?? 1;
+        var shards = ShardAxis.ListForLoad(study.ScenarioOf(strongest), efficiency)
+            .FirstOrDefault(count => count > strongest.Shards);
         if (shards == 0)
         {
             return $"Even {ShardAxis.MaxShards} shards could not check them.";
         }
 
-        var opening = $"{shards} shards could check them";
+        var opening = $"About {shards} shards could check them";
         return state.Candidates.LastOrDefault(row => row.Shards == shards) switch
         {
             { Reason: PlanReason.TooRisky } row =>
@@ -109,16 +105,20 @@ internal sealed class LoadText(PlanStudy study, PlanState state)
         };
     }
 
-    /// <summary>Names the cost and the cross-shard share with which a candidate's bound would suffice.</summary>
-    private string DescribeCheaperLoad(PlanCandidate row)
+    private string DescribeCheaperLoad(PlanCandidate row, CheaperLoad cheaper)
     {
-        var world = study.ScenarioOf(row).Settings.World;
-        var factor = (1 - Reserve) * row.Load!.Bound / row.Load.Offered;
-        var cost = 1e3 * factor * CheckingBound.GetSecondsPerCheck(world);
-        var digit = Math.Pow(10, Math.Floor(Math.Log10(cost)) - 1);
-        var share = Math.Floor(100 * ((factor * (1 + world.Transactions.GetCrossShare(row.Shards))) - 1));
-        var fewerRelays = share >= 0 ? $", or at most {share} % may cross shards" : string.Empty;
-        return $"For {PlanWords.Names(row)}, a check must take at most "
-            + $"{EstimateText.Significant(digit * Math.Floor(cost / digit), digits: 2)} ms{fewerRelays}.";
+        var cost = $"{EstimateText.Significant(cheaper.CheckMilliseconds, digits: 2)} ms";
+        var fewerRelays = $"at most {cheaper.CrossPercent} % may cross shards";
+        if (!cheaper.Outcome.IsOverloaded)
+        {
+            var alternative = cheaper.CrossPercent is null ? string.Empty : $", or {fewerRelays}";
+            return $"For {PlanWords.Names(row)}, a check must take at most {cost}{alternative}.";
+        }
+
+        return cheaper.CrossPercent is not null
+            ? $"For {PlanWords.Names(row)}, {fewerRelays}."
+            : $"With {PlanWords.Names(row)} and checks of {cost}, they still commit only about "
+                + $"{FormatRate(cheaper.Outcome.Committed)}. "
+                + LoadLimitText.Describe(study.ScenarioOf(row), [cheaper.Outcome]);
     }
 }

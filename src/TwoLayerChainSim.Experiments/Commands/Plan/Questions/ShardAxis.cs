@@ -42,7 +42,8 @@ internal static class ShardAxis
     }
 
     /// <summary>Lists the first few numbers of shards whose bound exceeds a total load; none without one.</summary>
-    public static IEnumerable<int> ListForLoad(ResolvedScenario scenario)
+    /// <param name="efficiency">The share of its bound that a shard reaches.</param>
+    public static IEnumerable<int> ListForLoad(ResolvedScenario scenario, double efficiency = 1)
     {
         var world = scenario.Settings.World;
         if (world.Transactions.Total == 0 || scenario.ConsensusKey is not { } key)
@@ -50,8 +51,9 @@ internal static class ShardAxis
             return [];
         }
 
+        var needed = world.Transactions.Total / efficiency;
         return Enumerable.Range(1, MaxShards)
-            .Where(shards => CheckingBound.Compute(world, scenario[key].Value.Text, shards) > world.Transactions.Total)
+            .Where(shards => CheckingBound.Compute(world, scenario[key].Value.Text, shards) > needed)
             .Take(3);
     }
 

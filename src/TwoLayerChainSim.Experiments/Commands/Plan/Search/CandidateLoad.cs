@@ -12,6 +12,9 @@ internal sealed record CandidateLoad(double Offered, double Bound)
     /// <summary>The same for the screen's higher load.</summary>
     public TransactionReport? HigherOverload { get; init; }
 
+    /// <summary>Null unless this is the strongest of candidates that all check too slowly.</summary>
+    public CheaperLoad? Cheaper { get; init; }
+
     /// <summary>On a user's network, the worst failure of each chain's lasting leader; otherwise empty.</summary>
     public ImmutableArray<LeaderFailure> LeaderFailures { get; private init; } = [];
 

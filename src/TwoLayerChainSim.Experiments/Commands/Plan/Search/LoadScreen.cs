@@ -20,7 +20,9 @@ internal static class LoadScreen
             return candidates;
         }
 
-        var budget = new PlanBudget(2 * candidates.Sum(candidate => 1 + (candidate.Load?.LeaderFailures.Length ?? 0)));
+        var loadsPerCandidate = 2 + (2 * CheaperLoad.MaxAttempts);
+        var budget = new PlanBudget(
+            loadsPerCandidate * candidates.Sum(candidate => 1 + (candidate.Load?.LeaderFailures.Length ?? 0)));
         var runs = new VariationRuns(study, budget, onRun: () => { });
         var screened = candidates.ToBuilder();
         foreach (var (index, candidate) in candidates.Index())
@@ -52,7 +54,7 @@ internal static class LoadScreen
             }
         }
 
-        return study.HasTotalLoad ? FindTighterLimit(study, runs, screened.ToImmutable()) : screened.ToImmutable();
+        return ExamineStrongest(study, runs, screened.ToImmutable());
     }
 
     /// <summary>Returns whether the capacity is measured during the question's outages.</summary>
@@ -60,19 +62,32 @@ internal static class LoadScreen
     public static bool IncludesOutages(PlanStudy study) => !study.Scenario.Former.PlanTimesOnlyStart
         && study is { HasTotalLoad: true, HasTargets: false, Scenario.Settings.Plan.Outages: > 0 };
 
-    /// <summary>If all safe candidates are beyond their bound, tests whether it is the strongest one's limit.</summary>
-    private static ImmutableArray<PlanCandidate> FindTighterLimit(
+    /// <summary>If no safe candidate carries the load, measures the strongest and what would relieve it.</summary>
+    private static ImmutableArray<PlanCandidate> ExamineStrongest(
         PlanStudy study, VariationRuns runs, ImmutableArray<PlanCandidate> candidates)
     {
-        var strongest = candidates.Where(row => row.Load is not null && !row.IsUnsafe).MaxBy(row => row.Load!.Bound);
-        if (strongest is not { Load: { IsBeyondBound: true } load }
-            || FindOverload(study, runs, strongest, factor: 1) is not { Bottleneck: not ChainLimit.Checking } overload)
+        PlanCandidate[] safe = [.. candidates.Where(row => row.Load is not null && !row.IsUnsafe)];
+        if (safe.Length == 0 || !safe.All(row => row.Load!.IsTooHigh))
         {
             return candidates;
         }
 
-        var measured = strongest with { Load = load with { Overload = overload } };
-        return candidates.SetItem(candidates.IndexOf(strongest), measured);
+        var strongest = safe.MaxBy(row => (OverloadRate.Find(row.Load!.Overload)?.PerSecond, row.Load.Bound))!;
+        var load = strongest.Load!;
+        if (load.Overload is null && study.HasTotalLoad)
+        {
+            load = load with { Overload = FindOverload(study, runs, strongest, factor: 1) };
+        }
+
+        if (load.Overload?.Bottleneck is null or ChainLimit.Checking)
+        {
+            var cheaper = CheaperLoad.Find(
+                study.ScenarioOf(strongest).Settings.World, load.Offered, load.Bound,
+                change => FindWorstOutcome(study, runs, strongest, change));
+            load = load with { Cheaper = cheaper };
+        }
+
+        return candidates.SetItem(candidates.IndexOf(strongest), strongest with { Load = load });
     }
 
     /// <summary>Returns the outcome of a multiple of the load; null unless it overloads the chains.</summary>
@@ -81,11 +96,20 @@ internal static class LoadScreen
     {
         var key = study.HasTotalLoad ? Flag.Transactions.Key : Overload.Key;
         var load = NumberText.FormatShortest(factor * study.ScenarioOf(candidate)[key].Value.Number);
-        var variation = new PlanVariation("load", "another load", new ScenarioOverride(key, load));
+        var outcome = FindWorstOutcome(study, runs, candidate, new ScenarioOverride(key, load));
+        return outcome is { IsOverloaded: true } ? outcome : null;
+    }
+
+    /// <summary>Runs a changed candidate with each outage; null if no run has measured its load.</summary>
+    private static TransactionReport? FindWorstOutcome(
+        PlanStudy study, VariationRuns runs, PlanCandidate candidate, ScenarioOverride change)
+    {
+        var variation = new PlanVariation("load", "another load", change);
         var variations = IncludesOutages(study) ? ListOutages(study, candidate).Select(variation.Add) : [variation];
         return runs.Simulate(candidate, [.. variations.Select(one => (one, 0))])
             .Select(result => PlanSample.FromResult(result))
-            .Where(run => run.IsOverloaded).Select(run => run.Transactions!).MinBy(report => report.Committed);
+            .Where(run => !run.HasStopped).Select(run => run.Transactions).OfType<TransactionReport>()
+            .MinBy(report => (!report.IsOverloaded, report.Committed));
     }
 
     /// <summary>Random outages would rarely hit a lasting leader, and any member may succeed it.</summary>

@@ -11,6 +11,9 @@ internal static class BottleneckFinder
 
     private const double FullUtilisation = 0.98;
 
+    /// <summary>The share of a chain's time in disturbed votes from which these explain its waits.</summary>
+    private const double MinDisturbedShare = 0.25;
+
     /// <param name="linkUtilisation">That of its busiest link or port, with the traffic of the episodes.</param>
     public static ChainLimit Find(WorldOptions world, ISharedChain chain, ChainPeriod period, double linkUtilisation)
     {
@@ -38,9 +41,16 @@ internal static class BottleneckFinder
         var hasMostlyHeaders = (double)period.Blocks * world.Chain.BlockHeaderBits
             > (double)period.Entries.Committed * world.Transactions.SizeBits;
         var isSequential = window == 1 || world.GetLeaderOrder(chain.Protocol) == LeaderOrder.Turns;
+        var isLimitedByWindow = world.Backbone.TcpWindowBits > 0 && sending > link && link < BindingUtilisation;
 
         // A queue that overflows and then empties has waited for the models on the links.
-        var waiting = period.IsSaturated ? ChainLimit.RoundTrips : ChainLimit.LeadersLink;
+        var hasWaitedForLinks = !period.IsSaturated && !isLimitedByWindow;
+        var waiting = hasWaitedForLinks ? ChainLimit.LeadersLink : ChainLimit.RoundTrips;
+        if (period.DisturbedShare > MinDisturbedShare)
+        {
+            waiting = ChainLimit.DisturbedVotes;
+        }
+
         (ChainLimit Limit, double Share)[] shares =
         [
             (ChainLimit.Checking, checking),

@@ -20,6 +20,9 @@ internal sealed record ChainCounters
 
     public long FailedLeaders { get; init; }
 
+    /// <summary>The time of the votes that faults have made slow.</summary>
+    public double DisturbedSeconds { get; init; }
+
     /// <summary>The time at which the latest block was stored.</summary>
     public double StoredAtSeconds { get; init; }
 
@@ -52,6 +55,8 @@ internal sealed record ChainPeriod(ChainCounters Start, ChainCounters End)
 
     /// <summary>True if the queue hardly ever emptied, so that the blocks cannot grow any further.</summary>
     public bool IsSaturated => FullBlocks >= MinFullShare * Blocks;
+
+    public double DisturbedShare => (End.DisturbedSeconds - Start.DisturbedSeconds) / Seconds;
 
     public bool HasFailedLeaders => End.FailedLeaders > Start.FailedLeaders;
 }

@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Model.Consensus;
+
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>The measurement of single background transactions over all chains, and its length.</summary>
@@ -185,7 +187,8 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
             return true;
         }
 
-        var hasEnoughData = (isLong && !period.MayDrift) || (period.IsPrecise && !HasRandomQueues(period));
+        var hasEnoughData = (isLong && !period.MayDrift)
+            || (period.IsPrecise && !HasRandomQueues(period) && !HasRandomTimeouts());
         return period.HasSettled && hasEnoughData && (period.HasFewBursts || blocks >= BlocksForBursts);
     }
 
@@ -193,6 +196,13 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
     private bool HasRandomQueues(LoadPeriod period) => options.Transactions.Arrivals == TransactionArrivals.Poisson
         && (period.Chains.Any(chain => chain.FullBlocks > 0)
             || period.LatencySeconds > QueueingLatency * options.Gmuc.BatchTime.TotalSeconds);
+
+    /// <summary>Likewise, a short period may miss the timeouts after lost messages or a faulty drawn leader.</summary>
+    private bool HasRandomTimeouts() =>
+        options.Faults.Faults.Any(fault => fault is { IsNothing: false, Ends: false, Probability: < 1 }
+            && fault.Layers.HasFlag(ChainLayers.Global))
+        || (options.MayHaveFaultySites
+            && nodes.Chains.Any(chain => ConsensusCatalog.FindCommittee(chain.Protocol).DrawsLeaders));
 
     /// <summary>A faulty or distant member delays its chain only in its turn, which a measurement must reach.</summary>
     private int CountNeededBlocks(ISharedChain chain)

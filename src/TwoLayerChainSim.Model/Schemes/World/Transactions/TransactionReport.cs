@@ -11,6 +11,9 @@ internal enum ChainLimit
     BlockSize,
 
     FailedLeaders,
+
+    /// <summary>Faults delay the votes, mostly without a change of leader.</summary>
+    DisturbedVotes,
 }
 
 /// <summary>What all chains of a run did with their background transactions. The journal stores it.</summary>

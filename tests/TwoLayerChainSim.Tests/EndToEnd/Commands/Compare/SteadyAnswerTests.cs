@@ -39,6 +39,52 @@ public class SteadyAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.InRange(reply.Measure("delay") / Ask($"run {Load}").Measure("delay"), 0.95, 1.05);
     }
 
+    [Fact]
+    public void A_queue_at_a_port_is_no_latency()
+    {
+        var text = Ask($"why {Load} --backhaul 10Mbit/s").Text;
+
+        Assert.Matches(@"sent to others|went to transfers between sites", text);
+        var fast = Ask($"run {Load} --backhaul 1000Gbit/s").Measure("delay");
+        Assert.Equal(fast, Read(text, "with instant backbone transfers +# s"), 0.2);
+    }
+
+    /// <summary>The first episodes of this seed meet no timeout, and have a latency of 0.27 s.</summary>
+    [Fact]
+    public void The_latency_includes_the_timeouts_after_lost_messages()
+    {
+        var reply = Ask("run --sites 7 --devices 7 --transactions 2000 --replications 1 --seed 3 "
+            + "--set faults=[{kind:~loss,fraction:~1,probability:~0.01,layer:~global}]");
+
+        Assert.InRange(reply.Measure("confirmation_latency"), 1.2, 1.9);
+    }
+
+    [Fact]
+    public void No_election_is_advised_where_leaders_are_drawn()
+    {
+        var text = Ask($"run {Load} --crashed 1 --consensus pos").Text;
+
+        Assert.Contains("try a shorter consensus.view-timeout", text);
+        Assert.DoesNotContain("elected", text);
+    }
+
+    [Theory]
+    [InlineData("at most # ms", "consensus.entry-processing={0}ms")]
+    [InlineData("at most # % may cross", "transactions.cross-shard={0}%")]
+    public void The_remedies_of_a_plan_carry_its_load(string remedy, string setting)
+    {
+        const string Plan = "plan --sites 12 --devices 12 --transactions 6000 --consensus hotstuff --quick";
+
+        var change = string.Format(CultureInfo.InvariantCulture, setting, Read(Ask(Plan).Text, remedy));
+
+        Assert.Contains("All 6,000 transactions/s are committed", Ask($"{Plan} --set {change}").Text);
+    }
+
+    [Fact]
+    public void A_plan_names_the_limit_that_faster_checks_would_meet() => Assert.Matches(
+        "checks of 0.18 ms, they still commit only about 3,.* the leader's link",
+        Ask("plan --sites 7 --devices 7 --transactions 5000 --backhaul 100Mbit/s").Text);
+
     private static string Down(string sites, string period) =>
         $"--set faults=[{{kind:~mec-down,nodes:~[{sites}],{period}}}]";
 

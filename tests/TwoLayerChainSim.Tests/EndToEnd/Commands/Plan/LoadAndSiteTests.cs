@@ -29,7 +29,8 @@ public class LoadAndSiteTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var reply = Ask($"{City} --transactions 8000");
 
         Assert.Equal(4, reply.Result.ExitCode);
-        Assert.Matches($"3 shards.* 5,455 .* 5 shards could check them, at a risk of 26 %.* {remedy}", reply.Text);
+        Assert.Matches(
+            $"3 shards.* about 5,4\\d\\d .* 5 shards could check them, at a risk of 26 %.* {remedy}", reply.Text);
         Assert.StartsWith("Use 3 shards", Ask($"{City} --transactions 8000 --set {setting}").Text);
     }
 
