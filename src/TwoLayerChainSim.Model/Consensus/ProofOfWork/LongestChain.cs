@@ -162,7 +162,7 @@ internal class LongestChain(Simulator simulator, PowMiners miners) : IEventHandl
             return;
         }
 
-        if (!miners.IsRunning(miner) && Enumerable.Range(0, _tips.Length).Any(CanMine))
+        if (!miners.IsRunning(miner) && miners.CanAnyMine)
         {
             ScheduleNextBlock(miner, simulator.Now);
             return;
@@ -176,8 +176,6 @@ internal class LongestChain(Simulator simulator, PowMiners miners) : IEventHandl
         OnBlockFound(block);
         ScheduleNextBlock(miner, simulator.Now);
     }
-
-    private bool CanMine(int miner) => miners.RatesHz[miner] > 0 && miners.IsRunning(miner);
 
     private void Arrive(int slot)
     {

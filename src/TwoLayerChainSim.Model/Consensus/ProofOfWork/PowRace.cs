@@ -16,6 +16,8 @@ internal sealed record PowMiners(
     /// </remarks>
     public Predicate<int> IsRunning { get; init; } = _ => true;
 
+    public bool CanAnyMine => RatesHz.Where((rate, miner) => rate > 0 && IsRunning(miner)).Any();
+
     /// <summary>Counts the traffic of a block that a miner sends to the others.</summary>
     public Action<int> CountBlock { get; init; } = _ => { };
 }
@@ -72,15 +74,18 @@ internal sealed class PowRace(Simulator simulator, PowMiners miners)
             Require.That(miners.RatesHz.Any(rate => rate > 0), "no miner mines");
             for (var miner = 0; miner < _findTimes.Length; miner++)
             {
-                // The time to find a block is exponential with the miner's rate (Kim et al. 2020, Sec. III-B).
-                var exponentialWithMean1 = miners.Streams[miner].NextExponential();
-                var rate = miners.RatesHz[miner];
-                _findTimes[miner] = rate > 0
-                    ? ready[miner] + SimDuration.FromSeconds(exponentialWithMean1 / rate)
-                    : SimTime.MaxValue;
+                _findTimes[miner] = DrawFindTime(miner, ready[miner]);
             }
 
             ScheduleFirstFinder();
+        }
+
+        /// <summary>The search is exponential with the miner's rate (Kim et al. 2020, Sec. III-B).</summary>
+        private SimTime DrawFindTime(int miner, SimTime start)
+        {
+            var exponentialWithMean1 = miners.Streams[miner].NextExponential();
+            var rate = miners.RatesHz[miner];
+            return rate > 0 ? start + SimDuration.FromSeconds(exponentialWithMean1 / rate) : SimTime.MaxValue;
         }
 
         private void ScheduleFirstFinder()
@@ -94,9 +99,10 @@ internal sealed class PowRace(Simulator simulator, PowMiners miners)
         /// </summary>
         private void OnWon()
         {
-            if (!miners.IsRunning(_winner) && _findTimes.Count(time => time < SimTime.MaxValue) > 1)
+            if (!miners.IsRunning(_winner) && miners.CanAnyMine)
             {
-                _findTimes[_winner] = SimTime.MaxValue;
+                // The miner may be back in time for its next chance.
+                _findTimes[_winner] = DrawFindTime(_winner, simulator.Now);
                 ScheduleFirstFinder();
                 return;
             }

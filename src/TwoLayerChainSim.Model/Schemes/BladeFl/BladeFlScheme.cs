@@ -261,16 +261,23 @@ public sealed class BladeFlScheme : IScheme, ITracksExposure
             Task.FromResult<IReadOnlyList<SimTime>>([.. miners.Select(_ => _world.Simulator.Now)]);
 
         var start = _world.Simulator.Now;
-        var mining = new Mining(_world, DescribeMiners(episode, peers, miners, sizeBits));
-        var outcome = await mining.Run(_ => GetStartTimes(), MaxMiningAttempts);
+        var race = DescribeMiners(episode, new BlockSpreading(episode, peers, sizeBits), miners);
+        var (isLost, winner) = (true, (int?)null);
+        while (isLost && race.CanAnyMine)
+        {
+            (winner, var forks) = await new Mining(_world, race).Run(_ => GetStartTimes(), MaxMiningAttempts);
+            episode.Counts = episode.Counts with { Forks = episode.Counts.Forks + forks };
+
+            // A block is lost if its miner is cut off before the others have accepted it.
+            isLost = winner is not null && !race.IsRunning(winner.Value);
+        }
 
         episode.CountMining(miners, (_world.Simulator.Now - start).TotalSeconds);
-        episode.Counts = episode.Counts with { Forks = outcome.Forks };
-        return outcome.Winner is { } winner ? miners[winner] : null;
+        return isLost || winner is null ? null : miners[winner.Value];
     }
 
     /// <summary>Returns each miner's block rate and random stream, and the propagation delays among them.</summary>
-    private PowMiners DescribeMiners(Episode episode, PeerGraph peers, ImmutableArray<int> miners, long sizeBits)
+    private PowMiners DescribeMiners(Episode episode, BlockSpreading spreading, ImmutableArray<int> miners)
     {
         // The rates are proportional to hash power and add up to one block per block time.
         double[] hashPowers =
@@ -278,32 +285,12 @@ public sealed class BladeFlScheme : IScheme, ITracksExposure
         var ratePerHashPower = 1 / (_blockSeconds * hashPowers.Sum());
         var streams = miners.Select(client =>
             _world.Streams.Stream("mining-client", _world.Topology.Devices[client].StableId, episode.Number));
-        var delaysByFinder = new Dictionary<int, IReadOnlyDictionary<int, SimDuration>>();
+        SimDuration GetDelay(int finder, int receiver) => spreading.GetDelay(miners[finder], miners[receiver]);
         return new PowMiners([.. hashPowers.Select(power => power * ratePerHashPower)], GetDelay, [.. streams])
         {
-            CountBlock = CountBlock,
+            IsRunning = miner => spreading.IsConnected(miners[miner]),
+            CountBlock = finder => spreading.CountTraffic(miners[finder], miners),
         };
-
-        void CountBlock(int finder)
-        {
-            foreach (var (from, to) in peers.ListHops(miners[finder]).IntersectBy(miners, hop => hop.To))
-            {
-                episode.Traffic.UplinkBits += sizeBits;
-                episode.CountBetweenMecNodes(_world.CellOf(from), _world.CellOf(to), sizeBits);
-                episode.Traffic.DownlinkBits += sizeBits;
-            }
-        }
-
-        SimDuration GetDelay(int finder, int receiver)
-        {
-            if (!delaysByFinder.TryGetValue(finder, out var delays))
-            {
-                delays = peers.SampleBlockDelays(miners[finder], sizeBits);
-                delaysByFinder[finder] = delays;
-            }
-
-            return delays[miners[receiver]];
-        }
     }
 
     /// <summary>Returns a client's hash power in processor cycles per second.</summary>

@@ -10,7 +10,11 @@ internal sealed class ServerVote(SimulatedWorld world, FederatedTask task, Contr
     private int _lastEndedEpisode;
 
     /// <summary>More than half of the servers, including those that are down.</summary>
-    public SiteQuorum Majority { get; } = new(task.Cells, Size: (task.Cells.Length / 2) + 1);
+    private int Majority => (task.Cells.Length / 2) + 1;
+
+    /// <summary>The honest servers and the colluders, because only equal models make a majority.</summary>
+    public IEnumerable<SiteQuorum> Quorums => task.Cells.Where(server => !world.MaliciousMecNodes.Corrupts(server))
+        .GroupBy(world.MaliciousMecNodes.Colludes, (_, servers) => new SiteQuorum([.. servers], Majority));
 
     /// <summary>Runs the vote until a majority agrees or every running server has voted.</summary>
     /// <param name="submitted">The updates that each server fetches.</param>
@@ -37,7 +41,7 @@ internal sealed class ServerVote(SimulatedWorld world, FederatedTask task, Contr
                 var hasVoted = await Vote(episode, usage, server, submitted, kept, model.Digest, timeline);
                 votes.Add(hasVoted ? model.Digest : null);
 
-                var hasMajority = votes.Count(vote => vote == model.Digest) >= Majority.Size;
+                var hasMajority = votes.Count(vote => vote == model.Digest) >= Majority;
                 if (!closed.IsCompleted && (hasMajority || votes.Count == episode.MecNodesUp.Length))
                 {
                     winner = hasMajority ? model : null;

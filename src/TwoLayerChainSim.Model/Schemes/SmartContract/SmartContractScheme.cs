@@ -45,7 +45,7 @@ internal sealed class SmartContractScheme(SimulatedWorld world, FederatedTask ta
     /// <inheritdoc/>
     public async Task Run(Episode episode)
     {
-        episode.SiteCopies.Quorums.Add(_vote.Majority);
+        episode.SiteCopies.Quorums.AddRange(_vote.Quorums);
         var usage = new ChainUsage(episode, system.Options);
         var phases = new ContractEpisode(system, episode, usage);
         episode.SiteCopies.Server =

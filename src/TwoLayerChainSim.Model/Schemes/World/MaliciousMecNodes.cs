@@ -30,6 +30,10 @@ internal sealed class MaliciousMecNodes(AttackOptions options, int mecNodes, Ran
     /// <summary>Returns true if a node proposes and votes for the attackers' poisoned blocks.</summary>
     public bool Colludes(int mec) => _isMalicious[mec] && options.MecAttack == MecAttack.Collude;
 
+    /// <summary>Returns true if a node malfunctions in every episode.</summary>
+    public bool Corrupts(int mec) =>
+        _isMalicious[mec] && options is { MecAttack: MecAttack.Corrupt, MalfunctionStrength: > 0 };
+
     /// <summary>Returns the fault that makes the nodes collude in all their committees; empty if none does.</summary>
     public IEnumerable<FaultSpec> CreateVotingFaults()
     {
