@@ -192,6 +192,9 @@ internal static class ModelRevision
             "transactions.total!=0 or transactions.rate!=0 and transactions.arrivals!=batches"),
         new(10, "the quorum of devices that are cut off", "scheme=blockfl-bft and faults!=none"),
         new(10, "the outages of a plan with transactions", "transactions.total!=0 and plan.outages!=0"),
+        new(10, "the leaders of chained HotStuff",
+            "gmuc.consensus=hotstuff-chained|hotstuff-two-chain "
+                + "or flchain.consensus=hotstuff-chained|hotstuff-two-chain and transactions.total!=0"),
         new(10, "the elections of blocks in flight", "consensus.leader=elected and load.tasks!=0"),
     ];
 

@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
@@ -16,6 +17,9 @@ internal static class LoadLimitText
         var world = scenario.Settings.World;
         var blocks = $"a larger {NameBlockLimits(world)}";
         var links = world.BackboneFile is null ? "a faster --backhaul" : "faster links";
+        var sharesPort = world.Backbone.Port == PortSharing.Shared;
+        var members = world.Gmuc.CountValidators(ShardLayout.ListSites(world).Max(sites => sites.Length));
+        var validators = sharesPort && members > PlanSettings.MinSites ? " or fewer --validators" : string.Empty;
         var lastingLeader = $"--set {ChainOptions.LeaderKey}=elected";
         var slowStart = scenario.Uses("backbone.slow-start") && world.Backbone.SlowStart && scenario.RotatesLeaders
             ? ", with TCP's slow start for each new leader"
@@ -27,7 +31,7 @@ internal static class LoadLimitText
             ChainLimit.Checking => $"The limit is checking; try more shards or a lower {LoadAssumptions.CostKey}.",
             ChainLimit.LeadersLink when typical.FullLink is { } link =>
                 $"The limit is the link {link}; try a faster one.",
-            ChainLimit.LeadersLink => $"The limit is the leader's link; try {links} or fewer --validators.",
+            ChainLimit.LeadersLink => $"The limit is the leader's link; try {links}{validators}.",
             ChainLimit.RoundTrips when world.Backbone.TcpWindowBits > 0 =>
                 $"The limit is the round trips of a block; try {blocks} and backbone.tcp-window.",
             ChainLimit.RoundTrips => $"The limit is the round trips of a block{slowStart}; try {blocks}.",

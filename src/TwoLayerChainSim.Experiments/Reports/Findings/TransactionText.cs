@@ -54,8 +54,14 @@ internal static class TransactionText
 
         return $"All {FormatRate(world.Transactions.Total)} transactions/s are committed, after "
             + $"{FormatSeconds(latency)} on average."
-            + (reports.Any(run => run.HasDropped) ? " Some were dropped before the chain settled." : string.Empty);
+            + (reports.Any(run => run.HasDropped) ? " Some were dropped before the chain settled." : string.Empty)
+            + $" {DescribeDrift(reports)}".TrimEnd();
     }
+
+    public static string DescribeDrift(IEnumerable<TransactionReport?> runs) =>
+        runs.Any(run => run is { HasDriftingLatency: true })
+            ? "Behind full links, the latency of several shards drifts, and can be lower in a much longer run."
+            : string.Empty;
 
     public static string DescribeBottleneck(ObservedPoint point) =>
         LoadLimitText.Describe(point.Run.Scenario, point.Counts.Select(run => run.Transactions));

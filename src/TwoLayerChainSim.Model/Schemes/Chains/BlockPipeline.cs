@@ -8,11 +8,12 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// same faulty members and the same number of network faults, and the block's timeout is not much longer than the
 /// run's. Otherwise the block waits for that run to end and starts another.
 /// </summary>
+/// <param name="resumesTurns">True if leaders rotate again after a view change, even if blocks are waiting.</param>
 /// <param name="proposeNext">
 /// Asks the chain for its next block. If one is due, the chain calls <see cref="Decide"/> synchronously.
 /// </param>
 /// <param name="skipTurn">Called when a leader has no block and proposes an empty one.</param>
-internal sealed class BlockPipeline(Simulator simulator, Func<Task> proposeNext, Action skipTurn)
+internal sealed class BlockPipeline(Simulator simulator, bool resumesTurns, Func<Task> proposeNext, Action skipTurn)
 {
     private ChainedRun? _run;
 
@@ -69,7 +70,7 @@ internal sealed class BlockPipeline(Simulator simulator, Func<Task> proposeNext,
 
         // When the new run ends, the chain may propose the blocks that have queued up meanwhile.
         _isReserved = false;
-        var run = new ChainedRun(simulator, options, wiring, AskForBlock);
+        var run = new ChainedRun(simulator, options, wiring, AskForBlock) { EndsAfterViewChange = resumesTurns };
         _run = run;
         _ = simulator.Spawn(async () =>
         {

@@ -44,6 +44,9 @@ internal sealed class ChainedRun(
     private ConsensusOutcome? _previousTotals;
     private int _previousView;
 
+    /// <summary>True if a view change ends the run, because only a new one lets leaders take turns again.</summary>
+    public bool EndsAfterViewChange { get; init; }
+
     /// <summary>A signal that the run accepts no more blocks and has completed all that it accepted.</summary>
     public Completion Ended { get; } = new(simulator);
 
@@ -203,7 +206,11 @@ internal sealed class ChainedRun(
         var isUnfilled = height == _heights.Count;
         if (isUnfilled)
         {
-            askForBlock(); // Adds the chain's next block to _heights, if there is one.
+            if (!EndsAfterViewChange || _previousView == 0)
+            {
+                askForBlock(); // Adds the chain's next block to _heights, if there is one.
+            }
+
             var chainHadNoBlock = height == _heights.Count;
             if (chainHadNoBlock)
             {

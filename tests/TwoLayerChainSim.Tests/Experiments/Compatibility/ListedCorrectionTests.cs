@@ -15,7 +15,7 @@ public class ListedCorrectionTests
         ("each dated row", "repeated measurements"), ("the cell beside", "cells of their own"),
         ("wrote no `site-loads.csv`", "loads of the advice"), ("had never reached them", "missed models"),
         ("sent to a site that was down", "sites that are down"), ("down for one task", "shared sites"),
-        ("40 lucky runs", "deadline with sites down"),
+        ("40 lucky runs", "deadline with sites down"), ("After one timeout", "chained HotStuff"),
         ("still at work", "asynchronous FLchain"), ("If all workers", "without workers"),
         ("Mined blocks took time", "mined blocks"), ("Slow links alone", "slow links"),
         ("every voter withheld", "withheld"), ("Crowdsensing ignored", "crowdsensing"),

@@ -111,7 +111,7 @@ internal sealed record PlanVariation(string Name, string Words, params Immutable
 
     /// <summary>Adds the outage of the question, if it has one.</summary>
     public PlanVariation AddOutage(ResolvedScenario scenario) =>
-        scenario.Settings.Plan.Outages > 0 ? Add(Outage(scenario)) : this;
+        scenario.Settings.Plan.Outages > 0 ? Add(Outage(scenario.With(Changes).Scenario ?? scenario)) : this;
 
     /// <summary>Returns a variation that makes the changes of this one and of another.</summary>
     public PlanVariation Add(PlanVariation other) =>

@@ -15,7 +15,7 @@ internal sealed record CandidateLoad(double Offered, double Bound)
     /// <summary>Null unless this is the strongest of candidates that all check too slowly.</summary>
     public CheaperLoad? Cheaper { get; init; }
 
-    /// <summary>On a user's network, the worst failure of each chain's lasting leader; otherwise empty.</summary>
+    /// <summary>The failures of those leaders that matter more than other sites.</summary>
     public ImmutableArray<LeaderFailure> LeaderFailures { get; private init; } = [];
 
     public bool IsBeyondBound => Offered >= Bound;

@@ -15,7 +15,7 @@ internal sealed class LoadGridAnswer(LoadGrid grid, SweepLabels labels, Immutabl
     {
         var answer = new StudyAnswer(string.Join(' ', ChooseSeries().Select(DescribeSeries)), BuildTable())
         {
-            Explanation = [.. DescribeBottlenecks(), .. DescribeEpisodes()],
+            Explanation = [.. DescribeBottlenecks(), .. DescribeDrift(), .. DescribeEpisodes()],
             Findings = [.. TransactionText.ListAssumptions(grid.Points.Select(point => point.Scenario))],
         };
         return new ReportContent([.. new LoadGridFigure(grid, labels).Draw()], answer);
@@ -76,6 +76,13 @@ internal sealed class LoadGridAnswer(LoadGrid grid, SweepLabels labels, Immutabl
         return limits.Select(same => limits.Length == 1
             ? same.Key
             : $"With {Name(same.Last())}, {char.ToLowerInvariant(same.Key[0])}{same.Key[1..]}");
+    }
+
+    private string[] DescribeDrift()
+    {
+        var runs = observed.SelectMany(point => point.Counts);
+        var text = TransactionText.DescribeDrift(runs.Select(run => run.Transactions));
+        return text.Length > 0 ? [text] : [];
     }
 
     private IEnumerable<string> DescribeEpisodes()

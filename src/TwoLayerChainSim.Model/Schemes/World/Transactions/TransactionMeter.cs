@@ -33,6 +33,8 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
     /// <summary>The deficit from which a short period shows growth. A stable backlog can swing by less.</summary>
     private const double ClearDeficit = 0.05;
 
+    private const double FullLinkUtilisation = 0.95;
+
     private readonly double _lengthSeconds = ComputeLengthSeconds(options);
     private readonly List<(ISharedChain Chain, Func<ChainCounters> Read)> _chains = [];
     private double _endSeconds = double.PositiveInfinity;
@@ -134,7 +136,11 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
         {
             double? latency = double.IsNaN(period.LatencySeconds) ? null : period.LatencySeconds;
             var hasDropped = Checkpoints[^1].Chains.Any(chain => chain.Entries.Dropped > 0);
-            return new(Offered, period.Arrivals / period.Seconds, latency, IsOverloaded: false, hasDropped);
+            return new(Offered, period.Arrivals / period.Seconds, latency, IsOverloaded: false, hasDropped)
+            {
+                HasDriftingLatency = _chains.Count > 1
+                    && _chains.Count(one => FindBusiestLink(one.Chain).Utilisation >= FullLinkUtilisation) > 1,
+            };
         }
 
         var (index, slowest) = period.Chains.Index().MinBy(chain => chain.Item.Rate);

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
@@ -84,6 +83,40 @@ public class SteadyAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     public void A_plan_names_the_limit_that_faster_checks_would_meet() => Assert.Matches(
         "checks of 0.18 ms, they still commit only about 3,.* the leader's link",
         Ask("plan --sites 7 --devices 7 --transactions 5000 --backhaul 100Mbit/s").Text);
+
+    [Theory]
+    [InlineData("--transactions 1500 --consensus dpos")]
+    [InlineData("--transactions 2500 --set consensus.leader=first")]
+    [InlineData("--transactions 2000 --consensus hotstuff-chained")]
+    public void An_outage_of_the_site_that_matters_overloads_a_plan(string question) => Assert.Equal(
+        4, Ask($"plan --sites 12 --devices 12 --shards 1 --outages 1 --quick {question}").Result.ExitCode);
+
+    [Fact]
+    public void Fewer_validators_are_no_remedy_for_a_dead_one() => Assert.DoesNotContain(
+        "validators (tolerating",
+        Ask("plan --sites 12 --devices 120 --transactions 1500 --consensus hotstuff --outages 1 --deadline 10s --quick")
+            .Text);
+
+    [Theory]
+    [InlineData("--sites 8", true)]
+    [InlineData("--sites 4", false)]
+    [InlineData("--sites 8 --set backbone.port=pair", false)]
+    public void Fewer_validators_are_advised_only_where_they_help(string sites, bool isAdvised)
+    {
+        var text = Ask($"run {sites} --devices 8 --transactions 2000 --backhaul 5Mbit/s --replications 1").Text;
+
+        Assert.Contains("The limit is the leader's link", text);
+        Assert.Equal(isAdvised, text.Contains("fewer --validators"));
+    }
+
+    [Theory]
+    [InlineData("run --backhaul 20Mbit/s", true)]
+    [InlineData("compare --backhaul 20Mbit/s", true)]
+    [InlineData("run", false)]
+    public void A_latency_behind_full_links_is_said_to_drift(string question, bool drifts) => Assert.Equal(
+        drifts,
+        Ask($"{question} --sites 16 --devices 16 --shards 4 --transactions 2000 --replications 1").Text
+            .Contains("drifts"));
 
     private static string Down(string sites, string period) =>
         $"--set faults=[{{kind:~mec-down,nodes:~[{sites}],{period}}}]";
