@@ -23,6 +23,25 @@ public sealed partial class OutageTests
         Assert.InRange(first.Delay.Upload.TotalSeconds / (ModelBits / 1e6), 2, 9);
     }
 
+    [Theory]
+    [InlineData("flchain", 60)]
+    [InlineData("crowdsensing", 3)]
+    public void A_leader_that_fails_while_gathering_loses_its_own_updates(string design, int updates)
+    {
+        string[] settings =
+        [
+            UseLinks("A,B,1000,1\nB,C,1000,1\nC,D,10,1"), "consensus.early-broadcast=false", "consensus.leader=D",
+            "episodes=1", "network.devices-per-mec=20",
+        ];
+        var intact = Run(design, "", settings).First;
+        var start = intact.EndedAt - intact.Delay.Download - intact.Delay.GlobalChain - SimDuration.FromSeconds(1);
+
+        var run = Run(design, $"{{kind: mec-down, nodes: [D], start: {Format(start)}}}", settings);
+
+        Assert.Equal((updates * 4 / 3, updates), (intact.Counts.Aggregated, run.First.Counts.Aggregated));
+        Assert.Equal(updates / 3, run.Run.World.Outages.Report!.UpdatesLost);
+    }
+
     [Fact]
     public void An_outage_of_whole_episodes_ends_the_transfers_of_earlier_ones()
     {

@@ -125,7 +125,7 @@ public sealed class BladeFlScheme : IScheme, ITracksExposure
             _contract.Refund(selected);
         }
 
-        var isRecorded = !episode.Participation.HasNoWorkers
+        var isRecorded = !episode.HasNoWorkers
             && await _chain.AppendMined(episode, block, blockBits, _chain.ListSubmitted(pool)) is not null;
         if (isRecorded)
         {

@@ -128,26 +128,28 @@ public sealed class BlockFlBft : IScheme, ITracksExposure
     /// <summary>Sends all updates to all devices, and returns those that got them.</summary>
     private async Task<HashSet<int>> SendToDevices(Episode episode, LocalUpdate[] updates)
     {
-        var results = new SortedDictionary<int, DownloadResult>();
+        var results = new List<DownloadResult>();
         var sizeBits = updates.Length * episode.UpdateBits;
         await _world.ForEach(_task.Cells, async cell =>
         {
             var download =
                 new Download(episode.DevicesIn(cell), sizeBits, episode.Number + 1, Stage.CrossChain, Stage.Recovery);
-            results.Add(cell, await episode.Distribute(cell, download));
+            results.AddRange(await episode.Distribute(cell, download));
         });
 
-        // The devices of a failed site vote through the site that has served them.
-        foreach (var (_, result) in results.Where(one => !episode.IsUp(one.Key) && one.Value.Sender != one.Key))
+        // The devices of a failed site vote through another one.
+        HashSet<int> informed = [.. results.SelectMany(result => result.Reached)];
+        var running = _task.Cells.RemoveAll(site => !episode.IsUp(site));
+        foreach (var device in _task.Cells.Except(running).SelectMany(site => episode.DevicesIn(site)))
         {
-            foreach (var device in result.Reached)
+            if (informed.Contains(device) && _world.CanAnyServe(running, device))
             {
-                _world.Cellular.Attach(device, result.Sender!.Value);
+                _world.Cellular.Attach(device, _world.BestCellInReach(device, running));
             }
         }
 
         BlockFlSharing.RevealToDevices(episode, updates);
-        return [.. results.Values.SelectMany(result => result.Reached)];
+        return informed;
     }
 
     /// <summary>Lets the devices agree on a block.</summary>
@@ -159,14 +161,14 @@ public sealed class BlockFlBft : IScheme, ITracksExposure
         // it, and the episode waits for the committee's timeout and loses the block.
         var quorum = _world.Outages.CatchUp.IsSimulated ? FindQuorum(episode) : null;
         bool CanVote(int device) => _world.CellOf(device) is var cell and not CellularNetwork.Nowhere
-            && (informed?.Contains(device) ?? !episode.SiteCopies.Unreached.Contains(cell));
+            && episode.IsUp(cell) && (informed?.Contains(device) ?? !episode.SiteCopies.Unreached.Contains(cell));
         int[] missing = quorum is null ? [] : [.. ListMissingVoters(episode, quorum, CanVote)];
         var lacksQuorum = episode.MecNodesUp.IsEmpty || quorum?.IsReachedWithout(missing.Length) == false;
         ImmutableArray<int> devices =
             [.. _devices.Where(device => !episode.Participation.IsOut(device) && (lacksQuorum || CanVote(device)))];
         if (devices.IsEmpty)
         {
-            if (!episode.Participation.HasNoWorkers)
+            if (!episode.HasNoWorkers)
             {
                 _chain.RecordLoss(episode, submitted: []);
             }

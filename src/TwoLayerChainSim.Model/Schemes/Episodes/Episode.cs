@@ -51,6 +51,11 @@ public sealed class Episode
 
     internal SimulatedWorld World { get; }
 
+    /// <summary>True if no block is due, because all drawn devices are offline, drop out or are not hired.</summary>
+    internal bool HasNoWorkers => Participation.HasNoWorkers
+        || (Work.Updates.Count == 0 && !MecNodesUp.IsEmpty
+            && Sample.Filter(_devices).All(device => World.IsAbsent(device, Number, StartedAt)));
+
     internal TaskEpisode Key => field ??= new(Task.Number, Number);
 
     /// <summary>The receiver of the episode's milestones; null unless the episode is recorded for the player.</summary>

@@ -173,6 +173,8 @@ public abstract class FlChainChannel : IScheme
     private async Task<ChannelResult?> Record(
         Episode episode, ShardPart channel, int leader, IReadOnlyList<LocalUpdate> collected, HashSet<int>? selected)
     {
+        collected = await ReplaceFailedLeader(episode, channel, collected);
+
         // Only a device's own MEC node has seen its original update, so a corrupted copy enters the block unnoticed.
         var chain = channel.Chain;
         int[] members = [.. chain.Nodes.Where(episode.IsUp)];
@@ -212,6 +214,19 @@ public abstract class FlChainChannel : IScheme
 
         var decided = new ShardModel(model, aggregate.CountSamples(collected), chain.ProofBits, aggregate);
         return await episode.SendToOtherSites(decided, channel, work) ? new(decided, aggregate.Used, selected) : null;
+    }
+
+    /// <summary>Brings the updates to another leader if need be, and returns those that still exist.</summary>
+    private async Task<IReadOnlyList<LocalUpdate>> ReplaceFailedLeader(
+        Episode episode, ShardPart channel, IReadOnlyList<LocalUpdate> collected)
+    {
+        foreach (var site in await episode.RepeatLostMessages(channel.Cells, channel.Chain.Nodes.Order()))
+        {
+            var isOfSite = collected.ToLookup(update => World.CellOf(update) == site);
+            collected = [.. isOfSite[false], .. episode.DropLost(site, [.. isOfSite[true]])];
+        }
+
+        return collected;
     }
 
     /// <summary>Notifies a variant that an episode has ended. Does nothing by default.</summary>

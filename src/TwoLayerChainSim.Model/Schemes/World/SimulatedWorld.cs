@@ -256,7 +256,7 @@ public sealed class SimulatedWorld
 
         int ChooseCell(int device)
         {
-            if (runningCells.IsEmpty || IsAbsent(device, episode))
+            if (runningCells.IsEmpty || IsAbsent(device, episode, Simulator.Now))
             {
                 return CellularNetwork.Nowhere;
             }
@@ -373,6 +373,6 @@ public sealed class SimulatedWorld
     /// <summary>Checks whether a device in a task's cells belongs to it. Only shared cells have other tasks.</summary>
     private bool BelongsTo(int device, FederatedTask task) => Shared is null || _taskByDevice[device] == task.Index;
 
-    private bool IsAbsent(int device, int episode) => Measured?.IsAbsent(device, episode, Simulator.Now) == true
+    internal bool IsAbsent(int device, int episode, SimTime time) => Measured?.IsAbsent(device, episode, time) == true
         || Options.Movement.DrawAbsence(Topology.GetPhysicalDevice(device), episode, Streams);
 }

@@ -98,7 +98,7 @@ internal static class OutageAnswer
         if (catchUps.Length == 0)
         {
             return runs.Any(run => run.IsSiteBehind) && outages.Any(fault => fault.Ends)
-                ? "The run ends before a site returns; add episodes to time its catch-up."
+                ? "The run ends before a site catches up; add episodes to time that."
                 : string.Empty;
         }
 

@@ -52,14 +52,19 @@ internal static class ModelDelivery
             }
 
             var (devices, sizeBits) = (ListReceivers(episode, delivery, cell), delivery.BlockBits ?? episode.ModelBits);
-            var result = await episode.Distribute(
-                cell, new Download(devices, sizeBits, episode.Number + 1, Stage.Download, Stage.SecondDownload));
+            var download = new Download(devices, sizeBits, episode.Number + 1, Stage.Download, Stage.SecondDownload);
+            Array.ForEach(await episode.Distribute(cell, download), NoteCopies);
+        });
+
+        void NoteCopies(DownloadResult result)
+        {
             copies.AddHolders(
                 result.Reached.Where(device => !delivery.NeedsPreviousModel || findPrevious(device) is not null));
             CorruptCopies(episode, result, episode.Log.Model, delivery.Model, isForNextEpisode: true);
 
             // Devices that refuse every copy go on with the model that they have. After an outage they ask again.
-            foreach (var device in result.IsRefused || (result.Sender is null && !copies.AreTracked) ? devices : [])
+            var keepsPrevious = result.IsRefused || (result.Sender is null && !copies.AreTracked);
+            foreach (var device in keepsPrevious ? result.Devices : [])
             {
                 if (findPrevious(device) is { } previous)
                 {
@@ -67,7 +72,7 @@ internal static class ModelDelivery
                     copies.AddHolders([device]);
                 }
             }
-        });
+        }
     }
 
     /// <summary>Acts like <see cref="Episode.ComputeUpdates"/>, once the trainers have the model.</summary>
@@ -105,10 +110,12 @@ internal static class ModelDelivery
         {
             await episode.WaitForModel(cell);
             var download = new Download([.. lacking[cell]], episode.ModelBits, episode.Number);
-            var result = await episode.Distribute(cell, download);
-            copies.AddHolders(result.Reached);
-            CorruptCopies(episode, result, episode.EarlierModel, model, isForNextEpisode: false);
-            unserved.AddRange(download.Devices.Except(result.Reached));
+            foreach (var result in await episode.Distribute(cell, download))
+            {
+                copies.AddHolders(result.Reached);
+                CorruptCopies(episode, result, episode.EarlierModel, model, isForNextEpisode: false);
+                unserved.AddRange(result.Devices.Except(result.Reached));
+            }
         });
         episode.Participation.SitOut(unserved);
         episode.Clock.Count(Stage.Download, world.Simulator.Now);

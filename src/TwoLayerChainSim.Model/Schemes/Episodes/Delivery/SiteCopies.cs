@@ -21,4 +21,7 @@ internal sealed class SiteCopies
 
     /// <summary>The quorums of which one must run to decide a new model; empty if sites do not vote.</summary>
     public List<SiteQuorum> Quorums { get; } = [];
+
+    /// <summary>The latest message of each site that has reached the leader of its chain.</summary>
+    public Dictionary<int, (int Holder, long SizeBits, SimTime At)> Gathered { get; } = [];
 }

@@ -123,19 +123,6 @@ internal static class SiteTransfers
         return end;
     }
 
-    /// <summary>Sends to the leader of a chain. If it goes down, the next running member takes its place.</summary>
-    public static async Task SendToLeader(
-        this Episode episode, int from, int leader, IEnumerable<int> members, long sizeBits)
-    {
-        foreach (var member in members.Where(member => member > leader).Prepend(leader).Union(members))
-        {
-            if (await episode.SendWhileUp(from, member, sizeBits))
-            {
-                return;
-            }
-        }
-    }
-
     /// <summary>Lets the sites that have returned start to fetch what they have missed.</summary>
     public static void BeginCatchUp(this Episode episode) =>
         episode.World.Outages.CatchUp.Begin(episode.IsUp, episode.SendWhileUp);
