@@ -45,6 +45,7 @@ internal sealed class CalibrateCommand(Terminal terminal, Interruption interrupt
             return ExitCodes.BadInput;
         }
 
+        FitConstant.IncludeSaturatedRow(scenario, measurements);
         var stored = CalibrationOptions.FromScenario(scenario);
         var options = new CalibrationOptions(
             parsed.GetValue(Fit) is { } keys ? CalibrationOptions.SplitKeys(keys) : stored.Keys,

@@ -195,7 +195,8 @@ internal static class ModelRevision
         new(10, "the leaders of chained HotStuff",
             "gmuc.consensus=hotstuff-chained|hotstuff-two-chain "
                 + "or flchain.consensus=hotstuff-chained|hotstuff-two-chain and transactions.total!=0"),
-        new(10, "the elections of blocks in flight", "consensus.leader=elected and load.tasks!=0"),
+        new(10, "the elections of blocks in flight",
+            "consensus.leader=elected and load.tasks!=0 or faults!=none"),
     ];
 
     /// <summary>

@@ -22,6 +22,9 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
     /// <summary>A bound on the time of the blocks that follow a measurement, as a share of its length.</summary>
     private const double DrainShare = 0.5;
 
+    /// <summary>The fewest measured rounds of a run that is compared with runs under a load.</summary>
+    private const int RoundsWithoutLoad = 8;
+
     /// <summary>The counters at each moment at which the warm-up may turn out to end.</summary>
     private readonly List<(int Rounds, int Episodes, Snapshot? Counters)> _starts = [(0, 0, null)];
     private readonly List<EpisodeReport> _reports = [];
@@ -37,6 +40,9 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
 
     /// <summary>The result; null until every task has finished its episodes.</summary>
     public LoadReport? Report { get; private set; }
+
+    /// <summary>Tasks start together, so their first episodes take longer than the rest.</summary>
+    private int WarmUpWithoutLoad => Math.Max(_lastUntypicalRound, tasks > 1 ? RoundsWithoutLoad / 2 : 1);
 
     private TransactionMeter? SteadyLoad => world.TransactionMeter is { ExtendsRun: true } meter ? meter : null;
 
@@ -100,8 +106,12 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
     private bool EndRound()
     {
         world.TransactionMeter?.EndEpisode(_lastUntypicalRound);
-        return (SkipsUntypicalRounds && Window.Rounds <= _lastUntypicalRound)
-            || (SteadyLoad is { } meter && (meter.NeedsMoreTime || AwaitsFault(meter)));
+        if (SteadyLoad is { } meter)
+        {
+            return Window.Rounds <= _lastUntypicalRound || meter.NeedsMoreTime || AwaitsFault(meter);
+        }
+
+        return SkipsUntypicalRounds && Window.Rounds < WarmUpWithoutLoad + RoundsWithoutLoad;
     }
 
     /// <summary>Returns true if a fault begins or ends soon, or if its end may end an overload.</summary>
@@ -121,7 +131,7 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
 
     private int CountWarmUpRounds()
     {
-        var untypical = SkipsUntypicalRounds ? Math.Min(_lastUntypicalRound, Window.Rounds - 1) : 0;
+        var untypical = SkipsUntypicalRounds ? Math.Min(WarmUpWithoutLoad, Window.Rounds - 1) : 0;
         return Math.Max(Window.CountWarmUpRounds(Window.Rounds), SteadyLoad?.WarmUpEpisodes ?? untypical);
     }
 

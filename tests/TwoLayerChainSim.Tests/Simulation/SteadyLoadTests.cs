@@ -105,13 +105,16 @@ public class SteadyLoadTests
     public void Beside_a_stopped_shard_only_local_transactions_are_committed() => Assert.InRange(
         Measure($"network.mec-nodes=8 gmuc.shards=2 {TwoCrashes}", 1000).Committed, 240, 260);
 
-    [Fact]
-    public void A_chained_protocol_keeps_the_leader_of_its_last_block()
+    [Theory]
+    [InlineData("hotstuff-chained")]
+    [InlineData("mysticeti")]
+    [InlineData("sailfish")]
+    public void An_elected_leader_avoids_a_dead_member_that_would_lead_after_it(string protocol)
     {
-        const string Question = "gmuc.consensus=hotstuff-chained consensus.leader=elected";
+        var question = $"gmuc.consensus={protocol} consensus.leader=elected";
 
         Assert.All([0, 1, 2, 3], site => Assert.InRange(
-            Measure($"{Question} {Crash.Replace("[0]", $"[{site}]")}", 2000).LatencySeconds!.Value, 0.2, 0.35));
+            Measure($"{question} {Crash.Replace("[0]", $"[{site}]")}", 2000).LatencySeconds!.Value, 0.2, 0.35));
     }
 
     private static string DrawQuestion(int seed)

@@ -97,7 +97,7 @@ internal sealed record FitConstant(ScenarioKey Key, double Value, double Minimum
         }
 
         var fitted = file.Rows.Where(row => row.IsFitted);
-        var cost = GuessCost(scenario, file);
+        var cost = GuessCost(scenario, fitted);
         return
         [
             .. from key in DefaultKeys.Select(entry => entry.Key).Except(file.Keys)
@@ -140,18 +140,28 @@ internal sealed record FitConstant(ScenarioKey Key, double Value, double Minimum
 
     /// <summary>Returns true if a fitted row has a throughput, but none shows the chain's capacity.</summary>
     public static bool LacksSaturatedRow(ResolvedScenario scenario, MeasuredFile file) =>
-        file.Rows.Any(row => row.IsFitted && IsThroughput(row)) && GuessCost(scenario, file) is null;
+        file.Rows.Any(row => row.IsFitted && IsThroughput(row))
+        && GuessCost(scenario, file.Rows.Where(row => row.IsFitted)) is null;
+
+    /// <summary>Without marks, fits the other half of the rows if only that shows the chain's capacity.</summary>
+    public static void IncludeSaturatedRow(ResolvedScenario scenario, MeasuredFile file)
+    {
+        if (!file.HasMarks && LacksSaturatedRow(scenario, file) && GuessCost(scenario, file.Rows) is not null)
+        {
+            file.SwapRoles();
+        }
+    }
 
     private static bool IsThroughput(MeasuredRow row) =>
         row.Metric == LoadMetrics.TransactionThroughput || row.Metric == LoadMetrics.TransactionsCommitted;
 
     /// <summary>Returns a cost that saturates the chain, since a lower one has no effect on its throughput.</summary>
-    /// <returns>Null if no fitted row is saturated.</returns>
-    private static double? GuessCost(ResolvedScenario scenario, MeasuredFile file)
+    /// <returns>Null if no row is saturated.</returns>
+    private static double? GuessCost(ResolvedScenario scenario, IEnumerable<MeasuredRow> rows)
     {
         var costs =
-            from row in file.Rows
-            where row.IsFitted && IsThroughput(row)
+            from row in rows
+            where IsThroughput(row)
             let world = (scenario.With(row.Keys).Scenario ?? scenario).Settings.World
             let perChain = row.Value / (row.Metric == LoadMetrics.TransactionsCommitted ? world.Shards : 1)
             where perChain < SaturatedShare * world.Transactions.GetRatePerChain(world.Shards)

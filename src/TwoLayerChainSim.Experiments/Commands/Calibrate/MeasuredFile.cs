@@ -87,7 +87,7 @@ internal sealed partial class MeasuredFile
 
     public string Path { get; }
 
-    public ImmutableArray<MeasuredRow> Rows { get; }
+    public ImmutableArray<MeasuredRow> Rows { get; private set; }
 
     /// <summary>
     /// Whether the column <c>fit</c> selects any row for the fit; if not, every second row is fitted.
@@ -99,6 +99,9 @@ internal sealed partial class MeasuredFile
 
     /// <summary>The messages about ignored columns and doubtful lines.</summary>
     public IReadOnlyList<ScenarioDiagnostic> Warnings { get; }
+
+    /// <summary>Fits the rows that were held out, and holds out the others.</summary>
+    public void SwapRoles() => Rows = [.. Rows.Select(row => row with { IsFitted = !row.IsFitted })];
 
     /// <summary>Creates the exception for a problem in a line of the file.</summary>
     /// <param name="column">The name of the column; empty if the problem is not in one column.</param>

@@ -8,12 +8,11 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// same faulty members and the same number of network faults, and the block's timeout is not much longer than the
 /// run's. Otherwise the block waits for that run to end and starts another.
 /// </summary>
-/// <param name="resumesTurns">True if leaders rotate again after a view change, even if blocks are waiting.</param>
 /// <param name="proposeNext">
 /// Asks the chain for its next block. If one is due, the chain calls <see cref="Decide"/> synchronously.
 /// </param>
 /// <param name="skipTurn">Called when a leader has no block and proposes an empty one.</param>
-internal sealed class BlockPipeline(Simulator simulator, bool resumesTurns, Func<Task> proposeNext, Action skipTurn)
+internal sealed class BlockPipeline(Simulator simulator, Func<Task> proposeNext, Action skipTurn)
 {
     private ChainedRun? _run;
 
@@ -30,6 +29,9 @@ internal sealed class BlockPipeline(Simulator simulator, bool resumesTurns, Func
     /// True if <see cref="Decide"/> may be called now: a leader asks for a block, or no run is active.
     /// </summary>
     public bool TakesBlock => !_isReserved && (_isLeaderAsking || ActiveRun is null);
+
+    /// <summary>Passes the turn on from a failed replica. If null, its successor leads while blocks wait.</summary>
+    public Action<int>? ResumeTurnsAfter { get; set; }
 
     private ChainedRun? ActiveRun => _run is { Ended.IsCompleted: false } ? _run : null;
 
@@ -70,11 +72,19 @@ internal sealed class BlockPipeline(Simulator simulator, bool resumesTurns, Func
 
         // When the new run ends, the chain may propose the blocks that have queued up meanwhile.
         _isReserved = false;
-        var run = new ChainedRun(simulator, options, wiring, AskForBlock) { EndsAfterViewChange = resumesTurns };
+        var run = new ChainedRun(simulator, options, wiring, AskForBlock)
+        {
+            EndsAfterViewChange = ResumeTurnsAfter is not null,
+        };
         _run = run;
         _ = simulator.Spawn(async () =>
         {
             await run.Ended;
+            if (run.FailedLeader is { } failed)
+            {
+                ResumeTurnsAfter?.Invoke(failed);
+            }
+
             await proposeNext();
         });
         return await run.Decide(wiring.Members);

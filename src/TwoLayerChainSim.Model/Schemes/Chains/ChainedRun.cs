@@ -43,9 +43,14 @@ internal sealed class ChainedRun(
     /// </summary>
     private ConsensusOutcome? _previousTotals;
     private int _previousView;
+    private int? _heightAtTimeout;
 
     /// <summary>True if a view change ends the run, because only a new one lets leaders take turns again.</summary>
     public bool EndsAfterViewChange { get; init; }
+
+    /// <summary>The replica whose turn caused the first view change; null without one.</summary>
+    public int? FailedLeader =>
+        _previousView > 0 ? (options.FirstLeader + _heightAtTimeout) % wiring.Members.Count : null;
 
     /// <summary>A signal that the run accepts no more blocks and has completed all that it accepted.</summary>
     public Completion Ended { get; } = new(simulator);
@@ -88,6 +93,8 @@ internal sealed class ChainedRun(
         // The run checks the decision only after this observer returns, so read the outcome in a later event.
         simulator.After(SimDuration.Zero, CompleteDecidedBlocks);
     }
+
+    public void TimerExpired(SimTime now, int replica) => _heightAtTimeout ??= _heights.Count;
 
     private static (Type? Fault, bool IsCorrect, bool IsAwaited, double Slowdown) GetFaultState(
         CommitteeMember member) =>

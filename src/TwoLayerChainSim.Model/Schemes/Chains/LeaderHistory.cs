@@ -63,11 +63,10 @@ internal sealed class LeaderHistory(LeaderOrder order)
         var leaders = ListLeaders(options.Protocol, members);
 
         // A chained protocol rotates within one run, so the first leader and the view do not tell who has led.
-        var isChained = ConsensusCatalog.FindCommittee(options.Protocol).ChainedBlocks > 0;
-        var proposer = isChained ? outcome.Decisions.FirstOrDefault()?.Proposal.Origin?.Node : null;
+        var proposer = IsChained(options) ? outcome.Decisions.FirstOrDefault()?.Proposal.Origin?.Node : null;
         _nodeInOffice = proposer ?? leaders[FindLastLeader(options, outcome) % leaders.Length];
         IsVacant = outcome.Decisions.IsEmpty;
-        Failures += outcome.HasLeaderFailed ? 1 : 0;
+        Failures += outcome.HasLeaderFailed || HasLaterLeaderFailed(options, outcome) ? 1 : 0;
         if (outcome.ViewChanges == 0)
         {
             return null;
@@ -98,7 +97,10 @@ internal sealed class LeaderHistory(LeaderOrder order)
             return;
         }
 
-        var turns = Enumerable.Range(options.FirstLeader, outcome.ViewChanges + 1);
+        // A pipeline or a DAG can time out for a leader that comes after the block's own.
+        var hasMetLaterLeader =
+            HasLaterLeaderFailed(options, outcome) || (IsChained(options) && outcome.ViewChanges > 0);
+        var turns = Enumerable.Range(options.FirstLeader, hasMetLaterLeader ? leaders.Length : outcome.ViewChanges + 1);
         _absentLeaders.UnionWith(turns.Select(turn => leaders[turn % leaders.Length]).Intersect(down));
 
         // Each episode takes at least one turn.
@@ -107,10 +109,18 @@ internal sealed class LeaderHistory(LeaderOrder order)
         EpisodesForAllTurns = episode.Number + turnsLeft;
     }
 
+    private static bool IsChained(CommitteeOptions options) =>
+        ConsensusCatalog.FindCommittee(options.Protocol).ChainedBlocks > 0;
+
+    /// <summary>A DAG protocol also waits for the leaders of its next rounds, without a view change.</summary>
+    private static bool HasLaterLeaderFailed(CommitteeOptions options, ConsensusOutcome outcome) =>
+        !outcome.HasLeaderFailed && ConsensusCatalog.FindCommittee(options.Protocol).RoundsPerView > 1
+        && outcome.Decisions[0].First - outcome.Started >= options.BaseTimeout;
+
     private static int FindLastLeader(CommitteeOptions options, ConsensusOutcome outcome)
     {
         // Without a decision the office moves on, or two dead members in a row would stop the chain for good.
-        if (outcome.Decisions is not [var decision, ..])
+        if (outcome.Decisions is not [var decision, ..] || HasLaterLeaderFailed(options, outcome))
         {
             return options.FirstLeader + 1;
         }

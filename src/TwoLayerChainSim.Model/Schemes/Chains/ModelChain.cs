@@ -60,10 +60,12 @@ internal sealed class ModelChain : Chain, ILoadedChain
         _window = world.Options.Gmuc.Window ?? (isChained ? int.MaxValue : committee.Window);
         var blocksAtFullLoad = isChained ? Math.Min(_window, committee.ChainedBlocks) : _window;
         _blocksInFlight = new BlocksInFlight(world.Simulator, _window, blocksAtFullLoad);
+        _pipeline = isChained ? new BlockPipeline(world.Simulator, DecideBlock, skipTurn: () => _turn++) : null;
+        if (Leaders.Order == LeaderOrder.Turns && world.Options.HasRealLeaders)
+        {
+            _pipeline?.ResumeTurnsAfter = failed => _turn += Nodes.Length - (_turn % Nodes.Length) + failed + 1;
+        }
 
-        // Under a load the queue may never empty, which would keep one leader in office.
-        var resumesTurns = Leaders.Order == LeaderOrder.Turns && world.Options.Transactions.Total > 0;
-        _pipeline = isChained ? new(world.Simulator, resumesTurns, DecideBlock, skipTurn: () => _turn++) : null;
         _cutter = new BlockCutter(world.Options);
         Background = world.TransactionMeter is { } meter ? new(world, this, _cutter, meter, DecideBlock) : null;
         world.TransactionMeter?.AddChain(this, Background!.ReadCounters);

@@ -284,6 +284,9 @@ public sealed record WorldOptions
 
     internal bool MayHaveFaultySites => !Faults.Faults.IsEmpty || Attacks.MaliciousMecNodes > 0;
 
+    /// <summary>True if leaders stay or rotate as in the real protocol, which matters most under a load.</summary>
+    internal bool HasRealLeaders => Chain.Leader == LeaderOrder.ByProtocol || Transactions.Total > 0;
+
     /// <summary>Returns the rule that a chain of sites follows with a protocol: turns, first or elected.</summary>
     internal LeaderOrder GetLeaderOrder(string protocol)
     {
@@ -293,8 +296,7 @@ public sealed record WorldOptions
         }
 
         var committee = ConsensusCatalog.FindCommittee(protocol);
-        var isLikeRealOne = Chain.Leader == LeaderOrder.ByProtocol || Transactions.Total > 0;
-        var keepsLeader = isLikeRealOne ? committee.KeepsLeader : committee.HoldsElections;
+        var keepsLeader = HasRealLeaders ? committee.KeepsLeader : committee.HoldsElections;
         return keepsLeader ? LeaderOrder.Elected : LeaderOrder.Turns;
     }
 }

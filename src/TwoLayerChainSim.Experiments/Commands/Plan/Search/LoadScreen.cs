@@ -72,7 +72,9 @@ internal static class LoadScreen
             return candidates;
         }
 
-        var strongest = safe.MaxBy(row => (OverloadRate.Find(row.Load!.Overload)?.PerSecond, row.Load.Bound))!;
+        // Among equal bounds, the most expensive candidate has the fastest links.
+        var strongest = Enumerable.Reverse(safe)
+            .MaxBy(row => (OverloadRate.Find(row.Load!.Overload)?.PerSecond, row.Load.Bound))!;
         var load = strongest.Load!;
         if (load.Overload is null && study.HasTotalLoad)
         {

@@ -118,6 +118,35 @@ public class SteadyAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Ask($"{question} --sites 16 --devices 16 --shards 4 --transactions 2000 --replications 1").Text
             .Contains("drifts"));
 
+    [Fact]
+    public void A_plan_for_the_least_backhaul_describes_its_fastest_candidate() => Assert.Matches(
+        "about 3,0.. of 3,500 .* a check must take at most",
+        Ask("plan --sites 8 --devices 8 --transactions 3500 --deadline 10s --backhaul least").Text);
+
+    [Fact]
+    public void The_row_without_a_load_leaves_out_the_joint_start_of_tasks()
+    {
+        double MeasureAlone(string length) => Ask($"compare --sites 8 --tasks 4 --shards 2 --transactions 100{length}")
+            .Measure("load_delay", ("transactions", "0"));
+
+        Assert.InRange(MeasureAlone("") / MeasureAlone(" --episodes 40"), 0.9, 1.1);
+    }
+
+    [Theory]
+    [InlineData("400,400", "800,1200")]
+    [InlineData("800,1200", "400,400")]
+    public void Calibrate_fits_the_saturated_row_wherever_it_stands(params string[] rows)
+    {
+        var (measured, scenario) = (scratch.NewFolder() + ".csv", Ask($"run {Load}").GetPath("config.yaml"));
+        File.WriteAllLines(
+            measured,
+            ["metric,unit,value,transactions.total", .. rows.Select(row => $"transaction_throughput,1/s,{row}")]);
+
+        var reply = CommandReply.Ask("calibrate", scratch.NewFolder(), measured, scenario);
+
+        Assert.Equal(1e3 / 800, Read(reply.Text, "# ms per"), 0.03);
+    }
+
     private static string Down(string sites, string period) =>
         $"--set faults=[{{kind:~mec-down,nodes:~[{sites}],{period}}}]";
 
