@@ -149,8 +149,8 @@ public sealed class CauseRecorder(IEventCalendar inner, params ImmutableArray<Re
         Current = later.Aggregate(since, (before, step) => step.CopyAfter(before));
     }
 
-    /// <summary>Restores an earlier step as the current one.</summary>
-    public void Return(CausalStep step) => Current = step;
+    /// <summary>Restores an earlier step as the current one, and so as the cause of the next event.</summary>
+    public void Return(CausalStep step) => (Current, _causeOfNextEvent) = (step, null);
 
     /// <summary>Attaches a remark to the current step.</summary>
     public void Note(Cause note) => Current.Note = note;

@@ -12,7 +12,7 @@ public sealed partial class OutageTests
     {
         string[] settings = ["episodes=1", "blade-fl.block-time=500 s", $"consensus.fork-policy={policy}"];
         var intact = Run("blade-fl", "", settings).First;
-        var start = intact.EndedAt - intact.Delay.Download - intact.Delay.GlobalChain.Scale(0.5);
+        var start = intact.EndedAt - intact.Delay.Download - intact.Delay.GlobalChain.Scale(0.99);
         var stop = start + SimDuration.FromSeconds(50_000);
 
         var blackout = Run("blade-fl", Down("0, 1, 2, 3", start, stop), settings).First;
@@ -25,6 +25,23 @@ public sealed partial class OutageTests
             var proposer = run.Tasks[0].Scheme.Chains[0].Chain.Head!.Header.Proposer;
             Assert.Equal(site, run.World.Topology.Devices[proposer - 4].Cell);
         });
+    }
+
+    [Theory]
+    [InlineData("flchain")]
+    [InlineData("blockfl-pow")]
+    public void A_block_on_its_way_is_lost_with_its_sender(string design)
+    {
+        string[] settings = ["episodes=1", "backbone.rate=10 Mbit/s", "blockfl.mining-rate=0.0001 Hz"];
+        var intact = Run(design, "", settings);
+        var sender = intact.Run.Tasks[0].Scheme.Chains[0].Chain.Head!.Header.Proposer;
+        var halfOfTransfer = SimDuration.FromSeconds(8 * ModelBits / 10e6);
+        var start = intact.First.EndedAt - intact.First.Delay.Download - halfOfTransfer;
+
+        var run = Run(design, $"{{kind: mec-down, nodes: [{sender}], start: {Format(start)}}}", settings);
+
+        Assert.NotEqual(sender, run.Run.Tasks[0].Scheme.Chains[0].Chain.Head!.Header.Proposer);
+        Assert.True(run.First.EndedAt > intact.First.EndedAt + halfOfTransfer);
     }
 
     /// <summary>One miner finds a block in 1,000 s on average, and four do in 250 s.</summary>

@@ -26,6 +26,9 @@ public sealed record CommitteeWiring(
     /// <summary>Tells whether a node is down now, so that nobody can connect to it; null if none ever is.</summary>
     internal Predicate<int>? IsDown { get; init; }
 
+    /// <summary>Tells whether a node has been down since a given time; null if none goes down during a vote.</summary>
+    internal Func<int, SimTime, bool>? WasInterrupted { get; init; }
+
     /// <summary>True if the network or a member is faulty.</summary>
     internal bool HasFaults => Rules.Count > 0 || Members.Any(member => member.Fault is not null || !member.IsAwaited);
 

@@ -150,7 +150,7 @@ internal sealed class Flight(MessageHost host, Simulator simulator) : IEventHand
     private void Arrive(long token)
     {
         var receiver = (int)(token & ReceiverMask);
-        var isLost = (token & LostFlag) != 0;
+        var isLost = (token & LostFlag) != 0 || host.IsInterrupted(_message, receiver, _sentAt);
         var isLateArrival = (token & LateArrivalFlag) != 0;
 
         // A verdict applies only once, at the regular arrival.

@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Model.Consensus.ProofOfWork;
 internal sealed record PowMiners(
     IReadOnlyList<double> RatesHz, Func<int, int, SimDuration> Propagation, IReadOnlyList<RandomStream> Streams)
 {
-    /// <summary>Tells whether a miner runs now.</summary>
+    /// <summary>Tells whether a miner runs now, and until a block that it finds now has reached another.</summary>
     /// <remarks>
     /// A miner that is down finds no block. Only if no other could find one does its block end the race, which would
     /// otherwise never end. The caller then discards that block.

@@ -261,19 +261,13 @@ public sealed class BladeFlScheme : IScheme, ITracksExposure
             Task.FromResult<IReadOnlyList<SimTime>>([.. miners.Select(_ => _world.Simulator.Now)]);
 
         var start = _world.Simulator.Now;
-        var race = DescribeMiners(episode, new BlockSpreading(episode, peers, sizeBits), miners);
-        var (isLost, winner) = (true, (int?)null);
-        while (isLost && race.CanAnyMine)
-        {
-            (winner, var forks) = await new Mining(_world, race).Run(_ => GetStartTimes(), MaxMiningAttempts);
-            episode.Counts = episode.Counts with { Forks = episode.Counts.Forks + forks };
-
-            // A block is lost if its miner is cut off before the others have accepted it.
-            isLost = winner is not null && !race.IsRunning(winner.Value);
-        }
+        var spreading = new BlockSpreading(episode, peers, sizeBits);
+        var mining = new Mining(_world, DescribeMiners(episode, spreading, miners));
+        var outcome = await mining.Run(_ => GetStartTimes(), MaxMiningAttempts);
 
         episode.CountMining(miners, (_world.Simulator.Now - start).TotalSeconds);
-        return isLost || winner is null ? null : miners[winner.Value];
+        episode.Counts = episode.Counts with { Forks = outcome.Forks };
+        return outcome.Winner is { } winner && miners.Any(spreading.IsConnected) ? miners[winner] : null;
     }
 
     /// <summary>Returns each miner's block rate and random stream, and the propagation delays among them.</summary>
@@ -288,7 +282,7 @@ public sealed class BladeFlScheme : IScheme, ITracksExposure
         SimDuration GetDelay(int finder, int receiver) => spreading.GetDelay(miners[finder], miners[receiver]);
         return new PowMiners([.. hashPowers.Select(power => power * ratePerHashPower)], GetDelay, [.. streams])
         {
-            IsRunning = miner => spreading.IsConnected(miners[miner]),
+            IsRunning = miner => spreading.CanPassOn(miners[miner]),
             CountBlock = finder => spreading.CountTraffic(miners[finder], miners),
         };
     }

@@ -193,6 +193,13 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
     private bool IsRunning(Episode episode, int miner) =>
         !_world.Options.ServersFail || episode.CanSupply(_task.Cells[miner]);
 
+    private bool CanPassOn(Episode episode, int miner, long blockBits) =>
+        !_world.Options.ServersFail || episode.CanPassOn(_task.Cells[miner], () =>
+        {
+            var stream = _world.Streams.Stream("first-block-copy", _task.Cells[miner], episode.Number);
+            return ListRunning(episode).Except([miner]).Select(other => SampleDelay(miner, other, blockBits, stream));
+        });
+
     private int[] ListRunning(Episode episode) =>
         [.. Enumerable.Range(0, _task.Cells.Length).Where(miner => IsRunning(episode, miner))];
 
@@ -289,7 +296,7 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
         return new PowMiners(
             [.. _task.Cells.Select((_, miner) => GetRateHz(miner, rateHz))], Propagate, CreateStreams("mining"))
         {
-            IsRunning = miner => IsRunning(episode, miner),
+            IsRunning = miner => IsRunning(episode, miner) && CanPassOn(episode, miner, blockBits),
             CountBlock = finder => Array.ForEach(
                 ListRunning(episode),
                 miner => episode.CountBetweenMecNodes(_task.Cells[finder], _task.Cells[miner], blockBits)),

@@ -215,7 +215,11 @@ internal class Chain(
 
         var mayLackSites = mecNodes is not null && world.Faults.HasOutages;
         return wiring.HasFaults
-            ? wiring with { IsDown = mayLackSites ? site => !episode.IsUp(site) : null }
+            ? wiring with
+            {
+                IsDown = mayLackSites ? site => !episode.IsUp(site) : null,
+                WasInterrupted = mayLackSites && world.Faults.HasTimedOutages ? episode.WasInterrupted : null,
+            }
             : wiring with { Transport = request.FaultlessTransport ?? request.Transport };
     }
 

@@ -26,6 +26,20 @@ internal sealed class Mining(SimulatedWorld world, PowMiners miners, int? attack
     /// <param name="maxAttempts">The maximum number of attempts or, under the longest-chain rule, of blocks.</param>
     public async Task<MiningOutcome> Run(Func<int, Task<IReadOnlyList<SimTime>>> prepare, int maxAttempts)
     {
+        var isLastBlockLost = false;
+        void CountBlock(int miner)
+        {
+            isLastBlockLost = !miners.IsRunning(miner);
+            miners.CountBlock(miner);
+        }
+
+        var outcome = await Race(miners with { CountBlock = CountBlock }, prepare, maxAttempts);
+        return isLastBlockLost ? outcome with { Winner = null } : outcome;
+    }
+
+    private async Task<MiningOutcome> Race(
+        PowMiners miners, Func<int, Task<IReadOnlyList<SimTime>>> prepare, int maxAttempts)
+    {
         if (world.Options.Chain.ForkPolicy == ForkPolicy.Restart)
         {
             var round = await new PowRound(new PowRace(world.Simulator, miners)).Run(prepare, maxAttempts);

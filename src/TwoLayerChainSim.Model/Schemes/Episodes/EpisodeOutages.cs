@@ -44,6 +44,15 @@ internal static class EpisodeOutages
         episode.World.Faults.Interrupts(site, episode.Number, since, episode.World.Simulator.Now)
         || IsDownByOtherTask(episode, site);
 
+    /// <summary>Returns whether a site runs until the first of some transfers that begin now has ended.</summary>
+    /// <param name="listDelays">Is called only if an outage lies ahead.</param>
+    public static bool CanPassOn(this Episode episode, int site, Func<IEnumerable<SimDuration>> listDelays)
+    {
+        var (faults, now) = (episode.World.Faults, episode.World.Simulator.Now);
+        return faults.FindNextOutage(site, now) is null
+            || !faults.Interrupts(site, episode.Number, now, now + listDelays().DefaultIfEmpty().Min());
+    }
+
     /// <summary>Returns whether the server, store or miner at a site has run from a given time until now.</summary>
     public static bool HasServerRun(this Episode episode, int site, SimTime since) =>
         !episode.World.Options.ServersFail || !(episode.IsMissedBy(site) || episode.WasInterrupted(site, since));
