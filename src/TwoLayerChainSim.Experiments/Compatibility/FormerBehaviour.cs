@@ -122,6 +122,9 @@ internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision
     /// <summary>A fixed number of runs decides whether a deadline holds with sites down.</summary>
     public bool PlanEstimatesOutages => ResumedRevision < 10;
 
+    /// <summary>A load adds only the first three numbers of shards whose bound suffices.</summary>
+    public bool PlanSkipsShards => ResumedRevision < 10;
+
     /// <summary>Returns whether a scenario without <c>compare.answer</c> is about Fig. 5 alone.</summary>
     /// <remarks>No scenario file of release 0.8.0 has the published exchange, so those keep their answers.</remarks>
     public static bool LooksLikePaper(ResolvedScenario scenario) =>

@@ -43,6 +43,15 @@ public class WhyTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.Equal(cost, saving.GetProperty("saved_s").GetDouble(), 1e-6);
     }
 
+    [Fact]
+    public void A_vote_that_ends_just_before_an_outage_does_not_save_it() => Assert.Contains(
+        "s less without the fault",
+        CommandReply.Ask(
+            "why --environment feng2022 --sites 4 --devices 16 --model-size 100kB --designs flchain --episodes 4 "
+                + "--set attacks.malfunctioning-mec-nodes=0 --attackers 0 "
+                + "--set faults=[{kind:~mec-down,nodes:~[0,1],start:~3s,stop:~300s}]",
+            study.NewFolder()).Text);
+
     [Theory]
     [InlineData("80", @"largest part, [0-9.]+ s in [0-9]+ steps, went to transfers from sites to devices")]
     [InlineData("8", @"Its longest step \([0-9.]+ s\): device [0-9]+ trained")]

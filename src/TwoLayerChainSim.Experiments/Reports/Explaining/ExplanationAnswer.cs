@@ -88,7 +88,7 @@ internal static class ExplanationAnswer
 
     private static ResultTable BuildSavingTable(Explanation explanation) => ResultTable.Of(
         "answer",
-        "The same episode with one change at a time",
+        $"The {(explanation.IsAfterWarmUp ? "longest" : "same")} episode with one change at a time",
         [
             new("Change", saving => saving.Condition),
             new("Episode", saving => Seconds(GetDelay(explanation) - saving.Time.TotalSeconds)),

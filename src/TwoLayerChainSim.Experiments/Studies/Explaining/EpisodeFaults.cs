@@ -16,9 +16,14 @@ internal sealed class EpisodeFaults(WorldOptions options, EpisodeReport episode)
         .SelectMany(fault => new[] { fault.Window.Start, fault.Window.End })
         .Where(time => time <= Start).Append(SimTime.Zero).Max();
 
-    /// <summary>Returns true if a timed outage begins between a given time and the end of the episode.</summary>
-    public bool HasOutageFrom(SimTime time) =>
-        Active.Any(fault => fault.IsOutage && fault.Window.Start > Start && fault.Window.Start >= time);
+    /// <summary>Returns true if a faster rerun has escaped a timed outage that begins in the episode.</summary>
+    public bool IsOutageEscapedBy(EpisodeReport rerun)
+    {
+        static (int, int, int) GetDamage(EpisodeReport report) =>
+            (report.Counts.Lost, report.Counts.ViewChanges, report.Counts.Aggregated);
+        return Active.Where(fault => fault.IsOutage && fault.Window.Start > Start)
+            .Any(fault => fault.Window.Start >= rerun.EndedAt || GetDamage(rerun) != GetDamage(episode));
+    }
 
     /// <summary>Returns a description and a change of the world's options for each fault.</summary>
     public IEnumerable<(string Condition, Func<WorldOptions, WorldOptions> World)> ListRemovals()

@@ -89,14 +89,17 @@ internal sealed class Explainer(
 
     /// <summary>Lists the episodes behind the mean delay under a load of transactions; none without one.</summary>
     /// <param name="task">Number of the task; null for all.</param>
-    public EpisodeReport[] ListSteadyEpisodes(int? task, CancellationToken cancellation)
+    public EpisodeReport[] ListSteadyEpisodes(
+        int? task, CancellationToken cancellation, ResourceChange? change = null,
+        Func<WorldOptions, WorldOptions>? world = null)
     {
         if (!HasTotalLoad)
         {
             return [];
         }
 
-        var run = new RunFactory(scenario, data: null).Create(replication);
+        var run = new RunFactory(scenario, data: null, () => CreateCalendar(change))
+            .Create(replication, change: new(scenario.Settings.Episodes, world ?? (options => options)));
         run.Execute(cancellation);
         return Array.FindAll(run.Load?.SteadyEpisodes ?? [], report => task is null || report.Task == task);
     }
@@ -122,10 +125,11 @@ internal sealed class Explainer(
         var suspects = path is null ? [] : Suspects.Find(path, recordedRun.World.Simulator.Causes!.MeanSeconds);
         var faults = new EpisodeFaults(scenario.Settings.World, explained);
         var whatIfs = new List<WhatIf>();
-        foreach (var suspect in suspects.Where(suspect => suspect.IsKind || !(areKindsEnough || Load.HasUnequalTasks)))
+        var skipsSingleResources = areKindsEnough || Load.HasUnequalTasks || steady is not null;
+        foreach (var suspect in suspects.Where(suspect => suspect.IsKind || !skipsSingleResources))
         {
             // Under a load, the episode would otherwise still wait behind the backlog of the slow resource.
-            var since = HasTotalLoad && suspect.IsKind ? faults.FindLastChange() : start;
+            var since = steady is null ? start : faults.FindLastChange();
             var change = new ResourceChange(suspect.Resource, suspect.Factor, since);
             whatIfs.Add(new WhatIf(names.DescribeChange(suspect), suspect.Resource, change, ChangeWorld: null));
         }
@@ -151,10 +155,14 @@ internal sealed class Explainer(
 
         Saving MeasureSaving(WhatIf whatIf)
         {
-            var changed = Rerun(explained, cancellation, whatIf.Change, whatIf.ChangeWorld);
+            // A recurring timeout would only move to another episode, so a steady state is measured anew.
+            var inSteadyState =
+                steady is null ? [] : ListSteadyEpisodes(task, cancellation, whatIf.Change, whatIf.ChangeWorld);
+            var changed = inSteadyState.MaxBy(report => report.Delay.Total)
+                ?? Rerun(explained, cancellation, whatIf.Change, whatIf.ChangeWorld);
 
-            // An episode that ends before an outage saves nothing of it, because a later episode then has to wait.
-            var escapesOutage = whatIf.Change is not null && faults.HasOutageFrom(changed.EndedAt);
+            // An episode that escapes an outage saves nothing, because a later episode then has to wait.
+            var escapesOutage = whatIf.Change is not null && faults.IsOutageEscapedBy(changed);
             var saved = escapesOutage ? SimDuration.Zero : explained.Delay.Total - changed.Delay.Total;
             return new Saving(whatIf.Condition, saved, whatIf.Resource);
         }
@@ -226,11 +234,7 @@ internal sealed class Explainer(
         Func<WorldOptions, WorldOptions>? world = null)
     {
         EpisodeReport? again = null;
-        var changes = change is null ? planted : planted.Add(change);
-
-        // This run only applies the speed changes and does not need to record causes.
-        var calendar = new CauseRecorder(new LadderCalendar(), changes) { Remembers = false };
-        var run = CreateRun(calendar, explained.Episode, explained.Task, world);
+        var run = CreateRun(CreateCalendar(change), explained.Episode, explained.Task, world);
         run.EpisodeCompleted += report =>
         {
             if (report.Episode == explained.Episode && report.Task == explained.Task)
@@ -241,6 +245,10 @@ internal sealed class Explainer(
         run.Execute(cancellation);
         return again!;
     }
+
+    /// <summary>Creates a calendar that applies changes of speed, but records no causes.</summary>
+    private CauseRecorder CreateCalendar(ResourceChange? change) =>
+        new(new LadderCalendar(), change is null ? planted : planted.Add(change)) { Remembers = false };
 
     /// <summary>Creates a run that lasts until an episode of a task has ended; null stands for all.</summary>
     /// <param name="isAlone">True to leave out the other tasks.</param>

@@ -50,7 +50,7 @@ internal static class Suspects
             .ToArray();
 
         // The factor that shortens a cause's mean duration to the median of its kind; 1 if it is not above the median.
-        double GetFactorToMedian(Cause cause) => Math.Min(1, medians[cause.What!] / meanSeconds[cause]);
+        double GetFactorToMedian(Cause cause) => Math.Clamp(medians[cause.What!] / meanSeconds[cause], 0, 1);
 
         // Resources on the path, ranked by the time that they would save at the median speed of their kind.
         var onPath =

@@ -87,7 +87,7 @@ internal sealed class LoadText(PlanStudy study, PlanState state)
 
         var efficiency = FindRate(strongest)?.PerSecond / strongest.Load!.Bound ?? 1;
         var shards = ShardAxis.ListForLoad(study.ScenarioOf(strongest), efficiency)
-            .FirstOrDefault(count => count > strongest.Shards);
+            .FirstOrDefault(count => count > _safe.Max(row => row.Shards));
         if (shards == 0)
         {
             return $"Even {ShardAxis.MaxShards} shards could not check them.";

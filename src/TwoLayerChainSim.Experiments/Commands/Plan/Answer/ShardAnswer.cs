@@ -109,7 +109,9 @@ internal sealed class ShardAnswer(PlanStudy study, ShardResult result) : PlanAns
     {
         if (Study.HasTotalLoad)
         {
-            var among = PlanAssumptions.HasChosenAxes(Study.Scenario) ? " listed" : string.Empty;
+            var hasGap = best.Shards > ShardAxis.ListForLoad(Study.ScenarioOf(best)).FirstOrDefault()
+                && _survey.Rows.All(row => row.Shards != best.Shards - 1);
+            var among = hasGap || PlanAssumptions.HasChosenAxes(Study.Scenario) ? " listed" : string.Empty;
             return $"Use {Names(best)}: the smallest{among} safe number that carries the load. An episode takes "
                 + $"{FormatDelay(best)}{Setup.ModelSize}.";
         }

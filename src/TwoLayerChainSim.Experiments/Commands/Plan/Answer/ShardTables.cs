@@ -106,7 +106,7 @@ internal sealed class ShardTables(PlanStudy study, SurveyDecision survey, PlanCa
                     new("Advice", row => Advise(row)),
                     .. showsLearning ? updates : [], // New columns of table.csv go last.
                 ],
-                survey.Rows);
+                study.HasTotalLoad ? ListRowsNearAdvice() : survey.Rows);
         }
     }
 
@@ -158,4 +158,14 @@ internal sealed class ShardTables(PlanStudy study, SurveyDecision survey, PlanCa
         { Verdict: PlanVerdict.LeftOut } => "left out",
         _ => string.Empty,
     };
+
+    /// <summary>Keeps the table short enough to be printed whole. plan.csv has all rows.</summary>
+    private IEnumerable<PlanCandidate> ListRowsNearAdvice()
+    {
+        const int MaxRows = 12;
+        var end = (chosen ?? survey.Recommended) is { } advice
+            ? survey.Rows.Count(row => row.Shards <= advice.Shards) + 1
+            : survey.Rows.Count(row => !row.IsUnsafe) + 1;
+        return study.HasShardList ? survey.Rows : survey.Rows.Take(Math.Max(MaxRows, end)).TakeLast(MaxRows);
+    }
 }

@@ -11,13 +11,22 @@ internal static class ShardAxis
 {
     public const int MaxShards = 100;
 
+    private const int MaxWithoutGaps = 12;
+
     private static readonly int[] ShardCounts = [1, 2, 3, 4, 5, 6, 8, 12, 20, 50];
 
     /// <summary>Returns the axis of a survey for which the user lists no numbers.</summary>
     public static string WriteDefault(ResolvedScenario draft, int sites)
     {
         var maxShards = CountMost(draft, sites);
-        var counts = ShardCounts.Union(ListForLoad(draft)).Order().Where(count => count <= maxShards);
+        var counts = ShardCounts.Union(ListForLoad(draft));
+        if (!draft.Former.PlanSkipsShards && ListForLoad(draft).FirstOrDefault() is > 0 and var fewest)
+        {
+            // Links may limit a load far below its bound, so any larger number may be the first to carry it.
+            counts = counts.Union(Enumerable.Range(1, MaxWithoutGaps).Append(maxShards).Where(count => count > fewest));
+        }
+
+        counts = counts.Order().Where(count => count <= maxShards);
         if (draft.Settings.World is not { Load.HasUnequalTasks: true, Transactions.Total: 0 }
             || !new PlanDesign(draft).SharesChains)
         {

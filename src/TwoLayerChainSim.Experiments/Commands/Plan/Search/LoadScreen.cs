@@ -73,12 +73,16 @@ internal static class LoadScreen
         }
 
         // Among equal bounds, the most expensive candidate has the fastest links.
-        var strongest = Enumerable.Reverse(safe)
-            .MaxBy(row => (OverloadRate.Find(row.Load!.Overload)?.PerSecond, row.Load.Bound))!;
+        var byBound = Enumerable.Reverse(safe).OrderByDescending(row => row.Load!.Bound);
+        var strongest = byBound.MaxBy(row => FindRate(row.Load!))!;
         var load = strongest.Load!;
-        if (load.Overload is null && study.HasTotalLoad)
+        foreach (var row in byBound.DistinctBy(row => row.Load!.Bound))
         {
-            load = load with { Overload = FindOverload(study, runs, strongest, factor: 1) };
+            if (study.HasTotalLoad && row.Load!.Overload is null && row.Load.Bound > FindRate(load))
+            {
+                var measured = row.Load with { Overload = FindOverload(study, runs, row, factor: 1) };
+                (strongest, load) = FindRate(measured) > FindRate(load) ? (row, measured) : (strongest, load);
+            }
         }
 
         if (load.Overload?.Bottleneck is null or ChainLimit.Checking)
@@ -91,6 +95,8 @@ internal static class LoadScreen
 
         return candidates.SetItem(candidates.IndexOf(strongest), strongest with { Load = load });
     }
+
+    private static double FindRate(CandidateLoad load) => OverloadRate.Find(load.Overload)?.PerSecond ?? 0;
 
     /// <summary>Returns the outcome of a multiple of the load; null unless it overloads the chains.</summary>
     private static TransactionReport? FindOverload(

@@ -147,6 +147,34 @@ public class SteadyAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Equal(1e3 / 800, Read(reply.Text, "# ms per"), 0.03);
     }
 
+    [Theory]
+    [InlineData("--sites 4 --devices 4 --consensus ibft --episode 3")]
+    [InlineData("--sites 7 --consensus hotstuff")]
+    public void Why_blames_a_dead_leader_for_its_timeouts(string question) => Assert.Contains(
+        "s less without the fault crashed", Ask($"why {question} --transactions 200 --crashed 1").Text);
+
+    [Fact]
+    [Trait("Category", "LongSearch")]
+    public void A_plan_skips_no_small_number_of_shards() => Assert.StartsWith(
+        "Use 7 shards",
+        Ask("plan --sites 32 --devices 32 --transactions 1400 --backhaul 50Mbit/s --set transactions.size=3kB --quick")
+            .Text);
+
+    [Fact]
+    public void The_strongest_number_of_shards_need_not_have_the_highest_bound()
+    {
+        var links =
+            from one in Enumerable.Range(0, 12)
+            from other in Enumerable.Range(one + 1, 11 - one)
+            select $"s{one:00},s{other:00},1000,{(one / 6 == other / 6 ? 1 : 60)}";
+        var path = scratch.NewFolder() + ".csv";
+        File.WriteAllLines(path, links.Prepend("from,to,rate (Mbit/s),delay (ms)"));
+
+        var reply = Ask($"plan --network {path.Replace(' ', '~')} --transactions 4500 --consensus hotstuff");
+
+        Assert.Contains("At best, with 2 shards", reply.Text);
+    }
+
     private static string Down(string sites, string period) =>
         $"--set faults=[{{kind:~mec-down,nodes:~[{sites}],{period}}}]";
 

@@ -260,7 +260,7 @@ public class ThroughputByShardsTests(TinyStudy scratch) : IClassFixture<TinyStud
     [Fact]
     public void The_added_load_of_zero_has_neither_checking_nor_a_batch_time()
     {
-        var plain = Ask($"run {Small} --shards 2 --model-size 100kB --episodes 1 --set learning.mode=timing-only "
+        var plain = Ask($"run {Small} --shards 2 --model-size 100kB --episodes 9 --set learning.mode=timing-only "
             + "--set consensus.leader=first");
 
         var grid = Ask($"compare {Small} --shards 2 --transactions 500");
