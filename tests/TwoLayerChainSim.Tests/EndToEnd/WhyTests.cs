@@ -39,9 +39,17 @@ public class WhyTests(TinyStudy study) : IClassFixture<TinyStudy>
         var stalled = Ask("{kind: mec-down, count: 2, start: 120 s, stop: 500 s}");
 
         var cost = stalled.GetProperty("delay_s").GetDouble() - Ask("").GetProperty("delay_s").GetDouble();
-        var saving = Assert.Single(stalled.GetProperty("tables").GetProperty("savings").EnumerateArray());
+        var saving = stalled.GetProperty("tables").GetProperty("savings")[0];
         Assert.Equal(cost, saving.GetProperty("saved_s").GetDouble(), 1e-6);
     }
+
+    [Fact]
+    public void A_harmless_outage_hides_no_bottleneck() => Assert.Contains(
+        "s less with instant backbone transfers",
+        CommandReply.Ask(
+            "why --designs flchain --sites 4 --devices 16 --model-size 1MB --backhaul 20Mbit/s --episode 2 "
+                + "--set faults=[{kind:~mec-down,nodes:~[3],start:~8s}]",
+            study.NewFolder()).Text);
 
     [Fact]
     public void A_vote_that_ends_just_before_an_outage_does_not_save_it() => Assert.Contains(

@@ -117,6 +117,19 @@ public class SteadyLoadTests
             Measure($"{question} {Crash.Replace("[0]", $"[{site}]")}", 2000).LatencySeconds!.Value, 0.2, 0.35));
     }
 
+    [Fact]
+    public void A_site_leads_again_once_it_has_caught_up()
+    {
+        const string Question = "gmuc.consensus=mysticeti network.mec-nodes=4 backbone.rate=20Mbit/s";
+
+        var run = Run($"{Question} faults=[{{kind:~mec-down,nodes:~[1],from-episode:~3,to-episode:~3}}]", 800);
+
+        var end = run.Load!.TimedEpisodes[3].EndedAt;
+        var start = end - run.Load.TimedEpisodes[3].Delay.Total;
+        var blocks = run.World.MecChains.OfType<Chain>().Single().Certified.Chain.Blocks;
+        Assert.Contains(blocks, block => block.Header is { Proposer: 1, Time: var time } && time > start && time < end);
+    }
+
     private static string DrawQuestion(int seed)
     {
         var random = new Random(seed);

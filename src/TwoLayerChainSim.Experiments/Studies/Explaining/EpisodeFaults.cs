@@ -4,25 +4,27 @@ using TwoLayerChainSim.Model.Schemes;
 namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>The faults of an explained episode, and the worlds in which it lacks one of them.</summary>
-internal sealed class EpisodeFaults(WorldOptions options, EpisodeReport episode)
+/// <param name="mayHaveBacklog">True if faults that have ended may still delay the episode.</param>
+internal sealed class EpisodeFaults(WorldOptions options, EpisodeReport episode, bool mayHaveBacklog)
 {
     private SimTime Start => episode.EndedAt - episode.Delay.Total;
 
-    private IEnumerable<FaultSpec> Active =>
-        options.Faults.Faults.Where(fault => fault.MayBeOn(episode.Episode, Start, episode.EndedAt));
+    private IEnumerable<FaultSpec> Active => options.Faults.Faults.Where(fault => mayHaveBacklog
+        ? fault.MayBeOn(Math.Min(episode.Episode, fault.LastEpisode), SimTime.Zero, episode.EndedAt)
+        : fault.MayBeOn(episode.Episode, Start, episode.EndedAt));
+
+    private IEnumerable<FaultSpec> NewOutages => Active.Where(fault => fault.IsOutage && fault.Window.Start > Start);
 
     /// <summary>Returns the last start or end of a timed fault before the episode; zero if there is none.</summary>
     public SimTime FindLastChange() => options.Faults.Faults
         .SelectMany(fault => new[] { fault.Window.Start, fault.Window.End })
         .Where(time => time <= Start).Append(SimTime.Zero).Max();
 
-    /// <summary>Returns true if a faster rerun has escaped a timed outage that begins in the episode.</summary>
-    public bool IsOutageEscapedBy(EpisodeReport rerun)
+    /// <summary>Returns the change that removes the timed outages that begin in the episode; null for none.</summary>
+    public Func<WorldOptions, WorldOptions>? FindRemovalOfNewOutages()
     {
-        static (int, int, int) GetDamage(EpisodeReport report) =>
-            (report.Counts.Lost, report.Counts.ViewChanges, report.Counts.Aggregated);
-        return Active.Where(fault => fault.IsOutage && fault.Window.Start > Start)
-            .Any(fault => fault.Window.Start >= rerun.EndedAt || GetDamage(rerun) != GetDamage(episode));
+        var faults = options.Faults.Faults.Select(fault => NewOutages.Contains(fault) ? Shorten(fault) : fault);
+        return NewOutages.Any() ? world => world with { Faults = new([.. faults]) } : null;
     }
 
     /// <summary>Returns a description and a change of the world's options for each fault.</summary>

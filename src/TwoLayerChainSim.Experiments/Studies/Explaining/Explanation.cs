@@ -123,7 +123,11 @@ internal sealed class Explainer(
         var start = explained.EndedAt - explained.Delay.Total;
 
         var suspects = path is null ? [] : Suspects.Find(path, recordedRun.World.Simulator.Causes!.MeanSeconds);
-        var faults = new EpisodeFaults(scenario.Settings.World, explained);
+        var faults = new EpisodeFaults(scenario.Settings.World, explained, HasTotalLoad && steady is null);
+
+        // A faster episode may escape a timed outage, which would then hit a later one and so is no saving.
+        var withoutOutages = faults.FindRemovalOfNewOutages();
+        var undisturbed = withoutOutages is null ? explained : Rerun(explained, cancellation, world: withoutOutages);
         var whatIfs = new List<WhatIf>();
         var skipsSingleResources = areKindsEnough || Load.HasUnequalTasks || steady is not null;
         foreach (var suspect in suspects.Where(suspect => suspect.IsKind || !skipsSingleResources))
@@ -131,7 +135,7 @@ internal sealed class Explainer(
             // Under a load, the episode would otherwise still wait behind the backlog of the slow resource.
             var since = steady is null ? start : faults.FindLastChange();
             var change = new ResourceChange(suspect.Resource, suspect.Factor, since);
-            whatIfs.Add(new WhatIf(names.DescribeChange(suspect), suspect.Resource, change, ChangeWorld: null));
+            whatIfs.Add(new WhatIf(names.DescribeChange(suspect), suspect.Resource, change, withoutOutages));
         }
 
         foreach (var (condition, changeWorld) in faults.ListRemovals())
@@ -160,11 +164,8 @@ internal sealed class Explainer(
                 steady is null ? [] : ListSteadyEpisodes(task, cancellation, whatIf.Change, whatIf.ChangeWorld);
             var changed = inSteadyState.MaxBy(report => report.Delay.Total)
                 ?? Rerun(explained, cancellation, whatIf.Change, whatIf.ChangeWorld);
-
-            // An episode that escapes an outage saves nothing, because a later episode then has to wait.
-            var escapesOutage = whatIf.Change is not null && faults.IsOutageEscapedBy(changed);
-            var saved = escapesOutage ? SimDuration.Zero : explained.Delay.Total - changed.Delay.Total;
-            return new Saving(whatIf.Condition, saved, whatIf.Resource);
+            var baseline = whatIf.Change is null ? explained : undisturbed;
+            return new Saving(whatIf.Condition, baseline.Delay.Total - changed.Delay.Total, whatIf.Resource);
         }
     }
 

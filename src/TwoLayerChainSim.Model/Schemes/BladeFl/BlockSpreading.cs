@@ -10,7 +10,8 @@ internal sealed class BlockSpreading(Episode episode, PeerGraph allPeers, long s
 
     /// <summary>Returns true if a block that a client finds now would reach another before any outage.</summary>
     public bool CanPassOn(int finder) => IsConnected(finder) && episode.CanPassOn(
-        episode.World.CellOf(finder), () => FindRunningPeers().GetPeers(finder).Select(peer => GetDelay(finder, peer)));
+        episode.World.CellOf(finder),
+        () => FindRunningPeers().GetPeers(finder).Select(peer => (episode.World.CellOf(peer), GetDelay(finder, peer))));
 
     /// <summary>Returns the time of a block between two clients. Nobody waits for one that is cut off.</summary>
     public SimDuration GetDelay(int finder, int receiver)

@@ -37,7 +37,7 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
     private const double MinimumRateHz = 1e-6;
 
     private readonly SimulatedWorld _world;
-    private readonly Dictionary<(int Finder, BackboneRoutes Routes), double[]> _sharingDelays = [];
+    private readonly Dictionary<(int Finder, BackboneRoutes Routes, string Down), double[]> _sharingDelays = [];
     private readonly FederatedTask _task;
     private readonly BlockFlOptions _options;
     private readonly Chain _chain;
@@ -197,7 +197,8 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
         !_world.Options.ServersFail || episode.CanPassOn(_task.Cells[miner], () =>
         {
             var stream = _world.Streams.Stream("first-block-copy", _task.Cells[miner], episode.Number);
-            return ListRunning(episode).Except([miner]).Select(other => SampleDelay(miner, other, blockBits, stream));
+            return ListRunning(episode).Except([miner])
+                .Select(other => (_task.Cells[other], SampleDelay(episode, miner, other, blockBits, stream)));
         });
 
     private int[] ListRunning(Episode episode) =>
@@ -233,7 +234,7 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
         var stream = _world.Streams.Stream("mining-rate", _task.Index, episode.Number);
         var miners = ListRunning(episode);
         var delaySumSeconds =
-            miners.Skip(1).Sum(miner => SampleDelay(miners[0], miner, blockBits, stream).TotalSeconds);
+            miners.Skip(1).Sum(miner => SampleDelay(episode, miners[0], miner, blockBits, stream).TotalSeconds);
         var secondsBeforeMining = episode.Work.Updates
             .Select(update => episode.Participation.TrainingTime(update.Device).TotalSeconds)
             .Append(_options.Wait.TotalSeconds)
@@ -246,21 +247,26 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
     }
 
     /// <summary>Draws a block's delay between two miners.</summary>
-    private SimDuration SampleDelay(int finder, int receiver, long blockBits, RandomStream stream) =>
-        SimDuration.FromSeconds(ComputeWaitForCopies(finder, receiver, blockBits))
+    private SimDuration SampleDelay(Episode episode, int finder, int receiver, long blockBits, RandomStream stream) =>
+        SimDuration.FromSeconds(ComputeWaitForCopies(episode, finder, receiver, blockBits))
         + _world.Backbone.SampleTime(
             _world.BackboneNode(_task.Cells[finder]), _world.BackboneNode(_task.Cells[receiver]), blockBits, stream);
 
     /// <summary>Returns the seconds that a copy of a block loses to those for the other miners.</summary>
-    private double ComputeWaitForCopies(int finder, int receiver, long blockBits)
+    private double ComputeWaitForCopies(Episode episode, int finder, int receiver, long blockBits)
     {
         var backbone = _world.Options.Backbone;
+        var miners = _task.Cells.Length;
+        int[] down = _world.Faults.HasOutages ? [.. Enumerable.Range(0, miners).Except(ListRunning(episode))] : [];
         if (backbone.Transfer == TransferModel.Flows)
         {
-            var key = (finder, _world.Backbone.Routes);
+            var key = (finder, _world.Backbone.Routes, string.Join(',', down));
             if (!_sharingDelays.TryGetValue(key, out var secondsPerBit))
             {
                 int[] nodes = [.. _task.Cells.Select(_world.BackboneNode)];
+
+                // A copy to the finder's own node takes no link.
+                Array.ForEach(down, miner => nodes[miner] = nodes[finder]);
                 secondsPerBit = _sharingDelays[key] = _world.Backbone.EstimateSharingDelays(nodes[finder], nodes);
             }
 
@@ -268,9 +274,9 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
         }
 
         // The finder serves the miners in order, starting with its successor.
-        var miners = _task.Cells.Length;
+        int GetPlace(int miner) => (miner - finder - 1 + miners) % miners;
         var earlierCopies = _world.Options.CountsOverheads && backbone.Port == PortSharing.Shared
-            ? (receiver - finder - 1 + miners) % miners
+            ? GetPlace(receiver) - down.Count(miner => GetPlace(miner) < GetPlace(receiver))
             : 0;
         return earlierCopies * blockBits / backbone.RateBitsPerSecond;
     }
@@ -291,7 +297,7 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
 
         // Nobody waits for a miner that is down.
         SimDuration Propagate(int finder, int receiver) => IsRunning(episode, receiver)
-            ? SampleDelay(finder, receiver, blockBits, propagationStreams[receiver])
+            ? SampleDelay(episode, finder, receiver, blockBits, propagationStreams[receiver])
             : SimDuration.Zero;
         return new PowMiners(
             [.. _task.Cells.Select((_, miner) => GetRateHz(miner, rateHz))], Propagate, CreateStreams("mining"))

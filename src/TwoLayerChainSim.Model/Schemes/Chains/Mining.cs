@@ -26,15 +26,15 @@ internal sealed class Mining(SimulatedWorld world, PowMiners miners, int? attack
     /// <param name="maxAttempts">The maximum number of attempts or, under the longest-chain rule, of blocks.</param>
     public async Task<MiningOutcome> Run(Func<int, Task<IReadOnlyList<SimTime>>> prepare, int maxAttempts)
     {
-        var isLastBlockLost = false;
+        var haveAllMinersFailed = false;
         void CountBlock(int miner)
         {
-            isLastBlockLost = !miners.IsRunning(miner);
+            haveAllMinersFailed |= !miners.IsRunning(miner);
             miners.CountBlock(miner);
         }
 
         var outcome = await Race(miners with { CountBlock = CountBlock }, prepare, maxAttempts);
-        return isLastBlockLost ? outcome with { Winner = null } : outcome;
+        return haveAllMinersFailed ? outcome with { Winner = null } : outcome;
     }
 
     private async Task<MiningOutcome> Race(

@@ -148,6 +148,7 @@ internal sealed class ModelChain : Chain, ILoadedChain
         episode.Counts = episode.Counts with { Parts = episode.Counts.Parts + 1 };
         await DecideBlock();
         await part.Done;
+        episode.Clock.Causes?.FinishDecision();
         episode.Observer?.Invoke(new ModelDecided(Certified.Chain.Name, IsRecorded: part.Decided is not null));
         return part.Decided;
     }
@@ -193,7 +194,10 @@ internal sealed class ModelChain : Chain, ILoadedChain
 
             var sizeBits = cut.SizeBits + World.Options.Chain.CertificateBits(block);
             var updateBits = parts.Sum(part => Math.Max(0, part.Content.ReferencedBits - part.Episode.ModelBits));
-            episode.NoteMissedBlock(Nodes, sizeBits, skippedBits: updateBits);
+
+            // A block of transactions may outlast its episode, whose absent sites may be back by now.
+            var current = parts.IsEmpty ? Background!.Episode! : episode;
+            current.NoteMissedBlock(Nodes, sizeBits, skippedBits: updateBits);
 
             // The first part's episode has counted its own entries, the header and the certificate.
             foreach (var request in cut.Requests.Where(request => request.Part is not null).Skip(1))

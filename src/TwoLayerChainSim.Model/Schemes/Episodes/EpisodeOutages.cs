@@ -44,13 +44,16 @@ internal static class EpisodeOutages
         episode.World.Faults.Interrupts(site, episode.Number, since, episode.World.Simulator.Now)
         || IsDownByOtherTask(episode, site);
 
-    /// <summary>Returns whether a site runs until the first of some transfers that begin now has ended.</summary>
-    /// <param name="listDelays">Is called only if an outage lies ahead.</param>
-    public static bool CanPassOn(this Episode episode, int site, Func<IEnumerable<SimDuration>> listDelays)
+    /// <summary>Returns whether a site outlasts the copies that it sends now, or one of them arrives.</summary>
+    /// <param name="listCopies">Is called only if an outage lies ahead.</param>
+    public static bool CanPassOn(
+        this Episode episode, int site, Func<IEnumerable<(int Receiver, SimDuration Delay)>> listCopies)
     {
         var (faults, now) = (episode.World.Faults, episode.World.Simulator.Now);
-        return faults.FindNextOutage(site, now) is null
-            || !faults.Interrupts(site, episode.Number, now, now + listDelays().DefaultIfEmpty().Min());
+        bool Lasts(int end, SimDuration delay) => !faults.Interrupts(end, episode.Number, now, now + delay);
+        var copies = faults.FindNextOutage(site, now) is null ? [] : listCopies().ToArray();
+        return copies.All(copy => Lasts(site, copy.Delay))
+            || copies.Any(copy => Lasts(site, copy.Delay) && Lasts(copy.Receiver, copy.Delay));
     }
 
     /// <summary>Returns whether the server, store or miner at a site has run from a given time until now.</summary>

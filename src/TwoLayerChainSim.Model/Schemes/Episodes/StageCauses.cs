@@ -9,15 +9,22 @@ internal sealed class StageCauses(CauseRecorder causes)
 {
     private readonly CausalStep _start = causes.Current;
     private readonly CausalStep?[] _ends = new CausalStep?[Enum.GetValues<Stage>().Length];
+    private CausalStep? _lastDecision;
 
     /// <summary>Notes that the running event finishes a stage.</summary>
-    public void Finish(Stage stage)
+    public void Finish(Stage stage) =>
+        _ends[(int)stage] = Attach(_ends.Take((int)stage).Append(stage >= Stage.GlobalChain ? _lastDecision : null));
+
+    /// <summary>Notes that a shard has decided. Several shards exchange their models within the same stage.</summary>
+    public void FinishDecision() => _lastDecision = Attach(_ends.Take((int)Stage.GlobalChain));
+
+    private CausalStep Attach(IEnumerable<CausalStep?> earlierSteps)
     {
-        if (_ends.Take((int)stage).OfType<CausalStep>().MaxBy(step => step.At) is { } earlier)
+        if (earlierSteps.OfType<CausalStep>().MaxBy(step => step.At) is { } latest)
         {
-            causes.Attach(_start, earlier);
+            causes.Attach(_start, latest);
         }
 
-        _ends[(int)stage] = causes.Current;
+        return causes.Current;
     }
 }

@@ -175,6 +175,12 @@ public class SteadyAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Contains("At best, with 2 shards", reply.Text);
     }
 
+    [Fact]
+    public void Why_names_the_timeout_after_a_fault_that_has_just_ended() => Assert.Matches(
+        "(timer|timeouts).* s less without the fault",
+        Ask("why --sites 8 --devices 16 --shards 2 --transactions 1000 --backhaul 20Mbit/s --episode 4 "
+            + Down("0", "start:~3s,stop:~3.05s")).Text);
+
     private static string Down(string sites, string period) =>
         $"--set faults=[{{kind:~mec-down,nodes:~[{sites}],{period}}}]";
 
