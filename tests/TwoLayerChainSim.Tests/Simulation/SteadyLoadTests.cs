@@ -130,6 +130,19 @@ public class SteadyLoadTests
         Assert.Contains(blocks, block => block.Header is { Proposer: 1, Time: var time } && time > start && time < end);
     }
 
+    [Theory]
+    [InlineData("raft")]
+    [InlineData("pbft")]
+    public void A_lasting_leader_does_not_wait_for_a_member_that_has_lost_a_message(string protocol)
+    {
+        const string Loss = "faults=[{kind:~loss,fraction:~1,probability:~0.01,layer:~global}]";
+
+        var lossy = Measure($"gmuc.consensus={protocol} {Loss}", 1000);
+
+        var intact = Measure($"gmuc.consensus={protocol}", 1000);
+        Assert.InRange(lossy.LatencySeconds / intact.LatencySeconds ?? 0, 0.95, 1.2);
+    }
+
     private static string DrawQuestion(int seed)
     {
         var random = new Random(seed);

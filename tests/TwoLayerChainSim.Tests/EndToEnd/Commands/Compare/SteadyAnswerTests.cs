@@ -48,14 +48,14 @@ public class SteadyAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Equal(fast, Read(text, "with instant backbone transfers +# s"), 0.2);
     }
 
-    /// <summary>The first episodes of this seed meet no timeout, and have a latency of 0.27 s.</summary>
+    /// <summary>Losses rarely leave no quorum. Without such a timeout, the latency is 0.27 s.</summary>
     [Fact]
     public void The_latency_includes_the_timeouts_after_lost_messages()
     {
-        var reply = Ask("run --sites 7 --devices 7 --transactions 2000 --replications 1 --seed 3 "
+        var reply = Ask("run --sites 5 --devices 8 --transactions 2000 --replications 1 "
             + "--set faults=[{kind:~loss,fraction:~1,probability:~0.01,layer:~global}]");
 
-        Assert.InRange(reply.Measure("confirmation_latency"), 1.2, 1.9);
+        Assert.InRange(reply.Measure("confirmation_latency"), 0.55, 0.85);
     }
 
     [Fact]
