@@ -97,8 +97,7 @@ public sealed class BladeFlScheme : IScheme, ITracksExposure
 
         clients = clients.RemoveAll(episode.Participation.MissedCollection.Contains);
 
-        bool IsCutOff(int client) => !gossip.IsConnected(client) || !episode.IsUp(_world.CellOf(client))
-            || episode.SiteCopies.Unreached.Contains(_world.CellOf(client));
+        bool IsCutOff(int client) => !gossip.IsConnected(client) || !episode.HasMissedNothing(_world.CellOf(client));
         if (clients.Any(IsCutOff))
         {
             clients = clients.RemoveAll(IsCutOff);
@@ -147,7 +146,8 @@ public sealed class BladeFlScheme : IScheme, ITracksExposure
     /// <summary>The clients hold the model, and so do the base stations that have relayed their block.</summary>
     private Delivery CreateDelivery(Episode episode, ImmutableArray<int> clients, bool isRecorded)
     {
-        var holders = clients.Where(client => !isRecorded || episode.IsUp(_world.CellOf(client))).ToHashSet();
+        HashSet<int> holders =
+            [.. clients.Where(client => !isRecorded || episode.HasMissedNothing(_world.CellOf(client)))];
         SortedSet<int> stations = [.. holders.Select(_world.CellOf)];
         var needsOtherSites = isRecorded && stations.Count > 0 && holders.Count < _world.DevicesOf(_task).Length;
         return new Delivery(Model)
@@ -279,7 +279,7 @@ public sealed class BladeFlScheme : IScheme, ITracksExposure
         var ratePerHashPower = 1 / (_blockSeconds * hashPowers.Sum());
         var streams = miners.Select(client =>
             _world.Streams.Stream("mining-client", _world.Topology.Devices[client].StableId, episode.Number));
-        SimDuration GetDelay(int finder, int receiver) => spreading.GetDelay(miners[finder], miners[receiver]);
+        SimDuration GetDelay(int finder, int receiver) => spreading.Send(miners[finder], miners[receiver]);
         return new PowMiners([.. hashPowers.Select(power => power * ratePerHashPower)], GetDelay, [.. streams])
         {
             IsRunning = miner => spreading.CanPassOn(miners[miner]),

@@ -194,12 +194,14 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
         !_world.Options.ServersFail || episode.CanSupply(_task.Cells[miner]);
 
     private bool CanPassOn(Episode episode, int miner, long blockBits) =>
-        !_world.Options.ServersFail || episode.CanPassOn(_task.Cells[miner], () =>
-        {
-            var stream = _world.Streams.Stream("first-block-copy", _task.Cells[miner], episode.Number);
-            return ListRunning(episode).Except([miner])
-                .Select(other => (_task.Cells[other], SampleDelay(episode, miner, other, blockBits, stream)));
-        });
+        !_world.Options.ServersFail || episode.CanPassOn(_task.Cells[miner], ListCopies(episode, miner, blockBits));
+
+    private CopyList ListCopies(Episode episode, int finder, long blockBits) => () =>
+    {
+        var stream = _world.Streams.Stream("first-block-copy", _task.Cells[finder], episode.Number);
+        return ListRunning(episode).Except([finder])
+            .Select(other => (_task.Cells[other], SampleDelay(episode, finder, other, blockBits, stream)));
+    };
 
     private int[] ListRunning(Episode episode) =>
         [.. Enumerable.Range(0, _task.Cells.Length).Where(miner => IsRunning(episode, miner))];
@@ -295,10 +297,24 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
             ? Math.Max(_options.MiningRateHz, MinimumRateHz)
             : TuneRateHz(episode, blockBits);
 
-        // Nobody waits for a miner that is down.
-        SimDuration Propagate(int finder, int receiver) => IsRunning(episode, receiver)
-            ? SampleDelay(episode, finder, receiver, blockBits, propagationStreams[receiver])
-            : SimDuration.Zero;
+        // Nobody waits for a miner that is down or goes down.
+        SimDuration Propagate(int finder, int receiver)
+        {
+            if (!IsRunning(episode, receiver))
+            {
+                return SimDuration.Zero;
+            }
+
+            var delay = SampleDelay(episode, finder, receiver, blockBits, propagationStreams[receiver]);
+            if (!_world.Options.ServersFail || !_world.Faults.HasTimedOutages)
+            {
+                return delay;
+            }
+
+            var listCopies = ListCopies(episode, finder, blockBits);
+            return episode.EndCopyAtOutage(_task.Cells[finder], _task.Cells[receiver], delay, listCopies);
+        }
+
         return new PowMiners(
             [.. _task.Cells.Select((_, miner) => GetRateHz(miner, rateHz))], Propagate, CreateStreams("mining"))
         {

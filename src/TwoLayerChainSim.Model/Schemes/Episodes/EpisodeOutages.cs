@@ -22,6 +22,10 @@ internal static class EpisodeOutages
     public static bool CannotVote(this Episode episode, int site) =>
         episode.IsMissedBy(site) || episode.SiteCopies.Unreached.Contains(site);
 
+    /// <summary>Returns whether a site runs now, and no outage has kept a transfer of this episode from it.</summary>
+    public static bool HasMissedNothing(this Episode episode, int site) =>
+        episode.IsUp(site) && !episode.SiteCopies.Unreached.Contains(site);
+
     /// <summary>Returns whether a site runs now, and has nothing to catch up on.</summary>
     public static bool IsUpToDate(this Episode episode, int site) => episode.IsUp(site) && !episode.IsBehind(site);
 
@@ -43,18 +47,6 @@ internal static class EpisodeOutages
     public static bool WasInterrupted(this Episode episode, int site, SimTime since) =>
         episode.World.Faults.Interrupts(site, episode.Number, since, episode.World.Simulator.Now)
         || IsDownByOtherTask(episode, site);
-
-    /// <summary>Returns whether a site outlasts the copies that it sends now, or one of them arrives.</summary>
-    /// <param name="listCopies">Is called only if an outage lies ahead.</param>
-    public static bool CanPassOn(
-        this Episode episode, int site, Func<IEnumerable<(int Receiver, SimDuration Delay)>> listCopies)
-    {
-        var (faults, now) = (episode.World.Faults, episode.World.Simulator.Now);
-        bool Lasts(int end, SimDuration delay) => !faults.Interrupts(end, episode.Number, now, now + delay);
-        var copies = faults.FindNextOutage(site, now) is null ? [] : listCopies().ToArray();
-        return copies.All(copy => Lasts(site, copy.Delay))
-            || copies.Any(copy => Lasts(site, copy.Delay) && Lasts(copy.Receiver, copy.Delay));
-    }
 
     /// <summary>Returns whether the server, store or miner at a site has run from a given time until now.</summary>
     public static bool HasServerRun(this Episode episode, int site, SimTime since) =>
@@ -112,13 +104,13 @@ internal static class EpisodeOutages
         return options with { Patience = SimDuration.Min(wait, options.LongestWait) };
     }
 
-    /// <summary>Notes a new block of a ledger for those of its sites that are down.</summary>
+    /// <summary>Notes a new block of a ledger for those of its sites that are down or wait to catch up.</summary>
     /// <param name="skippedBits">The size of the updates of which the block holds only digests.</param>
     public static void NoteMissedBlock(
         this Episode episode, IReadOnlyList<int> holders, long sizeBits, long skippedBits)
     {
         var catchUp = episode.World.Outages.CatchUp;
-        foreach (var site in catchUp.IsSimulated ? holders.Where(site => !episode.IsUp(site)) : [])
+        foreach (var site in catchUp.IsSimulated ? holders.Where(site => !episode.CanSupply(site)) : [])
         {
             catchUp.MissBlock(site, episode.Task, holders, sizeBits, skippedBits);
         }
