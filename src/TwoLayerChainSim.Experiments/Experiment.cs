@@ -170,8 +170,8 @@ internal sealed record StudyAnalysis(ContentBuilder BuildContent)
     /// <summary>Tells the runs that the answer's setup describes. Default: all.</summary>
     public Func<PlannedRun, bool> IsDescribed { get; init; } = _ => true;
 
-    /// <summary>A run that a search added, and that the setup describes instead; null for none.</summary>
-    public PlannedRun? FoundRun { get; init; }
+    /// <summary>The runs that a search added, and that the setup describes instead; null for none.</summary>
+    public IReadOnlyList<PlannedRun>? FoundRuns { get; init; }
 
     /// <summary>A collector of means over the runs, filled before <see cref="BuildContent"/> is called.</summary>
     public RunMeans? Means { get; init; }

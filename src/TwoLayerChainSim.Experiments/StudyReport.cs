@@ -127,7 +127,7 @@ internal sealed class StudyReport(
 
     private ImmutableArray<ObservedPoint> Observe(StudyResults results, StudyAnalysis analysis) =>
         ObservedPoint.Collect(
-            analysis.FoundRun is { } found ? [found] : _runs.Where(run => !run.IsAside && analysis.IsDescribed(run)),
+            analysis.FoundRuns ?? _runs.Where(run => !run.IsAside && analysis.IsDescribed(run)),
             _ended, experiment.Legend, experiment.ReportsFailures ? null : results.Statuses);
 
     private ReportContent BuildContent(

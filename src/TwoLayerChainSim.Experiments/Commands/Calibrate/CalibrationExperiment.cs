@@ -20,7 +20,7 @@ internal sealed class CalibrationExperiment(ResolvedScenario scenario, MeasuredF
     private ImmutableArray<PredictedRow> _predictions = [];
     private string[] _fitRemarks = [];
 
-    public override IReadOnlyList<PlannedRun> Runs => _trials.PlanUnfitted();
+    public override IReadOnlyList<PlannedRun> Runs => _trials.PlanRuns(file.Rows, constants: []);
 
     public override bool IsSearch => true;
 
@@ -61,12 +61,14 @@ internal sealed class CalibrationExperiment(ResolvedScenario scenario, MeasuredF
     public override StudyAnalysis Analyse(StudyResults results)
     {
         var answer = new CalibrationAnswer(file, _constants, _predictions, options.Tolerance);
-        CalibratedScenario.Write(results.Folder, _trials.Scenario, _constants, answer.Headline);
+        var fittedRuns = _trials.PlanRuns(file.Rows.Where(row => row.IsFitted), _constants);
+        CalibratedScenario.Write(results.Folder, _trials.Scenario, _constants, answer.Headline, fittedRuns);
         var finalTrial = _trials.GetTrialNumber(_constants);
         return new StudyAnalysis((_, _) => answer.Content(_trials.Scenario, _fitRemarks, finalTrial))
         {
             AdjustFacts = facts => facts with { Verdicts = [answer.Verdict] },
             BuildTables = content => content.Tables,
+            FoundRuns = _constants.IsEmpty ? null : fittedRuns,
             ToleratesFailures = true,
         };
     }

@@ -12,8 +12,9 @@ internal sealed class CalibrationTrials(ResolvedScenario scenario, MeasuredFile 
 
     public ResolvedScenario Scenario => scenario;
 
-    /// <summary>Plans the runs of all rows with the scenario's own constants.</summary>
-    public PlannedRun[] PlanUnfitted() => [.. Plan(file.Rows, constants: []).Values.SelectMany(runs => runs)];
+    /// <summary>Plans the runs of some rows. Constants that are not listed keep the scenario's values.</summary>
+    public PlannedRun[] PlanRuns(IEnumerable<MeasuredRow> rows, ImmutableArray<FitConstant> constants) =>
+        [.. Plan(rows, constants).Values.SelectMany(runs => runs)];
 
     /// <summary>Runs each setup once, before anything is written, to check that every row gets a value.</summary>
     /// <exception cref="InputException">The simulation does not report the metric of a row.</exception>

@@ -101,7 +101,7 @@ internal sealed class PlanExperiment(ResolvedScenario scenario, TimeProvider clo
         return new StudyAnalysis((table, _) => AddRareWaits(answer.BuildContent(table), results))
         {
             IsDescribed = run => advice is null || run.Key == advice.Key,
-            FoundRun = advice?.Size is { } size ? Study.PlanVariationRun(advice with { Size = null }, size) : null,
+            FoundRuns = advice?.Size is { } size ? [Study.PlanVariationRun(advice with { Size = null }, size)] : null,
             Loads = answer.Loads,
             BuildTables = content => content.Tables,
             AdjustFacts = facts => facts with

@@ -128,8 +128,8 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
     /// <summary>Splits a value into one part per key.</summary>
     internal string[] SplitValue(string value) => Keys.Length == 1 ? [value] : value.Split('+');
 
-    /// <summary>Matches a comma outside square brackets.</summary>
-    [GeneratedRegex(@",\s*(?![^\[]*\])")]
+    /// <summary>Matches a comma outside square brackets, which may contain further lists.</summary>
+    [GeneratedRegex(@",\s*(?!(?>[^\[\]]|\[[^\[\]]*\])*\])")]
     private static partial Regex ValueSeparator();
 
     [GeneratedRegex(" with (?=(?:devices|attackers|compromised|crashed)=)")]
