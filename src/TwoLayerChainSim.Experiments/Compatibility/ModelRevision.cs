@@ -29,6 +29,7 @@ internal static class ModelRevision
     private const string MissedModels = "the downloads of missed models";
     private const string SlowTimeouts = "the timeouts on slow links";
     private const string AnyTwoLayer = "scheme=two-layer|two-layer-capped";
+    private const string Chained = "hotstuff-chained|hotstuff-two-chain";
     private const string AnyChain = "scheme!=vanilla-plain|vanilla-ideal|local|pooled";
 
     // Of the plain studies, only stress brings attacks with further identities.
@@ -185,16 +186,21 @@ internal static class ModelRevision
         // A device far from its base station has a slow link whatever the radio's settings.
         new(10, SlowTimeouts, $"{AnyTwoLayer}|blockfl-bft and delays=all"),
         new(10, SlowTimeouts, $"{AnyChain} and backbone.transfer=flows and backbone.slow-start=true and delays=all"),
+        new(10, SlowTimeouts, "gmuc.consensus=raft|mysticeti|sailfish or flchain.consensus=raft|mysticeti|sailfish "
+            + "or crowdsensing.consensus=raft|mysticeti|sailfish or blockfl.consensus=raft|mysticeti|sailfish"),
+        new(10, "the blocks in transit of chained protocols",
+            $"gmuc.consensus={Chained} or flchain.consensus={Chained} or crowdsensing.consensus={Chained} "
+                + $"or blockfl.consensus={Chained} or two-layer.lmuc-consensus={Chained}"),
         new(10, "withheld local blocks",
             $"{AnyTwoLayer} and two-layer.uplink=certified and attacks.malicious-fraction!=0"),
         new(10, "the start of attacks in crowdsensing", "scheme=crowdsensing and attacks.first-episode!=1"),
         new(10, "the steady state and the relays of transactions",
             "transactions.total!=0 or transactions.rate!=0 and transactions.arrivals!=batches"),
+        new(10, "the random faults of several votes in an episode", $"{AnyChain} and faults!=none"),
         new(10, "the quorum of devices that are cut off", "scheme=blockfl-bft and faults!=none"),
         new(10, "the outages of a plan with transactions", "transactions.total!=0 and plan.outages!=0"),
         new(10, "the leaders of chained HotStuff",
-            "gmuc.consensus=hotstuff-chained|hotstuff-two-chain "
-                + "or flchain.consensus=hotstuff-chained|hotstuff-two-chain and transactions.total!=0"),
+            $"gmuc.consensus={Chained} or flchain.consensus={Chained} and transactions.total!=0"),
         new(10, "the elections of blocks in flight",
             "consensus.leader=elected and load.tasks!=0 or faults!=none"),
     ];

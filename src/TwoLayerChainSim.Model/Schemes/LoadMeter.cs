@@ -89,7 +89,10 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
 
     private void NoteIfUntypical(Episode episode)
     {
-        var elections = nodes.Chains.OfType<Chain>().Sum(chain => chain.Leaders.Elections);
+        // Elections after random faults recur, and so belong to the steady state.
+        var elections = world.Options.HasRandomLinkFaults
+            ? 0
+            : nodes.Chains.OfType<Chain>().Sum(chain => chain.Leaders.Elections);
         if (elections > _elections || world.Faults.Changes(episode.Number))
         {
             (_lastUntypicalRound, _elections) = (Math.Max(_lastUntypicalRound, Window.Rounds + 1), elections);

@@ -8,6 +8,9 @@ public class SteadyLoadTests
 {
     private const string Crash = "faults=[{kind:~mec-down,nodes:~[0],from-episode:~2}]";
     private const string SlowLeader = "faults=[{kind:~delayed-leader,count:~1,delay:~1.5s,layer:~global}]";
+    private const string SlowFirstLeader = "faults=[{kind:~delayed-leader,nodes:~[0],delay:~1s,layer:~global}]";
+    private const string Loss = "faults=[{kind:~loss,fraction:~1,probability:~0.01,layer:~global}]";
+    private const string LateMessages = "faults=[{kind:~delay-spike,delay:~500ms,fraction:~1,layer:~global}]";
     private const string TwoCrashes = "faults=[{kind:~mec-down,nodes:~[0,1],from-episode:~2}]";
 
     /// <summary>What the option --transactions assumes.</summary>
@@ -59,6 +62,10 @@ public class SteadyLoadTests
     [InlineData("BlockSize", "consensus.store=500ms", "gmuc.batch-count=1000")]
     [InlineData("FailedLeaders", $"gmuc.consensus=ibft {Crash}", "consensus.leader=elected")]
     [InlineData("DisturbedVotes", $"gmuc.consensus=hotstuff {SlowLeader}", "gmuc.batch-count=2000")]
+    [InlineData(
+        "DisturbedVotes", $"gmuc.consensus=hotstuff consensus.leader=elected network.mec-nodes=4 {SlowFirstLeader}",
+        "consensus.view-timeout=0.5s")]
+    [InlineData("RoundTrips", $"gmuc.consensus=hotstuff {LateMessages}", "gmuc.window=4")]
     [InlineData("RoundTrips", "environment=wide-area backbone.tcp-window=64kB", "backbone.tcp-window=1MB")]
     public void Relieving_the_named_limit_raises_the_capacity(string limit, string question, string relief)
     {
@@ -135,12 +142,46 @@ public class SteadyLoadTests
     [InlineData("pbft")]
     public void A_lasting_leader_does_not_wait_for_a_member_that_has_lost_a_message(string protocol)
     {
-        const string Loss = "faults=[{kind:~loss,fraction:~1,probability:~0.01,layer:~global}]";
-
         var lossy = Measure($"gmuc.consensus={protocol} {Loss}", 1000);
 
         var intact = Measure($"gmuc.consensus={protocol}", 1000);
         Assert.InRange(lossy.LatencySeconds / intact.LatencySeconds ?? 0, 0.95, 1.2);
+    }
+
+    [Theory]
+    [InlineData("raft")]
+    [InlineData("hotstuff")]
+    [Trait("Category", "LongRandom")]
+    public void Lost_messages_give_a_rate_under_overload_within_a_tenth_for_every_seed(string protocol)
+    {
+        var question = $"gmuc.consensus={protocol} consensus.leader=turns network.mec-nodes=5 gmuc.batch-count=50";
+
+        double[] rates =
+            [.. Enumerable.Range(1, 4).Select(seed => Measure($"{question} {Loss} seed={seed}", 300).Committed)];
+
+        Assert.InRange(rates.Average(), 50, 200);
+        Assert.All(rates, rate => Assert.InRange(rate / rates.Average(), 0.9, 1.1));
+    }
+
+    [Fact]
+    public void Each_block_of_an_episode_loses_its_own_messages()
+    {
+        var run = Run($"gmuc.consensus=raft consensus.leader=turns gmuc.batch-count=50 {Loss}", 300);
+
+        // An episode behind a full queue has 200 blocks, of which about a fifth wait for a timer.
+        var blocks = run.World.MecChains.OfType<Chain>().Single().Certified.Chain.Blocks;
+        Assert.All(blocks.Skip(200).Chunk(100).SkipLast(1), chunk => Assert.InRange(
+            (chunk[^1].Header.Time - chunk[0].Header.Time).TotalSeconds, 10, 250));
+        Assert.InRange(blocks.Count, 1000, 10_000);
+    }
+
+    [Fact]
+    public void Elections_after_lost_messages_do_not_prolong_the_warm_up()
+    {
+        var load = Run($"network.mec-nodes=4 {Loss.Replace("0.01", "0.02")}", 100).Load!;
+
+        Assert.InRange((double)load.WarmUpEpisodes / load.TimedEpisodes.Count, 0.3, 0.4);
+        Assert.InRange(load.DelaySeconds(1), 3.5, 60);
     }
 
     private static string DrawQuestion(int seed)

@@ -38,6 +38,8 @@ internal static class LoadLimitText
             ChainLimit.BlockSize => $"The limit is the size of blocks; try {blocks}.",
             ChainLimit.FailedLeaders when WouldGainFromElection(scenario) =>
                 $"Transactions pile up while a faulty site leads; try {lastingLeader}.",
+            ChainLimit.FailedLeaders when HasOnlyLateMessages(world) =>
+                "Delayed messages cause timeouts; try a longer consensus.view-timeout.",
             ChainLimit.FailedLeaders or ChainLimit.DisturbedVotes when world.MayHaveFaultySites =>
                 "Faults delay the votes; try a shorter consensus.view-timeout or larger blocks.",
             ChainLimit.FailedLeaders => "Transactions pile up because decisions keep timing out.",
@@ -48,6 +50,10 @@ internal static class LoadLimitText
     /// <summary>Returns true if a block of transactions reaches its size limit before its count.</summary>
     public static bool IsLimitedByBytes(WorldOptions world) =>
         world.TransactionsInBlockLimit < world.Gmuc.MaxRequestsPerBlock;
+
+    private static bool HasOnlyLateMessages(WorldOptions world) =>
+        world is { Faults.Faults.IsEmpty: false, Attacks.MaliciousMecNodes: 0 }
+        && world.Faults.Faults.All(fault => fault.Kind.OnlyDelaysMessages);
 
     private static bool WouldGainFromElection(ResolvedScenario scenario)
     {

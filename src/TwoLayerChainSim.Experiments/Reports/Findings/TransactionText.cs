@@ -13,6 +13,9 @@ internal static class TransactionText
 
     public const string Overloaded = "overloaded";
 
+    /// <summary>The relative error of a latency from which an answer states it.</summary>
+    private const double LatencyTolerance = 0.15;
+
     /// <summary>Lists the findings for an answer whose subject is not the load.</summary>
     public static IEnumerable<StudyFinding> List(ImmutableArray<ObservedPoint> points) =>
     [
@@ -55,13 +58,24 @@ internal static class TransactionText
         return $"All {FormatRate(world.Transactions.Total)} transactions/s are committed, after "
             + $"{FormatSeconds(latency)} on average."
             + (reports.Any(run => run.HasDropped) ? " Some were dropped before the chain settled." : string.Empty)
-            + $" {DescribeDrift(reports)}".TrimEnd();
+            + $" {DescribeUncertainty([reports])}".TrimEnd();
     }
 
-    public static string DescribeDrift(IEnumerable<TransactionReport?> runs) =>
-        runs.Any(run => run is { HasDriftingLatency: true })
-            ? "Behind full links, the latency of several shards drifts, and can be lower in a much longer run."
+    /// <summary>Says why a much longer run may give another latency; empty if it would not.</summary>
+    /// <param name="points">The replications of each point.</param>
+    public static string DescribeUncertainty(IReadOnlyList<TransactionReport[]> points)
+    {
+        if (points.SelectMany(runs => runs).Any(run => run.HasDriftingLatency))
+        {
+            return "Behind full links, the latency of several shards drifts, and can be lower in a much longer run.";
+        }
+
+        var margin = points.Select(ComputeRelativeMargin).DefaultIfEmpty().Max();
+        return margin > LatencyTolerance
+            ? FormattableString.Invariant(
+                $"Rare long waits leave the latency uncertain by {100 * margin:0} %; add --replications.")
             : string.Empty;
+    }
 
     public static string DescribeBottleneck(ObservedPoint point) =>
         LoadLimitText.Describe(point.Run.Scenario, point.Counts.Select(run => run.Transactions));
@@ -70,6 +84,13 @@ internal static class TransactionText
         perSecond.ToString(perSecond < 100 ? "0.#" : "N0", CultureInfo.InvariantCulture);
 
     public static string FormatSeconds(double seconds) => $"{EstimateText.Significant(seconds, digits: 2)} s";
+
+    /// <summary>Returns two standard errors of the mean latency of independent runs, as a share of it.</summary>
+    private static double ComputeRelativeMargin(TransactionReport[] runs)
+    {
+        var variance = runs.Sum(run => Math.Pow(run.LatencyErrorSeconds ?? 0, 2));
+        return variance > 0 ? 2 * Math.Sqrt(variance) / runs.Sum(run => run.LatencySeconds ?? 0) : 0;
+    }
 
     private static string DescribeOverload(ImmutableArray<ObservedPoint> points)
     {

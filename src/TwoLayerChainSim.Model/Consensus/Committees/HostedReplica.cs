@@ -92,7 +92,7 @@ internal sealed class HostedReplica : IReplicaContext, IEventHandler
         if (generation == _generations[timer] && !_host.IsFinished)
         {
             _causes?.TimerExpired();
-            _host.Observer?.TimerExpired(_simulator.Now, _index);
+            _host.NoteExpiry(_index);
             _protocol.TimerExpired(timer);
         }
     }
@@ -114,7 +114,7 @@ internal sealed class HostedReplica : IReplicaContext, IEventHandler
         if (!_host.IsFinished)
         {
             var generation = ++_generations[timer];
-            _simulator.After(delay, this, EncodeTimerToken(timer, generation));
+            _simulator.After(_host.ShortenTimer(delay), this, EncodeTimerToken(timer, generation));
         }
     }
 
@@ -162,6 +162,7 @@ internal sealed class HostedReplica : IReplicaContext, IEventHandler
         var message = flight.Take();
         _causes?.Received(message.Kind, _host.GetNode(message.From));
         _host.Observer?.Delivered(_simulator.Now, _index, message);
+        _host.NoteEndOfTransit(_index, message);
         if (!_host.IsFinished)
         {
             _protocol.Receive(message);

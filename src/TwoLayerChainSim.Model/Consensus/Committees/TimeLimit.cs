@@ -14,7 +14,7 @@ internal static class TimeLimit
         var startedAt = simulator.Now;
         if (options.Patience > SimDuration.Zero)
         {
-            simulator.After(options.Patience, ExtendOrExpire);
+            simulator.After(options.ShortenTimer(startedAt, options.Patience), ExtendOrExpire);
         }
 
         void ExtendOrExpire()

@@ -122,10 +122,10 @@ public sealed class FaultScene(
         _rules.Add(new Rule(this, CreateLinkFilter(), judge));
 
     /// <summary>The seed for the pseudorandom choices of the victims' behaviour.</summary>
-    public ulong Seed => streams.Key($"fault-behaviour:{Fault.Name}:{Committee.Ledger}", Committee.Episode);
+    public ulong Seed => streams.Key($"fault-behaviour:{Fault.Name}:{Committee.Ledger}", Committee.DrawKey);
 
-    /// <summary>Returns the fault's random streams in this episode, one per directed link.</summary>
-    public LinkDraws Draws() => CreateDraws("fault:", Committee.Episode);
+    /// <summary>Returns the fault's random streams in this consensus run, one per directed link.</summary>
+    public LinkDraws Draws() => CreateDraws("fault:", Committee.DrawKey);
 
     /// <summary>
     /// Returns a predicate for the affected links: the links of the victims, or a random share of all links.
@@ -137,14 +137,14 @@ public sealed class FaultScene(
             return (from, receiver) => Replicas.Contains(from) || Replicas.Contains(receiver);
         }
 
-        // Each link has a fixed random number and is affected if that is below the fraction. Passing 0 instead of the
-        // episode number makes these numbers, and thus the affected links, the same in every episode.
-        var linkDraws = CreateDraws("fault-links:", episode: 0);
+        // Each link has a fixed random number and is affected if that is below the fraction. The constant key makes
+        // these numbers, and thus the affected links, the same in every consensus run.
+        var linkDraws = CreateDraws("fault-links:", key: 0);
         return (from, receiver) => linkDraws.OfLink(from, receiver) < Fault.Select.Fraction;
     }
 
-    private LinkDraws CreateDraws(string purpose, int episode) =>
-        new(streams, $"{purpose}{Fault.Name}:{Committee.Ledger}", [.. _members.Select(member => member.Node)], episode);
+    private LinkDraws CreateDraws(string purpose, long key) =>
+        new(streams, $"{purpose}{Fault.Name}:{Committee.Ledger}", [.. _members.Select(member => member.Node)], key);
 
     private sealed class Rule(FaultScene scene, Func<int, int, bool> affects, Func<int, int, MessageVerdict> judge)
         : IMessageRule
@@ -191,6 +191,12 @@ public sealed record CommitteeScene(
 
     /// <summary>The predicate, by node number, for sites that must catch up before they vote. Default: none.</summary>
     internal Func<int, bool> IsBehind { get; init; } = _ => false;
+
+    /// <summary>The number of the ledger's earlier consensus runs in episodes of the same number.</summary>
+    internal int EarlierRuns { get; init; }
+
+    /// <summary>The key that gives each consensus run of a ledger its own random draws.</summary>
+    internal long DrawKey => ((long)EarlierRuns << 32) + Episode;
 
     /// <summary>Replica index of the leader of the first view. Default 0.</summary>
     public int FirstLeader { get; init; }

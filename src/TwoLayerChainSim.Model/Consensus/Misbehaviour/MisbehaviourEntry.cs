@@ -52,6 +52,9 @@ public sealed record MisbehaviourEntry(
     /// </summary>
     public bool LastsEpisodes { get; init; }
 
+    /// <summary>True if every message still arrives, so that no timer is needed to repair the fault.</summary>
+    internal bool OnlyDelaysMessages { get; init; }
+
     /// <summary>True if a hit is a changed message. Otherwise it is a victim's seat in a committee.</summary>
     internal bool CountsOwnHits { get; init; }
 
@@ -86,6 +89,7 @@ public sealed record MisbehaviourEntry(
             Targets = [FaultTarget.Links, .. AnyValidators],
             Needs = needs,
             CountsOwnHits = true,
+            OnlyDelaysMessages = needs.Contains("delay"),
             // The strength is the probability or, for a fault without one, the delay.
             Strength = fault => needs.Contains("probability") ? fault.Probability : fault.Delay.TotalSeconds,
         };

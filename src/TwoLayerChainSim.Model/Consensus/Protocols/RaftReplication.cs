@@ -162,7 +162,7 @@ internal partial class Raft
     {
         if (!_decisions.IsDone)
         {
-            _context.SetTimer(Timer, Timeout.Scale(HeartbeatShare));
+            _context.SetTimer(Timer, _settings.ComputeRetryDelay(Timeout, HeartbeatShare));
         }
     }
 

@@ -178,7 +178,8 @@ public sealed class BlockFlBft : IScheme, ITracksExposure
 
         var leader = episode.Number % devices.Length;
         var honest = Propose(episode, devices[leader], updates);
-        var options = CreateCommitteeOptions(episode, leader, devices.Length, honest.SizeBits);
+        var options = episode.FitTimeoutsToRunningSites(
+            _task.Cells, quorum, sites => CreateCommitteeOptions(sites, leader, devices.Length, honest.SizeBits));
         if (lacksQuorum)
         {
             options = quorum is null ? options : episode.LimitWait(quorum, missing, options);
@@ -259,13 +260,14 @@ public sealed class BlockFlBft : IScheme, ITracksExposure
     /// Chooses the first leader, the seed and the timeouts. The timeouts allow for the worst case, in which one MEC
     /// node relays everything at the estimated rate of the slowest link.
     /// </summary>
-    private CommitteeOptions CreateCommitteeOptions(Episode episode, int leader, int members, long proposalBits)
+    private CommitteeOptions CreateCommitteeOptions(
+        ImmutableArray<int> sitesInUse, int leader, int members, long proposalBits)
     {
         var protocol = ConsensusCatalog.FindCommittee(_consensus);
         var radio = _world.Options.Radio;
         var sendsCopyPerReceiver =
             _world.Options.Chain.Relay == RelayedCopies.Each || radio.Downlink == DownlinkMode.Unicast;
-        int[] nodes = [.. episode.MecNodesUp.DefaultIfEmpty(_task.Cells[0]).Select(_world.BackboneNode)];
+        int[] nodes = [.. sitesInUse.DefaultIfEmpty(_task.Cells[0]).Select(_world.BackboneNode)];
         var backboneRate = nodes.Min(node => _world.Backbone.BroadcastRate(nodes[0], [node]));
 
         // With one copy per receiver, the relaying MEC node handles every message of the decision. Otherwise, the

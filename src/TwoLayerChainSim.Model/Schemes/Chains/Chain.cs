@@ -20,6 +20,7 @@ internal class Chain(
     private readonly Blockchain _blocks = new(name);
     private readonly List<Committee?> _committees = [];
     private readonly LedgerAudit _audit = new();
+    private readonly Dictionary<int, int> _consensusRunsByEpisode = [];
 
     /// <summary>The chain with its committees, for verification.</summary>
     public CertifiedChain Certified => new(_blocks, _committees, _audit) { MecNodes = mecNodes, Sites = sites ?? [] };
@@ -64,18 +65,22 @@ internal class Chain(
             request = request with { Options = episode.LimitWait(Quorum, missing, request.Options) };
         }
 
+        request.LateCopies?.ChooseReceivers();
         var faults = new List<FaultScene>();
         var wiring = ApplyFaults(episode, request, members, faults);
-        if (wiring.HasFaults && mecNodes is not null && world.Options.Chain.FixedPatience is null)
+        if (FindLongerWait(request, wiring) is { } longerWait)
         {
             // The longer wait may reach faults that begin later.
-            request = request with { Options = request.Options with { WaitsWithQuorum = true } };
+            request = request with { Options = longerWait };
             faults.Clear();
             wiring = ApplyFaults(episode, request, members, faults);
         }
 
+        _consensusRunsByEpisode[episode.Number] = _consensusRunsByEpisode.GetValueOrDefault(episode.Number) + 1;
         var startedAt = world.Simulator.Now;
-        var (committeeRun, heightInRun, outcome) = await RunConsensus(request, wiring, members);
+        var consensus = RunConsensus(request, wiring, members);
+        request.LateCopies?.Send();
+        var (committeeRun, heightInRun, outcome) = await consensus;
         var hadToleratedFaults = mecNodes is not null && wiring.HasFaults && committeeRun.HasFaultlessQuorum;
         faults.ForEach(fault => fault.Finish(world.Simulator.Now));
         if (Leaders.Order == LeaderOrder.Elected && request is { Pipeline: null, InFlight: { } inFlight }
@@ -92,12 +97,7 @@ internal class Chain(
             (episode.Task.Learning as ICountsActivity)?.Activity.AddLeaderChange(change);
         }
 
-        // A site that is down delays a vote only as its leader.
-        if (faults.Exists(scene => !scene.Fault.IsOutage))
-        {
-            Leaders.NoteFaultyVote(request.Options, world.Simulator.Now - startedAt);
-        }
-
+        Leaders.NoteDisturbance(request.Options, faults, outcome, length: world.Simulator.Now - startedAt);
         if (mecNodes is not null && world.Faults.HasOutages)
         {
             Leaders.NoteOutages(request.Options, members, outcome, episode);
@@ -157,6 +157,26 @@ internal class Chain(
         return Append(episode, certified, committeeRun.Committee, request.Submitted, request.FurtherCheck);
     }
 
+    /// <summary>Returns the options of a chain of sites that must wait longer for this committee; else null.</summary>
+    private CommitteeOptions? FindLongerWait(DecisionRequest request, CommitteeWiring wiring)
+    {
+        var options = request.Options;
+        if (wiring.HasFaults && mecNodes is not null && world.Options.Chain.FixedPatience is null)
+        {
+            options = options with { WaitsWithQuorum = true };
+        }
+
+        // A timeout behind the copies of an earlier block would send further copies, and so repeat itself.
+        if (request is { Transport: BackboneTransport transport, IsOnlyBlockInFlight: true })
+        {
+            var now = world.Simulator.Now;
+            var backlog = transport.EstimateBacklog(replica => wiring.Members[replica].IsAwaitedAt(now));
+            options = backlog > SimDuration.Zero ? world.Options.Chain.AllowForSending(options, backlog) : options;
+        }
+
+        return ReferenceEquals(options, request.Options) ? null : options;
+    }
+
     /// <summary>Waits until all blocks proposed before this one have been appended or lost.</summary>
     /// <returns>False if this block is orphaned.</returns>
     private static Task<bool> WaitForEarlierBlocks(DecisionRequest request) =>
@@ -201,6 +221,7 @@ internal class Chain(
         var longestWait = request.Options.WaitsWithQuorum ? request.Options.AllTimeouts : request.Options.LongestWait;
         var scene = new CommitteeScene(name, request.Layer, episode.Number, episode.StartedAt, now, now + longestWait)
         {
+            EarlierRuns = _consensusRunsByEpisode.GetValueOrDefault(episode.Number),
             FirstLeader = request.Options.FirstLeader,
             Misbehaves = node => Misbehaves(episode, node),
             GetSite = node => isGlobal && node >= world.Options.MecNodes
@@ -213,11 +234,12 @@ internal class Chain(
         var wiring = world.Faults.Apply(
             new CommitteeWiring(members, request.Transport, world.Keys) { Observer = request.Votes }, scene, applied);
 
+        bool IsOutOfReach(int site) => !episode.IsUp(site) || request.LateCopies?.IsLeftOut(site) == true;
         var mayLackSites = mecNodes is not null && world.Faults.HasOutages;
         return wiring.HasFaults
             ? wiring with
             {
-                IsDown = mayLackSites ? site => !episode.IsUp(site) : null,
+                IsDown = mayLackSites ? IsOutOfReach : null,
                 WasInterrupted = mayLackSites && world.Faults.HasTimedOutages ? episode.WasInterrupted : null,
             }
             : wiring with { Transport = request.FaultlessTransport ?? request.Transport };

@@ -199,6 +199,7 @@ internal sealed class ChainedRun(
             Proposed = slot.Height == 0 ? totals.Proposed : slot.SubmittedAt,
             MessagesByKind = [.. newMessages],
             BitsByKind = [.. newBits],
+            ExpiredTimers = totals.ExpiredTimers - (_previousTotals?.ExpiredTimers ?? 0),
         };
         _previousTotals = totals;
         _previousView = decision?.View ?? _previousView;

@@ -38,6 +38,9 @@ internal sealed record DecisionRequest
     /// </summary>
     public BlockPipeline? Pipeline { get; init; }
 
+    /// <summary>True if the timeouts allow for no other block, so that earlier copies are a backlog.</summary>
+    public bool IsOnlyBlockInFlight { get; init; }
+
     /// <summary>An additional audit of the decided block, which returns a problem or null. Optional.</summary>
     public Func<Block, string?>? FurtherCheck { get; init; }
 
@@ -52,6 +55,9 @@ internal sealed record DecisionRequest
 
     /// <summary>A transport that is faster to simulate, used if no member or link has a fault. Optional.</summary>
     public ICommitteeTransport? FaultlessTransport { get; init; }
+
+    /// <summary>The block's way to members that are behind; null if they get it like the others.</summary>
+    public LateCopies? LateCopies { get; init; }
 
     /// <summary>The client that requested the block and waits for replies. Optional.</summary>
     public ChainClient? Client { get; init; }

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Committees;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
@@ -27,7 +28,7 @@ internal sealed class LeaderHistory(LeaderOrder order)
     /// <summary>True if the last decision failed, so that nobody is known to lead.</summary>
     public bool IsVacant { get; private set; }
 
-    /// <summary>The members that have lost a lasting office. Such an election does not recur.</summary>
+    /// <summary>The members that have lost a lasting office. Only random faults repeat such an election.</summary>
     public int Elections => order == LeaderOrder.Elected ? _replacedNodes.Count : 0;
 
     /// <summary>The episodes after which each site that is down has had its turn; null if all had it.</summary>
@@ -56,7 +57,7 @@ internal sealed class LeaderHistory(LeaderOrder order)
         return seat < 0 ? null : seat;
     }
 
-    /// <summary>Notes who leads after a decision. Returns the change of leader, or null if it needed none.</summary>
+    /// <summary>Notes who leads after a decision. Returns the change of leader if that took a timeout.</summary>
     public LeaderChanges? Record(
         CommitteeOptions options, IReadOnlyList<CommitteeMember> members, ConsensusOutcome outcome)
     {
@@ -72,17 +73,34 @@ internal sealed class LeaderHistory(LeaderOrder order)
             return null;
         }
 
+        // Members replace a leader at once if they refuse its proposal.
         var seconds = options.BaseTimeout.TotalSeconds;
         var isRepeated = !_replacedNodes.Add(leaders[options.FirstLeader % leaders.Length]);
-        return new LeaderChanges(seconds, seconds, isRepeated, outcome.ViewChanges);
+        return outcome.ExpiredTimers > 0 ? new LeaderChanges(seconds, seconds, isRepeated, outcome.ViewChanges) : null;
     }
 
-    /// <summary>Notes the length of a vote with faults. An undisturbed one takes at most half its timeout.</summary>
-    public void NoteFaultyVote(CommitteeOptions options, SimDuration length)
+    /// <summary>Notes the time that a vote has lost to faults, and that a shorter timeout could save.</summary>
+    public void NoteDisturbance(
+        CommitteeOptions options, List<FaultScene> faults, ConsensusOutcome outcome, SimDuration length)
     {
-        var isDisturbed = length > options.BaseTimeout.Scale(0.5) || length > _lastFaultyVote * OutlierFactor;
-        DisturbedTime += isDisturbed ? length : SimDuration.Zero;
+        // A site that is down delays a vote only as its leader.
+        if (faults.TrueForAll(scene => scene.Fault.IsOutage || scene.Fault.Kind.OnlyDelaysMessages))
+        {
+            return;
+        }
+
+        // An undisturbed vote takes at most half its timeout.
+        var isSlow = length > options.BaseTimeout.Scale(0.5) || length > _lastFaultyVote * OutlierFactor;
+        var lateLeaders = faults.FindAll(scene => scene.Fault.Kind == DelayedLeader.Entry);
         _lastFaultyVote = length;
+        if (isSlow && (outcome.ExpiredTimers > 0 || lateLeaders.Count > 0))
+        {
+            DisturbedTime += length;
+        }
+        else if (lateLeaders.Find(scene => scene.Replicas.Contains(options.FirstLeader)) is { } lateLeader)
+        {
+            DisturbedTime += SimDuration.Min(length, lateLeader.Fault.Delay);
+        }
     }
 
     /// <summary>Notes which sites were down during a decision of MEC nodes, and which of them had to lead.</summary>

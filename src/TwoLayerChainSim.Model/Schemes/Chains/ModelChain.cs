@@ -123,7 +123,7 @@ internal sealed class ModelChain : Chain, ILoadedChain
         // IsOver stops the background transactions. Otherwise the event calendar would never become empty, and the
         // estimate's simulated decisions would not return.
         World.IsOver = true;
-        var options = CreateOptions(turn: 0, World.Options.Chain.BlockHeaderBits, _backboneNodes);
+        var options = CreateOptions(turn: 0, World.Options.Chain.BlockHeaderBits, Nodes);
         return new ChainCapacity(World, Nodes, _window, options).Bound();
     }
 
@@ -148,6 +148,7 @@ internal sealed class ModelChain : Chain, ILoadedChain
         episode.Counts = episode.Counts with { Parts = episode.Counts.Parts + 1 };
         await DecideBlock();
         await part.Done;
+        await part.LateDelivery;
         episode.Clock.Causes?.FinishDecision();
         episode.Observer?.Invoke(new ModelDecided(Certified.Chain.Name, IsRecorded: part.Decided is not null));
         return part.Decided;
@@ -182,13 +183,15 @@ internal sealed class ModelChain : Chain, ILoadedChain
         // The first part's episode determines the faults and is charged with the block's messages.
         var episode = parts.IsEmpty ? Background!.Episode! : parts[0].Episode;
         var inFlight = _blocksInFlight.Begin();
-        var block = await Decide(episode, BeginTurn(episode, cut, inFlight));
+        var decision = BeginTurn(episode, cut, inFlight);
+        var block = await Decide(episode, decision);
         var isOrphaned = !await inFlight.WaitForTurn();
         if (block is not null)
         {
             foreach (var (part, entries) in SplitEntries(block, parts))
             {
                 part.ReadDecision(block, entries);
+                part.LateDelivery = decision.LateCopies?.Delivery ?? Task.CompletedTask;
                 part.CountStorage(Nodes, block, isFirst: ReferenceEquals(part, parts[0]));
             }
 
@@ -290,10 +293,9 @@ internal sealed class ModelChain : Chain, ILoadedChain
         var mayQueue = World.Shared is not null && _window != 1 && hasOtherTraffic;
         var backlog = mayQueue ? _backboneNodes.Max(World.Backbone.Backlog) : SimDuration.Zero;
         backlog = SimDuration.Max(backlog, Background?.ExchangeTime ?? SimDuration.Zero);
-        var running = World.Faults.HasOutages
-            ? [.. Nodes.Where(node => !episode.IsMissedBy(node)).Select(World.BackboneNode)]
-            : _backboneNodes;
-        var options = World.Options.Chain.ExtendTimeouts(CreateOptions(turn, cut.SizeBits, running), backlog);
+        var fitted = episode.FitTimeoutsToRunningSites(
+            Nodes, Quorum, sitesInUse => CreateOptions(turn, cut.SizeBits, sitesInUse));
+        var options = World.Options.Chain.ExtendTimeouts(fitted, backlog);
         return new DecisionRequest
         {
             Layer = ChainLayers.Global,
@@ -301,6 +303,7 @@ internal sealed class ModelChain : Chain, ILoadedChain
             ForeignBits = parts.IsEmpty ? 0 : cut.SizeBits - parts[0].Content.SizeBits,
             UnlistedEntries = cut.TransactionCount - transactionEntries.Length,
             InFlight = inFlight,
+            IsOnlyBlockInFlight = _blocksInFlight.Count == 1 && _pipeline is null,
             Pipeline = _pipeline,
             FurtherCheck = block => AuditParts(block, parts),
             Options = options,
@@ -312,6 +315,9 @@ internal sealed class ModelChain : Chain, ILoadedChain
                 leader, part => part.RegisterAlternative(part.Poison(strength), isPoisoned: true)),
             Submitted = Concatenate([.. parts.Select(part => part.Content.Submitted)]),
             StoredAt = Nodes,
+            LateCopies = World.Outages.CatchUp.IsSimulated && episode.Copies.AreTracked
+                ? new LateCopies(episode, Nodes.Prepend(leader).Distinct(), cut.SizeBits, hasModel: !parts.IsEmpty)
+                : null,
         };
 
         Proposal CreateProposal(int mecNode, Func<ModelPart, GlobalModel> getModel)
@@ -351,9 +357,11 @@ internal sealed class ModelChain : Chain, ILoadedChain
         .FirstOrDefault(problem => problem is not null);
 
     /// <summary>Chooses a turn's leader and seed, and timeouts that allow for all concurrent decisions.</summary>
-    /// <param name="running">The backbone nodes of the members that are up. Only their links are in use.</param>
-    private CommitteeOptions CreateOptions(int turn, long proposalBits, ImmutableArray<int> running)
+    /// <param name="sitesInUse">The members whose links are in use.</param>
+    private CommitteeOptions CreateOptions(int turn, long proposalBits, ImmutableArray<int> sitesInUse)
     {
+        var running = ImmutableArray.CreateRange(sitesInUse, World.BackboneNode);
+
         // On shared MEC nodes a decision also competes with those of their other chains.
         var decisions = (World.Shared?.MostChainsOf(Nodes) ?? 1) * Math.Max(1, EstimateConcurrentBlocks());
         var leader = GetLeaderIndex(turn);

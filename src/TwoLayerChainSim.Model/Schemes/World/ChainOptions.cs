@@ -205,6 +205,7 @@ public sealed record ChainOptions
             Protocol = protocol,
             ProcessingTime = timeUnit.Scale(ProcessingUnits),
             BaseTimeout = firstTimeout,
+            SendingTime = ComputeSendingTime(load),
             Growth = ViewGrowth,
             Patience = firstTimeout.Scale(Patience),
             VoteBits = VoteBits,
@@ -219,16 +220,24 @@ public sealed record ChainOptions
     internal CommitteeOptions ExtendTimeouts(CommitteeOptions options, SimDuration extra) =>
         options with { BaseTimeout = options.BaseTimeout + extra, Patience = options.Patience + extra.Scale(Patience) };
 
+    /// <summary>Returns a copy whose timers allow for a longer time on the links.</summary>
+    internal CommitteeOptions AllowForSending(CommitteeOptions options, SimDuration extra) =>
+        ExtendTimeouts(options, extra * 2) with { SendingTime = options.SendingTime + extra };
+
     /// <summary>
     /// Returns the configured timeout, or twice the busiest node's work for one decision if that is longer. Without
     /// this extension, a large committee would time out and change views although no node is faulty.
     /// </summary>
     private SimDuration ComputeFirstTimeout(SimDuration timeUnit, DecisionLoad load)
     {
-        var bits = (load.Messages * VoteBits) + load.ProposalBits;
         var processing = timeUnit.Scale(ProcessingUnits * load.Messages);
-        var sending = SimDuration.FromSeconds(bits / load.RateBitsPerSecond) + load.SlowStart;
-        return SimDuration.Max(timeUnit.Scale(ViewTimeoutUnits), (processing + sending) * 2);
+        return SimDuration.Max(timeUnit.Scale(ViewTimeoutUnits), (processing + ComputeSendingTime(load)) * 2);
+    }
+
+    private SimDuration ComputeSendingTime(DecisionLoad load)
+    {
+        var bits = (load.Messages * VoteBits) + load.ProposalBits;
+        return SimDuration.FromSeconds(bits / load.RateBitsPerSecond) + load.SlowStart;
     }
 
     /// <summary>Returns the transmitted size of a global model, at 32 bits per parameter.</summary>

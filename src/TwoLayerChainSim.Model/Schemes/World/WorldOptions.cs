@@ -284,6 +284,10 @@ public sealed record WorldOptions
 
     internal bool MayHaveFaultySites => !Faults.Faults.IsEmpty || Attacks.MaliciousMecNodes > 0;
 
+    /// <summary>True if a lasting fault hits the messages of chains of sites at random.</summary>
+    internal bool HasRandomLinkFaults => Faults.Faults.Any(fault =>
+        fault is { IsNothing: false, Ends: false, Probability: < 1 } && fault.Layers.HasFlag(ChainLayers.Global));
+
     /// <summary>True if leaders stay or rotate as in the real protocol, which matters most under a load.</summary>
     internal bool HasRealLeaders => Chain.Leader == LeaderOrder.ByProtocol || Transactions.Total > 0;
 

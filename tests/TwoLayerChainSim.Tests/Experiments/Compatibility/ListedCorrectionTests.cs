@@ -20,7 +20,8 @@ public class ListedCorrectionTests
         ("Mined blocks took time", "mined blocks"), ("Slow links alone", "slow links"),
         ("every voter withheld", "withheld"), ("Crowdsensing ignored", "crowdsensing"),
         ("the worst to lose", "worst link"), ("Dead sites relayed", "sites that are down"),
-        ("cut off all devices", "are cut off"),
+        ("cut off all devices", "are cut off"), ("altered the same messages", "random faults"),
+        ("a member decided a block", "blocks in transit"),
 
         ("kept queues", "the queues"), ("attackers on probation", "on probation"),
         ("Proposers took turns", "the proposers"), ("A malicious miner", "mined blocks"),

@@ -15,7 +15,7 @@ internal sealed class LoadGridAnswer(LoadGrid grid, SweepLabels labels, Immutabl
     {
         var answer = new StudyAnswer(string.Join(' ', ChooseSeries().Select(DescribeSeries)), BuildTable())
         {
-            Explanation = [.. DescribeBottlenecks(), .. DescribeDrift(), .. DescribeEpisodes()],
+            Explanation = [.. DescribeBottlenecks(), .. DescribeUncertainty(), .. DescribeEpisodes()],
             Findings = [.. TransactionText.ListAssumptions(grid.Points.Select(point => point.Scenario))],
         };
         return new ReportContent([.. new LoadGridFigure(grid, labels).Draw()], answer);
@@ -78,10 +78,10 @@ internal sealed class LoadGridAnswer(LoadGrid grid, SweepLabels labels, Immutabl
             : $"With {Name(same.Last())}, {char.ToLowerInvariant(same.Key[0])}{same.Key[1..]}");
     }
 
-    private string[] DescribeDrift()
+    private string[] DescribeUncertainty()
     {
-        var runs = observed.SelectMany(point => point.Counts);
-        var text = TransactionText.DescribeDrift(runs.Select(run => run.Transactions));
+        var points = observed.Select(point => point.Counts.Select(run => run.Transactions).OfType<TransactionReport>());
+        var text = TransactionText.DescribeUncertainty([.. points.Select(runs => runs.ToArray())]);
         return text.Length > 0 ? [text] : [];
     }
 

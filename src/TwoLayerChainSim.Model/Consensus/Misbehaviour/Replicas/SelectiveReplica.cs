@@ -6,7 +6,7 @@ internal sealed class SelectiveReplica(FaultWindow window, ulong seed, bool choo
     : TamperingReplica(window)
 {
     public static MisbehaviourEntry Entry { get; } = new(
-        "selective", "Ignores half of its receivers: always the same half, or a new one each time with an odd variant",
+        "selective", "Ignores half of its receivers: the same half for a block, or for a message with an odd variant",
         MisbehaviourEntry.Byzantine,
         scene => new SelectiveReplica(scene.Fault.Window, scene.Seed, choosesPerMessage: scene.Fault.Variant % 2 != 0))
     {

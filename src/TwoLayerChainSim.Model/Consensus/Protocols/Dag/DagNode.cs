@@ -242,8 +242,8 @@ internal sealed class DagNode(
             _graph.Add(block, message);
         }
 
-        context.SetTimer(FirstParentRequestTimer, Timeout.Scale(0.25));
-        context.SetTimer(SecondParentRequestTimer, Timeout.Scale(0.5));
+        context.SetTimer(FirstParentRequestTimer, _settings.ComputeRetryDelay(Timeout, share: 0.25));
+        context.SetTimer(SecondParentRequestTimer, _settings.ComputeRetryDelay(Timeout, share: 0.5));
         context.SetTimer(RoundTimer, Timeout);
         return true;
     }

@@ -25,6 +25,9 @@ internal sealed class LoadPeriod(List<LoadCheckpoint> checkpoints, int first, in
     /// <summary>The relative difference between two halves, and the standard error, of a steady value.</summary>
     private const double Tolerance = 0.04;
 
+    /// <summary>The relative standard error of a precise rate.</summary>
+    private const double MaxRateError = 0.02;
+
     /// <summary>The tolerance of a single chain, whose values vary more.</summary>
     private const double WideTolerance = 0.15;
 
@@ -60,6 +63,10 @@ internal sealed class LoadPeriod(List<LoadCheckpoint> checkpoints, int first, in
     public bool HasDropped => Chains.Any(chain => chain.Entries.Dropped > 0);
 
     public bool HasSteadyRate => AreClose(FirstHalf.Rate, SecondHalf.Rate, Tolerance);
+
+    /// <summary>True if the rate has a small error by the method of batch means.</summary>
+    public bool HasPreciseRate => Episodes >= 2 * Batches
+        && ComputeStandardError([.. ListBatches(2 * Batches).Select(batch => batch.Rate)]) <= MaxRateError * Rate;
 
     /// <summary>True if too many relays wait on the links for the period to show how many get through.</summary>
     public bool HasManyRelaysInTransit =>
@@ -103,17 +110,28 @@ internal sealed class LoadPeriod(List<LoadCheckpoint> checkpoints, int first, in
         && !(chain.Second.Deficit < (1 - WideTolerance) * chain.First.Deficit)
         && !(chain.Second.Entries.MeanLatencySeconds < (1 + WideTolerance) * chain.First.Entries.MeanLatencySeconds));
 
+    /// <summary>Returns the standard error of the latency by batch means; null for too short a period.</summary>
+    public double? EstimateLatencyError()
+    {
+        var error = Episodes >= 4 * Batches ? ComputeStandardError(ListLatencies(4 * Batches)) : double.NaN;
+        return double.IsFinite(error) ? error : null;
+    }
+
     private static bool IsAscending(double[] values) =>
         values.Zip(values.Skip(1)).All(pair => pair.First < pair.Second);
 
     private static bool AreClose(double one, double other, double tolerance) =>
         Math.Abs(one - other) <= tolerance * Math.Min(one, other);
 
-    private bool HasSmallError(int batches) =>
-        ListLatencies(batches).StandardDeviation() / Math.Sqrt(batches) <= Tolerance * LatencySeconds;
+    private static double ComputeStandardError(double[] means) => means.StandardDeviation() / Math.Sqrt(means.Length);
 
-    private double[] ListLatencies(int batches) =>
-        [.. Enumerable.Range(0, batches).Select(batch => GetPart(batch, batches).LatencySeconds)];
+    private bool HasSmallError(int batches) =>
+        ComputeStandardError(ListLatencies(batches)) <= Tolerance * LatencySeconds;
+
+    private double[] ListLatencies(int batches) => [.. ListBatches(batches).Select(batch => batch.LatencySeconds)];
+
+    private IEnumerable<LoadPeriod> ListBatches(int batches) =>
+        Enumerable.Range(0, batches).Select(batch => GetPart(batch, batches));
 
     private LoadPeriod GetPart(int index, int parts) =>
         new(checkpoints, first + (Episodes * index / parts), first + (Episodes * (index + 1) / parts));

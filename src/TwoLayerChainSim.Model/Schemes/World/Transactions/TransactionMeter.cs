@@ -138,6 +138,7 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
             var hasDropped = Checkpoints[^1].Chains.Any(chain => chain.Entries.Dropped > 0);
             return new(Offered, period.Arrivals / period.Seconds, latency, IsOverloaded: false, hasDropped)
             {
+                LatencyErrorSeconds = period.EstimateLatencyError(),
                 HasDriftingLatency = _chains.Count > 1
                     && _chains.Count(one => FindBusiestLink(one.Chain).Utilisation >= FullLinkUtilisation) > 1,
             };
@@ -180,12 +181,17 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
             return false;
         }
 
+        var blocks = period.Chains.Min(chain => chain.Blocks);
+        if (HasRandomTimeouts() && IsOverloaded(period) && !period.HasPreciseRate && blocks < BlocksForBursts)
+        {
+            return false;
+        }
+
         if (Offered >= Bound || (period.FirstHalf.HasDropped && period.SecondHalf.HasDropped))
         {
             return period.HasSteadyRate || period.Episodes >= ManyEpisodes;
         }
 
-        var blocks = period.Chains.Min(chain => chain.Blocks);
         var isLong = IsLong(period);
         if ((period.Episodes >= GrowthEpisodes && blocks >= GrowthBlocks && IsGrowing(period))
             || (isLong && period.SecondHalf.HasDropped))
@@ -204,9 +210,7 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
             || period.LatencySeconds > QueueingLatency * options.Gmuc.BatchTime.TotalSeconds);
 
     /// <summary>Likewise, a short period may miss the timeouts after lost messages or a faulty drawn leader.</summary>
-    private bool HasRandomTimeouts() =>
-        options.Faults.Faults.Any(fault => fault is { IsNothing: false, Ends: false, Probability: < 1 }
-            && fault.Layers.HasFlag(ChainLayers.Global))
+    private bool HasRandomTimeouts() => options.HasRandomLinkFaults
         || (options.MayHaveFaultySites
             && nodes.Chains.Any(chain => ConsensusCatalog.FindCommittee(chain.Protocol).DrawsLeaders));
 
@@ -215,7 +219,8 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
     {
         var mayLeadersDiffer = options.HasNetwork || options.MayHaveFaultySites;
         var rotates = options.GetLeaderOrder(chain.Protocol) == LeaderOrder.Turns;
-        return Math.Max(MinBlocks, mayLeadersDiffer && rotates ? MinRotations * chain.Nodes.Length : 0);
+        var minimum = HasRandomTimeouts() ? ManyBlocks : MinBlocks;
+        return Math.Max(minimum, mayLeadersDiffer && rotates ? MinRotations * chain.Nodes.Length : 0);
     }
 
     private double LimitRate(double perSecond) => Math.Min(Math.Min(Offered, Bound), perSecond);

@@ -30,6 +30,9 @@ internal sealed record TransactionReport(
     /// <summary>The limit of that chain; null without overload, and for a run of an earlier release.</summary>
     public ChainLimit? Bottleneck { get; init; }
 
+    /// <summary>The standard error of the latency; null if a short run has sufficed, and under overload.</summary>
+    public double? LatencyErrorSeconds { get; init; }
+
     /// <summary>True if several shards carry the load on full links, so that their backlogs are random walks.</summary>
     public bool HasDriftingLatency { get; init; }
 

@@ -48,14 +48,17 @@ public class SteadyAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Equal(fast, Read(text, "with instant backbone transfers +# s"), 0.2);
     }
 
-    /// <summary>Losses rarely leave no quorum. Without such a timeout, the latency is 0.27 s.</summary>
+    /// <summary>
+    /// Losses leave 0.9 % of the blocks without a quorum, which stops the chain for 3.5 s every 25 s. A queue with such
+    /// breakdowns adds 0.04 × 3.5² / 2 / (1 − 0.66 − 0.14) = 1.2 s to 0.27 s. Repeated timeouts add a little more.
+    /// </summary>
     [Fact]
     public void The_latency_includes_the_timeouts_after_lost_messages()
     {
         var reply = Ask("run --sites 5 --devices 8 --transactions 2000 --replications 1 "
             + "--set faults=[{kind:~loss,fraction:~1,probability:~0.01,layer:~global}]");
 
-        Assert.InRange(reply.Measure("confirmation_latency"), 0.55, 0.85);
+        Assert.InRange(reply.Measure("confirmation_latency"), 1.3, 2);
     }
 
     [Fact]
@@ -145,6 +148,7 @@ public class SteadyAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var reply = CommandReply.Ask("calibrate", scratch.NewFolder(), measured, scenario);
 
         Assert.Equal(1e3 / 800, Read(reply.Text, "# ms per"), 0.03);
+        Assert.Equal(800, Read(reply.Text, "it commits # of"), tolerance: 20);
     }
 
     [Theory]
@@ -180,6 +184,70 @@ public class SteadyAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         "(timer|timeouts).* s less without the fault",
         Ask("why --sites 8 --devices 16 --shards 2 --transactions 1000 --backhaul 20Mbit/s --episode 4 "
             + Down("0", "start:~3s,stop:~3.05s")).Text);
+
+    [Fact]
+    public void A_plan_keeps_the_leaders_with_which_a_cost_was_fitted()
+    {
+        var (measured, scenario) = (scratch.NewFolder() + ".csv", scratch.NewFolder() + ".yaml");
+        File.WriteAllText(measured, "metric,value,unit,transactions.rate\ntransaction_throughput,700,1/s,1500\n");
+        File.WriteAllText(scenario, """
+            scheme: flchain
+            episodes: 2
+            replications: 1
+            load: {tasks: 1, task-cells: 1}
+            transactions: {rate: 100, arrivals: even}
+            gmuc: {batch-time: 0.5 s, batch-count: 500}
+            consensus: {store: 8 ms, entry-processing: 0.5 ms, processing: 0 ms, leader: auto, workers: 4}
+            network: {mec-nodes: 4, devices-per-mec: 1}
+            backbone: {delay-mean: 0 ms, delay-deviation: 0 ms, rate: 100 Gbit/s}
+            learning: {mode: timing-only}
+            devices: {cpu-min: 1 GHz, cpu-max: 1 GHz, cycles-per-operation: 100}
+            """);
+        var calibrated = CommandReply.Ask("calibrate", scratch.NewFolder(), measured, scenario);
+
+        var plan = CommandReply.Ask(
+            "plan --transactions 2000", scratch.NewFolder(), calibrated.GetPath("calibrated.yaml"));
+
+        Assert.Equal(700, Read(plan.Text, "carry only about # of"), tolerance: 35);
+    }
+
+    [Fact]
+    public void Rare_timeouts_give_the_latency_an_uncertainty()
+    {
+        const string Loss = "--set faults=[{kind:~loss,fraction:~1,probability:~0.02,layer:~global}]";
+        const string Question = "run --sites 4 --devices 4 --transactions 100 --replications 1";
+
+        Assert.InRange(Read(Ask($"{Question} {Loss}").Text, "uncertain by # %"), 15, 80);
+        Assert.DoesNotContain("uncertain", Ask(Question).Text);
+    }
+
+    [Fact]
+    public void Timeouts_behind_delayed_messages_call_for_a_longer_timeout()
+    {
+        const string Question = $"run {Load} --consensus hotstuff "
+            + "--set faults=[{kind:~delay-spike,delay:~3s,fraction:~1,layer:~global}]";
+
+        var (usual, patient) = (Ask(Question).Text, Ask($"{Question} --set consensus.view-timeout=60s").Text);
+
+        Assert.Contains("try a longer consensus.view-timeout", usual);
+        Assert.InRange(Read(patient, "it commits # of") / Read(usual, "it commits # of"), 2, 10);
+    }
+
+    [Fact]
+    public void A_leader_that_is_replaced_at_once_costs_no_timeout()
+    {
+        var reply = Ask("run --sites 5 --devices 5 --transactions 100 --replications 1 --consensus hotstuff "
+            + "--set faults=[{kind:~wrong-aggregate,on:~mec-nodes,nodes:~[2],layer:~global}]");
+
+        Assert.Contains("transactions/s are committed", reply.Text);
+        Assert.DoesNotContain("costs a timeout", reply.Text);
+    }
+
+    [Fact]
+    public void An_axis_takes_faults_with_lists_of_sites() => Assert.Contains(
+        "outage (nodes 1, from episode 2)",
+        Ask("sweep --sites 4 --devices 4 --episodes 2 --quick --set learning.mode=timing-only "
+            + "--axis faults=[],[{kind:~mec-down,nodes:~[1],from-episode:~2}]").Text);
 
     private static string Down(string sites, string period) =>
         $"--set faults=[{{kind:~mec-down,nodes:~[{sites}],{period}}}]";
