@@ -197,6 +197,7 @@ internal static class ModelRevision
         new(10, "the steady state and the relays of transactions",
             "transactions.total!=0 or transactions.rate!=0 and transactions.arrivals!=batches"),
         new(10, "the random faults of several votes in an episode", $"{AnyChain} and faults!=none"),
+        new(10, "the blocks of faulty validators", $"{AnyChain} and faults!=none or attacks.malicious-mec-nodes!=0"),
         new(10, "the quorum of devices that are cut off", "scheme=blockfl-bft and faults!=none"),
         new(10, "the outages of a plan with transactions", "transactions.total!=0 and plan.outages!=0"),
         new(10, "the leaders of chained HotStuff",

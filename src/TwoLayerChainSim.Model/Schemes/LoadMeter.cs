@@ -22,6 +22,9 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
     /// <summary>A bound on the time of the blocks that follow a measurement, as a share of its length.</summary>
     private const double DrainShare = 0.5;
 
+    /// <summary>The latest round for the end of a fault that leaves enough rounds to measure after it.</summary>
+    private const int MaxFaultRounds = TaskWindow.MaxEpisodes / 2;
+
     /// <summary>The fewest measured rounds of a run that is compared with runs under a load.</summary>
     private const int RoundsWithoutLoad = 8;
 
@@ -117,13 +120,21 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
         return SkipsUntypicalRounds && Window.Rounds < WarmUpWithoutLoad + RoundsWithoutLoad;
     }
 
-    /// <summary>Returns true if a fault begins or ends soon, or if its end may end an overload.</summary>
+    /// <summary>Returns true if a fault begins soon, or if the run can reach the end of an active one.</summary>
     private bool AwaitsFault(TransactionMeter meter)
     {
         // Otherwise a fault could hit only the blocks that follow the measurement.
         var now = world.Simulator.Now;
-        return world.Faults.Changes(now, now + (now - SimTime.Zero).Scale(DrainShare))
-            || (world.Faults.HasTemporaryFault(Window.Rounds, now) && meter.IsOverloadedSoFar);
+        if (world.Faults.Changes(now, now + (now - SimTime.Zero).Scale(DrainShare)))
+        {
+            return true;
+        }
+
+        // An outage can also relieve a link. Under overload, the episodes may grow and so reach any end.
+        var reachSeconds = now.TotalSeconds * MaxFaultRounds / Window.Rounds;
+        return world.Faults.ListTemporaryFaults(Window.Rounds, now).Any(fault =>
+            fault.LastEpisode <= MaxFaultRounds || fault.Window.End.TotalSeconds <= reachSeconds
+            || meter.IsOverloadedSoFar);
     }
 
     private bool CanEndWarmUp(int rounds) =>

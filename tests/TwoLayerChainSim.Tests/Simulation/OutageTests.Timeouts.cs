@@ -108,6 +108,27 @@ public sealed partial class OutageTests
     }
 
     [Theory]
+    [InlineData("{kind: partition, nodes: [D]}")]
+    [InlineData("{kind: crash, on: mec-nodes, nodes: [D], layer: global}")]
+    public void A_silenced_member_gets_no_block_faster_than_its_link_allows(string fault)
+    {
+        string[] settings = [UseLinks(SlowSpur), "consensus.leader=A", "consensus.early-broadcast=false"];
+
+        var last = Run("flchain", fault, settings).Last;
+
+        Assert.Equal(1, CompareDelays(last, Run("flchain", "", settings).Last), tolerance: 0.01);
+    }
+
+    [Fact]
+    public void A_leader_that_catches_up_costs_only_the_timeout_of_the_other_links()
+    {
+        var run = Run("flchain", "{kind: mec-down, nodes: [D], to-episode: 6}", UseLinks(SlowSpur), "episodes=7");
+
+        var change = ((ICountsActivity)run.Run.Tasks[0].Task.Learning).Activity.LeaderChanges!;
+        Assert.Equal(3.5, change.LongestSeconds, tolerance: 0.01);
+    }
+
+    [Theory]
     [InlineData("hotstuff-chained")]
     [InlineData("hotstuff-two-chain")]
     public void A_chained_vote_lasts_until_its_block_has_crossed_the_slow_link(string protocol)

@@ -184,6 +184,45 @@ public class SteadyLoadTests
         Assert.InRange(load.DelaySeconds(1), 3.5, 60);
     }
 
+    [Theory]
+    [InlineData("pbft", "[1],start:~5s,stop:~6s},{kind:~mec-down,nodes:~[2],start:~15s,stop:~30s")]
+    [InlineData("hotstuff-chained", "[1],start:~5s,stop:~6s},{kind:~mec-down,nodes:~[2],start:~15s,stop:~30s")]
+    [InlineData("pbft", "[2,3],start:~5s,stop:~6s")]
+    public void A_site_votes_again_in_the_episode_of_a_short_outage(string protocol, string outages)
+    {
+        // All outages fall into the training of the first episode.
+        var question = $"gmuc.consensus={protocol} network.mec-nodes=4 devices.cpu-min=1MHz devices.cpu-max=1MHz "
+            + "learning.parameters=250000";
+
+        var run = Run($"{question} faults=[{{kind:~mec-down,nodes:~{outages}}}]", 20);
+
+        var blocks = run.World.MecChains.OfType<Chain>().Single().Certified.Chain.Blocks;
+        Assert.InRange(run.Load!.TimedEpisodes[0].Delay.Train.TotalSeconds, 30, 1000);
+        Assert.Contains(blocks, block => block.Header.Time.TotalSeconds is > 20 and < 28);
+        Assert.False(run.Load.TotalLoad!.HasDropped);
+    }
+
+    [Fact]
+    public void An_outage_that_relieves_a_link_is_not_the_steady_state()
+    {
+        const string Question = "network.mec-nodes=4 backbone.rate=20Mbit/s";
+
+        var report = Measure($"{Question} faults=[{{kind:~mec-down,nodes:~[3],start:~1s,stop:~30s}}]", 1750);
+
+        Assert.True(report.IsOverloaded);
+        Assert.Equal(1, report.Committed / Measure(Question, 1750).Committed, tolerance: 0.05);
+    }
+
+    [Fact]
+    public void A_member_that_lags_costs_a_chained_protocol_no_block()
+    {
+        var question = $"gmuc.consensus=hotstuff-chained network.mec-nodes=4 {Loss.Replace("0.01", "0.02")}";
+
+        var report = Measure($"{question} consensus.view-timeout=0.5s", 1000);
+
+        Assert.Equal((false, false), (report.IsOverloaded, report.HasDropped));
+    }
+
     private static string DrawQuestion(int seed)
     {
         var random = new Random(seed);

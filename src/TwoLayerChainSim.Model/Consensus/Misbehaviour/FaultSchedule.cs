@@ -103,9 +103,9 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
     internal bool Changes(SimTime start, SimTime end) => plan.Faults.Any(fault => !fault.IsNothing
         && new[] { fault.Window.Start, fault.Window.End }.Any(time => time >= start && time <= end));
 
-    /// <summary>Returns true if a fault is active that will end.</summary>
-    internal bool HasTemporaryFault(int episode, SimTime now) =>
-        plan.Faults.Any(fault => !fault.IsNothing && fault.Ends && fault.MayBeOn(episode, now, now));
+    /// <summary>Lists the active faults that will end.</summary>
+    internal IEnumerable<FaultSpec> ListTemporaryFaults(int episode, SimTime now) =>
+        plan.Faults.Where(fault => !fault.IsNothing && fault.Ends && fault.MayBeOn(episode, now, now));
 
     /// <summary>Counts the outages that cover an episode, and that end by another.</summary>
     internal int CountOutages(int episode, int lastEpisode, SimTime now) => plan.Faults.Count(

@@ -9,8 +9,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <param name="nodes">The backbone node of each replica, by replica index.</param>
 public class BackboneTransport(BackboneNetwork backbone, ImmutableArray<int> nodes) : ICommitteeTransport
 {
-    /// <summary>The bits of the messages above one packet that are on their way between two replicas.</summary>
-    private readonly Dictionary<(int From, int To), long> _bitsInTransit = [];
+    private readonly HashSet<CopyInTransit> _inTransit = [];
 
     /// <summary>
     /// True if a broadcast is sent in cyclic order of replica index, starting after the sender. Leaders rotate in that
@@ -29,16 +28,18 @@ public class BackboneTransport(BackboneNetwork backbone, ImmutableArray<int> nod
             var i = (first + sent) % count;
             var (receiver, arrival) = (transmission.Receivers[i], transmission.ArrivalAt(i));
             var sink = transmission.SizeBits > BackboneMessage.PacketBits
-                ? CountInTransit((transmission.From, receiver), transmission.SizeBits, arrival.Sink)
+                ? Track(transmission.From, receiver, transmission.SizeBits, arrival.Sink)
                 : arrival.Sink;
             Send(transmission.From, receiver, transmission.SizeBits, sink, arrival.Token);
         }
     }
 
     /// <summary>Returns an upper bound on the time for the messages in transit among some replicas.</summary>
-    internal SimDuration EstimateBacklog(Predicate<int> isConcerned) => SimDuration.FromSeconds(_bitsInTransit
-        .Where(pair => isConcerned(pair.Key.From) && isConcerned(pair.Key.To))
-        .Sum(pair => pair.Value / backbone.BroadcastRate(nodes[pair.Key.From], [nodes[pair.Key.To]])));
+    internal SimDuration EstimateBacklog(Predicate<int> isConcerned) => SimDuration.FromSeconds(_inTransit
+        .Where(copy => isConcerned(copy.From) && isConcerned(copy.To))
+        .Sum(copy => copy.SizeBits / backbone.BroadcastRate(nodes[copy.From], [nodes[copy.To]])));
+
+    internal CopyInTransit[] ListCopiesInTransit() => [.. _inTransit];
 
     /// <summary>Returns the index, in the transmission's list of receivers, of the one that is served first.</summary>
     protected int FirstPlace(in Consensus.Committees.Transmission transmission)
@@ -65,25 +66,10 @@ public class BackboneTransport(BackboneNetwork backbone, ImmutableArray<int> nod
     protected void Send(int from, int to, long sizeBits, IEventHandler done, long token) =>
         backbone.Send(nodes[from], nodes[to], sizeBits, done, token);
 
-    private CountedArrival CountInTransit((int From, int To) pair, long sizeBits, IEventHandler sink)
+    private CopyInTransit Track(int from, int to, long sizeBits, IEventHandler sink)
     {
-        _bitsInTransit[pair] = _bitsInTransit.GetValueOrDefault(pair) + sizeBits;
-        return new CountedArrival(_bitsInTransit, pair, sizeBits, sink);
-    }
-
-    private sealed class CountedArrival(
-        Dictionary<(int From, int To), long> bitsInTransit, (int From, int To) pair, long sizeBits, IEventHandler sink)
-        : IEventHandler
-    {
-        public void Handle(long token)
-        {
-            bitsInTransit[pair] -= sizeBits;
-            if (bitsInTransit[pair] == 0)
-            {
-                bitsInTransit.Remove(pair);
-            }
-
-            sink.Handle(token);
-        }
+        var copy = new CopyInTransit(from, to, sizeBits, sink, _inTransit);
+        _inTransit.Add(copy);
+        return copy;
     }
 }

@@ -46,7 +46,15 @@ internal sealed class BlockPipeline(Simulator simulator, Func<Task> proposeNext,
         return new BlockOutcome(run, Height: 0, run.Outcome);
     }
 
-    /// <summary>Decides on a block. Call it only while <see cref="TakesBlock"/> is true.</summary>
+    /// <summary>Accepts no further block while the chain waits with one that it has taken.</summary>
+    public async Task ReserveDuring(Task wait)
+    {
+        _isReserved = true;
+        await wait;
+        _isReserved = false;
+    }
+
+    /// <summary>Decides on a block that the chain has taken while <see cref="TakesBlock"/> was true.</summary>
     /// <param name="isAttacked">True if Byzantine members attack this block; it then gets a run of its own.</param>
     public async Task<BlockOutcome> Decide(CommitteeOptions options, CommitteeWiring wiring, bool isAttacked)
     {

@@ -59,8 +59,8 @@ internal class Chain(
         var members = world.Options.Chain.WithStakes(request.Members);
         if (world.Outages.CatchUp.IsSimulated && Quorum is not null)
         {
-            // A pipeline needs its next block at once.
-            await (request.Pipeline is null ? episode.WaitForQuorum(Quorum) : Task.CompletedTask);
+            var wait = episode.WaitForQuorum(Quorum, request.Options.LongestWait);
+            await (request.Pipeline?.ReserveDuring(wait) ?? wait);
             int[] missing = [.. Quorum.Voters.Where(episode.CannotVote)];
             request = request with { Options = episode.LimitWait(Quorum, missing, request.Options) };
         }
@@ -135,6 +135,11 @@ internal class Chain(
                 Decided = DecisionTimes.Of(
                     outcome, request.Options.FirstLeader, committeeRun.Committee.Quorum, request.Client),
             };
+        }
+
+        if (request is { LateCopies: { } lateCopies, Transport: BackboneTransport transport } && wiring.HasFaults)
+        {
+            await lateCopies.WaitForArrivals(outcome.Decisions[0], transport);
         }
 
         await episode.Store(request.StoredAt);

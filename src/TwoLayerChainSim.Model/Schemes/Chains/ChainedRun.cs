@@ -60,7 +60,8 @@ internal sealed class ChainedRun(
     /// the same number of network faults.
     /// </summary>
     public bool CanJoin(CommitteeOptions blockOptions, CommitteeWiring blockWiring) =>
-        blockOptions.BaseTimeout <= options.BaseTimeout.Scale(MaxTimeoutRatio)
+        _heights.Count < MaxHeights
+        && blockOptions.BaseTimeout <= options.BaseTimeout.Scale(MaxTimeoutRatio)
         && blockWiring.Rules.Count == wiring.Rules.Count
         && blockWiring.Members.Select(GetFaultState).SequenceEqual(wiring.Members.Select(GetFaultState));
 
@@ -77,7 +78,7 @@ internal sealed class ChainedRun(
         }
 
         bool MayStillDecide() => slot.Outcome is null && !HasQuorum(slot) && _run!.HasFaultlessQuorum;
-        TimeLimit.Start(simulator, options, MayStillDecide, () => StopIfUndecided(slot));
+        TimeLimit.Start(simulator, options, MayStillDecide, () => StopWaiting(slot));
         await slot.Done;
         return new BlockOutcome(_run!, slot.Height, slot.Outcome!);
     }
@@ -166,12 +167,21 @@ internal sealed class ChainedRun(
         }
     }
 
-    private void StopIfUndecided(Slot slot)
+    /// <summary>Ends the wait for a block at its time limit. Without a quorum, the whole run stops.</summary>
+    private void StopWaiting(Slot slot)
     {
+        while (slot.Outcome is null && !_run!.Finished.IsCompleted && HasQuorum(_undecided.Peek()))
+        {
+            CompleteOldest(isDecided: true);
+        }
+
         if (slot.Outcome is null)
         {
             _run!.Stop(TimeLimit.Reason);
+            return;
         }
+
+        CompleteDecidedBlocks();
     }
 
     /// <summary>

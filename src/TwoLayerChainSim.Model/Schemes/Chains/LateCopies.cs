@@ -1,36 +1,52 @@
+using TwoLayerChainSim.Model.Consensus.Committees;
+
 namespace TwoLayerChainSim.Model.Schemes;
 
-/// <summary>The way of one block to the members that run, but are behind and so do not vote on it.</summary>
+/// <summary>The way of one block to the members that run, but do not vote on it.</summary>
 /// <remarks>
-/// A member that is catching up gets a model's block beside the vote, and the episode waits for that copy. Otherwise
-/// it would use a model that is still on its way. A member that has not begun to catch up fetches the block later.
+/// The chain waits for these copies as for those of its voters. Otherwise they would pile up on a slow link, and the
+/// member would use a model that is still on its way. A member that has not begun to catch up fetches the block later.
 /// </remarks>
-/// <param name="members">All members, beginning with the leader.</param>
-internal sealed class LateCopies(Episode episode, IEnumerable<int> members, long sizeBits, bool hasModel)
+/// <param name="members">All members, by replica index.</param>
+internal sealed class LateCopies(Episode episode, ImmutableArray<int> members, int leader, long sizeBits)
 {
-    private int[] _receivers = [];
-
-    /// <summary>Completes when the copies have arrived, or an outage has ended them.</summary>
-    public Task Delivery { get; private set; } = Task.CompletedTask;
+    private int[] _catchingUp = [];
+    private Task _delivery = Task.CompletedTask;
 
     /// <summary>Returns true if the committee itself sends a member nothing.</summary>
-    public bool IsLeftOut(int member) => _receivers.Contains(member) || !episode.CanSupply(member);
+    public bool IsLeftOut(int member) => episode.World.Outages.CatchUp.IsSimulated
+        && (_catchingUp.Contains(member) || !episode.CanSupply(member));
 
-    /// <summary>Chooses the receivers. Call it when the voters are chosen.</summary>
+    /// <summary>Notes who is catching up. Call it when the voters are chosen.</summary>
     public void ChooseReceivers() =>
-        _receivers = [.. members.Where(member => hasModel && episode.IsBehind(member) && episode.CanSupply(member))];
+        _catchingUp = [.. members.Where(member => episode.IsBehind(member) && episode.CanSupply(member))];
 
+    /// <summary>Sends the block, beside the vote, to the members that are catching up.</summary>
     public void Send()
     {
-        if (_receivers.Length > 0)
+        if (_catchingUp.Length > 0)
         {
-            Delivery = episode.World.ForEach(_receivers, SendTo);
+            _delivery = episode.World.ForEach(_catchingUp, SendTo);
+        }
+    }
+
+    /// <summary>Waits until the running members have a decided block, also those that a fault has silenced.</summary>
+    public async Task WaitForArrivals(CommitteeDecision decision, BackboneTransport transport)
+    {
+        await _delivery;
+        foreach (var copy in transport.ListCopiesInTransit().Where(copy => decision.CommitTimes[copy.To] is null))
+        {
+            int[] ends = [members[copy.From], members[copy.To]];
+            if (ends.All(episode.IsUp) && !IsLeftOut(ends[1]) && !copy.HasArrived)
+            {
+                await episode.WaitWhileUp(ends, copy.WaitForArrival(episode.World.Simulator), abort: () => { });
+            }
         }
     }
 
     private async Task SendTo(int receiver)
     {
-        foreach (var sender in members.Except(_receivers).Where(episode.IsUpToDate))
+        foreach (var sender in members.Prepend(leader).Except(_catchingUp).Where(episode.IsUpToDate))
         {
             var start = episode.World.Simulator.Now;
             if (await episode.SendWhileUp(sender, receiver, sizeBits))

@@ -148,7 +148,6 @@ internal sealed class ModelChain : Chain, ILoadedChain
         episode.Counts = episode.Counts with { Parts = episode.Counts.Parts + 1 };
         await DecideBlock();
         await part.Done;
-        await part.LateDelivery;
         episode.Clock.Causes?.FinishDecision();
         episode.Observer?.Invoke(new ModelDecided(Certified.Chain.Name, IsRecorded: part.Decided is not null));
         return part.Decided;
@@ -183,15 +182,14 @@ internal sealed class ModelChain : Chain, ILoadedChain
         // The first part's episode determines the faults and is charged with the block's messages.
         var episode = parts.IsEmpty ? Background!.Episode! : parts[0].Episode;
         var inFlight = _blocksInFlight.Begin();
-        var decision = BeginTurn(episode, cut, inFlight);
-        var block = await Decide(episode, decision);
+        var block = await Decide(episode, BeginTurn(episode, cut, inFlight));
         var isOrphaned = !await inFlight.WaitForTurn();
         if (block is not null)
         {
             foreach (var (part, entries) in SplitEntries(block, parts))
             {
                 part.ReadDecision(block, entries);
-                part.LateDelivery = decision.LateCopies?.Delivery ?? Task.CompletedTask;
+                part.Episode.NoteMissedModelBlock(Nodes);
                 part.CountStorage(Nodes, block, isFirst: ReferenceEquals(part, parts[0]));
             }
 
@@ -294,7 +292,7 @@ internal sealed class ModelChain : Chain, ILoadedChain
         var backlog = mayQueue ? _backboneNodes.Max(World.Backbone.Backlog) : SimDuration.Zero;
         backlog = SimDuration.Max(backlog, Background?.ExchangeTime ?? SimDuration.Zero);
         var fitted = episode.FitTimeoutsToRunningSites(
-            Nodes, Quorum, sitesInUse => CreateOptions(turn, cut.SizeBits, sitesInUse));
+            ListSitesInUse(episode), Quorum, sitesInUse => CreateOptions(turn, cut.SizeBits, sitesInUse));
         var options = World.Options.Chain.ExtendTimeouts(fitted, backlog);
         return new DecisionRequest
         {
@@ -315,8 +313,8 @@ internal sealed class ModelChain : Chain, ILoadedChain
                 leader, part => part.RegisterAlternative(part.Poison(strength), isPoisoned: true)),
             Submitted = Concatenate([.. parts.Select(part => part.Content.Submitted)]),
             StoredAt = Nodes,
-            LateCopies = World.Outages.CatchUp.IsSimulated && episode.Copies.AreTracked
-                ? new LateCopies(episode, Nodes.Prepend(leader).Distinct(), cut.SizeBits, hasModel: !parts.IsEmpty)
+            LateCopies = World.Options.MayHaveFaultySites && episode.Copies.AreTracked
+                ? new LateCopies(episode, Nodes, leader, cut.SizeBits)
                 : null,
         };
 
@@ -350,6 +348,12 @@ internal sealed class ModelChain : Chain, ILoadedChain
             }
         }
     }
+
+    /// <summary>Lists the members to which a vote sends the block. One that is behind votes only if needed.</summary>
+    private ImmutableArray<int> ListSitesInUse(Episode episode) =>
+        World.Faults.HasOutages && Quorum!.Voters.Count(episode.IsUpToDate) >= Quorum.Size
+            ? Nodes.RemoveAll(episode.IsBehind)
+            : Nodes;
 
     /// <summary>Runs each part's own audit on its entries, and returns the first problem or null.</summary>
     private static string? AuditParts(Block block, ImmutableArray<ModelPart> parts) => SplitEntries(block, parts)

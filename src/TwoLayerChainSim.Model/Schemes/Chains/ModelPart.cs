@@ -36,9 +36,6 @@ internal sealed record ModelPart(
     /// <summary>The time at which the part joined the chain's queue.</summary>
     public required SimTime QueuedAt { get; init; }
 
-    /// <summary>Completes when the decided block has also reached the members that are catching up.</summary>
-    public Task LateDelivery { get; set; } = Task.CompletedTask;
-
     /// <summary>The recorded model, which is a wrong one if faulty nodes won; null without a decision.</summary>
     public GlobalModel? Decided { get; private set; }
 

@@ -72,9 +72,22 @@ internal static class EpisodeOutages
     }
 
     /// <summary>Waits for the sites that are catching up, if their committee has no quorum without them.</summary>
-    public static async Task WaitForQuorum(this Episode episode, SiteQuorum quorum)
+    /// <param name="longestWait">The longest wait for a site that must return before it can catch up.</param>
+    public static async Task WaitForQuorum(this Episode episode, SiteQuorum quorum, SimDuration longestWait)
     {
-        var catchUp = episode.World.Outages.CatchUp;
+        var (world, now) = (episode.World, episode.World.Simulator.Now);
+        var catchUp = world.Outages.CatchUp;
+
+        // A site that is down but has missed nothing recovers within the vote.
+        int[] eligible = [.. quorum.Voters.Where(site => !episode.CannotVote(site))];
+        if (eligible.Count(site => !catchUp.HasMissed(site, episode.Task)) < quorum.Size
+            && world.Faults.FindReturn(eligible, episode.Number, now, quorum.Size) is { } back
+            && back > now && back - now <= longestWait)
+        {
+            await world.Simulator.Delay(back - now, EpisodeCauses.NobodyConnected);
+        }
+
+        episode.BeginCatchUp();
         foreach (var member in quorum.Voters)
         {
             while (catchUp.FindTransfer(member) is { } transfer && CountVoters() < quorum.Size)
@@ -113,6 +126,15 @@ internal static class EpisodeOutages
         foreach (var site in catchUp.IsSimulated ? holders.Where(site => !episode.CanSupply(site)) : [])
         {
             catchUp.MissBlock(site, episode.Task, holders, sizeBits, skippedBits);
+        }
+    }
+
+    /// <summary>Notes the sites that have missed the block of the new model. Fetching it gives them no model.</summary>
+    public static void NoteMissedModelBlock(this Episode episode, IReadOnlyList<int> holders)
+    {
+        if (episode.World.Outages.CatchUp.IsSimulated)
+        {
+            episode.SiteCopies.Unreached.UnionWith([.. holders.Where(site => !episode.CanSupply(site))]);
         }
     }
 

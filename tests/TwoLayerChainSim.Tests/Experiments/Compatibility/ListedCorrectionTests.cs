@@ -21,7 +21,7 @@ public class ListedCorrectionTests
         ("every voter withheld", "withheld"), ("Crowdsensing ignored", "crowdsensing"),
         ("the worst to lose", "worst link"), ("Dead sites relayed", "sites that are down"),
         ("cut off all devices", "are cut off"), ("altered the same messages", "random faults"),
-        ("a member decided a block", "blocks in transit"),
+        ("a member decided a block", "blocks in transit"), ("before its copy had crossed", "faulty validators"),
 
         ("kept queues", "the queues"), ("attackers on probation", "on probation"),
         ("Proposers took turns", "the proposers"), ("A malicious miner", "mined blocks"),
