@@ -2,46 +2,58 @@ using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Consensus.Committees;
 
-/// <summary>The proposals that are on their way to one replica, and the decisions that wait for them.</summary>
+/// <summary>The blocks that are on their way to one replica, and the messages that wait for them.</summary>
 /// <remarks>
-/// In a chained protocol, small descendants can overtake a large block and prove that it is decided. The replica can
-/// store that block only once it has arrived.
+/// In a chained protocol, small descendants can overtake a large block. The replica can vote on them, or decide with
+/// them, only once that block has arrived.
 /// </remarks>
-internal sealed class BlocksInTransit(Action<Decision> commit)
+/// <param name="receive">Hands a message that has waited to the replica again.</param>
+internal sealed class BlocksInTransit(Simulator simulator, Action<Flight> receive)
 {
-    private readonly HashSet<Digest> _awaited = [];
+    private readonly Dictionary<Digest, int> _awaitedHeights = [];
     private readonly HashSet<Digest> _received = [];
-    private readonly Queue<Decision> _decisions = [];
+    private readonly List<Flight> _held = [];
 
     public void Expect(in ConsensusMessage message)
     {
         if (message.Body is IProposalBody { Proposal: { SizeBits: > 0 } block } && !_received.Contains(block.Value))
         {
-            _awaited.Add(block.Value);
+            _awaitedHeights[block.Value] = message.Height;
         }
+    }
+
+    /// <summary>Keeps a descendant or a proof that has overtaken a block, and returns whether it did.</summary>
+    public bool TryHold(Flight flight)
+    {
+        if (_awaitedHeights.Count == 0)
+        {
+            return false;
+        }
+
+        var mustWait = flight.Message.Kind == MessageKind.Decision
+            || (flight.Message.Body is IProposalBody && flight.Message.Height > _awaitedHeights.Values.Min());
+        if (mustWait)
+        {
+            _held.Add(flight);
+        }
+
+        return mustWait;
     }
 
     /// <summary>Notes that a message has arrived or is lost. A replica fetches a lost block at no cost.</summary>
     public void EndTransit(in ConsensusMessage message)
     {
-        if (message.Body is IProposalBody { Proposal: { SizeBits: > 0 } block } && _received.Add(block.Value))
+        if (message.Body is not IProposalBody { Proposal: { SizeBits: > 0 } block } || !_received.Add(block.Value))
         {
-            _awaited.Remove(block.Value);
-            CommitAvailable();
+            return;
         }
-    }
 
-    public void Commit(Decision decision)
-    {
-        _decisions.Enqueue(decision);
-        CommitAvailable();
-    }
-
-    private void CommitAvailable()
-    {
-        while (_decisions.TryPeek(out var decision) && !_awaited.Contains(decision.Proposal.Value))
+        _awaitedHeights.Remove(block.Value);
+        foreach (var flight in _held.OrderBy(flight => flight.Message.Height))
         {
-            commit(_decisions.Dequeue());
+            simulator.After(SimDuration.Zero, () => receive(flight));
         }
+
+        _held.Clear();
     }
 }

@@ -46,10 +46,14 @@ internal sealed class HostedReplica : IReplicaContext, IEventHandler
         _sharedProcessor = member.Processor;
         _others = [.. Enumerable.Range(0, settings.Replicas).Where(replica => replica != settings.Index)];
         _causes = simulator.Causes is { } causes ? new ReplicaCauses(causes, member.Node) : null;
+        BlocksInTransit = protocol.ChainedBlocks > 0 ? new(simulator, Receive) : null;
         var ingredients = new ReplicaParts(protocol, settings, this, member.Application, simulator);
 
         _protocol = member.Fault?.Build(ingredients) ?? ingredients.Build();
     }
+
+    /// <summary>The blocks on their way to this replica; null unless the protocol is chained.</summary>
+    public BlocksInTransit? BlocksInTransit { get; }
 
     /// <summary>
     /// The processing time per message. A run that explains delays may scale it to measure its effect.
@@ -159,10 +163,15 @@ internal sealed class HostedReplica : IReplicaContext, IEventHandler
             return;
         }
 
+        if (BlocksInTransit?.TryHold(flight) == true)
+        {
+            return;
+        }
+
         var message = flight.Take();
         _causes?.Received(message.Kind, _host.GetNode(message.From));
         _host.Observer?.Delivered(_simulator.Now, _index, message);
-        _host.NoteEndOfTransit(_index, message);
+        BlocksInTransit?.EndTransit(message);
         if (!_host.IsFinished)
         {
             _protocol.Receive(message);
