@@ -22,8 +22,8 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
     /// <summary>A bound on the time of the blocks that follow a measurement, as a share of its length.</summary>
     private const double DrainShare = 0.5;
 
-    /// <summary>The latest round for the end of a fault that leaves enough rounds to measure after it.</summary>
-    private const int MaxFaultRounds = TaskWindow.MaxEpisodes / 2;
+    /// <summary>The latest end of a fault that every run outlasts, so that all designs are measured alike.</summary>
+    private const int LastFaultEpisode = 100, LastFaultSecond = 120;
 
     /// <summary>The fewest measured rounds of a run that is compared with runs under a load.</summary>
     private const int RoundsWithoutLoad = 8;
@@ -74,6 +74,8 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
         if (!Window.Add(timed))
         {
             Report = CreateReport();
+            SteadyLoad?.HasEndedDuringFault =
+                world.Faults.ListTemporaryFaults(Window.Rounds, world.Simulator.Now).Any();
         }
         else if (Window.Rounds > _starts[^1].Rounds && CanEndWarmUp(Window.Rounds))
         {
@@ -114,14 +116,14 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
         world.TransactionMeter?.EndEpisode(_lastUntypicalRound);
         if (SteadyLoad is { } meter)
         {
-            return Window.Rounds <= _lastUntypicalRound || meter.NeedsMoreTime || AwaitsFault(meter);
+            return Window.Rounds <= _lastUntypicalRound || meter.NeedsMoreTime || AwaitsFault();
         }
 
-        return SkipsUntypicalRounds && Window.Rounds < WarmUpWithoutLoad + RoundsWithoutLoad;
+        return SkipsUntypicalRounds && (Window.Rounds < WarmUpWithoutLoad + RoundsWithoutLoad || AwaitsFault());
     }
 
-    /// <summary>Returns true if a fault begins soon, or if the run can reach the end of an active one.</summary>
-    private bool AwaitsFault(TransactionMeter meter)
+    /// <summary>Returns true if a fault begins soon, or if the measurement should follow an active one.</summary>
+    private bool AwaitsFault()
     {
         // Otherwise a fault could hit only the blocks that follow the measurement.
         var now = world.Simulator.Now;
@@ -130,11 +132,10 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
             return true;
         }
 
-        // An outage can also relieve a link. Under overload, the episodes may grow and so reach any end.
-        var reachSeconds = now.TotalSeconds * MaxFaultRounds / Window.Rounds;
+        // The end of a fault may end an overload. It may also begin one, because an outage can relieve a link.
         return world.Faults.ListTemporaryFaults(Window.Rounds, now).Any(fault =>
-            fault.LastEpisode <= MaxFaultRounds || fault.Window.End.TotalSeconds <= reachSeconds
-            || meter.IsOverloadedSoFar);
+            fault.LastEpisode <= LastFaultEpisode || fault.Window.End.TotalSeconds <= LastFaultSecond
+            || SteadyLoad is { IsOverloadedSoFar: true });
     }
 
     private bool CanEndWarmUp(int rounds) =>

@@ -61,10 +61,15 @@ internal static class TransactionText
             + $" {DescribeUncertainty([reports])}".TrimEnd();
     }
 
-    /// <summary>Says why a much longer run may give another latency; empty if it would not.</summary>
+    /// <summary>Says why a much longer run may give another result; empty if it would not.</summary>
     /// <param name="points">The replications of each point.</param>
     public static string DescribeUncertainty(IReadOnlyList<TransactionReport[]> points)
     {
+        if (points.SelectMany(runs => runs).Any(run => run.IsDuringTemporaryFault))
+        {
+            return "The load was measured during a fault that ends later; remove it to see the time after it.";
+        }
+
         if (points.SelectMany(runs => runs).Any(run => run.HasDriftingLatency))
         {
             return "Behind full links, the latency of several shards drifts, and can be lower in a much longer run.";

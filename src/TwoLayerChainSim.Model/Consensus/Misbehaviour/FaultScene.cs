@@ -50,9 +50,11 @@ public sealed class FaultScene(
     internal void CountHit() => Counter?.AddHit(Committee.Episode);
 
     /// <summary>Counts the victims as hit if the fault began before the consensus run ended.</summary>
-    internal void Finish(SimTime end)
+    /// <param name="hasJoinedRun">True if an earlier block's scene has judged the messages.</param>
+    internal void Finish(SimTime end, bool hasJoinedRun = false)
     {
-        if (!Fault.Kind.CountsOwnHits && Fault.Window.Start <= end)
+        var isHit = !Fault.Kind.CountsOwnHits || (hasJoinedRun && Counter?.FirstEpisode > 0);
+        if (isHit && Fault.Window.Start <= end)
         {
             CountHit();
         }

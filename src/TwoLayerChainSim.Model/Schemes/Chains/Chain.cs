@@ -82,7 +82,7 @@ internal class Chain(
         request.LateCopies?.Send();
         var (committeeRun, heightInRun, outcome) = await consensus;
         var hadToleratedFaults = mecNodes is not null && wiring.HasFaults && committeeRun.HasFaultlessQuorum;
-        faults.ForEach(fault => fault.Finish(world.Simulator.Now));
+        faults.ForEach(fault => fault.Finish(world.Simulator.Now, hasJoinedRun: heightInRun > 0));
         if (Leaders.Order == LeaderOrder.Elected && request is { Pipeline: null, InFlight: { } inFlight }
             && !await inFlight.SettleElection(outcome.HasLeaderFailed))
         {

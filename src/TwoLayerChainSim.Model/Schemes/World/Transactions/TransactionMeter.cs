@@ -59,6 +59,9 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
     /// <summary>True if the waiting transactions of a finished measurement need not be decided.</summary>
     public bool AbandonsQueues { get; private set; }
 
+    /// <inheritdoc cref="TransactionReport.IsDuringTemporaryFault"/>
+    public bool HasEndedDuringFault { get; set; }
+
     public bool IsOverloadedSoFar => _chains.Count > 0 && IsOverloaded(Measured);
 
     public bool HaveArrivalsEnded => NowSeconds >= _endSeconds;
@@ -138,6 +141,7 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
             var hasDropped = Checkpoints[^1].Chains.Any(chain => chain.Entries.Dropped > 0);
             return new(Offered, period.Arrivals / period.Seconds, latency, IsOverloaded: false, hasDropped)
             {
+                IsDuringTemporaryFault = HasEndedDuringFault,
                 LatencyErrorSeconds = period.EstimateLatencyError(),
                 HasDriftingLatency = _chains.Count > 1
                     && _chains.Count(one => FindBusiestLink(one.Chain).Utilisation >= FullLinkUtilisation) > 1,

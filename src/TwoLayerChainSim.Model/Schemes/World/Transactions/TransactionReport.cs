@@ -33,6 +33,9 @@ internal sealed record TransactionReport(
     /// <summary>The standard error of the latency; null if a short run has sufficed, and under overload.</summary>
     public double? LatencyErrorSeconds { get; init; }
 
+    /// <summary>True if the load was carried during a fault that would have ended later.</summary>
+    public bool IsDuringTemporaryFault { get; init; }
+
     /// <summary>True if several shards carry the load on full links, so that their backlogs are random walks.</summary>
     public bool HasDriftingLatency { get; init; }
 

@@ -249,6 +249,38 @@ public class SteadyAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Ask("sweep --sites 4 --devices 4 --episodes 2 --quick --set learning.mode=timing-only "
             + "--axis faults=[],[{kind:~mec-down,nodes:~[1],from-episode:~2}]").Text);
 
+    [Fact]
+    public void A_fault_of_messages_is_listed_for_all_episodes_of_a_chained_run()
+    {
+        var reply = Ask($"run {Load} --consensus hotstuff-chained "
+            + "--set faults=[{kind:~delay-spike,delay:~500ms,fraction:~1,layer:~global}]");
+
+        Assert.Matches(@"1 to \d+ +delay", reply.Text);
+        Assert.DoesNotMatch(@"\d +none ", reply.Text);
+    }
+
+    [Fact]
+    public void The_row_without_a_load_also_follows_a_temporary_fault()
+    {
+        const string Question = "compare --sites 4 --devices 4 --transactions 50 --consensus ibft --episodes 6";
+
+        var (intact, faulty) = (Ask(Question), Ask($"{Question} {Down("1", "from-episode:~2,to-episode:~60")}"));
+
+        Assert.Equal(Read(intact.Text, "and # s alone"), Read(faulty.Text, "and # s alone"), tolerance: 0.03);
+    }
+
+    [Fact]
+    public void A_slow_design_does_not_outlast_a_long_outage_that_a_fast_one_is_measured_in()
+    {
+        var question = "run --sites 4 --devices 4 --transactions 50 --consensus ibft --replications 1 "
+            + Down("1", "start:~1s,stop:~20min");
+
+        string[] answers = [Ask(question).Text, Ask($"{question} --set consensus.leader=elected").Text];
+
+        Assert.All(answers, text => Assert.Contains("measured during a fault that ends later", text));
+        Assert.InRange(Read(answers[0], "takes # s on average") / Read(answers[1], "takes # s on average"), 3, 20);
+    }
+
     private static string Down(string sites, string period) =>
         $"--set faults=[{{kind:~mec-down,nodes:~[{sites}],{period}}}]";
 
