@@ -25,6 +25,9 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
     /// <summary>The latest end of a fault that every run outlasts, so that all designs are measured alike.</summary>
     private const int LastFaultEpisode = 100, LastFaultSecond = 120;
 
+    /// <summary>A bound on the wait for that end, which only episodes below 12 ms reach.</summary>
+    private const int MaxWaitingRounds = 10_000;
+
     /// <summary>The fewest measured rounds of a run that is compared with runs under a load.</summary>
     private const int RoundsWithoutLoad = 8;
 
@@ -114,6 +117,11 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
     private bool EndRound()
     {
         world.TransactionMeter?.EndEpisode(_lastUntypicalRound);
+        if (SkipsUntypicalRounds && Window.Rounds >= episodes && HasShortFault())
+        {
+            Window.WaitingRounds = Math.Min(MaxWaitingRounds, Window.WaitingRounds + 1);
+        }
+
         if (SteadyLoad is { } meter)
         {
             return Window.Rounds <= _lastUntypicalRound || meter.NeedsMoreTime || AwaitsFault();
@@ -133,10 +141,12 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
         }
 
         // The end of a fault may end an overload. It may also begin one, because an outage can relieve a link.
-        return world.Faults.ListTemporaryFaults(Window.Rounds, now).Any(fault =>
-            fault.LastEpisode <= LastFaultEpisode || fault.Window.End.TotalSeconds <= LastFaultSecond
-            || SteadyLoad is { IsOverloadedSoFar: true });
+        return HasShortFault()
+            || (world.Faults.ListTemporaryFaults(Window.Rounds, now).Any() && SteadyLoad?.IsOverloadedSoFar == true);
     }
+
+    private bool HasShortFault() => world.Faults.ListTemporaryFaults(Window.Rounds, world.Simulator.Now)
+        .Any(fault => fault.LastEpisode <= LastFaultEpisode || fault.Window.End.TotalSeconds <= LastFaultSecond);
 
     private bool CanEndWarmUp(int rounds) =>
         rounds <= MaxEarlyWarmUp || rounds == Window.CountWarmUpRounds(Window.MaxRounds)

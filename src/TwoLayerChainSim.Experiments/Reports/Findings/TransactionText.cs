@@ -65,11 +65,30 @@ internal static class TransactionText
     /// <param name="points">The replications of each point.</param>
     public static string DescribeUncertainty(IReadOnlyList<TransactionReport[]> points)
     {
-        if (points.SelectMany(runs => runs).Any(run => run.IsDuringTemporaryFault))
+        TransactionReport[] all = [.. points.SelectMany(runs => runs)];
+        return $"{DescribeTemporaryFault(all)} {DescribeLatencyError(points)}".Trim();
+    }
+
+    private static string DescribeTemporaryFault(TransactionReport[] runs)
+    {
+        TransactionReport[] during = [.. runs.Where(run => run.IsDuringTemporaryFault)];
+        if (during.Length == 0)
+        {
+            return string.Empty;
+        }
+
+        if (during.Length == runs.Length)
         {
             return "The load was measured during a fault that ends later; remove it to see the time after it.";
         }
 
+        var loads = string.Join(" and ", during.Select(run => FormatRate(run.Offered)).Distinct());
+        return $"Runs at {loads} transactions/s ended during a fault, but other runs outlasted it. "
+            + "To compare them, remove the fault or its end.";
+    }
+
+    private static string DescribeLatencyError(IReadOnlyList<TransactionReport[]> points)
+    {
         if (points.SelectMany(runs => runs).Any(run => run.HasDriftingLatency))
         {
             return "Behind full links, the latency of several shards drifts, and can be lower in a much longer run.";

@@ -39,6 +39,9 @@ internal sealed class TaskWindow(int tasks, int episodes)
     /// <summary>The number of episodes that every task has finished.</summary>
     public int Rounds => _roundEnds.Count - 1;
 
+    /// <summary>The rounds that have only waited for the end of a fault. The limits leave them out.</summary>
+    public int WaitingRounds { get; set; }
+
     public int MaxRounds => MaxSettlingRounds ?? episodes;
 
     public int CountWarmUpRounds(int rounds) => MaxSettlingRounds is null ? rounds / 5 : rounds / 2;
@@ -48,7 +51,7 @@ internal sealed class TaskWindow(int tasks, int episodes)
     {
         _counts[episode.Task]++;
         Episodes.Add(episode);
-        var extra = _counts.Max() - episodes;
+        var extra = _counts.Max() - episodes - WaitingRounds;
         if (_counts.Min() == Rounds)
         {
             return extra < MaxEpisodes;

@@ -281,6 +281,23 @@ public class SteadyAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.InRange(Read(answers[0], "takes # s on average") / Read(answers[1], "takes # s on average"), 3, 20);
     }
 
+    [Fact]
+    public void Short_episodes_outlast_a_fault_of_two_minutes()
+    {
+        const string Question = "compare --sites 4 --devices 4 --environment cross-silo --transactions 20 "
+            + "--set faults=[{kind:~delay-spike,fraction:~1,layer:~global,delay:~10ms,start:~1s,stop:~#s}]";
+
+        double Measure(string stop) => Read(Ask(Question.Replace("#", stop)).Text, "and # s alone");
+
+        Assert.Equal(Measure("2"), Measure("119"), tolerance: 0.005);
+    }
+
+    [Fact]
+    public void An_answer_names_the_loads_that_ended_during_a_long_fault() => Assert.Contains(
+        "Runs at 200 transactions/s ended during a fault, but other runs outlasted it",
+        Ask("compare --sites 4 --devices 4 --transactions 200,1500 --set gmuc.window=2 "
+            + "--set faults=[{kind:~delay-spike,fraction:~1,layer:~global,delay:~200ms,start:~2s,stop:~150s}]").Text);
+
     private static string Down(string sites, string period) =>
         $"--set faults=[{{kind:~mec-down,nodes:~[{sites}],{period}}}]";
 
