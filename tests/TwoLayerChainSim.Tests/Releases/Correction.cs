@@ -58,8 +58,6 @@ internal sealed record Correction(string ChangelogWords, string Pattern)
         new("after being offline", @"\S+ (map-file|compare feng2022 .+): Means of delay_download: blockfl-bft=0 "),
         new("What slow sites send after their episode",
             @"\S+ compare (overview|feng2022) .+: Means of bytes_(backbone|total): blockfl-bft="),
-        new("used a block before its copy had crossed the link",
-            @"\S+ .+: Means of delay(_gmuc)?: study-(a|another)-compromised-site/flchain[\w-]*="),
         new("Chains of sites send it no blocks or votes",
             @"\S+ .+mec-down.+: Means of (bytes_(backbone|total)|messages_gmuc|decided_leader|energy_(mec|total)): "
                 + "(limit-)?(flchain|two-layer)="),

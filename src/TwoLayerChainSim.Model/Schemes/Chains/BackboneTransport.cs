@@ -28,7 +28,7 @@ public class BackboneTransport(BackboneNetwork backbone, ImmutableArray<int> nod
             var i = (first + sent) % count;
             var (receiver, arrival) = (transmission.Receivers[i], transmission.ArrivalAt(i));
             var sink = transmission.SizeBits > BackboneMessage.PacketBits
-                ? Track(transmission.From, receiver, transmission.SizeBits, arrival.Sink)
+                ? Track(transmission, receiver, arrival.Sink)
                 : arrival.Sink;
             Send(transmission.From, receiver, transmission.SizeBits, sink, arrival.Token);
         }
@@ -66,9 +66,12 @@ public class BackboneTransport(BackboneNetwork backbone, ImmutableArray<int> nod
     protected void Send(int from, int to, long sizeBits, IEventHandler done, long token) =>
         backbone.Send(nodes[from], nodes[to], sizeBits, done, token);
 
-    private CopyInTransit Track(int from, int to, long sizeBits, IEventHandler sink)
+    private CopyInTransit Track(in Consensus.Committees.Transmission transmission, int to, IEventHandler sink)
     {
-        var copy = new CopyInTransit(from, to, sizeBits, sink, _inTransit);
+        var copy = new CopyInTransit(transmission.From, to, transmission.SizeBits, sink, _inTransit)
+        {
+            IsRepetition = transmission.Kind == Consensus.MessageKind.Decision,
+        };
         _inTransit.Add(copy);
         return copy;
     }

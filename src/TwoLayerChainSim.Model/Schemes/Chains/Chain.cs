@@ -68,7 +68,7 @@ internal class Chain(
         request.LateCopies?.ChooseReceivers();
         var faults = new List<FaultScene>();
         var wiring = ApplyFaults(episode, request, members, faults);
-        if (FindLongerWait(request, wiring) is { } longerWait)
+        if (mecNodes is not null && request.FindLongerWait(world, wiring) is { } longerWait)
         {
             // The longer wait may reach faults that begin later.
             request = request with { Options = longerWait };
@@ -160,26 +160,6 @@ internal class Chain(
         }
 
         return Append(episode, certified, committeeRun.Committee, request.Submitted, request.FurtherCheck);
-    }
-
-    /// <summary>Returns the options of a chain of sites that must wait longer for this committee; else null.</summary>
-    private CommitteeOptions? FindLongerWait(DecisionRequest request, CommitteeWiring wiring)
-    {
-        var options = request.Options;
-        if (wiring.HasFaults && mecNodes is not null && world.Options.Chain.FixedPatience is null)
-        {
-            options = options with { WaitsWithQuorum = true };
-        }
-
-        // A timeout behind the copies of an earlier block would send further copies, and so repeat itself.
-        if (request is { Transport: BackboneTransport transport, IsOnlyBlockInFlight: true })
-        {
-            var now = world.Simulator.Now;
-            var backlog = transport.EstimateBacklog(replica => wiring.Members[replica].IsAwaitedAt(now));
-            options = backlog > SimDuration.Zero ? world.Options.Chain.AllowForSending(options, backlog) : options;
-        }
-
-        return ReferenceEquals(options, request.Options) ? null : options;
     }
 
     /// <summary>Waits until all blocks proposed before this one have been appended or lost.</summary>

@@ -13,6 +13,9 @@ internal sealed class CopyInTransit(
 
     public long SizeBits => sizeBits;
 
+    /// <summary>True if it only repeats a decided block, which the leader has sent before.</summary>
+    public bool IsRepetition { get; init; }
+
     public bool HasArrived { get; private set; }
 
     /// <summary>Waits for a copy that has not arrived yet.</summary>

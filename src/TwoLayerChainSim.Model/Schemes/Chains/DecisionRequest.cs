@@ -82,4 +82,24 @@ internal sealed record DecisionRequest
     /// default the list is empty, and storing takes its time without any queue.
     /// </summary>
     public ImmutableArray<int> StoredAt { get; init; } = [];
+
+    /// <summary>Returns the options of a chain of sites that must wait longer for this committee; else null.</summary>
+    public CommitteeOptions? FindLongerWait(SimulatedWorld world, CommitteeWiring wiring)
+    {
+        var options = Options;
+        if (wiring.HasFaults && world.Options.Chain.FixedPatience is null)
+        {
+            options = options with { WaitsWithQuorum = true };
+        }
+
+        // A timeout behind the copies of an earlier block would send further copies, and so repeat itself.
+        if (IsOnlyBlockInFlight && Transport is BackboneTransport transport)
+        {
+            var now = world.Simulator.Now;
+            var backlog = transport.EstimateBacklog(replica => wiring.Members[replica].IsAwaitedAt(now));
+            options = backlog > SimDuration.Zero ? world.Options.Chain.AllowForSending(options, backlog) : options;
+        }
+
+        return ReferenceEquals(options, Options) ? null : options;
+    }
 }

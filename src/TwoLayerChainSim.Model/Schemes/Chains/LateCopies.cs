@@ -37,7 +37,7 @@ internal sealed class LateCopies(Episode episode, ImmutableArray<int> members, i
         foreach (var copy in transport.ListCopiesInTransit().Where(copy => decision.CommitTimes[copy.To] is null))
         {
             int[] ends = [members[copy.From], members[copy.To]];
-            if (ends.All(episode.IsUp) && !IsLeftOut(ends[1]) && !copy.HasArrived)
+            if (ends.All(episode.IsUp) && !IsLeftOut(ends[1]) && copy is { HasArrived: false, IsRepetition: false })
             {
                 await episode.WaitWhileUp(ends, copy.WaitForArrival(episode.World.Simulator), abort: () => { });
             }

@@ -313,7 +313,7 @@ internal sealed class ModelChain : Chain, ILoadedChain
                 leader, part => part.RegisterAlternative(part.Poison(strength), isPoisoned: true)),
             Submitted = Concatenate([.. parts.Select(part => part.Content.Submitted)]),
             StoredAt = Nodes,
-            LateCopies = World.Options.MayHaveFaultySites && episode.Copies.AreTracked
+            LateCopies = (World.Faults.HasOutages || World.Options.MayHaveFaultySites) && episode.Copies.AreTracked
                 ? new LateCopies(episode, Nodes, leader, cut.SizeBits)
                 : null,
         };

@@ -1,4 +1,3 @@
-using TwoLayerChainSim.Model.Consensus.Committees;
 using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Schemes;
@@ -69,52 +68,6 @@ internal static class EpisodeOutages
         int CountLost(LocalUpdate update) =>
             LocalUpdate.GetContributors([update]).Count(device => episode.HasLost(site, device));
         return updates.RemoveAll(update => CountLost(update) > 0);
-    }
-
-    /// <summary>Waits for the sites that are catching up, if their committee has no quorum without them.</summary>
-    /// <param name="longestWait">The longest wait for a site that must return before it can catch up.</param>
-    public static async Task WaitForQuorum(this Episode episode, SiteQuorum quorum, SimDuration longestWait)
-    {
-        var (world, now) = (episode.World, episode.World.Simulator.Now);
-        var catchUp = world.Outages.CatchUp;
-
-        // A site that is down but has missed nothing recovers within the vote.
-        int[] eligible = [.. quorum.Voters.Where(site => !episode.CannotVote(site))];
-        if (eligible.Count(site => !catchUp.HasMissed(site, episode.Task)) < quorum.Size
-            && world.Faults.FindReturn(eligible, episode.Number, now, quorum.Size) is { } back
-            && back > now && back - now <= longestWait)
-        {
-            await world.Simulator.Delay(back - now, EpisodeCauses.NobodyConnected);
-        }
-
-        episode.BeginCatchUp();
-        foreach (var member in quorum.Voters)
-        {
-            while (catchUp.FindTransfer(member) is { } transfer && CountVoters() < quorum.Size)
-            {
-                await transfer;
-            }
-        }
-
-        int CountVoters() => quorum.Voters.Count(episode.IsUpToDate);
-    }
-
-    /// <summary>Ends a decision that has no quorum in this episode as soon as a missing site returns.</summary>
-    /// <remarks>That site can only vote in the next episode, so a longer wait would outlast the outage.</remarks>
-    /// <param name="missing">The site of each voter that cannot vote in this episode.</param>
-    public static CommitteeOptions LimitWait(
-        this Episode episode, SiteQuorum quorum, int[] missing, CommitteeOptions options)
-    {
-        var (faults, now) = (episode.World.Faults, episode.World.Simulator.Now);
-        if (!faults.HasTimedOutages || quorum.IsReachedWithout(missing.Length)
-            || faults.FindReturn([.. missing.Distinct()], episode.Number, now) is not { } back)
-        {
-            return options;
-        }
-
-        // A patience of zero would mean no limit.
-        var wait = SimDuration.Max(back - now, new SimDuration(1));
-        return options with { Patience = SimDuration.Min(wait, options.LongestWait) };
     }
 
     /// <summary>Notes a new block of a ledger for those of its sites that are down or wait to catch up.</summary>
