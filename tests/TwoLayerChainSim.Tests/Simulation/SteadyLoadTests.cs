@@ -223,6 +223,19 @@ public class SteadyLoadTests
         Assert.Equal((false, false), (report.IsOverloaded, report.HasDropped));
     }
 
+    [Fact]
+    public void A_chained_protocol_notices_that_one_network_fault_has_replaced_another()
+    {
+        const string Delay = "kind:~delay-spike,fraction:~1,layer:~global,delay:~";
+        const string Question = "gmuc.consensus=hotstuff-chained network.mec-nodes=4 episodes=12";
+
+        var replaced =
+            Measure($"{Question} faults=[{{{Delay}200ms,to-episode:~2}},{{{Delay}50ms,from-episode:~3}}]", 500);
+
+        var expected = Measure($"{Question} faults=[{{{Delay}50ms}}]", 500);
+        Assert.Equal(1, replaced.LatencySeconds!.Value / expected.LatencySeconds!.Value, tolerance: 0.05);
+    }
+
     private static string DrawQuestion(int seed)
     {
         var random = new Random(seed);

@@ -123,6 +123,9 @@ public sealed class FaultScene(
     public void Judge(Func<int, int, MessageVerdict> judge) =>
         _rules.Add(new Rule(this, CreateLinkFilter(), judge));
 
+    /// <summary>Returns the name of the fault that has added a rule; null for any other rule.</summary>
+    internal static string? FindFault(IMessageRule rule) => (rule as Rule)?.FaultName;
+
     /// <summary>The seed for the pseudorandom choices of the victims' behaviour.</summary>
     public ulong Seed => streams.Key($"fault-behaviour:{Fault.Name}:{Committee.Ledger}", Committee.DrawKey);
 
@@ -151,6 +154,8 @@ public sealed class FaultScene(
     private sealed class Rule(FaultScene scene, Func<int, int, bool> affects, Func<int, int, MessageVerdict> judge)
         : IMessageRule
     {
+        public string FaultName => scene.Fault.Name;
+
         public MessageVerdict Judge(int from, int receiver, in ConsensusMessage message, SimTime now)
         {
             if (!scene.Fault.Window.Contains(now) || !affects(from, receiver))

@@ -59,7 +59,7 @@ internal partial class ChainedHotStuff : IConsensusProtocol
         _votes = new VoteSet(settings.Replicas);
 
         // The buffer drops messages beyond the last height. Lift that limit, because the empty blocks lie beyond it.
-        _deferred = new DeferredMessages(settings with { Heights = int.MaxValue });
+        _deferred = new DeferredMessages(settings with { Heights = int.MaxValue, GetMovingHeights = null });
         _handle = Handle;
         _latestViews = new int[settings.Replicas];
 

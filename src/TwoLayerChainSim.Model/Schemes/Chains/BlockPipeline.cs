@@ -5,8 +5,8 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <summary>
 /// Feeds a chain's blocks to a chained (pipelined) consensus protocol such as chained HotStuff. Such a protocol decides
 /// many blocks in one long run (<see cref="ChainedRun"/>). A block joins the current run only if both have the
-/// same faulty members and the same number of network faults, and the block's timeout is not much longer than the
-/// run's. Otherwise the block waits for that run to end and starts another.
+/// same faulty members and the same network faults, and the block's timeout is not much longer than the run's.
+/// Otherwise the block waits for that run to end and starts another.
 /// </summary>
 /// <param name="proposeNext">
 /// Asks the chain for its next block. If one is due, the chain calls <see cref="Decide"/> synchronously.
@@ -32,6 +32,9 @@ internal sealed class BlockPipeline(Simulator simulator, Func<Task> proposeNext,
 
     /// <summary>Passes the turn on from a failed replica. If null, its successor leads while blocks wait.</summary>
     public Action<int>? ResumeTurnsAfter { get; set; }
+
+    /// <inheritdoc cref="ChainedRun.IsContinuous"/>
+    public bool IsContinuous { get; set; }
 
     private ChainedRun? ActiveRun => _run is { Ended.IsCompleted: false } ? _run : null;
 
@@ -83,6 +86,7 @@ internal sealed class BlockPipeline(Simulator simulator, Func<Task> proposeNext,
         var run = new ChainedRun(simulator, options, wiring, AskForBlock)
         {
             EndsAfterViewChange = ResumeTurnsAfter is not null,
+            IsContinuous = IsContinuous,
         };
         _run = run;
         _ = simulator.Spawn(async () =>

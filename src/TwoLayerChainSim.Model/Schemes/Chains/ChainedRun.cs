@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Committees;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Consensus.Protocols;
 
 namespace TwoLayerChainSim.Model.Schemes;
@@ -25,18 +26,22 @@ internal sealed class ChainedRun(
     : ICommitteeObserver
 {
     /// <summary>
-    /// Maximum number of heights per run, which bounds the blocks that a run keeps in memory. Starting a new run after
-    /// that many costs about 1 % of the chain's throughput.
+    /// Maximum number of heights per run, or after the last completed block if the run <see cref="IsContinuous"/>.
+    /// It bounds the blocks in memory. Starting a new run after that many costs about 1 % of the chain's throughput.
     /// </summary>
     private const int MaxHeights = 256;
 
     /// <summary>The factor by which a joining block's timeout may exceed the run's.</summary>
     private const double MaxTimeoutRatio = 1.5;
 
-    /// <summary>The block at each height; null for an empty block.</summary>
+    /// <summary>The block at each height; null for an empty or a released block.</summary>
     private readonly List<Slot?> _heights = [];
     private readonly Queue<Slot> _undecided = [];
     private CommitteeRun? _run;
+    private int _heightLimit = MaxHeights;
+
+    /// <summary>The lowest height whose block is still in memory.</summary>
+    private int _firstKeptHeight;
 
     /// <summary>
     /// The run's message counts when the previous block was completed; the next block is charged the difference.
@@ -48,6 +53,12 @@ internal sealed class ChainedRun(
     /// <summary>True if a view change ends the run, because only a new one lets leaders take turns again.</summary>
     public bool EndsAfterViewChange { get; init; }
 
+    /// <summary>
+    /// True if the number of blocks has no limit. A restart shifts the leaders' turns against the episodes, which can
+    /// change the latency under a load for many episodes.
+    /// </summary>
+    public bool IsContinuous { get; init; }
+
     /// <summary>The replica whose turn caused the first view change; null without one.</summary>
     public int? FailedLeader =>
         _previousView > 0 ? (options.FirstLeader + _heightAtTimeout) % wiring.Members.Count : null;
@@ -57,12 +68,12 @@ internal sealed class ChainedRun(
 
     /// <summary>
     /// Checks whether a block can join this run. It must need a similar timeout, and have the same faulty members and
-    /// the same number of network faults.
+    /// the same network faults.
     /// </summary>
     public bool CanJoin(CommitteeOptions blockOptions, CommitteeWiring blockWiring) =>
-        _heights.Count < MaxHeights
+        _heights.Count < _heightLimit
         && blockOptions.BaseTimeout <= options.BaseTimeout.Scale(MaxTimeoutRatio)
-        && blockWiring.Rules.Count == wiring.Rules.Count
+        && blockWiring.Rules.Select(FaultScene.FindFault).SequenceEqual(wiring.Rules.Select(FaultScene.FindFault))
         && blockWiring.Members.Select(GetFaultState).SequenceEqual(wiring.Members.Select(GetFaultState));
 
     /// <summary>Assigns a block to the next height and waits for its outcome. The first block starts the run.</summary>
@@ -113,16 +124,19 @@ internal sealed class ChainedRun(
         });
 
         // The time limit (patience) applies to each block, not to the whole run.
-        _run = CommitteeRun.Start(
-            simulator,
-            options with { Heights = MaxHeights, Patience = SimDuration.Zero },
-            wiring with { Observer = this, Members = [.. members] });
+        var runOptions = options with
+        {
+            GetMovingHeights = () => _heightLimit,
+            Patience = SimDuration.Zero,
+            MessagesMax = IsContinuous ? long.MaxValue : options.MessagesMax,
+        };
+        _run = CommitteeRun.Start(simulator, runOptions, wiring with { Observer = this, Members = [.. members] });
         simulator.Spawn(async () =>
         {
             await _run.Finished;
 
             // The run is over. A block that is still open counts as decided if a quorum has decided it.
-            var hasDiverged = _run.Outcome.Status == ConsensusStatus.Diverged;
+            var hasDiverged = _run.Totals.Status == ConsensusStatus.Diverged;
             while (_undecided.TryPeek(out var slot))
             {
                 CompleteOldest(isDecided: !hasDiverged && HasQuorum(slot));
@@ -190,8 +204,8 @@ internal sealed class ChainedRun(
     private void CompleteOldest(bool isDecided)
     {
         var slot = _undecided.Dequeue();
-        var totals = _run!.Outcome;
-        var decision = isDecided ? totals.Decisions[slot.Height] : null;
+        var totals = _run!.Totals;
+        var decision = isDecided ? _run.GetDecision(slot.Height) : null;
         var failure = totals.Status == ConsensusStatus.Diverged ? ConsensusStatus.Diverged : ConsensusStatus.Stalled;
         var newMessages = totals.MessagesByKind.Select(
             (count, kind) => count - (_previousTotals?.MessagesByKind[kind] ?? 0));
@@ -213,7 +227,23 @@ internal sealed class ChainedRun(
         };
         _previousTotals = totals;
         _previousView = decision?.View ?? _previousView;
+        MoveHeightLimit(slot.Height);
         slot.Done.Complete();
+    }
+
+    /// <summary>Lets a continuous run go on after a completed block, and releases the blocks long before it.</summary>
+    private void MoveHeightLimit(int completedHeight)
+    {
+        // Once the last height is filled, the leaders have begun to end the run.
+        if (IsContinuous && _heights.Count < _heightLimit)
+        {
+            _heightLimit = completedHeight + MaxHeights;
+        }
+
+        while (_firstKeptHeight < completedHeight - MaxHeights)
+        {
+            _heights[_firstKeptHeight++] = null;
+        }
     }
 
     /// <summary>
@@ -258,6 +288,6 @@ internal sealed class ChainedRun(
 
         public bool IsValid(int height, Proposal proposal) => run.FindMember(height, replica) is { } member
             ? member.Application.IsValid(height: 0, proposal)
-            : proposal == ChainBlock.Empty;
+            : proposal == ChainBlock.Empty || height < run._firstKeptHeight;
     }
 }

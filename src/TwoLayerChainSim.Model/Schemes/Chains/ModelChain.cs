@@ -61,6 +61,7 @@ internal sealed class ModelChain : Chain, ILoadedChain
         var blocksAtFullLoad = isChained ? Math.Min(_window, committee.ChainedBlocks) : _window;
         _blocksInFlight = new BlocksInFlight(world.Simulator, _window, blocksAtFullLoad);
         _pipeline = isChained ? new BlockPipeline(world.Simulator, DecideBlock, skipTurn: () => _turn++) : null;
+        _pipeline?.IsContinuous = world.Options.Transactions.Total > 0;
         if (Leaders.Order == LeaderOrder.Turns && world.Options.HasRealLeaders)
         {
             _pipeline?.ResumeTurnsAfter = failed => _turn += Nodes.Length - (_turn % Nodes.Length) + failed + 1;

@@ -180,6 +180,19 @@ public class SteadyAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
+    public void A_chained_protocol_keeps_its_latency_behind_a_slow_link_in_a_long_run()
+    {
+        var path = scratch.NewFolder() + ".csv";
+        File.WriteAllText(path, "from,to,rate (Mbit/s),delay (ms)\nA,H,1000,1\nB,H,1000,1\nC,H,1000,1\nD,H,2,1\n");
+        var question = $"run --network {path.Replace(' ', '~')} --devices 10 --transactions 200 --replications 1 "
+            + "--consensus hotstuff-chained";
+
+        var longer = Read(Ask($"{question} --episodes 130").Text, "committed, after # s");
+
+        Assert.Equal(1, Read(Ask(question).Text, "committed, after # s") / longer, tolerance: 0.05);
+    }
+
+    [Fact]
     public void Why_names_the_timeout_after_a_fault_that_has_just_ended() => Assert.Matches(
         "(timer|timeouts).* s less without the fault",
         Ask("why --sites 8 --devices 16 --shards 2 --transactions 1000 --backhaul 20Mbit/s --episode 4 "
