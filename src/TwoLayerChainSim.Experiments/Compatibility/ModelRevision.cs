@@ -200,8 +200,9 @@ internal static class ModelRevision
         new(10, "the blocks of faulty validators", $"{AnyChain} and faults!=none or attacks.malicious-mec-nodes!=0"),
         new(10, "the quorum of devices that are cut off", "scheme=blockfl-bft and faults!=none"),
         new(10, "the outages of a plan with transactions", "transactions.total!=0 and plan.outages!=0"),
-        new(10, "the leaders of chained HotStuff",
-            $"gmuc.consensus={Chained} or flchain.consensus={Chained} and transactions.total!=0"),
+        new(10, "the leaders and restarts of chained HotStuff",
+            $"gmuc.consensus={Chained} or flchain.consensus={Chained} and transactions.total!=0 or faults!=none"),
+        new(10, "the storage and the loads of concurrent tasks", "load.tasks!=0 and load.tasks!=1"),
         new(10, "the elections of blocks in flight",
             "consensus.leader=elected and load.tasks!=0 or faults!=none"),
     ];

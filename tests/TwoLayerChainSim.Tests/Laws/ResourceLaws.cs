@@ -40,10 +40,8 @@ internal static class ResourceLaws
     /// <summary>The loads count a message when it joins a queue, so the queues must be empty at the end.</summary>
     private static IEnumerable<Instance> Links_carry_no_more_than_their_rates(RunFiles run)
     {
-        // The loads of links include the setup, so its time is divided among the episodes too.
-        var setup = run.Totals["setup_delay"].Select(row => row.Value).DefaultIfEmpty().Max();
         var episode = run.ListSeries("delay").GroupBy(delay => delay.Round.Task)
-            .Max(task => (setup + task.Sum(delay => delay.Value)) / task.Count());
+            .Max(task => task.Average(delay => delay.Value));
         return
             from link in run.Links
             let forward = link.ReadNumber("forward_bytes")

@@ -92,6 +92,22 @@ public class NetworkLoadTests
         Assert.Equal(2 * Metrics.Storage.Of(run.Last)!.Value, run.Run.NetworkLoad.FullestSiteBytes);
     }
 
+    [Theory]
+    [InlineData(2)]
+    [InlineData(4)]
+    public void The_loads_of_tasks_on_shared_sites_do_not_depend_on_the_number_of_episodes(int tasks)
+    {
+        double[] Measure(int episodes)
+        {
+            var run = SchemeRuns.Run(
+                "two-layer", "network.mec-nodes=4", $"load.tasks={tasks}", "load.task-cells=0", $"episodes={episodes}");
+            var meter = run.Run.NetworkLoad;
+            return [meter.FullestSiteBytes, meter.Measure().Links.Sum(link => link.Bytes)];
+        }
+
+        Assert.All(Measure(3).Zip(Measure(60)), pair => Assert.Equal(1, pair.First / pair.Second, tolerance: 0.07));
+    }
+
     [Fact]
     public void A_large_mesh_lists_only_its_busiest_links()
     {

@@ -9,15 +9,18 @@ internal sealed class NetworkLoadMeter(SimulatedWorld world, int tasks, bool has
 {
     /// <summary>A program may run only some of a world's tasks, so their indices need not start at 0.</summary>
     private readonly Dictionary<int, int> _episodesByTask = [];
-    private readonly long[] _storedBits = new long[world.Options.MecNodes];
+    private readonly double[] _storedBits = new double[world.Options.MecNodes];
 
-    /// <summary>The end of the latest episode. The clock runs on after it, until all timers have expired.</summary>
+    /// <summary>The end of the latest measured episode. The clock runs on after it, until all timers expire.</summary>
     private double _seconds;
+
+    /// <summary>The backbone traffic of all episodes, and its estimated part after the measurement.</summary>
+    private double _episodeBits, _laterBits;
 
     public bool HasLedger => hasLedger;
 
     /// <summary>The bytes that the fullest site keeps per episode; 0 if no site keeps a ledger.</summary>
-    public double FullestSiteBytes => ToBytesPerEpisode(_storedBits.Max());
+    public double FullestSiteBytes => _storedBits.Max() / 8 / Episodes;
 
     private BackboneGraph Graph => world.Topology.Backbone;
 
@@ -25,15 +28,27 @@ internal sealed class NetworkLoadMeter(SimulatedWorld world, int tasks, bool has
 
     private int Episodes { get; set; } = 1;
 
+    /// <summary>The share of the links' traffic that falls into the measurement.</summary>
+    private double MeasuredShare => _laterBits > 0 ? 1 - (_laterBits / _episodeBits) : 1;
+
     /// <summary>Counts an episode that has just ended.</summary>
-    public void Add(Episode episode)
+    /// <param name="isSurplus">True if the slowest task has finished before. The rest of it does not count.</param>
+    public void Add(Episode episode, bool isSurplus)
     {
-        _episodesByTask[episode.Task.Index] = _episodesByTask.GetValueOrDefault(episode.Task.Index) + 1;
-        Episodes = _episodesByTask.Count < tasks ? 1 : _episodesByTask.Values.Min();
-        _seconds = (world.Simulator.Now - SimTime.Zero).TotalSeconds;
+        var (start, end) = (episode.StartedAt.TotalSeconds, world.Simulator.Now.TotalSeconds);
+        if (!isSurplus)
+        {
+            _episodesByTask[episode.Task.Index] = _episodesByTask.GetValueOrDefault(episode.Task.Index) + 1;
+            Episodes = _episodesByTask.Count < tasks ? 1 : _episodesByTask.Values.Min();
+            _seconds = end;
+        }
+
+        var share = end > _seconds ? Math.Max(0, _seconds - start) / (end - start) : 1;
+        _episodeBits += episode.Traffic.BackboneBits;
+        _laterBits += (1 - share) * episode.Traffic.BackboneBits;
         foreach (var (site, bits) in episode.Traffic.Storage.BitsBySite)
         {
-            _storedBits[site] += bits;
+            _storedBits[site] += share * bits;
         }
     }
 
@@ -77,7 +92,7 @@ internal sealed class NetworkLoadMeter(SimulatedWorld world, int tasks, bool has
                 Devices: topology.DevicesOf(cell.Id).Count(device => topology.Devices[device].SybilOwner is null),
                 SentBytes: ToBytesPerEpisode(Traffic.GetSentBits(node)) / sitesByNode[node],
                 ReceivedBytes: ToBytesPerEpisode(Traffic.GetReceivedBits(node)) / sitesByNode[node],
-                StorageBytes: hasLedger ? ToBytesPerEpisode(_storedBits[cell.Id]) : null,
+                StorageBytes: hasLedger ? _storedBits[cell.Id] / 8 / Episodes : null,
                 PortBusyShare: hasSharedPorts ? ToShare(sendingSeconds[node]) : null);
         }
     }
@@ -86,9 +101,9 @@ internal sealed class NetworkLoadMeter(SimulatedWorld world, int tasks, bool has
     private double GetPortRate(BackboneLink link, int node) =>
         world.Backbone is { Flows: not null, SharesPorts: true } ? world.Backbone.PortRates[node] : link.GetRate(node);
 
-    private double ToBytesPerEpisode(long bits) => bits / 8.0 / Episodes;
+    private double ToBytesPerEpisode(long bits) => MeasuredShare * bits / 8 / Episodes;
 
     /// <summary>A message counts when it joins a queue, so an overloaded link has more work than time.</summary>
     private double ToShare(double secondsAtFullRate) =>
-        _seconds > 0 ? Math.Min(1, secondsAtFullRate / world.Backbone.UsableShare / _seconds) : 0;
+        _seconds > 0 ? Math.Min(1, MeasuredShare * secondsAtFullRate / world.Backbone.UsableShare / _seconds) : 0;
 }
