@@ -188,7 +188,7 @@ internal static class ModelRevision
         new(10, SlowTimeouts, $"{AnyChain} and backbone.transfer=flows and backbone.slow-start=true and delays=all"),
         new(10, SlowTimeouts, "gmuc.consensus=raft|mysticeti|sailfish or flchain.consensus=raft|mysticeti|sailfish "
             + "or crowdsensing.consensus=raft|mysticeti|sailfish or blockfl.consensus=raft|mysticeti|sailfish"),
-        new(10, "the blocks in transit of chained protocols",
+        new(10, "the blocks in transit and the timeouts of chained protocols",
             $"gmuc.consensus={Chained} or flchain.consensus={Chained} or crowdsensing.consensus={Chained} "
                 + $"or blockfl.consensus={Chained} or two-layer.lmuc-consensus={Chained}"),
         new(10, "withheld local blocks",
@@ -203,6 +203,7 @@ internal static class ModelRevision
         new(10, "the leaders and restarts of chained HotStuff",
             $"gmuc.consensus={Chained} or flchain.consensus={Chained} and transactions.total!=0 or faults!=none"),
         new(10, "the storage and the loads of concurrent tasks", "load.tasks!=0 and load.tasks!=1"),
+        new(10, "the late faults of concurrent tasks", "load.tasks!=0 and load.tasks!=1 and faults!=none"),
         new(10, "the elections of blocks in flight",
             "consensus.leader=elected and load.tasks!=0 or faults!=none"),
     ];

@@ -34,12 +34,14 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
     /// <summary>The counters at each moment at which the warm-up may turn out to end.</summary>
     private readonly List<(int Rounds, int Episodes, Snapshot? Counters)> _starts = [(0, 0, null)];
     private readonly List<EpisodeReport> _reports = [];
+    private readonly List<EpisodeReport> _laterReports = [];
 
     /// <summary>The last round with an election, a change of faults or a catch-up; 0 for none.</summary>
     private int _lastUntypicalRound;
     private int _elections;
 
-    public TaskWindow Window => field ??= new(tasks, episodes) { EndRound = EndRound };
+    public TaskWindow Window =>
+        field ??= new(tasks, episodes) { EndRound = EndRound, NeedsAllRounds = world.Faults.ChangesLate };
 
     /// <summary>True if the warm-up includes all elections and changes of faults, as it does under a load.</summary>
     public bool SkipsUntypicalRounds { get => field || SteadyLoad is not null; set; }
@@ -58,6 +60,11 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
     {
         if (Report is not null)
         {
+            if (Window.NeedsAllRounds && episode.Number <= episodes && SteadyLoad is null)
+            {
+                _laterReports.Add(createReport());
+            }
+
             return;
         }
 
@@ -197,6 +204,7 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
             Parts = measured.Sum(episode => episode.Parts),
             CrossingBits = measured.Sum(episode => episode.CrossingBits),
             TimedEpisodes = _reports,
+            LaterEpisodes = _laterReports,
             WarmUpEpisodes = warmUp,
             HasUnequalTasks = world.Options.Load.HasUnequalTasks,
             Chains = start is null ? end.Chains : end.Chains.Subtract(start.Chains),

@@ -58,6 +58,9 @@ public sealed record LoadReport
     /// <summary>The episodes of a <see cref="TaskWindow"/>; empty for a single task without a load.</summary>
     internal IReadOnlyList<EpisodeReport> TimedEpisodes { get; init; } = [];
 
+    /// <summary>The episodes of slow tasks after a window that has closed too early to show all faults.</summary>
+    internal IReadOnlyList<EpisodeReport> LaterEpisodes { get; init; } = [];
+
     /// <summary>The number of <see cref="TimedEpisodes"/> that belong to the warm-up.</summary>
     internal int WarmUpEpisodes { get; init; }
 

@@ -12,6 +12,9 @@ internal sealed class SlotPool<T>
     private T[] _items = new T[16];
     private int _slotsEverUsed;
 
+    /// <summary>The items of all slots. That of a free slot has the default value.</summary>
+    public IEnumerable<T> Slots => _items.Take(_slotsEverUsed);
+
     /// <summary>The item in a slot.</summary>
     public ref T this[int slot] => ref _items[slot];
 

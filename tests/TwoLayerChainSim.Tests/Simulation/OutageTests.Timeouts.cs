@@ -119,6 +119,37 @@ public sealed partial class OutageTests
         Assert.Equal(1, CompareDelays(last, Run("flchain", "", settings).Last), tolerance: 0.01);
     }
 
+    [Theory]
+    [InlineData("dpos")]
+    [InlineData("rbft-reduced")]
+    public void A_silenced_site_without_a_vote_gets_no_block_faster_than_its_link_allows(string protocol)
+    {
+        string[] settings =
+        [
+            UseLinks("A,B,1000,1\nA,C,1000,1\nA,D,1000,1\nA,E,1000,1\nA,F,1000,1\nA,G,1,1"), "network.mec-nodes=7",
+            $"flchain.consensus={protocol}", "consensus.leader=A", "consensus.early-broadcast=false",
+        ];
+
+        var last = Run("flchain", "{kind: crash, on: mec-nodes, nodes: [G], layer: global}", settings).Last;
+
+        Assert.Equal(1, CompareDelays(last, Run("flchain", "", settings).Last), tolerance: 0.01);
+    }
+
+    [Theory]
+    [InlineData("hotstuff-chained", "first", new[] { 1, 1, 1 })]
+    [InlineData("hotstuff-two-chain", "first", new[] { 1, 1, 1 })]
+    [InlineData("hotstuff-chained", "elected", new[] { 1, 0, 0 })]
+    [InlineData("hotstuff-two-chain", "elected", new[] { 1, 0, 0 })]
+    public void A_dead_member_costs_a_chained_protocol_one_timeout(string protocol, string leader, int[] expected) =>
+        Assert.All([1, 2], site =>
+        {
+            var run = Run(
+                "flchain", $"{{kind: mec-down, nodes: [{site}]}}", $"flchain.consensus={protocol}",
+                $"consensus.leader={leader}", "consensus.view-timeout=1000s", "episodes=3");
+
+            Assert.Equal(expected, run.Reports.Select(report => (int)(report.Delay.Total.TotalSeconds / 1000)));
+        });
+
     [Fact]
     public void A_leader_that_catches_up_costs_only_the_timeout_of_the_other_links()
     {

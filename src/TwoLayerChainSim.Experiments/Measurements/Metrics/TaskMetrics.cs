@@ -28,7 +28,8 @@ internal static class TaskMetrics
 
         // Under a load of transactions, only the times of the steady state count.
         var steady = Measurement.Collect(run.Load.SteadyEpisodes).Where(one => one.Metric.Unit == "s");
-        var concurrent = Measurement.Collect(run.Tasks.Count > 1 ? timed : [], warmUpEpisodes);
+        var concurrent =
+            Measurement.Collect(run.Tasks.Count > 1 ? [.. timed, .. run.Load.LaterEpisodes] : [], warmUpEpisodes);
         Measurement[] all =
         [
             .. steady.Concat(concurrent).Where(one => one.Episode is null).Concat(ofEpisodes)

@@ -52,6 +52,10 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
     /// <summary>True if an outage may begin or end within an episode.</summary>
     internal bool HasTimedOutages => _hasTimedOutages && OutageModel == OutageModel.Detailed;
 
+    /// <summary>True if a fault ends, or begins at a time or after the second episode.</summary>
+    internal bool ChangesLate => plan.Faults.Any(
+        fault => !fault.IsNothing && (fault.Ends || fault.Window.Start > SimTime.Zero || fault.FirstEpisode > 2));
+
     /// <summary>What each fault of the plan has hit so far.</summary>
     internal IEnumerable<FaultHits> Hits => plan.Faults.Select((fault, i) => new FaultHits(
         fault.Name, _counters[i].FirstEpisode, _counters[i].LastEpisode,

@@ -115,7 +115,8 @@ internal partial class ChainedHotStuff : IConsensusProtocol
     }
 
     /// <summary>Returns the leader of a block: by height in view 0, and by view afterwards.</summary>
-    private int GetLeader(int view, int height) => _settings.LeaderOf(view == 0 ? height : view);
+    private int GetLeader(int view, int height) =>
+        _settings.LeaderOf(view == 0 && !_settings.HasLastingLeader ? height : view);
 
     private void ProposeFirst()
     {
@@ -304,7 +305,8 @@ internal partial class ChainedHotStuff : IConsensusProtocol
 
         while (!_decisions.IsDone && undecided.TryPop(out var next))
         {
-            _decisions.Add(new Decision(next.Block.Height, proof.Block.View, next.Block.Proposal, next.Certificate));
+            var views = CountViewChanges(proof.Block.View);
+            _decisions.Add(new Decision(next.Block.Height, views, next.Block.Proposal, next.Certificate));
         }
 
         if (_decisions.IsDone)

@@ -16,6 +16,9 @@ internal partial class ChainedHotStuff
     /// </summary>
     private int _startView;
 
+    /// <summary>True if the replica has left out view 1, whose leader had already failed in view 0.</summary>
+    private bool _hasSkippedView;
+
     /// <summary>False from a view change until the new view has its first block.</summary>
     private bool _isOpen = true;
     private bool _sawQuorumOfViewChanges;
@@ -26,7 +29,16 @@ internal partial class ChainedHotStuff
     /// </summary>
     protected virtual CertifiedBlock? ChooseBlockToExtend(CertifiedBlock? highest) => highest;
 
-    private void AbandonView() => MoveTo(_view + 1);
+    /// <summary>Moves to the next view, but does not wait for the leader again whose block has just failed.</summary>
+    private void AbandonView()
+    {
+        var awaitedLeader = GetLeader(_view, height: (_lastAccepted?.Height ?? -1) + 1);
+        var skipsView = _view == 0 && _settings.Replicas > 1 && awaitedLeader == _settings.LeaderOf(view: 1);
+        _hasSkippedView |= skipsView;
+        MoveTo(_view + (skipsView ? 2 : 1));
+    }
+
+    private int CountViewChanges(int view) => _hasSkippedView && view > 1 ? view - 1 : view;
 
     private void MoveTo(int view)
     {
@@ -110,5 +122,6 @@ internal partial class ChainedHotStuff
     }
 
     /// <summary>Restarts the view timer. Its timeout grows with the number of views since the last decision.</summary>
-    private void SetTimer() => _context.SetTimer(ViewTimer, _settings.Timeout(Math.Max(0, _view - _startView)));
+    private void SetTimer() => _context.SetTimer(
+        ViewTimer, _settings.Timeout(Math.Max(0, CountViewChanges(_view) - CountViewChanges(_startView))));
 }

@@ -70,7 +70,7 @@ public class BackboneTransport(BackboneNetwork backbone, ImmutableArray<int> nod
     {
         var copy = new CopyInTransit(transmission.From, to, transmission.SizeBits, sink, _inTransit)
         {
-            IsRepetition = transmission.Kind == Consensus.MessageKind.Decision,
+            IsDecision = transmission.Kind == Consensus.MessageKind.Decision,
         };
         _inTransit.Add(copy);
         return copy;

@@ -65,6 +65,12 @@ internal class Chain(
             request = request with { Options = episode.LimitWait(Quorum, missing, request.Options) };
         }
 
+        // Otherwise a chained protocol's rotation would carry the office to each dead or slow member in turn.
+        if (Leaders.Order == LeaderOrder.Elected && (Leaders.Elections > 0 || world.Options.Transactions.Total > 0))
+        {
+            request = request with { Options = request.Options with { HasLastingLeader = true } };
+        }
+
         request.LateCopies?.ChooseReceivers();
         var faults = new List<FaultScene>();
         var wiring = ApplyFaults(episode, request, members, faults);
@@ -139,7 +145,7 @@ internal class Chain(
 
         if (request is { LateCopies: { } lateCopies, Transport: BackboneTransport transport } && wiring.HasFaults)
         {
-            await lateCopies.WaitForArrivals(outcome.Decisions[0], transport);
+            await lateCopies.WaitForArrivals(outcome.Decisions[0], committeeRun.Voters, transport);
         }
 
         await episode.Store(request.StoredAt);

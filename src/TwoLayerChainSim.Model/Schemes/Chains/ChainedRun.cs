@@ -215,7 +215,7 @@ internal sealed class ChainedRun(
         slot.Outcome = totals with
         {
             Status = isDecided ? ConsensusStatus.Decided : failure,
-            Decisions = decision is null ? [] : [decision with { View = decision.View - _previousView }],
+            Decisions = decision is null ? [] : [decision with { View = Math.Max(0, decision.View - _previousView) }],
             Started = slot.SubmittedAt,
 
             // The run records the time of its first proposal only. A later block is submitted at the moment when its

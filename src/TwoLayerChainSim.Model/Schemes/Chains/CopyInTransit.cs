@@ -13,8 +13,8 @@ internal sealed class CopyInTransit(
 
     public long SizeBits => sizeBits;
 
-    /// <summary>True if it only repeats a decided block, which the leader has sent before.</summary>
-    public bool IsRepetition { get; init; }
+    /// <summary>True if it carries a decided block. A voter has then been sent the proposal before.</summary>
+    public bool IsDecision { get; init; }
 
     public bool HasArrived { get; private set; }
 

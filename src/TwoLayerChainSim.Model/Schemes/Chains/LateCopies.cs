@@ -31,13 +31,17 @@ internal sealed class LateCopies(Episode episode, ImmutableArray<int> members, i
     }
 
     /// <summary>Waits until the running members have a decided block, also those that a fault has silenced.</summary>
-    public async Task WaitForArrivals(CommitteeDecision decision, BackboneTransport transport)
+    /// <param name="voters">The replicas that get the proposal. The others get only the decided block.</param>
+    public async Task WaitForArrivals(
+        CommitteeDecision decision, ImmutableArray<int> voters, BackboneTransport transport)
     {
         await _delivery;
-        foreach (var copy in transport.ListCopiesInTransit().Where(copy => decision.CommitTimes[copy.To] is null))
+        var copies = transport.ListCopiesInTransit().ToLookup(copy => copy.IsDecision);
+        var firstDecisions = copies[true].Where(copy => !voters.Contains(copy.To)).DistinctBy(copy => copy.To);
+        foreach (var copy in copies[false].Concat(firstDecisions).Where(copy => decision.CommitTimes[copy.To] is null))
         {
             int[] ends = [members[copy.From], members[copy.To]];
-            if (ends.All(episode.IsUp) && !IsLeftOut(ends[1]) && copy is { HasArrived: false, IsRepetition: false })
+            if (ends.All(episode.IsUp) && !IsLeftOut(ends[1]) && !copy.HasArrived)
             {
                 await episode.WaitWhileUp(ends, copy.WaitForArrival(episode.World.Simulator), abort: () => { });
             }

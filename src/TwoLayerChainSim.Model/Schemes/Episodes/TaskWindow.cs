@@ -33,6 +33,9 @@ internal sealed class TaskWindow(int tasks, int episodes)
     /// <summary>The most rounds for which the window waits for steady delays; null not to wait.</summary>
     public int? MaxSettlingRounds { get; set; }
 
+    /// <summary>True if the first rounds are not typical of the others, so that only a limit ends the window.</summary>
+    public bool NeedsAllRounds { get; init; }
+
     /// <summary>Is called after each round, and returns whether another measurement keeps the window open.</summary>
     public Func<bool> EndRound { get; init; } = () => false;
 
@@ -63,7 +66,7 @@ internal sealed class TaskWindow(int tasks, int episodes)
             return extra < MaxEpisodes;
         }
 
-        return Rounds < MaxRounds && extra < EnoughEpisodes && !HasSettled();
+        return Rounds < MaxRounds && extra < (NeedsAllRounds ? MaxEpisodes : EnoughEpisodes) && !HasSettled();
     }
 
     private bool HasSettled()

@@ -10,6 +10,16 @@ internal sealed class BackboneTraffic(BackboneGraph graph)
     /// <summary>The bits of each direction of each link; see <see cref="GetSlot"/>.</summary>
     private long[] LinkBits => field ??= new long[graph.IsFullMesh ? _nodes * _nodes : 2 * graph.Links.Length];
 
+    /// <summary>Returns the counts so far, which later messages leave unchanged.</summary>
+    public BackboneTraffic Copy()
+    {
+        var copy = new BackboneTraffic(graph);
+        _sentBits.CopyTo(copy._sentBits, 0);
+        _receivedBits.CopyTo(copy._receivedBits, 0);
+        LinkBits.CopyTo(copy.LinkBits, 0);
+        return copy;
+    }
+
     /// <summary>Counts one hop of a message. The links of a bundle get parts in proportion to their rates.</summary>
     /// <param name="from">The node at which the message started.</param>
     /// <param name="to">The node at which it ends.</param>

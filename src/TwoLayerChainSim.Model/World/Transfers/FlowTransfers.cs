@@ -62,6 +62,14 @@ internal sealed class FlowTransfers(
         return correction;
     }
 
+    public void SubtractUndelivered(BackboneTraffic traffic)
+    {
+        foreach (var (queued, bitsLeft) in _flows.Values.SelectMany(flow => flow.ListUnsent(simulator.Now)))
+        {
+            traffic.AddRoute(queued.Message.Routes, queued.Message.From, queued.Message.To, -bitsLeft);
+        }
+    }
+
     public void FollowCuts() => simulator.After(SimDuration.Zero, RerouteFlows);
 
     public SimDuration EstimateSending(BackboneRoutes routes, int from, int to, long sizeBits)

@@ -11,6 +11,9 @@ internal interface ITransferModel
     /// <returns>The bits that were taken out.</returns>
     long Abort(int from, int to, IEventHandler done, bool correctsTraffic);
 
+    /// <summary>Takes what is still on its way out of a copy of the traffic.</summary>
+    void SubtractUndelivered(BackboneTraffic traffic);
+
     /// <summary>Reacts to links that are cut or restored now because an episode begins.</summary>
     void FollowCuts();
 

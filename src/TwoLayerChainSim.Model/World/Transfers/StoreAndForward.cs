@@ -27,6 +27,23 @@ internal sealed class StoreAndForward(
     /// <remarks>A whole message keeps its place in the queues.</remarks>
     public long Abort(int from, int to, IEventHandler done, bool correctsTraffic) => 0;
 
+    public void SubtractUndelivered(BackboneTraffic traffic)
+    {
+        // A free slot holds a message that does not count.
+        foreach (var transit in _transits.Slots.Where(transit => transit.Message.IsCounted))
+        {
+            var message = transit.Message;
+            foreach (var hop in message.Hops)
+            {
+                traffic.AddHop(message.Routes, hop, message.From, message.To, -message.SizeBits);
+                if (hop.To == transit.Node)
+                {
+                    break;
+                }
+            }
+        }
+    }
+
     public void FollowCuts()
     {
         // A message keeps the route on which it was sent.

@@ -22,7 +22,8 @@ public class ListedCorrectionTests
         ("the worst to lose", "worst link"), ("Dead sites relayed", "sites that are down"),
         ("cut off all devices", "are cut off"), ("altered the same messages", "random faults"),
         ("a member decided a block", "blocks in transit"), ("before its copy had crossed", "faulty validators"),
-        ("episodes that ran on", "loads of concurrent tasks"),
+        ("episodes that ran on", "loads of concurrent tasks"), ("a much faster task", "late faults"),
+        ("three timeouts in a row", "timeouts of chained protocols"),
 
         ("kept queues", "the queues"), ("attackers on probation", "on probation"),
         ("Proposers took turns", "the proposers"), ("A malicious miner", "mined blocks"),

@@ -14,8 +14,8 @@ internal sealed class NetworkLoadMeter(SimulatedWorld world, int tasks, bool has
     /// <summary>The end of the latest measured episode. The clock runs on after it, until all timers expire.</summary>
     private double _seconds;
 
-    /// <summary>The backbone traffic of all episodes, and its estimated part after the measurement.</summary>
-    private double _episodeBits, _laterBits;
+    /// <summary>The traffic until <see cref="Stop"/>; null before.</summary>
+    private BackboneTraffic? _finalTraffic;
 
     public bool HasLedger => hasLedger;
 
@@ -24,28 +24,26 @@ internal sealed class NetworkLoadMeter(SimulatedWorld world, int tasks, bool has
 
     private BackboneGraph Graph => world.Topology.Backbone;
 
-    private BackboneTraffic Traffic => world.Backbone.Traffic;
+    private BackboneTraffic Traffic => _finalTraffic ?? world.Backbone.Traffic;
 
     private int Episodes { get; set; } = 1;
 
-    /// <summary>The share of the links' traffic that falls into the measurement.</summary>
-    private double MeasuredShare => _laterBits > 0 ? 1 - (_laterBits / _episodeBits) : 1;
+    /// <summary>Ends the measurement of concurrent tasks, because not all of them go on.</summary>
+    public void Stop() => _finalTraffic ??= world.Backbone.CopyDeliveredTraffic();
 
     /// <summary>Counts an episode that has just ended.</summary>
-    /// <param name="isSurplus">True if the slowest task has finished before. The rest of it does not count.</param>
-    public void Add(Episode episode, bool isSurplus)
+    public void Add(Episode episode)
     {
         var (start, end) = (episode.StartedAt.TotalSeconds, world.Simulator.Now.TotalSeconds);
-        if (!isSurplus)
+        if (_finalTraffic is null)
         {
             _episodesByTask[episode.Task.Index] = _episodesByTask.GetValueOrDefault(episode.Task.Index) + 1;
             Episodes = _episodesByTask.Count < tasks ? 1 : _episodesByTask.Values.Min();
             _seconds = end;
         }
 
+        // An episode that outlasts the measurement counts in proportion to its time until then.
         var share = end > _seconds ? Math.Max(0, _seconds - start) / (end - start) : 1;
-        _episodeBits += episode.Traffic.BackboneBits;
-        _laterBits += (1 - share) * episode.Traffic.BackboneBits;
         foreach (var (site, bits) in episode.Traffic.Storage.BitsBySite)
         {
             _storedBits[site] += share * bits;
@@ -101,9 +99,9 @@ internal sealed class NetworkLoadMeter(SimulatedWorld world, int tasks, bool has
     private double GetPortRate(BackboneLink link, int node) =>
         world.Backbone is { Flows: not null, SharesPorts: true } ? world.Backbone.PortRates[node] : link.GetRate(node);
 
-    private double ToBytesPerEpisode(long bits) => MeasuredShare * bits / 8 / Episodes;
+    private double ToBytesPerEpisode(long bits) => bits / 8.0 / Episodes;
 
     /// <summary>A message counts when it joins a queue, so an overloaded link has more work than time.</summary>
     private double ToShare(double secondsAtFullRate) =>
-        _seconds > 0 ? Math.Min(1, MeasuredShare * secondsAtFullRate / world.Backbone.UsableShare / _seconds) : 0;
+        _seconds > 0 ? Math.Min(1, secondsAtFullRate / world.Backbone.UsableShare / _seconds) : 0;
 }

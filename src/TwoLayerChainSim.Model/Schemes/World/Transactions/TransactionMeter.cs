@@ -222,7 +222,9 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
     private int CountNeededBlocks(ISharedChain chain)
     {
         var mayLeadersDiffer = options.HasNetwork || options.MayHaveFaultySites;
-        var rotates = options.GetLeaderOrder(chain.Protocol) == LeaderOrder.Turns;
+        var order = options.GetLeaderOrder(chain.Protocol);
+        var isChained = ConsensusCatalog.FindCommittee(chain.Protocol).ChainedBlocks > 0;
+        var rotates = isChained ? order != LeaderOrder.Elected : order == LeaderOrder.Turns;
         var minimum = HasRandomTimeouts() ? ManyBlocks : MinBlocks;
         return Math.Max(minimum, mayLeadersDiffer && rotates ? MinRotations * chain.Nodes.Length : 0);
     }

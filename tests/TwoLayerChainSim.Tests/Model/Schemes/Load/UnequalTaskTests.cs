@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Engine;
+using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Ledger;
@@ -31,6 +32,41 @@ public class UnequalTaskTests
     public void A_list_of_equal_sizes_gives_the_delays_of_a_single_size() => Assert.Equal(
         Execute(Create(Shared, "learning.parameters=50000")).Select(report => report.EndedAt),
         Execute(Create(Shared, "load.parameters=[50000, 50000]")).Select(report => report.EndedAt));
+
+    [Theory]
+    [InlineData("1250000", "3 min")]
+    [InlineData("20000000", "40 min")]
+    public void The_time_of_a_slow_task_includes_a_late_outage(string parameters, string start)
+    {
+        var run = Create(
+            Shared, "scheme=vanilla-plain", $"load.parameters=[{parameters}, 100000]", "episodes=30",
+            $"faults=[{{kind: mec-down, nodes: [0], start: {start}, stop: 60 min}}]");
+        var reports = Execute(run);
+
+        var measured = TaskMetrics.Collect(run, reports, warmUpEpisodes: 0)
+            .Single(one => one is { Task: "", Episode: null } && one.Metric == Metrics.Delay);
+
+        double[] delays = [.. reports.Where(one => one.Task == 0).Select(one => one.Delay.Total.TotalSeconds)];
+        Assert.InRange(delays.Max(), 1000, 4000);
+        Assert.Equal(delays.Average(), measured.Value!.Value, tolerance: 1e-6);
+    }
+
+    [Theory]
+    [InlineData("store-and-forward")]
+    [InlineData("flows")]
+    public void The_loads_of_sites_do_not_depend_on_the_episodes_after_the_window(string transfer)
+    {
+        double[] Measure(int episodes)
+        {
+            var run = Create(
+                Shared, "network.mec-nodes=8", "load.task-cells=4", "gmuc.chains=task", $"episodes={episodes}",
+                "load.parameters=[20000000, 100000]", $"backbone.transfer={transfer}");
+            Execute(run);
+            return [.. run.NetworkLoad.Measure().Sites.Select(site => site.SentBytes)];
+        }
+
+        Assert.All(Measure(1).Zip(Measure(10)), pair => Assert.Equal(1, pair.First / pair.Second, tolerance: 0.05));
+    }
 
     [Fact]
     public void One_more_parameter_changes_neither_the_delays_nor_the_timed_episodes()
