@@ -236,6 +236,27 @@ public class SteadyLoadTests
         Assert.Equal(1, replaced.LatencySeconds!.Value / expected.LatencySeconds!.Value, tolerance: 0.05);
     }
 
+    [Theory]
+    [InlineData("hotstuff-chained", "20ms")]
+    [InlineData("hotstuff-two-chain", "5ms")]
+    public void A_chained_protocol_fills_larger_blocks_if_its_store_is_behind(string protocol, string batchTime)
+    {
+        var report = Measure($"gmuc.consensus={protocol} network.mec-nodes=4 gmuc.batch-time={batchTime}", 500);
+
+        Assert.InRange(report.LatencySeconds ?? double.NaN, 0.05, 0.6);
+    }
+
+    [Theory]
+    [InlineData(4)]
+    [InlineData(16)]
+    public void An_elected_leader_of_a_chained_protocol_stays_beside_a_dead_member(int sites)
+    {
+        var question = $"gmuc.consensus=hotstuff-chained consensus.leader=elected network.mec-nodes={sites} "
+            + $"backbone.rate=100Mbit/s {Crash}";
+
+        Assert.InRange(AssertSameWhenLonger(question, 500).LatencySeconds!.Value, 0.1, 0.4);
+    }
+
     private static string DrawQuestion(int seed)
     {
         var random = new Random(seed);

@@ -16,7 +16,10 @@ internal partial class ChainedHotStuff
     /// </summary>
     private int _startView;
 
-    /// <summary>True if the replica has left out view 1, whose leader had already failed in view 0.</summary>
+    /// <summary>The leader whose block the replica awaited in vain in view 0; null if it has not.</summary>
+    private int? _failedLeader;
+
+    /// <summary>True if the replica has left view 1 at once, because that leader would have led it.</summary>
     private bool _hasSkippedView;
 
     /// <summary>False from a view change until the new view has its first block.</summary>
@@ -29,13 +32,10 @@ internal partial class ChainedHotStuff
     /// </summary>
     protected virtual CertifiedBlock? ChooseBlockToExtend(CertifiedBlock? highest) => highest;
 
-    /// <summary>Moves to the next view, but does not wait for the leader again whose block has just failed.</summary>
     private void AbandonView()
     {
-        var awaitedLeader = GetLeader(_view, height: (_lastAccepted?.Height ?? -1) + 1);
-        var skipsView = _view == 0 && _settings.Replicas > 1 && awaitedLeader == _settings.LeaderOf(view: 1);
-        _hasSkippedView |= skipsView;
-        MoveTo(_view + (skipsView ? 2 : 1));
+        _failedLeader = _view == 0 ? GetLeader(view: 0, height: (_lastAccepted?.Height ?? -1) + 1) : null;
+        MoveTo(_view + 1);
     }
 
     private int CountViewChanges(int view) => _hasSkippedView && view > 1 ? view - 1 : view;
@@ -57,6 +57,7 @@ internal partial class ChainedHotStuff
         _context.Broadcast(
             new ConsensusMessage(MessageKind.ViewChange, _decisions.Height, view, highestDigest, Body: _highest));
         OpenViewIfLeader();
+        SkipViewOfFailedLeader();
     }
 
     private void OnViewChange(in ConsensusMessage message)
@@ -97,6 +98,20 @@ internal partial class ChainedHotStuff
             _sawQuorumOfViewChanges = true;
             SetTimer();
         }
+
+        SkipViewOfFailedLeader();
+    }
+
+    /// <summary>Avoids a second timeout for the same leader, if a quorum has changed the view without it.</summary>
+    private void SkipViewOfFailedLeader()
+    {
+        var leader = _settings.LeaderOf(view: 1);
+        if (_view == 1 && !_isOpen && leader == _failedLeader && _latestViews[leader] == 0
+            && _latestViews.Count(view => view > 0) >= _settings.Quorum)
+        {
+            _hasSkippedView = true;
+            MoveTo(2);
+        }
     }
 
     /// <summary>
@@ -122,6 +137,6 @@ internal partial class ChainedHotStuff
     }
 
     /// <summary>Restarts the view timer. Its timeout grows with the number of views since the last decision.</summary>
-    private void SetTimer() => _context.SetTimer(
-        ViewTimer, _settings.Timeout(Math.Max(0, CountViewChanges(_view) - CountViewChanges(_startView))));
+    /// <remarks>A skipped view counts too. Otherwise a replica could stay ahead of the others for good.</remarks>
+    private void SetTimer() => _context.SetTimer(ViewTimer, _settings.Timeout(Math.Max(0, _view - _startView)));
 }

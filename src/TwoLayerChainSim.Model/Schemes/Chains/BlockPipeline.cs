@@ -14,6 +14,9 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <param name="skipTurn">Called when a leader has no block and proposes an empty one.</param>
 internal sealed class BlockPipeline(Simulator simulator, Func<Task> proposeNext, Action skipTurn)
 {
+    /// <summary>The decided blocks that may wait for storage in a continuous run, as many as PBFT's window.</summary>
+    private const int MaxUnstoredBlocks = 16;
+
     private ChainedRun? _run;
 
     /// <summary>True from a leader's request for a block until the chain supplies one or declines.</summary>
@@ -24,11 +27,6 @@ internal sealed class BlockPipeline(Simulator simulator, Func<Task> proposeNext,
     /// decided in a run of its own.
     /// </summary>
     private bool _isReserved;
-
-    /// <summary>
-    /// True if <see cref="Decide"/> may be called now: a leader asks for a block, or no run is active.
-    /// </summary>
-    public bool TakesBlock => !_isReserved && (_isLeaderAsking || ActiveRun is null);
 
     /// <summary>Passes the turn on from a failed replica. If null, its successor leads while blocks wait.</summary>
     public Action<int>? ResumeTurnsAfter { get; set; }
@@ -47,6 +45,15 @@ internal sealed class BlockPipeline(Simulator simulator, Func<Task> proposeNext,
         inFlight?.Run = run;
         await run.Finished;
         return new BlockOutcome(run, Height: 0, run.Outcome);
+    }
+
+    /// <summary>Checks whether <see cref="Decide"/> may be called now: a leader asks, or no run is active.</summary>
+    /// <param name="blocksInFlight">The blocks that are proposed, but not yet stored.</param>
+    public bool TakesBlock(int blocksInFlight)
+    {
+        // Otherwise small blocks would pile up at the store, instead of growing while they wait.
+        var isStoreBehind = IsContinuous && blocksInFlight - (ActiveRun?.UndecidedBlocks ?? 0) >= MaxUnstoredBlocks;
+        return !_isReserved && !isStoreBehind && (_isLeaderAsking || ActiveRun is null);
     }
 
     /// <summary>Accepts no further block while the chain waits with one that it has taken.</summary>

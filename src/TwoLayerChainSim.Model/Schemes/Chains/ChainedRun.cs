@@ -59,6 +59,8 @@ internal sealed class ChainedRun(
     /// </summary>
     public bool IsContinuous { get; init; }
 
+    public int UndecidedBlocks => _undecided.Count;
+
     /// <summary>The replica whose turn caused the first view change; null without one.</summary>
     public int? FailedLeader =>
         _previousView > 0 ? (options.FirstLeader + _heightAtTimeout) % wiring.Members.Count : null;

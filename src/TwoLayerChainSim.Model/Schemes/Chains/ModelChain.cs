@@ -165,7 +165,8 @@ internal sealed class ModelChain : Chain, ILoadedChain
     /// <summary>Decides on a block of waiting requests, if a block is due and the chain is ready for it.</summary>
     private async Task DecideBlock()
     {
-        var isReady = _blocksInFlight.HasRoom && _awaitedByNextLeader is null && (_pipeline?.TakesBlock ?? true);
+        var isReady = _blocksInFlight.HasRoom && _awaitedByNextLeader is null
+            && (_pipeline?.TakesBlock(_blocksInFlight.Count) ?? true);
         if (!isReady || !_cutter.IsBlockDue(World.Simulator.Now) || World.TransactionMeter is { AbandonsQueues: true })
         {
             return;
