@@ -257,6 +257,16 @@ public class SteadyLoadTests
         Assert.InRange(AssertSameWhenLonger(question, 500).LatencySeconds!.Value, 0.1, 0.4);
     }
 
+    [Theory]
+    [InlineData("hotstuff-chained")]
+    [InlineData("hotstuff-two-chain")]
+    public void A_chained_protocol_pays_for_an_election_once(string protocol)
+    {
+        var run = Run($"gmuc.consensus={protocol} consensus.leader=elected {Crash}", 500);
+
+        Assert.InRange(run.Load!.TimedEpisodes.Max(episode => episode.Delay.Total.TotalSeconds), 3.5, 5);
+    }
+
     private static string DrawQuestion(int seed)
     {
         var random = new Random(seed);

@@ -78,6 +78,9 @@ internal sealed class BlockPipeline(Simulator simulator, Func<Task> proposeNext,
 
             _isReserved = true;
             await current.Ended;
+
+            // That run may have replaced the leader for whom the block was prepared.
+            options = options with { FirstLeader = current.LastingLeader ?? options.FirstLeader };
         }
 
         if (isAttacked)

@@ -65,6 +65,9 @@ internal sealed class ChainedRun(
     public int? FailedLeader =>
         _previousView > 0 ? (options.FirstLeader + _heightAtTimeout) % wiring.Members.Count : null;
 
+    /// <summary>The lasting leader that has decided the run's latest block; null if there is none.</summary>
+    public int? LastingLeader { get; private set; }
+
     /// <summary>A signal that the run accepts no more blocks and has completed all that it accepted.</summary>
     public Completion Ended { get; } = new(simulator);
 
@@ -229,6 +232,7 @@ internal sealed class ChainedRun(
         };
         _previousTotals = totals;
         _previousView = decision?.View ?? _previousView;
+        LastingLeader = options.HasLastingLeader ? (options.FirstLeader + decision?.View) % wiring.Members.Count : null;
         MoveHeightLimit(slot.Height);
         slot.Done.Complete();
     }

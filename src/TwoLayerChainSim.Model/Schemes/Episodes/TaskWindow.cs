@@ -66,7 +66,9 @@ internal sealed class TaskWindow(int tasks, int episodes)
             return extra < MaxEpisodes;
         }
 
-        return Rounds < MaxRounds && extra < (NeedsAllRounds ? MaxEpisodes : EnoughEpisodes) && !HasSettled();
+        // The limit should not fall into the next round, which would then count only in part.
+        var enough = NeedsAllRounds ? MaxEpisodes - (_counts.Max() / Rounds) : EnoughEpisodes;
+        return Rounds < MaxRounds && extra < enough && !HasSettled();
     }
 
     private bool HasSettled()

@@ -108,6 +108,18 @@ public class NetworkLoadTests
         Assert.All(Measure(3).Zip(Measure(60)), pair => Assert.Equal(1, pair.First / pair.Second, tolerance: 0.07));
     }
 
+    [Theory]
+    [InlineData("two-layer")]
+    [InlineData("flchain")]
+    [InlineData("blockfl-pow")]
+    public void A_site_that_is_down_stores_nothing(string scheme)
+    {
+        var run = SchemeRuns.Run(scheme, "network.mec-nodes=4", "faults=[{kind: mec-down, nodes: [3]}]");
+
+        var sites = run.Run.NetworkLoad.Measure().Sites;
+        Assert.Equal([true, true, true, false], sites.Select(site => site.StorageBytes > 0));
+    }
+
     [Fact]
     public void A_large_mesh_lists_only_its_busiest_links()
     {

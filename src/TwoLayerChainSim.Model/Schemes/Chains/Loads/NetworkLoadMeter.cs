@@ -14,8 +14,11 @@ internal sealed class NetworkLoadMeter(SimulatedWorld world, int tasks, bool has
     /// <summary>The end of the latest measured episode. The clock runs on after it, until all timers expire.</summary>
     private double _seconds;
 
-    /// <summary>The traffic until <see cref="Stop"/>; null before.</summary>
+    /// <summary>The traffic until <see cref="StopAtEndOfRound"/>; null before.</summary>
     private BackboneTraffic? _finalTraffic;
+
+    /// <summary>True if the latest episode was that of the task which had finished fewest.</summary>
+    private bool _hasRoundEnded;
 
     public bool HasLedger => hasLedger;
 
@@ -26,10 +29,18 @@ internal sealed class NetworkLoadMeter(SimulatedWorld world, int tasks, bool has
 
     private BackboneTraffic Traffic => _finalTraffic ?? world.Backbone.Traffic;
 
-    private int Episodes { get; set; } = 1;
+    private int Rounds => _episodesByTask.Count < tasks ? 0 : _episodesByTask.Values.Min();
 
-    /// <summary>Ends the measurement of concurrent tasks, because not all of them go on.</summary>
-    public void Stop() => _finalTraffic ??= world.Backbone.CopyDeliveredTraffic();
+    private int Episodes => Math.Max(1, Rounds);
+
+    /// <summary>Ends the measurement of concurrent tasks if the slowest has just finished an episode.</summary>
+    public void StopAtEndOfRound()
+    {
+        if (_hasRoundEnded)
+        {
+            _finalTraffic ??= world.Backbone.CopyDeliveredTraffic();
+        }
+    }
 
     /// <summary>Counts an episode that has just ended.</summary>
     public void Add(Episode episode)
@@ -37,8 +48,9 @@ internal sealed class NetworkLoadMeter(SimulatedWorld world, int tasks, bool has
         var (start, end) = (episode.StartedAt.TotalSeconds, world.Simulator.Now.TotalSeconds);
         if (_finalTraffic is null)
         {
+            var rounds = Rounds;
             _episodesByTask[episode.Task.Index] = _episodesByTask.GetValueOrDefault(episode.Task.Index) + 1;
-            Episodes = _episodesByTask.Count < tasks ? 1 : _episodesByTask.Values.Min();
+            _hasRoundEnded = Rounds > rounds;
             _seconds = end;
         }
 
@@ -46,7 +58,7 @@ internal sealed class NetworkLoadMeter(SimulatedWorld world, int tasks, bool has
         var share = end > _seconds ? Math.Max(0, _seconds - start) / (end - start) : 1;
         foreach (var (site, bits) in episode.Traffic.Storage.BitsBySite)
         {
-            _storedBits[site] += share * bits;
+            _storedBits[site] += episode.IsMissedBy(site) ? 0 : share * bits;
         }
     }
 

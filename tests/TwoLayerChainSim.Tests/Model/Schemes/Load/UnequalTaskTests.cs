@@ -69,6 +69,23 @@ public class UnequalTaskTests
     }
 
     [Fact]
+    public void The_limit_on_fast_episodes_cuts_no_episode_of_the_slow_task_out_of_the_loads()
+    {
+        static double MeasureTraffic(int parameters, string faults = "")
+        {
+            var run = Create(Shared, $"load.parameters=[2500, {parameters}]", "episodes=3", $"faults=[{faults}]");
+            Execute(run);
+            return run.NetworkLoad.Measure().Sites.Sum(site => site.SentBytes);
+        }
+
+        var usual = MeasureTraffic(10_000_000);
+
+        var withLateFault = MeasureTraffic(10_000_000, "{kind: mec-down, nodes: [1], start: 200 s, stop: 201 s}");
+        Assert.Equal(1, withLateFault / usual, tolerance: 0.05);
+        Assert.InRange(MeasureTraffic(25_000_000) / usual, 2, 2.6);
+    }
+
+    [Fact]
     public void One_more_parameter_changes_neither_the_delays_nor_the_timed_episodes()
     {
         static LoadReport Measure(int size)
