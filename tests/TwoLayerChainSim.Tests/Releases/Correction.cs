@@ -61,6 +61,7 @@ internal sealed record Correction(string ChangelogWords, string Pattern)
         new("Chains of sites send it no blocks or votes",
             @"\S+ .+mec-down.+: Means of (bytes_(backbone|total)|messages_gmuc|decided_leader|energy_(mec|total)): "
                 + "(limit-)?(flchain|two-layer)="),
+        new("included the episodes that ran on", @"\S+ .+ --tasks 2.*: Means of storage: \S+="),
     ];
 
     /// <param name="today">The call of today's program that gave the differences.</param>
