@@ -140,7 +140,7 @@ public class SteadyLoadTests
     [Theory]
     [InlineData("raft")]
     [InlineData("pbft")]
-    public void A_lasting_leader_does_not_wait_for_a_member_that_has_lost_a_message(string protocol)
+    public void A_quorum_does_not_wait_for_a_member_that_has_lost_a_message(string protocol)
     {
         var lossy = Measure($"gmuc.consensus={protocol} {Loss}", 1000);
 
@@ -149,15 +149,33 @@ public class SteadyLoadTests
     }
 
     [Theory]
-    [InlineData("raft")]
+    [InlineData("ibft")]
+    [InlineData("dpos")]
     [InlineData("hotstuff")]
-    [Trait("Category", "LongRandom")]
-    public void Lost_messages_give_a_rate_under_overload_within_a_tenth_for_every_seed(string protocol)
+    [InlineData("hotstuff-chained")]
+    [InlineData("mysticeti")]
+    public void A_site_that_loses_all_messages_costs_as_much_as_one_that_is_cut_off(string protocol)
     {
-        var question = $"gmuc.consensus={protocol} consensus.leader=turns network.mec-nodes=5 gmuc.batch-count=50";
+        const string Site = "nodes:~[6],layer:~global";
 
-        double[] rates =
-            [.. Enumerable.Range(1, 4).Select(seed => Measure($"{question} {Loss} seed={seed}", 300).Committed)];
+        var lossy = Measure(
+            $"gmuc.consensus={protocol} faults=[{{kind:~loss,probability:~1,on:~mec-nodes,{Site}}}]", 200);
+
+        var cutOff = Measure($"gmuc.consensus={protocol} faults=[{{kind:~partition,{Site}}}]", 200);
+        Assert.False(lossy.IsOverloaded);
+        Assert.Equal(1, lossy.LatencySeconds!.Value / cutOff.LatencySeconds!.Value, tolerance: 0.05);
+    }
+
+    [Theory]
+    [InlineData("raft", "0.15")]
+    [InlineData("hotstuff", "0.03")]
+    [Trait("Category", "LongRandom")]
+    public void Lost_messages_give_a_rate_under_overload_within_a_tenth_for_every_seed(string protocol, string share)
+    {
+        var question = $"gmuc.consensus={protocol} consensus.leader=turns network.mec-nodes=5 gmuc.batch-count=50 "
+            + Loss.Replace("0.01", share);
+
+        double[] rates = [.. Enumerable.Range(1, 4).Select(seed => Measure($"{question} seed={seed}", 300).Committed)];
 
         Assert.InRange(rates.Average(), 50, 200);
         Assert.All(rates, rate => Assert.InRange(rate / rates.Average(), 0.9, 1.1));
@@ -166,9 +184,11 @@ public class SteadyLoadTests
     [Fact]
     public void Each_block_of_an_episode_loses_its_own_messages()
     {
-        var run = Run($"gmuc.consensus=raft consensus.leader=turns gmuc.batch-count=50 {Loss}", 300);
+        var loss = Loss.Replace("0.01", "0.03");
 
-        // An episode behind a full queue has 200 blocks, of which about a fifth wait for a timer.
+        var run = Run($"gmuc.consensus=hotstuff network.mec-nodes=5 gmuc.batch-count=50 {loss}", 300);
+
+        // An episode behind a full queue has 200 blocks, of which about an eighth lose their quorum.
         var blocks = run.World.MecChains.OfType<Chain>().Single().Certified.Chain.Blocks;
         Assert.All(blocks.Skip(200).Chunk(100).SkipLast(1), chunk => Assert.InRange(
             (chunk[^1].Header.Time - chunk[0].Header.Time).TotalSeconds, 10, 250));

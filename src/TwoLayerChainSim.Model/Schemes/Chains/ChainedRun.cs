@@ -169,8 +169,9 @@ internal sealed class ChainedRun(
     /// <summary>Checks that all awaited replicas have decided the block; false if none is awaited.</summary>
     private bool HaveAllAwaitedDecided(Slot slot)
     {
-        bool[] decidedByAwaited = [.. slot.HasDecided.Where((_, i) => wiring.Members[i].IsAwaitedAt(simulator.Now))];
-        return decidedByAwaited.Length > 0 && decidedByAwaited.All(hasDecided => hasDecided);
+        int[] awaited =
+            [.. Enumerable.Range(0, wiring.Members.Count).Where(i => wiring.Members[i].IsAwaitedAt(simulator.Now))];
+        return awaited.Length > 0 && awaited.All(i => slot.HasDecided[i] || (_run!.IsLagging(i) && HasQuorum(slot)));
     }
 
     private void CompleteDecidedBlocks()

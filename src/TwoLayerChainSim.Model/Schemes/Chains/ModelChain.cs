@@ -383,9 +383,7 @@ internal sealed class ModelChain : Chain, ILoadedChain
         {
             FirstLeader = leader,
             Seed = World.Streams.Key("gmuc-consensus", Nodes[0], turn),
-
-            // If leaders take turns, each member needs the block before it leads.
-            LaterBlocksRepairLosses = World.Options.Transactions.Total > 0 && Leaders.Order != LeaderOrder.Turns,
+            LaterBlocksRepairLosses = World.Options.Transactions.Total > 0,
         };
     }
 
