@@ -31,6 +31,9 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
     /// <summary>The fewest measured rounds of a run that is compared with runs under a load.</summary>
     private const int RoundsWithoutLoad = 8;
 
+    /// <summary>The same if timeouts occur at random.</summary>
+    private const int RoundsWithRandomTimeouts = 200;
+
     /// <summary>The counters at each moment at which the warm-up may turn out to end.</summary>
     private readonly List<(int Rounds, int Episodes, Snapshot? Counters)> _starts = [(0, 0, null)];
     private readonly List<EpisodeReport> _reports = [];
@@ -134,7 +137,27 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
             return Window.Rounds <= _lastUntypicalRound || meter.NeedsMoreTime || AwaitsFault();
         }
 
-        return SkipsUntypicalRounds && (Window.Rounds < WarmUpWithoutLoad + RoundsWithoutLoad || AwaitsFault());
+        return SkipsUntypicalRounds && (!HasTypicalRounds() || AwaitsFault());
+    }
+
+    /// <summary>Returns true if the measured rounds without a load hold the leaders' delays in proportion.</summary>
+    private bool HasTypicalRounds()
+    {
+        if (Window.Rounds < WarmUpWithoutLoad + RoundsWithoutLoad)
+        {
+            return false;
+        }
+
+        var measured = Window.Rounds - FindStart().Rounds;
+        if (FaultRecurrence.HasRandomTimeouts(world.Options, nodes))
+        {
+            return measured >= RoundsWithRandomTimeouts;
+        }
+
+        // Shards may differ in size, and the one with the most timeouts matters most.
+        var worst = nodes.Chains.MaxBy(chain => ((chain as Chain)?.Leaders.Failures, chain.Nodes.Length));
+        var turns = worst is null ? 0 : FaultRecurrence.CountTurns(world.Options, worst);
+        return turns == 0 || (measured >= FaultRecurrence.MinRotations * turns && measured % turns == 0);
     }
 
     /// <summary>Returns true if a fault begins soon, or if the measurement should follow an active one.</summary>

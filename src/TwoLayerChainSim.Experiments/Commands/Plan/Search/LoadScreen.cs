@@ -38,8 +38,9 @@ internal static class LoadScreen
                 break;
             }
 
-            var overload = OverloadRate.Find(higher) is { IsCapacity: true } capacity
-                ? (capacity.PerSecond < load.Offered ? higher : null)
+            // Only checking takes the same time at every load.
+            var overload = higher is { Capacity: { } capacity, Bottleneck: null or ChainLimit.Checking }
+                ? (capacity < load.Offered ? higher : null)
                 : FindOverload(study, runs, candidate, factor: 1);
             screened[index] = candidate with { Load = load with { Overload = overload, HigherOverload = higher } };
             if (OverloadRate.Find(overload) is { } rate)
@@ -117,17 +118,18 @@ internal static class LoadScreen
         return runs.Simulate(candidate, [.. variations.Select(one => (one, 0))])
             .Select(result => PlanSample.FromResult(result))
             .Where(run => !run.HasStopped).Select(run => run.Transactions).OfType<TransactionReport>()
-            .MinBy(report => (!report.IsOverloaded, report.Committed));
+            .MinBy(report => (!report.IsOverloaded, report.Capacity ?? report.Committed));
     }
 
-    /// <summary>Random outages would rarely hit a lasting leader, and any member may succeed it.</summary>
+    /// <summary>Random outages would rarely hit a lasting leader, or several leaders in a row.</summary>
     private static IEnumerable<PlanVariation> ListOutages(PlanStudy study, PlanCandidate candidate)
     {
         var scenario = study.ScenarioOf(candidate);
         var ofLeaders =
             from failure in candidate.Load!.LeaderFailures
+            let sites = string.Join(", ", failure.Sites.Take(scenario.Settings.Plan.Outages))
             let outage = PlanVariation.AddFaults(
-                scenario, "leader", "its leader down", [$"{{kind: mec-down, nodes: [{failure.Site}]}}"])
+                scenario, "leader", "its leader down", [$"{{kind: mec-down, nodes: [{sites}]}}"])
             select failure.Successor is { } name
                 ? outage with { Changes = outage.Changes.Add(new(ChainOptions.LeaderKey, name)) }
                 : outage;

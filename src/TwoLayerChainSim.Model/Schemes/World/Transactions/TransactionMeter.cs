@@ -1,5 +1,3 @@
-using TwoLayerChainSim.Model.Consensus;
-
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>The measurement of single background transactions over all chains, and its length.</summary>
@@ -12,8 +10,6 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
 
     /// <summary>The blocks of each chain from which a rate is measured.</summary>
     private const int MinBlocks = 12;
-
-    private const int MinRotations = 2;
 
     /// <summary>The episodes and the blocks of each chain after which a less precise result is accepted.</summary>
     private const int ManyEpisodes = 16, ManyBlocks = 1000;
@@ -214,20 +210,12 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
             || period.LatencySeconds > QueueingLatency * options.Gmuc.BatchTime.TotalSeconds);
 
     /// <summary>Likewise, a short period may miss the timeouts after lost messages or a faulty drawn leader.</summary>
-    private bool HasRandomTimeouts() => options.HasRandomLinkFaults
-        || (options.MayHaveFaultySites
-            && nodes.Chains.Any(chain => ConsensusCatalog.FindCommittee(chain.Protocol).DrawsLeaders));
+    private bool HasRandomTimeouts() => FaultRecurrence.HasRandomTimeouts(options, nodes);
 
     /// <summary>A faulty or distant member delays its chain only in its turn, which a measurement must reach.</summary>
-    private int CountNeededBlocks(ISharedChain chain)
-    {
-        var mayLeadersDiffer = options.HasNetwork || options.MayHaveFaultySites;
-        var order = options.GetLeaderOrder(chain.Protocol);
-        var isChained = ConsensusCatalog.FindCommittee(chain.Protocol).ChainedBlocks > 0;
-        var rotates = isChained ? order != LeaderOrder.Elected : order == LeaderOrder.Turns;
-        var minimum = HasRandomTimeouts() ? ManyBlocks : MinBlocks;
-        return Math.Max(minimum, mayLeadersDiffer && rotates ? MinRotations * chain.Nodes.Length : 0);
-    }
+    private int CountNeededBlocks(ISharedChain chain) => Math.Max(
+        HasRandomTimeouts() ? ManyBlocks : MinBlocks,
+        FaultRecurrence.MinRotations * FaultRecurrence.CountTurns(options, chain));
 
     private double LimitRate(double perSecond) => Math.Min(Math.Min(Offered, Bound), perSecond);
 }

@@ -311,6 +311,43 @@ public class SteadyAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Ask("compare --sites 4 --devices 4 --transactions 200,1500 --set gmuc.window=2 "
             + "--set faults=[{kind:~delay-spike,fraction:~1,layer:~global,delay:~200ms,start:~2s,stop:~150s}]").Text);
 
+    [Theory]
+    [InlineData(5)]
+    [InlineData(16)]
+    public void The_row_without_a_load_covers_whole_rotations_of_the_leaders(int sites)
+    {
+        var question = $"compare --sites {sites} --devices {sites} --crashed 1 --consensus ibft --transactions 50";
+
+        var (usual, longer) = (Ask(question).Text, Ask($"{question} --episodes 100").Text);
+
+        Assert.Equal(1, Read(usual, "and # s alone") / Read(longer, "and # s alone"), tolerance: 0.08);
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(3)]
+    public void A_plan_tests_its_load_with_dead_leaders_in_a_row(int seed)
+    {
+        var question = $"--sites 16 --devices 16 --transactions 600 --consensus ibft --shards 1 --seed {seed}";
+
+        var planned = Read(Ask($"plan {question} --outages 2").Text, "only about # of 600");
+
+        var committed = Ask($"run {question} --crashed 2 --replications 1").Measure("transactions_committed");
+        Assert.Equal(1, planned / committed, tolerance: 0.1);
+    }
+
+    [Fact]
+    public void A_plan_states_the_load_that_its_slowest_shard_allows()
+    {
+        const string Question = "--sites 8 --devices 8 --consensus ibft --shards 2 --set gmuc.batch-count=200";
+
+        var rate = Read(Ask($"plan {Question} --outages 1 --transactions 2000").Text, "carry only about # of");
+
+        string Run(double load) => Ask($"run {Question} --crashed 1 --replications 1 --transactions {load:0}").Text;
+        Assert.Contains("transactions/s are committed", Run(0.85 * rate));
+        Assert.Contains("is overloaded", Run(1.15 * rate));
+    }
+
     private static string Down(string sites, string period) =>
         $"--set faults=[{{kind:~mec-down,nodes:~[{sites}],{period}}}]";
 

@@ -1,0 +1,25 @@
+using TwoLayerChainSim.Model.Consensus;
+
+namespace TwoLayerChainSim.Model.Schemes;
+
+/// <summary>How often the delays of faulty or distant members recur. A measurement must cover them evenly.</summary>
+internal static class FaultRecurrence
+{
+    /// <summary>The rotations of the leaders that a measurement covers at least.</summary>
+    public const int MinRotations = 2;
+
+    /// <summary>Returns true if lost messages or faulty drawn leaders cause timeouts at random.</summary>
+    public static bool HasRandomTimeouts(WorldOptions options, SharedNodes nodes) => options.HasRandomLinkFaults
+        || (options.MayHaveFaultySites
+            && nodes.Chains.Any(chain => ConsensusCatalog.FindCommittee(chain.Protocol).DrawsLeaders));
+
+    /// <summary>Returns the blocks of one rotation; 0 unless a chain has leaders in turn that may differ.</summary>
+    public static int CountTurns(WorldOptions options, ISharedChain chain)
+    {
+        var mayLeadersDiffer = options.HasNetwork || options.MayHaveFaultySites;
+        var order = options.GetLeaderOrder(chain.Protocol);
+        var isChained = ConsensusCatalog.FindCommittee(chain.Protocol).ChainedBlocks > 0;
+        var rotates = isChained ? order != LeaderOrder.Elected : order == LeaderOrder.Turns;
+        return mayLeadersDiffer && rotates ? chain.Nodes.Length : 0;
+    }
+}
