@@ -2,7 +2,7 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Measurements;
 
-/// <summary>The times of concurrent tasks. Those of unequal models must not be averaged over the tasks.</summary>
+/// <summary>The measurements of concurrent tasks. What depends on unequal models must not be averaged.</summary>
 internal static class TaskMetrics
 {
     public static Metric TimedEpisodes { get; } = new(
@@ -16,7 +16,7 @@ internal static class TaskMetrics
             : [];
 
     /// <summary>Measures the episodes. A task's means are over those in which all tasks were active.</summary>
-    /// <returns>The measurements, with the times of the largest of unequal tasks as those of the run.</returns>
+    /// <returns>The measurements, with the times and amounts of the largest of unequal tasks as the run's.</returns>
     public static IEnumerable<Measurement> Collect(
         SchemeRun run, IReadOnlyList<EpisodeReport> reports, int warmUpEpisodes)
     {
@@ -41,8 +41,9 @@ internal static class TaskMetrics
         }
 
         var largest = $"{run.LargestTask.Index}";
-        var times = all.Where(one => one is { Episode: null, Metric.Unit: "s" } && one.Task == largest);
-        return [.. all, .. CountTimedEpisodes(run, timed), .. times.Select(one => one with { Task = "" })];
+        var ofLargest = all.Where(one => one is { Episode: null, Metric.Unit: "s" or "B" or "J" }
+            && one.Task == largest && one.Metric != Metrics.Storage);
+        return [.. all, .. CountTimedEpisodes(run, timed), .. ofLargest.Select(one => one with { Task = "" })];
     }
 
     /// <summary>A site may keep the ledgers of several tasks, so the mean over the tasks would be too low.</summary>

@@ -48,14 +48,34 @@ internal sealed record AmountRate(Metric Metric, string Per)
             where values.Length > 0
             let noun = rate.Metric == Metrics.Energy ? "its own energy" : PlainNames.NameMetric(rate.Metric)
             group $"{noun} is {values}" by rate.Per;
-        return kinds.Select(clauses => clauses.Key == Day
+        var sentences = kinds.Select(clauses => clauses.Key == Day
             ? $"Per day of continuous episodes{place}, {Phrases.Join(clauses)}."
             : $"Per participating device and episode{place}, {Phrases.Join(clauses)}; {DescribeAbsent(point)}.");
+        return rates.Any(rate => rate.Metric == Metrics.Storage) ? sentences.Concat(DescribeStorage(point)) : sentences;
     }
 
     /// <summary>Formats a design's rate; null if it failed or has none.</summary>
     public string? Format(PointResult point, string design) =>
         Measure(point, design) is { } value ? ReadableUnit.Choose(Metric.Unit, value).Format(value) : null;
+
+    private static IEnumerable<string> DescribeStorage(PointResult point)
+    {
+        if (point.Worlds.Any(world => world.Load.Tasks > 1))
+        {
+            yield return "Storage covers all tasks, and any other amount one task.";
+        }
+
+        if (point.Worlds.Any(world => world.HasSingleTransactions))
+        {
+            yield return "Storage leaves out the load of transactions.";
+        }
+    }
+
+    /// <summary>The joint storage of concurrent tasks is counted per episode of the slowest.</summary>
+    private static double? MeasureEpisode(PointResult point, string design, Metric amount) =>
+        amount == Metrics.Storage && point.GetSettings(design).World.Load.Tasks > 1
+            ? point.MeasureSlowestTask(design)
+            : point.FindMean(design, Metrics.Delay);
 
     private static string DescribeAbsent(PointResult point)
     {
@@ -85,7 +105,7 @@ internal sealed record AmountRate(Metric Metric, string Per)
         }
 
         var divisor = Per == Day
-            ? point.FindMean(design, Metrics.Delay) / TimeSpan.SecondsPerDay
+            ? MeasureEpisode(point, design, Metric) / TimeSpan.SecondsPerDay
             : point.FindMean(design, Participants);
         return divisor > 0 ? amount.Mean / divisor : null;
     }

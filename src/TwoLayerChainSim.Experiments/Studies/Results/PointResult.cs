@@ -77,6 +77,12 @@ internal sealed class PointResult
         SelectRows(metric).Where(row => GetId(row.Run) == design && row.Measurement.Episode is not null),
         metric)[0].Mean;
 
+    /// <summary>Returns the mean over a design's replications of the episode of the slowest task.</summary>
+    public double? MeasureSlowestTask(string design) => SelectRows(Metrics.Delay)
+        .Where(row => GetId(row.Run) == design)
+        .GroupBy(row => row.Run, row => row.Measurement)
+        .Average(run => run.GroupBy(one => one.Task).Max(task => Measurement.GetFinal(task, Metrics.Delay)));
+
     /// <param name="designs">The ids of the designs to rank; null for all.</param>
     public Ranking Rank(Metric metric, IEnumerable<string>? designs = null) =>
         Rank(metric, Measure(metric).Where(design => designs?.Contains(design.Id) ?? true), comparisons: null);

@@ -77,6 +77,31 @@ public class AmountTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Matches(@"^Two-layer needs \S+ MB of storage", again.Out);
     }
 
+    [Fact]
+    public void The_storage_per_day_adds_up_the_rates_of_the_tasks()
+    {
+        var reply = AskWithTasks("--devices 32 --tasks 8 --model-size 1MB --environment public-lte --metric disk");
+
+        var perSecond = Enumerable.Range(0, 8)
+            .Sum(task => reply.Measure("storage", ("task", $"{task}")) / reply.Measure("delay", ("task", $"{task}")));
+        var perDay = Regex.Match(reply.Text, @"storage is (\d+) GB\. Storage covers all tasks").Groups[1].Value;
+        Assert.Equal(1, 1e9 * CsvNumbers.TryParse(perDay)!.Value / (perSecond * TimeSpan.SecondsPerDay), 0.1);
+    }
+
+    [Fact]
+    public void The_traffic_for_the_largest_model_is_that_of_its_task()
+    {
+        var reply = AskWithTasks("--devices 16 --tasks 2 --model-size 400kB,4MB --metric traffic");
+
+        var megabytes = Regex.Match(reply.Text, @"For the largest model \(4 MB\): FLchain needs (\d+) MB").Groups[1];
+        var expected = reply.Measure("bytes_total", ("task", "1"));
+        Assert.Equal(1, 1e6 * CsvNumbers.TryParse(megabytes.Value)!.Value / expected, tolerance: 0.01);
+    }
+
+    private CommandReply AskWithTasks(string options) => CommandReply.Ask(
+        $"run --designs flchain --sites 4 --episodes 20 --replications 1 --set learning.mode=timing-only {options}",
+        scratch.NewFolder());
+
     private static double GetMean(string folder, string metric) => ResultFolderCheck.Rows($"{folder}/metrics.csv")
         .Where(row => row["metric"] == metric && row["episode"] != "")
         .Average(row => CsvNumbers.TryParse(row["value"])!.Value);
