@@ -203,6 +203,10 @@ internal static class ModelRevision
         new(10, "the leaders and restarts of chained HotStuff",
             $"gmuc.consensus={Chained} or flchain.consensus={Chained} and transactions.total!=0 or faults!=none"),
         new(10, "the amounts and the loads of concurrent tasks", "load.tasks!=0 and load.tasks!=1"),
+        new(10, "the storage of the fullest site", $"{AnyTwoLayer} or faults!=none and {AnyChain}")
+        {
+            FirstAffected = 7,
+        },
         new(10, "the storage of sites that are down", $"{AnyChain} and faults!=none"),
         new(10, "the late faults of concurrent tasks", "load.tasks!=0 and load.tasks!=1 and faults!=none"),
         new(10, "the elections of blocks in flight",

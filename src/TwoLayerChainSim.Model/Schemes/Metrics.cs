@@ -97,6 +97,13 @@ public static class Metrics
         report => report.StorageBits / 8.0)
     { HasMean = true };
 
+    /// <summary>Devices that take part without being selected anew. It follows <see cref="Storage"/>.</summary>
+    internal static Metric<EpisodeReport> StillBusy { get; } = new(
+        "devices_still_busy", "1",
+        "Devices of an asynchronous design whose update of an earlier episode was not yet on the chain.",
+        report => report.Counts.StillBusy)
+    { HasMean = true };
+
     /// <summary>Income of the devices.</summary>
     public static Metric<EpisodeReport> Payment { get; } = new(
         "payment", "token", "Total payment to all devices.", report => report.Incentive.Payment.InTokens)

@@ -15,7 +15,7 @@ internal static class MetricReference
     {
         (string Heading, IEnumerable<Metric> Metrics)[] groups =
         [
-            ("Each episode", Metrics.Shown.Concat(Metrics.Others).Append(Metrics.Storage)),
+            ("Each episode", Metrics.Shown.Concat(Metrics.Others).Append(Metrics.Storage).Append(Metrics.StillBusy)),
             ("Energy, payments and incentives in each episode", Metrics.ShownOfIncentives),
             ("Reputation, exclusion and utility in each episode", DeviceMetrics.All),
             ("Privacy in each episode", PrivacyMetrics.All),

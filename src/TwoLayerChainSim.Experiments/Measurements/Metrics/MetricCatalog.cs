@@ -21,14 +21,14 @@ internal static class MetricCatalog
 
         var userMetrics = OwnEntries.After<Metric<EpisodeReport>>();
         Metric<EpisodeReport>[] all =
-            [.. commonMetrics.Concat(schemeMetrics).Concat(userMetrics).Distinct(), Metrics.Storage];
+            [.. commonMetrics.Concat(schemeMetrics).Concat(userMetrics).Distinct(), Metrics.Storage, Metrics.StillBusy];
 
         // A program for an earlier release may have given one of these names to its own metric, which then stays.
         Metric[] newer =
         [
             Metrics.BytesTotal, Metrics.LedgerBytes, Metrics.ToVoters, .. ChainUsage.Rows.Shown.Except(commonMetrics),
             .. DeviceMetrics.All, .. PrivacyMetrics.All,
-            Metrics.BalancedAccuracy, Metrics.MacroF1, Metrics.TotalEnergy, Metrics.Storage,
+            Metrics.BalancedAccuracy, Metrics.MacroF1, Metrics.TotalEnergy, Metrics.Storage, Metrics.StillBusy,
         ];
         EpisodeMetrics =
             [.. all.Where(metric => !newer.Contains(metric) || all.Count(other => other.Name == metric.Name) == 1)];

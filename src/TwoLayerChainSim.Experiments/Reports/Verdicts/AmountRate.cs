@@ -13,7 +13,7 @@ internal sealed record AmountRate(Metric Metric, string Per)
     private const string Device = "device";
     private const int MaxListed = 3;
 
-    private static readonly Metric Participants = MetricCatalog.Find("devices_selected");
+    private static readonly Metric Selected = MetricCatalog.Find("devices_selected");
 
     public string Heading => $"{Swept.Title(Metric)} per {Per}";
 
@@ -81,15 +81,18 @@ internal sealed record AmountRate(Metric Metric, string Per)
     {
         // A metric is the mean over the tasks.
         var designs = (
-            from design in point.Measure(Participants)
+            from design in point.Measure(Selected)
             where HasWorked(design)
             let world = point.GetSettings(design.Id).World
-            select (Total: world.DeviceCount, Absent: Math.Max(0, world.DeviceCount - (world.Tasks * design.Mean))))
-            .ToArray();
+            let present = world.Tasks * CountParticipants(point, design.Id)
+            select (Total: world.DeviceCount, Absent: Math.Max(0, world.DeviceCount - present))).ToArray();
         var devices = Phrases.Count(designs.Select(design => design.Total), Device);
         var absent = Phrases.FormatRange(designs.Select(design => design.Absent));
         return $"on average, {absent} of {devices} were absent (offline or not selected)";
     }
+
+    private static double CountParticipants(PointResult point, string design) =>
+        (point.FindMean(design, Selected) ?? 0) + (point.FindMean(design, Metrics.StillBusy) ?? 0);
 
     private static bool HasWorked(DesignResult design) =>
         design.Status is DesignStatus.Worked or DesignStatus.Untrained;
@@ -106,7 +109,7 @@ internal sealed record AmountRate(Metric Metric, string Per)
 
         var divisor = Per == Day
             ? MeasureEpisode(point, design, Metric) / TimeSpan.SecondsPerDay
-            : point.FindMean(design, Participants);
+            : CountParticipants(point, design);
         return divisor > 0 ? amount.Mean / divisor : null;
     }
 

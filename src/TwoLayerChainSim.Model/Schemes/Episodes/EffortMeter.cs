@@ -10,11 +10,15 @@ internal sealed class EffortMeter(SimulatedWorld world, IReadOnlyList<int> devic
     private readonly SimDuration _airtimeBefore = world.UplinkAirtime(devices);
     private readonly double _receivingSecondsBefore = world.Cellular.Receptions?.SumSeconds(devices) ?? 0;
     private readonly long _copiedBitsBefore = CountCopiedBits(world, devices);
+    private SimTime? _releasedAt;
+
+    /// <summary>Ends the time in which the devices draw idle power for the episode.</summary>
+    public void ReleaseDevices() => _releasedAt = world.Simulator.Now;
 
     /// <summary>Returns the effort of the episode after it has ended.</summary>
     public Effort Measure(TrafficMeter traffic, EnergyMeter energy, int awakeDevices)
     {
-        var awakeSeconds = awakeDevices * (world.Simulator.Now - _startedAt).TotalSeconds;
+        var awakeSeconds = awakeDevices * ((_releasedAt ?? world.Simulator.Now) - _startedAt).TotalSeconds;
         var radioJoules = world.Options.IsWired ? 0 : CountRadioJoules(traffic.D2dAirtime);
         var radioAndIdleJoules = radioJoules + (energy.IdleWatts * awakeSeconds);
         return new Effort(

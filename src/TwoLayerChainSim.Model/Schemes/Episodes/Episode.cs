@@ -137,6 +137,9 @@ public sealed class Episode
     /// <summary>Traffic so far.</summary>
     public TrafficMeter Traffic { get; } = new();
 
+    /// <summary>The growth of the task's fullest ledger keeper, in bits, once the episode has ended.</summary>
+    internal long StorageGrowthBits { get; set; }
+
     /// <summary>Energy of processors so far.</summary>
     internal EnergyMeter Energy { get; }
 
@@ -395,6 +398,9 @@ public sealed class Episode
     /// <param name="mecNodes">The MEC nodes that store it. A node that tasks share stores one item at a time.</param>
     public DelayAwaitable Store(params ImmutableArray<int> mecNodes) => World.Store(mecNodes);
 
+    /// <summary>Lets the devices sleep during a final wait for an outage, as they do between episodes.</summary>
+    internal void ReleaseDevices() => _effort.ReleaseDevices();
+
     /// <summary>Returns the traffic and energy of the episode after it has ended.</summary>
-    public Effort Effort() => _effort.Measure(Traffic, Energy, Counts.Selected + Participation.StillBusyCount);
+    public Effort Effort() => _effort.Measure(Traffic, Energy, Counts.Selected + (Counts.StillBusy ?? 0));
 }

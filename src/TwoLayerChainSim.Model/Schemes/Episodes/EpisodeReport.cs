@@ -49,7 +49,7 @@ public sealed record EpisodeReport
     /// <summary>The episode's traffic and energy.</summary>
     public required Effort Effort { get; init; }
 
-    /// <summary>The bits that the fullest keeper of a ledger stores for the episode; null without a ledger.</summary>
+    /// <summary>The bits by which the fullest keeper of a ledger has grown; null without a ledger.</summary>
     internal long? StorageBits { get; init; }
 
     /// <summary>The episode's counts of devices, updates and consensus events.</summary>
@@ -157,6 +157,9 @@ public sealed record EpisodeCounts
 
     /// <summary>Number of malicious devices that took part.</summary>
     public int SelectedMalicious { get; init; }
+
+    /// <summary>Number of devices whose earlier update is still pending; null in a synchronous design.</summary>
+    internal int? StillBusy { get; init; }
 
     /// <summary>Number of updates that the update check rejected.</summary>
     public int Rejected { get; init; }

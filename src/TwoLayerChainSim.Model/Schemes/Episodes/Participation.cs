@@ -80,9 +80,6 @@ public sealed class Participation
     /// <summary>The work of each candidate.</summary>
     internal IReadOnlyList<DeviceJob> Jobs { get; private set; } = [];
 
-    /// <summary>The number of devices that are still awake for an update of an earlier episode.</summary>
-    internal int StillBusyCount { get; set; }
-
     /// <summary>True if the incentive has a budget, and has not hired every candidate.</summary>
     internal bool IsRationed { get; private set; }
 

@@ -1,7 +1,7 @@
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>
-/// What one episode adds to the disks of those who keep a ledger: its blocks, and the updates and models that their
+/// What episodes add to the disks of those who keep a ledger: their blocks, and the updates and models that the
 /// digests stand for.
 /// </summary>
 internal sealed class StorageMeter
@@ -27,4 +27,18 @@ internal sealed class StorageMeter
 
     /// <summary>Counts content of a ledger of which every device has a copy.</summary>
     public void AddAtDevices(long sizeBits) => _deviceBits += sizeBits;
+
+    /// <summary>Adds an episode that has ended, and returns the growth of <see cref="FullestBits"/>.</summary>
+    /// <remarks>The site that stores most can change, so the episodes' own maxima would add up to too much.</remarks>
+    public long Append(StorageMeter episode, Predicate<int> isMissedBy)
+    {
+        var before = FullestBits;
+        foreach (var (site, bits) in episode.BitsBySite)
+        {
+            AddAtSites(isMissedBy(site) ? 0 : bits, site);
+        }
+
+        AddAtDevices(episode._deviceBits);
+        return FullestBits - before;
+    }
 }

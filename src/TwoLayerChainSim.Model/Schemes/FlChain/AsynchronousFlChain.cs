@@ -45,7 +45,7 @@ internal sealed class AsynchronousFlChain : FlChainChannel, ITracksExposure
     {
         _currentEpisode = episode;
         DiscardLostUpdates(episode);
-        episode.Participation.StillBusyCount = _busy.Count;
+        episode.Counts = episode.Counts with { StillBusy = _busy.Count };
         foreach (var update in await StartIdleDevices(episode))
         {
             _busy.Add(update.Device);

@@ -61,6 +61,16 @@ public class AmountTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Contains($"{20 - GetMean(folder, "devices_selected"):0.#} of 20 devices were absent", text);
     }
 
+    [Fact]
+    public void A_device_that_works_on_an_earlier_update_is_not_absent()
+    {
+        var reply = AskWithTasks("--devices 40 --set flchain.mode=asynchronous --set movement.churn=0 --metric energy");
+
+        var joules = Regex.Match(reply.Text, @"energy is ([\d.]+) J; on average, 0 of 40 devices were absent");
+        Assert.True(joules.Success, reply.Text);
+        Assert.Equal(1, 40 * CsvNumbers.TryParse(joules.Groups[1].Value)!.Value / reply.Measure("energy"), 0.01);
+    }
+
     [Theory]
     [InlineData("compare --metric disk,traffic", "Receivers per update,Storage per day,Traffic per device")]
     [InlineData("compare --metric disk --backhaul 1Gbit/s,2Gbit/s", "FLchain,Two-layer per day,FLchain per day")]

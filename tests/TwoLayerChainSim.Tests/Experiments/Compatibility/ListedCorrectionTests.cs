@@ -23,7 +23,8 @@ public class ListedCorrectionTests
         ("cut off all devices", "are cut off"), ("altered the same messages", "random faults"),
         ("a member decided a block", "blocks in transit"), ("before its copy had crossed", "faulty validators"),
         ("episodes that ran on", "loads of concurrent tasks"), ("a much faster task", "late faults"),
-        ("three timeouts in a row", "timeouts of chained protocols"),
+        ("three timeouts in a row", "timeouts of chained protocols"), ("per day was too high", "the amounts and"),
+        ("fullest site of each episode", "the fullest site"),
 
         ("kept queues", "the queues"), ("attackers on probation", "on probation"),
         ("Proposers took turns", "the proposers"), ("A malicious miner", "mined blocks"),

@@ -11,6 +11,11 @@ public class NetworkLoadTests
     private const double Update = Model + Signature;
     private const double Header = 25_000;
     private const double Digest = 32;
+    private const string SuccessiveOutages =
+        "faults=[{kind: mec-down, nodes: [0], from-episode: 2, to-episode: 3}, "
+        + "{kind: mec-down, nodes: [1], from-episode: 5, to-episode: 6}, "
+        + "{kind: mec-down, nodes: [2], from-episode: 8, to-episode: 9}, "
+        + "{kind: mec-down, nodes: [3], from-episode: 11, to-episode: 12}]";
 
     [Theory]
     [MemberData(nameof(SchemeRuns.Schemes), MemberType = typeof(SchemeRuns))]
@@ -118,6 +123,19 @@ public class NetworkLoadTests
 
         var sites = run.Run.NetworkLoad.Measure().Sites;
         Assert.Equal([true, true, true, false], sites.Select(site => site.StorageBytes > 0));
+    }
+
+    [Theory]
+    [InlineData("two-layer", "collection.drop-out=0.5")]
+    [InlineData("two-layer", SuccessiveOutages)]
+    [InlineData("flchain", SuccessiveOutages)]
+    [InlineData("blockfl-pow", SuccessiveOutages)]
+    public void The_episodes_add_up_to_the_storage_of_the_fullest_site(string scheme, string absences)
+    {
+        var run = SchemeRuns.Run(scheme, "network.mec-nodes=4", "episodes=12", absences);
+
+        var fullest = run.Run.NetworkLoad.Measure().Sites.Max(site => site.StorageBytes)!.Value;
+        Assert.Equal(fullest, run.Reports.Average(Metrics.Storage.Of)!.Value, tolerance: 1e-6);
     }
 
     [Fact]
