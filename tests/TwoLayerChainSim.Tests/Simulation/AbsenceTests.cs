@@ -26,6 +26,21 @@ public class AbsenceTests
     }
 
     [Theory]
+    [InlineData("blockfl-pow", "updates")]
+    [InlineData("blockfl-pow", "model")]
+    [InlineData("blockfl-bft", "model")]
+    public void Under_a_budget_a_device_that_comes_online_gets_no_block(string design, string download)
+    {
+        var run = Run(
+            design, "incentive=stackelberg", "budget=0.02", "movement.churn=0.3", $"blockfl.download={download}");
+
+        var blockBits = (download == "model" ? 1 : run.Reports.Max(report => report.Counts.Selected)) * 2 * ModelBits;
+        Assert.Contains(run.Reports, report => report.Counts.Selected > 0);
+        Assert.All(run.Reports, report =>
+            Assert.InRange(report.Effort.DownlinkBits, 0, report.Counts.Selected * (ModelBits + blockBits)));
+    }
+
+    [Theory]
     [MemberData(nameof(Seeds))]
     public void In_blockfl_bft_only_devices_that_were_offline_download_the_model(int seed)
     {

@@ -116,7 +116,7 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
             episode, Model, _world.Options.BlockBits(updates.Length, _task.Learning.ParameterCount));
         await episode.Deliver(delivery with { NeedsPreviousModel = BlockFlSharing.NeedsPreviousModel(episode) });
         BlockFlSharing.RevealToDevices(episode, updates);
-        await episode.Processing.AggregateOnDevices(_task.Cells.SelectMany(cell => episode.DevicesIn(cell)), updates);
+        await episode.Processing.AggregateOnDevices(BlockFlSharing.ListReceivers(episode), updates);
 
         // The devices' aggregation is timed as part of the download. That is a second download if a MEC node corrupted
         // the first one, which shows as recovery time.

@@ -59,9 +59,18 @@ internal static class BlockFlSharing
 
     /// <summary>Returns the delivery of a block to all devices, which keep the ledger.</summary>
     public static Delivery CreateDelivery(Episode episode, GlobalModel model, long blockBits) =>
-        new(model) { ListReceivers = cell => episode.DevicesIn(cell), BlockBits = blockBits };
+        new(model) { ListReceivers = cell => ListReceivers(episode, cell), BlockBits = blockBits };
 
     /// <summary>Records that all devices have downloaded the updates.</summary>
     public static void RevealToDevices(Episode episode, LocalUpdate[] updates) =>
-        episode.Exposure?.RevealToDevices(updates, episode.Task.Cells.SelectMany(cell => episode.DevicesIn(cell)));
+        episode.Exposure?.RevealToDevices(updates, ListReceivers(episode));
+
+    /// <summary>Lists the devices of all cells that download the episode's block.</summary>
+    public static IEnumerable<int> ListReceivers(Episode episode) =>
+        episode.Task.Cells.SelectMany(cell => ListReceivers(episode, cell));
+
+    /// <remarks>Under a budget, a device without terms, such as one that has just come online, is not hired.</remarks>
+    private static ImmutableArray<int> ListReceivers(Episode episode, int cell) => episode.Participation.IsRationed
+        ? episode.DevicesIn(cell).RemoveAll(device => episode.Participation.FindTerms(device) is null)
+        : episode.DevicesIn(cell);
 }
