@@ -17,6 +17,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 internal sealed class BlocksInFlight(Simulator simulator, int window, int full)
 {
     private readonly List<BlockInFlight> _blocks = [];
+    private readonly HashSet<BlockInFlight> _setAside = [];
     private SimDuration _blockSecondsAtLastChange;
     private SimTime _lastChange;
 
@@ -28,7 +29,7 @@ internal sealed class BlocksInFlight(Simulator simulator, int window, int full)
     /// <summary>The number of blocks in flight at which the chain is fully busy.</summary>
     public int BlocksAtFullLoad => full;
 
-    public bool HasRoom => _blocks.Count < window;
+    public bool HasRoom => _blocks.Count - _setAside.Count < window;
 
     /// <summary>
     /// The chain's busy time so far, weighted by its load: a second in which half of <see cref="BlocksAtFullLoad"/>
@@ -40,7 +41,7 @@ internal sealed class BlocksInFlight(Simulator simulator, int window, int full)
     /// The integral over time of the number of blocks in flight, capped at <see cref="BlocksAtFullLoad"/>.
     /// </summary>
     private SimDuration BlockSeconds =>
-        _blockSecondsAtLastChange + ((simulator.Now - _lastChange) * Math.Min(full, _blocks.Count));
+        _blockSecondsAtLastChange + ((simulator.Now - _lastChange) * Math.Min(full, _blocks.Count - _setAside.Count));
 
     /// <summary>The parent for the next block; null if that is the last appended block.</summary>
     private BlockInFlight? Tip => _blocks.FindLast(block => !block.IsOrphaned);
@@ -62,6 +63,19 @@ internal sealed class BlocksInFlight(Simulator simulator, int window, int full)
     {
         CountTime();
         _blocks.Remove(inFlight);
+        _setAside.Remove(inFlight);
+    }
+
+    /// <summary>Frees a block's place in the window for a while, or until the block ends.</summary>
+    public void SetAside(BlockInFlight inFlight, SimDuration longest)
+    {
+        CountTime();
+        _setAside.Add(inFlight);
+        simulator.After(longest, () =>
+        {
+            CountTime();
+            _setAside.Remove(inFlight);
+        });
     }
 
     /// <summary>Brings the integral up to date; call it before the number of blocks changes.</summary>

@@ -222,8 +222,9 @@ internal class Chain(
             Variant = BlockProposals.CreateVariant,
             Poisoned = strength => new AgreedProposal(request.Poisoned(strength)),
         };
+        var observer = request.Votes ?? (ICommitteeObserver?)request.Watch;
         var wiring = world.Faults.Apply(
-            new CommitteeWiring(members, request.Transport, world.Keys) { Observer = request.Votes }, scene, applied);
+            new CommitteeWiring(members, request.Transport, world.Keys) { Observer = observer }, scene, applied);
 
         bool IsOutOfReach(int site) => !episode.IsUp(site) || request.LateCopies?.IsLeftOut(site) == true;
         var mayLackSites = mecNodes is not null && world.Faults.HasOutages;

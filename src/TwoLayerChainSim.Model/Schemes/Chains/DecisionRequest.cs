@@ -72,6 +72,9 @@ internal sealed record DecisionRequest
     /// </summary>
     public VoteRecord? Votes { get; init; }
 
+    /// <summary>The observer that lets the next block start before the last member has decided. Optional.</summary>
+    public QuorumWatch? Watch { get; init; }
+
     /// <summary>
     /// The entries that nodes submitted for this block. The audit compares the decided block with them.
     /// </summary>

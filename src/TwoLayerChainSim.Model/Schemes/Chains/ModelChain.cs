@@ -305,6 +305,9 @@ internal sealed class ModelChain : Chain, ILoadedChain
             InFlight = inFlight,
             IsOnlyBlockInFlight = _blocksInFlight.Count == 1 && _pipeline is null,
             Pipeline = _pipeline,
+            Watch = _pipeline is null && World.Options.Transactions.Total > 0
+                ? WatchQuorum(inFlight, leader, episode.IsUp(nextLeader) ? Nodes.IndexOf(nextLeader) : null)
+                : null,
             FurtherCheck = block => AuditParts(block, parts),
             Options = options,
             Members = Nodes.Select(node => CreateMember(node) with { Processor = World.Shared?.Processors[node] }),
@@ -350,6 +353,19 @@ internal sealed class ModelChain : Chain, ILoadedChain
             }
         }
     }
+
+    /// <summary>Lets the next block start once a quorum has stored this one, as a distant member only lags.</summary>
+    /// <remarks>A member that lags by more than a round trip has a backlog, which must not grow.</remarks>
+    private QuorumWatch WatchQuorum(BlockInFlight inFlight, int leader, int? nextLeader) =>
+        new(Quorum!.Size, nextLeader, () => World.Simulator.After(World.Units(World.Options.Chain.StoreUnits), () =>
+        {
+            if (inFlight.Run is { Finished.IsCompleted: false })
+            {
+                var roundTrips = World.Backbone.ListRoundTrips(World.BackboneNode(leader), _backboneNodes);
+                _blocksInFlight.SetAside(inFlight, SimDuration.FromSeconds(roundTrips.Max()));
+                ScheduleNextBlock();
+            }
+        }));
 
     /// <summary>Lists the members to which a vote sends the block. One that is behind votes only if needed.</summary>
     private ImmutableArray<int> ListSitesInUse(Episode episode) =>
@@ -404,23 +420,6 @@ internal sealed class ModelChain : Chain, ILoadedChain
     /// <summary>Returns the replica index of a turn's first leader.</summary>
     private int GetLeaderIndex(int turn) => Leaders.Order == LeaderOrder.Turns
         ? turn % Nodes.Length
-        : Leaders.FindElected(Nodes.Select(SimulatedWorld.NodeOfMec)) ?? (_fixedLeader ??= ChooseFirstLeader());
-
-    /// <summary>Returns the replica index of the named leader, the best connected member or else the first.</summary>
-    private int ChooseFirstLeader()
-    {
-        if (World.Options.Chain.LeaderNode is { } named && World.Topology.Backbone.Names.Find(named) is { } leader)
-        {
-            return Math.Max(0, _backboneNodes.IndexOf(leader));
-        }
-
-        if (World.Options is not { HasNetwork: true, Chain.Leader: LeaderOrder.Auto or LeaderOrder.ByProtocol })
-        {
-            return 0;
-        }
-
-        // The choice must not depend on the order of the sites, which plan changes.
-        var best = _backboneNodes.MinBy(node => (-World.Backbone.BroadcastRate(node, _backboneNodes), node));
-        return _backboneNodes.IndexOf(best);
-    }
+        : Leaders.FindElected(Nodes.Select(SimulatedWorld.NodeOfMec))
+            ?? (_fixedLeader ??= LeaderChoice.ChooseFirst(World, _backboneNodes, Quorum!.Size));
 }

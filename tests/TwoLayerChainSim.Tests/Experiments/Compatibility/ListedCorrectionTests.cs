@@ -24,7 +24,7 @@ public class ListedCorrectionTests
         ("a member decided a block", "blocks in transit"), ("before its copy had crossed", "faulty validators"),
         ("episodes that ran on", "loads of concurrent tasks"), ("a much faster task", "late faults"),
         ("three timeouts in a row", "timeouts of chained protocols"), ("per day was too high", "the amounts and"),
-        ("fullest site of each episode", "the fullest site"),
+        ("fullest site of each episode", "the fullest site"), ("One distant validator", "steady state"),
 
         ("kept queues", "the queues"), ("attackers on probation", "on probation"),
         ("Proposers took turns", "the proposers"), ("A malicious miner", "mined blocks"),
