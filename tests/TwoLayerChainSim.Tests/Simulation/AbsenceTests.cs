@@ -34,10 +34,11 @@ public class AbsenceTests
         var run = Run(
             design, "incentive=stackelberg", "budget=0.02", "movement.churn=0.3", $"blockfl.download={download}");
 
-        var blockBits = (download == "model" ? 1 : run.Reports.Max(report => report.Counts.Selected)) * 2 * ModelBits;
+        // Each hired device may fetch the model, and gets a block whose header is smaller than a model.
+        long GetLimit(int hired) => hired * (2 + (download == "model" ? 1 : hired)) * ModelBits;
         Assert.Contains(run.Reports, report => report.Counts.Selected > 0);
-        Assert.All(run.Reports, report =>
-            Assert.InRange(report.Effort.DownlinkBits, 0, report.Counts.Selected * (ModelBits + blockBits)));
+        Assert.All(
+            run.Reports, report => Assert.InRange(report.Effort.DownlinkBits, 0, GetLimit(report.Counts.Selected)));
     }
 
     [Theory]
