@@ -122,6 +122,9 @@ internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision
     /// <summary>A fixed number of runs decides whether a deadline holds with sites down.</summary>
     public bool PlanEstimatesOutages => ResumedRevision < 10;
 
+    /// <summary>Assumptions and voters are changed with all sites up, and so is the bottleneck.</summary>
+    public bool PlanAdvisesWithSitesUp => ResumedRevision < 10;
+
     /// <summary>A load adds only the first three numbers of shards whose bound suffices.</summary>
     public bool PlanSkipsShards => ResumedRevision < 10;
 

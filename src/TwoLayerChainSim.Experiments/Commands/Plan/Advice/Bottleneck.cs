@@ -7,7 +7,9 @@ using TwoLayerChainSim.Experiments.Scenario;
 namespace TwoLayerChainSim.Experiments.Commands.Plan.Advice;
 
 /// <summary>The resource that limits a plan's advice, as shown by runs in which it is ten times as fast.</summary>
-/// <param name="Candidate">The advice or, if there is none, the fastest; for a capacity, twice its devices.</param>
+/// <param name="Candidate">
+/// The advice or, if there is none, the fastest; for a capacity, twice its devices. It has the outage of a deadline.
+/// </param>
 internal sealed record Bottleneck(PlanCandidate Candidate)
 {
     /// <summary>The least saving that is not noise, and one that no other resource is likely to exceed.</summary>
@@ -47,8 +49,10 @@ internal sealed record Bottleneck(PlanCandidate Candidate)
             return null;
         }
 
-        var found = Screen(study, chosen, runs, isRough: true);
-        if (study.UsesBriefRuns && found.Upgrade is { } upgrade)
+        // A brief run is corrected by the first replication, in which other sites would be down.
+        var isRough = study.UsesBriefRuns && chosen.SitesDown is null;
+        var found = Screen(study, chosen, runs, isRough);
+        if (isRough && found.Upgrade is { } upgrade)
         {
             found = 1 - runs.MeasureRatio(chosen, upgrade, chosen) is > MinSaving and var saving
                 ? found with { Saving = saving }
@@ -56,7 +60,7 @@ internal sealed record Bottleneck(PlanCandidate Candidate)
         }
 
         // Brief runs are too rough to rank small savings.
-        if (study.UsesBriefRuns && !study.IsQuick && found.IsMinor)
+        if (isRough && !study.IsQuick && found.IsMinor)
         {
             found = Screen(study, chosen, runs, isRough: false);
         }

@@ -76,7 +76,8 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
 
         var best = search.Deploy(found);
         var capacity = search.AddCurve(found);
-        var result = new CapacityResult(state with { Candidates = [best] }, capacity);
+        var judged = SitesDown.Apply(best, study.Scenario, found.Result.Samples);
+        var result = new CapacityResult(state with { Candidates = [best] }, capacity) { Judged = judged };
         onEarlyResult?.Invoke(result);
         if (study.HasShardList)
         {
@@ -85,8 +86,8 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
 
         if (study.Survey != SurveyKind.Layouts)
         {
-            result = result with { SecondsWithAllVoting = TimeAllVoting(best) };
-            result = result with { Assumptions = CreateSensitivity(best).Assumptions([best]) };
+            result = result with { SecondsWithAllVoting = TimeAllVoting(judged) };
+            result = result with { Assumptions = CreateSensitivity(best).Assumptions([best], judged) };
         }
 
         if (capacity.Doubled is not { } doubled)
@@ -132,24 +133,50 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
         result = result with { Analysed = chosen, Outage = outage };
         onEarlyResult?.Invoke(result);
 
-        var secondsWithAllVoting = best is null ? null : TimeAllVoting(best);
-
         // The estimate precedes the remedies, which can use up the runs.
         var fewer = CreateSearchForFewerDevices();
         var estimate = IsClearlyLate(result.State, ran) && !study.SeeksSites ? fewer.Estimate(ran) : null;
 
+        var judged = ApplyOutage(chosen, outage);
+        var secondsWithAllVoting = best is null ? null : TimeAllVoting(judged);
         var rivals =
             study.SeeksSites ? [.. result.State.Candidates.Where(row => row.Verdict != PlanVerdict.LeftOut)] : ran;
-        var assumptions = CreateSensitivity(chosen, isRough: chosen.Trial?.RestsOnMargin == true).Assumptions(rivals);
-        var advice = Advise(chosen, outage);
+        var assumptions = CreateSensitivity(chosen, isRough: chosen.Trial?.RestsOnMargin == true)
+            .Assumptions(rivals, judged);
+        var advice = Advise(chosen, CreateAdvisor(judged), outage);
         return result with
         {
+            Judged = judged,
             SecondsWithAllVoting = secondsWithAllVoting,
             Assumptions = assumptions,
             Advice = advice,
             FewerDevices = fewer.Confirm(estimate),
         };
     }
+
+    /// <summary>Returns the chosen candidate in the state that decides its deadline.</summary>
+    private PlanCandidate ApplyOutage(PlanCandidate chosen, OutageEffect? outage)
+    {
+        if (outage is not null)
+        {
+            return SitesDown.Apply(chosen, GetOutageScenario(chosen), outage.Samples);
+        }
+
+        var scenario = study.ScenarioOf(chosen);
+        if (scenario.Settings is not { Plan.Outages: > 0, StopsWithServer: false } || !NeedsRemedies(chosen))
+        {
+            return chosen;
+        }
+
+        // The remedies start from the same runs. An outage that cuts off a slow site can hide the missed deadline.
+        var down = SitesDown.Apply(chosen, scenario, CreateAdvisor(chosen).RunUnchanged(chosen.Samples));
+        return Deadline.Measure(down.Samples) > Deadline.LimitSeconds || down.IsOverloaded ? down : chosen;
+    }
+
+    /// <remarks>If no episode was late, the plan stopped early or misses another target. No remedy helps.</remarks>
+    private bool NeedsRemedies(PlanCandidate chosen) =>
+        chosen.Verdict != PlanVerdict.Answer && !(study.IsQuick && chosen.LooksGood)
+        && chosen.Samples.Any(run => Deadline.Score(run) < 1);
 
     /// <summary>Returns whether every candidate had a late run, and none is the answer.</summary>
     private bool IsClearlyLate(PlanState state, PlanCandidate[] ran)
@@ -162,9 +189,11 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
     private CapacitySearch CreateSearchForFewerDevices() =>
         new(study, runs, maxPerCell: study.Scenario.Settings.World.DevicesPerMec - 1);
 
-    private PlanSensitivity CreateSensitivity(PlanCandidate chosen, bool isRough = false) => new(
-        study.SeeksSites ? study.ScenarioOf(chosen) : study.Scenario, Deadline, chosen,
-        (one, variation) => isRough ? runs.Approximate(one, variation, chosen) : runs.Enumerate(one, variation));
+    private PlanSensitivity CreateSensitivity(PlanCandidate chosen, bool isRough = false) =>
+        new(GetOutageScenario(chosen), Deadline, chosen, runs) { IsRough = isRough };
+
+    private ResolvedScenario GetOutageScenario(PlanCandidate chosen) =>
+        study.SeeksSites ? study.ScenarioOf(chosen) : study.Scenario;
 
     private PlanAdvisor CreateAdvisor(PlanCandidate chosen)
     {
@@ -176,7 +205,7 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
         return new(scenario, study.Targets, (variation, first) => runs.Enumerate(chosen, variation, first), levers);
     }
 
-    /// <summary>Times the advice with all devices voting, in the replications that it has itself.</summary>
+    /// <summary>Times the advice with all devices voting, in the state and the replications of its runs.</summary>
     /// <returns>Null if all vote anyway, or if the runs would take too long.</returns>
     private double? TimeAllVoting(PlanCandidate best)
     {
@@ -190,7 +219,8 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
         // The messages of a vote grow with the square of the voters.
         var work = WorkEstimate.EstimateRun(changed).Seconds;
         var count = work > MaxSideRunSeconds ? 0 : (int)Math.Clamp(VotingSeconds / work, 1, SurveyDecision.FirstRuns);
-        var pairs = best.Samples.Take(count).Zip(count == 0 ? [] : runs.Enumerate(best, PlanVariation.AllVoting))
+        var pairs = best.ChooseRuns(count)
+            .Zip(count == 0 ? [] : runs.Repeat(best, PlanVariation.AllVoting, best, count))
             .Where(pair => !pair.First.Delays.IsEmpty && !pair.Second.Delays.IsEmpty).ToArray();
         var own = study.HasTargets ? Deadline.Measure(best.Samples) : best.MeanSeconds;
         var ratio = pairs.Sum(pair => pair.Second.MeanSeconds) / pairs.Sum(pair => pair.First.MeanSeconds);
@@ -232,7 +262,7 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
         return candidates.FirstOrDefault(candidate => MeasureDelay(candidate) <= similarSeconds, fastest);
     }
 
-    private PlanAdvice Advise(PlanCandidate chosen, OutageEffect? outage)
+    private PlanAdvice Advise(PlanCandidate chosen, PlanAdvisor advisor, OutageEffect? outage)
     {
         // No remedy brings a server back.
         var settings = study.ScenarioOf(chosen).Settings;
@@ -241,7 +271,6 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
             return new PlanAdvice();
         }
 
-        var advisor = CreateAdvisor(chosen);
         if (outage is { MissesDeadline: true })
         {
             return advisor.FindRemedies(outage.Samples);
@@ -255,10 +284,6 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
                 : advisor.FindHeadroom(outage?.Samples ?? chosen.Samples, confirmsModel: true);
         }
 
-        // If no episode was late, the plan stopped early or misses another target. Remedies help with neither.
-        // Otherwise the advisor finds the deadline that can be met without a change, and then the remedies.
-        var isLikelyAnswer = study.IsQuick && chosen.LooksGood;
-        var hasLateEpisodes = chosen.Samples.Any(run => Deadline.Score(run) < 1);
-        return hasLateEpisodes && !isLikelyAnswer ? advisor.AdviseOnMissedDeadline(chosen.Samples) : new PlanAdvice();
+        return NeedsRemedies(chosen) ? advisor.AdviseOnMissedDeadline(chosen.Samples) : new PlanAdvice();
     }
 }

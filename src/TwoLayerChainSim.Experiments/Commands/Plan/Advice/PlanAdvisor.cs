@@ -76,20 +76,24 @@ internal sealed class PlanAdvisor(
 
     private readonly bool _confirms = scenario.Settings.Plan.Confirm;
 
+    private int UnchangedRuns => _confirms ? RunsForAchievableDeadline : PlanSearch.LikelyRuns;
+
     /// <summary>Estimates the number of runs that the advice takes, given whether the search finds an answer.</summary>
     public static int ExpectRuns(ResolvedScenario scenario, bool hasAnswer) => scenario.Settings.Plan.Confirm
         ? (hasAnswer ? TypicalHeadroomRuns : TypicalRemedyRuns)
         : (hasAnswer ? 0 : TypicalQuickRemedyRuns);
 
-    /// <summary>Finds the deadline that can be met without any change, and then the remedies.</summary>
+    /// <summary>Makes the runs without any change that follow a missed deadline.</summary>
     /// <param name="searched">The earlier runs of the candidate, whose replications are not used again.</param>
+    public ImmutableArray<PlanSample> RunUnchanged(IReadOnlyCollection<PlanSample> searched) =>
+        [.. RunWithOutage(PlanVariation.Unchanged, searched.Max(run => run.Replication) + 1).Take(UnchangedRuns)];
+
+    /// <summary>Finds the deadline that can be met without any change, and then the remedies.</summary>
+    /// <inheritdoc cref="RunUnchanged" path="/param"/>
     public PlanAdvice AdviseOnMissedDeadline(IReadOnlyCollection<PlanSample> searched)
     {
-        var firstNewReplication = searched.Max(run => run.Replication) + 1;
-        var noChange = PlanVariation.Unchanged;
-        var count = _confirms ? RunsForAchievableDeadline : PlanSearch.LikelyRuns;
-        ImmutableArray<PlanSample> unchanged = [.. RunWithOutage(noChange, firstNewReplication).Take(count)];
-        if (unchanged.Length < count)
+        var unchanged = RunUnchanged(searched);
+        if (unchanged.Length < UnchangedRuns)
         {
             return new PlanAdvice { Unchanged = unchanged };
         }

@@ -9,7 +9,11 @@ namespace TwoLayerChainSim.Experiments.Commands.Plan.Advice;
 /// <summary>The effect of one changed assumption on the result of the command <c>plan</c>.</summary>
 /// <param name="Seconds">The estimated delay of the advice after the change; infinite under overload.</param>
 /// <param name="Choice">The cheapest candidate that then meets the deadline; null if none does.</param>
-internal sealed record AssumptionEffect(PlanVariation Variation, double Seconds, PlanCandidate? Choice);
+internal sealed record AssumptionEffect(PlanVariation Variation, double Seconds, PlanCandidate? Choice)
+{
+    /// <summary>True if the deadline is missed without the change, be it only with sites down.</summary>
+    public bool FollowsMiss { get; init; }
+}
 
 /// <summary>The effect of failed sites on the recommended candidate.</summary>
 /// <param name="Seconds">The delay, at the deadline's quantile, with the failed sites.</param>
@@ -28,12 +32,8 @@ internal sealed record OutageEffect(
 /// <summary>The sensitivity analysis of a plan: its answer with failed sites and with changed assumptions.</summary>
 /// <param name="deadline">The delay target that represents the operator's deadline.</param>
 /// <param name="chosen">The recommended candidate, or else the one that came closest to the deadline.</param>
-/// <param name="runs">
-/// Enumerates the runs of a candidate with a change applied, from replication 0 until the budget of runs ends.
-/// </param>
 internal sealed class PlanSensitivity(
-    ResolvedScenario scenario, PlanTarget deadline, PlanCandidate chosen,
-    Func<PlanCandidate, PlanVariation, IEnumerable<PlanSample>> runs)
+    ResolvedScenario scenario, PlanTarget deadline, PlanCandidate chosen, VariationRuns runs)
 {
     /// <summary>A quick plan needs as many, because only a few random outages hit a leader.</summary>
     private const int OutageRuns = 40;
@@ -46,16 +46,21 @@ internal sealed class PlanSensitivity(
     /// <summary>The runs per changed assumption and candidate, each paired with an unchanged run.</summary>
     private const int PairedRuns = 2;
 
-    /// <summary>The delay of the chosen candidate without any change, at the deadline's quantile.</summary>
-    private readonly double _baselineSeconds = deadline.Measure(chosen.Samples);
+    /// <summary>The same with sites down, whose runs differ far more.</summary>
+    /// <remarks>After a missed deadline, the remedies need these runs more.</remarks>
+    private const int PairedOutageRuns = 8;
+
+    /// <summary>True if one rough run per assumption suffices, because the deadline is far away.</summary>
+    public bool IsRough { get; init; }
 
     /// <summary>Estimates the number of runs that the analysis takes.</summary>
     public static int ExpectedRuns(ResolvedScenario scenario)
     {
         // Most changed assumptions leave the answer as it is, and so need runs of only one candidate.
-        var outageRuns = scenario.Settings.Plan.Outages > 0 ? OutageRuns : 0;
         var assumptions = ListAssumptions(scenario, areWorse: true).Count();
-        return outageRuns + (PairedRuns * assumptions);
+        return scenario.Settings.Plan.Outages > 0
+            ? OutageRuns + (PairedOutageRuns * assumptions)
+            : PairedRuns * assumptions;
     }
 
     /// <summary>
@@ -66,7 +71,7 @@ internal sealed class PlanSensitivity(
     {
         var variation = PlanVariation.Outage(scenario);
         PlanSample[] samples = scenario.Settings.Plan.Outages > 0 ? [.. RunUntilDecided(variation)] : [];
-        var pairs = PairWithBaseline(samples);
+        var pairs = Pair(samples, chosen);
         if (pairs.Length == 0)
         {
             return null;
@@ -90,7 +95,8 @@ internal sealed class PlanSensitivity(
     /// first.
     /// </summary>
     /// <param name="candidates">The candidates that have runs, the cheapest first.</param>
-    public ImmutableArray<AssumptionEffect> Assumptions(IReadOnlyList<PlanCandidate> candidates)
+    /// <param name="judged">The chosen candidate in the state that decides its deadline.</param>
+    public ImmutableArray<AssumptionEffect> Assumptions(IReadOnlyList<PlanCandidate> candidates, PlanCandidate judged)
     {
         // Episodes without work are short, so every estimate from them would seem to meet the deadline.
         if (chosen.Status.HasFailed())
@@ -98,18 +104,20 @@ internal sealed class PlanSensitivity(
             return [];
         }
 
-        var isMet = _baselineSeconds <= deadline.LimitSeconds;
+        var baselineSeconds = deadline.Measure(judged.Samples);
+        var isMet = baselineSeconds <= deadline.LimitSeconds && judged is not { SitesDown: { }, IsOverloaded: true };
+        var count = isMet && judged.SitesDown is not null ? PairedOutageRuns : PairedRuns;
         var effects = new List<AssumptionEffect>();
         foreach (var variation in ListAssumptions(scenario, areWorse: isMet))
         {
-            var chosenSeconds = Estimate(chosen, variation);
+            var chosenSeconds = Estimate(chosen, variation, judged, count);
 
             // Worse conditions cannot help a cheaper candidate, so start at the chosen one. If better conditions do not
             // bring the closest candidate within the deadline, they are assumed to help no other candidate either.
             var contenders = isMet ? candidates.SkipWhile(candidate => candidate != chosen) : candidates;
             var isWorthSearching = isMet || chosenSeconds <= deadline.LimitSeconds;
-            var estimates = (isWorthSearching ? contenders : []).Select(candidate =>
-                (Candidate: candidate, Seconds: candidate == chosen ? chosenSeconds : Estimate(candidate, variation)));
+            var estimates = (isWorthSearching ? contenders : []).Select(one =>
+                (Candidate: one, Seconds: one == chosen ? chosenSeconds : Estimate(one, variation, judged, count)));
 
             // Stop at the first candidate within the deadline, or at the first NaN, which means that no run is left.
             // Unlike <=, the negated > is true for NaN. If nothing matches, the choice is null, with 0 s.
@@ -119,7 +127,7 @@ internal sealed class PlanSensitivity(
             var isComplete = !double.IsNaN(chosenSeconds + choiceSeconds);
             if (isComplete)
             {
-                effects.Add(new(variation, chosenSeconds, choice));
+                effects.Add(new(variation, chosenSeconds, choice) { FollowsMiss = !isMet });
             }
         }
 
@@ -128,7 +136,7 @@ internal sealed class PlanSensitivity(
         [
             .. effects.OrderBy(effect => effect.Choice == unchangedAnswer)
                 .ThenByDescending(effect => effect.Variation.Name == PublicNetwork.Name)
-                .ThenByDescending(effect => Math.Abs(effect.Seconds - _baselineSeconds)),
+                .ThenByDescending(effect => Math.Abs(effect.Seconds - baselineSeconds)),
         ];
     }
 
@@ -137,7 +145,7 @@ internal sealed class PlanSensitivity(
         var isTested = scenario.Settings is { Plan.Confirm: true, StopsWithServer: false }
             && !scenario.Former.PlanEstimatesOutages;
         var trial = new Trial([new SequentialMeanTest(deadline.Least, deadline.Demand.Slack)], ErrorProbability);
-        foreach (var run in runs(chosen, outage).Take(isTested ? MaxOutageRuns : OutageRuns))
+        foreach (var run in runs.Enumerate(chosen, outage).Take(isTested ? MaxOutageRuns : OutageRuns))
         {
             yield return run;
             trial.Add([run.IsOverloaded ? 0 : deadline.Score(run)]);
@@ -165,9 +173,12 @@ internal sealed class PlanSensitivity(
     /// A few runs cannot give a quantile. The chosen candidate's known quantile is therefore scaled by the ratio of the
     /// changed runs' delays to those of the chosen candidate's unchanged runs in the same replications.
     /// </remarks>
-    private double Estimate(PlanCandidate candidate, PlanVariation variation)
+    private double Estimate(PlanCandidate candidate, PlanVariation variation, PlanCandidate judged, int count)
     {
-        var pairs = PairWithBaseline(runs(candidate, variation).Take(PairedRuns));
+        var changed = IsRough
+            ? runs.Approximate(candidate, variation, judged)
+            : runs.Repeat(candidate, variation, judged, count);
+        var pairs = Pair(changed, judged);
         if (pairs.Any(pair => pair.Changed.IsOverloaded))
         {
             return double.PositiveInfinity;
@@ -175,10 +186,11 @@ internal sealed class PlanSensitivity(
 
         var changedSeconds = pairs.Sum(pair => deadline.Measure([pair.Changed]));
         var unchangedSeconds = pairs.Sum(pair => deadline.Measure([pair.Baseline]));
-        return _baselineSeconds * changedSeconds / unchangedSeconds;
+        return deadline.Measure(judged.Samples) * changedSeconds / unchangedSeconds;
     }
 
-    /// <summary>Pairs each changed run with the chosen candidate's unchanged run of the same replication.</summary>
-    private (PlanSample Changed, PlanSample Baseline)[] PairWithBaseline(IEnumerable<PlanSample> changed) =>
-        [.. changed.Join(chosen.Samples, run => run.Replication, run => run.Replication, (a, b) => (a, b))];
+    /// <summary>Pairs each changed run with a reference's run of the same replication.</summary>
+    private static (PlanSample Changed, PlanSample Baseline)[] Pair(
+        IEnumerable<PlanSample> changed, PlanCandidate reference) =>
+        [.. changed.Join(reference.Samples, run => run.Replication, run => run.Replication, (a, b) => (a, b))];
 }

@@ -22,6 +22,14 @@ internal sealed class VariationRuns(PlanStudy study, PlanBudget budget, Action o
     public IEnumerable<PlanSample> Enumerate(PlanCandidate candidate, PlanVariation variation, int first = 0) =>
         Open(candidate, variation)?.EnumerateFrom(candidate: 0, first) ?? [];
 
+    /// <summary>Enumerates the runs of a changed candidate that pair with a reference's, in the same state.</summary>
+    public IEnumerable<PlanSample> Repeat(
+        PlanCandidate candidate, PlanVariation variation, PlanCandidate reference, int count) =>
+        reference.SitesDown is { } down
+            ? reference.ChooseRuns(count)
+                .SelectMany(run => Enumerate(candidate, down.AddTo(variation), run.Replication).Take(1))
+            : Enumerate(candidate, variation).Take(count);
+
     /// <summary>Makes the first runs of a changed candidate, and returns them with any later ones.</summary>
     public ImmutableArray<PlanSample> Collect(PlanCandidate candidate, PlanVariation variation, int count)
     {
@@ -38,6 +46,7 @@ internal sealed class VariationRuns(PlanStudy study, PlanBudget budget, Action o
         [.. Collect(candidate, Shorten(variation ?? Brief), count: 1).SelectMany(run => Correct(run, reference))];
 
     /// <summary>Divides the mean episode of a changed candidate by that of a reference, in paired runs.</summary>
+    /// <param name="reference">Its outage, if it has one, also hits the changed candidate.</param>
     /// <param name="isRough">True if a brief run suffices.</param>
     /// <returns>Null if the change is invalid, its runs do not work, or the plan must stop.</returns>
     /// <remarks>The runs are not stored, because the files of some plans have no column for variations.</remarks>
@@ -45,7 +54,8 @@ internal sealed class VariationRuns(PlanStudy study, PlanBudget budget, Action o
         PlanCandidate candidate, PlanVariation variation, PlanCandidate reference, bool isRough = false)
     {
         var count = study.IsQuick || study.UsesBriefRuns ? 1 : study.CountCheapRuns(reference.Work);
-        PlanSample[] baseline = [.. reference.Samples.Take(count)];
+        var baseline = reference.ChooseRuns(count);
+        variation = reference.SitesDown?.AddTo(variation) ?? variation;
         var change = isRough ? Shorten(variation) : variation;
         var changed = Simulate(candidate, [.. baseline.Select(run => (change, run.Replication))])
             .Select(result => PlanSample.FromResult(result))

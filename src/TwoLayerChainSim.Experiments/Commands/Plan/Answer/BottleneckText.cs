@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Commands.Plan.Advice;
+using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
 using TwoLayerChainSim.Experiments.Commands.Plan.Results;
 using TwoLayerChainSim.Experiments.Commands.Plan.Search;
 using TwoLayerChainSim.Experiments.Reports;
@@ -11,15 +12,17 @@ namespace TwoLayerChainSim.Experiments.Commands.Plan.Answer;
 /// <summary>The sentences on a plan's <see cref="Bottleneck"/>.</summary>
 internal static class BottleneckText
 {
-    public static IEnumerable<string> Describe(Bottleneck? bottleneck)
+    public static IEnumerable<string> Describe(PlanStudy study, Bottleneck? bottleneck)
     {
         if (bottleneck is not { Candidate: var candidate })
         {
             yield break;
         }
 
+        var state = NameState(study, candidate);
         string DescribeOneShard(double ratio) =>
-            $"1 shard takes only about {WithUnit(ratio * candidate.MeanSeconds, "s", digits: 2)}.";
+            $"1 shard takes only about {WithUnit(ratio * candidate.MeanSeconds, "s", digits: 2)}"
+            + (state is null ? "." : $" with {state}.");
 
         if (bottleneck.UnshardedWithMeans is <= SurveyDecision.SimilarDelayRatio and var withMeans)
         {
@@ -27,7 +30,8 @@ internal static class BottleneckText
         }
 
         var episode = candidate.Samples.First().TaskDelays.IsEmpty ? "an episode" : "the largest task's episode";
-        episode += candidate.Size is { } size ? $" with {size.Words}" : string.Empty;
+        string[] conditions = [.. new[] { candidate.Size?.Words, state }.OfType<string>()];
+        episode += conditions is [] ? string.Empty : $" with {Phrases.Join(conditions)}";
         var (stage, seconds) = candidate.LongestStage;
         var share = seconds / candidate.MeanSeconds;
         var longest = $"The longest stage is '{stage.Label}' ({Percent(share)} of {episode})";

@@ -117,7 +117,7 @@ internal sealed class DeadlineAnswer : PlanAnswer
 
         // An assumption gets no sentence if no candidate meets the deadline before or after its change.
         var assumptions = _result.Assumptions
-            .Where(effect => State.Best is not null || effect.Choice is not null)
+            .Where(effect => Findings.GetAnswerWithout(effect) is not null || effect.Choice is not null)
             .Take(SearchFindings.MaxSentences);
         return
         [

@@ -102,7 +102,7 @@ internal abstract class PlanAnswer(PlanStudy study, PlanResult result)
         var leftOut = CandidateCaveats.DescribeLeftOutShards(Study.HasShardList ? Rows : []);
         var load = new LoadText(Study, State);
         var explanation = answer.Explanation.Prepend(Findings.AdviseOnValidators()).Concat(load.Explain())
-            .Concat(leftOut).Concat(BottleneckText.Describe(result.Bottleneck))
+            .Concat(leftOut).Concat(BottleneckText.Describe(Study, result.Bottleneck))
             .Append(BottleneckText.DescribeScenario(result))
             .Append(FailureText.Describe(result.Failures));
         answer = answer.With(Caveat.From(CaveatKind.FewSites, Findings.DescribeFewSites()));

@@ -88,11 +88,15 @@ internal sealed class PlanFindings(PlanStudy study, PlanResult result)
     /// <param name="isNotable">True if the changed delay matters even if the same candidate is chosen.</param>
     public StudyFinding DescribeAssumption(AssumptionEffect effect, bool isNotable = false)
     {
-        var text = $"With {effect.Variation.Words}: {DescribeEffect(effect)}.";
-        return isNotable || effect.Choice != _state.Best
+        var state = NameState(study, result.Judged) is { } words ? $", and {words}" : string.Empty;
+        var text = $"With {effect.Variation.Words}{state}: {DescribeEffect(effect)}.";
+        return isNotable || effect.Choice != GetAnswerWithout(effect)
             ? new Caveat(CaveatKind.Assumption, text)
             : new StudyFinding("assumption", Importance.Detail, text);
     }
+
+    /// <summary>Returns the candidate that meets the deadline without a change; null if none does.</summary>
+    public PlanCandidate? GetAnswerWithout(AssumptionEffect effect) => effect.FollowsMiss ? null : _state.Best;
 
     private StudyFinding WeighRisk(ChainSafety safety, string text)
     {
@@ -112,7 +116,7 @@ internal sealed class PlanFindings(PlanStudy study, PlanResult result)
         var delay = $"about {Number(effect.Seconds)} s";
         if (effect.Choice == present)
         {
-            return _state.Best is null ? $"{Names(present)} ({delay})" : $"still {Names(present)} ({delay})";
+            return $"{(GetAnswerWithout(effect) is null ? "" : "still ")}{Names(present)} ({delay})";
         }
 
         var choice = effect.Choice is null ? "no candidate is fast enough" : Names(effect.Choice);

@@ -134,6 +134,7 @@ internal sealed class PlanSetup(PlanStudy study, PlanResult result)
         }
 
         var delay = $"95 % of episodes take up to about {EstimateText.WithUnit(seconds, "s", digits: 2)}";
+        delay += PlanWords.NameState(study, result.Judged) is { } state ? $" with {state}" : string.Empty;
         return seconds > Scenario.Settings.Plan.Deadline.TotalSeconds ? $"{delay}, which misses it" : delay;
     }
 

@@ -102,6 +102,10 @@ internal static partial class PlanWords
     public static string? NameOutage(PlanStudy study) =>
         study.Scenario.Settings.Plan.Outages > 0 ? PlanVariation.Outage(study.Scenario).Words : null;
 
+    /// <summary>Names the state of the runs behind some advice; null unless a deadline has outages.</summary>
+    public static string? NameState(PlanStudy study, PlanCandidate? judged) =>
+        study.HasTargets && NameOutage(study) is not null ? judged?.SitesDown?.Outage.Words ?? "all sites up" : null;
+
     /// <summary>Says that the outages of the question can stop a design with a server.</summary>
     public static string DescribeLostServer(PlanStudy study) => "Learning stops if the "
         + $"{StatusText.NameServer(study.Scenario.Settings)}'s site is down, so no plan survives {NameOutage(study)}.";

@@ -14,7 +14,7 @@ internal sealed record Capacity(PlanCandidate Candidate, LeverResult Result)
     /// <summary>The runs with several numbers of devices, the fewest first; empty after a missed deadline.</summary>
     public ImmutableArray<(int Devices, ImmutableArray<PlanSample> Samples)> Curve { get; init; } = [];
 
-    /// <summary>The candidate with twice the devices, which shows what limits them; null if it has not run.</summary>
+    /// <summary>The candidate with twice the devices and the outage, to show their limit; null if not run.</summary>
     public PlanCandidate? Doubled { get; init; }
 
     /// <summary>True if no larger number was tried.</summary>
@@ -102,7 +102,10 @@ internal sealed class CapacitySearch(PlanStudy study, VariationRuns runs, int? m
             let samples = Collect(candidate, size)
             where !samples.IsEmpty
             select (GetWorld(size).DeviceCount, samples);
-        return capacity with { Curve = [.. curve], Doubled = capacity.IsAtLimit ? null : Resize(candidate, doubled) };
+        capacity = capacity with { Curve = [.. curve] };
+        return !capacity.IsAtLimit && Resize(candidate, doubled) is { } intact
+            ? capacity with { Doubled = SitesDown.Apply(intact, study.Scenario, Collect(candidate, doubled)) }
+            : capacity;
     }
 
     /// <summary>Returns a candidate with other devices and all sites up; null if it gets no run.</summary>

@@ -83,6 +83,9 @@ internal sealed record PlanCandidate(RunKey Key, double Price, double Asked)
     /// <summary>The change to another number of devices than the question has; null for none.</summary>
     public PlanVariation? Size { get; init; }
 
+    /// <summary>The outage that the <see cref="Samples"/> have; null if all sites are up.</summary>
+    public SitesDown? SitesDown { get; init; }
+
     /// <summary>Whether the runs so far meet every target on average.</summary>
     public bool LooksGood { get; init; }
 
@@ -143,6 +146,19 @@ internal sealed record PlanCandidate(RunKey Key, double Price, double Asked)
     /// <summary>The mean duration of each stage of an episode in seconds.</summary>
     public IEnumerable<(DelayStage Stage, double Seconds)> Stages => Samples.SelectMany(run => run.Stages)
         .GroupBy(stage => stage.Stage, stage => stage.Seconds).Select(stage => (stage.Key, stage.Average()));
+
+    /// <summary>Chooses the few runs that a change is compared with.</summary>
+    /// <remarks>The delay depends much on which sites are down, so such runs are spread from fast to slow.</remarks>
+    public PlanSample[] ChooseRuns(int count)
+    {
+        if (SitesDown is null || Samples.Count <= count)
+        {
+            return [.. Samples.Take(count)];
+        }
+
+        PlanSample[] sorted = [.. Samples.OrderBy(run => run.MeanSeconds)];
+        return [.. Enumerable.Range(0, count).Select(part => sorted[(int)((part + 0.5) * sorted.Length / count)])];
+    }
 
     /// <summary>Returns a copy that is marked as rejected, with the most fundamental reason that applies.</summary>
     /// <param name="missed">The reason of the most clearly missed target, used if no other reason applies.</param>

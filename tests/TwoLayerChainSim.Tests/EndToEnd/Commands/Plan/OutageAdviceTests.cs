@@ -1,0 +1,29 @@
+namespace TwoLayerChainSim.Tests.EndToEnd;
+
+/// <summary>The advice of plan is measured in the state that decides the deadline.</summary>
+[Trait("Category", "EndToEnd")]
+public class OutageAdviceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
+{
+    /// <summary>The devices of a failed site are far from the next, so the uplink then limits an episode.</summary>
+    private const string Plan = "plan --sites 4 --model-size 1MB --environment public-5g --outages 1";
+
+    [Fact]
+    public void Assumptions_and_voters_are_changed_with_the_sites_down()
+    {
+        var reply = Ask($"{Plan} --devices 32 --deadline 28s --set plan.runs=340");
+
+        var uplink = reply.ReadRows("assumptions.csv").Single(row => row["variation"] == "uplink");
+        Assert.Equal("none", uplink["answer"]);
+        Assert.Matches(@"^Use .* vote, 95 % of episodes take up to about [23]\d s with 1 site down", reply.Text);
+    }
+
+    [Theory]
+    [InlineData("--devices 56 --deadline 15s", "")] // Only the outage misses the deadline.
+    [InlineData("--devices 56 --deadline 3s", "")]
+    [InlineData("--deadline 30s", @"\d+ devices and ")]
+    public void The_bottleneck_is_that_with_the_sites_down(string question, string devices) => Assert.Matches(
+        $@"Bottleneck: the uplink; ten times the spectrum saves \d+ % of an episode with {devices}1 site down",
+        Ask($"{Plan} {question} --quick").Text);
+
+    private CommandReply Ask(string command) => CommandReply.Ask(command, scratch.NewFolder());
+}
