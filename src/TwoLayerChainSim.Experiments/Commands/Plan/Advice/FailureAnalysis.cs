@@ -11,9 +11,8 @@ namespace TwoLayerChainSim.Experiments.Commands.Plan.Advice;
 
 /// <summary>What the loss of one link or site does to a plan's advice.</summary>
 /// <param name="Variation">The changes with which the first replication of the advice repeats this.</param>
-/// <param name="Seconds">The mean episode.</param>
-/// <param name="Slowdown">The ratio of <paramref name="Seconds"/> to the mean episode without the failure.</param>
-internal sealed record FailureEffect(NetworkFailure Failure, PlanVariation Variation, double Seconds, double Slowdown)
+/// <param name="Slowdown">The factor by which episodes grow.</param>
+internal sealed record FailureEffect(NetworkFailure Failure, PlanVariation Variation, double Slowdown)
 {
     /// <summary>The smallest <see cref="Slowdown"/> that is not noise.</summary>
     public const double MinSlowdown = 1.03;
@@ -34,13 +33,20 @@ internal sealed record FailureEffect(NetworkFailure Failure, PlanVariation Varia
 /// <summary>The link and the site of a network whose loss hurts most.</summary>
 /// <param name="BusiestLink">The loss of the busiest link, which may be the worst one too.</param>
 /// <param name="Tried">The number of failures that were simulated.</param>
-internal sealed record WorstFailures(FailureEffect Link, FailureEffect Site, FailureEffect BusiestLink, int Tried);
+internal sealed record WorstFailures(FailureEffect Link, FailureEffect Site, FailureEffect BusiestLink, int Tried)
+{
+    /// <summary>The advice's mean episode, which rests on more replications than the failures do.</summary>
+    public required double IntactSeconds { get; init; }
+}
 
 /// <summary>The search for the <see cref="WorstFailures"/> of one candidate.</summary>
 internal sealed class FailureAnalysis(PlanStudy study, PlanCandidate candidate, VariationRuns runs)
 {
     /// <summary>A site leads at most one of so many episodes, so their median does not depend on its turn.</summary>
     private const int ScreeningEpisodes = 3;
+
+    /// <summary>The links, and the sites, that run a full rotation for their harm and for what they cut off.</summary>
+    private const int MostHarmful = 3, MostIsolating = 2;
 
     private readonly ResolvedScenario _scenario = study.ScenarioOf(candidate);
     private readonly Dictionary<int, ReplicationResult?> _intactByEpisodes = [];
@@ -50,6 +56,9 @@ internal sealed class FailureAnalysis(PlanStudy study, PlanCandidate candidate, 
     private SchemeEntry Scheme => SchemeCatalog.Find(_scenario.Settings.Scheme);
 
     private double SecondsPerEpisode => candidate.Work / _scenario.Settings.Episodes;
+
+    /// <summary>The episodes in which each validator leads once.</summary>
+    private int Rotation => World.Options.ValidatorsPerChain;
 
     /// <returns>Null without a network of links or a working advice, or if the runs would take too long.</returns>
     public static WorstFailures? Find(PlanStudy study, PlanResult result, VariationRuns runs)
@@ -72,26 +81,45 @@ internal sealed class FailureAnalysis(PlanStudy study, PlanCandidate candidate, 
         return RunIntact(ScreeningEpisodes)?.Loads is { } loads ? new FailureScreen(World, hasServer, loads) : null;
     }
 
-    /// <summary>Simulates some failures briefly, and returns their effects, the worst first.</summary>
+    /// <summary>Simulates some failures, and returns their effects, the worst first.</summary>
     /// <returns>Nothing if a run is missing, because that failure might be the worst.</returns>
-    public FailureEffect[] Rank(IEnumerable<NetworkFailure> failures) =>
+    public FailureEffect[] Rank(IEnumerable<NetworkFailure> failures, int episodes = ScreeningEpisodes) =>
     [
-        .. Measure([.. failures], ScreeningEpisodes)
+        .. Measure([.. failures], episodes)
             .OrderByDescending(effect => (effect.Stalls, effect.Overload is not null, effect.Harm)),
     ];
 
+    /// <summary>Returns the failures that may be the worst once lost leaders count, and the busiest.</summary>
+    /// <remarks>Each site that is cut off costs a timeout in its turn, and that doubles for leaders in a row.</remarks>
+    private static NetworkFailure[] ChooseFinalists(FailureScreen screen, FailureEffect[] ranked, string? busiest) =>
+    [
+        .. ranked.Take(MostHarmful)
+            .Union(ranked.OrderByDescending(one => (screen.CountSitesCutOff(one.Failure), one.DevicesCutOff))
+                .Take(MostIsolating))
+            .Union(ranked.Where(one => one.Failure.Name == busiest))
+            .Select(one => one.Failure),
+    ];
+
+    /// <summary>Returns the median episode; for unequal tasks, that of the slowest.</summary>
+    private static double GetMedianSeconds(PlanSample run) =>
+        run.TaskDelays.DefaultIfEmpty(run.Delays).Max(delays => delays.Median());
+
+    /// <param name="isFullRotation">True if the timeout for a lost leader has its true weight in the mean.</param>
     private static FailureEffect Compare(
-        NetworkFailure failure, PlanVariation variation, ReplicationResult failed, ReplicationResult intact)
+        NetworkFailure failure, PlanVariation variation, ReplicationResult failed, ReplicationResult intact,
+        bool isFullRotation)
     {
         var (after, before) = (PlanSample.FromResult(failed), PlanSample.FromResult(intact));
-        var typicalSlowdown = after.Delays.Median() / before.Delays.Median();
+        var slowdown = isFullRotation
+            ? after.MeanSeconds / before.MeanSeconds
+            : GetMedianSeconds(after) / GetMedianSeconds(before);
         static int CountCutOff(ReplicationResult run) => run.Activity?.Outages?.DevicesCutOff ?? 0;
-        return new FailureEffect(failure, variation, after.MeanSeconds, after.MeanSeconds / before.MeanSeconds)
+        return new FailureEffect(failure, variation, slowdown)
         {
             Stalls = after.HasLedgerProblem || after.Updates == 0,
             Overload = after.IsOverloaded && !before.IsOverloaded ? after.Transactions : null,
             DevicesCutOff = CountCutOff(failed) - CountCutOff(intact),
-            Harm = Math.Max(1, typicalSlowdown) * before.Updates / after.Updates,
+            Harm = Math.Max(1, slowdown) * before.Updates / after.Updates,
         };
     }
 
@@ -104,23 +132,24 @@ internal sealed class FailureAnalysis(PlanStudy study, PlanCandidate candidate, 
 
         var links = Rank(screen.Choose(screen.AllLinks));
         var sites = Rank(screen.Choose(screen.AllSites));
-        if (links.Length == 0 || sites.Length == 0)
-        {
-            return null;
-        }
-
+        var tried = links.Length + sites.Length;
         var busiest = screen.FindBusiest(screen.AllLinks).Name;
-        FailureEffect[] named = [links[0], sites[0], links.First(effect => effect.Failure.Name == busiest)];
+        var finalLinks = ChooseFinalists(screen, links, busiest);
+        var finalSites = ChooseFinalists(screen, sites, busiest: null);
 
-        // In a full rotation, the timeout for a lost leader has its true weight in the mean.
-        var rotation = World.Options.ValidatorsPerChain;
-        if (rotation > ScreeningEpisodes && !study.IsQuick && rotation * SecondsPerEpisode <= study.SpareSeconds)
+        // A quick plan spends on all these runs what another spends on each.
+        var seconds = Rotation * SecondsPerEpisode * (study.IsQuick ? finalLinks.Length + finalSites.Length : 1);
+        if (links.Length > 0 && sites.Length > 0 && Rotation > ScreeningEpisodes && seconds <= study.SpareSeconds)
         {
-            var longer = Measure([.. named.Select(effect => effect.Failure).Distinct()], rotation);
-            named = [.. named.Join(longer, effect => effect.Failure, effect => effect.Failure, (_, effect) => effect)];
+            (links, sites) = (Rank(finalLinks, Rotation), Rank(finalSites, Rotation));
         }
 
-        return named.Length == 0 ? null : new WorstFailures(named[0], named[1], named[2], links.Length + sites.Length);
+        return links.Length == 0 || sites.Length == 0
+            ? null
+            : new WorstFailures(links[0], sites[0], links.First(effect => effect.Failure.Name == busiest), tried)
+            {
+                IntactSeconds = candidate.MeanSeconds,
+            };
     }
 
     private static PlanVariation SetLength(int episodes) =>
@@ -154,7 +183,8 @@ internal sealed class FailureAnalysis(PlanStudy study, PlanCandidate candidate, 
 
         PlanVariation[] variations = [.. failures.Select(failure => SetLength(episodes).Add(Describe(failure)))];
         var results = runs.Simulate(candidate, [.. variations.Select(variation => (variation, 0))]);
-        return [.. results.Select((result, i) => Compare(failures[i], variations[i], result, intact))];
+        var isFullRotation = episodes >= Rotation;
+        return [.. results.Select((result, i) => Compare(failures[i], variations[i], result, intact, isFullRotation))];
     }
 
     private PlanVariation Describe(NetworkFailure failure)

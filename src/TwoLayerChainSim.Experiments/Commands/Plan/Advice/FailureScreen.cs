@@ -81,6 +81,7 @@ internal sealed class FailureScreen
         [
             .. TakeWorst(2, one => one.DevicesCutOff), .. TakeWorst(3, one => one.LongestQueue),
             .. TakeWorst(1, one => one.LongestRoute), .. TakeWorst(2, one => one.LongestMove),
+            .. TakeWorst(1, one => one.SitesCutOff),
         ];
         return [.. chosen.Select(one => one.Failure).Append(FindBusiest(failures)).DistinctBy(one => one.Name)];
     }
@@ -90,6 +91,8 @@ internal sealed class FailureScreen
         .OrderByDescending(SumBusyShares)
         .ThenBy(failure => failure.Name, StringComparer.Ordinal)
         .First();
+
+    public int CountSitesCutOff(NetworkFailure failure) => EstimateHarm(failure).SitesCutOff;
 
     private IEnumerable<LinkLoad> ListLoads(NetworkFailure failure) =>
         failure.Links.Where(_loads.ContainsKey).Select(link => _loads[link]);
@@ -128,7 +131,7 @@ internal sealed class FailureScreen
 
         var longestQueue = updates.Max(queue => (double?)queue.Value / routes.Bundles.GetRate(queue.Key)) ?? 0;
         var (devicesCutOff, longestMove) = MoveDevices(cutOff);
-        return new(failure, devicesCutOff, longestQueue, longestRoute, longestMove);
+        return new(failure, cutOff.Count, devicesCutOff, longestQueue, longestRoute, longestMove);
     }
 
     /// <summary>Counts the displaced devices that reach no site, and finds the farthest move of the rest.</summary>
@@ -149,5 +152,6 @@ internal sealed class FailureScreen
     /// <param name="LongestRoute">The longest propagation delay between two sites, in seconds.</param>
     /// <param name="LongestMove">The longest distance from a displaced device to its new site, in metres.</param>
     private sealed record Estimate(
-        NetworkFailure Failure, int DevicesCutOff, double LongestQueue, double LongestRoute, double LongestMove);
+        NetworkFailure Failure, int SitesCutOff, int DevicesCutOff, double LongestQueue, double LongestRoute,
+        double LongestMove);
 }

@@ -18,17 +18,18 @@ internal static class FailureText
             return string.Empty;
         }
 
+        string Explain(FailureEffect effect) => DescribeEffect(effect, failures.IntactSeconds);
         var ofLink = link.IsHarmless
             ? "No single cut link slows an episode or cuts a device off"
-            : $"Worst link to lose: {link.Failure.Name}, which {DescribeEffect(link)}";
+            : $"Worst link to lose: {link.Failure.Name}, which {Explain(link)}";
         if (!link.IsHarmless && busiest.Failure.Name != link.Failure.Name)
         {
-            ofLink += $". Losing the busiest, {busiest.Failure.Name}, {DescribeEffect(busiest)}";
+            ofLink += $". Losing the busiest, {busiest.Failure.Name}, {Explain(busiest)}";
         }
 
         var ofSite = site.IsHarmless
             ? "No single lost site slows an episode or cuts a device off, even if it forwards no traffic"
-            : $"Worst site, if it forwards no traffic either: {site.Failure.Name}, which {DescribeEffect(site)}";
+            : $"Worst site, if it forwards no traffic either: {site.Failure.Name}, which {Explain(site)}";
         return $"{ofLink}. {ofSite}. Run {RecommendedScenario.LinkFileName} or {RecommendedScenario.SiteFileName}.";
     }
 
@@ -43,7 +44,7 @@ internal static class FailureText
         : $"Loads, bridges and cut vertices gave {failures.Tried} failures to simulate, each in one replication. "
             + "A stall ranks first, then the time per used update. With mec-down alone, a site still forwards traffic.";
 
-    private static string DescribeEffect(FailureEffect effect)
+    private static string DescribeEffect(FailureEffect effect, double intactSeconds)
     {
         if (effect.IsHarmless)
         {
@@ -65,7 +66,7 @@ internal static class FailureText
             return hasCutOff ? $"{devices} and {overload}" : overload;
         }
 
-        var seconds = WithUnit(effect.Seconds, "s", digits: 2);
+        var seconds = WithUnit(effect.Slowdown * intactSeconds, "s", digits: 2);
         if (effect.Slowdown < FailureEffect.MinSlowdown)
         {
             return $"{devices} ({seconds} per episode)";

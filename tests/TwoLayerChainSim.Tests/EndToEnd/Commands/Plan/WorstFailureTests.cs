@@ -1,0 +1,31 @@
+using System.Text.RegularExpressions;
+using TwoLayerChainSim.Tests.Architecture;
+
+namespace TwoLayerChainSim.Tests.EndToEnd;
+
+/// <summary>The worst link and site that plan names agree with the numbers that it states.</summary>
+[Trait("Category", "EndToEnd")]
+public class WorstFailureTests(TinyStudy scratch) : IClassFixture<TinyStudy>
+{
+    /// <summary>Three leaders in a row fail with Salzburg, which the median episode does not show.</summary>
+    [Fact]
+    public void The_worst_site_is_chosen_by_the_stated_delay() => Assert.Matches(
+        "Worst site, .*: Salzburg, which cuts off 45 devices", AskAboutBackhaul("--devices 150 --model-size 1MB"));
+
+    /// <summary>The first replication, in which the failures run, is 8 % slower than the mean.</summary>
+    [Fact]
+    public void The_delay_without_a_link_agrees_with_its_percentage()
+    {
+        var text = AskAboutBackhaul("--devices 100 --model-size 3MB");
+
+        var numbers = Regex.Match(text, @"an episode takes (\S+) s.*? (\d+) % longer \((\S+) s").Groups.Values
+            .Skip(1).Select(group => double.Parse(group.Value)).ToArray();
+        Assert.Equal(numbers[0] * (1 + (numbers[1] / 100)), numbers[2], tolerance: 0.6);
+    }
+
+    private string AskAboutBackhaul(string question)
+    {
+        var links = Path.Combine(SourceTree.Root, "examples", "backhaul", "links.csv").Replace(' ', '~');
+        return CommandReply.Ask($"plan --network {links} {question} --shards 1", scratch.NewFolder()).Text;
+    }
+}
