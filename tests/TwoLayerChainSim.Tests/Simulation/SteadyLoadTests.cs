@@ -53,6 +53,12 @@ public class SteadyLoadTests
     public void A_backlog_behind_large_models_is_no_overload(string question, double load) =>
         Assert.False(Measure($"{question} episodes=12", load).IsOverloaded);
 
+    [Fact]
+    public void The_short_episodes_after_a_burst_do_not_make_a_backlog_look_growing() => Assert.False(Measure(
+        "seed=5 gmuc.consensus=raft network.mec-nodes=4 backbone.rate=10Mbit/s backbone.delay-mean=40ms "
+            + "learning.parameters=1250000 transactions.arrivals=poisson",
+        614).IsOverloaded);
+
     [Theory]
     [InlineData("Checking", "consensus.entry-processing=1ms", "consensus.entry-processing=0.5ms")]
     [InlineData("LeadersLink", "backbone.rate=20Mbit/s", "backbone.rate=40Mbit/s")]

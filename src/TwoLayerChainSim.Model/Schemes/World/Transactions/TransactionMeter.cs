@@ -29,6 +29,9 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
     /// <summary>The deficit from which a short period shows growth. A stable backlog can swing by less.</summary>
     private const double ClearDeficit = 0.05;
 
+    /// <summary>The episodes that are shorter after a burst, because its dropped arrivals leave a gap.</summary>
+    private const int EpisodesAfterBurst = 2;
+
     private const double FullLinkUtilisation = 0.95;
 
     private readonly double _lengthSeconds = ComputeLengthSeconds(options);
@@ -43,7 +46,7 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
     /// <summary>The episodes that the measurement leaves out. It is less than those that have ended.</summary>
     public int WarmUpEpisodes { get; private set; }
 
-    /// <summary>The last episode in which a queue's limit grew, or else the first.</summary>
+    /// <summary>The last episode that the growth of a queue's limit has disturbed, or else the first.</summary>
     public int MinWarmUpEpisodes { get; private set; } = 1;
 
     /// <summary>True unless the episodes so far show a steady state or an overload.</summary>
@@ -95,8 +98,8 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
     public void CountCommit(SimTime arrivedAt) =>
         _confirmed = _confirmed.Add(TransactionCounts.CountCommit((simulator.Now - arrivedAt).TotalSeconds));
 
-    /// <summary>Adds the running episode to the warm-up.</summary>
-    public void ProlongWarmUp() => MinWarmUpEpisodes = Checkpoints.Count;
+    /// <summary>Adds the running episode, whose queue has overflowed, and its aftermath to the warm-up.</summary>
+    public void ProlongWarmUp() => MinWarmUpEpisodes = Checkpoints.Count + EpisodesAfterBurst;
 
     /// <summary>Notes that every task has finished another episode.</summary>
     /// <param name="lastUntypical">The last episode that must belong to the warm-up.</param>
@@ -168,7 +171,8 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
     private static bool IsLong(LoadPeriod period) =>
         period.Episodes >= ManyEpisodes && period.Chains.All(chain => chain.Blocks >= ManyBlocks);
 
-    private bool IsGrowing(LoadPeriod period) => IsLong(period)
+    /// <remarks>A backlog that drifts can grow slowly for a long time, while that of another shard shrinks.</remarks>
+    private bool IsGrowing(LoadPeriod period) => IsLong(period) && !period.MayDrift
         ? period.IsGrowing(LoadPeriod.MinGrowth) || period.IsCreeping
         : period.IsGrowing(ClearDeficit) && period.Seconds >= GrowthFactor * _lengthSeconds;
 
