@@ -22,7 +22,7 @@ internal static class LoadLimitText
         var validators = sharesPort && members > PlanSettings.MinSites ? " or fewer --validators" : string.Empty;
         var lastingLeader = $"--set {ChainOptions.LeaderKey}=elected";
         var slowStart = scenario.Uses("backbone.slow-start") && world.Backbone.SlowStart && scenario.RotatesLeaders
-            ? ", with TCP's slow start for each new leader"
+            ? " and each new leader's slow start"
             : string.Empty;
         var typical = runs.Where(run => run?.Bottleneck is not null).GroupBy(run => run!.Bottleneck)
             .MaxBy(same => same.Count())?.First();

@@ -13,16 +13,38 @@ internal static class LeaderChoice
             return Math.Max(0, members.IndexOf(leader));
         }
 
-        return world.Options is { HasNetwork: true, Chain.Leader: LeaderOrder.Auto or LeaderOrder.ByProtocol }
-            ? members.IndexOf(Rank(world, members, quorum).First())
-            : 0;
+        var isChosen = world.Options.Chain.Leader is LeaderOrder.Auto or LeaderOrder.ByProtocol
+            || world.Options is { Chain.Leader: LeaderOrder.Elected, Transactions.Total: > 0 };
+        return isChosen && world.Options.HasNetwork ? members.IndexOf(Rank(world, members, quorum).First()) : 0;
     }
 
-    /// <summary>Orders members by the time that they need to send a full block and to hear from a quorum.</summary>
+    /// <summary>Orders members by the time that they need to send a typical block and to hear from a quorum.</summary>
     /// <remarks>The result must not depend on the order of the members, which plan changes.</remarks>
-    public static IEnumerable<int> Rank(SimulatedWorld world, IReadOnlyList<int> members, int quorum) =>
-        from node in members
-        let sending = world.Options.Gmuc.BlockLimitBits / world.Backbone.BroadcastRate(node, members)
-        orderby sending + world.Backbone.ListRoundTrips(node, members).Order().Take(quorum).Last(), node
-        select node;
+    public static IEnumerable<int> Rank(SimulatedWorld world, IReadOnlyList<int> members, int quorum)
+    {
+        var (blockBits, blocksPerSecond) = EstimateBlocks(world.Options);
+
+        // A block also queues behind earlier ones, without bound if the links cannot carry the load.
+        return
+            from node in members
+            let sending = blockBits / world.Backbone.BroadcastRate(node, members)
+            let idleShare = Math.Max(0, 1 - (sending * blocksPerSecond))
+            let roundTrip = world.Backbone.ListRoundTrips(node, members).Order().Take(quorum).Last()
+            orderby (sending / idleShare) + roundTrip, sending, roundTrip, node
+            select node;
+    }
+
+    private static (double Bits, double PerSecond) EstimateBlocks(WorldOptions world)
+    {
+        var (load, headerBits) = (world.Transactions, world.Chain.BlockHeaderBits);
+        if (load.Total == 0)
+        {
+            return (world.ProposesDigests ? headerBits : world.Gmuc.BlockLimitBits, 0);
+        }
+
+        var entriesPerSecond = load.GetRatePerChain(world.Shards) * (1 + load.GetCrossShare(world.Shards));
+        var mostEntries = Math.Min(world.Gmuc.MaxRequestsPerBlock, world.TransactionsInBlockLimit);
+        var entries = Math.Clamp(entriesPerSecond * world.Gmuc.BatchTime.TotalSeconds, 1, mostEntries);
+        return (headerBits + (entries * load.SizeBits), entriesPerSecond / entries);
+    }
 }

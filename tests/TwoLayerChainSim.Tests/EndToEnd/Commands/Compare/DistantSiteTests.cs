@@ -28,6 +28,7 @@ public class DistantSiteTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Theory]
     [InlineData("raft")]
     [InlineData("pbft")]
+    [InlineData("pbft --set consensus.leader=elected")]
     public void The_order_of_the_sites_does_not_choose_the_leader(string protocol)
     {
         double Measure(IEnumerable<string> sites) =>
@@ -36,10 +37,32 @@ public class DistantSiteTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Equal(1, Measure(Sites.Reverse()) / Measure(Sites), tolerance: 0.03);
     }
 
-    private CommandReply Run(IEnumerable<string> sites, string options)
+    [Theory]
+    [InlineData(50, 500, "A")]
+    [InlineData(50, 2500, "A")]
+    [InlineData(5, 1000, "Far")]
+    public void A_distant_site_with_fast_links_leads_only_if_the_load_needs_them(int nearRate, int load, string best)
     {
-        var path = Path.Combine(Directory.CreateDirectory(scratch.NewFolder()).FullName, "sites.csv");
-        File.WriteAllLines(path, sites.Prepend("name,lat,lon"));
+        string[] links =
+        [
+            "from,to,rate (Mbit/s),delay (ms)",
+            .. from one in "ABCD" from other in "ABCD" where one < other select $"{one},{other},{nearRate},5",
+            .. from one in "ABCD" select $"{one},Far,1000,140",
+        ];
+        double Measure(string leader) =>
+            RunOn(links, $"--transactions {load} --consensus raft --set consensus.leader={leader}")
+                .Measure("confirmation_latency");
+
+        Assert.Equal(1, Measure("auto") / Measure(best), tolerance: 0.03);
+    }
+
+    private CommandReply Run(IEnumerable<string> sites, string options) =>
+        RunOn(sites.Prepend("name,lat,lon"), options);
+
+    private CommandReply RunOn(IEnumerable<string> network, string options)
+    {
+        var path = Path.Combine(Directory.CreateDirectory(scratch.NewFolder()).FullName, "network.csv");
+        File.WriteAllLines(path, network);
         return CommandReply.Ask($"run --devices 6 --replications 1 {options} --network", scratch.NewFolder(), path);
     }
 }
