@@ -157,12 +157,12 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
     /// <summary>Returns the chosen candidate in the state that decides its deadline.</summary>
     private PlanCandidate ApplyOutage(PlanCandidate chosen, OutageEffect? outage)
     {
+        var scenario = study.ScenarioOf(chosen);
         if (outage is not null)
         {
-            return SitesDown.Apply(chosen, GetOutageScenario(chosen), outage.Samples);
+            return SitesDown.Apply(chosen, scenario, outage.Samples);
         }
 
-        var scenario = study.ScenarioOf(chosen);
         if (scenario.Settings is not { Plan.Outages: > 0, StopsWithServer: false } || !NeedsRemedies(chosen))
         {
             return chosen;
@@ -190,10 +190,7 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
         new(study, runs, maxPerCell: study.Scenario.Settings.World.DevicesPerMec - 1);
 
     private PlanSensitivity CreateSensitivity(PlanCandidate chosen, bool isRough = false) =>
-        new(GetOutageScenario(chosen), Deadline, chosen, runs) { IsRough = isRough };
-
-    private ResolvedScenario GetOutageScenario(PlanCandidate chosen) =>
-        study.SeeksSites ? study.ScenarioOf(chosen) : study.Scenario;
+        new(study.ScenarioOf(chosen), Deadline, chosen, runs) { IsRough = isRough };
 
     private PlanAdvisor CreateAdvisor(PlanCandidate chosen)
     {

@@ -25,5 +25,16 @@ public class OutageAdviceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         $@"Bottleneck: the uplink; ten times the spectrum saves \d+ % of an episode with {devices}1 site down",
         Ask($"{Plan} {question} --quick").Text);
 
+    [Fact]
+    public void The_sites_that_are_down_are_the_first_validators_of_the_chosen_shards()
+    {
+        var reply = Ask(
+            "plan --sites 20 --devices 20 --model-size 1MB --validators 7 --shards 2,3 --outages 2 --compromised 0 "
+            + "--deadline 10s --quick");
+
+        // Two leaders in a row cost three timeouts. The first validators of a single shard would cost two.
+        Assert.Matches(@"^With 2 sites down, episodes take 1\d\.\d s and miss your 10 s deadline", reply.Text);
+    }
+
     private CommandReply Ask(string command) => CommandReply.Ask(command, scratch.NewFolder());
 }
