@@ -1,5 +1,3 @@
-using TwoLayerChainSim.Model.Consensus;
-
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>The choice of a leader that stays in office. Members are given by their backbone nodes.</summary>
