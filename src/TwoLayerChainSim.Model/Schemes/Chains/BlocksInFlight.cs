@@ -29,7 +29,7 @@ internal sealed class BlocksInFlight(Simulator simulator, int window, int full)
     /// <summary>The number of blocks in flight at which the chain is fully busy.</summary>
     public int BlocksAtFullLoad => full;
 
-    public bool HasRoom => _blocks.Count - _setAside.Count < window;
+    public bool HasRoom => OccupiedPlaces < window;
 
     /// <summary>
     /// The chain's busy time so far, weighted by its load: a second in which half of <see cref="BlocksAtFullLoad"/>
@@ -41,7 +41,9 @@ internal sealed class BlocksInFlight(Simulator simulator, int window, int full)
     /// The integral over time of the number of blocks in flight, capped at <see cref="BlocksAtFullLoad"/>.
     /// </summary>
     private SimDuration BlockSeconds =>
-        _blockSecondsAtLastChange + ((simulator.Now - _lastChange) * Math.Min(full, _blocks.Count - _setAside.Count));
+        _blockSecondsAtLastChange + ((simulator.Now - _lastChange) * Math.Min(full, OccupiedPlaces));
+
+    private int OccupiedPlaces => _blocks.Count - _setAside.Count;
 
     /// <summary>The parent for the next block; null if that is the last appended block.</summary>
     private BlockInFlight? Tip => _blocks.FindLast(block => !block.IsOrphaned);

@@ -41,8 +41,8 @@ internal static class LeaderChoice
         }
 
         var entriesPerSecond = load.GetRatePerChain(world.Shards) * (1 + load.GetCrossShare(world.Shards));
-        var mostEntries = Math.Min(world.Gmuc.MaxRequestsPerBlock, world.TransactionsInBlockLimit);
-        var entries = Math.Clamp(entriesPerSecond * world.Gmuc.BatchTime.TotalSeconds, 1, mostEntries);
+        var entriesPerBatchTime = entriesPerSecond * world.Gmuc.BatchTime.TotalSeconds;
+        var entries = Math.Clamp(entriesPerBatchTime, 1, world.MaxTransactionsPerBlock);
         return (headerBits + (entries * load.SizeBits), entriesPerSecond / entries);
     }
 }

@@ -200,8 +200,7 @@ internal sealed class TransactionStream(
 
         // Shards that start together would cut their blocks in step, which shifts the latency of relays.
         var offset = _options.Total > 0 ? world.Streams.Stream($"transaction-start-{ChainName}").NextDouble() : 0;
-        var perBlock = Math.Min(world.Options.Gmuc.MaxRequestsPerBlock, world.Options.TransactionsInBlockLimit);
-        var blockSeconds = Math.Min(cutter.BatchTime.TotalSeconds, perBlock / rate);
+        var blockSeconds = Math.Min(cutter.BatchTime.TotalSeconds, world.Options.MaxTransactionsPerBlock / rate);
         var start = world.Simulator.Now + SimDuration.FromSeconds(offset * blockSeconds);
 
         // The time since the start, in units of the mean gap between arrivals. Each gap adds 1, or an exponential draw

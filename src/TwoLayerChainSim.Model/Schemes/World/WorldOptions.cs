@@ -138,6 +138,9 @@ public sealed record WorldOptions
     internal long TransactionsInBlockLimit =>
         Math.Max(1, (Gmuc.BlockLimitBits - Chain.BlockHeaderBits) / Transactions.SizeBits);
 
+    /// <summary>The most background transactions in a block, by its size and by its count.</summary>
+    internal long MaxTransactionsPerBlock => Math.Min(Gmuc.MaxRequestsPerBlock, TransactionsInBlockLimit);
+
     /// <summary>Minimum number of validators of a chain in the global layer.</summary>
     internal int ValidatorsPerChain => Gmuc.CountValidators(ChainSize);
 
