@@ -4,12 +4,11 @@ using TwoLayerChainSim.Experiments.Scenario;
 
 namespace TwoLayerChainSim.Experiments.Commands.Plan.Advice;
 
-/// <summary>The outage in a candidate's runs. <see cref="VariationRuns"/> adds it to those compared to them.</summary>
+/// <summary>Marks runs with the question's outage, which the runs that are compared with them need too.</summary>
 /// <param name="Intact">The candidate's runs with all sites up.</param>
-internal sealed record SitesDown(PlanVariation Outage, IReadOnlyCollection<PlanSample> Intact)
+internal sealed record SitesDown(IReadOnlyCollection<PlanSample> Intact)
 {
     /// <summary>Returns a candidate in the state that decides its deadline, on which all advice must rest.</summary>
-    /// <param name="scenario">The scenario from which the outage of the runs was derived.</param>
     /// <param name="samples">The runs with the question's outage.</param>
     /// <returns>The candidate itself without an outage, or if the runs are missing or yield no model.</returns>
     public static PlanCandidate Apply(
@@ -20,14 +19,7 @@ internal sealed record SitesDown(PlanVariation Outage, IReadOnlyCollection<PlanS
             return candidate;
         }
 
-        var down = candidate with
-        {
-            Samples = samples,
-            SitesDown = new(PlanVariation.Outage(scenario), candidate.Samples),
-        };
+        var down = candidate with { Samples = samples, SitesDown = new(candidate.Samples) };
         return down.Status.HasFailed() ? candidate : down;
     }
-
-    /// <summary>Returns a change during the outage. It keeps its name, by which the tables refer to its runs.</summary>
-    public PlanVariation AddTo(PlanVariation change) => change.Add(Outage) with { Name = change.Name };
 }

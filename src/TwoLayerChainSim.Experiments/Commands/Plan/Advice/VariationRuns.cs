@@ -24,11 +24,16 @@ internal sealed class VariationRuns(PlanStudy study, PlanBudget budget, Action o
 
     /// <summary>Enumerates the runs of a changed candidate that pair with a reference's, in the same state.</summary>
     public IEnumerable<PlanSample> Repeat(
-        PlanCandidate candidate, PlanVariation variation, PlanCandidate reference, int count) =>
-        reference.SitesDown is { } down
-            ? reference.ChooseRuns(count)
-                .SelectMany(run => Enumerate(candidate, down.AddTo(variation), run.Replication).Take(1))
-            : Enumerate(candidate, variation).Take(count);
+        PlanCandidate candidate, PlanVariation variation, PlanCandidate reference, int count)
+    {
+        if (reference.SitesDown is null)
+        {
+            return Enumerate(candidate, variation).Take(count);
+        }
+
+        var change = AddOutage(candidate, variation);
+        return reference.ChooseRuns(count).SelectMany(run => Enumerate(candidate, change, run.Replication).Take(1));
+    }
 
     /// <summary>Makes the first runs of a changed candidate, and returns them with any later ones.</summary>
     public ImmutableArray<PlanSample> Collect(PlanCandidate candidate, PlanVariation variation, int count)
@@ -55,7 +60,7 @@ internal sealed class VariationRuns(PlanStudy study, PlanBudget budget, Action o
     {
         var count = study.IsQuick || study.UsesBriefRuns ? 1 : study.CountCheapRuns(reference.Work);
         var baseline = reference.ChooseRuns(count);
-        variation = reference.SitesDown?.AddTo(variation) ?? variation;
+        variation = reference.SitesDown is null ? variation : AddOutage(candidate, variation);
         var change = isRough ? Shorten(variation) : variation;
         var changed = Simulate(candidate, [.. baseline.Select(run => (change, run.Replication))])
             .Select(result => PlanSample.FromResult(result))
@@ -95,6 +100,10 @@ internal sealed class VariationRuns(PlanStudy study, PlanBudget budget, Action o
             return [];
         }
     }
+
+    /// <summary>Adds the outage of the changed layout, but keeps the name by which tables refer to the runs.</summary>
+    private PlanVariation AddOutage(PlanCandidate candidate, PlanVariation variation) =>
+        variation.AddOutage(study.ScenarioOf(candidate)) with { Name = variation.Name };
 
     private PlanVariation Shorten(PlanVariation variation) =>
         study.UsesBriefRuns ? variation with { Changes = [.. variation.Changes.Union(Brief.Changes)] } : variation;

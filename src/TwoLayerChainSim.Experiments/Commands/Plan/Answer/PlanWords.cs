@@ -104,7 +104,9 @@ internal static partial class PlanWords
 
     /// <summary>Names the state of the runs behind some advice; null unless a deadline has outages.</summary>
     public static string? NameState(PlanStudy study, PlanCandidate? judged) =>
-        study.HasTargets && NameOutage(study) is not null ? judged?.SitesDown?.Outage.Words ?? "all sites up" : null;
+        study.HasTargets && NameOutage(study) is { } outage
+            ? (judged?.SitesDown is null ? "all sites up" : outage)
+            : null;
 
     /// <summary>Says that the outages of the question can stop a design with a server.</summary>
     public static string DescribeLostServer(PlanStudy study) => "Learning stops if the "

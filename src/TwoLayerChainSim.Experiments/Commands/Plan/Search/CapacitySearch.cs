@@ -122,7 +122,7 @@ internal sealed class CapacitySearch(PlanStudy study, VariationRuns runs, int? m
 
     /// <summary>Returns all runs with a number of devices, after making the first few.</summary>
     private ImmutableArray<PlanSample> Collect(PlanCandidate candidate, PlanVariation size) =>
-        runs.Collect(candidate, size.AddOutage(study.Scenario), LeverSearch.ScreeningRuns);
+        runs.Collect(candidate, size.AddOutage(study.ScenarioOf(candidate)), LeverSearch.ScreeningRuns);
 
     /// <summary>Skips numbers that are late because too few devices share a fixed amount of data.</summary>
     private int FindStart(PlanCandidate candidate)
@@ -149,12 +149,12 @@ internal sealed class CapacitySearch(PlanStudy study, VariationRuns runs, int? m
 
     private LeverSearch CreateSearch(PlanCandidate candidate, PlanVariation baseline) => new(
         study.Targets, Collect(candidate, baseline),
-        (size, first) => runs.Enumerate(candidate, size.AddOutage(study.Scenario), first));
+        (size, first) => runs.Enumerate(candidate, size.AddOutage(study.ScenarioOf(candidate)), first));
 
     /// <summary>Returns the share of the deadline that one run takes; infinite if it is missing or stopped.</summary>
     private double MeasureShare(PlanCandidate candidate, int step) =>
-        runs.Collect(candidate, _lever.Steps[step].AddOutage(study.Scenario), count: 1) is [var run, ..]
-        && !run.HasStopped && !run.IsOverloaded
+        runs.Collect(candidate, _lever.Steps[step].AddOutage(study.ScenarioOf(candidate)), count: 1)
+            is [var run, ..] && !run.HasStopped && !run.IsOverloaded
             ? PlanTarget.ComputeShareOfLimit(study.Targets, run)
             : double.PositiveInfinity;
 }

@@ -36,5 +36,11 @@ public class OutageAdviceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Matches(@"^With 2 sites down, episodes take 1\d\.\d s and miss your 10 s deadline", reply.Text);
     }
 
+    [Fact]
+    public void A_capacity_is_judged_without_the_first_validators_of_its_own_shards() => Assert.Matches(
+        "^No capacity was found.* With 2 sites down, episodes take .* miss your 10 s deadline",
+        Ask("plan --sites 20 --model-size 1MB --validators 7 --shards 2,3 --outages 2 --compromised 0 "
+            + "--deadline 10s --quick").Text);
+
     private CommandReply Ask(string command) => CommandReply.Ask(command, scratch.NewFolder());
 }
