@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.World;
 
@@ -20,5 +21,13 @@ internal sealed record FormerValue(string Key, string Value, string RelatedKey, 
         new(BackboneOptions.TransferKey, "store-and-forward", RelatedKey: "backbone.file", Revision: 8),
         new(BackboneOptions.RoutesKey, "lowest-delay", RelatedKey: "backbone.file", Revision: 8),
         TargetsByPosition,
+        new("hiring", "cheapest-first", RelatedKey: "budget", Revision: 10) { IsSetByAxes = true },
     ];
+
+    /// <summary>True if the related key also counts as set where only an axis or a variant has it.</summary>
+    private bool IsSetByAxes { get; init; }
+
+    /// <summary>Returns whether the value of another key, such as a list of axes, sets the related key.</summary>
+    public bool IsRelatedSetIn(string text) =>
+        IsSetByAxes && Regex.IsMatch(text, $@"(?<![\w.-]){Regex.Escape(RelatedKey)}\s*[=:+]");
 }

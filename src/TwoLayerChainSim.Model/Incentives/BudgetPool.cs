@@ -3,13 +3,7 @@ using TwoLayerChainSim.Model.Incentives.Payments;
 
 namespace TwoLayerChainSim.Model.Incentives;
 
-/// <summary>The work besides training that a design expects if certain devices are hired.</summary>
-/// <param name="ConsensusCycles">Returns the cycles of a hired device.</param>
-/// <param name="Blocks">The most local blocks that earn a reward.</param>
-/// <param name="RelayedBits">The bits that a device sends over D2D, as far as the design knows beforehand.</param>
-internal sealed record HiredWork(Func<int, double> ConsensusCycles, int Blocks, long RelayedBits);
-
-/// <summary>One budget for all payments of an incentive. It hires by rising price per sample.</summary>
+/// <summary>One budget for all payments of an incentive.</summary>
 /// <param name="pricing">The incentive that sets the terms. Of its offers in an episode, the last counts.</param>
 /// <param name="paysRewards">True if it also pays for blocks and relaying.</param>
 internal sealed class BudgetPool(IIncentive pricing, IncentiveContext context, bool paysRewards)
@@ -36,36 +30,31 @@ internal sealed class BudgetPool(IIncentive pricing, IncentiveContext context, b
     public double BudgetForAll { get; private set; }
 
     public IReadOnlyList<DeviceTerms> Offer(int episode, IReadOnlyList<DeviceJob> jobs) =>
-        Hire(episode, jobs, expectWork: null).Terms;
+        Hire(episode, jobs, getSite: _ => 0, forecast: null).Terms;
 
-    /// <param name="expectWork">Null if a device's work does not depend on the others.</param>
+    /// <param name="getSite">Returns the site of a device.</param>
+    /// <param name="forecast">Null if a device's work does not depend on the others.</param>
     /// <returns>The terms, and the jobs for which they were agreed.</returns>
     public (IReadOnlyList<DeviceJob> Jobs, IReadOnlyList<DeviceTerms> Terms) Hire(
-        int episode, IReadOnlyList<DeviceJob> jobs, Func<IReadOnlySet<int>, HiredWork>? expectWork)
+        int episode, IReadOnlyList<DeviceJob> jobs, Func<int, int> getSite, WorkForecast? forecast)
     {
-        var quoted = pricing.Offer(episode, jobs);
-
-        // The checks depend on who else is hired. With them in the price, the smallest site would get all jobs.
-        var willing = quoted.Where(terms => terms.TakesPart).Select(terms => terms.Device).ToHashSet();
-        var forTraining = pricing.Offer(episode, AssignWork(jobs, quoted, willing, consensusCycles: _ => 0));
-        int[] queue = [.. RankByPrice(episode, jobs, forTraining).Where(willing.Contains)];
-        Team Price(int count)
+        var relayedBits = _relayed.Updates > 0 ? _relayed.Bits / _relayed.Updates : forecast?.RelayedBits ?? 0;
+        var recruitment = new Recruitment(pricing, episode, jobs, forecast)
         {
-            var hired = queue.Take(count).ToHashSet();
-            var work = expectWork?.Invoke(hired);
-            var assigned = work is null ? jobs : AssignWork(jobs, quoted, hired, work.ConsensusCycles);
-            var terms = pricing.Offer(episode, assigned);
-            var agreed = terms.Zip(quoted, (last, first) => hired.Contains(last.Device) ? last : TurnAway(first));
-            return CreateTeam(assigned, [.. agreed], work);
-        }
+            GetSite = getSite,
+            BlockReward = _blockReward,
+            RelayReward = relayedBits * _rewardPerBit,
+        };
 
-        var team = Price(queue.Length);
+        // The game's pay is cubic in the work, so its lowest price per sample always belongs to the same small devices.
+        var fillsBudget = context.Hiring == Hiring.FillBudget;
+        var lots = context.Streams.Stream("hiring-order", context.Task, episode);
+        var queue = fillsBudget && pricing is IPricesWork ? recruitment.RankByLot(lots) : recruitment.RankByPrice(lots);
+        var team = recruitment.Price(queue);
         BudgetForAll = team.Bill / Tokens.MicroPerToken;
         if (team.Bill > _budget)
         {
-            // The range is fixed, so a larger budget never hires fewer devices.
-            var tooMany = BoundarySearch.Bisect(0, queue.Length, count => Price(count).Bill > _budget);
-            team = Price(tooMany - 1);
+            team = fillsBudget ? recruitment.FillBudget(queue, _budget) : recruitment.HireFront(queue, _budget);
         }
 
         // Shards pay independently, so each device's reward for relaying has its own limit.
@@ -89,50 +78,6 @@ internal sealed class BudgetPool(IIncentive pricing, IncentiveContext context, b
     public double ComputeUtility(IEnumerable<int> used, double paid) =>
         ((IPublisherUtility)pricing).ComputeUtility(used, paid);
 
-    /// <summary>All candidates keep a job, so that the contract's types and the game's deadline cover them.</summary>
-    private static DeviceJob[] AssignWork(
-        IReadOnlyList<DeviceJob> jobs, IReadOnlyList<DeviceTerms> quoted, HashSet<int> hired,
-        Func<int, double> consensusCycles) =>
-    [
-        .. jobs.Zip(quoted, (job, terms) => hired.Contains(job.Device)
-            ? job with { ConsensusCycles = consensusCycles(job.Device), IsHired = terms.TrainingShare == 1 }
-            : job with { ConsensusCycles = 0 }),
-    ];
-
-    /// <summary>A device that has declined keeps its own reason.</summary>
-    private static DeviceTerms TurnAway(DeviceTerms quoted) => quoted.TakesPart
-        ? new(quoted.Device) { TakesPart = false, Reason = "the budget is spent", Refusal = Refusal.NotHired }
-        : quoted;
-
-    /// <summary>Lists the willing devices, the cheapest first. Training cycles are proportional to samples.</summary>
-    private int[] RankByPrice(int episode, IReadOnlyList<DeviceJob> jobs, IReadOnlyList<DeviceTerms> quoted)
-    {
-        var draws = context.Streams.Stream("hiring-order", context.Task, episode);
-        var offers = jobs.Zip(quoted, (job, terms) => (job.TrainingCycles, Terms: terms, Lot: draws.NextDouble()));
-        return
-        [
-            .. from offer in offers
-               where offer.Terms.TakesPart
-               let cycles = offer.TrainingCycles * offer.Terms.TrainingShare
-               orderby cycles > 0 ? offer.Terms.Quote!.Offer.Micro / cycles : double.PositiveInfinity, offer.Lot
-               select offer.Terms.Device,
-        ];
-    }
-
-    private Team CreateTeam(IReadOnlyList<DeviceJob> jobs, DeviceTerms[] terms, HiredWork? work)
-    {
-        var size = terms.Count(device => device.TakesPart);
-        var fixedBill = terms.Sum(device => device.Quote?.Offer.Micro ?? 0) + ((work?.Blocks ?? 0) * _blockReward);
-        var bits = _relayed.Updates > 0 ? _relayed.Bits / _relayed.Updates : work?.RelayedBits ?? 0;
-        return new Team(jobs, terms, size, fixedBill, Bill: fixedBill + (size * bits * _rewardPerBit));
-    }
-
     private EpisodeWork LimitRelaying(EpisodeWork work) =>
         work with { D2dBits = [.. work.D2dBits.Select(sent => (sent.Device, (long)Math.Min(sent.Bits, _paidBits)))] };
-
-    /// <summary>The terms of all candidates if some are hired.</summary>
-    /// <param name="FixedBill">The most that updates and blocks can cost.</param>
-    /// <param name="Bill">That amount and the expected rewards for relaying.</param>
-    private sealed record Team(
-        IReadOnlyList<DeviceJob> Jobs, DeviceTerms[] Terms, int Size, double FixedBill, double Bill);
 }

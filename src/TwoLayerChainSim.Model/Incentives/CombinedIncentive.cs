@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Model.Incentives.Contracts;
+using TwoLayerChainSim.Model.Incentives.Payments;
 using TwoLayerChainSim.Model.Incentives.Stackelberg;
 
 namespace TwoLayerChainSim.Model.Incentives;
@@ -9,7 +10,7 @@ namespace TwoLayerChainSim.Model.Incentives;
 /// the admitted devices. A device trains at the higher of the two agreed frequencies, must meet the game's deadline,
 /// and is paid by both incentives.
 /// </remarks>
-public sealed class CombinedIncentive : IIncentive, IPublisherUtility, IRemembersDevices, IMayOverspend
+public sealed class CombinedIncentive : IIncentive, IPublisherUtility, IRemembersDevices, IMayOverspend, IPricesWork
 {
     private readonly IIncentive _contract;
     private readonly IIncentive _game;
@@ -47,6 +48,8 @@ public sealed class CombinedIncentive : IIncentive, IPublisherUtility, IRemember
     public IReadOnlyList<Payment> Settle(EpisodeWork work) => [.. _contract.Settle(work), .. _game.Settle(work)];
 
     void IRemembersDevices.Forget(int device) => ((IRemembersDevices)_contract).Forget(device);
+
+    Tokens IPricesWork.PriceWork(DeviceJob job) => ((IPricesWork)_game).PriceWork(job);
 
     double IPublisherUtility.ComputeUtility(IEnumerable<int> used, double paid) =>
         ((IPublisherUtility)_game).ComputeUtility(used, paid);

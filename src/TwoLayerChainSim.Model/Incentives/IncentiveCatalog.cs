@@ -29,6 +29,11 @@ public sealed record IncentiveContext(int Task, IncentiveOptions Options, Random
     internal double? Budget { get; init; } = 0;
 
     internal bool HasPool => Budget != 0;
+
+    internal Hiring Hiring { get; init; }
+
+    /// <summary>The time after which a device that still trains is late.</summary>
+    internal double TrainingDeadlineSeconds { get; init; } = double.PositiveInfinity;
 }
 
 /// <summary>A selectable incentive.</summary>

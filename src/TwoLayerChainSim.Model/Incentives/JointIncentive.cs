@@ -6,7 +6,8 @@ namespace TwoLayerChainSim.Model.Incentives;
 
 /// <summary>The game's prices and frequencies, with the contract's admission and further rewards.</summary>
 /// <remarks>The contract offers no items here, so training is paid once.</remarks>
-internal sealed class JointIncentive(IncentiveContext context) : IIncentive, IPublisherUtility, IMayOverspend
+internal sealed class JointIncentive(IncentiveContext context)
+    : IIncentive, IPublisherUtility, IMayOverspend, IPricesWork
 {
     /// <summary>The default markup. A device breaks even if a fifth of its work is rejected or lost.</summary>
     public const double Margin = 0.25;
@@ -39,6 +40,8 @@ internal sealed class JointIncentive(IncentiveContext context) : IIncentive, IPu
         Overspending = Overspending.Find(isOfGame: true, paid, context.Options.Stackelberg.Budget);
         return paid;
     }
+
+    public Tokens PriceWork(DeviceJob job) => ((IPricesWork)_game).PriceWork(job);
 
     public double ComputeUtility(IEnumerable<int> used, double paid) =>
         ((IPublisherUtility)_game).ComputeUtility(used, paid);

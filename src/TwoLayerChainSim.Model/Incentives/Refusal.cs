@@ -18,9 +18,12 @@ internal enum Refusal
     /// <summary>Its share of the mining budget does not cover its work on consensus.</summary>
     SmallMiningBudget,
 
-    /// <summary>The common budget was spent on devices with a lower price per sample.</summary>
+    /// <summary>The common budget was spent on other devices.</summary>
     NotHired,
 
     /// <summary>Its highest frequency is below all items of the contract.</summary>
     NoItem,
+
+    /// <summary>Its highest frequency misses the scenario's deadline for training.</summary>
+    MissesTrainingDeadline,
 }

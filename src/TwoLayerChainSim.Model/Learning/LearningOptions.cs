@@ -219,6 +219,9 @@ public sealed record LearningOptions
         "Nishio 2019, arXiv 1804.08333", "0 s", "1000 h")]
     public SimDuration Deadline { get; init; }
 
+    /// <summary>The deadline in seconds; infinite for no limit.</summary>
+    internal double DeadlineSeconds => Deadline == SimDuration.Zero ? double.PositiveInfinity : Deadline.TotalSeconds;
+
     /// <summary>Creates the built-in model that the settings select.</summary>
     /// <param name="features">Features per image. Default: 28 × 28.</param>
     /// <exception cref="DataFormatException">The model does not fit the images.</exception>

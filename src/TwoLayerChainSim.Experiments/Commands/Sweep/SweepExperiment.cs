@@ -82,7 +82,7 @@ internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scena
             : report.Build(metrics, metric => AskedMetrics.GetReported(metric, table));
         if (asksForBudgets)
         {
-            content = new BudgetAnswer(swept, grid, table.Score.Metric).Extend(content);
+            content = new BudgetAnswer(swept, grid, table.Score.Metric, results.Observe(runs, Legend)).Extend(content);
         }
 
         return content

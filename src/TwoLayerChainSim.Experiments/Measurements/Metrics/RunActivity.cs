@@ -82,6 +82,10 @@ internal sealed record RunActivity(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public HonestRejections? HonestRejections { get; init; }
 
+    /// <summary>True if most devices that took part missed a deadline; false for an earlier release.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool AreMostLate { get; init; }
+
     /// <summary>What each fault hit; null without faults, or if an earlier release made the run.</summary>
     public IReadOnlyList<FaultHits>? Faults { get; init; }
 
@@ -166,6 +170,7 @@ internal sealed record RunActivity(
             HasRuleScored = counters.Any(counter => counter.HasRuleScored),
             HasAddedNoise = counters.Any(counter => counter.HasAddedNoise),
             HonestRejections = RejectionTally.Summarise(counters.Select(counter => counter.Rejections), lastEpisode),
+            AreMostLate = reports.Sum(report => (2L * report.Incentive.Late) - report.Counts.Selected) > 0,
             Faults = hasFaults
                 ? [.. FaultTargets.ListHits(run.World.Options.Faults, run.World.Faults, run.World.Topology)]
                 : null,

@@ -134,13 +134,14 @@ internal static class ResultBasis
     /// <remarks>Before they were keys, the choices that an environment presets followed from its name.</remarks>
     private static string GetFormerValue(string key, Dictionary<string, string> earlier) =>
         (ScenarioKeys.IsKey(key) ? ScenarioKeys.Get(key).Before : null)
-        ?? FormerValue.All.FirstOrDefault(former => former.Key == key && IsSet(former.RelatedKey, earlier))?.Value
+        ?? FormerValue.All.FirstOrDefault(former => former.Key == key && SetsRelatedKey(former, earlier))?.Value
         ?? EnvironmentCatalog.Entries.FirstOrDefault(entry => entry.Name == earlier.GetValueOrDefault("environment"))
             ?.Find(key)?.Value
         ?? GetDefault(key);
 
-    private static bool IsSet(string key, Dictionary<string, string> entries) =>
-        entries.TryGetValue(key, out var value) && value != GetDefault(key);
+    private static bool SetsRelatedKey(FormerValue former, Dictionary<string, string> entries) =>
+        (entries.TryGetValue(former.RelatedKey, out var value) && value != GetDefault(former.RelatedKey))
+        || entries.Values.Any(former.IsRelatedSetIn);
 
     private static string GetDefault(string key) =>
         ScenarioKeys.IsKey(key) ? ResolvedScenario.Default[key].Value.Yaml : Absent;

@@ -101,11 +101,20 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
             TextNode text => text.Value != table.Keys[related].Default,
             _ => false,
         };
-        if (isRelatedSet && _written[index] is null)
+        if ((isRelatedSet || _written.Any(value => SetsRelated(value?.Node))) && _written[index] is null)
         {
             var node = YamlTree.ParseValue(former.Value, file, diagnostics, former.Key)!;
             _written[index] = new WrittenValue(node, new ValueOrigin(file), Folder: null);
         }
+
+        bool SetsRelated(ScenarioNode? node) => node switch
+        {
+            TextNode text => former.IsRelatedSetIn(text.Value),
+            ListNode list => list.Items.Any(SetsRelated),
+            SectionNode section =>
+                section.Entries.Any(entry => former.IsRelatedSetIn($"{entry.Key.Value}:") || SetsRelated(entry.Value)),
+            _ => false,
+        };
     }
 
     /// <summary>Binds all keys of a YAML document.</summary>

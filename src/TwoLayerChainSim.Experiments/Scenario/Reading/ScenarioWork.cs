@@ -46,14 +46,17 @@ internal static class ScenarioWork
     public static int Parameters(LearningOptions learning) => learning.SizeOfModel().ParameterCount;
 
     /// <summary>Returns the bytes that the generated data set and the models of a training run occupy.</summary>
-    public static double MemoryBytes(LearningOptions learning, int devices)
+    public static double MemoryBytes(WorldOptions world, int devices)
     {
+        var learning = world.Learning;
         var samples = learning.Data == ImageOrigin.Generated
             ? (double)learning.TrainSamples + learning.TestSamples
             : 0;
 
         var parameters = learning.ProgramModel?.ParameterCount ?? learning.CreateModel().ParameterCount;
-        return BytesPerValue * ((samples * PixelsPerSample) + ((double)ModelsPerDevice * devices * parameters));
+        var histories = world.QualityInEffect.ReferenceMemory > 0 ? 1 : 0;
+        var models = (double)(ModelsPerDevice + histories) * devices;
+        return BytesPerValue * ((samples * PixelsPerSample) + (models * parameters));
     }
 
     /// <summary>Formats the size of a model with this number of parameters in kB or MB.</summary>

@@ -90,11 +90,14 @@ internal sealed record ScenarioSettings
 
     // Null is enough budget.
     [Setting(
-        "Tokens per episode and task for all payments of the incentive; devices are hired by rising price per sample. "
-            + "0 leaves each incentive its own budgets",
+        "Tokens per episode and task for all payments of the incentive; 0 leaves each incentive its own budgets",
         "[P]", 0, 1e9, Unset = "enough", When = "incentive=stackelberg|contract|combined|joint", Before = "0",
         SinceRevision = 9)]
     public double? Budget { get; init; } = 0;
+
+    [Setting("Which devices a budget hires if it does not suffice for all", "[P]",
+        When = "incentive=stackelberg|contract|combined|joint and budget!=0")]
+    public Hiring Hiring { get; init; }
 
     [Setting("Which updates the incentive pays for; fresh-work is a remedy for free riders", "[P]",
         When = "incentive=stackelberg|contract|combined|joint", Before = "used-updates", SinceRevision = 6)]

@@ -117,7 +117,7 @@ internal static class FixedSettings
             "contract.reputation-min", "contract.accuracy-low", "contract.accuracy-high", "contract.logarithm",
             "contract.longest-time", "contract.budget-per-device", "contract.satisfaction", "contract.reward-cost",
             "contract.energy-coefficient", "contract.frequency-unit", "contract.reward-unit", "contract.patience",
-            "contract.block-reward", "contract.relay-reward", "plain-deadline.share", "pay-for", "budget",
+            "contract.block-reward", "contract.relay-reward", "plain-deadline.share", "pay-for", "budget", "hiring",
         ]),
     ];
 }

@@ -74,6 +74,7 @@ internal static class LearningAssumptions
             Choose("aggregation.mixing", "mixing helps robust rules on skewed data"),
             Scale("aggregation.assumed-malicious", 0.5, 1.5, "the share of attackers is unknown"),
             Choose("aggregation.reference-threshold", Tuning, "-0.2", "0.1"),
+            Choose("aggregation.reference-memory", Tuning, "0", "1"),
             Scale("aggregation.norm-bound", 0.75, 2, Tuning),
             Scale("aggregation.roni-tolerance", 0.3, 3, Tuning),
             Choose("aggregation.cosine-threshold", Tuning, "-0.2", "0.2"),

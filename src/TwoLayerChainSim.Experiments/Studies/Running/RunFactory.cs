@@ -158,31 +158,35 @@ internal sealed class RunFactory(
         var counts = trains || isSetUpOnly
             ? (null, _world.Learning.ValidationSamples)
             : new SampleDivision(scenario.Settings, world).Count();
-        ILearningTask CreateBuiltIn(int task) => material is null
+        ILearningTask CreateBuiltIn(int task, int firstEpisode) => material is null
             ? CreateTimedLearning(world, task, counts)
-            : CreateRealLearning(material, world, task, threads);
-        var sharedLearning = options.Load is { Parameters.IsEmpty: true, TaskEpisodes: 0 } ? CreateBuiltIn(0) : null;
+            : CreateRealLearning(material, world, task, firstEpisode, threads);
+
+        // A MEC node that trains for several tasks has a history in each.
+        var isShared = options.Load is { Parameters.IsEmpty: true, TaskEpisodes: 0 }
+            && material is not { Quality.ReferenceMemory: > 0 };
+        var sharedLearning = isShared ? CreateBuiltIn(task: 0, firstEpisode: 1) : null;
 
         var sessions = new List<ProgramSession>();
-        ILearningTask CreateLearning(int task, DeviceBook book)
+        ILearningTask CreateLearning(int task, int firstEpisode, DeviceBook book)
         {
             // A program that keeps state gets a session, a process of its own, for each task.
             if (material?.Trainer is not null && programs!.CreateSession(scenario, world, material.Data) is { } session)
             {
                 sessions.Add(session);
                 var sessionMaterial = material with { Trainer = session, OwnAggregation = session.Aggregate };
-                return CreateRealLearning(sessionMaterial, world, task, threads);
+                return CreateRealLearning(sessionMaterial, world, task, firstEpisode, threads);
             }
 
             if (material is null || reserved is null || !ProgramLearningRules.AreCalled(options))
             {
-                return sharedLearning ?? CreateBuiltIn(task);
+                return sharedLearning ?? CreateBuiltIn(task, firstEpisode);
             }
 
             // A program's own rules must be told which task they serve.
             var requests = new ProgramRequests(options.Learning.ProgramFacts!, material.Data);
             var rules = new ProgramLearningRules(reserved, requests, options, task, book);
-            return CreateRealLearning(rules.AddTo(material), world, task, threads);
+            return CreateRealLearning(rules.AddTo(material), world, task, firstEpisode, threads);
         }
 
         FederatedTask CreateTask(ImmutableArray<int> cells, int index, FederatedTask? earlier)
@@ -190,7 +194,8 @@ internal sealed class RunFactory(
             var number = earlier?.Number + 1 ?? index;
             var length = options.Load.TaskEpisodes > 0 ? Math.Min(options.Load.TaskEpisodes, episodes) : episodes;
             var book = earlier is not null && entry.KeepsReputations ? earlier.Book : CreateBook(reserved, number);
-            return new FederatedTask(index, cells, CreateLearning(number, book))
+            var firstEpisode = ((number - index) * length) + 1;
+            return new FederatedTask(index, cells, CreateLearning(number, firstEpisode, book))
             {
                 Predecessors = number - index,
                 Incentive = CreateIncentive(world, index),
@@ -279,7 +284,12 @@ internal sealed class RunFactory(
     private IIncentive CreateIncentive(SimulatedWorld world, int task) =>
         IncentiveCatalog.Create(
             scenario.Settings.Incentive,
-            new(task, scenario.Settings.Incentives, world.Streams) { Budget = scenario.Settings.Budget });
+            new(task, scenario.Settings.Incentives, world.Streams)
+            {
+                Budget = scenario.Settings.Budget,
+                Hiring = scenario.Settings.Hiring,
+                TrainingDeadlineSeconds = world.Options.Learning.DeadlineSeconds,
+            });
 
     private DeviceBook CreateBook(ReservedProcess? reserved, int task)
     {
@@ -301,6 +311,7 @@ internal sealed class RunFactory(
         return new(size, learning.SamplesPerDevice, samples.Validation, learning.Passes)
         {
             SamplesByDevice = samples.ByDevice,
+            Quality = _world.QualityInEffect,
 
             // Without a model to test, the update check's verdicts on updates are drawn at random. The draws use a
             // device's StableId, which, unlike its Id, stays the same when a study varies the number of devices.
@@ -310,9 +321,12 @@ internal sealed class RunFactory(
         };
     }
 
-    private RealLearning CreateRealLearning(LearningMaterial material, SimulatedWorld world, int task, int threads) =>
+    private RealLearning CreateRealLearning(
+        LearningMaterial material, SimulatedWorld world, int task, int firstEpisode, int threads) =>
         new(material, device => world.Topology.Devices[device].StableId, world.Streams, threads)
         {
+            FirstEpisode = firstEpisode,
+
             // The model size that determines simulated times; the scenario may override the real size.
             Size = GetLearning(task).Counted(material.Trainer?.Model ?? material.Model!),
 
@@ -348,7 +362,7 @@ internal sealed class RunFactory(
             shardByDevice,
             validationSetByCell,
             runData,
-            scenario.Settings.World.Aggregation.Quality,
+            _world.QualityInEffect,
             AggregationCatalog.Create(scenario.Settings.World.Aggregation, _world.Learning.Trainable))
         {
             CellRule = scenario.Settings.World.Aggregation.CreateCellRule(),

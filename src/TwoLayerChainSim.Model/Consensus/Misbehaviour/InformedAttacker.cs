@@ -40,6 +40,9 @@ public sealed record InformedAttacker(
     /// <summary>The maximum norm without the room for privacy noise, as a share of that with it.</summary>
     internal double SignalShare { get; init; } = 1;
 
+    /// <summary>The function that returns the device's history as the check weighs it; null without one.</summary>
+    internal Func<double[]?> GetCreditVector { get; init; } = () => null;
+
     /// <summary>The function that returns the update which the attack of the user's program gives the device.</summary>
     internal Func<float[]>? AskProgram { get; init; }
 }

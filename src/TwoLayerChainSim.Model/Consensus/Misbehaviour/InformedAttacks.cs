@@ -64,13 +64,7 @@ internal static class InformedAttacks
         "Turns and scales the update from label-attack so that it just passes the reference check",
         "[P] after the adaptive attack of Cao 2021")
     {
-        InformedUpdate = attacker => attacker.GetReference() is not { } reference
-            ? attacker.Own.Parameters
-            : CraftWithinBounds(
-                attacker.Own.Parameters,
-                reference,
-                cosine: Math.Min(1, attacker.MinimumCosine + (CosineMargin * attacker.SignalShare)),
-                normRatio: NormShare * attacker.MaximumNormRatio),
+        InformedUpdate = CraftWithinBounds,
     };
 
     /// <summary>Scaled updates that make federated averaging adopt the attackers' model.</summary>
@@ -227,6 +221,33 @@ internal static class InformedAttacks
         var honestSamples = knowledge.Honest.Sum(update => (double)update.Samples);
         var attackerSamples = knowledge.Accomplices.Sum(update => (double)update.Samples);
         return (honestSamples + attackerSamples) / attackerSamples;
+    }
+
+    /// <summary>Returns the attacker's update, turned until its score passes the check, history included.</summary>
+    private static float[] CraftWithinBounds(InformedAttacker attacker)
+    {
+        var harmful = attacker.Own.Parameters;
+        if (attacker.GetReference() is not { } reference)
+        {
+            return harmful;
+        }
+
+        var score = attacker.MinimumCosine + (CosineMargin * attacker.SignalShare);
+        var normRatio = NormShare * attacker.MaximumNormRatio;
+        var referenceNorm = Math.Sqrt(PortableMath.Dot(reference, reference));
+        if (referenceNorm == 0 || attacker.GetCreditVector() is not { } credit)
+        {
+            return CraftWithinBounds(harmful, reference, cosine: Math.Min(1, score), normRatio);
+        }
+
+        // The score is the product of the unit update with one vector: the unit reference plus the history.
+        var direction = AddScaled(credit, 1 / referenceNorm, Widen(reference));
+        var length = Math.Sqrt(Dot(direction, direction));
+        return CraftWithinBounds(
+            harmful,
+            Array.ConvertAll(direction, value => (float)value),
+            cosine: Math.Clamp(score / length, -1, 1),
+            normRatio: normRatio * referenceNorm / length);
     }
 
     private static float[] Collude(InformedAttacker attacker, Func<AttackerKnowledge, double[]> craft) =>

@@ -22,14 +22,23 @@ internal static class ContractRules
         var blocks = work.Proposers.Select(proposer => new Payment(proposer, Tokens.FromTokens(options.BlockReward)));
         var relays = work.D2dBits.Select(sent =>
             CreatePayment(sent.Device, Tokens.FromTokens(options.RelayReward * sent.Bits / BitsPerMegabyte)));
-        var rejected = work.Refused.Concat(work.NotFresh).ToHashSet();
+        var isPayable = TestPayees(work);
         return
         [
             .. training.Concat(blocks).Concat(relays)
-                .Where(due => due.Payee.Owner != AccountOwner.Device || !rejected.Contains(due.Payee.Number))
+                .Where(due => isPayable(due.Payee))
                 .OrderBy(due => due.Payee, Account.Order),
         ];
     }
 
+    public static int CountRewardedBlocks(EpisodeWork work) => work.Proposers.Count(TestPayees(work));
+
     public static Payment CreatePayment(int device, Tokens amount) => new(new(AccountOwner.Device, device), amount);
+
+    /// <summary>Returns the test of whether an account may be paid for some work.</summary>
+    private static Func<Account, bool> TestPayees(EpisodeWork work)
+    {
+        var rejected = work.Refused.Concat(work.NotFresh).ToHashSet();
+        return payee => payee.Owner != AccountOwner.Device || !rejected.Contains(payee.Number);
+    }
 }

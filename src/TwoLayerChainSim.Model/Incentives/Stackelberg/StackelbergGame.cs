@@ -41,11 +41,14 @@ public sealed class StackelbergGame(StackelbergOptions options, IReadOnlyList<Cl
     /// <summary>Agrees prices without shares of a budget, and turns no client away.</summary>
     internal ClientOutcome[] PlayWithoutBounds()
     {
-        var unbounded = new PaymentBounds(Training: double.PositiveInfinity, Mining: double.PositiveInfinity);
-        var outcomes = clients.Select(client => Negotiate(client, unbounded)).ToArray();
-        CutWork(outcomes, unbounded.Training);
+        var outcomes = clients.Select(NegotiateWithoutBounds).ToArray();
+        CutWork(outcomes, double.PositiveInfinity);
         return outcomes;
     }
+
+    /// <summary>Agrees prices for any work, which need not be that of one of the game's clients.</summary>
+    internal ClientOutcome NegotiateWithoutBounds(ClientWork work) =>
+        Negotiate(work, new PaymentBounds(Training: double.PositiveInfinity, Mining: double.PositiveInfinity));
 
     /// <summary>Returns the model's worth minus the weighted time and payment of each participant, Eq. (2).</summary>
     private double ModelOwnerUtility(ClientOutcome[] outcomes)

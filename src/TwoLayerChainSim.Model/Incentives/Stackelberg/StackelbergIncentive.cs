@@ -13,7 +13,7 @@ namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 /// The run's random streams. The game splits the budget by the devices' Shapley values, and may have to sample them.
 /// </param>
 public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions options, RandomStreams streams)
-    : IIncentive, IPublisherUtility, IMayOverspend
+    : IIncentive, IPublisherUtility, IMayOverspend, IPricesWork
 {
     /// <summary>This incentive's entry in <see cref="IncentiveCatalog"/>.</summary>
     public static IncentiveEntry Entry { get; } = new(
@@ -21,6 +21,7 @@ public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions o
         context => new StackelbergIncentive(context.Task, context.Options.Stackelberg, context.Streams)
         {
             IsPooled = context.HasPool,
+            TrainingDeadlineSeconds = context.TrainingDeadlineSeconds,
         })
     {
         Style = new PlotStyle("Stackelberg", PlotStyle.Vermillion, Dash: "7 2", Marker.Square, IsOpen: false),
@@ -28,9 +29,13 @@ public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions o
 
     internal const double CyclesPerGhzMinute = 60e9;
 
+    private const double RoundingSlack = 1 + 1e-9;
+
     private readonly Payroll _payroll = new(task);
     private readonly Dictionary<int, ClientOutcome> _promised = [];
-    private StackelbergOptions? _game;
+    private StackelbergOptions? _gameOptions;
+    private StackelbergGame? _game;
+    private double _deadlineSeconds;
     private Overspending? _overspending;
 
     /// <summary>The ledger of all payments so far.</summary>
@@ -40,6 +45,9 @@ public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions o
 
     /// <summary>True if a common budget replaces the game's own limits.</summary>
     private bool IsPooled { get; init; }
+
+    /// <inheritdoc cref="IncentiveContext.TrainingDeadlineSeconds"/>
+    private double TrainingDeadlineSeconds { get; init; } = double.PositiveInfinity;
 
     /// <inheritdoc/>
     public IReadOnlyList<DeviceTerms> Offer(int episode, IReadOnlyList<DeviceJob> jobs)
@@ -51,19 +59,19 @@ public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions o
             return [.. jobs.Select(job => new DeviceTerms(job.Device))];
         }
 
-        var deadlineSeconds = options.DeadlineSeconds > 0 ? options.DeadlineSeconds : DeriveDeadline(jobsWithWork);
-        var clients = jobsWithWork.Select(job => new ClientWork
+        _deadlineSeconds = options.DeadlineSeconds > 0 ? options.DeadlineSeconds : DeriveDeadline(jobsWithWork);
+        var clients = jobsWithWork.Select(CreateClient).ToArray();
+        _gameOptions = CreateGameOptions(clients);
+        var outcomes = Play(episode, clients);
+        while (outcomes.Any(TrainsTooLong))
         {
-            TrainingGhzMinutes = job.TrainingCycles / CyclesPerGhzMinute,
-            MiningGhzMinutes = job.ConsensusCycles / CyclesPerGhzMinute,
-            DeadlineMinutes = deadlineSeconds / 60,
-            ChipConstant = options.ChipConstant,
-            FrequencyMaxGhz = job.FrequencyMaxHz / 1e9,
-        }).ToArray();
-        _game = CreateGameOptions(clients);
-        var game = new StackelbergGame(_game, clients);
-        var outcomes =
-            IsPooled ? game.PlayWithoutBounds() : game.Play(streams.Stream("shapley-orders", task, episode)).Clients;
+            // Bounds on the pay and the published rules can give training more than its share of a device's time.
+            clients = [.. clients.Zip(outcomes, (client, outcome) => TrainsTooLong(outcome)
+                ? client with { DeadlineMinutes = TrainingDeadlineSeconds / 60 }
+                : client)];
+            outcomes = Play(episode, clients);
+        }
+
         var terms = jobsWithWork.Select((job, i) => AgreeTerms(job.Device, clients[i], outcomes[i]))
             .ToDictionary(agreed => agreed.Device);
         return [.. jobs.Select(job => terms.GetValueOrDefault(job.Device) ?? new DeviceTerms(job.Device))];
@@ -89,9 +97,47 @@ public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions o
     {
         ClientOutcome[] clients = [.. used.Select(_promised.GetValueOrDefault).OfType<ClientOutcome>()];
         var minutes = clients.Sum(client => client.Reply.TrainingMinutes + client.Reply.MiningMinutes);
-        var worth = clients.Length == 0 ? 0 : _game!.Worth(clients.Sum(client => client.Work.TrainingGhzMinutes));
+        var training = clients.Sum(client => client.Work.TrainingGhzMinutes);
+        var worth = clients.Length == 0 ? 0 : _gameOptions!.Worth(training);
         return worth - (options.TimeAndMoneyWeight * (minutes + paid));
     }
+
+    Tokens IPricesWork.PriceWork(DeviceJob job)
+    {
+        if (_game is null || TotalCycles(job) == 0)
+        {
+            return Tokens.Zero;
+        }
+
+        var client = CreateClient(job with { FrequencyMaxHz = double.PositiveInfinity });
+        return Tokens.FromTokens(_game.NegotiateWithoutBounds(client).Reply.Payment);
+    }
+
+    private ClientWork CreateClient(DeviceJob job)
+    {
+        // A device trains and checks at one frequency, so its training takes a proportional part of its deadline.
+        var limitSeconds = TrainingDeadlineSeconds * TotalCycles(job) / job.TrainingCycles;
+        return new ClientWork
+        {
+            TrainingGhzMinutes = job.TrainingCycles / CyclesPerGhzMinute,
+            MiningGhzMinutes = job.ConsensusCycles / CyclesPerGhzMinute,
+            DeadlineMinutes = Math.Min(_deadlineSeconds, limitSeconds) / 60,
+            ChipConstant = options.ChipConstant,
+            FrequencyMaxGhz = job.FrequencyMaxHz / 1e9,
+        };
+    }
+
+    private IReadOnlyList<ClientOutcome> Play(int episode, ClientWork[] clients)
+    {
+        _game = new StackelbergGame(_gameOptions!, clients);
+        return IsPooled
+            ? _game.PlayWithoutBounds()
+            : _game.Play(streams.Stream("shapley-orders", task, episode)).Clients;
+    }
+
+    private bool TrainsTooLong(ClientOutcome outcome) => outcome.TakesPart
+        && outcome.Work.DeadlineMinutes > TrainingDeadlineSeconds / 60
+        && outcome.Reply.TrainingMinutes > RoundingSlack * TrainingDeadlineSeconds / 60;
 
     private Tokens GetOffer(int device) => Tokens.FromTokens(_promised[device].Reply.Payment);
 
@@ -100,7 +146,6 @@ public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions o
     /// <summary>Returns the time that the busiest device needs at the pace, or a hired one at full speed.</summary>
     private double DeriveDeadline(DeviceJob[] jobs)
     {
-        const double RoundingSlack = 1 + 1e-9;
         var ofHired =
             jobs.Where(job => job.IsHired).Select(job => RoundingSlack * TotalCycles(job) / job.FrequencyMaxHz);
         return ofHired.Append(jobs.Max(TotalCycles) / options.PaceHz).Max();
@@ -138,13 +183,19 @@ public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions o
         }
 
         var work = absent.Work;
-        var leastWork = (options.WorkShareMin * work.TrainingGhzMinutes) + work.MiningGhzMinutes;
+        var leastTrainingWork = options.WorkShareMin * work.TrainingGhzMinutes;
+        if (leastTrainingWork > work.FrequencyMaxGhz * TrainingDeadlineSeconds / 60)
+        {
+            return Refusal.MissesTrainingDeadline;
+        }
+
+        var leastWork = leastTrainingWork + work.MiningGhzMinutes;
         if (IsPooled || leastWork > work.FrequencyMaxGhz * work.DeadlineMinutes)
         {
             return Refusal.TooSlow;
         }
 
-        var leastTraining = work with { TrainingGhzMinutes = options.WorkShareMin * work.TrainingGhzMinutes };
+        var leastTraining = work with { TrainingGhzMinutes = leastTrainingWork };
         if (LeaderOptimum.Of(leastTraining, absent.Bounds with { Training = double.PositiveInfinity }) is null)
         {
             return Refusal.SmallMiningBudget;

@@ -30,11 +30,21 @@ public enum QualityCheck
 /// <remarks>RONI means "reject on negative influence".</remarks>
 public sealed record QualityOptions
 {
+    internal const string MemoryKey = "aggregation.reference-memory";
+
     // The default is slightly negative because honest updates scatter around a cosine of 0 near convergence.
     [Setting("Minimum cosine between an accepted update and the reference",
         "[P] near convergence honest updates are mostly noise", -1, 1,
         When = "aggregation.check=reference or two-layer.quality-check=reference and learning.mode=real")]
     public double ReferenceThreshold { get; init; } = -0.05;
+
+    // Without training, the key still adds the operations of the history to the time of the check.
+    [Setting(
+        "Weight of a device's earlier updates in the reference check; 1 keeps honest devices in when the model "
+            + "converges, and 0 judges each update alone",
+        "[P]", 0, 1, When = "aggregation.check=reference or two-layer.quality-check=reference and privacy.group=0",
+        Before = "0", SinceRevision = 10)]
+    public double ReferenceMemory { get; init; }
 
     [Setting("Maximum norm of an accepted update, as a multiple of the reference's", "[P]", 0.01, 1000,
         When = "aggregation.check=reference or two-layer.quality-check=reference and learning.mode=real")]
@@ -54,6 +64,9 @@ public sealed record QualityOptions
 
     /// <summary>True if the updates are the means of groups, which resemble each other without being copies.</summary>
     internal bool AreMeans { get; init; }
+
+    /// <summary>The senders' earlier updates; null to judge each update alone.</summary>
+    internal ReferenceMemory? Histories { get; init; }
 
     /// <summary>The key of the stream from which the validator draws noise, to see its effect on the loss.</summary>
     internal ulong NoiseKey { get; init; }
@@ -99,6 +112,10 @@ public sealed record QualityOptions
     [EditorBrowsable(EditorBrowsableState.Never), OverloadResolutionPriority(-1)]
     public static double Operations(QualityCheck check, int updates, IModel model, int samples, int localEpochs) =>
         Operations(check, updates, (IModelSize)model, samples, localEpochs);
+
+    /// <summary>Returns the operations that the histories add to a check: three dot products per update.</summary>
+    internal double CountMemoryOperations(QualityCheck check, int updates, IModelSize model) =>
+        check == QualityCheck.Reference && ReferenceMemory > 0 ? 3 * 2.0 * model.ParameterCount * updates : 0;
 
     /// <summary>Returns the operations needed to train the reference; 0 for other checks.</summary>
     internal static double ReferenceOperations(QualityCheck check, IModelSize model, int samples, int localEpochs) =>

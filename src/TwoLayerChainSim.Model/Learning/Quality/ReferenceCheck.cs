@@ -14,6 +14,9 @@ public sealed class ReferenceCheck(double threshold, double normBound)
     /// <summary>Minimum cosine at which an update counts as a noisy copy of another.</summary>
     private const double CopyCosine = 0.99;
 
+    /// <summary>The senders' histories, with the episode of the updates; null to judge each update alone.</summary>
+    internal (ReferenceMemory Histories, int Episode)? Memory { get; init; }
+
     /// <summary>Validates the updates of a cell.</summary>
     /// <param name="updates">The updates in the order of their arrival.</param>
     /// <param name="reference">The validator's own update; its weight is the validator's number of samples.</param>
@@ -29,6 +32,7 @@ public sealed class ReferenceCheck(double threshold, double normBound)
     }
 
     /// <summary>Tests whether an update is zero, not finite, too long, or points away from the reference.</summary>
+    /// <remarks>An update that reaches the last test enters its sender's history, even if it fails there.</remarks>
     /// <param name="update">The update; its weight is the number of samples.</param>
     internal RejectionGround Compare(ModelUpdate update, ModelUpdate reference)
     {
@@ -53,8 +57,14 @@ public sealed class ReferenceCheck(double threshold, double normBound)
         }
 
         var minimum = update.Noise.GetMinimumProjection(threshold, norm, parameters) * referenceNorm;
-        var agrees = PortableMath.Dot(update.Delta.Span, reference.Delta.Span) >= minimum;
-        return agrees ? RejectionGround.None : RejectionGround.AgainstReference;
+        var product = PortableMath.Dot(update.Delta.Span, reference.Delta.Span);
+        if (Memory is { } memory && double.IsFinite(referenceNorm))
+        {
+            var lengths = norm * referenceNorm;
+            product += lengths * memory.Histories.Record(update, norm, cosine: product / lengths, memory.Episode);
+        }
+
+        return product >= minimum ? RejectionGround.None : RejectionGround.AgainstReference;
     }
 
     /// <summary>

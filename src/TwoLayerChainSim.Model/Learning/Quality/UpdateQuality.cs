@@ -7,6 +7,7 @@ namespace TwoLayerChainSim.Model.Learning.Quality;
 public static class UpdateQuality
 {
     /// <summary>Validates updates with the selected check.</summary>
+    /// <remarks>This method remembers no earlier updates; a learning task does.</remarks>
     /// <param name="updates">The updates of one cell in the order of their arrival.</param>
     /// <param name="judge">The validator, usually a MEC node, which supplies what a check compares with.</param>
     /// <returns>True for each update that passed.</returns>
@@ -38,7 +39,10 @@ public static class UpdateQuality
         switch (check)
         {
             case QualityCheck.Reference:
-                var referenceCheck = new ReferenceCheck(options.ReferenceThreshold, options.NormBound);
+                var referenceCheck = new ReferenceCheck(options.ReferenceThreshold, options.NormBound)
+                {
+                    Memory = options.Histories is { } histories ? (histories, judge.Episode) : null,
+                };
                 var reference = judge.Reference();
                 return options.AreMeans
                     ? updates.Select(update => referenceCheck.Compare(update, reference))

@@ -79,7 +79,7 @@ internal static class ShardAgreement
         }
 
         // The episode settles only work that is in its model, but the payments of a decided block stand.
-        episode.Participation.PaidByIncentive.AddRange(episode.Participation.ListDue(work));
+        episode.Participation.PayCutOffShard(work);
         return false;
     }
 

@@ -46,6 +46,7 @@ internal sealed class AttackerIntelligence(
         {
             ReadSamples = () => (learning as RealLearning)?.ReadSamples(own.Device) ?? [],
             GetReference = () => GetReference(validatingCell),
+            GetCreditVector = () => (learning as RealLearning)?.Histories?.GetCreditVector(own.Device, episode),
             AskProgram = () => AskProgram((RealLearning)learning, own.Device, stream),
             MinimumCosine = quality.ReferenceThreshold,
             MaximumNormRatio = quality.NormBound * ComputeWidening(own.Samples),

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Incentives;
+using TwoLayerChainSim.Model.Incentives.Contracts;
 using TwoLayerChainSim.Model.Incentives.Payments;
 using TwoLayerChainSim.Model.Ledger;
 
@@ -48,9 +49,7 @@ public sealed class Participation
         _task = task;
         _episode = episode;
         _startedAt = world.Simulator.Now;
-
-        var deadline = world.Options.Learning.Deadline;
-        _trainingDeadlineSeconds = deadline == SimDuration.Zero ? double.PositiveInfinity : deadline.TotalSeconds;
+        _trainingDeadlineSeconds = world.Options.Learning.DeadlineSeconds;
     }
 
     /// <summary>
@@ -66,7 +65,7 @@ public sealed class Participation
     internal Func<IEnumerable<int>, IEnumerable<(int, DeviceFrequencies)>> Allocate { get; set; } = _ => [];
 
     /// <summary>Predicts the work of some hired devices; null if a device's work does not depend on others.</summary>
-    internal Func<IReadOnlySet<int>, HiredWork>? ExpectWork { get; set; }
+    internal WorkForecast? Forecast { get; set; }
 
     /// <summary>The number of devices that drop out.</summary>
     internal int DropOutCount => _progressAtDropOut.Count;
@@ -76,6 +75,9 @@ public sealed class Participation
 
     /// <summary>The incentive's payments so far. Before the settlement, these are those of cut-off shards.</summary>
     internal List<Payment> PaidByIncentive { get; } = [];
+
+    /// <summary>The local blocks among that work which earn a reward, if the incentive has one.</summary>
+    internal int RewardedBlocks { get; private set; }
 
     /// <summary>The work of each candidate.</summary>
     internal IReadOnlyList<DeviceJob> Jobs { get; private set; } = [];
@@ -142,7 +144,7 @@ public sealed class Participation
     /// <summary>Gets the terms within a budget, and reduces the jobs to the work among the hired devices.</summary>
     private IReadOnlyList<DeviceTerms> Hire(BudgetPool pool)
     {
-        (Jobs, var terms) = pool.Hire(_episode, Jobs, ExpectWork);
+        (Jobs, var terms) = pool.Hire(_episode, Jobs, _world.CellOf, Forecast);
         IsRationed = terms.Any(one => !one.TakesPart);
         return terms;
     }
@@ -282,6 +284,9 @@ public sealed class Participation
     internal IReadOnlyList<Payment> ListDue(EpisodeWork work) =>
         HasOwnReward ? [] : _task.Incentive.Due(work with { NotFresh = NotFresh });
 
+    /// <summary>Books the payments in the decided block of a shard whose work is not in the episode's model.</summary>
+    internal void PayCutOffShard(EpisodeWork work) => BookPayments(PaidByIncentive.Count, work, ListDue(work));
+
     internal ImmutableArray<Transaction> Payments(EpisodeWork work, IEnumerable<Payment> ownRewards)
     {
         var publisher = new Account(AccountOwner.Requestor, _task.Index);
@@ -310,7 +315,7 @@ public sealed class Participation
 
         // An incentive also updates its records of the devices when it settles.
         var settled = _task.Incentive.Settle(completeWork);
-        PaidByIncentive.InsertRange(0, HasOwnReward ? [] : settled);
+        BookPayments(index: 0, work, settled);
         var payments = Paid = [.. PaidByIncentive, .. rewards];
         var frequenciesHz = _agreed.Where(terms => terms.TakesPart)
             .Select(terms => terms.TrainingHz ?? _world.FrequencyHz(terms.Device)).ToArray();
@@ -322,6 +327,15 @@ public sealed class Participation
             Honest = ComputeEarnings(isMalicious: false, payments),
             Malicious = ComputeEarnings(isMalicious: true, payments),
         };
+    }
+
+    private void BookPayments(int index, EpisodeWork work, IReadOnlyList<Payment> payments)
+    {
+        if (!HasOwnReward)
+        {
+            PaidByIncentive.InsertRange(index, payments);
+            RewardedBlocks += ContractRules.CountRewardedBlocks(work with { NotFresh = NotFresh });
+        }
     }
 
     /// <summary>Returns the participation and mean income of the honest or malicious devices; null if none.</summary>

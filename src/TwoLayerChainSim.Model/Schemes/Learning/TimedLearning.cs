@@ -29,6 +29,9 @@ public sealed class TimedLearning(
     /// <summary>The random stand-in for the update check; null (the default) lets every update pass.</summary>
     public StandInVerdicts? Verdicts { get; init; }
 
+    /// <summary>The settings of the update check, which affect only its cost here.</summary>
+    internal QualityOptions Quality { get; init; } = new();
+
     /// <summary>The samples of each device; null if all have the same number.</summary>
     internal int[]? SamplesByDevice { get; init; }
 
@@ -40,7 +43,8 @@ public sealed class TimedLearning(
 
     /// <summary>Returns the arithmetic operations to validate a number of updates with an update check.</summary>
     public double JudgingOperations(QualityCheck check, int updates) =>
-        QualityOptions.Operations(check, updates, model, validationSamples, localEpochs);
+        QualityOptions.Operations(check, updates, model, validationSamples, localEpochs)
+        + Quality.CountMemoryOperations(check, updates, model);
 
     /// <summary>Returns the operations that the check spends on training its reference.</summary>
     public double ReferenceOperations(QualityCheck check) =>

@@ -4,6 +4,7 @@ using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Learning.Aggregation;
 using TwoLayerChainSim.Model.Learning.Compression;
 using TwoLayerChainSim.Model.Learning.Privacy;
+using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Model.Schemes;
@@ -252,6 +253,10 @@ public sealed record WorldOptions
 
     /// <summary>True if a block names by digest the updates that were broadcast ahead of it.</summary>
     internal bool ProposesDigests => Chain.EarlyBroadcast && Gmuc.BlockContent == BlockContent.Digests;
+
+    /// <summary>The settings of the update check. The means of groups have no history.</summary>
+    internal QualityOptions QualityInEffect =>
+        Privacy.Group > 0 ? Aggregation.Quality with { ReferenceMemory = 0 } : Aggregation.Quality;
 
     /// <summary>True if the rule of the user's program computes the global model.</summary>
     internal bool HasOwnGlobalRule => Learning.ProgramFacts is { Aggregates: true }

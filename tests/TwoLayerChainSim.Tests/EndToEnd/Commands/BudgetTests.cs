@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using TwoLayerChainSim.Tests.Architecture;
 using TwoLayerChainSim.Tests.Cli;
 using TwoLayerChainSim.Tests.Laws;
 
@@ -10,6 +11,7 @@ public class BudgetTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 {
     private const string Timed = "--set learning.mode=timing-only --replications 1 --episodes 1";
     private const string Unequal = "--set learning.partition=quantity-skew";
+    private const string Priced = $"run {Timed} --incentive stackelberg {Unequal} --designs flchain";
 
     [Theory]
     [InlineData("--incentive stackelberg")]
@@ -19,7 +21,7 @@ public class BudgetTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("--incentive joint --set two-layer.lmuc-consensus=pow")]
     [InlineData("--incentive contract --environment feng2022")]
     [InlineData($"--incentive combined {Unequal}")]
-    public void More_budget_never_hires_fewer_devices_and_the_named_one_hires_all(string options)
+    public void The_bill_stays_within_each_budget_and_the_named_one_hires_all(string options)
     {
         var all = Ask($"run {Timed} {options} --budget enough");
         var enough = double.Parse(Regex.Match(all.Text, @"about ([\d.]+) tokens hire all").Groups[1].Value);
@@ -28,7 +30,6 @@ public class BudgetTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var sweep = Ask($"sweep {Timed} {options} --budget {string.Join(',', budgets)}");
 
         double[] hired = [.. budgets.Select(budget => sweep.Measure("devices_selected", ("budget", $"{budget}")))];
-        Assert.Equal(hired.Order(), hired);
         Assert.InRange(hired.Distinct().Count(), 5, 20);
         Assert.Equal(all.Measure("devices_selected"), hired[^1]);
         Assert.All(budgets, budget => Assert.InRange(sweep.Measure("payment", ("budget", $"{budget}")), 0, budget));
@@ -36,15 +37,101 @@ public class BudgetTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     /// <summary>At one deadline, the price of a sample grows with the square of a device's samples.</summary>
     [Fact]
-    public void The_cheapest_samples_are_hired_first()
+    public void Cheapest_first_hires_by_rising_price_per_sample()
     {
-        double[] ListPay(string budget) =>
-            ReadPayments(Ask($"run {Timed} --incentive stackelberg {Unequal} --designs flchain --budget {budget}"));
+        double[] ListPay(string budget) => ReadPayments(Ask($"{Priced} --set hiring=cheapest-first --budget {budget}"));
         double[] prices = [.. ListPay("enough").Where(pay => pay > 0).Order()];
 
         var hired = ListPay("1").Where(pay => pay > 0).Order();
 
         Assert.Equal(prices.TakeWhile((_, index) => prices[..(index + 1)].Sum() <= 1), hired);
+    }
+
+    [Fact]
+    public void The_game_hires_other_devices_in_each_episode_until_no_idle_one_fits()
+    {
+        var question = $"{Priced} --set stackelberg.deadline=200s";
+        var prices = ReadPayments(Ask($"{question} --budget enough"));
+
+        var episodes = ReadPayments(Ask($"{question.Replace("--episodes 1", "--episodes 60")} --budget 1"))
+            .Chunk(prices.Length).ToArray();
+
+        int[] affordable = [.. Enumerable.Range(0, prices.Length).Where(device => prices[device] is > 0 and < 0.5)];
+        Assert.All(affordable, device => Assert.Contains(episodes, pay => pay[device] > 0));
+        Assert.All(episodes, pay => Assert.InRange(
+            1 - pay.Sum(), 0, affordable.Where(device => pay[device] == 0).Min(device => prices[device])));
+    }
+
+    /// <summary>A device costs 0.24 tokens, and the block of its site 1.</summary>
+    [Fact]
+    public void A_budget_for_one_block_hires_four_devices_at_one_site()
+    {
+        var reply = Ask("run --incentive joint --budget 2 --set learning.mode=timing-only --replications 1");
+
+        Assert.Equal(4, reply.Measure("devices_selected"));
+    }
+
+    [Theory]
+    [InlineData("budget: 0", "budget: 1", "cheapest-first")]
+    [InlineData("sweep:\n  axes: []", "sweep:\n  axes: [\"budget=1,2\"]", "cheapest-first")]
+    [InlineData("stackelberg:", "stackelberg:", "fill-budget")]
+    public void A_stored_study_with_a_budget_keeps_its_order(string line, string changed, string hiring)
+    {
+        var stored = File.ReadAllText(Path.Combine(
+            SourceTree.Root, "tests", "TwoLayerChainSim.Tests", "Data", "released", "revision-9", "config.yaml"));
+        var file = Path.Combine(Directory.CreateDirectory(scratch.NewFolder()).FullName, "config.yaml");
+        File.WriteAllText(
+            file, stored.Replace("incentive: none", "incentive: stackelberg").Replace($"\n{line}\n", $"\n{changed}\n"));
+
+        var reply = CommandReply.Ask(line.Contains("axes") ? "sweep" : "run", scratch.NewFolder(), file);
+
+        Assert.Contains($"\nhiring: {hiring}\n", reply.Config);
+    }
+
+    [Theory]
+    [InlineData("--incentive stackelberg")]
+    [InlineData($"--incentive joint {Unequal} --budget 3")]
+    [InlineData("--incentive stackelberg --set stackelberg.deadline=150s")]
+    [InlineData("--incentive stackelberg --set stackelberg.leader=published-complete")]
+    [InlineData("--incentive stackelberg --designs blade-fl --set stackelberg.budget=115")]
+    public void The_game_makes_no_device_miss_the_deadline_for_training(string options)
+    {
+        var reply = Ask($"run {Timed} {options} --set learning.deadline=70s");
+
+        Assert.Equal(0, reply.Measure("devices_late"));
+        Assert.True(reply.Measure("devices_selected") > 3);
+    }
+
+    /// <summary>Mining takes a part of the game's deadline, which the deadline for training does not limit.</summary>
+    [Fact]
+    public void The_game_hires_all_that_can_meet_the_deadline_for_training()
+    {
+        var question = $"run {Timed} --designs blade-fl --set learning.deadline=70s --incentive";
+        var unpaid = Ask($"{question} none");
+
+        var paid = Ask($"{question} stackelberg --budget enough");
+
+        Assert.Equal(unpaid.Measure("devices_late"), paid.Measure("devices_abstaining"));
+        Assert.Contains("too slow for learning.deadline", paid.Text);
+    }
+
+    [Theory]
+    [InlineData("contract", "learning.deadline")]
+    [InlineData("stackelberg --designs central", "collection.deadline")]
+    public void A_deadline_that_paid_devices_miss_is_named(string incentive, string key) => Assert.Contains(
+        $"most devices missed {key}", Ask($"run {Timed} --incentive {incentive} --set {key}=60s").Text);
+
+    [Fact]
+    public void The_table_has_the_share_of_block_rewards_and_the_figure_no_time_without_workers()
+    {
+        var reply = Ask($"compare {Timed} --incentive joint --budget 0.5,2,enough");
+
+        var shares = reply.ReadRows("table.csv").Select(row => row["Block rewards (% of bill)"]).ToArray();
+        Assert.Equal(100 / reply.Measure("payment", ("budget", "2")), double.Parse(shares[1]), tolerance: 0.5);
+        Assert.Equal(400 / reply.Measure("payment", ("budget", "enough")), double.Parse(shares[2]), tolerance: 0.5);
+        var budgets = reply.ReadRows("figures/budget.csv").ToLookup(row => row["y_name"], row => row["x_label"]);
+        Assert.Equal(["0.5", "2", "enough"], budgets["payment_token"]);
+        Assert.Equal(["2", "enough"], budgets["delay_s"]);
     }
 
     /// <summary>A voter earns 0.19 tokens among 10 devices, and 0.72 among 275.</summary>

@@ -18,7 +18,7 @@ public class RejectionCaveatTests(TinyStudy study) : IClassFixture<TinyStudy>
     [InlineData($"sweep {Sized} --axis learning.local-epochs=1,2")]
     [InlineData("stress --sites 4 --devices 12 --designs two-layer --attackers 25%")]
     public void Every_command_names_the_check_first(string command) => Assert.Matches(
-        $"^[^!]*{Cause} [^!]* it rejects 100 % of honest updates as too long. Raise aggregation.norm-bound, or use",
+        $"^[^!]*{Cause} [^!]* it rejects 100 % of honest updates as too long. Raise aggregation.norm-bound[,.]",
         Regex.Replace(Execute($"{command} {Tight}"), "! [^!]*exit code 3.*?(?=! )", ""));
 
     [Theory]

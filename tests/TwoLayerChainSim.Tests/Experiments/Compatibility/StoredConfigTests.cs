@@ -26,6 +26,7 @@ public class StoredConfigTests
         ["network.outages"] = "detailed", // Only a study with faults gets the former value.
         ["learning.table-rules"] = "v2", // Only a study with a table gets the former value.
         ["attacks.targets-by-position"] = "false", // The same.
+        ["hiring"] = "fill-budget", // Only a study with a budget gets the former value.
 
         // The stored environment presets these.
         ["network.overheads"] = "false",

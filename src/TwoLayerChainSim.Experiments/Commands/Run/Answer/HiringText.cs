@@ -58,6 +58,7 @@ internal sealed class HiringText(PayDecision decision, ObservedPoint point)
         var game = _options.Stackelberg;
         var reason = refusal switch
         {
+            Refusal.MissesTrainingDeadline => "they are too slow for learning.deadline",
             Refusal.TooSlow when HasGame =>
                 $"they are too slow for stackelberg.{(game.DeadlineSeconds > 0 ? "deadline" : "pace")}",
             Refusal.TooSlow or Refusal.NoItem => "they are too slow for every item (contract.frequency-unit)",
@@ -96,7 +97,7 @@ internal sealed class HiringText(PayDecision decision, ObservedPoint point)
             return ("by budget", $"{Flag.Budget.Key}={FormatBudget(bill / 4)},{FormatBudget(bill / 2)},enough");
         }
 
-        return MainRefusal is Refusal.TooSlow or Refusal.NoItem
+        return MainRefusal is Refusal.TooSlow or Refusal.NoItem or Refusal.MissesTrainingDeadline
             ? null
             : ("without limits", $"{Flag.Budget.Key}=enough");
     }

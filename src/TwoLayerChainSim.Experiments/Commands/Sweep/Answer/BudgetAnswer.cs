@@ -3,12 +3,14 @@ using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Commands.Sweep.Answer;
 
 /// <summary>The verdict, the table and the figure of a list of budgets: devices, bill, time and accuracy.</summary>
-internal sealed class BudgetAnswer(SweptGrid swept, ResultGrid grid, Metric score)
+internal sealed class BudgetAnswer(
+    SweptGrid swept, ResultGrid grid, Metric score, ImmutableArray<ObservedPoint> observed)
 {
     private const string Name = "budget";
 
@@ -87,18 +89,41 @@ internal sealed class BudgetAnswer(SweptGrid swept, ResultGrid grid, Metric scor
 
     private ResultTable BuildTable()
     {
+        RunKey[] points = [.. Series.SelectMany(series => series)];
         var cells =
-            from point in Series.SelectMany(series => series)
-            let row = _otherAxes.Select(axis => swept.Labels.FormatValue(point, axis))
-                .Append(LabelBudget(point)).ToArray()
+            from point in points
+            let row = LabelRow(point)
             from column in Columns
             let unit = new ReadableUnit(column.Metric.Unit, 1)
             let result = grid.Collect(point, column.Metric)
             select ValueCell.Create(row, unit.FormatHeading(column.Heading), result, column.Metric, unit);
+        var ofBlocks =
+            from point in points
+            let share = FindShareOfBlocks(point)
+            where share > 0
+            select new ValueCell(LabelRow(point), "Block rewards (% of bill)", $"{Rounding.Nearest(100 * share)}");
         string[] headings = [.. _otherAxes.Select(swept.Labels.Name).Select(Phrases.Capitalise), "Budget"];
         var counts = swept.Points.Select(point => grid.Collect(point, Hired)?.Values.Count).OfType<int>();
         var title = $"Per episode: means of {Phrases.Count(counts, "replication")}";
-        return ValueTable.Build(Name, title, headings, [.. cells], swept.Labels.ListCsvWords());
+        return ValueTable.Build(Name, title, headings, [.. cells, .. ofBlocks], swept.Labels.ListCsvWords());
+    }
+
+    private string[] LabelRow(RunKey point) =>
+        [.. _otherAxes.Select(axis => swept.Labels.FormatValue(point, axis)), LabelBudget(point)];
+
+    /// <summary>Returns the share of the bill that rewards local blocks; 0 without such rewards.</summary>
+    private double FindShareOfBlocks(RunKey point)
+    {
+        var found = observed.FirstOrDefault(other => other.Run.Key.Point == point.Point);
+        if (found is null || !IncentiveCatalog.HasContract(found.Settings.Incentive))
+        {
+            return 0;
+        }
+
+        var rewards = found.Counts.Sum(run => run.Pay?.RewardedBlocks ?? 0)
+            * found.Settings.Incentives.Contract.BlockReward;
+        var bill = found.Counts.Sum(run => run.Pay?.Paid + run.Pay?.PaidByDesign ?? 0);
+        return bill > 0 ? rewards / bill : 0;
     }
 
     private Figure Draw()
@@ -127,7 +152,8 @@ internal sealed class BudgetAnswer(SweptGrid swept, ResultGrid grid, Metric scor
         var estimates =
             from point in series.Index()
             let result = grid.Collect(point.Item, metric)
-            where result is not null && (metric != Metrics.Delay || result.Status != DesignStatus.Stopped)
+            where result is not null
+            where metric != Metrics.Delay || result.Status is not (DesignStatus.Stopped or DesignStatus.Idle)
             select (point.Index + 1.0, Estimate.OfMean([.. result.Values.Values]).ClipToRange(metric));
         var label = swept.Labels.Describe(series[0], _otherAxes.Length > 0 ? _otherAxes : [Swept.Scheme]);
         return CurveChart.NumberedCurve(label, number, estimates);

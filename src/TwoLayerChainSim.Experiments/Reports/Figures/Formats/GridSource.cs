@@ -28,6 +28,7 @@ internal static class GridSource
             new("ci95_high", "number", "upper end of the 95 % confidence interval", row => row.Point.Estimate.High),
             new("n", "integer", "replications", row => row.Point.Estimate.Count),
             new(SeriesColumn, "integer", "number of the curve, counted over all panels", row => row.Series.Number),
+            .. ListLabelColumns(figure),
         ],
         from series in ListSeries(figure)
         from point in series.Curve.Points
@@ -64,6 +65,12 @@ internal static class GridSource
             + CurveSource.WriteTargets(subplot));
         return Pgfplots.WritePicture("\\usepgfplotslibrary{groupplots,fillbetween}", "groupplot", options, panels);
     }
+
+    /// <summary>The column <c>x</c> has only the positions of an axis whose values have names.</summary>
+    private static Column<(Series Series, Figure Subplot, CurvePoint Point)>[] ListLabelColumns(Figure figure) =>
+        figure.Subplots.All(subplot => subplot.X.Names.IsEmpty)
+            ? []
+            : [new("x_label", "string", "value at that position", row => row.Subplot.X.Identify(row.Point.X))];
 
     private static IEnumerable<Series> ListSeries(Figure figure) => figure.Subplots
         .SelectMany((subplot, panel) => subplot.Curves.Select(curve => (Panel: panel, Curve: curve)))

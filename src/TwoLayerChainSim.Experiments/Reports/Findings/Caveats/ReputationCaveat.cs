@@ -34,6 +34,10 @@ internal static class ReputationCaveat
         || point.MalfunctioningNodes > 0
         || point.Counts.SelectMany(run => run.Votes ?? []).Any(votes => votes.Captured > 0);
 
+    /// <summary>Beside forged verdicts, a few rejections by the check itself do not explain the exclusions.</summary>
+    private static bool NeedsMemory(ObservedPoint point) => RejectionCaveat.LacksMemory(point)
+        && (!MayHaveForgedVerdicts(point) || 100 * point.HonestRejections!.Share >= WarningPercentage / 2);
+
     private static string DescribeHonest(ObservedPoint[] affected, ImmutableArray<ObservedPoint> points)
     {
         if (affected.Length == 0)
@@ -44,7 +48,10 @@ internal static class ReputationCaveat
         var atEnd = affected.SelectMany(ListRuns).Select(run => ToPercentage(run.Honest.KeptOut, run));
         var text = $"Reputations kept out up to {affected.Max(FindPeak):0} % of the honest devices"
             + $"{Locate(affected, points)}, and {Phrases.FormatRange(atEnd, format: "0")} % at the end.";
-        var advised = $"{text} {SuggestSwitch(affected)}".TrimEnd();
+        var advice = affected.Any(NeedsMemory)
+            ? $"To keep them in, use {RejectionCaveat.MemoryOption}."
+            : SuggestSwitch(affected);
+        var advised = $"{text} {advice}".TrimEnd();
         return advised.Length <= Caveat.MaxLength ? advised : text;
     }
 

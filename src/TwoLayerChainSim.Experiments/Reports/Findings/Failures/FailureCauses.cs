@@ -18,6 +18,7 @@ internal enum FailureCause
     CompromisedMiner,
     HugeUpdate,
     NobodyHired,
+    LateDevices,
 }
 
 /// <summary>Finds why a design failed at a point, from what its runs counted.</summary>
@@ -29,6 +30,7 @@ internal static class FailureCauses
     public static FailureCause FindCause(this ObservedPoint point) => point.Status switch
     {
         DesignStatus.Idle when HasHiredNobody(point) => FailureCause.NobodyHired,
+        DesignStatus.Idle when AreMostLate(point) => FailureCause.LateDevices,
         DesignStatus.Stopped => ExplainStop(point),
         DesignStatus.Captured => ExplainCapture(point),
         DesignStatus.LearnedNothing when HasAveragedHugeUpdates(point) => FailureCause.HugeUpdate,
@@ -83,6 +85,11 @@ internal static class FailureCauses
             return FailureCause.TooManyFaultySites;
         }
 
+        if (AreMostLate(point))
+        {
+            return FailureCause.LateDevices;
+        }
+
         var impatientRuns = point.Counts.Count(run => run.ReachedLimit is not null);
         return IsUsual(point, impatientRuns) ? FailureCause.WaitLimit : FailureCause.None;
     }
@@ -127,6 +134,8 @@ internal static class FailureCauses
 
     private static bool HasHiredNobody(ObservedPoint point) =>
         IsUsual(point, point.Counts.Count(run => run.Pay is { Hired: 0 }));
+
+    private static bool AreMostLate(ObservedPoint point) => IsUsual(point, point.Counts.Count(run => run.AreMostLate));
 
     private static bool HasColludingSites(ObservedPoint point) =>
         point.Attacks is { MaliciousMecNodes: > 0, MecAttack: MecAttack.Collude };

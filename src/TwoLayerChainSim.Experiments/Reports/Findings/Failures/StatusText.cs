@@ -82,9 +82,19 @@ internal static class StatusText
         FailureCause.CompromisedServer => "the server's site is compromised",
         FailureCause.CompromisedMiner => "a compromised site mined blocks without the honest updates",
         FailureCause.NobodyHired => "every device declined the incentive or was turned away",
+        FailureCause.LateDevices => DescribeLateDevices(failed),
         FailureCause.HugeUpdate => DescribeHugeUpdates(failed),
         _ => null,
     };
+
+    private static string DescribeLateDevices(ObservedPoint[] failed)
+    {
+        string[] allKeys = ["learning.deadline", "collection.deadline"];
+        string[] keys = [.. allKeys.Where(key => failed.Any(point => !point.Run.Scenario.HasDefault(key)))];
+        var deadline = keys.Length == 0 ? "their deadline" : Phrases.Join(keys, "or");
+        var speeds = failed.All(point => point.Settings.PaysByIncentive) ? " at the speeds that they are paid for" : "";
+        return $"most devices missed {deadline}{speeds}";
+    }
 
     private static string DescribeBrokenVotes(ObservedPoint[] failed)
     {

@@ -107,7 +107,7 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
             ? new WorkEstimate(
                 events,
                 episodes * plan.Devices * plan.SamplesPerDevice * (world.Learning.Training.LocalEpochs + scoringEpochs),
-                ScenarioWork.MemoryBytes(scenario.Settings.World.Learning, plan.Devices))
+                ScenarioWork.MemoryBytes(scenario.Settings.World, plan.Devices))
             : new WorkEstimate(events);
 
         // Only local chains that are not relayed by base stations have the extra costs of direct links.
