@@ -209,8 +209,8 @@ internal static class ModelRevision
         },
         new(10, "the storage of sites that are down", $"{AnyChain} and faults!=none"),
         new(10, "the late faults of concurrent tasks", "load.tasks!=0 and load.tasks!=1 and faults!=none"),
-        new(10, "the game under a deadline for training",
-            "incentive=stackelberg|joint|combined and learning.deadline!=0"),
+        new(10, "incentives under a deadline for training",
+            "incentive=stackelberg|contract|joint|combined and learning.deadline!=0"),
         new(10, "the elections of blocks in flight",
             "consensus.leader=elected and load.tasks!=0 or faults!=none"),
     ];

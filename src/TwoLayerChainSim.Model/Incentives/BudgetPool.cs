@@ -20,6 +20,9 @@ internal sealed class BudgetPool(IIncentive pricing, IncentiveContext context, b
     private readonly double _rewardPerBit =
         paysRewards ? context.Options.Contract.RelayReward * Tokens.MicroPerToken / ContractRules.BitsPerMegabyte : 0;
 
+    /// <summary>For each identity, the episodes since its last job in which it was willing to work.</summary>
+    private readonly Dictionary<int, int> _idleEpisodes = [];
+
     /// <summary>The bits and the used updates of all earlier episodes, from which relaying is predicted.</summary>
     private (double Bits, long Updates) _relayed;
 
@@ -46,15 +49,21 @@ internal sealed class BudgetPool(IIncentive pricing, IncentiveContext context, b
             RelayReward = relayedBits * _rewardPerBit,
         };
 
-        // The game's pay is cubic in the work, so its lowest price per sample always belongs to the same small devices.
-        var fillsBudget = context.Hiring == Hiring.FillBudget;
-        var lots = context.Streams.Stream("hiring-order", context.Task, episode);
-        var queue = fillsBudget && pricing is IPricesWork ? recruitment.RankByLot(lots) : recruitment.RankByPrice(lots);
+        var queue = Rank(recruitment, episode);
         var team = recruitment.Price(queue);
         BudgetForAll = team.Bill / Tokens.MicroPerToken;
         if (team.Bill > _budget)
         {
-            team = fillsBudget ? recruitment.FillBudget(queue, _budget) : recruitment.HireFront(queue, _budget);
+            team = context.Hiring == Hiring.FillBudget
+                ? recruitment.FillBudget(queue, _budget)
+                : recruitment.HireFront(queue, _budget);
+        }
+
+        foreach (var terms in team.Terms)
+        {
+            _idleEpisodes[terms.Device] = terms.TakesPart
+                ? 0
+                : _idleEpisodes.GetValueOrDefault(terms.Device) + (terms.Refusal == Refusal.NotHired ? 1 : 0);
         }
 
         // Shards pay independently, so each device's reward for relaying has its own limit.
@@ -73,10 +82,36 @@ internal sealed class BudgetPool(IIncentive pricing, IncentiveContext context, b
         return pricing.Settle(LimitRelaying(work));
     }
 
-    public void Forget(int device) => (pricing as IRemembersDevices)?.Forget(device);
+    public void Forget(int device)
+    {
+        _idleEpisodes.Remove(device);
+        (pricing as IRemembersDevices)?.Forget(device);
+    }
 
     public double ComputeUtility(IEnumerable<int> used, double paid) =>
         ((IPublisherUtility)pricing).ComputeUtility(used, paid);
+
+    /// <remarks>
+    /// By price per sample alone, the same devices would get all jobs: the smallest under the game, whose pay is cubic
+    /// in the work, and the largest under the contract, whose pay hardly depends on it.
+    /// </remarks>
+    private int[] Rank(Recruitment recruitment, int episode)
+    {
+        var lots = context.Streams.Stream("hiring-order", context.Task, episode);
+        if (context.Hiring == Hiring.CheapestFirst)
+        {
+            return recruitment.RankByPrice(lots, getPriority: _ => 1);
+        }
+
+        if (pricing is not IPricesWork)
+        {
+            return recruitment.RankByPrice(lots, getPriority: device => 1 + _idleEpisodes.GetValueOrDefault(device));
+        }
+
+        // Few full sites leave more of the budget for devices, but miss the classes that only other sites hold.
+        var fillsSites = recruitment.AreBlocksDearer && !context.MaySitesDiffer;
+        return fillsSites ? recruitment.RankBySite(lots) : recruitment.RankByLot(lots);
+    }
 
     private EpisodeWork LimitRelaying(EpisodeWork work) =>
         work with { D2dBits = [.. work.D2dBits.Select(sent => (sent.Device, (long)Math.Min(sent.Bits, _paidBits)))] };

@@ -17,7 +17,8 @@ public sealed class CombinedIncentive : IIncentive, IPublisherUtility, IRemember
 
     private CombinedIncentive(IncentiveContext context)
     {
-        _contract = ContractIncentive.Entry.Create(context);
+        // The game's frequency meets the deadline for training, whichever item a device takes.
+        _contract = ContractIncentive.Entry.Create(context with { TrainingDeadlineSeconds = double.PositiveInfinity });
         _game = StackelbergIncentive.Entry.Create(context);
     }
 

@@ -32,6 +32,9 @@ public sealed record IncentiveContext(int Task, IncentiveOptions Options, Random
 
     internal Hiring Hiring { get; init; }
 
+    /// <summary>True if the sites may hold different classes.</summary>
+    internal bool MaySitesDiffer { get; init; }
+
     /// <summary>The time after which a device that still trains is late.</summary>
     internal double TrainingDeadlineSeconds { get; init; } = double.PositiveInfinity;
 }

@@ -56,6 +56,17 @@ internal sealed class Recruitment
     /// <summary>The expected reward of one device for relaying.</summary>
     public required double RelayReward { get; init; }
 
+    /// <summary>True if the reward for a site's block exceeds the mean price of a willing device.</summary>
+    public bool AreBlocksDearer => _forecast is not null
+        && BlockReward * _indexOfWilling.Count > _quoted.Sum(terms => terms.Quote?.Offer.Micro ?? 0);
+
+    /// <summary>Lists the willing devices site after site. The sites and their devices are in a random order.</summary>
+    public int[] RankBySite(RandomStream lots) =>
+    [
+        .. _indexOfWilling.Keys.Order().GroupBy(GetSite).OrderBy(_ => lots.NextDouble())
+            .SelectMany(site => site.OrderBy(_ => lots.NextDouble())),
+    ];
+
     /// <summary>Lists the willing devices in a random order, in which those of each site are evenly spaced.</summary>
     /// <remarks>Sites often hold different classes, of which a plain draw of a few devices misses some.</remarks>
     public int[] RankByLot(RandomStream lots) =>
@@ -69,7 +80,8 @@ internal sealed class Recruitment
     ];
 
     /// <summary>Lists the willing devices, the cheapest first. Training cycles are proportional to samples.</summary>
-    public int[] RankByPrice(RandomStream lots)
+    /// <param name="getPriority">Returns the factor by which a device's price counts less.</param>
+    public int[] RankByPrice(RandomStream lots, Func<int, int> getPriority)
     {
         // The checks depend on who else is hired. With them in the price, the smallest site would get all jobs.
         var forTraining = _pricing.Offer(_episode, AssignWork([.. _indexOfWilling.Keys], consensusCycles: _ => 0));
@@ -79,7 +91,8 @@ internal sealed class Recruitment
             .. from offer in offers
                where offer.Terms.TakesPart && _indexOfWilling.ContainsKey(offer.Terms.Device)
                let cycles = offer.TrainingCycles * offer.Terms.TrainingShare
-               orderby cycles > 0 ? offer.Terms.Quote!.Offer.Micro / cycles : double.PositiveInfinity, offer.Lot
+               let price = cycles > 0 ? offer.Terms.Quote!.Offer.Micro / cycles : double.PositiveInfinity
+               orderby price / getPriority(offer.Terms.Device), offer.Lot
                select offer.Terms.Device,
         ];
     }

@@ -26,4 +26,7 @@ internal enum Refusal
 
     /// <summary>Its highest frequency misses the scenario's deadline for training.</summary>
     MissesTrainingDeadline,
+
+    /// <summary>Each item of the contract within its speed misses that deadline, or does not pay.</summary>
+    NoItemInTime,
 }

@@ -288,6 +288,7 @@ internal sealed class RunFactory(
             {
                 Budget = scenario.Settings.Budget,
                 Hiring = scenario.Settings.Hiring,
+                MaySitesDiffer = world.Options.Learning.HasGivenOwners,
                 TrainingDeadlineSeconds = world.Options.Learning.DeadlineSeconds,
             });
 

@@ -29,7 +29,10 @@ public sealed class ContractIncentive(int task, ContractIncentiveOptions options
     public static IncentiveEntry Entry { get; } = new(
         "contract", "Devices are typed by reputation and behaviour, and each picks an item from a contract",
         "Kang 2019",
-        context => new ContractIncentive(context.Task, context.Options.Contract, context.Streams))
+        context => new ContractIncentive(context.Task, context.Options.Contract, context.Streams)
+        {
+            TrainingDeadlineSeconds = context.TrainingDeadlineSeconds,
+        })
     {
         Style = new PlotStyle("Contract", PlotStyle.Blue, Dash: "7 2 2 2", Marker.Diamond, IsOpen: false),
     };
@@ -51,6 +54,9 @@ public sealed class ContractIncentive(int task, ContractIncentiveOptions options
     public ITokenBooks Books => _payroll.Books;
 
     Overspending? IMayOverspend.Overspending => _overspending;
+
+    /// <inheritdoc cref="IncentiveContext.TrainingDeadlineSeconds"/>
+    private double TrainingDeadlineSeconds { get; init; } = double.PositiveInfinity;
 
     /// <inheritdoc/>
     public IReadOnlyList<DeviceTerms> Offer(int episode, IReadOnlyList<DeviceJob> jobs)
@@ -110,11 +116,13 @@ public sealed class ContractIncentive(int task, ContractIncentiveOptions options
     private DeviceTerms ExcludeForReputation(DeviceJob job) => ContractRules.Distrust(options, job);
 
     /// <summary>
-    /// Chooses the item with the highest utility for the device's type, among those within its frequency limit.
+    /// Chooses the item with the highest utility for the device's type, among those within its frequency limit and
+    /// the deadline for training.
     /// </summary>
     private DeviceTerms Choose(DeviceJob job, int type, Contract contract)
     {
-        if (ToHertz(contract.Items[type]) <= job.FrequencyMaxHz)
+        bool IsInTime(ContractItem item) => job.TrainingCycles / ToHertz(item) <= TrainingDeadlineSeconds;
+        if (ToHertz(contract.Items[type]) <= job.FrequencyMaxHz && IsInTime(contract.Items[type]))
         {
             // The contract is incentive compatible: each type prefers its own item, so no search is needed.
             return Agree(job, contract.Options, type, contract.Items[type], reason: "");
@@ -131,8 +139,26 @@ public sealed class ContractIncentive(int task, ContractIncentiveOptions options
         }
 
         var best = possible.MaxBy(item => contract.Options.WorkerUtility(type, item));
+        if (!IsInTime(best))
+        {
+            return ChooseFaster(job, type, contract.Options, [.. possible.Where(IsInTime)]);
+        }
+
         return Agree(job, contract.Options, type, best, FormattableString.Invariant(
             $"the item of its type needs {ToHertz(contract.Items[type]) / 1e9:g3} GHz, it can do {maxGhz:g3} GHz"));
+    }
+
+    /// <summary>Chooses among the items that meet the deadline. Those of higher types may not pay.</summary>
+    private DeviceTerms ChooseFaster(DeviceJob job, int type, ContractOptions problem, ContractItem[] inTime)
+    {
+        ContractItem[] paying = [.. inTime.Where(item => problem.WorkerUtility(type, item) >= 0)];
+        if (paying.Length == 0)
+        {
+            return Exclude(job, "no item that pays meets the deadline") with { Refusal = Refusal.NoItemInTime };
+        }
+
+        var best = paying.MaxBy(item => problem.WorkerUtility(type, item));
+        return Agree(job, problem, type, best, "the item of its type would miss the deadline");
     }
 
     private DeviceTerms Agree(DeviceJob job, ContractOptions problem, int type, ContractItem item, string reason)

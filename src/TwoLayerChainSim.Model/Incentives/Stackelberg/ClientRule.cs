@@ -124,7 +124,8 @@ public static class ClientStrategy
             ? 0
             : work.TrainingGhzMinutes * Math.Cbrt(work.ChipConstant / prices.TrainingPerMinute);
         var mining = work.DeadlineMinutes - training;
-        if (mining < 0 || (mining == 0 && work.MiningGhzMinutes > 0))
+        var trainsTooLong = training > work.TrainingLimitMinutes * (1 + RelativeTolerance);
+        if (trainsTooLong || mining < 0 || (mining == 0 && work.MiningGhzMinutes > 0))
         {
             return ClientReply.Decline(ReplyKind.OutOfTime);
         }

@@ -26,6 +26,9 @@ public readonly record struct ClientWork
     /// </summary>
     public double FrequencyMaxGhz { get; init; } = double.PositiveInfinity;
 
+    /// <summary>A further limit in min on the training alone. The paper has none.</summary>
+    internal double TrainingLimitMinutes { get; init; } = double.PositiveInfinity;
+
     /// <summary>Creates a client without a frequency limit.</summary>
     public ClientWork()
     {

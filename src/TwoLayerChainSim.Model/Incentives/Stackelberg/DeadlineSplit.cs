@@ -26,9 +26,11 @@ internal static class DeadlineSplit
     public static (ReplyKind Kind, double TrainingMinutes, double MiningMinutes) FindBest(
         ClientWork work, double shortestTraining, double shortestMining, Func<double, double> paymentSlope)
     {
-        var deadline = work.DeadlineMinutes;
+        var (deadline, limit) = (work.DeadlineMinutes, work.TrainingLimitMinutes);
+
         // The negated comparison also treats NaN as not fitting.
-        if (!(shortestTraining + shortestMining <= deadline * (1 + RelativeSlack)))
+        if (!(shortestTraining + shortestMining <= deadline * (1 + RelativeSlack))
+            || shortestTraining > limit * (1 + RelativeSlack))
         {
             return (ReplyKind.OutOfTime, TrainingMinutes: 0, MiningMinutes: 0);
         }
@@ -40,10 +42,10 @@ internal static class DeadlineSplit
 
         if (work.MiningGhzMinutes == 0)
         {
-            return (ReplyKind.OnlyTraining, TrainingMinutes: deadline, MiningMinutes: 0);
+            return (ReplyKind.OnlyTraining, TrainingMinutes: Math.Min(deadline, limit), MiningMinutes: 0);
         }
 
-        var longestTraining = deadline - shortestMining;
+        var longestTraining = Math.Min(deadline - shortestMining, limit);
         if (longestTraining <= shortestTraining || Slope(shortestTraining) <= 0)
         {
             return (ReplyKind.ShortestTraining, shortestTraining, deadline - shortestTraining);
@@ -51,7 +53,7 @@ internal static class DeadlineSplit
 
         if (Slope(longestTraining) >= 0)
         {
-            return (ReplyKind.ShortestMining, longestTraining, shortestMining);
+            return (ReplyKind.ShortestMining, longestTraining, Math.Max(shortestMining, deadline - limit));
         }
 
         var (lastRising, firstFalling) = Bisection.Of(shortestTraining, longestTraining, t => Slope(t) > 0);

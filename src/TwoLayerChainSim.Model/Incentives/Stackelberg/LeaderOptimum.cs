@@ -23,7 +23,8 @@ public readonly record struct LeaderOptimum(double TrainingMinutes, double Minin
         var deadline = work.DeadlineMinutes;
         var shortestTraining = work.ShortestAffordableMinutes(training, bounds.Training);
         var shortestMining = work.ShortestAffordableMinutes(mining, bounds.Mining);
-        var fitsDeadline = shortestTraining + shortestMining <= deadline;
+        var fitsDeadline = shortestTraining + shortestMining <= deadline
+            && shortestTraining <= work.TrainingLimitMinutes;
         if (!fitsDeadline)
         {
             return null;
@@ -32,7 +33,8 @@ public readonly record struct LeaderOptimum(double TrainingMinutes, double Minin
         // Split the deadline in proportion to the work, which gives training and mining the same frequency. If the
         // energy of either would then exceed its payment bound, that one gets more time.
         var proportionalMinutes = deadline * training / (training + mining);
-        var trainingMinutes = Math.Min(Math.Max(proportionalMinutes, shortestTraining), deadline - shortestMining);
+        var longestTraining = Math.Min(deadline - shortestMining, work.TrainingLimitMinutes);
+        var trainingMinutes = Math.Min(Math.Max(proportionalMinutes, shortestTraining), longestTraining);
         var miningMinutes = deadline - trainingMinutes;
         return new LeaderOptimum(
             trainingMinutes,

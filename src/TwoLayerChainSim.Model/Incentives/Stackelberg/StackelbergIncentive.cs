@@ -29,8 +29,6 @@ public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions o
 
     internal const double CyclesPerGhzMinute = 60e9;
 
-    private const double RoundingSlack = 1 + 1e-9;
-
     private readonly Payroll _payroll = new(task);
     private readonly Dictionary<int, ClientOutcome> _promised = [];
     private StackelbergOptions? _gameOptions;
@@ -62,16 +60,10 @@ public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions o
         _deadlineSeconds = options.DeadlineSeconds > 0 ? options.DeadlineSeconds : DeriveDeadline(jobsWithWork);
         var clients = jobsWithWork.Select(CreateClient).ToArray();
         _gameOptions = CreateGameOptions(clients);
-        var outcomes = Play(episode, clients);
-        while (outcomes.Any(TrainsTooLong))
-        {
-            // Bounds on the pay and the published rules can give training more than its share of a device's time.
-            clients = [.. clients.Zip(outcomes, (client, outcome) => TrainsTooLong(outcome)
-                ? client with { DeadlineMinutes = TrainingDeadlineSeconds / 60 }
-                : client)];
-            outcomes = Play(episode, clients);
-        }
-
+        _game = new StackelbergGame(_gameOptions, clients);
+        var outcomes = IsPooled
+            ? _game.PlayWithoutBounds()
+            : _game.Play(streams.Stream("shapley-orders", task, episode)).Clients;
         var terms = jobsWithWork.Select((job, i) => AgreeTerms(job.Device, clients[i], outcomes[i]))
             .ToDictionary(agreed => agreed.Device);
         return [.. jobs.Select(job => terms.GetValueOrDefault(job.Device) ?? new DeviceTerms(job.Device))];
@@ -113,31 +105,15 @@ public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions o
         return Tokens.FromTokens(_game.NegotiateWithoutBounds(client).Reply.Payment);
     }
 
-    private ClientWork CreateClient(DeviceJob job)
+    private ClientWork CreateClient(DeviceJob job) => new()
     {
-        // A device trains and checks at one frequency, so its training takes a proportional part of its deadline.
-        var limitSeconds = TrainingDeadlineSeconds * TotalCycles(job) / job.TrainingCycles;
-        return new ClientWork
-        {
-            TrainingGhzMinutes = job.TrainingCycles / CyclesPerGhzMinute,
-            MiningGhzMinutes = job.ConsensusCycles / CyclesPerGhzMinute,
-            DeadlineMinutes = Math.Min(_deadlineSeconds, limitSeconds) / 60,
-            ChipConstant = options.ChipConstant,
-            FrequencyMaxGhz = job.FrequencyMaxHz / 1e9,
-        };
-    }
-
-    private IReadOnlyList<ClientOutcome> Play(int episode, ClientWork[] clients)
-    {
-        _game = new StackelbergGame(_gameOptions!, clients);
-        return IsPooled
-            ? _game.PlayWithoutBounds()
-            : _game.Play(streams.Stream("shapley-orders", task, episode)).Clients;
-    }
-
-    private bool TrainsTooLong(ClientOutcome outcome) => outcome.TakesPart
-        && outcome.Work.DeadlineMinutes > TrainingDeadlineSeconds / 60
-        && outcome.Reply.TrainingMinutes > RoundingSlack * TrainingDeadlineSeconds / 60;
+        TrainingGhzMinutes = job.TrainingCycles / CyclesPerGhzMinute,
+        MiningGhzMinutes = job.ConsensusCycles / CyclesPerGhzMinute,
+        DeadlineMinutes = _deadlineSeconds / 60,
+        TrainingLimitMinutes = TrainingDeadlineSeconds / 60,
+        ChipConstant = options.ChipConstant,
+        FrequencyMaxGhz = job.FrequencyMaxHz / 1e9,
+    };
 
     private Tokens GetOffer(int device) => Tokens.FromTokens(_promised[device].Reply.Payment);
 
@@ -146,6 +122,7 @@ public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions o
     /// <summary>Returns the time that the busiest device needs at the pace, or a hired one at full speed.</summary>
     private double DeriveDeadline(DeviceJob[] jobs)
     {
+        const double RoundingSlack = 1 + 1e-9;
         var ofHired =
             jobs.Where(job => job.IsHired).Select(job => RoundingSlack * TotalCycles(job) / job.FrequencyMaxHz);
         return ofHired.Append(jobs.Max(TotalCycles) / options.PaceHz).Max();
@@ -184,7 +161,7 @@ public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions o
 
         var work = absent.Work;
         var leastTrainingWork = options.WorkShareMin * work.TrainingGhzMinutes;
-        if (leastTrainingWork > work.FrequencyMaxGhz * TrainingDeadlineSeconds / 60)
+        if (leastTrainingWork > work.FrequencyMaxGhz * work.TrainingLimitMinutes)
         {
             return Refusal.MissesTrainingDeadline;
         }

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Tests.Architecture;
 using TwoLayerChainSim.Tests.Cli;
 using TwoLayerChainSim.Tests.Laws;
@@ -50,7 +51,7 @@ public class BudgetTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Fact]
     public void The_game_hires_other_devices_in_each_episode_until_no_idle_one_fits()
     {
-        var question = $"{Priced} --set stackelberg.deadline=200s";
+        var question = $"{Priced} --set stackelberg.deadline=200s --set movement.churn=0";
         var prices = ReadPayments(Ask($"{question} --budget enough"));
 
         var episodes = ReadPayments(Ask($"{question.Replace("--episodes 1", "--episodes 60")} --budget 1"))
@@ -64,11 +65,44 @@ public class BudgetTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     /// <summary>A device costs 0.24 tokens, and the block of its site 1.</summary>
     [Fact]
-    public void A_budget_for_one_block_hires_four_devices_at_one_site()
+    public void Where_blocks_cost_more_than_devices_a_budget_fills_site_after_site()
     {
-        var reply = Ask("run --incentive joint --budget 2 --set learning.mode=timing-only --replications 1");
+        string[] budgets = ["2", "2.4", "2.5", "4", "5"];
 
-        Assert.Equal(4, reply.Measure("devices_selected"));
+        var reply =
+            Ask($"compare {Timed} --incentive joint --set movement.churn=0 --budget {string.Join(',', budgets)}");
+
+        var hired = budgets.Select(budget => reply.Measure("devices_selected", ("budget", budget)));
+        Assert.Equal([4, 5, 6, 10, 12], hired);
+    }
+
+    /// <summary>Each device has two of six classes and 100 to 122 rows. Each site has three classes.</summary>
+    [Theory]
+    [InlineData("stackelberg --designs central --set stackelberg.rho=1e5")]
+    [InlineData("contract --designs central")]
+    [InlineData("joint --designs two-layer")]
+    public void On_skewed_data_a_budget_is_as_accurate_as_a_random_draw_of_the_same_cost(string options)
+    {
+        var random = new RandomStreams(1, 0).Stream("rows");
+        var rows =
+            from device in Enumerable.Range(0, 12)
+            from row in Enumerable.Range(0, 100 + (2 * device))
+            let kind = ((device / 2) + (row % 2)) % 6
+            let features = Enumerable.Range(0, 6).Select(i => $"{(i == kind ? 3 : 0) + random.NextNormal():0.00}")
+            select $"s{device / 4},d{device:00},{string.Join(',', features)},k{kind}";
+        var file = Path.Combine(Directory.CreateDirectory(scratch.NewFolder()).FullName, "rows.csv");
+        File.WriteAllLines(file, rows.Prepend("site,device,a,b,c,d,e,f,kind"));
+        var question = $"run --data {file.Replace(' ', '~')} --label kind --site-column site --device-column device "
+            + $"--episodes 30 --incentive {options}";
+        var drawn = Ask($"{question} --budget enough --set collection.sample=0.25");
+
+        var hired = Ask($"{question} --budget {1.05 * drawn.Measure("payment"):0.######}");
+
+        Assert.True(ReadFinalAccuracy(hired) > ReadFinalAccuracy(drawn) - 0.01);
+
+        static double ReadFinalAccuracy(CommandReply reply) => reply.ReadRows("metrics.csv")
+            .Where(row => row["metric"] == "accuracy" && row["episode"] == "30")
+            .Average(row => double.Parse(row["value"]));
     }
 
     [Theory]
@@ -94,7 +128,10 @@ public class BudgetTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("--incentive stackelberg --set stackelberg.deadline=150s")]
     [InlineData("--incentive stackelberg --set stackelberg.leader=published-complete")]
     [InlineData("--incentive stackelberg --designs blade-fl --set stackelberg.budget=115")]
-    public void The_game_makes_no_device_miss_the_deadline_for_training(string options)
+    [InlineData("--incentive stackelberg --set stackelberg.leader=posted-price --set stackelberg.client=published")]
+    [InlineData("--incentive contract --set contract.frequency-unit=1.2GHz")]
+    [InlineData("--incentive combined")]
+    public void No_incentive_makes_a_device_miss_the_deadline_for_training(string options)
     {
         var reply = Ask($"run {Timed} {options} --set learning.deadline=70s");
 
@@ -115,11 +152,29 @@ public class BudgetTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Contains("too slow for learning.deadline", paid.Text);
     }
 
+    [Fact]
+    public void The_deadline_for_training_does_not_hurry_the_mining()
+    {
+        var question = $"run {Timed} --designs blade-fl --incentive stackelberg --budget enough";
+        double ReadFrequency(CommandReply reply, string column) => reply.ReadRows("devices.csv")
+            .Where(row => row["selected"] == "1").Average(row => double.Parse(row[column]));
+
+        var (free, limited) = (Ask(question), Ask($"{question} --set learning.deadline=60s"));
+
+        Assert.True(ReadFrequency(limited, "frequency_hz") > ReadFrequency(free, "frequency_hz"));
+        Assert.True(ReadFrequency(limited, "consensus_frequency_hz") < ReadFrequency(free, "consensus_frequency_hz"));
+    }
+
     [Theory]
-    [InlineData("contract", "learning.deadline")]
-    [InlineData("stackelberg --designs central", "collection.deadline")]
-    public void A_deadline_that_paid_devices_miss_is_named(string incentive, string key) => Assert.Contains(
-        $"most devices missed {key}", Ask($"run {Timed} --incentive {incentive} --set {key}=60s").Text);
+    [InlineData("contract", "learning.deadline", "fast enough for learning.deadline")]
+    [InlineData("stackelberg --designs central", "collection.deadline", "most devices missed collection.deadline")]
+    public void A_deadline_that_stops_paid_devices_is_named(string incentive, string key, string cause)
+    {
+        var text = Ask($"run {Timed} --incentive {incentive} --set {key}=60s").Text;
+
+        Assert.Contains(cause, text);
+        Assert.DoesNotContain("budget=", text);
+    }
 
     [Fact]
     public void The_table_has_the_share_of_block_rewards_and_the_figure_no_time_without_workers()

@@ -32,6 +32,17 @@ public class HonestDeviceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
+    public void The_memory_is_not_advised_where_a_lying_site_excludes_the_devices()
+    {
+        var text = Ask("run --non-iid --episodes 12 --replications 2 --set learning.model=softmax "
+            + "--set learning.test-samples=500 --set attacks.lying-mec-nodes=true "
+            + "--set attacks.malfunctioning-mec-nodes=1").Text;
+
+        Assert.Contains("Reputations kept out", text);
+        Assert.DoesNotContain(Memory, text);
+    }
+
+    [Fact]
     public void Under_attack_the_advice_is_smaller_groups_and_not_to_drop_the_check()
     {
         var text = Ask("run secure-aggregation --set aggregation.check=reference --set privacy.group=5 --episodes 3 "

@@ -59,6 +59,7 @@ internal sealed class HiringText(PayDecision decision, ObservedPoint point)
         var reason = refusal switch
         {
             Refusal.MissesTrainingDeadline => "they are too slow for learning.deadline",
+            Refusal.NoItemInTime => "no item that pays is fast enough for learning.deadline (contract.frequency-unit)",
             Refusal.TooSlow when HasGame =>
                 $"they are too slow for stackelberg.{(game.DeadlineSeconds > 0 ? "deadline" : "pace")}",
             Refusal.TooSlow or Refusal.NoItem => "they are too slow for every item (contract.frequency-unit)",
@@ -97,8 +98,9 @@ internal sealed class HiringText(PayDecision decision, ObservedPoint point)
             return ("by budget", $"{Flag.Budget.Key}={FormatBudget(bill / 4)},{FormatBudget(bill / 2)},enough");
         }
 
-        return MainRefusal is Refusal.TooSlow or Refusal.NoItem or Refusal.MissesTrainingDeadline
-            ? null
-            : ("without limits", $"{Flag.Budget.Key}=enough");
+        var isMatterOfSpeed = point.Counts.Any(run => run.AreMostLate)
+            || MainRefusal is Refusal.TooSlow or Refusal.NoItem
+                or Refusal.MissesTrainingDeadline or Refusal.NoItemInTime;
+        return isMatterOfSpeed ? null : ("without limits", $"{Flag.Budget.Key}=enough");
     }
 }

@@ -93,7 +93,9 @@ public class CityTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var (answer, _) = Compare(
             "--variant", "FLchain: scheme=flchain", "--variant", "Other: scheme=flchain, collection.deadline=1 s");
 
-        Assert.Matches(@"^Other used no update in most.*FLchain takes", answer.GetProperty("verdict").GetString());
+        Assert.Matches(
+            @"^Other used no update: most devices missed collection.deadline.*FLchain takes",
+            answer.GetProperty("verdict").GetString());
     }
 
     [Theory]
