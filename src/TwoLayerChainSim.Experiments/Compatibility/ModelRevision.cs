@@ -211,6 +211,7 @@ internal static class ModelRevision
         new(10, "the late faults of concurrent tasks", "load.tasks!=0 and load.tasks!=1 and faults!=none"),
         new(10, "incentives under a deadline for training",
             "incentive=stackelberg|contract|joint|combined and learning.deadline!=0"),
+        new(10, "the probation and the lost groups under a budget", $"budget!=0 and {AnyTwoLayer} or privacy.group!=0"),
         new(10, "the elections of blocks in flight",
             "consensus.leader=elected and load.tasks!=0 or faults!=none"),
     ];

@@ -9,6 +9,9 @@ namespace TwoLayerChainSim.Model.Incentives;
 internal sealed class BudgetPool(IIncentive pricing, IncentiveContext context, bool paysRewards)
     : IIncentive, IPublisherUtility, IRemembersDevices
 {
+    /// <summary>The pay of the devices that a site supplies in one turn, as a multiple of its block reward.</summary>
+    private const double TurnPerBlockReward = 10;
+
     /// <summary>All amounts are in micro-tokens, so that the sums are exact.</summary>
     private readonly double _budget = context.Budget is { } tokens
         ? (double)Math.Floor((decimal)tokens * Tokens.MicroPerToken)
@@ -33,13 +36,15 @@ internal sealed class BudgetPool(IIncentive pricing, IncentiveContext context, b
     public double BudgetForAll { get; private set; }
 
     public IReadOnlyList<DeviceTerms> Offer(int episode, IReadOnlyList<DeviceJob> jobs) =>
-        Hire(episode, jobs, getSite: _ => 0, forecast: null).Terms;
+        Hire(episode, jobs, getSite: _ => 0, getGroup: device => device, forecast: null).Terms;
 
     /// <param name="getSite">Returns the site of a device.</param>
+    /// <param name="getGroup">Returns a number that devices share if they are of use only together.</param>
     /// <param name="forecast">Null if a device's work does not depend on the others.</param>
     /// <returns>The terms, and the jobs for which they were agreed.</returns>
     public (IReadOnlyList<DeviceJob> Jobs, IReadOnlyList<DeviceTerms> Terms) Hire(
-        int episode, IReadOnlyList<DeviceJob> jobs, Func<int, int> getSite, WorkForecast? forecast)
+        int episode, IReadOnlyList<DeviceJob> jobs, Func<int, int> getSite, Func<int, int> getGroup,
+        WorkForecast? forecast)
     {
         var relayedBits = _relayed.Updates > 0 ? _relayed.Bits / _relayed.Updates : forecast?.RelayedBits ?? 0;
         var recruitment = new Recruitment(pricing, episode, jobs, forecast)
@@ -55,7 +60,7 @@ internal sealed class BudgetPool(IIncentive pricing, IncentiveContext context, b
         if (team.Bill > _budget)
         {
             team = context.Hiring == Hiring.FillBudget
-                ? recruitment.FillBudget(queue, _budget)
+                ? recruitment.FillBudget([.. queue.GroupBy(getGroup, (_, group) => group.ToArray())], _budget)
                 : recruitment.HireFront(queue, _budget);
         }
 
@@ -109,8 +114,8 @@ internal sealed class BudgetPool(IIncentive pricing, IncentiveContext context, b
         }
 
         // Few full sites leave more of the budget for devices, but miss the classes that only other sites hold.
-        var fillsSites = recruitment.AreBlocksDearer && !context.MaySitesDiffer;
-        return fillsSites ? recruitment.RankBySite(lots) : recruitment.RankByLot(lots);
+        var turnLength = context.MaySitesDiffer ? 1 : TurnPerBlockReward * recruitment.DevicesPerBlock;
+        return recruitment.RankByLot(lots, (int)Math.Clamp(turnLength, 1, int.MaxValue));
     }
 
     private EpisodeWork LimitRelaying(EpisodeWork work) =>

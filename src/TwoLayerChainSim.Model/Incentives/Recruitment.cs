@@ -56,26 +56,20 @@ internal sealed class Recruitment
     /// <summary>The expected reward of one device for relaying.</summary>
     public required double RelayReward { get; init; }
 
-    /// <summary>True if the reward for a site's block exceeds the mean price of a willing device.</summary>
-    public bool AreBlocksDearer => _forecast is not null
-        && BlockReward * _indexOfWilling.Count > _quoted.Sum(terms => terms.Quote?.Offer.Micro ?? 0);
+    /// <summary>The number of willing devices whose mean price equals the reward for a site's block.</summary>
+    public double DevicesPerBlock => _forecast is null || BlockReward == 0
+        ? 0
+        : BlockReward * _indexOfWilling.Count / Math.Max(1, _quoted.Sum(terms => terms.Quote?.Offer.Micro ?? 0));
 
-    /// <summary>Lists the willing devices site after site. The sites and their devices are in a random order.</summary>
-    public int[] RankBySite(RandomStream lots) =>
-    [
-        .. _indexOfWilling.Keys.Order().GroupBy(GetSite).OrderBy(_ => lots.NextDouble())
-            .SelectMany(site => site.OrderBy(_ => lots.NextDouble())),
-    ];
-
-    /// <summary>Lists the willing devices in a random order, in which those of each site are evenly spaced.</summary>
-    /// <remarks>Sites often hold different classes, of which a plain draw of a few devices misses some.</remarks>
-    public int[] RankByLot(RandomStream lots) =>
+    /// <summary>Lists the willing devices in a random order, with the turns of each site evenly spaced.</summary>
+    /// <param name="turnLength">The devices of a site that follow each other.</param>
+    public int[] RankByLot(RandomStream lots, int turnLength) =>
     [
         .. from site in _indexOfWilling.Keys.Order().GroupBy(GetSite)
            let offset = lots.NextDouble()
            let count = site.Count()
            from device in site.OrderBy(_ => lots.NextDouble()).Index()
-           orderby (device.Index + offset) / count
+           orderby ((device.Index / turnLength) + offset) / count
            select device.Item,
     ];
 
@@ -120,21 +114,23 @@ internal sealed class Recruitment
     }
 
     /// <summary>Hires from the front of a queue that is too dear as a whole, while the bill fits.</summary>
-    public Team HireFront(int[] queue, double budget) => Price(queue.Take(CountFitting(hired: [], queue, budget)));
+    public Team HireFront(int[] queue, double budget) =>
+        Price(queue.Take(BoundarySearch.Bisect(0, queue.Length, count => Price(queue.Take(count)).Bill > budget) - 1));
 
     /// <summary>Hires like <see cref="HireFront"/>, and then every later device that still fits.</summary>
     /// <remarks>
     /// Pricing a team takes time in proportion to all candidates, so the later devices are chosen by the present
     /// prices. The whole bill then confirms them. It can be lower, because more checks lengthen the game's deadline.
     /// </remarks>
-    public Team FillBudget(int[] queue, double budget)
+    /// <param name="queue">The units that are hired as a whole. With a forecast, each is a single device.</param>
+    public Team FillBudget(int[][] queue, double budget)
     {
-        var hired = queue.Take(CountFitting(hired: [], queue, budget)).ToHashSet();
+        var hired = Join(queue.Take(CountFitting(hired: [], queue, budget))).ToHashSet();
         var fullSites = new HashSet<int>();
         while (true)
         {
             var team = Price(hired);
-            var idle = queue.Where(device => !hired.Contains(device) && !fullSites.Contains(GetSite(device)));
+            var idle = queue.Where(unit => !hired.Contains(unit[0]) && !fullSites.Contains(GetSite(unit[0])));
             var affordable = ListAffordable(hired, idle, left: budget - team.Bill);
             if (affordable.Length == 0)
             {
@@ -142,59 +138,67 @@ internal sealed class Recruitment
             }
 
             var count = affordable.Length;
-            if (Price(hired.Concat(affordable)).Bill > budget)
+            if (Price(hired.Concat(Join(affordable))).Bill > budget)
             {
                 // More checks at this site raise the prices everywhere, as with posted prices, whoever is added.
                 count = CountFitting(hired, affordable, budget);
-                fullSites.Add(GetSite(affordable[count]));
+                fullSites.Add(GetSite(affordable[count][0]));
             }
 
-            hired.UnionWith(affordable.Take(count));
+            hired.UnionWith(Join(affordable.Take(count)));
         }
     }
+
+    private static IEnumerable<int> Join(IEnumerable<int[]> units) => units.SelectMany(unit => unit);
 
     /// <summary>A device that has declined keeps its own reason.</summary>
     private static DeviceTerms TurnAway(DeviceTerms quoted) => quoted.TakesPart
         ? new(quoted.Device) { TakesPart = false, Reason = "the budget is spent", Refusal = Refusal.NotHired }
         : quoted;
 
-    /// <summary>Counts the devices from the front of a queue that fit beside the hired. All must not fit.</summary>
-    private int CountFitting(HashSet<int> hired, int[] queue, double budget) =>
-        BoundarySearch.Bisect(0, queue.Length, count => Price(hired.Concat(queue.Take(count))).Bill > budget) - 1;
+    /// <summary>Counts the units from the front of a queue that fit beside the hired. All must not fit.</summary>
+    private int CountFitting(HashSet<int> hired, int[][] queue, double budget) =>
+        BoundarySearch.Bisect(0, queue.Length, count => Price(hired.Concat(Join(queue.Take(count)))).Bill > budget) - 1;
 
-    /// <summary>Goes through the idle devices once, and lists those that the rest of the budget pays for.</summary>
-    private int[] ListAffordable(HashSet<int> hired, IEnumerable<int> idle, double left)
+    /// <summary>Goes through the idle units once, and lists those that the rest of the budget pays for.</summary>
+    private int[][] ListAffordable(HashSet<int> hired, IEnumerable<int[]> idle, double left)
     {
         var hiredBySite = hired.GroupBy(GetSite).ToDictionary(site => site.Key, site => site.ToHashSet());
         var consensusBySite = hiredBySite.ToDictionary(site => site.Key, site => PriceConsensus(site.Key, site.Value));
-        var affordable = new List<int>();
-        foreach (var device in idle)
+        var affordable = new List<int[]>();
+        foreach (var unit in idle)
         {
-            var index = _indexOfWilling[device];
-            var ownCycles = _forecast is null ? _jobs[index].ConsensusCycles : 0;
-            var cost = PriceWork(device, ownCycles) + (_quoted[index].Quote?.Item?.Reward.Micro ?? 0) + RelayReward;
+            var cost = unit.Sum(PriceAlone);
             if (cost > left)
             {
                 continue;
             }
 
-            var site = GetSite(device);
+            var site = GetSite(unit[0]);
             var colleagues = hiredBySite.TryGetValue(site, out var known) ? known : hiredBySite[site] = [];
-            colleagues.Add(device);
+            colleagues.UnionWith(unit);
             var consensus = PriceConsensus(site, colleagues);
             cost += consensus - consensusBySite.GetValueOrDefault(site);
             if (cost > left)
             {
-                colleagues.Remove(device);
+                colleagues.ExceptWith(unit);
                 continue;
             }
 
             left -= cost;
             consensusBySite[site] = consensus;
-            affordable.Add(device);
+            affordable.Add(unit);
         }
 
         return [.. affordable];
+    }
+
+    /// <summary>Returns the part of a device's pay that does not depend on who else is hired at its site.</summary>
+    private double PriceAlone(int device)
+    {
+        var index = _indexOfWilling[device];
+        var consensusCycles = _forecast is null ? _jobs[index].ConsensusCycles : 0;
+        return PriceWork(device, consensusCycles) + (_quoted[index].Quote?.Item?.Reward.Micro ?? 0) + RelayReward;
     }
 
     /// <summary>Returns the pay for the checks, the votes and the block of a site's hired devices.</summary>

@@ -30,6 +30,9 @@ public sealed record CellSelection(ImmutableArray<int> Selected, ImmutableArray<
     /// <summary>The selected devices that may vote but have no seat, best first.</summary>
     private ImmutableArray<(int Device, double Reputation)> Reserves { get; init; } = [];
 
+    /// <summary>The devices that could vote if no trusted one were there, best first.</summary>
+    private ImmutableArray<(int Device, double Reputation)> DistrustedReserves { get; init; } = [];
+
     /// <summary>Returns a copy in which some devices neither train nor vote.</summary>
     /// <param name="isOut">Returns true for a device to leave out.</param>
     public CellSelection Without(Func<int, bool> isOut)
@@ -49,6 +52,7 @@ public sealed record CellSelection(ImmutableArray<int> Selected, ImmutableArray<
             Idle = Idle,
             Seats = Seats,
             Reserves = [.. Reserves.Where(reserve => !isOut(reserve.Device))],
+            DistrustedReserves = [.. DistrustedReserves.Where(reserve => !isOut(reserve.Device))],
         };
     }
 
@@ -67,8 +71,12 @@ public sealed record CellSelection(ImmutableArray<int> Selected, ImmutableArray<
     }
 
     /// <summary>Returns a copy with only the hired devices, the best of which take the seats.</summary>
-    internal CellSelection KeepHired(IReadOnlySet<int> hired) =>
-        Without(device => !hired.Contains(device)).FillSeats(hired);
+    /// <remarks>If only devices on probation are hired, they vote. Without a block, no probation could end.</remarks>
+    internal CellSelection KeepHired(IReadOnlySet<int> hired)
+    {
+        var kept = Without(device => !hired.Contains(device)).FillSeats(hired);
+        return kept.FullDevices.IsEmpty ? (kept with { Reserves = kept.DistrustedReserves }).FillSeats(hired) : kept;
+    }
 
     /// <summary>Seats the voters among the devices that a rule has chosen in a cell.</summary>
     /// <param name="trainers">The devices that train. Their order decides between equal reputations.</param>
@@ -90,6 +98,8 @@ public sealed record CellSelection(ImmutableArray<int> Selected, ImmutableArray<
             Reputations = [.. fullDevices.Select(getReputation)],
             Seats = fullDevices.Length,
             Reserves = [.. eligible.Skip(fullDevices.Length).Select(device => (device, getReputation(device)))],
+            DistrustedReserves =
+                voters is null ? [.. ranked.Except(eligible).Select(device => (device, getReputation(device)))] : [],
         };
     }
 }

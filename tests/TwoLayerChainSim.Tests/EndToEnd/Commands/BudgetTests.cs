@@ -76,6 +76,30 @@ public class BudgetTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Equal([4, 5, 6, 10, 12], hired);
     }
 
+    [Fact]
+    public void A_dearer_block_reward_hires_no_more_devices()
+    {
+        string[] rewards = ["0", "0.01", "0.04", "0.1", "0.22", "0.25", "0.5", "1"];
+
+        var reply = Ask($"sweep {Timed} --incentive joint --budget 3 --set movement.churn=0 "
+            + $"--axis contract.block-reward={string.Join(',', rewards)}");
+
+        double[] hired =
+            [.. rewards.Select(reward => reply.Measure("devices_selected", ("contract.block-reward", reward)))];
+        Assert.Equal(hired.OrderDescending(), hired);
+    }
+
+    [Fact]
+    public void Under_secure_aggregation_a_budget_hires_whole_groups()
+    {
+        var reply = Ask("run --designs flchain-edge --incentive stackelberg --budget 2.4 --set privacy.group=5 "
+            + "--set learning.mode=timing-only --set movement.churn=0 --replications 1");
+
+        Assert.Equal(10, reply.Measure("devices_selected"));
+        Assert.Equal(80, reply.ReadRows("devices.csv").Count(row => row["update"] == "used"));
+        Assert.DoesNotContain("lack of members", reply.Text);
+    }
+
     /// <summary>Each device has two of six classes and 100 to 122 rows. Each site has three classes.</summary>
     [Theory]
     [InlineData("stackelberg --designs central --set stackelberg.rho=1e5")]

@@ -32,6 +32,20 @@ public class HonestDeviceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
+    public void Under_a_small_budget_a_device_that_is_hired_alone_can_pass_its_probation()
+    {
+        var reply = Ask($"run {Table.Replace("--sites 1", "--sites 4")} {Memory} --episodes 100 --replications 4 "
+            + "--incentive stackelberg --set stackelberg.rho=1e5 --budget 1");
+
+        var devices = reply.ReadRows("devices.csv");
+        var passed = devices.Index().Where(row => row.Item["update"] == "probation").ToArray();
+        Assert.Contains(passed, row => row.Item["voter"] == "1");
+        Assert.All(passed, row => Assert.True(
+            double.Parse(row.Item["reputation"]) > double.Parse(devices[row.Index - 40]["reputation"])));
+        Assert.All(reply.ReadRows("verdicts.csv"), ledger => Assert.Equal("0", ledger["stalls"]));
+    }
+
+    [Fact]
     public void The_memory_is_not_advised_where_a_lying_site_excludes_the_devices()
     {
         var text = Ask("run --non-iid --episodes 12 --replications 2 --set learning.model=softmax "

@@ -49,7 +49,7 @@ internal static class ReputationCaveat
         var text = $"Reputations kept out up to {affected.Max(FindPeak):0} % of the honest devices"
             + $"{Locate(affected, points)}, and {Phrases.FormatRange(atEnd, format: "0")} % at the end.";
         var advice = affected.Any(NeedsMemory)
-            ? $"To keep them in, use {RejectionCaveat.MemoryOption}."
+            ? $"To keep more in, try {RejectionCaveat.MemoryOption}."
             : SuggestSwitch(affected);
         var advised = $"{text} {advice}".TrimEnd();
         return advised.Length <= Caveat.MaxLength ? advised : text;

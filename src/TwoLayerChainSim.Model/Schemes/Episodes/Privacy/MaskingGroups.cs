@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Learning.Compression;
 using TwoLayerChainSim.Model.Ledger;
 
@@ -53,15 +54,21 @@ internal sealed class MaskingGroups
     /// <summary>Returns a device's group; null if its collector has too few devices for one.</summary>
     public MaskingGroup? Find(int device) => _groupByDevice.GetValueOrDefault(device);
 
+    /// <summary>Returns the first member of a device's group, or the device itself if it has none.</summary>
+    public int GetFirstMember(int device) => Find(device)?.Members[0] ?? device;
+
     public double CountMaskingCycles(int device) =>
         Costs.CountCycles(SecureSumCosts.CountMaskingWork(_groupByDevice[device].Present.Count));
 
     /// <summary>Returns the episode's outcome. A sum of attackers alone reveals nobody, and so is left out.</summary>
-    public MaskingReport Summarise() => new(
-        GroupsLost: All.Count(group => group.HonestInSum is null),
+    public MaskingReport Summarise(Participation participation) => new(
+        GroupsLost: All.Count(group => group.HonestInSum is null && !IsUnhired(group, participation)),
         SmallestSum: All.Select(group => group.HonestInSum).Where(honest => honest > 0).Min(),
         Clipping.Clipped,
         Clipping.LargestChange);
+
+    private static bool IsUnhired(MaskingGroup group, Participation participation) => group.Present.Count == 0
+        && group.Members.Any(device => participation.FindTerms(device)?.Refusal == Refusal.NotHired);
 }
 
 /// <summary>Devices whose masks cancel in their sum, and the MEC node that computes it.</summary>

@@ -34,7 +34,7 @@ public class RecruitmentTests
             var (recruitment, queue) = Create(Price(incentive, game), seed, sites: 4, hasVoters);
             var budget = recruitment.Price(queue).Bill * seed / 14;
 
-            var team = recruitment.FillBudget(queue, budget);
+            var team = recruitment.FillBudget([.. queue.Chunk(1)], budget);
 
             Assert.InRange(team.Bill, 0, budget);
             int[] hired = [.. team.Terms.Where(terms => terms.TakesPart).Select(terms => terms.Device)];
@@ -63,7 +63,7 @@ public class RecruitmentTests
         var pricing = new CountedOffers(Price("joint", new StackelbergIncentiveOptions { Leader = leader }));
         var (recruitment, queue) = Create(pricing, seed: 1, sites: 250, hasVoters: true);
 
-        var team = recruitment.FillBudget(queue, recruitment.Price(queue).Bill / 2);
+        var team = recruitment.FillBudget([.. queue.Chunk(1)], recruitment.Price(queue).Bill / 2);
 
         Assert.InRange(team.Size, 100, queue.Length - 100);
         Assert.InRange(pricing.Count, 10, 50);
@@ -75,6 +75,24 @@ public class RecruitmentTests
         var (_, queue) = Create(Price("stackelberg", new()), seed: 1, sites: 4, hasVoters: false);
 
         Assert.All(queue.Chunk(4), turn => Assert.Equal(4, turn.DistinctBy(device => device / DevicesPerSite).Count()));
+    }
+
+    /// <summary>One site has 34 of the 40 devices.</summary>
+    [Fact]
+    public void With_long_turns_a_small_site_seldom_comes_first()
+    {
+        DeviceJob[] jobs = [.. Enumerable.Range(0, 40).Select(device => new DeviceJob(device, 1e9, 0, 3e9))];
+        var recruitment = new Recruitment(Price("joint", new()), episode: 1, jobs, forecast: null)
+        {
+            GetSite = device => Math.Max(0, (device - 32) / 2),
+            BlockReward = 0,
+            RelayReward = 0,
+        };
+        var lots = new RandomStreams(1, 0).Stream("lots");
+
+        var atSmallSites = Enumerable.Range(0, 400).Count(_ => recruitment.RankByLot(lots, turnLength: 40)[0] >= 34);
+
+        Assert.InRange(atSmallSites, 10, 60);
     }
 
     private static double? GetDeadline(Team team) => team.Terms.Max(terms => terms.DeadlineSeconds);
@@ -99,7 +117,7 @@ public class RecruitmentTests
             BlockReward = 30_000,
             RelayReward = 500,
         };
-        return (recruitment, recruitment.RankByLot(random));
+        return (recruitment, recruitment.RankByLot(random, turnLength: 1));
     }
 
     private sealed class CountedOffers(IIncentive pricing) : IIncentive, IPricesWork
