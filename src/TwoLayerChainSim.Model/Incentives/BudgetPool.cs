@@ -36,14 +36,14 @@ internal sealed class BudgetPool(IIncentive pricing, IncentiveContext context, b
     public double BudgetForAll { get; private set; }
 
     public IReadOnlyList<DeviceTerms> Offer(int episode, IReadOnlyList<DeviceJob> jobs) =>
-        Hire(episode, jobs, getSite: _ => 0, getGroup: device => device, forecast: null).Terms;
+        Hire(episode, jobs, getSite: _ => 0, formUnits: queue => queue.Chunk(1), forecast: null).Terms;
 
     /// <param name="getSite">Returns the site of a device.</param>
-    /// <param name="getGroup">Returns a number that devices share if they are of use only together.</param>
+    /// <param name="formUnits">Divides a queue into the sets of devices that are of use only together.</param>
     /// <param name="forecast">Null if a device's work does not depend on the others.</param>
     /// <returns>The terms, and the jobs for which they were agreed.</returns>
     public (IReadOnlyList<DeviceJob> Jobs, IReadOnlyList<DeviceTerms> Terms) Hire(
-        int episode, IReadOnlyList<DeviceJob> jobs, Func<int, int> getSite, Func<int, int> getGroup,
+        int episode, IReadOnlyList<DeviceJob> jobs, Func<int, int> getSite, Func<int[], IEnumerable<int[]>> formUnits,
         WorkForecast? forecast)
     {
         var relayedBits = _relayed.Updates > 0 ? _relayed.Bits / _relayed.Updates : forecast?.RelayedBits ?? 0;
@@ -60,7 +60,7 @@ internal sealed class BudgetPool(IIncentive pricing, IncentiveContext context, b
         if (team.Bill > _budget)
         {
             team = context.Hiring == Hiring.FillBudget
-                ? recruitment.FillBudget([.. queue.GroupBy(getGroup, (_, group) => group.ToArray())], _budget)
+                ? recruitment.FillBudget([.. formUnits(queue)], _budget)
                 : recruitment.HireFront(queue, _budget);
         }
 
@@ -108,7 +108,8 @@ internal sealed class BudgetPool(IIncentive pricing, IncentiveContext context, b
             return recruitment.RankByPrice(lots, getPriority: _ => 1);
         }
 
-        if (pricing is not IPricesWork)
+        // The contract's order favours large devices, which is harmless only if all hold similar data.
+        if (pricing is not IPricesWork && !context.MaySitesDiffer)
         {
             return recruitment.RankByPrice(lots, getPriority: device => 1 + _idleEpisodes.GetValueOrDefault(device));
         }

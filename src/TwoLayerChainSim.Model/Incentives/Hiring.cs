@@ -4,8 +4,8 @@ namespace TwoLayerChainSim.Model.Incentives;
 internal enum Hiring
 {
     [Choice(
-        "Skips devices that do not fit. If the game sets the prices, the order is drawn for each episode. Under the "
-            + "contract alone, it is by price per sample, and idle devices move up",
+        "Skips devices that do not fit. The order is drawn for each episode. Under the contract alone, it is by price "
+            + "per sample and idle devices move up, unless the data name their owners",
         "[P]")]
     FillBudget,
 

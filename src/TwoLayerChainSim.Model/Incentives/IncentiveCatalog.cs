@@ -32,7 +32,7 @@ public sealed record IncentiveContext(int Task, IncentiveOptions Options, Random
 
     internal Hiring Hiring { get; init; }
 
-    /// <summary>True if the sites may hold different classes.</summary>
+    /// <summary>True if the sites may hold different classes, and their devices with them.</summary>
     internal bool MaySitesDiffer { get; init; }
 
     /// <summary>The time after which a device that still trains is late.</summary>

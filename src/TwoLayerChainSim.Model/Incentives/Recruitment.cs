@@ -125,6 +125,12 @@ internal sealed class Recruitment
     /// <param name="queue">The units that are hired as a whole. With a forecast, each is a single device.</param>
     public Team FillBudget(int[][] queue, double budget)
     {
+        var all = Price(Join(queue));
+        if (all.Bill <= budget)
+        {
+            return all;
+        }
+
         var hired = Join(queue.Take(CountFitting(hired: [], queue, budget))).ToHashSet();
         var fullSites = new HashSet<int>();
         while (true)

@@ -125,7 +125,11 @@ public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions o
         const double RoundingSlack = 1 + 1e-9;
         var ofHired =
             jobs.Where(job => job.IsHired).Select(job => RoundingSlack * TotalCycles(job) / job.FrequencyMaxHz);
-        return ofHired.Append(jobs.Max(TotalCycles) / options.PaceHz).Max();
+
+        // Time that training may not use would otherwise slow down the checks and votes.
+        var mostTrainingCycles = TrainingDeadlineSeconds * options.PaceHz;
+        var mostCycles = jobs.Max(job => Math.Min(job.TrainingCycles, mostTrainingCycles) + job.ConsensusCycles);
+        return ofHired.Append(mostCycles / options.PaceHz).Max();
     }
 
     private DeviceTerms AgreeTerms(int device, ClientWork offered, ClientOutcome outcome)

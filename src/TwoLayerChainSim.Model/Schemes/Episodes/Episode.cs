@@ -165,7 +165,7 @@ public sealed class Episode
         if (World.Options.Privacy.Group > 0)
         {
             Groups = new MaskingGroups(World, Task, server);
-            Participation.GetGroup = Groups.GetFirstMember;
+            Participation.FormUnits = Groups.ListViable;
             UpdateBits = Groups.Costs.UpdateBits + World.Options.Chain.SignatureSizeBits;
         }
     }

@@ -67,8 +67,8 @@ public sealed class Participation
     /// <summary>Predicts the work of some hired devices; null if a device's work does not depend on others.</summary>
     internal WorkForecast? Forecast { get; set; }
 
-    /// <summary>Returns a number that the members of a group of secure aggregation share.</summary>
-    internal Func<int, int> GetGroup { get; set; } = device => device;
+    /// <summary>Divides a queue of devices into the units that a budget hires as a whole.</summary>
+    internal Func<int[], IEnumerable<int[]>> FormUnits { get; set; } = queue => queue.Chunk(1);
 
     /// <summary>The number of devices that drop out.</summary>
     internal int DropOutCount => _progressAtDropOut.Count;
@@ -147,7 +147,7 @@ public sealed class Participation
     /// <summary>Gets the terms within a budget, and reduces the jobs to the work among the hired devices.</summary>
     private IReadOnlyList<DeviceTerms> Hire(BudgetPool pool)
     {
-        (Jobs, var terms) = pool.Hire(_episode, Jobs, _world.CellOf, GetGroup, Forecast);
+        (Jobs, var terms) = pool.Hire(_episode, Jobs, _world.CellOf, FormUnits, Forecast);
         IsRationed = terms.Any(one => !one.TakesPart);
         return terms;
     }

@@ -100,17 +100,18 @@ public class BudgetTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.DoesNotContain("lack of members", reply.Text);
     }
 
-    /// <summary>Each device has two of six classes and 100 to 122 rows. Each site has three classes.</summary>
+    /// <summary>Each device has two of six classes and 100 to 122 rows, at the first site some more.</summary>
     [Theory]
-    [InlineData("stackelberg --designs central --set stackelberg.rho=1e5")]
-    [InlineData("contract --designs central")]
-    [InlineData("joint --designs two-layer")]
-    public void On_skewed_data_a_budget_is_as_accurate_as_a_random_draw_of_the_same_cost(string options)
+    [InlineData("stackelberg --designs central --set stackelberg.rho=1e5", 0)]
+    [InlineData("contract --designs central", 0)]
+    [InlineData("contract --designs central", 500)]
+    [InlineData("joint --designs two-layer", 0)]
+    public void On_skewed_data_a_budget_is_as_accurate_as_a_random_draw_of_the_same_cost(string options, int extraRows)
     {
         var random = new RandomStreams(1, 0).Stream("rows");
         var rows =
             from device in Enumerable.Range(0, 12)
-            from row in Enumerable.Range(0, 100 + (2 * device))
+            from row in Enumerable.Range(0, 100 + (2 * device) + (device < 4 ? extraRows : 0))
             let kind = ((device / 2) + (row % 2)) % 6
             let features = Enumerable.Range(0, 6).Select(i => $"{(i == kind ? 3 : 0) + random.NextNormal():0.00}")
             select $"s{device / 4},d{device:00},{string.Join(',', features)},k{kind}";
@@ -186,7 +187,23 @@ public class BudgetTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var (free, limited) = (Ask(question), Ask($"{question} --set learning.deadline=60s"));
 
         Assert.True(ReadFrequency(limited, "frequency_hz") > ReadFrequency(free, "frequency_hz"));
-        Assert.True(ReadFrequency(limited, "consensus_frequency_hz") < ReadFrequency(free, "consensus_frequency_hz"));
+        var mining = ReadFrequency(limited, "consensus_frequency_hz") / ReadFrequency(free, "consensus_frequency_hz");
+        Assert.InRange(mining, 0.99, 1.01);
+    }
+
+    [Fact]
+    public void The_voters_do_not_use_up_the_time_that_a_deadline_for_training_saves() => Assert.InRange(
+        Ask($"run {Timed} --incentive stackelberg --budget 8 --set learning.deadline=30s").Measure("delay"), 30, 40);
+
+    [Fact]
+    public void A_budget_hires_no_group_that_has_too_few_members_to_be_unmasked()
+    {
+        var updates = Ask("run --designs central --incentive stackelberg --budget 2.1 --set privacy.group=5 "
+                + "--set learning.deadline=60s --set learning.mode=timing-only --replications 3")
+            .ReadRows("devices.csv").Where(row => row["selected"] == "1").ToArray();
+
+        Assert.NotEmpty(updates);
+        Assert.All(updates, row => Assert.Equal("used", row["update"]));
     }
 
     [Theory]

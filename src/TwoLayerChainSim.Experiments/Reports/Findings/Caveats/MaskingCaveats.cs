@@ -36,9 +36,10 @@ internal static class MaskingCaveats
             let lost = Read(point, PrivacyMetrics.GroupsLost).DefaultIfEmpty().Average()
             let lostDevices = lost * SecureSumConflicts.EstimateGroupSize(point.Settings)
             where lostDevices >= NotableLoss * world.DeviceCount / world.Tasks
+            let deadline = world.Learning.Deadline.TotalSeconds > 0 ? ", learning.deadline" : ""
             orderby lostDevices descending
             select $"{Name(point)}, {lost:0.#} groups per episode are lost for lack of members (movement.churn "
-                + $"{world.Movement.Churn}, collection.drop-out {world.Collection.DropOut}).";
+                + $"{world.Movement.Churn}, collection.drop-out {world.Collection.DropOut}{deadline}).";
         var clippings =
             from point in masked
             let count = Read(point, PrivacyMetrics.ValuesClipped).Sum()

@@ -14,11 +14,13 @@ internal sealed class MaskingGroups
     public const int MinSize = 3;
 
     private readonly Dictionary<int, MaskingGroup> _groupByDevice;
+    private readonly double _threshold;
 
     /// <param name="server">The MEC node that collects all groups; null if each collects those of its cell.</param>
     public MaskingGroups(SimulatedWorld world, FederatedTask task, int? server)
     {
         HasServer = server is not null;
+        _threshold = world.Options.Privacy.Threshold;
         All = [.. world.DevicesOf(task)
             .GroupBy(device => server ?? world.Topology.Devices[device].Cell)
             .SelectMany(devices => Draw(devices.Key, [.. devices]))];
@@ -54,8 +56,11 @@ internal sealed class MaskingGroups
     /// <summary>Returns a device's group; null if its collector has too few devices for one.</summary>
     public MaskingGroup? Find(int device) => _groupByDevice.GetValueOrDefault(device);
 
-    /// <summary>Returns the first member of a device's group, or the device itself if it has none.</summary>
-    public int GetFirstMember(int device) => Find(device)?.Members[0] ?? device;
+    /// <summary>Divides devices by their groups, and leaves out each group of which too few are among them.</summary>
+    public IEnumerable<int[]> ListViable(int[] devices) =>
+        from members in devices.GroupBy(Find)
+        where members.Key is { } own && members.Count() >= SecureSumCosts.CountRequired(_threshold, own.Members.Length)
+        select members.ToArray();
 
     public double CountMaskingCycles(int device) =>
         Costs.CountCycles(SecureSumCosts.CountMaskingWork(_groupByDevice[device].Present.Count));
