@@ -36,15 +36,15 @@ internal sealed class BudgetPool(IIncentive pricing, IncentiveContext context, b
     public double BudgetForAll { get; private set; }
 
     public IReadOnlyList<DeviceTerms> Offer(int episode, IReadOnlyList<DeviceJob> jobs) =>
-        Hire(episode, jobs, getSite: _ => 0, formUnits: queue => queue.Chunk(1), forecast: null).Terms;
+        Hire(episode, jobs, getSite: _ => 0, formUnits: HiringUnit.ListSingles, forecast: null).Terms;
 
     /// <param name="getSite">Returns the site of a device.</param>
     /// <param name="formUnits">Divides a queue into the sets of devices that are of use only together.</param>
     /// <param name="forecast">Null if a device's work does not depend on the others.</param>
     /// <returns>The terms, and the jobs for which they were agreed.</returns>
     public (IReadOnlyList<DeviceJob> Jobs, IReadOnlyList<DeviceTerms> Terms) Hire(
-        int episode, IReadOnlyList<DeviceJob> jobs, Func<int, int> getSite, Func<int[], IEnumerable<int[]>> formUnits,
-        WorkForecast? forecast)
+        int episode, IReadOnlyList<DeviceJob> jobs, Func<int, int> getSite,
+        Func<int[], IEnumerable<HiringUnit>> formUnits, WorkForecast? forecast)
     {
         var relayedBits = _relayed.Updates > 0 ? _relayed.Bits / _relayed.Updates : forecast?.RelayedBits ?? 0;
         var recruitment = new Recruitment(pricing, episode, jobs, forecast)

@@ -5,7 +5,7 @@ internal enum Hiring
 {
     [Choice(
         "Skips devices that do not fit. The order is drawn for each episode. Under the contract alone, it is by price "
-            + "per sample and idle devices move up, unless the data name their owners",
+            + "per sample and idle devices move up, unless the owners in the data differ",
         "[P]")]
     FillBudget,
 

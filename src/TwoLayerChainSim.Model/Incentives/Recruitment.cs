@@ -19,6 +19,14 @@ internal interface IPricesWork
     Tokens PriceWork(DeviceJob job);
 }
 
+/// <summary>Devices that are hired together or not at all.</summary>
+/// <param name="Requires">A device of an earlier unit without which these are useless; null for none.</param>
+internal sealed record HiringUnit(int[] Devices, int? Requires = null)
+{
+    public static IEnumerable<HiringUnit> ListSingles(int[] devices) =>
+        devices.Select(device => new HiringUnit([device]));
+}
+
 /// <summary>The terms of all candidates if some are hired.</summary>
 /// <param name="FixedBill">The most that updates and blocks can cost.</param>
 /// <param name="Bill">That amount and the expected rewards for relaying.</param>
@@ -122,8 +130,8 @@ internal sealed class Recruitment
     /// Pricing a team takes time in proportion to all candidates, so the later devices are chosen by the present
     /// prices. The whole bill then confirms them. It can be lower, because more checks lengthen the game's deadline.
     /// </remarks>
-    /// <param name="queue">The units that are hired as a whole. With a forecast, each is a single device.</param>
-    public Team FillBudget(int[][] queue, double budget)
+    /// <param name="queue">With a forecast, each unit is a single device.</param>
+    public Team FillBudget(HiringUnit[] queue, double budget)
     {
         var all = Price(Join(queue));
         if (all.Bill <= budget)
@@ -136,7 +144,8 @@ internal sealed class Recruitment
         while (true)
         {
             var team = Price(hired);
-            var idle = queue.Where(unit => !hired.Contains(unit[0]) && !fullSites.Contains(GetSite(unit[0])));
+            var idle = queue.Where(unit => !hired.Contains(unit.Devices[0]))
+                .Where(unit => !fullSites.Contains(GetSite(unit.Devices[0])));
             var affordable = ListAffordable(hired, idle, left: budget - team.Bill);
             if (affordable.Length == 0)
             {
@@ -148,14 +157,14 @@ internal sealed class Recruitment
             {
                 // More checks at this site raise the prices everywhere, as with posted prices, whoever is added.
                 count = CountFitting(hired, affordable, budget);
-                fullSites.Add(GetSite(affordable[count][0]));
+                fullSites.Add(GetSite(affordable[count].Devices[0]));
             }
 
             hired.UnionWith(Join(affordable.Take(count)));
         }
     }
 
-    private static IEnumerable<int> Join(IEnumerable<int[]> units) => units.SelectMany(unit => unit);
+    private static IEnumerable<int> Join(IEnumerable<HiringUnit> units) => units.SelectMany(unit => unit.Devices);
 
     /// <summary>A device that has declined keeps its own reason.</summary>
     private static DeviceTerms TurnAway(DeviceTerms quoted) => quoted.TakesPart
@@ -163,37 +172,39 @@ internal sealed class Recruitment
         : quoted;
 
     /// <summary>Counts the units from the front of a queue that fit beside the hired. All must not fit.</summary>
-    private int CountFitting(HashSet<int> hired, int[][] queue, double budget) =>
+    private int CountFitting(HashSet<int> hired, HiringUnit[] queue, double budget) =>
         BoundarySearch.Bisect(0, queue.Length, count => Price(hired.Concat(Join(queue.Take(count)))).Bill > budget) - 1;
 
     /// <summary>Goes through the idle units once, and lists those that the rest of the budget pays for.</summary>
-    private int[][] ListAffordable(HashSet<int> hired, IEnumerable<int[]> idle, double left)
+    private HiringUnit[] ListAffordable(HashSet<int> hired, IEnumerable<HiringUnit> idle, double left)
     {
         var hiredBySite = hired.GroupBy(GetSite).ToDictionary(site => site.Key, site => site.ToHashSet());
         var consensusBySite = hiredBySite.ToDictionary(site => site.Key, site => PriceConsensus(site.Key, site.Value));
-        var affordable = new List<int[]>();
+        var affordable = new List<HiringUnit>();
+        var chosen = new HashSet<int>(hired);
         foreach (var unit in idle)
         {
-            var cost = unit.Sum(PriceAlone);
-            if (cost > left)
+            var cost = unit.Devices.Sum(PriceAlone);
+            if (cost > left || (unit.Requires is { } required && !chosen.Contains(required)))
             {
                 continue;
             }
 
-            var site = GetSite(unit[0]);
+            var site = GetSite(unit.Devices[0]);
             var colleagues = hiredBySite.TryGetValue(site, out var known) ? known : hiredBySite[site] = [];
-            colleagues.UnionWith(unit);
+            colleagues.UnionWith(unit.Devices);
             var consensus = PriceConsensus(site, colleagues);
             cost += consensus - consensusBySite.GetValueOrDefault(site);
             if (cost > left)
             {
-                colleagues.ExceptWith(unit);
+                colleagues.ExceptWith(unit.Devices);
                 continue;
             }
 
             left -= cost;
             consensusBySite[site] = consensus;
             affordable.Add(unit);
+            chosen.UnionWith(unit.Devices);
         }
 
         return [.. affordable];

@@ -219,10 +219,9 @@ public sealed record LearningOptions
         "Nishio 2019, arXiv 1804.08333", "0 s", "1000 h")]
     public SimDuration Deadline { get; init; }
 
-    /// <summary>True if the user's data say who holds each sample, which is otherwise drawn.</summary>
-    internal bool HasGivenOwners => Partition == PartitionKind.Natural
-        || Table is { Sites.IsEmpty: false } or { DeviceCount: > 0 }
-        || ProgramFacts is { LoadsOwnData: true };
+    /// <summary>Returns whether the owners that the user's data name may hold different classes.</summary>
+    internal bool MayOwnersDiffer() =>
+        Table?.DoOwnersDiffer() ?? (Partition == PartitionKind.Natural || ProgramFacts is { LoadsOwnData: true });
 
     /// <summary>The deadline in seconds; infinite for no limit.</summary>
     internal double DeadlineSeconds => Deadline == SimDuration.Zero ? double.PositiveInfinity : Deadline.TotalSeconds;

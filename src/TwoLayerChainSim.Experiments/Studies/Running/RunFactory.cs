@@ -288,7 +288,7 @@ internal sealed class RunFactory(
             {
                 Budget = scenario.Settings.Budget,
                 Hiring = scenario.Settings.Hiring,
-                MaySitesDiffer = world.Options.Learning.HasGivenOwners,
+                MaySitesDiffer = scenario.Settings.Budget > 0 && world.Options.Learning.MayOwnersDiffer(),
                 TrainingDeadlineSeconds = world.Options.Learning.DeadlineSeconds,
             });
 

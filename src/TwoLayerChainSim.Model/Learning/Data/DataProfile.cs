@@ -74,6 +74,25 @@ internal sealed record DataProfile
         };
     }
 
+    /// <summary>Tests by chi-square whether sets of samples differ in their classes beyond chance.</summary>
+    public static bool DoClassesDiffer(LabelledImages data, IEnumerable<IEnumerable<int>> sets)
+    {
+        var (chiSquare, setCount) = (0.0, 0);
+        foreach (var samples in sets)
+        {
+            byte[] labels = [.. samples.Select(sample => data.Labels[sample])];
+            setCount++;
+            foreach (var (found, total) in CountClasses(labels, data.ClassCount).Zip(data.CountsByClass))
+            {
+                var expected = (double)labels.Length * total / data.Count;
+                chiSquare += expected > 0 ? (found - expected) * (found - expected) / expected : 0;
+            }
+        }
+
+        var freedom = (setCount - 1.0) * (data.CountsByClass.Count(count => count > 0) - 1);
+        return freedom > 0 && chiSquare > freedom + (ChanceDeviations * Math.Sqrt(2 * freedom));
+    }
+
     public static int[] CountClasses(ReadOnlySpan<byte> labels, int classCount)
     {
         var counts = new int[classCount];

@@ -41,6 +41,12 @@ internal sealed record EncodedTable(
     /// <summary>The number of devices; 0 without a column of devices.</summary>
     public int DeviceCount => Data.Profile.SamplesByOwner.Length;
 
+    /// <summary>Returns whether the table's sites or devices hold different classes.</summary>
+    public bool DoOwnersDiffer() =>
+        DataProfile.DoClassesDiffer(Data.Train, Sites.Select(site => site.Samples.AsEnumerable()))
+        || DataProfile.DoClassesDiffer(
+            Data.Train, Data.Owners.Index().GroupBy(sample => sample.Item, sample => sample.Index));
+
     /// <summary>Returns the table's devices at each site; null for a deployment of another size.</summary>
     /// <param name="meanDevices">The devices per site, rounded up.</param>
     public int[]? CountDevicesBySite(int sites, int meanDevices)

@@ -165,7 +165,7 @@ public sealed class Episode
         if (World.Options.Privacy.Group > 0)
         {
             Groups = new MaskingGroups(World, Task, server);
-            Participation.FormUnits = Groups.ListViable;
+            Participation.FormUnits = Groups.FormHiringUnits;
             UpdateBits = Groups.Costs.UpdateBits + World.Options.Chain.SignatureSizeBits;
         }
     }

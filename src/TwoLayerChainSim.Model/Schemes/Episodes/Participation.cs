@@ -68,7 +68,7 @@ public sealed class Participation
     internal WorkForecast? Forecast { get; set; }
 
     /// <summary>Divides a queue of devices into the units that a budget hires as a whole.</summary>
-    internal Func<int[], IEnumerable<int[]>> FormUnits { get; set; } = queue => queue.Chunk(1);
+    internal Func<int[], IEnumerable<HiringUnit>> FormUnits { get; set; } = HiringUnit.ListSingles;
 
     /// <summary>The number of devices that drop out.</summary>
     internal int DropOutCount => _progressAtDropOut.Count;

@@ -89,15 +89,35 @@ public class BudgetTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Equal(hired.OrderDescending(), hired);
     }
 
-    [Fact]
-    public void Under_secure_aggregation_a_budget_hires_whole_groups()
+    /// <summary>A device costs 0.18 tokens, and two thirds of a group must deliver.</summary>
+    [Theory]
+    [InlineData("--designs flchain-edge --budget 2.4 --set privacy.group=5", 10)]
+    [InlineData("--designs central --sites 1 --devices 20 --budget 3 --set privacy.group=20", 16)]
+    public void Under_secure_aggregation_a_budget_hires_only_groups_that_can_be_unmasked(string options, int hired)
     {
-        var reply = Ask("run --designs flchain-edge --incentive stackelberg --budget 2.4 --set privacy.group=5 "
-            + "--set learning.mode=timing-only --set movement.churn=0 --replications 1");
+        var reply = Ask($"run --incentive stackelberg {options} --set learning.mode=timing-only "
+            + "--set movement.churn=0 --replications 1");
 
-        Assert.Equal(10, reply.Measure("devices_selected"));
-        Assert.Equal(80, reply.ReadRows("devices.csv").Count(row => row["update"] == "used"));
+        Assert.Equal(hired, reply.Measure("devices_selected"));
+        Assert.Equal(8 * hired, reply.ReadRows("devices.csv").Count(row => row["update"] == "used"));
         Assert.DoesNotContain("lack of members", reply.Text);
+    }
+
+    [Fact]
+    public void On_a_table_whose_devices_hold_the_same_classes_the_contract_prefers_the_large_ones()
+    {
+        var rows =
+            from device in Enumerable.Range(0, 12)
+            from row in Enumerable.Range(0, device % 4 == 0 ? 600 : 20)
+            select $"d{device:00},{(row % 2) + (row % 7)},{row % 5},k{row % 2}";
+        var file = Path.Combine(Directory.CreateDirectory(scratch.NewFolder()).FullName, "rows.csv");
+        File.WriteAllLines(file, rows.Prepend("device,a,b,kind"));
+
+        var jobs = Ask($"run --data {file.Replace(' ', '~')} --label kind --device-column device --sites 2 "
+                + "--designs central --incentive contract --budget 1.5 --replications 1")
+            .ReadRows("devices.csv").Where(row => row["selected"] == "1").ToArray();
+
+        Assert.True(jobs.Count(row => row["device_name"] is "d00" or "d04" or "d08") > 0.7 * jobs.Length);
     }
 
     /// <summary>Each device has two of six classes and 100 to 122 rows, at the first site some more.</summary>

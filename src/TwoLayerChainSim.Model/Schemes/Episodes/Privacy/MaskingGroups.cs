@@ -56,11 +56,15 @@ internal sealed class MaskingGroups
     /// <summary>Returns a device's group; null if its collector has too few devices for one.</summary>
     public MaskingGroup? Find(int device) => _groupByDevice.GetValueOrDefault(device);
 
-    /// <summary>Divides devices by their groups, and leaves out each group of which too few are among them.</summary>
-    public IEnumerable<int[]> ListViable(int[] devices) =>
+    /// <summary>Lists for each group the fewest devices that can be unmasked, and then its others singly.</summary>
+    public IEnumerable<HiringUnit> FormHiringUnits(int[] devices) =>
         from members in devices.GroupBy(Find)
-        where members.Key is { } own && members.Count() >= SecureSumCosts.CountRequired(_threshold, own.Members.Length)
-        select members.ToArray();
+        where members.Key is not null
+        let required = Math.Max(1, SecureSumCosts.CountRequired(_threshold, members.Key.Members.Length))
+        where members.Count() >= required
+        let others = members.Skip(required).Select(device => new HiringUnit([device], Requires: members.First()))
+        from unit in others.Prepend(new HiringUnit([.. members.Take(required)]))
+        select unit;
 
     public double CountMaskingCycles(int device) =>
         Costs.CountCycles(SecureSumCosts.CountMaskingWork(_groupByDevice[device].Present.Count));

@@ -34,7 +34,7 @@ public class RecruitmentTests
             var (recruitment, queue) = Create(Price(incentive, game), seed, sites: 4, hasVoters);
             var budget = recruitment.Price(queue).Bill * seed / 14;
 
-            var team = recruitment.FillBudget([.. queue.Chunk(1)], budget);
+            var team = recruitment.FillBudget([.. HiringUnit.ListSingles(queue)], budget);
 
             Assert.InRange(team.Bill, 0, budget);
             int[] hired = [.. team.Terms.Where(terms => terms.TakesPart).Select(terms => terms.Device)];
@@ -63,7 +63,7 @@ public class RecruitmentTests
         var pricing = new CountedOffers(Price("joint", new StackelbergIncentiveOptions { Leader = leader }));
         var (recruitment, queue) = Create(pricing, seed: 1, sites: 250, hasVoters: true);
 
-        var team = recruitment.FillBudget([.. queue.Chunk(1)], recruitment.Price(queue).Bill / 2);
+        var team = recruitment.FillBudget([.. HiringUnit.ListSingles(queue)], recruitment.Price(queue).Bill / 2);
 
         Assert.InRange(team.Size, 100, queue.Length - 100);
         Assert.InRange(pricing.Count, 10, 50);
