@@ -33,7 +33,7 @@ internal sealed class EpisodeSampler(ResolvedScenario scenario, Legend legend, I
         foreach (var run in point)
         {
             // The changed scenario is null if it is invalid in timing-only mode. The scheme is then skipped.
-            if (run.Scenario.With(new ScenarioOverride("learning.mode", "timing-only")).Scenario is { } timingOnly)
+            if (run.Scenario.With(TrainingNeed.Off).Scenario is { } timingOnly)
             {
                 var explainer = new Explainer(timingOnly, replication);
                 recordings.Add(explainer.Record(GetLabel(run), episode, task: null, MaxEvents, CancellationToken.None));
@@ -50,7 +50,7 @@ internal sealed class EpisodeSampler(ResolvedScenario scenario, Legend legend, I
             (isTooLarge ? "The verdict's deployment is too large to play, and another design may lead here. " : "")
             + $"This is {DescribePoint(point)}. Of the early episodes, this one came closest to the means: "
             + $"{string.Join(", ", means)}."
-            + (point.Any(run => run.Trains) ? " It is replayed without training, which can change its time." : "");
+            + (point.Any(run => run.NeedsData) ? " It is replayed without training, which can change its time." : "");
         return new EpisodePlayer(recordings, introduction)
         {
             Vocabulary = Vocabulary.Choose([.. point.Select(run => run.Scenario.Settings)]),

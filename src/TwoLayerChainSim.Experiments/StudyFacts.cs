@@ -3,7 +3,6 @@ using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Experiments.Studies.Programs;
-using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Schemes.FlChain;
 using TwoLayerChainSim.Model.World;
 
@@ -24,8 +23,6 @@ internal static class StudyFacts
             "Faults of links other than link-down hit consensus messages only; all other transfers are reliable."),
         (run => run.Scheme.StartsWith(FlChainScheme.Entry.Name, StringComparison.Ordinal),
             "The latency model of FLchain is not in its paper; it follows the comparison of Feng et al. 2022."),
-        (run => run.World is { Learning.Mode: not LearningMode.Real, Attacks.MaliciousFraction: > 0 },
-            "Runs without training draw how often an update check finds an attacker (attacks.detected)."),
     ];
 
     /// <summary>Returns the scenario with the names and hashes of its input files and its data set.</summary>

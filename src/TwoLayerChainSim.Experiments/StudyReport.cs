@@ -154,6 +154,7 @@ internal sealed class StudyReport(
         var unequalChecks = ReportLimitations.DescribeUnequalChecks(
             _runs.Where(run => content.Answer.Points.IsEmpty && !analysis.Controls.Contains(run.Key.Scheme)),
             experiment.Legend);
+        var described = content.Answer.Points.IsEmpty ? points : content.Answer.Points;
         var answer = content.Answer.With(
         [
             .. DescribeProgress(),
@@ -162,6 +163,7 @@ internal sealed class StudyReport(
             .. Caveat.From(CaveatKind.LeftOut, content.LeftOut),
             .. Caveat.From(CaveatKind.UnequalChecks, unequalChecks),
             .. Ledgers.Verdicts.SelectMany(verdict => DescribeLedgers(verdict, points)),
+            .. StudyFinding.From("untrained", Importance.Setup, SetupText.DescribeUntrainedRuns(described, _runs)),
             .. StudyFinding.From("no-counts", Importance.Detail, hasCounts ? "" : NoCountsNote),
         ]);
         return answer.Complete(points, tables).Reword(Vocabulary);

@@ -69,7 +69,9 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
             return ExitCodes.BadInput;
         }
 
-        var subjects = GetSubjects(scenario, question, parsed);
+        var subjects = Array.ConvertAll(
+            GetSubjects(scenario, question, parsed),
+            subject => subject with { Scenario = TrainingNeed.Decide(subject.Scenario) });
         ResolvedScenario[] points = [.. subjects.Select(subject => subject.Scenario)];
         ScenarioSource.PrintCorrections(scenario, points);
         var ignored = new IgnoredKeys(scenario, points);
@@ -90,10 +92,10 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
             var explanation = explainer.Explain(
                 episodeNumber, SharedOptions.GetSettings(parsed).Threads, interruption.Token,
                 task: (int?)parsed.GetValue(TaskNumber));
-            var (mean, status, counts) = explainer.Measure(
+            var (mean, runs) = explainer.Measure(
                 isOneRun: episodeNumber is not null, explanation.Episode.Task, SharedOptions.GetThreadCount(parsed),
                 interruption.Token);
-            explanation = explanation with { Scheme = subject.Name, Status = status, Counts = counts };
+            explanation = explanation with { Scheme = subject.Name, Runs = runs };
             explanations.Add(episodeNumber is null ? explanation with { Mean = mean } : explanation);
         }
 

@@ -113,7 +113,8 @@ internal sealed class ExploreJob(
             show("answer", ExplorePage.WriteAnswer(content.Answer));
             show("command", ExplorePage.WriteCommand(question with { Scenario = experiment.Scenario }));
             ShowFigure(content, "reputation", "Reputations appear with two-layer and attacking devices.");
-            foreach (var id in (string[])["stages", question.Scenario.Trains ? "accuracy" : "delay"])
+            string[] charts = question.Scenario.Trains ? ["stages", "delay", "accuracy"] : ["stages", "delay"];
+            foreach (var id in charts)
             {
                 ShowFigure(content, id, "No run has measured this.");
             }

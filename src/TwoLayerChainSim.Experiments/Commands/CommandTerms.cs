@@ -40,7 +40,7 @@ internal sealed record CommandTerms
             """,
     };
 
-    public static CommandTerms Why { get; } = new() { Forced = [new("learning.mode", "timing-only", "why")] };
+    public static CommandTerms Why { get; } = new() { NeedsOnlyTimes = true };
 
     public static CommandTerms Stress { get; } = new()
     {
@@ -63,8 +63,8 @@ internal sealed record CommandTerms
     /// <summary>True if a note says that a scenario without an environment has that of the paper.</summary>
     public bool NamesDefaultEnvironment { get; init; }
 
-    /// <summary>The values that replace even those of the user.</summary>
-    public ImmutableArray<ScenarioOverride> Forced { get; init; } = [];
+    /// <summary>True if training is deferred to <c>TrainingNeed</c>, unless the command line asks for it.</summary>
+    public bool NeedsOnlyTimes { get; init; }
 
     public string DesignsKey { get; init; } = CompareSettings.DesignsKey;
 

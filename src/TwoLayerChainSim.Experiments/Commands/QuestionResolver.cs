@@ -1,6 +1,5 @@
 using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
 using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
-using TwoLayerChainSim.Experiments.Commands.Stress;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Environments;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
@@ -16,17 +15,6 @@ namespace TwoLayerChainSim.Experiments.Commands;
 /// </remarks>
 internal sealed class QuestionResolver
 {
-    private const string ModeKey = "learning.mode";
-
-    /// <summary>The largest city that <c>--quick</c> keeps.</summary>
-    private const int QuickSites = 50;
-
-    private static readonly (string Key, int Maximum)[] QuickLimits =
-    [
-        (ScenarioSettings.ReplicationsKey, 2), ("compare.delay-replications", 5), ("stress.trials", 50),
-        ("stress.replications", 1),
-    ];
-
     private readonly Question _question;
     private readonly CommandTerms _terms;
     private readonly ScenarioLayers _layers;
@@ -57,7 +45,6 @@ internal sealed class QuestionResolver
         var setsRate = question.Has(Flag.Backhaul);
         var lists = FindListsForAxes(question, terms, text);
         question = lists?.RemoveLists() ?? question;
-        question = terms.Forced.Aggregate(question, (changed, value) => changed.With(value));
         question = terms.Plans ? PlanFlags.MoveToKeys(question) : question;
         var isBare = question.File is null && !hasFlags;
         var layers = Open(question, isBare ? terms.TextWithoutFlags ?? text : text, diagnostics);
@@ -184,7 +171,12 @@ internal sealed class QuestionResolver
 
         if (_question.IsQuick)
         {
-            ApplyQuickLimits();
+            QuickLimits.Apply(_layers, _terms);
+        }
+
+        if (_terms.NeedsOnlyTimes && Draft.Trains && !_question.Sets(TrainingNeed.ModeKey))
+        {
+            _layers.Set(TrainingNeed.Deferred);
         }
     }
 
@@ -374,27 +366,13 @@ internal sealed class QuestionResolver
             _flags.Warn(Flag.Devices, "this is a list of sizes; write a single number without commas");
         }
 
-        if (compare.HasDesigns && Draft.Trains && !_question.Sets(ModeKey)
+        if (compare.HasDesigns && Draft.Trains && !_question.Sets(TrainingNeed.ModeKey) && !_terms.NeedsOnlyTimes
             && world.Learning.Data == ImageOrigin.Generated
             && ScenarioWork.SamplesNeeded(world) > ScenarioWork.MaxGeneratedSamples)
         {
             _flags.Warn(Flag.Devices, $"{world.DeviceCount} devices are too many to train, so only delays are "
                 + "simulated; to train, lower learning.samples-per-device");
-            _flags.Imply(Flag.Devices.Option, (ModeKey, "timing-only"));
+            _flags.Imply(Flag.Devices.Option, (TrainingNeed.ModeKey, "timing-only"));
         }
-    }
-
-    /// <summary>Lowers the values above their limits, unless the command line has set them.</summary>
-    private void ApplyQuickLimits()
-    {
-        var sites = Draft.Settings.Compare.CitySites;
-        var kept = sites.RemoveAll(count => count > QuickSites);
-        var city = new ScenarioOverride(CityStudy.SitesKey, $"[{string.Join(", ", kept)}]", "--quick");
-        var searchesLimits = _terms == CommandTerms.Stress && StressExperiment.SearchesLimits(Draft);
-        var limits = QuickLimits.Where(limit => Draft[limit.Key].Value.Number > limit.Maximum)
-            .Select(limit => new ScenarioOverride(limit.Key, $"{limit.Maximum}", "--quick"))
-            .Concat(kept.IsEmpty || kept.Length == sites.Length ? [] : [city])
-            .Concat(searchesLimits ? [new("stress.confirm", "false", "--quick")] : []);
-        _layers.Set(limits.Where(limit => !Draft[limit.Key].Origin.IsCommandLine));
     }
 }

@@ -119,6 +119,9 @@ internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision
     /// <summary>A question from options does not choose <c>consensus.leader: auto</c>.</summary>
     public bool LeadersTakeTurns => ResumedRevision < 10;
 
+    /// <summary>The rates of detection are numbers by default, so no curve trains.</summary>
+    public bool CatchesEveryAttack => ResumedRevision is > 0 and < 10;
+
     /// <summary>A fixed number of runs decides whether a deadline holds with sites down.</summary>
     public bool PlanEstimatesOutages => ResumedRevision < 10;
 

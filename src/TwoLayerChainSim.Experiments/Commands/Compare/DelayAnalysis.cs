@@ -17,7 +17,7 @@ namespace TwoLayerChainSim.Experiments.Commands.Compare;
 internal sealed class DelayAnalysis(IReadOnlyList<PlannedRun> runs, ResultFolder folder, Legend legend, int threads)
 {
     /// <summary>Explains the largest clear gap between the first design of a delay study and another one.</summary>
-    /// <returns>One sentence; none if there is no such gap, or if repeating the episode would need training.</returns>
+    /// <returns>One sentence; none if there is no such gap.</returns>
     public string[] Explain(IEnumerable<CurveRanking> rankings)
     {
         var working = rankings.Where(one => one.Ranking.Contenders.Length == one.Ranking.Designs.Length)
@@ -30,10 +30,6 @@ internal sealed class DelayAnalysis(IReadOnlyList<PlannedRun> runs, ResultFolder
         var slowRows = gap.Ranked.Rows.Where(row => row.Run.Scheme == gap.SlowScheme);
         var medianRow = SelectMedian(slowRows, row => row.Measurement.Value);
         var slowRun = runs.First(run => run.Key == medianRow.Run);
-        if (slowRun.Trains)
-        {
-            return [];
-        }
 
         // The faster scheme's run of the same replication has the same random numbers.
         var replication = slowRun.Key.Replication;

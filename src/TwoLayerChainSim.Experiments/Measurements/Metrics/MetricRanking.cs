@@ -37,7 +37,8 @@ internal static class MetricRanking
     public static bool IsVoidedByFailure(Metric metric) => metric.Unit is "s" or "B" or "J";
 
     /// <summary>Returns the scale of a metric. One without a better direction has its lowest value first.</summary>
-    public static RankingScale GetScale(Metric metric) => new(IsLessBetter(metric) ?? true, metric.IsShare);
+    public static RankingScale GetScale(Metric metric) =>
+        new(IsLessBetter(metric) ?? true, metric.IsShare) { IsCost = IsVoidedByFailure(metric) };
 
     /// <summary>Returns null if no direction is better for everyone, as with a payment or a user's own score.</summary>
     public static bool? IsLessBetter(Metric metric)

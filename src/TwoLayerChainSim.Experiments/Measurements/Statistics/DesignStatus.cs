@@ -11,6 +11,9 @@ internal enum DesignStatus
 
     Worked,
 
+    /// <summary>It worked without over a tenth of the honest devices, so a lead in a cost does not count.</summary>
+    ExcludesHonest,
+
     /// <summary>It worked, but its devices do not train, so its costs are those of less work.</summary>
     Untrained,
 
@@ -34,12 +37,17 @@ internal static class DesignStatusWords
 {
     public static bool HasFailed(this DesignStatus status) => status > DesignStatus.Untrained;
 
+    /// <summary>Returns whether a design's devices trained, and it did not fail.</summary>
+    public static bool HasTrained(this DesignStatus status) =>
+        status is DesignStatus.Worked or DesignStatus.ExcludesHonest;
+
     public static bool IsEligible(this DesignStatus status) => !status.HasFailed() && status != DesignStatus.Unattacked;
 
     /// <summary>Returns the words for a table or a figure.</summary>
     public static string ToWords(this DesignStatus status) => status switch
     {
         DesignStatus.Unattacked => "not attacked",
+        DesignStatus.ExcludesHonest => "excludes honest devices",
         DesignStatus.Untrained => "devices do not train",
         DesignStatus.Idle => "no updates",
         DesignStatus.LearnedNothing => "learned nothing",

@@ -20,7 +20,10 @@ internal sealed record DesignResult(string Id, IReadOnlyDictionary<int, double> 
 /// </param>
 internal readonly record struct RankingScale(bool IsLessBetter, bool IsShare)
 {
-    public static RankingScale Delay => new(IsLessBetter: true, IsShare: false);
+    /// <summary>True for times, bytes and energy, which fall if fewer devices work.</summary>
+    public bool IsCost { get; init; }
+
+    public static RankingScale Delay => new(IsLessBetter: true, IsShare: false) { IsCost = true };
 
     public static RankingScale Accuracy => new(IsLessBetter: false, IsShare: true);
 }
@@ -53,6 +56,9 @@ internal sealed class Ranking
     private readonly RankingScale _scale;
     private readonly double _margin;
 
+    /// <summary>The lowest cost of a design that worked with its honest devices; null if there is none.</summary>
+    private readonly double? _lowestFullCost;
+
     /// <param name="comparisons">
     /// The number of comparisons whose intervals must hold together with 95 % confidence (Bonferroni). By default, the
     /// best design is compared with each other one.
@@ -63,6 +69,8 @@ internal sealed class Ranking
         (_scale, _margin) = (scale, margin);
         var isBaseline = designs.ToLookup(design => design.Status == DesignStatus.Baseline);
         designs = isBaseline.Contains(false) ? isBaseline[false] : isBaseline[true];
+        _lowestFullCost = designs.Where(design => scale.IsCost && design.Status <= DesignStatus.Worked)
+            .Min(design => (double?)design.Mean);
         Designs = [.. designs.OrderBy(GetClass).ThenBy(design => scale.IsLessBetter ? design.Mean : -design.Mean)];
         Comparisons = Math.Max(1, comparisons ?? Designs.Length - 1);
     }
@@ -73,6 +81,9 @@ internal sealed class Ranking
     /// <summary>The designs that compete with the first on equal terms; none if all have failed.</summary>
     public DesignResult[] Contenders =>
         [.. new Contest<DesignResult>(Designs).Eligible.Where(design => GetClass(design) == GetClass(Designs[0]))];
+
+    /// <summary>The designs that would lead, but only without many of their honest devices.</summary>
+    public IEnumerable<DesignResult> DiscountedLeaders => Designs.Where(LeadsByExclusion);
 
     public int Comparisons { get; }
 
@@ -175,8 +186,20 @@ internal sealed class Ranking
         PairedComparison.Compute(Find(id).Values, Find(otherId).Values, Comparisons);
 
     /// <summary>Returns the group within which means are compared. A lower one wins whatever the means are.</summary>
-    private int GetClass(DesignResult design) =>
-        design.Status.HasFailed() ? 2 : design.Status == DesignStatus.Untrained && _scale.IsLessBetter ? 1 : 0;
+    private int GetClass(DesignResult design)
+    {
+        if (design.Status.HasFailed())
+        {
+            return 2;
+        }
+
+        var doesLessWork = (design.Status == DesignStatus.Untrained && _scale.IsLessBetter) || LeadsByExclusion(design);
+        return doesLessWork ? 1 : 0;
+    }
+
+    /// <remarks>A design that is behind even with less work stays in the contest, which it loses.</remarks>
+    private bool LeadsByExclusion(DesignResult design) =>
+        design.Status == DesignStatus.ExcludesHonest && design.Mean < _lowestFullCost;
 
     private double ConvertToLead(double own, double other)
     {

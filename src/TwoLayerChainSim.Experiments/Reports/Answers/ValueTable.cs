@@ -45,7 +45,7 @@ internal sealed record ValueCell(string[] Row, string Column, string Text)
     {
         _ when unit != "s" => ReadableUnit.Format(design?.Mean, unit),
         DesignStatus.Stopped => design.Status.ToWords(),
-        > DesignStatus.Worked => $"{ReadableUnit.Format(design.Mean, unit)} ({design.Status.ToWords()})",
+        >= DesignStatus.Untrained => $"{ReadableUnit.Format(design.Mean, unit)} ({design.Status.ToWords()})",
         _ => ReadableUnit.Format(design?.Mean, unit),
     };
 

@@ -45,10 +45,13 @@ internal sealed class EpisodePlayer(IReadOnlyList<Recording> recordings, string 
             AddEpisode(html, recording);
         }
 
-        html.Add($"</div><p class=\"soft\">One replication, timed without training.")
-            .Add($"Verdicts on updates are therefore drawn: an update check catches attackers at the rates")
-            .Add($"<code>attacks.detected-first</code> and <code>attacks.detected</code>.</p>")
-            .Add($"<script>{Script}</script></section>");
+        html.Add($"</div><p class=\"soft\">One replication.");
+        if (recordings.Any(recording => !recording.Trains))
+        {
+            html.Add($"Without training, the verdicts of an update check are drawn (<code>attacks.detected</code>).");
+        }
+
+        html.Add($"</p><script>{Script}</script></section>");
     }
 
     private void AddEpisode(Html html, Recording recording)

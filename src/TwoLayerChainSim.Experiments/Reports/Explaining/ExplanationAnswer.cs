@@ -59,11 +59,7 @@ internal static class ExplanationAnswer
 
         var caveat = new Caveat(CaveatKind.OneEpisode, "This is one episode of one run; others can have other causes.");
         var table = explanations.Count > 1 ? BuildDesignTable(explanations) : BuildSavingTable(first);
-        var points = explanations.Zip(scenarios, (explanation, scenario) =>
-            new ObservedPoint(explanation.Scheme, PlanTimingRun(scenario), explanation.Counts)
-            {
-                Status = explanation.Status,
-            }).ToImmutableArray();
+        var points = explanations.Zip(scenarios, Observe).ToImmutableArray();
         return new StudyAnswer(verdict, table)
             .With([caveat, .. UnusedMechanisms.ListWarnings(points), .. DataText.List(points, results: [], notes: [])])
             .Complete(points, tables: []);
@@ -80,10 +76,16 @@ internal static class ExplanationAnswer
             : $"The largest part, {Seconds(seconds)} in {steps.Length} steps, went to {kind}.";
     }
 
-    private static PlannedRun PlanTimingRun(ResolvedScenario scenario)
+    private static ObservedPoint Observe(Explanation explanation, ResolvedScenario scenario)
     {
-        var timed = scenario.With(new ScenarioOverride("learning.mode", "timing-only")).Scenario ?? scenario;
-        return new Study(timed, Axes: [], Replications: 1).PlanRuns()[0];
+        var run = new Study(scenario, Axes: [], Replications: 1).PlanRuns()[0];
+        var status = PointStatuses.Combine(explanation.Runs.Select(result => PointStatuses.Judge(result)));
+        var counts = explanation.Runs.Select(result => result.Activity).OfType<RunActivity>();
+        return new ObservedPoint(explanation.Scheme, run with { TrainsOnlyForTimes = scenario.Trains }, [.. counts])
+        {
+            Status = status,
+            ExcludedHonest = explanation.Runs.Average(PointStatuses.MeasureExcludedHonest) ?? 0,
+        };
     }
 
     private static ResultTable BuildSavingTable(Explanation explanation) => ResultTable.Of(

@@ -12,7 +12,8 @@ internal static class AttackText
     public static string Describe(ImmutableArray<ObservedPoint> points)
     {
         var otherAttacks = DescribeOtherAttacks(points);
-        var hasTrainingOrAttack = points.Any(point => point.Run.Trains || point.HasTimedAttack || point.HasMalfunction);
+        var hasTrainingOrAttack =
+            points.Any(point => point.Run.NeedsData || point.HasTimedAttack || point.HasMalfunction);
         if ((otherAttacks is null && !hasTrainingOrAttack) || points.Any(point => point.Counts.IsEmpty))
         {
             return string.Empty;
@@ -47,7 +48,7 @@ internal static class AttackText
 
     private static string DescribeDevices(ImmutableArray<ObservedPoint> points)
     {
-        if (!points[0].Run.Trains)
+        if (!points[0].Run.NeedsData)
         {
             return MeasureAttack(points, run => run.Attackers, getName: _ => "check results are drawn") is { } attack
                 ? $"{attack.Percent} % of devices count as attackers ({attack.Names}){attack.Exceptions}"

@@ -28,6 +28,9 @@ internal sealed record ObservedPoint(string Label, PlannedRun Run, ImmutableArra
 
     public DesignStatus Status { get; init; }
 
+    /// <summary>The share of the honest devices that were excluded, as a mean over episodes and runs.</summary>
+    public double ExcludedHonest { get; init; }
+
     /// <summary>For each run, the share of malicious devices, whether or not they were selected to train.</summary>
     /// <remarks>A run counts each sybil identity as a device, but the share refers to physical devices.</remarks>
     public IEnumerable<double> MaliciousPercentages => Counts.IsEmpty
@@ -39,7 +42,7 @@ internal sealed record ObservedPoint(string Label, PlannedRun Run, ImmutableArra
     /// <summary>True if a device attacked. Without counts, the settings decide.</summary>
     public bool HasAttackingDevices => Counts.IsEmpty
         ? HasLabelAttack || HasUpdateAttack || HasTimedAttack
-        : Counts.Any(run => Run.Trains ? run.LabelTamperers + run.UpdateFalsifiers > 0 : run.Attackers > 0)
+        : Counts.Any(run => Run.NeedsData ? run.LabelTamperers + run.UpdateFalsifiers > 0 : run.Attackers > 0)
             || (Counts.Any(run => run.MaliciousDevices > 0) && (Attacks.SkipTraining || LeavesAttackToProgram));
 
     /// <summary>True if the user's program learns who is malicious, and no built-in attack acts.</summary>
@@ -59,11 +62,11 @@ internal sealed record ObservedPoint(string Label, PlannedRun Run, ImmutableArra
     public bool ProgramLoadsOwnData => Settings.World.Learning.ProgramFacts is { LoadsOwnData: true };
 
     /// <summary>True if the scenario asks malicious devices to train on changed labels.</summary>
-    public bool HasLabelAttack => Run.Trains && Attacks.MaliciousFraction > 0 && IsAttack(Attacks.LabelAttack);
+    public bool HasLabelAttack => Run.NeedsData && Attacks.MaliciousFraction > 0 && IsAttack(Attacks.LabelAttack);
 
     /// <summary>True if the scenario asks malicious devices to change their trained updates.</summary>
     public bool HasUpdateAttack =>
-        Run.Trains && Attacks is { MaliciousFraction: > 0, UpdateStrength: > 0 } && IsAttack(Attacks.UpdateAttack);
+        Run.NeedsData && Attacks is { MaliciousFraction: > 0, UpdateStrength: > 0 } && IsAttack(Attacks.UpdateAttack);
 
     /// <summary>True if the scenario asks for attackers in a timing-only ("timed") run.</summary>
     /// <remarks>
@@ -76,7 +79,7 @@ internal sealed record ObservedPoint(string Label, PlannedRun Run, ImmutableArra
         {
             var hasLabelOrUpdateAttack = Attacks.MaliciousFraction > 0 && Attacks.SpoilsUpdates;
             var attacksApplyWithoutTraining = Attacks.StrikesUntrained;
-            return !Run.Trains && hasLabelOrUpdateAttack && attacksApplyWithoutTraining;
+            return !Run.NeedsData && hasLabelOrUpdateAttack && attacksApplyWithoutTraining;
         }
     }
 
@@ -155,6 +158,7 @@ internal sealed record ObservedPoint(string Label, PlannedRun Run, ImmutableArra
                select new ObservedPoint(legend.Label(point.Key.Scheme), point, [.. counts])
                {
                    Status = statuses?[point.Key] ?? DesignStatus.Worked,
+                   ExcludedHonest = runs.Average(PointStatuses.MeasureExcludedHonest) ?? 0,
                    D2dShare = runs.Average(result => TrafficMetrics.ComputeD2dShare(result.Measurements)),
                    HasStalled = runs.All(result => result.Ledgers.Any(ledger => ledger.Problem is not null)),
                },

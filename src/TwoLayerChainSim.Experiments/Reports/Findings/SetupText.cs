@@ -17,6 +17,7 @@ namespace TwoLayerChainSim.Experiments.Reports;
 internal static class SetupText
 {
     private const string NoAttackers = "no attackers";
+    private const string AssumedExclusions = "exclusions assumed (attacks.detected)";
 
     /// <summary>Describes the deployment of at least one point, in the same words for every command.</summary>
     /// <param name="table">The answer's table, whose title may already have the size.</param>
@@ -30,6 +31,16 @@ internal static class SetupText
         {
             Brief = Compose(clause => clause.Brief),
         };
+    }
+
+    /// <summary>Says that runs beside the described points drew the verdicts of their check; else empty.</summary>
+    public static string DescribeUntrainedRuns(ImmutableArray<ObservedPoint> points, IEnumerable<PlannedRun> runs)
+    {
+        var all = runs.Where(run => run.Trials is null).Select(run => run.Scenario).Distinct();
+        var isUnsaid = !points.IsEmpty && !points.Any(point => TrainingNeed.AssumesExclusions(point.Run.Scenario));
+        return isUnsaid && all.Any(TrainingNeed.AssumesExclusions)
+            ? $"In runs without training, {AssumedExclusions}."
+            : string.Empty;
     }
 
     /// <summary>Names only the size and the attackers, for a study beside the main one.</summary>
@@ -65,12 +76,10 @@ internal static class SetupText
 
     private static string DescribeTraining(ImmutableArray<ObservedPoint> points)
     {
-        if (!points[0].Run.Trains)
-        {
-            return "timing only";
-        }
-
-        return $"training on {string.Join(" or ", points.Select(DescribeData).Distinct())}";
+        var data = points.Where(point => point.Run.NeedsData).Select(DescribeData).Distinct().ToArray();
+        var training = data.Length == 0 ? "timing only" : $"training on {string.Join(" or ", data)}";
+        var isAssumed = points.Any(point => TrainingNeed.AssumesExclusions(point.Run.Scenario));
+        return isAssumed ? $"{training}, {AssumedExclusions}" : training;
     }
 
     private static Clause DescribeEnvironment(ResolvedScenario[] scenarios, ResultTable? table)

@@ -95,7 +95,7 @@ internal sealed record AmountRate(Metric Metric, string Per)
         (point.FindMean(design, Selected) ?? 0) + (point.FindMean(design, Metrics.StillBusy) ?? 0);
 
     private static bool HasWorked(DesignResult design) =>
-        design.Status is DesignStatus.Worked or DesignStatus.Untrained;
+        design.Status.HasTrained() || design.Status == DesignStatus.Untrained;
 
     private double? Measure(PointResult point, string design)
     {

@@ -41,7 +41,7 @@ internal sealed class GridVerdict(GridDecision decision)
             .ToLookup(range => range[0].Outcome == RankOutcome.Winner);
         if (hasWinner.Count == 0)
         {
-            return Opening + DescribeWithoutContest();
+            return Opening + DescribeWithoutContest() + DescribeDiscountedLeads();
         }
 
         List<string> sentences = [.. DescribeWinners([.. hasWinner[true].TakeLast(MaxListed)])];
@@ -55,7 +55,7 @@ internal sealed class GridVerdict(GridDecision decision)
             sentences.Add(DescribeUndecided([.. hasWinner[false]], isFirst: sentences.Count == 0));
         }
 
-        return Opening + string.Join(' ', sentences);
+        return Opening + string.Join(' ', sentences) + DescribeDiscountedLeads();
     }
 
     /// <summary>Names the stage in which the quoted winner gains most; empty unless one is the fastest.</summary>
@@ -81,6 +81,18 @@ internal sealed class GridVerdict(GridDecision decision)
         (settings.Scheme == TwoLayerScheme.Entry.Name || settings.Scheme == TwoLayerScheme.Capped.Name)
         && settings.Schemes.TwoLayer.CertificateCheck
         && settings.Schemes.TwoLayer.SendsMeans(settings.World);
+
+    /// <summary>Returns a sentence with a leading space; empty unless a design leads by excluding devices.</summary>
+    private string DescribeDiscountedLeads()
+    {
+        RankedPoint[] points = [.. decision.Points.Where(ranked => ranked.Ranking.DiscountedLeaders.Any())];
+        var names = points.SelectMany(
+            ranked => ranked.Ranking.DiscountedLeaders, (ranked, design) => decision.Name(ranked.Point, design.Id));
+        return points.Length == 0
+            ? string.Empty
+            : $" The lead of {Phrases.JoinFirst(names)}{Locate(points)} does not count, because honest devices are "
+                + "excluded.";
+    }
 
     private string DescribeWithoutContest()
     {

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Scenario.Environments;
 using TwoLayerChainSim.Model.Consensus;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Incentives.Stackelberg;
 using TwoLayerChainSim.Model.Learning;
@@ -119,6 +120,12 @@ internal sealed class DependentDefaults
         FitPayments();
         FitTrainingSamples(world);
         FitWaitLimits(world, former);
+        if (former.CatchesEveryAttack)
+        {
+            Set("attacks.detected", AttackOptions.UsualDetected);
+            Set("attacks.detected-first", AttackOptions.UsualDetectedFirst);
+        }
+
         if (!world.Load.Parameters.IsEmpty)
         {
             // Estimates and checks before a run are then made for the largest task.

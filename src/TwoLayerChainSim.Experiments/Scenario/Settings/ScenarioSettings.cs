@@ -229,14 +229,6 @@ internal sealed record ScenarioSettings
         is { Partition: PartitionKind.Natural or PartitionKind.QuantitySkew } or { ProgramFacts.LoadsOwnData: true }
         or { Table.Sites.IsEmpty: false };
 
-    /// <summary>True if the data or the values of updates may decide something that takes time.</summary>
-    internal bool DelayDependsOnTraining => HasUnequalData
-        || HasOwnCode
-        || Incentive != "none"
-        || World.Attacks is not { MaliciousFraction: 0, MalfunctioningMecNodes: 0, MaliciousMecNodes: 0 }
-        || Check != QualityCheck.None
-        || SchemeCatalog.Find(Scheme) is { Keys.IsDefault: true } or { Metrics: not null };
-
     /// <summary>True unless the user's code, if there is any, is known to only attack.</summary>
     private bool MayHaveOwnDefence => HasOwnCode
         && (HasOwnRules || World.HasOwnAggregation || World.Learning.ProgramFacts is not { HasOnlyRules: true });

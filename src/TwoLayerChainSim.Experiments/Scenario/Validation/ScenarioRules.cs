@@ -37,7 +37,6 @@ internal sealed class ScenarioRules(ResolvedScenario scenario, IReadOnlySet<stri
         CheckCommittees();
         CheckIncentives();
         WarnOfDefences();
-        WarnOfDetectionRates();
         WarnOfPrivacy();
     }
 
@@ -186,40 +185,6 @@ internal sealed class ScenarioRules(ResolvedScenario scenario, IReadOnlySet<stri
             {
                 Warn(key, $"roni {Skewed}");
             }
-        }
-    }
-
-    /// <summary>
-    /// Warns of an attack that is designed to evade checks in a timing-only run with the default detection rates. Such
-    /// a run draws the result of each check at random, and the default rates were measured with flipped labels.
-    /// </summary>
-    private void WarnOfDetectionRates()
-    {
-        var attacks = World.Attacks;
-        var scheme = SchemeCatalog.Find(Settings.Scheme);
-        var checksAttackers = attacks.MaliciousFraction > 0
-            && !scheme.IgnoresAttacks
-            && scheme.Check(World, Settings.Schemes) != QualityCheck.None;
-
-        // Detected is the share of tampered updates that a check catches. DetectedFirst replaces it until the global
-        // model is first updated.
-        var defaults = new AttackOptions();
-        var hasDefaultRates = attacks.Detected == defaults.Detected && attacks.DetectedFirst == defaults.DetectedFirst;
-        if (World.Learning.Mode == LearningMode.Real || !checksAttackers || !hasDefaultRates)
-        {
-            return;
-        }
-
-        // An informed attack crafts its updates from knowledge of the honest updates or of the defence.
-        var isInformed = attacks.UpdateStrength > 0
-            && MisbehaviourCatalog.FindAttack(attacks.UpdateAttack).InformedUpdate is not null;
-        if (isInformed || attacks.HasBackdoor)
-        {
-            var key = isInformed ? "attacks.update-attack" : "attacks.label-attack";
-            Warn(
-                key,
-                $"timing-only runs detect {GetYaml(key)} as often as flipped labels; set learning.mode to real, or "
-                    + "set attacks.detected and attacks.detected-first to this attack's rates");
         }
     }
 

@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies.Programs;
+using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies;
@@ -18,10 +19,8 @@ internal sealed record Explanation(
     /// <summary>True if the episode was chosen among those after the warm-up of a load.</summary>
     public bool IsAfterWarmUp { get; init; }
 
-    public DesignStatus Status { get; init; }
-
-    /// <summary>The attacks and faults that acted in each measured run.</summary>
-    public ImmutableArray<RunActivity> Counts { get; init; } = [];
+    /// <summary>The measured runs, with the attacks and faults that acted in them.</summary>
+    public ImmutableArray<ReplicationResult> Runs { get; init; } = [];
 
     /// <summary>The time that other tasks cost the episode; null if there are none, or they cost little.</summary>
     public TaskWait? Wait { get; init; }
@@ -38,13 +37,18 @@ internal sealed record Saving(string Condition, SimDuration Time, Cause Resource
 /// One run records the causes and finds the critical path. Then one rerun follows for each suspected bottleneck
 /// and each fault. It changes only that one thing, from the start of the episode on, and uses the same random numbers.
 /// </remarks>
-/// <param name="scenario">A timing-only scenario.</param>
+/// <param name="scenario">A scenario that trains, if at all, without a user's program.</param>
 /// <param name="planted">Known slowdowns that tests apply to all runs, to see whether the analysis finds them.</param>
 internal sealed class Explainer(
     ResolvedScenario scenario, int replication, params ImmutableArray<ResourceChange> planted)
 {
     /// <summary>The most replications behind the mean delay.</summary>
     private const int MaxReplications = 12;
+
+    private readonly Lazy<DigitData?> _data = new(() => scenario.Trains ? Preparation.LoadData(scenario).Images : null);
+
+    /// <summary>A rerun with a faster resource mostly repeats the same updates.</summary>
+    private readonly CommonTraining _training = new();
 
     /// <summary>The warnings and notes about the scenario's input files.</summary>
     public IReadOnlyList<ScenarioDiagnostic> FileWarnings { get; private init; } = [];
@@ -69,22 +73,26 @@ internal sealed class Explainer(
                 + "the command run gives the stages of an episode with them, and devices.csv");
         }
 
+        if (scenario is { Trains: true, Settings.World.Learning.Program.IsNone: false })
+        {
+            throw new InputException("why cannot train with learning.program; leave out learning.mode=real, or use "
+                + "the command run, which gives the stages of an episode");
+        }
+
         var prepared = Preparation.Create(scenario, Study.FromScenario(scenario).PlanRuns());
         return new Explainer(scenario, replication: 0) { FileWarnings = prepared.ListFileWarnings() };
     }
 
-    /// <summary>Measures the mean delay, the status and what acted, as the command <c>run</c> does.</summary>
+    /// <summary>Measures the mean delay, as the command <c>run</c> does.</summary>
     /// <param name="task">The task whose delay counts if the tasks are unequal.</param>
-    public (Estimate Mean, DesignStatus Status, ImmutableArray<RunActivity> Counts) Measure(
+    public (Estimate Mean, ImmutableArray<ReplicationResult> Runs) Measure(
         bool isOneRun, int task, int threads, CancellationToken cancellation)
     {
         var study = new Study(scenario, [], isOneRun ? 1 : Math.Min(scenario.Settings.Replications, MaxReplications));
         var results = new StudyRunner(threads, cancellation).Simulate(scenario, study.PlanRuns());
         var delays = results.Select(result => Measurement.GetFinal(
             result.Measurements.Where(one => !Load.HasUnequalTasks || one.Task == $"{task}"), Metrics.Delay));
-        var status = PointStatuses.Combine(results.Select(result => PointStatuses.Judge(result)));
-        var counts = results.Select(result => result.Activity).OfType<RunActivity>();
-        return (Estimate.OfMean([.. delays.OfType<double>()]), status, [.. counts]);
+        return (Estimate.OfMean([.. delays.OfType<double>()]), results);
     }
 
     /// <summary>Lists the episodes behind the mean delay under a load of transactions; none without one.</summary>
@@ -98,7 +106,7 @@ internal sealed class Explainer(
             return [];
         }
 
-        var run = new RunFactory(scenario, data: null, () => CreateCalendar(change))
+        var run = new RunFactory(scenario, _data.Value, () => CreateCalendar(change), _training)
             .Create(replication, change: new(scenario.Settings.Episodes, world ?? (options => options)));
         run.Execute(cancellation);
         return Array.FindAll(run.Load?.SteadyEpisodes ?? [], report => task is null || report.Task == task);
@@ -259,7 +267,7 @@ internal sealed class Explainer(
     {
         // A slow task need not reach the episode of a fast one. A load may have taken all tasks beyond their last.
         var episodes = Load.HasUnequalTasks && !isAlone && !HasTotalLoad ? null : number;
-        var run = new RunFactory(scenario, data: null, () => calendar).Create(
+        var run = new RunFactory(scenario, _data.Value, () => calendar, _training).Create(
             replication, change: new(episodes ?? scenario.Settings.Episodes, world ?? (options => options)));
 
         // A load need not run on after the explained episode.

@@ -24,6 +24,8 @@ internal sealed class Recording(string label, SchemeRun run, EpisodeReport episo
 
     public SimulatedWorld World => run.World;
 
+    public bool Trains => run.LargestTask.Learning is RealLearning;
+
     public EpisodeReport Episode => episode;
 
     public CriticalPath? Path => path;

@@ -29,10 +29,17 @@ internal sealed record PlannedRun(RunKey Key, ResolvedScenario Scenario, WorkEst
     /// <summary>True if the run may end once its model is ruined in an episode that the attack suite judges.</summary>
     public bool StopsWhenRuined { get; init; }
 
-    public bool Trains => Trials is null && Scenario.Trains;
+    /// <summary>True if the run trains because its times need it, and reports no scores of its model.</summary>
+    /// <remarks>Users' scripts select the scores of a design without naming a study.</remarks>
+    public bool TrainsOnlyForTimes { get; init; }
+
+    /// <summary>True if the run trains a model and reports its scores.</summary>
+    public bool Trains => NeedsData && !TrainsOnlyForTimes;
+
+    public bool NeedsData => Trials is null && Scenario.Trains;
 
     /// <summary>A text that is equal for the runs of one replication that can share their updates.</summary>
-    public string TrainingGroup => Trains ? SharedTraining.NameGroup(Key) : Key.RunId;
+    public string TrainingGroup => NeedsData ? SharedTraining.NameGroup(Key) : Key.RunId;
 
     public RunPurpose Purpose => RunPurpose.Of(Key);
 
@@ -78,6 +85,9 @@ internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, i
     /// <summary>Tells the runs that belong to the study. Default: all.</summary>
     public Func<PlannedRun, bool> IsNeeded { get; init; } = _ => true;
 
+    /// <summary>Tells the points that another study trains, whose times this one then takes. Default: none.</summary>
+    public Func<ResolvedScenario, bool>? IsTrainedElsewhere { get; init; }
+
     /// <inheritdoc cref="PlannedRun.WarmUpEpisodes"/>
     public int WarmUpEpisodes { get; init; }
 
@@ -92,10 +102,13 @@ internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, i
             return this;
         }
 
-        var timed = this with { Base = Base.Changed(new ScenarioOverride("learning.mode", "timing-only")) };
-        return (timed with { Replications = 1 }).PlanRuns().Any(run => run.Scenario.Settings.DelayDependsOnTraining)
-            ? this
-            : timed;
+        // Attackers may also ruin the model, and a ruined design is not ranked by speed.
+        static bool NeedsTraining(ScenarioSettings settings) => TrainingNeed.CanChangeTimes(settings)
+            || settings.World.Attacks is not { MaliciousFraction: 0, MalfunctioningMecNodes: 0, MaliciousMecNodes: 0 };
+
+        var timed = this with { Base = Base.Changed(TrainingNeed.Off) };
+        var points = (timed with { Replications = 1 }).PlanRuns();
+        return points.Any(run => NeedsTraining(run.Scenario.Settings)) ? this : timed;
     }
 
     /// <summary>Plans every run. The first axis changes slowest.</summary>
@@ -201,8 +214,9 @@ internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, i
     }
 
     private IEnumerable<PlannedRun> PlanReplications(
-        ResolvedScenario point, ImmutableArray<int> coordinates, SweptLabels labels)
+        ResolvedScenario resolved, ImmutableArray<int> coordinates, SweptLabels labels)
     {
+        var point = TrainingNeed.Decide(resolved, IsTrainedElsewhere);
         var swept = GetSweptValues(point, coordinates, labels);
         var trials = Trials?.Invoke(point);
         var size = trials is null ? WorkEstimate.EstimateRun(point) : WorkEstimate.EstimateTrials(point, trials);
@@ -221,6 +235,7 @@ internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, i
             {
                 Axes = Axes,
                 Trials = trials,
+                TrainsOnlyForTimes = point != resolved,
                 WarmUpEpisodes = warmUp,
                 ControlSuffix = ControlSuffix,
             });

@@ -40,7 +40,7 @@ internal sealed record ResultGrid(Func<PlannedRun, string> NameDesign)
     public DesignResult? Collect(RunKey run, Metric metric) =>
         _designs[run.Point].Select(design => design.Point.Find(design.Id, metric)).FirstOrDefault();
 
-    public bool HasWorked(RunKey run) => Collect(run, Metrics.Delay)?.Status == DesignStatus.Worked;
+    public bool HasWorked(RunKey run) => Collect(run, Metrics.Delay)?.Status.HasTrained() == true;
 
     private static ILookup<string, (PointResult, string)> Index(PointResult[] points) => points
         .SelectMany(point => point.Designs, (point, run) => (Point: point, Run: run))

@@ -18,7 +18,10 @@ internal static class EqualRuns
 
     /// <summary>Returns a value that is equal for runs that differ at most in their number of episodes.</summary>
     public static (string Settings, int Replication, bool SkipsSetUp) Identify(PlannedRun run) =>
-        (Hashes.GetValue(run.Scenario, Hash), run.Key.Replication, run.SkipsSetUp);
+        (Identify(run.Scenario), run.Key.Replication, run.SkipsSetUp);
+
+    /// <summary>Returns a text that is equal for scenarios that differ at most in their episodes and runs.</summary>
+    public static string Identify(ResolvedScenario scenario) => Hashes.GetValue(scenario, Hash);
 
     /// <summary>Groups runs so that each one is all or the start of the first in its group.</summary>
     public static IEnumerable<PlannedRun[]> Group(IEnumerable<PlannedRun> runs) =>

@@ -13,6 +13,11 @@ internal sealed class PointStatuses
 
     private const double CertainBackdoor = 0.95;
 
+    /// <summary>The mean share of excluded honest devices up to which a design's costs count in a ranking.</summary>
+    private const double MaxExcludedHonest = 0.1;
+
+    private static readonly Metric ExcludedHonest = MetricCatalog.Find("excluded_honest");
+
     private readonly Dictionary<string, DesignStatus> _byPoint;
 
     public PointStatuses(IEnumerable<PlannedRun> planned, IEnumerable<ReplicationResult> results)
@@ -57,17 +62,26 @@ internal sealed class PointStatuses
             return DesignStatus.Captured;
         }
 
+        var worked = MeasureExcludedHonest(run) > MaxExcludedHonest ? DesignStatus.ExcludesHonest : DesignStatus.Worked;
         return scenario?.Settings switch
         {
             _ when isIdle => DesignStatus.Idle,
-            null => DesignStatus.Worked,
+            null => worked,
             _ when IsGuessing(numbers, scenario) => DesignStatus.LearnedNothing,
             var settings when HasBackdoor(run, settings) => DesignStatus.Backdoored,
             { IsBaseline: true } => DesignStatus.Baseline,
             { Scheme: var scheme } when scheme == CrowdsensingFl.Entry.Name => DesignStatus.Untrained,
-            _ => DesignStatus.Worked,
+
+            // A user's rule may select few devices on purpose.
+            { HasOwnJudgement: true } => DesignStatus.Worked,
+            _ => worked,
         };
     }
+
+    /// <summary>Returns the mean share of excluded honest devices; null for a design without reputations.</summary>
+    public static double? MeasureExcludedHonest(ReplicationResult run) => run.Measurements
+        .Where(one => one.Episode is not null && one.Metric.Name == ExcludedHonest.Name)
+        .Average(one => one.Value);
 
     /// <summary>Returns whether a built-in model only guesses, or obeys a backdoor, in a judged episode.</summary>
     public static bool IsRuined(EpisodeReport report, ResolvedScenario scenario, BackdoorControl control)

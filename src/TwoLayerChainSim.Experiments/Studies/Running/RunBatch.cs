@@ -216,6 +216,7 @@ internal sealed class RunBatch
 
     private static ReplicationResult Measure(PlannedRun planned, SchemeRun run, List<EpisodeReport> reports)
     {
+        reports = planned.TrainsOnlyForTimes ? reports.ConvertAll(report => report.WithoutScores()) : reports;
         var judging = LearningScore.Choose(planned.Scenario);
         var targets = planned.Scenario.Settings.Compare.TargetAccuracy;
         var timesToAccuracy = new[] { LearningScore.Plain, judging }.Distinct()

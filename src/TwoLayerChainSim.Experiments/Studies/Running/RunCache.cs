@@ -36,5 +36,5 @@ internal sealed class RunCache(int capacity = 400_000)
     private static int Weigh(ReplicationResult result) => result.Measurements.Count + result.Ledgers.Count;
 
     private static object Identify(PlannedRun run) =>
-        (EqualRuns.Identify(run), run.Scenario.Settings.Episodes, run.WarmUpEpisodes);
+        (EqualRuns.Identify(run), run.Scenario.Settings.Episodes, run.WarmUpEpisodes, run.TrainsOnlyForTimes);
 }

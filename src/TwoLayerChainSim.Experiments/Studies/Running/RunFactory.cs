@@ -38,6 +38,12 @@ internal sealed class RunFactory(
     /// <summary>The scenario's world, with its files loaded.</summary>
     internal WorldOptions World { get => _world; init => _world = value; }
 
+    /// <summary>The factory of the same runs without training, in which no attacker is caught.</summary>
+    internal RunFactory WithUncaughtAttackers => field ??= new(scenario, data, calendar, common, programs)
+    {
+        World = _world with { Attacks = _world.Attacks with { IsNeverCaught = true } },
+    };
+
     /// <summary>The warnings and notes about the input files.</summary>
     internal IEnumerable<ScenarioDiagnostic> FileWarnings => TraceFile.Warnings(scenario, _world)
         .Concat(BackboneFile.Warnings(scenario))

@@ -10,6 +10,8 @@ internal static class FreeRiders
         "free-rider-noise", "Skips training and sends N(0, (strength × 0.0001)²)", "Fraboni 2021")
     {
         SkipsTraining = true,
+        UnnoticedUpTo = double.PositiveInfinity,
+        HidesLabels = true,
         Update = update => AddNoise(new float[update.Parameters.Length], FaintDeviation, update),
     };
 
@@ -21,6 +23,8 @@ internal static class FreeRiders
     {
         SkipsTraining = true,
         NeedsGlobalChange = true,
+        UnnoticedUpTo = double.PositiveInfinity,
+        HidesLabels = true,
         Update = update =>
         {
             var change = update.GlobalChange;

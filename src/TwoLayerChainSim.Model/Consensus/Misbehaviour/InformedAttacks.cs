@@ -30,6 +30,8 @@ internal static class InformedAttacks
         "alie", "A little is enough: sends the honest mean minus z standard deviations", "Baruch 2019")
     {
         InformedUpdate = attacker => Collude(attacker, knowledge => CraftAlie(knowledge, attacker.Options.AlieZ)),
+        UnnoticedUpTo = double.PositiveInfinity,
+        HidesLabels = true,
     };
 
     /// <summary>Inner-product manipulation, which turns the aggregate against the honest mean.</summary>
@@ -46,6 +48,8 @@ internal static class InformedAttacks
     {
         InformedUpdate =
             attacker => Collude(attacker, knowledge => CraftMinMax(knowledge, attacker.Options.MinMaxDirection)),
+        UnnoticedUpTo = double.PositiveInfinity,
+        HidesLabels = true,
     };
 
     /// <summary>Values beyond all honest ones, which shift a trimmed mean against the honest mean.</summary>
@@ -65,6 +69,8 @@ internal static class InformedAttacks
         "[P] after the adaptive attack of Cao 2021")
     {
         InformedUpdate = CraftWithinBounds,
+        UnnoticedUpTo = double.PositiveInfinity,
+        HidesLabels = true,
     };
 
     /// <summary>Scaled updates that make federated averaging adopt the attackers' model.</summary>

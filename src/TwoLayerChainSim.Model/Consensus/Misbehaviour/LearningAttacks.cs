@@ -12,6 +12,7 @@ public sealed record LearningAttack(string Name, string Meaning, string Source) 
     {
         Label = label => label.Value,
         Update = update => update.Parameters,
+        UnnoticedUpTo = double.PositiveInfinity,
     };
 
     /// <summary>
@@ -40,6 +41,12 @@ public sealed record LearningAttack(string Name, string Meaning, string Source) 
 
     /// <summary>True if the attacker behaves unless the previous episode has changed the global model.</summary>
     internal bool NeedsGlobalChange { get; init; }
+
+    /// <summary>The strength up to which the attack by itself passes the update check in trained runs.</summary>
+    internal double UnnoticedUpTo { get; init; }
+
+    /// <summary>True if the sent update does not reveal the labels on which the attacker trained.</summary>
+    internal bool HidesLabels { get; init; }
 }
 
 /// <summary>A label before an attack.</summary>
@@ -120,6 +127,7 @@ internal static class LearningAttacks
         "backdoor", "Some images get a white square in a corner and the label attacks.target-to", "Gu 2017")
     {
         Label = label => label.Options.TargetTo,
+        UnnoticedUpTo = double.PositiveInfinity,
     };
 
     /// <summary>
@@ -135,6 +143,9 @@ internal static class LearningAttacks
                 ?? Math.Sqrt(PortableMath.Dot(update.Parameters, update.Parameters) / update.Parameters.Length);
             return update.WithNoise(update.Strength * rms);
         },
+
+        // The update grows by the factor √(1 + 2 strength²), and the default bound is twice the reference's norm.
+        UnnoticedUpTo = 1.2,
     };
 
     /// <summary>
@@ -183,6 +194,7 @@ internal static class LearningAttacks
     public static LearningAttack StaleUpdate { get; } = new("stale", "Resends the previous episode's update", "[P]")
     {
         Update = update => update.Previous,
+        UnnoticedUpTo = double.PositiveInfinity,
     };
 
     private static float[] Disguise(float[] heard, RandomStream stream)
@@ -199,5 +211,6 @@ public static class TargetedLabels
     public static LearningAttack Entry { get; } = new("targeted", "One label becomes another", "[P]")
     {
         Label = label => label.Value == label.Options.TargetFrom ? label.Options.TargetTo : label.Value,
+        UnnoticedUpTo = double.PositiveInfinity,
     };
 }

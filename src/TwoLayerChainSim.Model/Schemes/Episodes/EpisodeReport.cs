@@ -85,6 +85,17 @@ public sealed record EpisodeReport
 
     /// <summary>A scheme-specific report; null for most schemes.</summary>
     public object? Own { get; init; }
+
+    /// <summary>Returns the report without what only the test of a trained model gives.</summary>
+    internal EpisodeReport WithoutScores() => this with
+    {
+        Accuracy = null,
+        Loss = null,
+        Recall = null,
+        BackdoorSuccess = null,
+        MacroF1 = null,
+        SiteScores = null,
+    };
 }
 
 /// <summary>The duration of an episode, divided into stages along its critical path.</summary>

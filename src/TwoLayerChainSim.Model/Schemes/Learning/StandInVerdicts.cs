@@ -46,9 +46,8 @@ public sealed class StandInVerdicts(
             return true;
         }
 
-        var attacksCorruptLabelsOrUpdates = attacks.SpoilsUpdates;
-        var isTampered =
-            isMalicious[update.Device] && !_behaving.Contains(update.Device) && attacksCorruptLabelsOrUpdates;
+        // An attack that the check cannot notice gets the verdicts of honest updates.
+        var isTampered = isMalicious[update.Device] && !_behaving.Contains(update.Device) && IsNoticed(attacks);
 
         // The check detects tampering at a different rate until the global model has been updated for the first time.
         var detectionRate = model.HasLearned ? attacks.Detected : attacks.DetectedFirst;
@@ -60,5 +59,25 @@ public sealed class StandInVerdicts(
         var streamEpisode = model.HasLearned ? episode : 0;
         var stream = streams.Stream("stand-in-verdict", stableId(update.Device), streamEpisode);
         return stream.NextDouble() >= rejectionRate;
+    }
+
+    /// <summary>Returns whether the rates of detection apply to the attack of the malicious devices.</summary>
+    internal static bool IsNoticed(AttackOptions attacks)
+    {
+        if (!attacks.SpoilsUpdates || attacks.IsNeverCaught)
+        {
+            return false;
+        }
+
+        if (attacks.HasFixedDetection)
+        {
+            return true;
+        }
+
+        var onUpdates =
+            attacks.UpdateStrength > 0 ? MisbehaviourCatalog.FindAttack(attacks.UpdateAttack) : LearningAttack.None;
+        var onLabels = MisbehaviourCatalog.FindAttack(attacks.LabelAttack);
+        var showsLabels = onLabels.UnnoticedUpTo == 0 && !onUpdates.HidesLabels;
+        return showsLabels || attacks.UpdateStrength > onUpdates.UnnoticedUpTo;
     }
 }

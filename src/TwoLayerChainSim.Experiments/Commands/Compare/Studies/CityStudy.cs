@@ -61,6 +61,7 @@ internal static class CityStudy
             Column = new Axis(DevicesColumn, [.. sites.Select(count => $"{count * compare.CityDevices}")]),
         };
         var city = scenario.Changed(
+            TrainingNeed.Off,
             new("network.devices-per-mec", $"{compare.CityDevices}", DevicesKey),
             new("gmuc.shard-mec-nodes", "all", SitesKey));
         var designs = AddEdgeAveraging(Axis.FromDesigns(scenario, "compare.delay-schemes"));

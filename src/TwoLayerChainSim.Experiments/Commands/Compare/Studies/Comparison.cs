@@ -61,7 +61,12 @@ internal sealed class Comparison(ResolvedScenario scenario, ImmutableArray<Named
 
         // Without a study of its own, the verdict on delay takes the largest size of the curve.
         var needsCurve = !studies.Any(study => study.Kind == VerdictKind) && !UsesTrainedDelays;
-        return [Select(study => study.Kind == VerdictKind || !IsSideStudy(study.Kind) || needsCurve)];
+        var deciding = Select(study => study.Kind == VerdictKind || !IsSideStudy(study.Kind) || needsCurve).ToArray();
+
+        // A curve takes its point at the own size from the same simulation.
+        var simulated = deciding.Where(run => run.Trains).Select(EqualRuns.Identify).ToHashSet();
+        var served = Runs.Where(run => run.TrainsOnlyForTimes && simulated.Contains(EqualRuns.Identify(run)));
+        return [deciding.Concat(served)];
     }
 
     private static bool IsSideStudy(StudyKind kind) => kind is StudyKind.Delay or StudyKind.StatedDelay

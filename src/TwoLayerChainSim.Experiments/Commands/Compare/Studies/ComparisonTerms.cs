@@ -19,7 +19,7 @@ internal static class ComparisonTerms
     private const string CrossChainKey = TwoLayerOptions.CrossChainKey;
     private const string DerivedOrigin = "derived";
 
-    /// <summary>The episodes of the curves of delay if the command has chosen the length of the training.</summary>
+    /// <summary>The episodes of the curves of delay that cannot train, if the command chose the length.</summary>
     private const int BriefEpisodes = 8;
 
     /// <summary>The multiples of its own size at which a plain comparison is timed.</summary>
@@ -152,11 +152,11 @@ internal static class ComparisonTerms
     private static bool AddsBaselines(ScenarioSettings settings) =>
         settings is { World.Learning.Table: not null, HasOwnCode: false, Compare.Incentives.Length: < 2 };
 
-    /// <remarks>Delays do not need the length at which training settles, but a fault may begin late.</remarks>
+    /// <remarks>Drawn verdicts do not change while training settles, but a fault may begin late.</remarks>
     private static int CountTimedEpisodes(ResolvedScenario scenario)
     {
         var isBrief = scenario[Flag.Episodes.Key].SetBy == Setter.Assumption && scenario.Settings.Faults.IsEmpty
-            && HasBaselines(scenario);
+            && HasBaselines(scenario) && !TrainingNeed.MayTrain(scenario.Settings);
         return Math.Min(scenario.Settings.Episodes, isBrief ? BriefEpisodes : CompareSettings.MaxDelayEpisodes);
     }
 
@@ -164,7 +164,7 @@ internal static class ComparisonTerms
     private static IEnumerable<int> ListSizesAround(ResolvedScenario scenario) =>
         from factor in scenario.Settings.World.DeviceFile is null ? SizeFactors : [1]
         let size = Math.Max(1, Rounding.Nearest(factor * scenario.Settings.World.DevicesPerMec))
-        where scenario.With(new("learning.mode", "timing-only"), new(DevicesKey, $"{size}")).Scenario is not null
+        where scenario.With(TrainingNeed.Off, new(DevicesKey, $"{size}")).Scenario is not null
         select size;
 
     private static string FormatSizes(IEnumerable<int> sizes) => $"[{string.Join(", ", sizes.Distinct().Order())}]";

@@ -23,8 +23,11 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
     public bool IsAboutCity => CityStudy.IsPlanned(scenario)
         && (!_timesDeployment || (scenario.HasDefault("network.mec-nodes") && scenario.HasDefault(DevicesKey)));
 
+    /// <summary>True if the verdict on delay is about the deployment that trains.</summary>
+    private bool HasTrainedVerdict => scenario.Trains && _timesDeployment && !IsAboutCity;
+
     /// <summary>True if only training runs can time the deployment. A program reveals its data only later.</summary>
-    private bool TimesByTraining => scenario.Trains && _timesDeployment && !IsAboutCity
+    private bool TimesByTraining => HasTrainedVerdict
         && _compare.Variants.Select(variant => Adapted.WithVariant(variant)).DefaultIfEmpty(Adapted)
             .Any(design => design.Settings is { HasUnequalData: true } or { HasOwnCode: true });
 
@@ -60,7 +63,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
         {
             VerdictKind = IsAboutCity ? StudyKind.City : StudyKind.Deployment,
             TrainsWhatIfs = TimesByTraining,
-            UsesTrainedDelays = scenario.Trains && (!isTimed || (_timesDeployment && !IsAboutCity)),
+            UsesTrainedDelays = HasTrainedVerdict || (scenario.Trains && !isTimed),
         };
     }
 
@@ -75,7 +78,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
             study.Axes.Skip(1).Select(axis => new ScenarioOverride(axis.Key, axis.Values[^1], axis.Source));
         study = study with
         {
-            Base = study.Base.Changed(lastValues),
+            Base = study.Base.Changed(trains ? lastValues : lastValues.Append(TrainingNeed.Off)),
             Axes = [designs.Only(SelectAttacked(scenario, designs))],
         };
         var affordable = (study with { Replications = 1 }).PlanRuns().Where(run => trains || !IsTooCostly(run));
@@ -129,7 +132,12 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
 
         if (isTimed)
         {
-            var delays = SelectDelays(Defended, "all");
+            var trained = studies.Where(study => study?.Kind == StudyKind.Accuracy)
+                .SelectMany(study => study!.Runs, (_, run) => EqualRuns.Identify(run.Scenario)).ToHashSet();
+            var delays = SelectDelays(Defended, "all") with
+            {
+                IsTrainedElsewhere = point => trained.Contains(EqualRuns.Identify(point)),
+            };
             studies.Add(CreateTimed(StudyKind.Delay, delays));
             studies.AddRange(ListedTotals.Create(delays));
             studies.Add(CreatePublicSizes(delays));
@@ -232,7 +240,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
         return CreateTimed(StudyKind.Deployment, grid with { Axes = grid.Axes.SetItem(0, designs) });
     }
 
-    /// <summary>Plans the own deployment without training, as a point of the delay study if it is one.</summary>
+    /// <summary>Plans the times of the own deployment, as a point of the delay study if it is one.</summary>
     private Study TimeDeployment(ResolvedScenario own, bool isBrief)
     {
         var delays = SelectDelays(own, "all");
@@ -247,7 +255,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
         // Delays beside those of training runs need their length, and a fault may begin in any episode.
         var replications = Math.Min(delays.Replications, Math.Max(own.Settings.Replications, WhatIfReplications));
         var study = (own.Trains && !isBrief) || !own.Settings.Faults.IsEmpty
-            ? new Study(own.Changed(new ScenarioOverride("learning.mode", "timing-only")), [designs], replications)
+            ? new Study(TrainingNeed.Defer(own), [designs], replications)
             : CreateTimingStudy(own, [designs]);
         var isTimedAlready = study.Base.ConfigHash == delays.Base.ConfigHash
             && study.WarmUpEpisodes == delays.WarmUpEpisodes
@@ -299,7 +307,8 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
         }
 
         var point = FindVerdictPoint(trains || TimesByTraining);
-        var changed = ApplyDefence(point.Base.WithVariant(change));
+        var start = HasTrainedVerdict && !point.Base.Trains ? point.Base.Changed(TrainingNeed.Deferred) : point.Base;
+        var changed = ApplyDefence(start.WithVariant(change));
         if (point.Axes[0].Values.Length < 2)
         {
             return null;

@@ -5,7 +5,7 @@ using static TwoLayerChainSim.Experiments.Commands.Compare.Studies.ComparisonTer
 
 namespace TwoLayerChainSim.Experiments.Commands.Compare.Studies;
 
-/// <summary>The studies of a comparison that time episodes without training, and the limit on their cost.</summary>
+/// <summary>The studies of a comparison that only time episodes, and the limit on their cost.</summary>
 internal static class TimingStudies
 {
     /// <summary>The most events per device and episode for an added size, as in PBFT among 250 devices.</summary>
@@ -14,13 +14,15 @@ internal static class TimingStudies
     /// <summary>The further events per pair of MEC nodes, so that no chain of MEC nodes is too costly.</summary>
     private const double MaxEventsPerNodePair = 100;
 
-    /// <summary>Creates a study without training, with the length and warm-up of the section compare.</summary>
+    /// <summary>Creates a study of times, with the length and warm-up of the section compare.</summary>
+    /// <remarks>The paper's curves and a city have too many runs and devices to train.</remarks>
     public static Study CreateTimingStudy(
         ResolvedScenario scenario, ImmutableArray<Axis> axes, params IEnumerable<ScenarioOverride> changes)
     {
         var compare = scenario.Settings.Compare;
         var episodes = $"{compare.WarmUp + compare.DelayEpisodes}";
-        var timed = scenario.Changed([new("learning.mode", "timing-only"), new("episodes", episodes), .. changes]);
+        var mode = scenario.Trains && compare.HasDesigns ? TrainingNeed.Deferred : TrainingNeed.Off;
+        var timed = scenario.Changed([mode, new("episodes", episodes), .. changes]);
         return new Study(timed, axes, compare.DelayReplications) { WarmUpEpisodes = compare.WarmUp };
     }
 

@@ -107,6 +107,11 @@ internal sealed class PlanSetup(PlanStudy study, PlanResult result)
             Add($"Timed: the last {timed} of {episodes} episodes, since {reason}.", isInBrief: true);
         }
 
+        if (study.DoubtsExclusions(Scenario))
+        {
+            Add("Each run was repeated with no attacker caught, and the worse one counts.", isInBrief: true);
+        }
+
         Add(DescribeRuns(), isInBrief: _state.IsOutOfRuns || _state.IsInterrupted);
         return new("run-count", Importance.Setup, string.Join(' ', full)) { Brief = string.Join(' ', brief) };
 

@@ -184,8 +184,30 @@ internal sealed class PlanStudy
         return Runner.Prepare(Scenario, [run]).Factories[run.Scenario].Create(replication: 0).World;
     }
 
+    /// <summary>Returns whether the targets must also hold if the update check catches no attacker.</summary>
+    public bool DoubtsExclusions(ResolvedScenario point) => HasTargets && TrainingNeed.AssumesExclusions(point)
+        && point.Settings.World.Attacks is { MaliciousFraction: > 0, HasFixedDetection: false } attacks
+        && StandInVerdicts.IsNoticed(attacks);
+
     /// <summary>Executes one run, and also measures the quantiles that the targets ask for.</summary>
     public ReplicationResult Measure(RunKey key, RunFactory factory, CancellationToken cancellation)
+    {
+        var result = Execute(key, factory, cancellation);
+        if (!DoubtsExclusions(factory.Scenario))
+        {
+            return result;
+        }
+
+        // Attackers that stay are usually slower, but not if they skip training.
+        var uncaught = Execute(key, factory.WithUncaughtAttackers, cancellation);
+        return new[] { result, uncaught }.MinBy(run =>
+        {
+            var sample = PlanSample.FromResult(run);
+            return (Targets.Min(target => target.Score(sample) - target.Least), -sample.MeanSeconds);
+        })!;
+    }
+
+    private ReplicationResult Execute(RunKey key, RunFactory factory, CancellationToken cancellation)
     {
         var run = LongOperation.CreateRun(factory, key.Replication, HasTargets);
         if (PlanAssumptions.Settles(Scenario))

@@ -16,12 +16,21 @@ internal static class FigureCaption
             from curve in chart.Curves
             from point in curve.Points
             where point.Status.HasFailed()
-            let name = chart.X.Names.IsEmpty ? curve.Style.Label : chart.X.TextOf(point.X)
-            select $"{name} ({point.Status.ToWords()})");
+            select $"{NamePoint(chart, curve, point)} ({point.Status.ToWords()})");
+        var excluding = Phrases.JoinFirst(
+            from chart in charts
+            from curve in chart.Curves
+            from point in curve.Points
+            where point.Status == DesignStatus.ExcludesHonest
+            select NamePoint(chart, curve, point));
         var equal = charts.SelectMany(CoincidingCurves.Find).FirstOrDefault()?.Select(curve => curve.Style.Label);
         return figure.Description
             + (hasDots ? " With only two runs, dots show the runs instead." : "")
             + (equal is null ? "" : $" Curves of {Phrases.JoinFirst(equal, limit: 5)} coincide.")
+            + (excluding is "" ? "" : $" Over a tenth of the honest devices are excluded in {excluding}.")
             + (failed is "" ? "" : $" Not working{(figure.Form == FigureForm.Lines ? " at a cross" : "")}: {failed}.");
     }
+
+    private static string NamePoint(Figure chart, Curve curve, CurvePoint point) =>
+        chart.X.Names.IsEmpty ? curve.Style.Label : chart.X.TextOf(point.X);
 }

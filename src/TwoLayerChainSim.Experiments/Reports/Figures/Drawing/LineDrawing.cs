@@ -28,6 +28,9 @@ internal sealed class LineDrawing
     /// <summary>The base size of the dots that show single runs where there are too few for an interval.</summary>
     private const double RunRadius = 1;
 
+    /// <summary>The size of the ring around a cost for which many honest devices were excluded.</summary>
+    private const double RingRadius = 4.5;
+
     private readonly IFigureCanvas _canvas;
     private readonly IReadOnlyList<Curve> _curves;
     private readonly Figure _figure;
@@ -126,6 +129,27 @@ internal sealed class LineDrawing
         {
             var curve = _curves[i];
             DrawCurve(curve, i, Array.Find(covered, group => group.Contains(curve)));
+        }
+
+        MarkExclusions();
+    }
+
+    /// <summary>Draws rings and their key, so that a copy of the figure needs no caption.</summary>
+    private void MarkExclusions()
+    {
+        var rings = _curves.SelectMany(curve => curve.Points)
+            .Where(point => point.Status == DesignStatus.ExcludesHonest)
+            .Select(point => (X: _frame.X(point.X), Y: _frame.Y(point.Y))).ToList();
+        if (rings.Count == 0 || _figure.Y.Unit != "s")
+        {
+            return;
+        }
+
+        var key = (X: _frame.Left + (2 * RingRadius), Y: _frame.Top + RingRadius);
+        _canvas.CentredText(key.X + (1.6 * RingRadius), key.Y, "over 10 % of honest devices out", TextAnchor.Start);
+        foreach (var (x, y) in rings.Append(key))
+        {
+            _canvas.Circle(x, y, RingRadius, SchemeStyle.Black, fill: null);
         }
     }
 

@@ -26,7 +26,7 @@ internal static class StatusText
             let subject = NameDesigns([.. failed], points)
             select subject with { Text = $"{subject.Text} {DescribeFailure([.. failed], failed.Key.Cause, isBrief)}" };
         var sentences =
-            from clause in failures.Concat(isBrief ? [] : DescribeHeld(points))
+            from clause in failures.Concat(isBrief ? [] : DescribeHeld(points)).Concat(DescribeExclusions(points))
             group clause.Text by (Words: clause.Place, clause.PlaceId) into place
             select place.Key.Words.Length == 0
                 ? $"{string.Join(". ", place)}."
@@ -43,6 +43,19 @@ internal static class StatusText
         && points.Any(point => point.Status != DesignStatus.Untrained)
             ? $"The devices of {untrained.Label} hand over their data and do not train, so its speed is not ranked."
             : string.Empty;
+
+    private static Clause[] DescribeExclusions(ImmutableArray<ObservedPoint> points)
+    {
+        ObservedPoint[] excluding = [.. points.Where(point => point.Status == DesignStatus.ExcludesHonest)];
+        if (excluding.Length == 0)
+        {
+            return [];
+        }
+
+        var subject = NameDesigns(excluding, points);
+        var shares = Phrases.FormatRange(excluding.Select(point => 100 * point.ExcludedHonest), format: "0");
+        return [subject with { Text = $"{subject.Text} excluded {shares} % of the honest devices on average" }];
+    }
 
     /// <summary>Names the designs that failed. A place that they share is said once.</summary>
     private static Clause NameDesigns(ObservedPoint[] failed, ImmutableArray<ObservedPoint> points)

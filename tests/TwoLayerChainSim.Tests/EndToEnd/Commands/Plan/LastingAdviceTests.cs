@@ -4,7 +4,7 @@ using Xunit.Abstractions;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
-/// <summary>Confirmed advice of plan holds in a much longer operation with another seed.</summary>
+/// <summary>Confirmed advice of plan holds in a much longer, trained operation with another seed.</summary>
 [Trait("Category", "EndToEnd")]
 public class LastingAdviceTests(TinyStudy scratch, ITestOutputHelper output) : IClassFixture<TinyStudy>
 {
@@ -13,7 +13,7 @@ public class LastingAdviceTests(TinyStudy scratch, ITestOutputHelper output) : I
 
     [Fact]
     [Trait("Category", "LongSearch")]
-    public void The_advice_for_a_few_questions_lasts() => AssertAdviceLasts(questions: 4);
+    public void The_advice_for_a_few_questions_lasts() => AssertAdviceLasts(questions: 5);
 
     [Fact]
     [Trait("Category", "LongSearch")]
@@ -103,10 +103,19 @@ public class LastingAdviceTests(TinyStudy scratch, ITestOutputHelper output) : I
                     + "--set consensus.entry-processing=50ms"),
             $"--validators {Pick("4", "7")} --backhaul {Pick("20Mbit/s", "1Gbit/s")}",
             QuestionInput.Find("--traces").Option + Pick("", " --crashed 1", " --validators 4"),
+            $"--voters all --attackers 25% --attack {Pick("label-flip", "targeted", "sign-flip", "copy", "alie")} "
+                + $"--set learning.partition={Pick("iid", "dirichlet", "label-shards")}",
         ];
+        var subject = subjects[seed % subjects.Length];
+        if (subject.Contains("--attackers"))
+        {
+            // Exclusions change the time most where many voters receive large updates.
+            return $"--sites {Pick("1", "4")} --devices 20 --model-size 5MB --seed {seed} {subject}";
+        }
+
         var sites = int.Parse(Pick("8", "10", "12"));
         return $"--sites {sites} --devices {2 * sites} --model-size {Pick("50kB", "200kB")} --seed {seed} "
-            + $"--designs {Pick("two-layer", "flchain")} {subjects[seed % subjects.Length]}";
+            + $"--designs {Pick("two-layer", "flchain")} {subject}";
     }
 
     private static double[] ListDelays(CommandReply run) =>
@@ -146,7 +155,8 @@ public class LastingAdviceTests(TinyStudy scratch, ITestOutputHelper output) : I
         int Read(string key) => int.Parse(Regex.Match(File.ReadAllText(advice), $@"\b{key}: (\d+)").Groups[1].Value);
         var episodes = Math.Max(10 * Read("episodes"), (2 * Read("mec-nodes")) + 1);
         var replications = Math.Min(Replications, 500 / episodes);
-        var run = Ask($"run --seed {1000 + seed} --episodes {episodes} --replications {replications}", advice);
+        var length = $"--episodes {episodes} --replications {replications}";
+        var run = Ask($"run --seed {1000 + seed} {length} --set learning.mode=real", advice);
         var share = run.Text.Contains("overloaded")
             ? 0
             : ListDelays(run).Average(delay => delay <= deadline ? 1 : 0);

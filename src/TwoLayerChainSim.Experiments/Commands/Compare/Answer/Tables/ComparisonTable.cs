@@ -240,7 +240,7 @@ internal sealed class ComparisonTable(ComparisonResult results, RankedPoint verd
         // The fastest design without a chain shows how long federated learning alone takes.
         var plain = _point.Rank(Metrics.Delay).Designs.FirstOrDefault(one => !results.Blockchains.Contains(one.Id));
         yield return ("Time beyond a server's", id => results.Blockchains.Contains(id)
-            && _point.Find(id, Metrics.Delay)!.Status == DesignStatus.Worked
+            && _point.Find(id, Metrics.Delay)!.Status.HasTrained()
             ? Format(_point.FindMean(id, Metrics.Delay) - plain?.Mean, "s", digits: 2)
             : null);
         if (!HasAccuracy)

@@ -1,0 +1,34 @@
+using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
+using TwoLayerChainSim.Experiments.Commands.Stress;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Scenario.Reading;
+
+namespace TwoLayerChainSim.Experiments.Commands;
+
+/// <summary>The runs and sizes that the option <c>--quick</c> allows.</summary>
+internal static class QuickLimits
+{
+    /// <summary>The largest city that <c>--quick</c> keeps.</summary>
+    private const int MaxSites = 50;
+
+    private static readonly (string Key, int Maximum)[] Maxima =
+    [
+        (ScenarioSettings.ReplicationsKey, 2), ("compare.delay-replications", 5), ("stress.trials", 50),
+        ("stress.replications", 1),
+    ];
+
+    /// <summary>Lowers the values above their limits, unless the command line has set them.</summary>
+    public static void Apply(ScenarioLayers layers, CommandTerms terms)
+    {
+        var draft = layers.Draft;
+        var sites = draft.Settings.Compare.CitySites;
+        var kept = sites.RemoveAll(count => count > MaxSites);
+        var city = new ScenarioOverride(CityStudy.SitesKey, $"[{string.Join(", ", kept)}]", "--quick");
+        var searchesLimits = terms == CommandTerms.Stress && StressExperiment.SearchesLimits(draft);
+        var limits = Maxima.Where(limit => draft[limit.Key].Value.Number > limit.Maximum)
+            .Select(limit => new ScenarioOverride(limit.Key, $"{limit.Maximum}", "--quick"))
+            .Concat(kept.IsEmpty || kept.Length == sites.Length ? [] : [city])
+            .Concat(searchesLimits ? [new("stress.confirm", "false", "--quick")] : []);
+        layers.Set(limits.Where(limit => !draft[limit.Key].Origin.IsCommandLine));
+    }
+}

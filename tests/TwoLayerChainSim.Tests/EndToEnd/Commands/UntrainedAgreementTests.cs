@@ -1,0 +1,217 @@
+using TwoLayerChainSim.Engine;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Tests.Architecture;
+using Xunit.Abstractions;
+
+namespace TwoLayerChainSim.Tests.EndToEnd;
+
+/// <summary>Times that skip training agree with those of trained runs, and any others are trained.</summary>
+[Trait("Category", "EndToEnd")]
+public class UntrainedAgreementTests(TinyStudy scratch, ITestOutputHelper output) : IClassFixture<TinyStudy>
+{
+    /// <summary>Every update is copied to all voters here, so each excluded device shortens an episode.</summary>
+    private const string Sensitive = "--sites 1 --model-size 5MB --environment metro-5g";
+
+    private const string Assumed = "exclusions assumed (attacks.detected)";
+
+    private static readonly string Table =
+        $"--data {Path.Combine(SourceTree.Root, "examples", "sensors", "sensors.csv").Replace(' ', '~')} --label fault "
+        + "--ignore plant,machine";
+
+    /// <summary>The attack "program" needs a user's code.</summary>
+    private static readonly string[] Attacks =
+        [.. NamedAttacks.Key.Choices.Select(choice => choice.Name).Where(name => name != "program")];
+
+    public static TheoryData<string> AllAttacks => [.. Attacks];
+
+    [Theory]
+    [InlineData("free-rider")]
+    [InlineData("backdoor")]
+    [InlineData("sign-flip")]
+    public void Both_modes_keep_the_same_attackers_out(string attack)
+    {
+        var reply = SweepModes($"{Sensitive} --devices 20 --attackers 20% --attack {attack} --replications 2");
+
+        var keptOut = MeasureBoth(reply, "malicious_kept_out");
+        var delay = MeasureBoth(reply, "delay");
+        output.WriteLine($"{attack}: kept out {keptOut}, error {(delay.Untrained / delay.Trained) - 1:P1}");
+        Assert.InRange(keptOut.Untrained - keptOut.Trained, -0.25, 0.25);
+        Assert.InRange(delay.Untrained / delay.Trained, 0.95, 1.05);
+    }
+
+    [Theory]
+    [Trait("Category", "LongRandom")]
+    [MemberData(nameof(AllAttacks))]
+    public void Both_modes_keep_the_same_attackers_out_in_every_attack(string attack) =>
+        Both_modes_keep_the_same_attackers_out(attack);
+
+    [Theory]
+    [InlineData(0, TrainingNeed.MaxTestedEpisodes)]
+    [InlineData(TrainingNeed.MaxTestedAttackers, 2)]
+    [InlineData(TrainingNeed.MaxTestedAttackers, TrainingNeed.MaxTestedEpisodes)]
+    public void The_times_agree_at_the_ends_of_the_tested_range(double attackers, int episodes)
+    {
+        var reply = SweepModes($"{Sensitive} --devices 20 --attackers {100 * attackers}% --episodes {episodes}");
+
+        var (trained, untrained) = MeasureBoth(reply, "delay");
+        Assert.InRange(untrained / trained, 0.97, 1.03);
+        Assert.DoesNotContain(Assumed, reply.Text);
+    }
+
+    [Fact]
+    public void A_long_run_on_a_table_differs_without_training_and_says_so()
+    {
+        var reply = SweepModes($"{Sensitive} {Table} --devices 20 --episodes 60 --replications 1");
+
+        var (trained, untrained) = MeasureBoth(reply, "delay");
+        Assert.True(untrained > 1.1 * trained, $"{untrained} s against {trained} s");
+        Assert.Contains(Assumed, reply.Text);
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    public void The_table_and_the_figure_agree_with_trained_runs(int seed)
+    {
+        var (deployment, devices) = DrawQuestion(seed);
+        var reply = Ask($"compare {deployment} --devices {devices} --designs two-layer");
+
+        var curve = reply.ReadRows("figures/delay-by-devices.csv")
+            .ToDictionary(row => int.Parse(row["devices"]), row => double.Parse(row["two_layer_delay_s"]));
+        var cell = reply.ReadRows("table.csv")[0].First(one => one.Key.StartsWith("Time")).Value;
+        Assert.InRange(double.Parse(cell.Split(' ')[0]) / curve[devices], 0.99, 1.01);
+        foreach (var size in new[] { devices, curve.Keys.Max() })
+        {
+            var run = Ask($"run {deployment} --devices {size}");
+            var error = (curve[size] / AverageEpisodes(run, "delay", _ => true)) - 1;
+            output.WriteLine($"{error:P1}: {run.Command}");
+            Assert.InRange(error, -0.05, 0.05);
+        }
+    }
+
+    [Fact]
+    [Trait("Category", "LongRandom")]
+    public void The_tables_and_figures_of_many_questions_agree_with_trained_runs() =>
+        Assert.All(Enumerable.Range(1, 40), The_table_and_the_figure_agree_with_trained_runs);
+
+    [Fact]
+    public void The_order_of_a_list_of_devices_changes_no_time()
+    {
+        string[] ListTimes(string devices) =>
+        [
+            .. Ask($"compare {Sensitive} --designs two-layer --devices {devices} --attackers 30% --episodes 4 "
+                    + "--replications 1 --set learning.partition=label-shards")
+                .ReadRows("figures/delay-by-devices.csv").Select(row => row["two_layer_delay_s"]),
+        ];
+
+        Assert.Equal(ListTimes("6,14"), ListTimes("14,6"));
+    }
+
+    [Fact]
+    public void A_trained_curve_adds_no_scores_that_a_script_could_select()
+    {
+        var reply = Ask($"compare {Sensitive} --devices 6 --attackers 2 --attack backdoor --episodes 2 --quick");
+
+        var scores = reply.ReadRows("metrics.csv")
+            .Where(row => row["metric"] is "accuracy" or "loss" or "backdoor_success" or "time_to_accuracy");
+        Assert.Equal(["accuracy"], scores.Select(row => row["study"]).Distinct());
+        Assert.DoesNotContain(Assumed, reply.Text);
+    }
+
+    [Fact]
+    public void A_rate_of_the_user_acts_on_every_attack()
+    {
+        var reply = Ask($"compare {Sensitive} --designs two-layer --devices 10 --attackers 20% --attack backdoor "
+            + "--episodes 4 --replications 1 --set attacks.detected=1");
+
+        Assert.Equal(1, reply.Measure("malicious_kept_out", ("study", "delay"), ("episode", "4")));
+        Assert.Contains(Assumed, reply.Text);
+    }
+
+    [Theory]
+    [InlineData("--attack backdoor", "training on")]
+    [InlineData("--set learning.mode=real", "training on")]
+    [InlineData("--attack label-flip", "timing only;")]
+    [InlineData("--attack backdoor --set learning.mode=timing-only", $"timing only, {Assumed}")]
+    public void Why_trains_unless_the_times_agree_or_the_user_objects(string options, string setup)
+    {
+        var command = $"why --devices 8 --attackers 25% --episodes 2 --replications 1 {options}";
+
+        var text = Ask(command).Accepted.Out.ReplaceLineEndings(" ");
+        Assert.Contains($"Simulated: {setup}", text);
+    }
+
+    [Fact]
+    public void A_map_has_the_times_of_trained_runs()
+    {
+        const string Deployment = $"{Sensitive} --attackers 40% --episodes 4 --replications 1";
+        var map = Ask($"map {Deployment} --x network.devices-per-mec=5,10 --y backbone.delay-mean=1ms,2ms "
+            + "--designs two-layer,flchain");
+
+        var run = Ask($"run {Deployment} --devices 10");
+        var mapped = map.Measure("delay", ("scheme", "two-layer"), ("network.devices-per-mec", "10"));
+        Assert.InRange(mapped / run.Measure("delay"), 0.999, 1.001);
+    }
+
+    /// <summary>With attackers excluded, nearly all episodes are on time. With them in, a tenth are late.</summary>
+    [Theory]
+    [InlineData("--attack targeted", true)]
+    [InlineData("--set learning.partition=label-shards", true)]
+    [InlineData("--attack label-flip", false)]
+    [InlineData("--attack targeted --set attacks.detected=0.99", false)]
+    public void A_deadline_must_hold_without_assumed_exclusions(string attack, bool isMissed)
+    {
+        var reply = Ask($"plan {Sensitive} --devices 20 --voters all --attackers 25% {attack} --deadline 27s --quick");
+
+        Assert.Equal(isMissed, reply.Text.Contains("two-layer misses your 27 s deadline"));
+    }
+
+    [Fact]
+    public void A_design_that_excludes_honest_devices_is_not_called_the_fastest()
+    {
+        var reply = Ask($"compare {Sensitive} {Table} --devices 12 --episodes 50 --replications 1 "
+            + "--variant Strict:scheme=two-layer --variant Kind:scheme=two-layer,aggregation.reference-memory=1");
+
+        Assert.Matches(@"^Strict excluded \d\d % of the honest devices", reply.Text);
+        Assert.Matches("The lead of Strict.* does not count", reply.Text);
+        Assert.DoesNotContain("Strict is the fastest", reply.Text);
+        Assert.Contains("of honest devices out", File.ReadAllText(reply.GetPath("figures/delay-by-devices.svg")));
+    }
+
+    private static (string Deployment, int Devices) DrawQuestion(int seed)
+    {
+        var random = new RandomStreams((ulong)seed, 0).Stream("question");
+        string Pick(params string[] choices) => choices[random.NextInt(choices.Length)];
+        var data = Pick(
+            "", "", "--set learning.partition=dirichlet", "--set learning.partition=label-shards",
+            "--set learning.validation-samples=10", $"{Table} --episodes 40");
+
+        // A table has no pixels for a trigger, and other classes than the digits.
+        var attack = data.StartsWith("--data") ? Pick("label-flip", "free-rider", "alie", "sign-flip") : Pick(Attacks);
+        var attackers = Pick("", "10%", "20%", "30%", "30%", "45%");
+        var sites = int.Parse(Pick("1", "2", "4"));
+        string[] options =
+        [
+            $"--sites {sites} --model-size 5MB --environment {Pick("metro-5g", "metro-5g", "feng2022")}",
+            $"--seed {seed} --replications {Pick("1", "2")}", data,
+            attackers == "" ? "" : $"--attackers {attackers} --attack {Pick(attack, attack, "label-flip")}",
+        ];
+        return (string.Join(' ', options.Where(option => option != "")), sites == 4 ? 16 : 12);
+    }
+
+    private static (double Trained, double Untrained) MeasureBoth(CommandReply reply, string metric) => (
+        AverageEpisodes(reply, metric, row => row["learning.mode"] == "real"),
+        AverageEpisodes(reply, metric, row => row["learning.mode"] == "timing-only"));
+
+    private static double AverageEpisodes(
+        CommandReply reply, string metric, Func<Dictionary<string, string>, bool> isSelected) => reply
+        .ReadRows("metrics.csv")
+        .Where(row => row["metric"] == metric && row["episode"] != "" && row["value"] != "" && isSelected(row))
+        .Select(row => double.Parse(row["value"])).DefaultIfEmpty().Average();
+
+    private CommandReply SweepModes(string options) =>
+        Ask($"sweep {options} --designs two-layer --axis learning.mode=real,timing-only");
+
+    private CommandReply Ask(string command) => CommandReply.Ask(command, scratch.NewFolder());
+}
