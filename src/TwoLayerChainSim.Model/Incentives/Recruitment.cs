@@ -1,31 +1,4 @@
-using TwoLayerChainSim.Model.Incentives.Payments;
-
 namespace TwoLayerChainSim.Model.Incentives;
-
-/// <summary>The work besides training that a design expects at a site if certain devices are hired there.</summary>
-/// <param name="ConsensusCycles">Returns the cycles of a hired device.</param>
-/// <param name="HasBlock">True if the site can make a local block, which earns a reward.</param>
-internal sealed record SiteWork(Func<int, double> ConsensusCycles, bool HasBlock);
-
-/// <summary>The forecast of a design in which a device's work depends on who else is hired at its site.</summary>
-/// <param name="ExpectWork">Returns the work at a site, given the devices that are hired there.</param>
-/// <param name="RelayedBits">The bits that a device sends over D2D, as far as the design knows beforehand.</param>
-internal sealed record WorkForecast(Func<int, IReadOnlySet<int>, SiteWork> ExpectWork, long RelayedBits);
-
-/// <summary>An incentive in which the Stackelberg game prices a device's work.</summary>
-internal interface IPricesWork
-{
-    /// <summary>Returns the game's pay for a job at the deadline of the last offer, at any speed.</summary>
-    Tokens PriceWork(DeviceJob job);
-}
-
-/// <summary>Devices that are hired together or not at all.</summary>
-/// <param name="Requires">A device of an earlier unit without which these are useless; null for none.</param>
-internal sealed record HiringUnit(int[] Devices, int? Requires = null)
-{
-    public static IEnumerable<HiringUnit> ListSingles(int[] devices) =>
-        devices.Select(device => new HiringUnit([device]));
-}
 
 /// <summary>The terms of all candidates if some are hired.</summary>
 /// <param name="FixedBill">The most that updates and blocks can cost.</param>
@@ -123,18 +96,19 @@ internal sealed class Recruitment
 
     /// <summary>Hires from the front of a queue that is too dear as a whole, while the bill fits.</summary>
     public Team HireFront(int[] queue, double budget) =>
-        Price(queue.Take(BoundarySearch.Bisect(0, queue.Length, count => Price(queue.Take(count)).Bill > budget) - 1));
+        Price(queue.Take(CountFitting(hired: [], [.. HiringUnit.ListSingles(queue)], budget)));
 
     /// <summary>Hires like <see cref="HireFront"/>, and then every later device that still fits.</summary>
     /// <remarks>
     /// Pricing a team takes time in proportion to all candidates, so the later devices are chosen by the present
     /// prices. The whole bill then confirms them. It can be lower, because more checks lengthen the game's deadline.
     /// </remarks>
-    /// <param name="queue">With a forecast, each unit is a single device.</param>
+    /// <param name="queue">Units of the willing devices, who cost too much. With a forecast, each is single.</param>
     public Team FillBudget(HiringUnit[] queue, double budget)
     {
-        var all = Price(Join(queue));
-        if (all.Bill <= budget)
+        // Devices that form no group are left out, so the rest may fit.
+        var lacksDevices = Join(queue).Count() < _indexOfWilling.Count;
+        if (lacksDevices && Price(Join(queue)) is { } all && all.Bill <= budget)
         {
             return all;
         }

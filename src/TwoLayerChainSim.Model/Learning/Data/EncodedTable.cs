@@ -12,6 +12,8 @@ internal sealed record ColumnUse(string Heading, string Use, string Reason);
 internal sealed record EncodedTable(
     DigitData Data, ImmutableArray<string> ClassNames, ImmutableArray<TableFeature> Features)
 {
+    private bool? _doOwnersDiffer;
+
     /// <summary>The sites; empty without a column of sites, or a file for each.</summary>
     public required ImmutableArray<TableSite> Sites { get; init; }
 
@@ -42,7 +44,7 @@ internal sealed record EncodedTable(
     public int DeviceCount => Data.Profile.SamplesByOwner.Length;
 
     /// <summary>Returns whether the table's sites or devices hold different classes.</summary>
-    public bool DoOwnersDiffer() =>
+    public bool DoOwnersDiffer() => _doOwnersDiffer ??=
         DataProfile.DoClassesDiffer(Data.Train, Sites.Select(site => site.Samples.AsEnumerable()))
         || DataProfile.DoClassesDiffer(
             Data.Train, Data.Owners.Index().GroupBy(sample => sample.Item, sample => sample.Index));

@@ -334,7 +334,7 @@ public sealed class Participation
 
     private void BookPayments(int index, EpisodeWork work, IReadOnlyList<Payment> payments)
     {
-        if (!HasOwnReward)
+        if (!HasOwnReward && payments.Count > 0)
         {
             PaidByIncentive.InsertRange(index, payments);
             RewardedBlocks += ContractRules.CountRewardedBlocks(work with { NotFresh = NotFresh });
