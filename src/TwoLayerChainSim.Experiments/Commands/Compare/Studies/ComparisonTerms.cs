@@ -12,6 +12,8 @@ internal static class ComparisonTerms
 {
     public const string SizesKey = CompareSettings.SizesKey;
     public const string DelayNodesKey = "compare.delay-mec-nodes";
+    public const string DelayEpisodesKey = "compare.delay-episodes";
+    public const string DelayReplicationsKey = "compare.delay-replications";
     public const string DevicesKey = "network.devices-per-mec";
     public const string EnvironmentKey = "environment";
     public const string PaperEnvironment = "feng2022";
@@ -44,13 +46,22 @@ internal static class ComparisonTerms
                 derived["compare.accuracy-schemes"] = $"[{string.Join(", ", trained)}]";
             }
 
-            derived["compare.delay-replications"] = $"{settings.Replications}";
-            derived["compare.delay-episodes"] = $"{CountTimedEpisodes(scenario)}";
+            derived[DelayReplicationsKey] = $"{settings.Replications}";
+            derived[DelayEpisodesKey] = $"{CountTimedEpisodes(scenario)}";
             derived[SizesKey] = FormatSizes(ListSizesAround(scenario));
         }
         else if (scenario.IsWritten(DevicesKey))
         {
             derived[SizesKey] = FormatSizes(settings.Compare.DelayDevices.Append(settings.World.DevicesPerMec));
+        }
+
+        if (!settings.Compare.HasDesigns && LeavesCurvesOpen(scenario))
+        {
+            // These curves have many sizes, so longer runs replace most of their replications.
+            var episodes = CountTimedEpisodes(scenario);
+            var replications = Math.Max(2, Rounding.Up((double)new CompareSettings().DelayReplications / episodes));
+            derived[DelayEpisodesKey] = $"{episodes}";
+            derived[DelayReplicationsKey] = $"{Math.Min(replications, settings.Replications)}";
         }
 
         if (scenario.Former.CompareDropsMalfunction && !scenario.Trains && settings.Compare.Incentives.Length < 2
@@ -69,7 +80,7 @@ internal static class ComparisonTerms
 
         return scenario.Changed(
             from entry in derived
-            where !scenario.IsWritten(entry.Key) || scenario[entry.Key].Origin.Source == "--quick"
+            where IsOpen(scenario, entry.Key)
             select new ScenarioOverride(entry.Key, entry.Value, DerivedOrigin) { SetBy = Setter.Derivation });
     }
 
@@ -145,6 +156,15 @@ internal static class ComparisonTerms
             _ => scenario,
         };
     }
+
+    private static bool IsOpen(ResolvedScenario scenario, string key) =>
+        !scenario.IsWritten(key) || scenario[key].Origin.Source == "--quick";
+
+    /// <summary>Returns whether a file that trains says nothing about the runs of its curves of delay.</summary>
+    private static bool LeavesCurvesOpen(ResolvedScenario scenario) =>
+        scenario.Trains && TrainingNeed.MayTrain(scenario.Settings)
+        && scenario.Settings.Compare is { HasEdge: false, StatedDelays: false, WarmUp: 0, CitySites.IsEmpty: true }
+        && IsOpen(scenario, DelayEpisodesKey) && IsOpen(scenario, DelayReplicationsKey);
 
     private static bool HasPaperStudies(ResolvedScenario scenario) => scenario.Settings.Compare
         is { PaperEpisodes: > 0 } or { StatedDelays: true, HasEdge: true } or { TradeOff.IsEmpty: false };

@@ -53,7 +53,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
         var isTimed = _compare.DelayReplications > 0;
         if (!isTimed && !scenario.Trains)
         {
-            const string Key = "compare.delay-replications";
+            const string Key = DelayReplicationsKey;
             throw new InputException([new ScenarioDiagnostic(
                 Severity.Error, scenario[Key].Origin, Key, "found 0, which leaves nothing to compare without training",
                 "at least 1, or learning.mode: real")]);

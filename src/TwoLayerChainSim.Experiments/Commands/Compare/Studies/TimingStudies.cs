@@ -15,23 +15,27 @@ internal static class TimingStudies
     private const double MaxEventsPerNodePair = 100;
 
     /// <summary>Creates a study of times, with the length and warm-up of the section compare.</summary>
-    /// <remarks>The paper's curves and a city have too many runs and devices to train.</remarks>
     public static Study CreateTimingStudy(
         ResolvedScenario scenario, ImmutableArray<Axis> axes, params IEnumerable<ScenarioOverride> changes)
     {
         var compare = scenario.Settings.Compare;
         var episodes = $"{compare.WarmUp + compare.DelayEpisodes}";
-        var mode = scenario.Trains && compare.HasDesigns ? TrainingNeed.Deferred : TrainingNeed.Off;
+
+        // The paper's curves have too many runs and devices to train.
+        var isAffordable =
+            compare.HasDesigns || (!compare.HasEdge && compare.DelayReplications <= scenario.Settings.Replications);
+        var mode = scenario.Trains && isAffordable ? TrainingNeed.Deferred : TrainingNeed.Off;
         var timed = scenario.Changed([mode, new("episodes", episodes), .. changes]);
         return new Study(timed, axes, compare.DelayReplications) { WarmUpEpisodes = compare.WarmUp };
     }
 
-    /// <summary>Creates the study of delay by devices per MEC node. Only a plain one has malfunctions.</summary>
+    /// <summary>Creates the study of delay by devices per MEC node.</summary>
     public static Study CreateDelayStudy(ResolvedScenario scenario)
     {
         var (compare, world) = (scenario.Settings.Compare, scenario.Settings.World);
         List<ScenarioOverride> changes = [];
-        if (!compare.HasDesigns)
+        var followsVerdict = compare.HasDesigns || scenario[DelayEpisodesKey].SetBy == Setter.Derivation;
+        if (!followsVerdict)
         {
             changes.Add(new(ScenarioSettings.MalfunctionsKey, "0"));
         }
