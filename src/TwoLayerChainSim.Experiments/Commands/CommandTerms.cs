@@ -63,7 +63,7 @@ internal sealed record CommandTerms
     /// <summary>True if a note says that a scenario without an environment has that of the paper.</summary>
     public bool NamesDefaultEnvironment { get; init; }
 
-    /// <summary>True if training is deferred to <c>TrainingNeed</c>, unless the command line asks for it.</summary>
+    /// <summary>True if <c>TrainingNeed</c> decides for each design whether it trains.</summary>
     public bool NeedsOnlyTimes { get; init; }
 
     public string DesignsKey { get; init; } = CompareSettings.DesignsKey;

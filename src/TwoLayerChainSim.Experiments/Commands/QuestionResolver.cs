@@ -174,7 +174,7 @@ internal sealed class QuestionResolver
             QuickLimits.Apply(_layers, _terms);
         }
 
-        if (_terms.NeedsOnlyTimes && Draft.Trains && !_question.Sets(TrainingNeed.ModeKey))
+        if (_terms.NeedsOnlyTimes && Draft.Trains)
         {
             _layers.Set(TrainingNeed.Deferred);
         }

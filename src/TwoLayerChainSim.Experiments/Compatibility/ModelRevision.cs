@@ -212,6 +212,8 @@ internal static class ModelRevision
         new(10, "incentives under a deadline for training",
             "incentive=stackelberg|contract|joint|combined and learning.deadline!=0"),
         new(10, "the probation and the lost groups under a budget", $"budget!=0 and {AnyTwoLayer} or privacy.group!=0"),
+        new(10, "the rank of a design that excludes honest devices",
+            $"{AnyTwoLayer} or incentive!=none and learning.mode=real") { NeedsSeveralPoints = true },
         new(10, "the elections of blocks in flight",
             "consensus.leader=elected and load.tasks!=0 or faults!=none"),
     ];

@@ -73,12 +73,6 @@ internal sealed class Explainer(
                 + "the command run gives the stages of an episode with them, and devices.csv");
         }
 
-        if (scenario is { Trains: true, Settings.World.Learning.Program.IsNone: false })
-        {
-            throw new InputException("why cannot train with learning.program; leave out learning.mode=real, or use "
-                + "the command run, which gives the stages of an episode");
-        }
-
         var prepared = Preparation.Create(scenario, Study.FromScenario(scenario).PlanRuns());
         return new Explainer(scenario, replication: 0) { FileWarnings = prepared.ListFileWarnings() };
     }

@@ -46,18 +46,19 @@ internal static class TrainingNeed
     public static ResolvedScenario Defer(ResolvedScenario scenario) =>
         scenario.Trains ? scenario.Changed(Deferred) : scenario;
 
+    public static bool IsDeferred(ResolvedScenario point) => point[ModeKey].Origin.Source == DeferredOrigin;
+
     /// <summary>Returns a deferred point with training if it needs that and can have it; else the point.</summary>
-    /// <param name="isFree">Tells the scenarios that train anyway, so that their times cost nothing.</param>
-    public static ResolvedScenario Decide(ResolvedScenario point, Func<ResolvedScenario, bool>? isFree = null)
+    /// <param name="isWanted">Tells the scenarios to train without need, such as those that train anyway.</param>
+    public static ResolvedScenario Decide(ResolvedScenario point, Func<ResolvedScenario, bool>? isWanted = null)
     {
-        var isDeferred = point[ModeKey].Origin.Source == DeferredOrigin;
-        if (!isDeferred || !MayTrain(point.Settings) || Train(point) is not { } trained)
+        if (!IsDeferred(point) || !MayTrain(point.Settings) || Train(point) is not { } trained)
         {
             return point;
         }
 
         var isNeeded = CanChangeTimes(point.Settings) && !IsTested(point);
-        return isNeeded || isFree?.Invoke(trained) == true ? trained : point;
+        return isNeeded || isWanted?.Invoke(trained) == true ? trained : point;
     }
 
     /// <summary>Returns false if a rate of detection would no longer act, or training has an unknown cost.</summary>
@@ -100,16 +101,23 @@ internal static class TrainingNeed
         }
 
         var trained = point.With(changes).Scenario;
-        return trained is not null && HasEnoughData(trained.Settings.World) ? trained : null;
+        return trained is not null && SuitsData(trained.Settings.World) && WorkLimits.FitsMemory(trained)
+            ? trained
+            : null;
     }
 
-    private static bool HasEnoughData(WorldOptions world)
+    private static bool SuitsData(WorldOptions world)
     {
         var learning = world.Learning;
         if (learning.Table is not { } table)
         {
             return learning.Data != ImageOrigin.Idx
                 || ScenarioWork.SamplesNeeded(world) <= learning.OwnProfile?.TrainCount;
+        }
+
+        if (world.Attacks.HasBackdoor)
+        {
+            return false;
         }
 
         if (table.DeviceCount > 0)

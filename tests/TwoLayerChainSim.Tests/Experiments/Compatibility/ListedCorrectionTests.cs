@@ -26,7 +26,7 @@ public class ListedCorrectionTests
         ("three timeouts in a row", "timeouts of chained protocols"), ("per day was too high", "the amounts and"),
         ("fullest site of each episode", "the fullest site"), ("One distant validator", "steady state"),
         ("until it missed `learning.deadline`", "deadline for training"),
-        ("hired alone", "probation and the lost groups"),
+        ("hired alone", "probation and the lost groups"), ("could be called the fastest", "excludes honest devices"),
         ("judged its deadline", "deadline with sites down"), ("median of three episodes", "worst link"),
 
         ("kept queues", "the queues"), ("attackers on probation", "on probation"),

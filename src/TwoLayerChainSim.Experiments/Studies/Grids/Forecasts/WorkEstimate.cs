@@ -235,6 +235,8 @@ internal static class WorkLimits
 
     private const double MemoryBytes = 16e9;
 
+    public static bool FitsMemory(ResolvedScenario point) => WorkEstimate.EstimateRun(point).MemoryBytes <= MemoryBytes;
+
     /// <summary>Checks the estimates of a command's runs against the limits.</summary>
     /// <exception cref="InputException">A limit is exceeded.</exception>
     public static void Check(ResolvedScenario scenario, IReadOnlyList<PlannedRun> runs)
