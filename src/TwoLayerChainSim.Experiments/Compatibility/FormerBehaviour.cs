@@ -62,6 +62,9 @@ internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision
     /// <summary>Each design is searched alone and at full size, with the attacks of 0.8.0, one at a time.</summary>
     public bool StressSharesNoRuns => ResumedRevision < 8;
 
+    /// <summary>Of the user's attack keys, only the identities and the placement of devices stay.</summary>
+    public bool StressKeepsFewerKeys => ResumedRevision < 10;
+
     /// <summary>A number of attackers becomes a share of the devices before those are rounded up.</summary>
     public bool PlanSharesUnroundedDevices => ResumedRevision < 6;
 

@@ -97,6 +97,9 @@ internal static class AttackSuite
     public const string PlacementKey = "attacks.placement";
 
     public const string StrengthKey = "attacks.update-strength";
+    public const string SamplesKey = "attacks.overstated-samples";
+    public const string AlieKey = "attacks.alie-z";
+    public const string VotesKey = "attacks.malicious-votes";
 
     private const string FlipLabels = $"{LabelKey}=flip";
     public const string KeepLabels = $"{LabelKey}=none";
@@ -104,6 +107,9 @@ internal static class AttackSuite
     private const string InnerProduct = "attacks.update-attack=ipm";
     private const string StayInBounds = "attacks.update-attack=within-bounds";
     private const string Collude = "attacks.mec-attack=collude";
+
+    /// <summary>The keys that say which attack is made. The other keys of an attack tune it.</summary>
+    public static ImmutableArray<string> NamingKeys { get; } = [LabelKey, UpdateKey, "attacks.mec-attack"];
 
     /// <summary>The attacks, in the order of the chart's columns. IPM is inner-product manipulation.</summary>
     public static ImmutableArray<SuiteAttack> Attacks { get; } =

@@ -77,6 +77,9 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
     /// <summary>True if the study has the comparison's curves of delay by devices.</summary>
     public bool HasDelayCurves { get; init; }
 
+    /// <summary>True if the points only begin a search for limits, which goes on to further attacks.</summary>
+    public bool SearchesAttacks { get; init; }
+
     /// <summary>The points that have each value that the user set. A command's own changes do not count.</summary>
     /// <remarks>
     /// A variant that repeats the user's value has that value too. Automatic leaders suit any design.
@@ -97,7 +100,8 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
 
     /// <summary>Warns of each key that none of its schemes reads, or whose value the study cannot use.</summary>
     public IEnumerable<ScenarioDiagnostic> ListUnread() =>
-        ListForeign().Concat(ListUnusable()).Concat(ListReplacedByAxis()).Where(warning => !IsBuiltIn(warning.Origin))
+        ListForeign().Concat(ListUnusable()).Concat(ListReplacedByAxis()).Concat(ListReplacedBySearch())
+            .Where(warning => !IsBuiltIn(warning.Origin))
             .Concat(new IgnoredFlags(scenario, [.. points.Except(TrialPoints)]).List());
 
     /// <summary>Warns if the user chose an attack on updates, and the attackers also flip labels unasked.</summary>
@@ -106,7 +110,7 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
         const string LabelKey = AttackSuite.LabelKey;
         var warnings =
             from use in Uses
-            where use.Key.Key == AttackSuite.UpdateKey && !IsBuiltIn(use.Key.Origin)
+            where use.Key.Key == AttackSuite.UpdateKey && !IsBuiltIn(use.Key.Origin) && !SearchesAttacks
             from point in use
             where point.Trains && (!point.IsChosen(LabelKey) || IsBuiltIn(point[LabelKey].Origin))
             let attacks = point.Settings.World.Attacks
@@ -127,6 +131,21 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
         where points.Count > 0 && points.All(
             point => point[key].Origin.Source == "--axis" && point[key].Value.Yaml != given.Value.Yaml)
         select CreateWarning(scenario, key, "has no effect, because --axis gives it other values");
+
+    /// <summary>Warns of each attack that the user named for a search that tries all of its own.</summary>
+    private IEnumerable<ScenarioDiagnostic> ListReplacedBySearch() =>
+        from key in AttackSuite.NamingKeys
+        where SearchesAttacks && scenario.IsNewlyChosen(scenario[key])
+        where scenario[key].Origin.Source != Flag.Compromised.Option
+        select CreateWarning(
+            scenario, key, "has no effect on the limits, because stress tries its own attacks; for one, use compare");
+
+    /// <summary>Returns whether the later runs of a search meet a key's condition, or replace the key.</summary>
+    private bool IsLeftToSearch(string key)
+    {
+        var tunesUpdateAttack = GetCondition(key).Text.Contains(AttackSuite.UpdateKey, StringComparison.Ordinal);
+        return SearchesAttacks && (AttackSuite.NamingKeys.Contains(key) || (tunesUpdateAttack && scenario.Trains));
+    }
 
     /// <summary>Warns of each key of other schemes, and names the key that would act.</summary>
     private IEnumerable<ScenarioDiagnostic> ListForeign() =>
@@ -162,7 +181,7 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
 
         // Keys of the section compare shape the study, so their conditions are about the scenario as it was given.
         where !(use.Key.Key.StartsWith("compare.", StringComparison.Ordinal) && condition.HoldsIn(scenario))
-        where !IsBuiltIn(use.Key.Origin)
+        where !IsBuiltIn(use.Key.Origin) && !IsLeftToSearch(use.Key.Key)
         // A file from new --attack states the usual strength, even for an attack on labels.
         where use.Key.Key != AttackSuite.StrengthKey || use.Any(point => !point.HasDefault(use.Key.Key))
         where readers.Any() && !readers.Any(point => condition.Clauses.All(clause => Holds(clause, point)))

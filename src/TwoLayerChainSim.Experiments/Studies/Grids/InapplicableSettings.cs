@@ -20,6 +20,7 @@ internal static class InapplicableSettings
         var ignored = new IgnoredKeys(read.Scenario!, points)
         {
             HasDelayCurves = runs.Any(run => run.Purpose == RunPurpose.Delay),
+            SearchesAttacks = runs.Any(run => run.StopsWhenRuined),
             TrialPoints = runs.Where(run => run.Trials is not null).Select(run => run.Scenario).ToHashSet(),
         };
 

@@ -203,17 +203,23 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
     }
 
     /// <summary>Names the designs whose limit on devices rests on the length of the runs; empty for none.</summary>
+    /// <remarks>Longer runs have fewer attackers than the limit, so nothing is known of other attacks at it.</remarks>
     private string DescribeSlowerLearning()
     {
         static Limit?[] ListShown(DesignLimits design) =>
             design.OwnAttack is { } parts ? [parts.Own, parts.BuiltIn] : [design.Find(ofSites: false)];
-        DesignLimits[] slowed =
-            [.. decision.Designs.Eligible.Where(design => ListShown(design).Any(one => one is { IsOnlySlower: true }))];
-        var names = Phrases.JoinFirst(slowed.Select(design => legend.Label(design.Id)));
-        return slowed.Length == 0
-            ? string.Empty
-            : $"At these counts, attackers only slow the learning of {names}. To test for lasting harm, "
-                + $"add --episodes {AttackTrial.LongFactor * slowed[0].Settings.Episodes}.";
+        Limit[] slowed =
+            [.. decision.Designs.Eligible.SelectMany(ListShown).OfType<Limit>().Where(limit => limit.IsOnlySlower)];
+        if (slowed.Length == 0)
+        {
+            return string.Empty;
+        }
+
+        var designs = Phrases.JoinFirst(slowed.Select(limit => legend.Label(limit.Question.Design)), limit: 2);
+        var attacks = Phrases.JoinFirst(slowed.Select(LimitTables.NameAttack), limit: 2);
+        var episodes = AttackTrial.LongFactor * slowed[0].Question.System.Settings.Episodes;
+        return $"Under {attacks}, {designs} only learned more slowly. Other attacks by as many devices may do "
+            + $"lasting harm; to test that, add --episodes {episodes}.";
     }
 
     private IEnumerable<string> ListCaveats(int attacks)

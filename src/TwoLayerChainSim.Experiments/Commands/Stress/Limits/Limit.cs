@@ -58,6 +58,7 @@ internal sealed record Limit(LimitQuestion Question, TrialSample[] Samples)
     public bool IsShownByAttack => Break is not null && Count > 0;
 
     /// <summary>True if the attack that broke the model only delayed its learning, in most broken runs.</summary>
+    /// <remarks>Other attacks by as many attackers may do lasting harm.</remarks>
     public bool IsOnlySlower =>
         IsShownByAttack && 2 * Break!.Broken.Count(run => run.HasCaughtUp) > Break.Broken.Length;
 

@@ -176,23 +176,21 @@ internal sealed class LimitPlan
         var steps = ListSteps(settings.World.MecNodes).Union(aroundBound).Union(aroundQuorum);
         var sites = SelectCounts(steps.Where(count => count <= settings.World.MecNodes), Given.Sites);
 
-        // A user who sets the identities of a device has ruled out more.
-        var triesMany = !own.IsChosen(AttackSuite.IdentitiesKey);
         var replications = isAside ? AsideReplications : Settings.Replications;
         LimitQuestion Create(LimitKind kind, ResolvedScenario system, int[] counts) =>
             new LimitQuestion(row.Key.Scheme, kind, system, Given)
             {
                 Attacks = [.. LimitAttacks.List(kind, system)
-                    .Where(one => TriesBackdoors || !one.Definition.PlantsBackdoor)
-                    .Where(one => triesMany || one != LimitAttacks.OneWithMany)],
+                    .Where(one => TriesBackdoors || !one.Definition.PlantsBackdoor)],
                 Counts = counts,
                 IsAside = isAside,
                 Replications = replications,
-            }.DropRepeatedAttacks();
+            }.FitAttacksToChoices();
 
         var haveDevicesVotes = SchemeCatalog.Find(settings.Scheme).Committees
             .Any(committee => committee.Members.Contains(FaultTarget.Devices));
         var drawsVoters = replications > 1 && own.FewerVoters is not null;
+        var ledgerOfSites = Create(LimitKind.SitesLedger, timed, sites);
         LimitQuestion[] questions =
         [
             Create(LimitKind.DevicesModel, trained, devices),
@@ -202,9 +200,9 @@ internal sealed class LimitPlan
                 HasIndependentSites = haveDevicesVotes && Given.Sites == 0 && AreSitesIndependent(timed),
             },
             Create(LimitKind.SitesModel, trained, sites),
-            Create(LimitKind.SitesLedger, timed, sites) with
+            ledgerOfSites with
             {
-                Bound = bound,
+                Bound = ledgerOfSites.Chosen.AvoidsWorstSites && !isMined ? null : bound,
                 IsCensored = isMined,
                 CaptureCounts = [.. aroundQuorum.Intersect(sites)],
             },

@@ -38,8 +38,6 @@ internal sealed record AttackTrial(LimitAttack? Attack, int Count, bool IsLong =
 internal sealed record LimitQuestion(
     string Design, LimitKind Kind, ResolvedScenario System, (int Devices, int Sites) Given)
 {
-    private const string VotesKey = "attacks.malicious-votes";
-
     public LimitAttack[] Attacks { get; init; } = [];
 
     /// <summary>The numbers of attackers to try, in increasing order.</summary>
@@ -90,15 +88,20 @@ internal sealed record LimitQuestion(
     /// <summary>The questions that get a search each. Their runs together answer this one.</summary>
     public LimitQuestion[] Parts => OwnPart is { } own && !IsAside ? [own, BuiltInPart] : [this];
 
-    /// <summary>True if the user has placed the malicious devices, which rules out other placements.</summary>
-    /// <remarks>Compromised sites bring a placement of their own.</remarks>
-    private bool KeepsPlacement => !IsOfSites && Given.Sites == 0
-        && System.IsChosen(AttackSuite.PlacementKey) && !System.Former.StressTriesFewerAttacks;
+    /// <summary>The user's values that replace those of the attacks.</summary>
+    public ChosenAttackKeys Chosen => new(System, IsOfSites, HasGivenSites: Given.Sites > 0);
 
-    /// <summary>Returns the question without the attacks that the user's settings make equal to earlier ones.</summary>
-    public LimitQuestion DropRepeatedAttacks() => System.Former.StressTriesFewerAttacks
-        ? this
-        : this with { Attacks = [.. Attacks.DistinctBy(attack => string.Join(' ', ListSettings(attack.Definition)))] };
+    /// <summary>Returns the question without the attacks that the user's settings rule out or make equal.</summary>
+    public LimitQuestion FitAttacksToChoices()
+    {
+        var attacks = Attacks.Where(attack => !Chosen.RulesOut(attack));
+        if (!System.Former.StressTriesFewerAttacks)
+        {
+            attacks = attacks.DistinctBy(attack => string.Join(' ', ListSettings(attack.Definition)));
+        }
+
+        return this with { Attacks = [.. attacks.Select(Chosen.AddToMeaning)] };
+    }
 
     public PlannedRun PlanBaseline() => Plan(AttackTrial.Unattacked);
 
@@ -109,7 +112,7 @@ internal sealed record LimitQuestion(
     /// <summary>Returns the number of sites in a trial's runs; null if they have all.</summary>
     public int? CountSimulatedSites(AttackTrial trial)
     {
-        if (!HasIndependentSites || KeepsPlacement || trial.Attack?.Placement != "together")
+        if (!HasIndependentSites || Chosen.KeepsPlacement || trial.Attack?.Placement != "together")
         {
             return trial.Sites;
         }
@@ -140,7 +143,7 @@ internal sealed record LimitQuestion(
     {
         var (share, sites) = CountAttackers(trial);
         var episodes = System.Settings.Episodes * (trial.IsLong ? AttackTrial.LongFactor : 1);
-        var placement = KeepsPlacement ? System[AttackSuite.PlacementKey].Value.Yaml : "random";
+        var placement = Chosen.KeepsPlacement ? System[AttackSuite.PlacementKey].Value.Yaml : "random";
         string[] size = [];
         if (CountSimulatedSites(trial) is { } fewer)
         {
@@ -168,15 +171,13 @@ internal sealed record LimitQuestion(
     private string[] ListSettings(SuiteAttack attack)
     {
         var faults = System.Settings.Faults.Select(one => one.Yaml).Append(attack.Fault).OfType<string>();
-        bool IsRuledOut(string setting) => setting == AttackSuite.Sybils
-            ? System.IsChosen(AttackSuite.IdentitiesKey)
-            : KeepsPlacement && ScenarioOverride.Parse(setting).Key == AttackSuite.PlacementKey;
-        var votesHonestly = System.Trains && SchemeCatalog.Find(System.Settings.Scheme).Reads(VotesKey);
-        return
+        var votesHonestly = System.Trains && SchemeCatalog.Find(System.Settings.Scheme).Reads(AttackSuite.VotesKey);
+        string[] settings =
         [
-            $"{VotesKey}={(votesHonestly ? "false" : "true")}", $"faults=[{string.Join(", ", faults)}]",
-            .. attack.Settings.Where(setting => !IsRuledOut(setting)),
+            $"{AttackSuite.VotesKey}={(votesHonestly ? "false" : "true")}", $"faults=[{string.Join(", ", faults)}]",
+            .. attack.Settings,
         ];
+        return Chosen.Apply(settings, attack);
     }
 
     private (double DeviceShare, int Sites) CountAttackers(AttackTrial trial)

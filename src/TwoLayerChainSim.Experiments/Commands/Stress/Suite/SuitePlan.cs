@@ -24,7 +24,6 @@ internal sealed class SuitePlan
     private const int MaxTrials = 10_000;
 
     private const string FaultsKey = "faults";
-    private const string VotesKey = "attacks.malicious-votes";
     private const string PartitionKey = "learning.partition";
     private const string DeviceShareKey = "attacks.malicious-fraction";
     private const string MecNodesKey = "attacks.malicious-mec-nodes";
@@ -156,7 +155,8 @@ internal sealed class SuitePlan
         // Version 2 keeps its questions apart: attackers of the chain obstruct the vote, and poisoners do not.
         if (EstimatesProbabilities)
         {
-            system = system.Changed(new ScenarioOverride(VotesKey, system.Trains ? "false" : "true", AttackSuite.Key));
+            var obstructs = system.Trains ? "false" : "true";
+            system = system.Changed(new ScenarioOverride(AttackSuite.VotesKey, obstructs, AttackSuite.Key));
         }
 
         var baselineName = attacks.Key is null ? NoAttack

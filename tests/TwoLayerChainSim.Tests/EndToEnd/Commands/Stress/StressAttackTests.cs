@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using TwoLayerChainSim.Tests.Architecture;
 using TwoLayerChainSim.Tests.Cli;
 using TwoLayerChainSim.Tests.Support;
@@ -25,14 +26,43 @@ public class StressAttackTests(TinyStudy study) : IClassFixture<TinyStudy>
 
     [Fact]
     [Trait("Category", "LongFindings")]
-    public void Free_riders_slow_a_median_down_and_the_answer_says_that_this_is_all()
+    public void Free_riders_slow_a_median_down_and_the_answer_says_so_only_of_them()
     {
         var (text, folder) = Stress("--sites", "5", "--devices", "30", "--attackers", "3");
 
         Assert.Contains("3?: free riders", text);
-        Assert.Contains("attackers only slow the learning of FLchain robust", text);
+        Assert.Contains("Under free riders, FLchain robust only learned more slowly.", text);
         var figure = File.ReadAllText(Path.Combine(folder, "figures", "limits.svg"));
         Assert.All(["accuracy limit 0.05", "backdoor limit 0.2"], label => Assert.Contains(label, figure));
+    }
+
+    [Fact]
+    [Trait("Category", "LongSearch")]
+    public void The_longer_search_that_slower_learning_calls_for_finds_a_backdoor_of_as_many_devices()
+    {
+        string[] question = ["--sites", "4", "--devices", "20", "--quick"];
+
+        var text = Regex.Replace(Stress(question).Text, @"\s+", " ");
+
+        Assert.Contains(" 2: free riders ", text);
+        var advice = Regex.Match(text, @"Under free riders, [^!]* may do lasting harm; [^!]* add --episodes (\d+)\.");
+        Assert.True(advice.Success, text);
+        Assert.Contains(" 2: hidden backdoor ", Stress([.. question, "--episodes", advice.Groups[1].Value]).Text);
+    }
+
+    [Theory]
+    [InlineData("--set attacks.label-attack=flip", "attacks.label-attack")]
+    [InlineData("--set attacks.update-attack=noise", "attacks.update-attack")]
+    [InlineData("--set attacks.mec-attack=lie", "attacks.mec-attack")]
+    [InlineData("--set attacks.alie-z=1 --set attacks.update-strength=3", null)]
+    [InlineData("--compromised 1", null)]
+    public void Only_a_key_that_names_an_attack_is_said_to_have_no_effect(string options, string? key)
+    {
+        var result = InProcessCli.RunAsTyped(
+            ["stress", "--sites", "4", "--devices", "12", "--designs", "flchain", "--dry-run", .. options.Split(' ')]);
+
+        string[] expected = key is null ? [] : [$"{key}: has no effect on the limits"];
+        Assert.Equal(expected, Regex.Matches(result.Error, @"attacks\.\S+: [^,]*").Select(match => match.Value));
     }
 
     [Fact]

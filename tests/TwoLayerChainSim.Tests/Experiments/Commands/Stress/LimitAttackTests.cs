@@ -61,6 +61,88 @@ public class LimitAttackTests
     }
 
     [Theory]
+    [InlineData("attacks.overstated-samples", "1")]
+    [InlineData("attacks.overstated-samples", "2")]
+    [InlineData("attacks.alie-z", "0")]
+    [InlineData("attacks.update-strength", "3")]
+    [InlineData("attacks.malicious-votes", "true")]
+    [InlineData("attacks.malicious-votes", "false")]
+    [InlineData("attacks.sybil-identities", "1")]
+    [InlineData("attacks.placement", "spare-server")]
+    public void A_chosen_value_holds_for_every_attack(string key, string value)
+    {
+        var runs = Plan([$"{key}={value}"], design: "two-layer-robust").Questions.SelectMany(ListScenarios);
+
+        Assert.Equal([value], runs.Select(run => run[key].Value.Yaml).Distinct());
+    }
+
+    /// <summary>An attack that sets a further key must also keep the user's value of it.</summary>
+    [Fact]
+    public void The_attacks_set_no_other_key_than_those_that_stay_and_those_that_name_them()
+    {
+        var keys = Plan([], design: "two-layer-robust").Questions.SelectMany(question => question.Attacks)
+            .SelectMany(attack => attack.Definition.Settings).Select(setting => ScenarioOverride.Parse(setting).Key);
+
+        string[] staying =
+        [
+            "attacks.alie-z", "attacks.malicious-votes", "attacks.overstated-samples", "attacks.placement",
+            "attacks.sybil-identities", "attacks.target-from", "attacks.target-to", "attacks.update-strength",
+        ];
+        Assert.Equal(staying, keys.Except(AttackSuite.NamingKeys).Order());
+    }
+
+    [Theory]
+    [InlineData("1", null)]
+    [InlineData("2", ", but with your attacks.overstated-samples=2")]
+    [InlineData("10", "to widen the check")]
+    public void Overstated_samples_are_described_with_the_chosen_factor_or_left_out(string factor, string? end)
+    {
+        var attack = Plan([$"attacks.overstated-samples={factor}"]).Questions.SelectMany(question => question.Attacks)
+            .SingleOrDefault(attack => attack.Name == "overstated");
+
+        Assert.Equal(end is null, attack is null);
+        Assert.EndsWith(end ?? "", attack?.Definition.Meaning ?? "");
+    }
+
+    [Fact]
+    public void The_strength_of_a_named_attack_does_not_change_the_others()
+    {
+        var strengths = ListAttacks(Plan(["attacks.update-attack=ipm", "attacks.update-strength=5"]))
+            .Where(attack => attack.UpdateStrength != 1)
+            .Select(attack => (attack.UpdateAttack, attack.UpdateStrength)).Distinct();
+
+        Assert.Equal([("ipm", 5), ("sign-reversal", 500)], strengths);
+    }
+
+    [Fact]
+    public void The_attack_that_comes_with_compromised_sites_is_not_taken_for_a_choice()
+    {
+        var withFlag = ListAttacks(Plan([], compromised: "1"));
+
+        var withKeys = ListAttacks(Plan(["attacks.malicious-mec-nodes=1", $"attacks.malicious-fraction={1.0 / 12}"]));
+        Assert.Equal(
+            withKeys.Select(attack => (attack.Placement, attack.UpdateStrength)),
+            withFlag.Select(attack => (attack.Placement, attack.UpdateStrength)));
+    }
+
+    [Fact]
+    public void A_chosen_placement_of_devices_holds_beside_compromised_sites()
+    {
+        var question = Plan(["attacks.placement=together"], compromised: "1").Questions
+            .Single(question => question.Kind == LimitKind.DevicesModel);
+
+        Assert.All(ListAttacks(question), attack => Assert.Equal(AttackerPlacement.Together, attack.Placement));
+    }
+
+    [Fact]
+    public void A_search_that_an_earlier_release_began_keeps_its_attacks()
+    {
+        var attacks = ListAttacks(Plan(["attacks.overstated-samples=1"], revision: 9));
+
+        Assert.Contains(attacks, attack => attack.OverstatedSamples == 10);
+    }
+
+    [Theory]
     [InlineData("true", "collude lie")]
     [InlineData("false", "collude lie omit")]
     public void A_leader_omits_updates_only_where_the_protocol_lets_it(string hasBroadcast, string expected)
@@ -95,10 +177,14 @@ public class LimitAttackTests
         Assert.Equal((3, isConfirmed, disputed), (limit.Count, limit.IsConfirmed, limit.Dispute?.Trial.Count));
     }
 
-    private static LimitPlan Plan(string[] settings)
+    private static LimitPlan Plan(
+        string[] settings, string design = "flchain-robust", string? compromised = null,
+        int revision = ModelRevision.Current)
     {
+        var sized = new Question { Revision = revision }
+            .With(Flag.Designs, design).With(Flag.Sites, "4").With(Flag.Devices, "12");
         var question = settings.Select(ScenarioOverride.Parse).Aggregate(
-            new Question().With(Flag.Designs, "flchain-robust").With(Flag.Sites, "4").With(Flag.Devices, "12"),
+            compromised is null ? sized : sized.With(Flag.Compromised, compromised),
             (asked, setting) => asked.With(setting));
         return new LimitPlan(QuestionResolver.Resolve(question, CommandTerms.Stress).Scenario!, Introduce);
     }
@@ -112,5 +198,8 @@ public class LimitAttackTests
     private static IEnumerable<AttackOptions> ListAttacks(LimitPlan plan) => plan.Questions.SelectMany(ListAttacks);
 
     private static IEnumerable<AttackOptions> ListAttacks(LimitQuestion question) =>
-        question.Attacks.Select(attack => question.Plan(new(attack, Count: 1)).Scenario.Settings.World.Attacks);
+        ListScenarios(question).Select(run => run.Settings.World.Attacks);
+
+    private static IEnumerable<ResolvedScenario> ListScenarios(LimitQuestion question) =>
+        question.Attacks.Select(attack => question.Plan(new(attack, Count: 1)).Scenario);
 }
