@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.RegularExpressions;
 using TwoLayerChainSim.Tests.Cli;
 
@@ -16,10 +17,12 @@ public class RejectionCaveatTests(TinyStudy study) : IClassFixture<TinyStudy>
     [InlineData($"run {Sized}")]
     [InlineData($"compare {Sized} --designs two-layer,central,flchain")]
     [InlineData($"sweep {Sized} --axis learning.local-epochs=1,2")]
-    [InlineData("stress --sites 4 --devices 12 --designs two-layer --attackers 25%")]
-    public void Every_command_names_the_check_first(string command) => Assert.Matches(
-        $"^[^!]*{Cause} [^!]* it rejects 100 % of honest updates as too long. Raise aggregation.norm-bound[,.]",
-        Regex.Replace(Execute($"{command} {Tight}"), "! [^!]*exit code 3.*?(?=! )", ""));
+    public void Every_command_names_the_check_first(string command) => AssertCheckIsFirst(command, ", or use");
+
+    /// <summary>Without the check, the attackers would do more harm.</summary>
+    [Fact]
+    public void An_attacked_study_names_the_check_first_but_does_not_offer_to_turn_it_off() =>
+        AssertCheckIsFirst("stress --sites 4 --devices 12 --designs two-layer --attackers 25%", @"\.");
 
     [Theory]
     [Trait("Category", "LongSearch")]
@@ -46,6 +49,21 @@ public class RejectionCaveatTests(TinyStudy study) : IClassFixture<TinyStudy>
     }
 
     [Fact]
+    public void More_clean_samples_end_the_rejections_that_a_poor_reference_causes()
+    {
+        const string Skewed = $"run {Sized} --seed 2 --set learning.partition=label-shards";
+        static double ReadAccuracy(string text) => double.Parse(
+            Regex.Match(text, @"final accuracy is (\d\.\d+)").Groups[1].Value, CultureInfo.InvariantCulture);
+
+        var few = Execute($"{Skewed} --set learning.validation-samples=1");
+        var many = Execute($"{Skewed} --set learning.validation-samples=100");
+
+        Assert.Matches($"{Cause} [^!]* for their direction. Raise learning.validation-samples, or use", few);
+        Assert.DoesNotContain(Cause, many);
+        Assert.InRange(ReadAccuracy(many) - ReadAccuracy(few), 0.1, 1);
+    }
+
+    [Fact]
     public void A_sweep_names_the_value_at_which_the_check_fails() => Assert.Matches(
         $@"{Cause} two-layer \(with [^)]* 0.1\)", Execute($"sweep {Sized} --axis aggregation.norm-bound=0.1,2"));
 
@@ -58,6 +76,11 @@ public class RejectionCaveatTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.Contains("Added: two-layer's update check", text);
         Assert.DoesNotMatch($"{Cause}|no update|learned nothing|stopped", text);
     }
+
+    /// <param name="end">The pattern of what follows the remedy.</param>
+    private void AssertCheckIsFirst(string command, string end) => Assert.Matches(
+        $"^[^!]*{Cause} [^!]* it rejects 100 % of honest updates as too long. Raise aggregation.norm-bound{end}",
+        Regex.Replace(Execute($"{command} {Tight}"), "! [^!]*exit code 3.*?(?=! )", ""));
 
     private string Execute(string command)
     {
