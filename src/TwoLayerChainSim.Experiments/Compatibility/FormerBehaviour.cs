@@ -65,6 +65,9 @@ internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision
     /// <summary>Of the user's attack keys, only the identities and the placement of devices stay.</summary>
     public bool StressKeepsFewerKeys => ResumedRevision < 10;
 
+    /// <summary>The longer runs that attack a local chain do not train either.</summary>
+    public bool StressNeverTrainsLedgers => ResumedRevision < 10;
+
     /// <summary>A number of attackers becomes a share of the devices before those are rounded up.</summary>
     public bool PlanSharesUnroundedDevices => ResumedRevision < 6;
 

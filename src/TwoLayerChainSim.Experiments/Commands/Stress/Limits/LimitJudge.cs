@@ -98,6 +98,12 @@ internal sealed class LimitJudge(LimitQuestion question, Func<RunKey, Replicatio
         }
 
         var (health, baseline) = (Measure(run, trial.Count), Measure(unattacked, attackers: 0));
+        if (question.AddsTraining(trial) && question.CountSimulatedSites(trial) is not null)
+        {
+            // A check may reject all updates of a few sites, but the omitted sites would then fill the episode.
+            (health, baseline) = (health with { UndecidedShare = 0 }, baseline with { UndecidedShare = 0 });
+        }
+
         var (loss, success) = (baseline.Accuracy - health.Accuracy, health.BackdoorGain ?? 0);
         var outcome = health.Classify(baseline, _thresholds);
         var isFarFromBreak = question.IsOfModel
@@ -139,7 +145,7 @@ internal sealed class LimitJudge(LimitQuestion question, Func<RunKey, Replicatio
         return question switch
         {
             { IsOfModel: true } => harmless,
-            { IsOfSites: false } => health,
+            { IsOfSites: false } => health with { Accuracy = 0 },
 
             // One stopped shard breaks the ledger, but one site's own chain does not.
             _ when status == DesignStatus.Stopped => harmless with { UndecidedShare = 1 },

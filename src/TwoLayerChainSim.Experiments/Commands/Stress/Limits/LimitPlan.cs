@@ -5,6 +5,7 @@ using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Experiments.Studies.Programs;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Learning.Aggregation;
+using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.BlockFl;
 using TwoLayerChainSim.Model.Schemes.FlChain;
@@ -190,6 +191,10 @@ internal sealed class LimitPlan
         var haveDevicesVotes = SchemeCatalog.Find(settings.Scheme).Committees
             .Any(committee => committee.Members.Contains(FaultTarget.Devices));
         var drawsVoters = replications > 1 && own.FewerVoters is not null;
+
+        // Only an update check lets training change the votes, and a user's program may take hours to train.
+        var confirmsWithTraining = own.Trains && settings.Check != QualityCheck.None && !MayHaveOwnModel(own)
+            && !own.Former.StressNeverTrainsLedgers;
         var ledgerOfSites = Create(LimitKind.SitesLedger, timed, sites);
         LimitQuestion[] questions =
         [
@@ -198,6 +203,7 @@ internal sealed class LimitPlan
             {
                 Replications = drawsVoters ? FewVotersFactor * replications : replications,
                 HasIndependentSites = haveDevicesVotes && Given.Sites == 0 && AreSitesIndependent(timed),
+                TrainedSystem = confirmsWithTraining ? trained : null,
             },
             Create(LimitKind.SitesModel, trained, sites),
             ledgerOfSites with

@@ -29,6 +29,9 @@ internal sealed record AttackTrial(LimitAttack? Attack, int Count, bool IsLong =
 
     /// <summary>For runs without attackers, the number of sites if not all are simulated; otherwise null.</summary>
     public int? Sites { get; init; }
+
+    /// <summary>For runs without attackers, true if they confirm a ledger's limit with training.</summary>
+    public bool AddsTraining { get; init; }
 }
 
 /// <summary>The question of how many attackers of one kind a design takes, and the runs that can answer it.</summary>
@@ -38,6 +41,8 @@ internal sealed record AttackTrial(LimitAttack? Attack, int Count, bool IsLong =
 internal sealed record LimitQuestion(
     string Design, LimitKind Kind, ResolvedScenario System, (int Devices, int Sites) Given)
 {
+    private const string Together = "together";
+
     public LimitAttack[] Attacks { get; init; } = [];
 
     /// <summary>The numbers of attackers to try, in increasing order.</summary>
@@ -63,6 +68,10 @@ internal sealed record LimitQuestion(
 
     /// <summary>True if an attack on single local chains needs no run of the whole deployment.</summary>
     public bool HasIndependentSites { get; init; }
+
+    /// <summary>The design with training, for a ledger whose confirmations need it; otherwise null.</summary>
+    /// <remarks>Late in training, the check excludes honest voters, and a smaller committee tolerates less.</remarks>
+    public ResolvedScenario? TrainedSystem { get; init; }
 
     /// <summary>True if longer runs confirm the limit.</summary>
     public bool Confirms => System.Settings.Stress.Confirm;
@@ -106,13 +115,22 @@ internal sealed record LimitQuestion(
     public PlannedRun PlanBaseline() => Plan(AttackTrial.Unattacked);
 
     /// <summary>Returns the trial without attackers against which another is judged.</summary>
-    public AttackTrial GetPartner(AttackTrial trial) =>
-        AttackTrial.Unattacked with { IsLong = trial.IsLong, Sites = CountSimulatedSites(trial) };
+    public AttackTrial GetPartner(AttackTrial trial) => AttackTrial.Unattacked with
+    {
+        IsLong = trial.IsLong,
+        Sites = CountSimulatedSites(trial),
+        AddsTraining = AddsTraining(trial),
+    };
+
+    /// <summary>Returns whether a trial's runs train, although they are about a ledger.</summary>
+    /// <remarks>Attackers that are together come nearest to a committee's bound, and need the fewest sites.</remarks>
+    public bool AddsTraining(AttackTrial trial) =>
+        trial.AddsTraining || (TrainedSystem is not null && trial is { IsLong: true, Attack.Placement: Together });
 
     /// <summary>Returns the number of sites in a trial's runs; null if they have all.</summary>
     public int? CountSimulatedSites(AttackTrial trial)
     {
-        if (!HasIndependentSites || Chosen.KeepsPlacement || trial.Attack?.Placement != "together")
+        if (!HasIndependentSites || Chosen.KeepsPlacement || trial.Attack?.Placement != Together)
         {
             return trial.Sites;
         }
@@ -127,7 +145,7 @@ internal sealed record LimitQuestion(
     public RunKey GetKey(AttackTrial trial)
     {
         var (share, sites) = CountAttackers(trial);
-        var name = trial.Attack?.Name ?? SuitePlan.NoAttack + (System.Trains ? "" : "-without-training");
+        var name = trial.Attack?.Name ?? SuitePlan.NoAttack + (SelectSystem(trial).Trains ? "" : "-without-training");
         name += trial.Sites is { } fewer ? $"-{fewer}-sites" : "";
         SweptValue[] swept =
         [
@@ -158,14 +176,16 @@ internal sealed record LimitQuestion(
             $"{Flag.Attackers.Key}={share}", $"{Flag.Compromised.Key}={sites}", .. size,
             .. trial.Attack is null ? [] : ListSettings(trial.Attack.Definition),
         ];
-        var point = System.Changed(settings.Select(ScenarioOverride.Parse).Reverse().DistinctBy(one => one.Key)
-            .Select(one => one with { Option = AttackSuite.Key }));
+        var changes = settings.Select(ScenarioOverride.Parse).Reverse().DistinctBy(change => change.Key);
+        var point = SelectSystem(trial).Changed(changes.Select(change => change with { Option = AttackSuite.Key }));
         return new(GetKey(trial), point, WorkEstimate.EstimateRun(point))
         {
             SkipsSetUp = true,
-            StopsWhenRuined = trial.Attack is not null,
+            StopsWhenRuined = trial.Attack is not null && !AddsTraining(trial),
         };
     }
+
+    private ResolvedScenario SelectSystem(AttackTrial trial) => AddsTraining(trial) ? TrainedSystem! : System;
 
     /// <remarks>Poisoners vote honestly, so that a stall does not hide their harm.</remarks>
     private string[] ListSettings(SuiteAttack attack)

@@ -143,6 +143,24 @@ public class LimitAttackTests
     }
 
     [Theory]
+    [InlineData(true, ModelRevision.Current)]
+    [InlineData(false, ModelRevision.Current, "two-layer.quality-check=none")]
+    [InlineData(false, ModelRevision.Current, "learning.mode=timing-only")]
+    [InlineData(false, 9)]
+    public void Longer_runs_on_a_local_chain_train_if_a_check_can_exclude_honest_voters(
+        bool trains, int revision, params string[] settings)
+    {
+        var question = Plan(settings, design: "two-layer", revision: revision).Questions
+            .Single(question => question.Kind == LimitKind.DevicesLedger);
+        var confirmation = question.FirstTrial with { IsLong = true };
+
+        Assert.False(question.Plan(question.FirstTrial).Trains);
+        Assert.Equal(trains, question.Plan(confirmation).Trains);
+        Assert.Equal(trains, question.Plan(question.GetPartner(confirmation)).Trains);
+        Assert.True(question.Plan(confirmation).Scenario.Settings.World.Attacks.MaliciousVotes);
+    }
+
+    [Theory]
     [InlineData("true", "collude lie")]
     [InlineData("false", "collude lie omit")]
     public void A_leader_omits_updates_only_where_the_protocol_lets_it(string hasBroadcast, string expected)

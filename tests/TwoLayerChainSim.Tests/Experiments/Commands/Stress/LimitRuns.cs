@@ -1,5 +1,7 @@
+using System.Collections.Concurrent;
 using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Experiments.Commands;
+using TwoLayerChainSim.Experiments.Commands.Run;
 using TwoLayerChainSim.Experiments.Commands.Stress.Limits;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
@@ -31,6 +33,13 @@ internal sealed class LimitRuns
     /// <summary>Draws a small deployment. The seeds take turns at IID images, a table and non-IID images.</summary>
     public static (LimitRuns Runs, string Text) Draw(int seed, string designs)
     {
+        var (question, text) = DrawQuestion(seed, designs);
+        return (new LimitRuns(question), text);
+    }
+
+    /// <inheritdoc cref="Draw"/>
+    public static (Question Question, string Text) DrawQuestion(int seed, string designs)
+    {
         var random = new RandomStreams((ulong)seed, 0).Stream("deployment");
         T Pick<T>(params T[] choices) => choices[(int)(random.NextDouble() * choices.Length)];
 
@@ -48,7 +57,19 @@ internal sealed class LimitRuns
                 .With(new(DataFiles.IgnoreKey, "[machine, plant]"))),
             _ => ("non-IID images", images.With(Flag.NonIid, "true")),
         };
-        return (new LimitRuns(asked), $"seed {seed}, {sites} x {devices}, {data},");
+        return (asked, $"seed {seed}, {sites} x {devices}, {data},");
+    }
+
+    /// <summary>Executes the last replications of a scenario, as the command <c>run</c> plans them.</summary>
+    public static ReplicationResult[] RunWhole(ResolvedScenario scenario, int replications)
+    {
+        var data = scenario.Trains ? Preparation.LoadData(scenario).Images : null;
+        PlannedRun[] runs = [.. new RunExperiment(scenario).Runs.TakeLast(replications)];
+        var factories = runs.Select(run => run.Scenario).Distinct()
+            .ToDictionary(point => point, point => new RunFactory(point, data));
+        var results = new ConcurrentBag<ReplicationResult>();
+        new RunBatch(factories, runs, new NoProgress(), measure: null).Execute(results.Add, threads: 2, default);
+        return [.. results.OrderBy(result => result.Run.Replication)];
     }
 
     public ReplicationResult? Find(RunKey key) => _results.GetValueOrDefault(key);
