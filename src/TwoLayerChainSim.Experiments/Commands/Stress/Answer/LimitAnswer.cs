@@ -41,6 +41,7 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
             [
                 .. UnattackedText.List(decision.Designs, design => design.Id, legend),
                 .. Caveat.From(CaveatKind.Unsettled, DescribeSlowerLearning()),
+                .. Caveat.From(CaveatKind.Unconfirmed, DescribeSingleRuns(attacks.Length)),
                 .. ReferenceDataCaveat.List(trained),
                 .. Caveat.From(CaveatKind.ScopeOfLimits, ListCaveats(attacks.Length)),
                 .. StudyFinding.From(StudyAnswer.SetupId, Importance.Setup, ListSetup(trained)),
@@ -222,6 +223,14 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
             + $"lasting harm; to test that, add --episodes {episodes}.";
     }
 
+    private bool HasAttackedDesign(int attacks) =>
+        attacks > 0 && decision.Designs.All.Any(design => design.Status != DesignStatus.Unattacked);
+
+    /// <summary>Warns that chance decides the limits near a threshold; empty if runs were repeated.</summary>
+    private string DescribeSingleRuns(int attacks) => _stress.Replications == 1 && HasAttackedDesign(attacks)
+        ? "Each number rests on one run. Further runs can move it either way, and change the verdict."
+        : string.Empty;
+
     private IEnumerable<string> ListCaveats(int attacks)
     {
         if (!HasModels)
@@ -233,7 +242,7 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
             yield return "No backdoor was tried: its trigger needs images from --data.";
         }
 
-        if (attacks == 0 || decision.Designs.All.All(design => design.Status == DesignStatus.Unattacked))
+        if (!HasAttackedDesign(attacks))
         {
             yield break;
         }
@@ -251,10 +260,6 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
         };
         var episodes = Phrases.Count([tried.Max(run => run.Episodes)], "episode");
         yield return $"A design holds only against the {attacks} attacks tried, for up to {episodes}.{identities}";
-        if (_stress.Replications == 1)
-        {
-            yield return "Each number rests on one run.";
-        }
     }
 
     private IEnumerable<string> ListSetup(ImmutableArray<ObservedPoint> trained)
