@@ -33,8 +33,7 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
             new("Design", design => legend.Label(design.Id)),
             new("Your attack", design => FormatOwn(design)),
             new("Built-in attacks", design => Format(
-                design, design.OwnAttack?.BuiltIn ?? design.Find(one => one.Kind == LimitKind.DevicesModel),
-                limit => $"{FormatRange(limit)}{GetMark(limit)}: {NameAttack(limit)}")),
+                design, design.OwnAttack?.BuiltIn ?? design.Find(one => one.Kind == LimitKind.DevicesModel))),
         ],
         decision.Designs.EligibleFirst);
 
@@ -124,7 +123,7 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
     }
 
     private string Format(DesignLimits design, Limit? limit) =>
-        Format(design, limit, one => $"{one.Count}{GetMark(one)}: {NameAttack(one)}");
+        Format(design, limit, one => $"{FormatRange(one)}{GetMark(one)}: {NameAttack(one)}");
 
     /// <remarks>The loss shows whether the threshold alone separates a design that holds from one that falls.</remarks>
     private string FormatOwn(DesignLimits design)

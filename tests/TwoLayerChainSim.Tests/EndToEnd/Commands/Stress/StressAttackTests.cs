@@ -18,7 +18,7 @@ public class StressAttackTests(TinyStudy study) : IClassFixture<TinyStudy>
         var (text, folder) = Stress(
             "--data", table, "--label", "fault", "--ignore", "machine,plant", "--sites", "7", "--devices", "35");
 
-        Assert.Matches("FLchain robust +[1-7]\\??: hidden relabelling", text);
+        Assert.Matches("FLchain robust +([1-7] to )?[1-7]\\??: hidden relabelling", text);
         var figure = File.ReadAllText(Path.Combine(folder, "figures", "limits.svg"));
         Assert.Contains("accuracy limit 0.05", figure);
         Assert.DoesNotContain("backdoor", figure);
@@ -50,6 +50,12 @@ public class StressAttackTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.True(advice.Success, text);
         Assert.Contains(" 2: hidden backdoor ", Stress([.. question, "--episodes", advice.Groups[1].Value]).Text);
     }
+
+    /// <summary>Of 20 devices, 2 and 4 are tried. Three break this design too.</summary>
+    [Fact]
+    [Trait("Category", "LongSearch")]
+    public void A_limit_includes_the_counts_that_the_steps_skip() => Assert.Contains(
+        " 3 to 4: ", Stress("--sites", "5", "--devices", "20", "--seed", "3", "--quick").Text);
 
     [Theory]
     [InlineData("--set attacks.label-attack=flip", "attacks.label-attack")]
