@@ -101,6 +101,10 @@ internal sealed record RunActivity(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public PayReport? Pay { get; init; }
 
+    /// <summary>The mean number of devices in an episode, summed over the tasks. Only plan records it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public double? WorkingDevices { get; init; }
+
     /// <summary>Whom reputations kept out; null without them, or for an earlier release.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ExclusionReport? Exclusion { get; init; }

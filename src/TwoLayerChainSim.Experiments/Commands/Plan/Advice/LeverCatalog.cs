@@ -15,6 +15,7 @@ namespace TwoLayerChainSim.Experiments.Commands.Plan.Advice;
 internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLinks = null)
 {
     public const string OtherChainName = "other-chain";
+    public const string DevicesName = "devices";
 
     private const string CompressionName = "compression";
     private const string SamplingName = "sampling";
@@ -88,7 +89,7 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLi
     public PlanLever CreateDevices(int most, int above)
     {
         var counts = _world.DeviceFile is null ? ListWholeNumbers(start: most, end: above) : [];
-        return new PlanLever("devices", [.. counts.Select(CreateDeviceStep)]);
+        return new PlanLever(DevicesName, [.. counts.Select(CreateDeviceStep)]);
     }
 
     public PlanVariation CreateDeviceStep(double perCell) => CreateStep(

@@ -50,7 +50,8 @@ internal sealed class AdviceText(PlanStudy study, PlanAdvice advice)
     {
         // The first step of a lever is the largest value that was tried, so the true limit may be higher.
         var words = limit.StepIndex == 0 ? $"{limit.Step.Words} or more" : limit.Step.Words;
-        return MarkEstimate(words, limit);
+        var working = limit.Lever.Name == LeverCatalog.DevicesName ? WorkforceText.Qualify(limit.Samples) : "";
+        return MarkEstimate(words + working, limit);
     }
 
     /// <summary>Rounds a time up to whole seconds, or to two significant digits if it is below 10 s.</summary>

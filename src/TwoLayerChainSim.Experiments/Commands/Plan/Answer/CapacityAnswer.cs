@@ -31,7 +31,7 @@ internal sealed class CapacityAnswer : PlanAnswer
         _deadline = study.Targets.MaxBy(target => PlanTarget.ComputeShareOfLimit([target], _capacity.Result.Samples))!;
     }
 
-    public override string EarlyAdvice => DescribeVerdict();
+    public override string EarlyAdvice => Workforce + DescribeVerdict();
 
     protected override string Scope => string.Empty;
 
@@ -74,8 +74,8 @@ internal sealed class CapacityAnswer : PlanAnswer
 
     /// <summary>Says how many devices fit after a missed deadline; empty if that is unknown.</summary>
     public static string DescribeFewer(Capacity? capacity) => capacity is var (candidate, result)
-        ? $"{(result.Status == LeverStatus.Confirmed ? "Up to" : "About")} {result.Step.Words} would fit, "
-            + $"with {Names(candidate)}."
+        ? $"{(result.Status == LeverStatus.Confirmed ? "Up to" : "About")} {result.Step.Words}"
+            + $"{WorkforceText.Qualify(result.Samples)} would fit, with {Names(candidate)}."
         : string.Empty;
 
     protected override ReportContent Build(Func<ImmutableArray<Figure>> drawCandidates)
@@ -106,7 +106,8 @@ internal sealed class CapacityAnswer : PlanAnswer
         // An estimate leaves room, so the confirmed number is often higher.
         var bound = IsConfirmed && !IsLowerBound ? "up to" : "at least";
         var deadline = _deadline.Task is null ? NameDeadline(Study) : "every task's deadline";
-        var claim = $"{bound} {_capacity.Result.Step.Words} meet {deadline}";
+        var devices = $"{bound} {_capacity.Result.Step.Words}";
+        var claim = Workforce.Length > 0 ? $"a pool of {devices} meets {deadline}" : $"{devices} meet {deadline}";
         var design = new PlanDesign(Study.Scenario).Name;
         if (!PlanStudy.IsVaried(Study.Scenario, DesignNames.Key) && design != Names(_best))
         {

@@ -28,7 +28,8 @@ internal sealed class DeadlineAnswer : PlanAnswer
     }
 
     /// <remarks>The search has ended once it has a candidate to analyse.</remarks>
-    public override string? EarlyAdvice => _result.Analysed is null ? base.EarlyAdvice : _verdict.DescribeOutcome();
+    public override string? EarlyAdvice =>
+        _result.Analysed is null ? base.EarlyAdvice : Workforce + _verdict.DescribeOutcome();
 
     public override string? LikelyAnswer => _verdict.Outcome == DeadlineOutcome.LikelyMet ? _verdict.Text : null;
 

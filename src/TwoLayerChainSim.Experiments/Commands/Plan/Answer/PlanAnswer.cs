@@ -50,6 +50,10 @@ internal abstract class PlanAnswer(PlanStudy study, PlanResult result)
         ? $"No capacity was found, so this is for the fewest devices ({Study.Scenario.Settings.Plan.Devices:N0}). "
         : string.Empty;
 
+    /// <summary>The words before the verdict if fewer devices work than it counts.</summary>
+    protected string Workforce => WorkforceText.Describe(
+        (result.Chosen ?? State.Candidates.LastOrDefault(row => row.Samples.Count > 0))?.Samples ?? []);
+
     public static PlanAnswer Create(PlanStudy study, PlanResult result) => result switch
     {
         CapacityResult capacity => new CapacityAnswer(study, capacity),
@@ -113,7 +117,7 @@ internal abstract class PlanAnswer(PlanStudy study, PlanResult result)
             .With(Caveat.From(CaveatKind.Failures, FailureText.DescribeStall(result)));
         answer = answer.With(StudyFinding.From("bottleneck", Importance.Detail, check)) with
         {
-            Verdict = Scope + answer.Verdict,
+            Verdict = Scope + Workforce + answer.Verdict,
             Explanation = [.. explanation.Where(sentence => sentence.Length > 0)],
             FollowUps = State.Best is null ? [] : [new("run", RecommendedScenario.FileName)],
         };

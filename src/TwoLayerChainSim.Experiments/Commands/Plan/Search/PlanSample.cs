@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Commands.Plan.Search;
@@ -47,6 +48,18 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
 
     /// <summary>The mean number of updates in a global model.</summary>
     public double Updates { get; init; }
+
+    /// <summary>The devices of all tasks.</summary>
+    public int Devices { get; init; }
+
+    /// <summary>The mean number of them that take part in an episode; null for a run of an earlier release.</summary>
+    public double? WorkingDevices { get; init; }
+
+    /// <summary>True if each episode asks only a random share of the devices.</summary>
+    public bool IsSampled { get; init; }
+
+    /// <summary>True if a device would have worked for a larger budget.</summary>
+    public bool IsLimitedByBudget { get; init; }
 
     /// <summary>Whether a ledger stalled or diverged.</summary>
     public bool HasLedgerProblem { get; init; }
@@ -160,7 +173,11 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
             Delays = [.. delays],
             Ledgers = [.. ledgers],
             Loads = RecordsLoads(key.Replication) ? run.NetworkLoad.Measure() : null,
-            Activity = RunActivity.Count(run, reports),
+            Activity = RunActivity.Count(run, reports) with
+            {
+                WorkingDevices = reports.GroupBy(report => report.Task)
+                    .Sum(task => task.Average(report => report.Counts.Selected)),
+            },
             Captured = reports.Sum(report => report.Counts.Captured),
         };
     }
@@ -191,6 +208,11 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
             IsModelRuined =
                 PointStatuses.Judge(run, scenario) is DesignStatus.LearnedNothing or DesignStatus.Backdoored,
             Updates = ValueOf(Metrics.Aggregated),
+            Devices = run.Activity?.Devices ?? 0,
+            IsSampled = scenario?.Settings.World.Collection.Sample < 1,
+            WorkingDevices = run.Activity?.WorkingDevices,
+            IsLimitedByBudget = run.Activity?.Pay?.Refusals.Keys.Any(
+                refusal => refusal is Refusal.NotHired or Refusal.SmallBudget or Refusal.SmallMiningBudget) == true,
             HasLedgerProblem = run.Ledgers.Any(ledger => ledger.Kind is VerdictKind.NoProgress or VerdictKind.Diverged),
             Stages = [.. DelayStage.All.Select(stage => (stage, stage.Measure(metric => ValueOf(metric))))],
         };

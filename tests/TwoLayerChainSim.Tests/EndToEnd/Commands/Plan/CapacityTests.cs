@@ -1,14 +1,17 @@
 using System.Text.RegularExpressions;
+using TwoLayerChainSim.Experiments.Commands.Plan.Advice;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Tests.Cli;
+using Xunit.Abstractions;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>The command plan says how many devices fit, and what limits them.</summary>
 [Trait("Category", "EndToEnd")]
-public class CapacityTests(TinyStudy scratch) : IClassFixture<TinyStudy>
+public class CapacityTests(TinyStudy scratch, ITestOutputHelper output) : IClassFixture<TinyStudy>
 {
     private const string Lte = "plan --sites 4 --model-size 2MB --environment public-lte";
+    private const string Budget = "--model-size 5MB --incentive stackelberg --budget 0.1";
     private const string Eight = "plan --sites 8 --devices 8";
 
     [Fact]
@@ -37,6 +40,55 @@ public class CapacityTests(TinyStudy scratch) : IClassFixture<TinyStudy>
                 (row["metric"], row["episode"]) == ("delay", "1") && CsvNumbers.TryParse(row["value"]) > 80);
         }
     }
+
+    [Fact]
+    public void A_few_more_devices_are_late() => More_devices_are_late_with_any_shards(4, "1.5", seed: 1);
+
+    /// <summary>The next step may only be too close to confirm, so it is the one after it that must be late.</summary>
+    [Theory]
+    [Trait("Category", "LongSearch")]
+    [InlineData(4, "2.2", 1)]
+    [InlineData(4, "4", 2)]
+    [InlineData(8, "3", 3)]
+    [InlineData(8, "2", 4)]
+    public void More_devices_are_late_with_any_shards(int sites, string seconds, int seed)
+    {
+        var plan = Run($"plan --sites {sites} --model-size 500kB --deadline {seconds}s --seed {seed}");
+        var devices = int.Parse(Regex.Match(plan.Answer, @"Up to (\d+) devices meet").Groups[1].Value);
+        var steps = LeverCatalog.ListWholeNumbers(start: 1, end: 1000).Select(perSite => sites * (int)perSite)
+            .Where(count => count > devices).ToArray();
+
+        Assert.InRange(MeasureShare(devices, shards: ""), 0, 1);
+        foreach (var shards in Enumerable.Range(1, sites / 4).Select(count => $" --shards {count}"))
+        {
+            Assert.InRange(MeasureShare(steps[0], shards), 0.95, 2);
+            Assert.InRange(MeasureShare(steps[1], shards), 1, 2);
+        }
+
+        double MeasureShare(int count, string shards)
+        {
+            var runs = Run(
+                $"run --seed 99 --replications 100 --devices {count}{shards}",
+                Path.Combine(plan.Folder, "recommended.yaml"));
+            var delays = ResultFolderCheck.Rows(Path.Combine(runs.Folder, "metrics.csv"))
+                .Where(row => (row["metric"], row["episode"]) == ("delay", "1"))
+                .Select(row => double.Parse(row["value"]));
+            var share = delays.Order().ElementAt(94) / double.Parse(seconds);
+            output.WriteLine($"{count} devices{shards}, deadline {seconds}: {share:0.000}");
+            return share;
+        }
+    }
+
+    [Theory]
+    [InlineData($"--sites 4 --devices 40 --deadline 2min {Budget}", @"^The budget hires only \d of the 40 devices")]
+    [InlineData($"--devices 40 --deadline 2min {Budget}", @"^The budget hires only \d of the 40 devices")]
+    [InlineData($"--sites 8 --devices 40 {Budget}", @"^The budget hires only \d of the 40 devices")]
+    [InlineData("--sites 4 --deadline 2s --set collection.sample=0.25", @"^Only \d+ of the .* a pool of at least")]
+    [InlineData("--sites 4 --devices 80 --tasks 2 --set collection.sample=0.5", @"^Only [34]\d of the 80 devices work")]
+    [InlineData("--sites 4 --devices 40 --incentive stackelberg --budget enough", "^Use 1 shard")]
+    [InlineData("--sites 4 --devices 40 --deadline 1h --designs pooled", "^Likely answer")]
+    public void The_verdict_says_how_many_devices_work(string question, string expected) =>
+        Assert.Matches(expected, Run($"plan {question} --quick").Answer);
 
     /// <summary>FLchain is in time in eight runs with twice the devices, but too closely to pass the test.</summary>
     [Fact]
