@@ -145,11 +145,16 @@ internal sealed class PlanSensitivity(
         var isTested = scenario.Settings is { Plan.Confirm: true, StopsWithServer: false }
             && !scenario.Former.PlanEstimatesOutages;
         var trial = new Trial([new SequentialMeanTest(deadline.Least, deadline.Demand.Slack)], ErrorProbability);
-        foreach (var run in runs.Enumerate(chosen, outage).Take(isTested ? MaxOutageRuns : OutageRuns))
+
+        // Only in whole rounds does each site fail equally often. In a longer round, one site hardly matters.
+        var round = OutageRounds.CountRuns(scenario);
+        round = round > OutageRuns || scenario.Former.PlanEstimatesOutages ? 1 : round;
+        var limit = round * Rounding.Up((double)(isTested ? MaxOutageRuns : OutageRuns) / round);
+        foreach (var run in runs.Enumerate(chosen, outage).Take(limit))
         {
             yield return run;
             trial.Add([run.IsOverloaded ? 0 : deadline.Score(run)]);
-            if (trial is { Meets: not null, Runs: >= OutageRuns })
+            if (trial is { Meets: not null, Runs: >= OutageRuns } && trial.Runs % round == 0)
             {
                 yield break;
             }

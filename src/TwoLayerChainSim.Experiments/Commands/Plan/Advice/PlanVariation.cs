@@ -22,7 +22,7 @@ internal sealed record PlanVariation(string Name, string Words, params Immutable
 
     /// <summary>Returns the variation in which <c>plan.outages</c> sites are down.</summary>
     /// <remarks>
-    /// They are drawn anew in each replication. A server's site and a few validators come first, because a plan must
+    /// They are drawn in <see cref="OutageRounds"/>. A server's site and a few validators come first, as a plan must
     /// survive any such outage, and a few runs may never draw those sites.
     /// </remarks>
     public static PlanVariation Outage(ResolvedScenario scenario)

@@ -58,7 +58,9 @@ internal sealed class VariationRuns(PlanStudy study, PlanBudget budget, Action o
     public double? MeasureRatio(
         PlanCandidate candidate, PlanVariation variation, PlanCandidate reference, bool isRough = false)
     {
-        var count = study.IsQuick || study.UsesBriefRuns ? 1 : study.CountCheapRuns(reference.Work);
+        // Runs with sites down differ too much for one of them to suffice, even in a quick plan.
+        var isOneEnough = study.IsQuick && reference.SitesDown is null;
+        var count = isOneEnough || study.UsesBriefRuns ? 1 : study.CountCheapRuns(reference.Work);
         var baseline = reference.ChooseRuns(count);
         variation = reference.SitesDown is null ? variation : AddOutage(candidate, variation);
         var change = isRough ? Shorten(variation) : variation;

@@ -72,12 +72,17 @@ internal static class LongOperation
         }
 
         // The first replication stays as other commands run it, so that worst-link.yaml repeats its delay.
-        var change = hasTargets && replication > 0 && DependsOnStart(factory)
-            ? new RunChange(factory.Scenario.Settings.Episodes, world => world with { HasRandomStart = true })
+        var scenario = factory.Scenario;
+        var hasRandomStart = hasTargets && replication > 0 && DependsOnStart(factory);
+        var change = hasRandomStart || scenario.Settings.Plan.Outages > 0
+            ? new RunChange(scenario.Settings.Episodes, Change)
             : null;
         var run = factory.Create(replication, change: change);
         run.World.TransactionMeter?.ExtendsRun = true;
         return run;
+
+        WorldOptions Change(WorldOptions world) =>
+            OutageRounds.ChooseSites(world, scenario, replication) with { HasRandomStart = hasRandomStart };
     }
 
     /// <summary>Returns whether all replications would otherwise meet the same leaders or measurements.</summary>

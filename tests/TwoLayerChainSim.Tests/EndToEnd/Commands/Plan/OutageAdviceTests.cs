@@ -42,5 +42,22 @@ public class OutageAdviceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Ask("plan --sites 20 --model-size 1MB --validators 7 --shards 2,3 --outages 2 --compromised 0 "
             + "--deadline 10s --quick").Text);
 
+    /// <summary>Only the leader's outage is slow. It is one of 16, and so decides the 95th percentile.</summary>
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    public void Each_site_fails_equally_often(int seed)
+    {
+        var reply = Ask(
+            "plan --sites 16 --devices 16 --model-size 200kB --shards 1 --outages 1 --deadline 2s --quick "
+            + $"--seed {seed}");
+
+        var delays = reply.ReadRows("metrics.csv")
+            .Where(row => (row["variation"], row["metric"]) == ("outages", "load_delay"))
+            .Select(row => double.Parse(row["value"])).ToArray();
+        Assert.Equal((48, 3), (delays.Length, delays.Count(seconds => seconds > 2)));
+        Assert.StartsWith("With 1 site down, episodes take 4", reply.Text);
+    }
+
     private CommandReply Ask(string command) => CommandReply.Ask(command, scratch.NewFolder());
 }
