@@ -128,14 +128,17 @@ internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision
     /// <summary>The rates of detection are numbers by default, so no curve trains.</summary>
     public bool CatchesEveryAttack => ResumedRevision is > 0 and < 10;
 
-    /// <summary>A fixed number of runs decides whether a deadline holds with sites down.</summary>
+    /// <summary>A fixed number of independent draws decides whether a deadline holds with sites down.</summary>
     public bool PlanEstimatesOutages => ResumedRevision < 10;
 
     /// <summary>Assumptions and voters are changed with all sites up, and so is the bottleneck.</summary>
     public bool PlanAdvisesWithSitesUp => ResumedRevision < 10;
 
-    /// <summary>A load adds only the first three numbers of shards whose bound suffices.</summary>
+    /// <summary>A load adds only three numbers of shards, and the fewest sites are sought only in steps.</summary>
     public bool PlanSkipsShards => ResumedRevision < 10;
+
+    /// <summary>Under a load, a small model replaces that of the environment, also for a deadline.</summary>
+    public bool PlanShrinksModelUnderLoad => ResumedRevision < 10;
 
     /// <summary>Returns whether a scenario without <c>compare.answer</c> is about Fig. 5 alone.</summary>
     /// <remarks>No scenario file of release 0.8.0 has the published exchange, so those keep their answers.</remarks>

@@ -61,7 +61,7 @@ internal sealed class PlanSession
         _budget = new PlanBudget(study.Scenario.Settings.Plan.Runs);
         _reserved = Math.Min(OperatorAnalysis.ExpectRuns(study.Scenario, hasAnswer: true), _budget.Runs / 4);
         _forecast = new PlanForecast(
-            study.Targets, [.. _tried.Select(i => _candidates[i].Work)], _budget.Runs - _reserved, study.IsQuick)
+            study.Targets, [.. _tried.Select(i => _candidates[i].Work)], SearchRuns, study.IsQuick)
         {
             Searched = _searched,
             ScansInOrder = study.SeeksSites,
@@ -75,6 +75,11 @@ internal sealed class PlanSession
 
     /// <summary>The result before any run.</summary>
     public PlanResult Beforehand => PlanResult.Create(_study, new PlanState(_candidates, Runs: 0));
+
+    private bool ScansSites => _study.SeeksSites && !_study.Scenario.Former.PlanSkipsShards;
+
+    /// <summary>The most runs of the search. Its close calls must leave some for a <see cref="SiteScan"/>.</summary>
+    private int SearchRuns => _budget.Runs - _reserved - (ScansSites ? _budget.Runs / 4 : 0);
 
     /// <summary>Predicts the work on each candidate, from the scores of a few runs that are not kept.</summary>
     /// <param name="limit">The limit on the estimated time of those runs.</param>
@@ -139,7 +144,7 @@ internal sealed class PlanSession
             _searched, [.. _study.Targets.Select(target => target.Demand)],
             (k, first) => runs.EnumerateFrom(k, first)
                 .Select(run => _study.Targets.Select(target => target.Score(run)).ToImmutableArray()),
-            _budget.Runs - _reserved)
+            SearchRuns)
         {
             ScansInOrder = _study.SeeksSites,
             HasWideMargin = k => MayUseMargin(k) && DeadlineMargin.IsWide(_study.Targets, runs.EnumerateFrom(k, 0)),
@@ -184,7 +189,13 @@ internal sealed class PlanSession
             EnsureRuns(candidates: _searched, minimum: search.RestsOnMargin ? 1 : PlanForecast.RunsToShow);
         }
 
-        return Conclude(analysis.Analyse(Snapshot(runs, search)), variations);
+        var searched = Snapshot(runs, search);
+        if (ScansSites)
+        {
+            searched = new SiteScan(_study, _budget, _reserved, ReportProgress).Complete(searched);
+        }
+
+        return Conclude(analysis.Analyse(searched), variations);
 
         void EnsureRuns(int candidates, int minimum)
         {

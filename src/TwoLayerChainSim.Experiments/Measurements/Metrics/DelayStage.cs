@@ -26,6 +26,9 @@ internal sealed record DelayStage(Metric<EpisodeReport> Metric, string Label)
         && stage.Metric.Name is not ("delay_lmuc" or "delay_cross_chain" or "delay_gmuc" or "delay_restart"));
 
     /// <summary>Returns whether a metric is the delay of an episode or a part of it.</summary>
+    public static ImmutableArray<DelayStage> BetweenSites { get; } =
+        OfConsensus.RemoveAll(stage => stage == ToVoters || stage.Metric.Name == "delay_lmuc");
+
     public static bool IsDelay(Metric metric) => metric == Metrics.Delay || All.Any(stage => stage.Metric == metric);
 
     /// <summary>Returns the seconds of the stage.</summary>

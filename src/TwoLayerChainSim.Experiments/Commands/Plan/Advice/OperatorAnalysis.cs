@@ -44,7 +44,10 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
     {
         var result = PlanResult.Create(study, state);
         PlanCandidate[] ran =
-            [.. state.Candidates.Where(one => one is { Samples.Count: > 0, Verdict: not PlanVerdict.LeftOut })];
+        [
+            .. state.Candidates
+                .Where(row => row is { Samples.Count: > 0, Verdict: not PlanVerdict.LeftOut, IsOutranked: false }),
+        ];
         if (ran.Length == 0)
         {
             return result;

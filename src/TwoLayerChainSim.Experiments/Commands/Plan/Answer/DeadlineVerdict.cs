@@ -71,8 +71,11 @@ internal sealed class DeadlineVerdict(PlanStudy study, DeadlineResult result, Pl
             return $"{Phrases.Capitalise(Option)} meets {targets} (95 % confidence).";
         }
 
-        var soFar = _state.Open.Length > 0 ? " so far" : string.Empty;
-        var claim = study.SeeksSites ? $"the fewest sites{soFar} that meet" : $"the cheapest option{soFar} that meets";
+        var soFar = _state.Open.Length > 0 || _state.UntriedSites is not null ? " so far" : string.Empty;
+        var clearly = SiteAnswer.ListCloseCalls(_state, chosen).Length > 0 ? " clearly" : string.Empty;
+        var claim = study.SeeksSites
+            ? $"the fewest sites{soFar} that{clearly} meet"
+            : $"the cheapest option{soFar} that meets";
         return $"Use {Option}: {claim} {targets} (95 % confidence).";
     }
 

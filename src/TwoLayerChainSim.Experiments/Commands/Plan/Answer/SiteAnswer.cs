@@ -12,19 +12,28 @@ internal sealed class SiteAnswer(PlanStudy study, PlanState state, PlanCandidate
 {
     private const string Name = "delay-by-sites";
     private const string Title = "Episodes by number of sites";
+    private const string CloseCall = "too close to call";
     private const int MaxRows = 3;
 
     /// <summary>For each number of sites that ran, the chosen candidate or else the fastest.</summary>
     private readonly PlanCandidate[] _rows =
     [
-        .. state.Candidates.Where(row => row.Samples.Count > 0 && !row.Samples.All(run => run.HasFailed))
+        .. state.Candidates.Where(row => !row.IsOutranked && !row.Samples.All(run => run.HasFailed))
             .GroupBy(row => row.Sites)
             .Select(same => same.MinBy(row => (row.Key != chosen.Key, study.Deadline.Measure(row.Samples)))!),
+    ];
+
+    /// <summary>Lists the smaller numbers of sites that were neither confirmed nor refuted.</summary>
+    public static int[] ListCloseCalls(PlanState state, PlanCandidate chosen) =>
+    [
+        .. state.Candidates.Where(row => row.Reason == PlanReason.TooClose && row.Sites < chosen.Sites)
+            .Select(row => row.Sites).Distinct(),
     ];
 
     public ReportContent Extend(ReportContent content)
     {
         var answer = content.Answer with { Explanation = [DescribeRange(), .. content.Answer.Explanation] };
+        answer = answer.With(Caveat.From(CaveatKind.Inconclusive, DescribeUntried()));
         if (_rows.Length < 2)
         {
             return content with { Answer = answer };
@@ -35,6 +44,11 @@ internal sealed class SiteAnswer(PlanStudy study, PlanState state, PlanCandidate
         return content with { Answer = answer, Figures = [Draw(), .. content.Figures] };
     }
 
+    private string DescribeUntried() => state.UntriedSites is { } sites
+        ? $"From {sites} sites on, only some numbers of sites and shards were tried. To try the others, "
+            + $"{(state.IsInterrupted ? "resume the plan" : "raise plan.runs")}."
+        : string.Empty;
+
     private string DescribeRange()
     {
         if (state.Best is null)
@@ -44,6 +58,12 @@ internal sealed class SiteAnswer(PlanStudy study, PlanState state, PlanCandidate
 
         if (state.Candidates.LastOrDefault(row => row.Sites < chosen.Sites) is { } fewer)
         {
+            if (!study.Scenario.Former.PlanSkipsShards)
+            {
+                var close = ListCloseCalls(state, chosen);
+                return close.Length > 0 ? $"With {Phrases.Count(close, "site")}, it is too close to call." : "";
+            }
+
             var tasks = study.Scenario.Settings.World.Tasks;
             var hasGap = chosen.Sites - fewer.Sites > 1 && fewer.DevicesPerSite - chosen.DevicesPerSite > tasks;
             return hasGap ? $"No number between {fewer.Sites} and {chosen.Sites} was tried." : string.Empty;
@@ -74,8 +94,9 @@ internal sealed class SiteAnswer(PlanStudy study, PlanState state, PlanCandidate
     {
         _ when row.Key == chosen.Key => "use",
         { IsOverloaded: true } => TransactionText.Overloaded,
+        _ when ListCloseCalls(state, chosen).Contains(row.Sites) => CloseCall,
         _ when study.Deadline.Measure(row.Samples) > study.Deadline.LimitSeconds => "late",
-        _ => "too close to call",
+        _ => CloseCall,
     };
 
     private Figure Draw()

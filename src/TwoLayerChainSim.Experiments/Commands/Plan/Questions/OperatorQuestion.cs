@@ -190,6 +190,10 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
         {
             layers.Unset(Flag.Sites.Key);
             layers.Unset(VaryKey);
+            if (Draft[Flag.Shards.Key].SetBy == Setter.Assumption)
+            {
+                layers.Unset(Flag.Shards.Key);
+            }
         }
 
         if (CountSites(isAsItIs) == 0 && SiteAxis.CanSearch(Draft))
@@ -197,6 +201,12 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
             var axis = new SiteAxis(question, Draft);
             layers.Assume(PlanAssumptions.Origin, (Flag.Sites.Key, $"{axis.MostSites}"));
             layers.Set(ScenarioOverride.OfList(VaryKey, [axis.Write()], "plan") with { SetBy = Setter.Assumption });
+
+            // A stored question tells by this assumption that the user has listed no shards, so that any may be tried.
+            if (!question.Has(Flag.Shards) && !Draft.Former.PlanSkipsShards)
+            {
+                layers.Assume(PlanAssumptions.Origin, (Flag.Shards.Key, "1"));
+            }
         }
 
         var sites = CountSites(isAsItIs);

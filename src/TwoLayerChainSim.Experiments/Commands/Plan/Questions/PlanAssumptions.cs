@@ -150,9 +150,12 @@ internal static class PlanAssumptions
 
     private static bool IsAssumed(ResolvedScenario scenario, string key) => scenario[key].SetBy == Setter.Assumption;
 
-    /// <remarks>Under a load, an environment's large model would take too many transactions to simulate.</remarks>
     private static bool LacksModel(ResolvedScenario draft) => !ModelKeys.Any(
-        key => draft.IsWritten(key) && (key != Flag.Environment.Key || draft.Settings.World.Transactions.Total == 0));
+        key => draft.IsWritten(key) && (key != Flag.Environment.Key || KeepsModelOfEnvironment(draft)));
+
+    /// <remarks>Under a load, a large model takes many transactions to simulate. Only a deadline needs it.</remarks>
+    private static bool KeepsModelOfEnvironment(ResolvedScenario draft) => draft.Settings.World.Transactions.Total == 0
+        || (draft.Settings.Plan.Deadline > SimDuration.Zero && !draft.Former.PlanShrinksModelUnderLoad);
 
     private static bool HasRouters(ResolvedScenario draft) =>
         draft.Settings.World.BackboneFile is not null && BackboneFile.FindSiteList(draft) is null;

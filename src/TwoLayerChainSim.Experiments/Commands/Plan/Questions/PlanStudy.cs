@@ -24,6 +24,9 @@ internal sealed class PlanStudy
     /// <summary>The listed numbers of shards that exceed the sites. They are candidates, but not points.</summary>
     private readonly int[] _excessShards;
 
+    /// <summary>The first runs of the candidates that the axes do not list.</summary>
+    private readonly List<PlannedRun> _addedPoints = [];
+
     /// <param name="runner">The runner that prepares the candidates; null if the caller only checks them.</param>
     /// <exception cref="InputException">
     /// The plan has no axis or no target, a target or price is malformed, or a candidate cannot be built.
@@ -162,9 +165,21 @@ internal sealed class PlanStudy
     /// <summary>Creates all candidates in their state before any run, the cheapest first.</summary>
     public ImmutableArray<PlanCandidate> Candidates()
     {
-        PlanCandidate[] possible = [.. Points.Select(CreateCandidate)];
+        PlanCandidate[] possible = [.. Points.Select(point => CreateCandidate(point, Prepared))];
         return [.. possible, .. _excessShards.Select(shards => ShardAxis.CreateExcessCandidate(possible[0], shards))];
     }
+
+    /// <summary>Creates the candidate for a further value of the only axis.</summary>
+    public PlanCandidate AddCandidate(string value)
+    {
+        var points = new Study(Scenario, [Axes.Single() with { Values = [value] }], Replications: 1).PlanRuns();
+        var prepared = Runner.Prepare(Scenario, [.. points.Select(LongOperation.Lengthen)]);
+        _addedPoints.Add(prepared.Runs[0]);
+        return CreateCandidate(prepared.Runs[0], prepared);
+    }
+
+    public PlannedRun GetPoint(PlanCandidate candidate) =>
+        Points.Concat(_addedPoints).First(point => point.Key == candidate.Key);
 
     /// <summary>Returns whether a survey times a candidate that is too unsafe to be its advice.</summary>
     public bool SurveysUnsafe(PlanCandidate candidate) =>
@@ -173,7 +188,7 @@ internal sealed class PlanStudy
 
     public ResolvedScenario ScenarioOf(PlanCandidate candidate)
     {
-        var scenario = Points.First(point => point.Key == candidate.Key).Scenario;
+        var scenario = GetPoint(candidate).Scenario;
         return candidate.Size is { } size ? scenario.Changed(size.Changes) : scenario;
     }
 
@@ -270,7 +285,7 @@ internal sealed class PlanStudy
     private static ImmutableArray<Axis> ParseWrittenAxes(ResolvedScenario scenario) =>
         [.. scenario.Settings.Plan.Vary.Select(axis => Axis.Parse(axis, scenario["plan.vary"].Origin, "plan.vary"))];
 
-    private PlanCandidate CreateCandidate(PlannedRun point)
+    private PlanCandidate CreateCandidate(PlannedRun point, Preparation prepared)
     {
         var world = point.Scenario.Settings.World;
         var asked = Targets.Select(target => target.EpisodesPerSecond(world.Load.Tasks)).DefaultIfEmpty().Max();
@@ -287,7 +302,7 @@ internal sealed class PlanStudy
             LimitSeconds = Targets.Select(target => target.LimitSeconds).Append(double.PositiveInfinity).Min(),
             SoleDesign = FindSoleDesign(point),
         };
-        return new CandidateScreen(this).Judge(candidate, Prepared.Factories[point.Scenario]);
+        return new CandidateScreen(this).Judge(candidate, prepared.Factories[point.Scenario]);
     }
 
     private string? FindSoleDesign(PlannedRun point) =>

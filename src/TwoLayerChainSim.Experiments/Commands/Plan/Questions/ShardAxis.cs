@@ -43,12 +43,12 @@ internal static class ShardAxis
     }
 
     /// <summary>Returns the most shards that some sites can form.</summary>
-    public static int CountMost(ResolvedScenario draft, int sites)
-    {
-        // A shard needs 3f + 1 sites to survive the outage of f of them.
-        var smallestShard = Math.Max(PlanSettings.MinSites, (3 * draft.Settings.Plan.Outages) + 1);
-        return new PlanDesign(draft).HasShards ? Math.Clamp(sites / smallestShard, 1, MaxShards) : 1;
-    }
+    public static int CountMost(ResolvedScenario draft, int sites) =>
+        new PlanDesign(draft).HasShards ? Math.Clamp(sites / CountFewestMembers(draft), 1, MaxShards) : 1;
+
+    /// <summary>Returns the fewest sites of a shard, which needs 3f + 1 to survive the outage of f of them.</summary>
+    public static int CountFewestMembers(ResolvedScenario draft) =>
+        Math.Max(PlanSettings.MinSites, (3 * draft.Settings.Plan.Outages) + 1);
 
     /// <summary>Lists the first few numbers of shards whose bound exceeds a total load; none without one.</summary>
     /// <param name="efficiency">The share of its bound that a shard reaches.</param>

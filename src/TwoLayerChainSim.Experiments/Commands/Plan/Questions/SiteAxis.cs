@@ -5,7 +5,8 @@ using TwoLayerChainSim.Experiments.Studies;
 
 namespace TwoLayerChainSim.Experiments.Commands.Plan.Questions;
 
-/// <summary>The candidates of a plan that seeks the fewest sites: by sites, and then by shards.</summary>
+/// <summary>The first candidates of a plan that seeks the fewest sites: by sites, and then by shards.</summary>
+/// <remarks>A <see cref="SiteScan"/> adds the pairs between these steps.</remarks>
 internal sealed class SiteAxis(Question question, ResolvedScenario draft)
 {
     /// <summary>The most sites that are tried, unless the devices need far more.</summary>
@@ -25,6 +26,23 @@ internal sealed class SiteAxis(Question question, ResolvedScenario draft)
         draft.Settings is { Plan: { Devices: > 0, Vary.IsEmpty: true } plan, World: { DeviceFile: null } world }
         && plan.Deadline > SimDuration.Zero && !world.Load.HasUnequalTasks
         && (!draft.IsWritten(FlagTranslator.TaskCellsKey) || draft[FlagTranslator.TaskCellsKey].Value.Number == 0);
+
+    /// <summary>Lists every pair that the question of some steps allows, the cheapest first.</summary>
+    public static IEnumerable<SitePair> ListAllPairs(ResolvedScenario scenario, SitePair[] steps)
+    {
+        var (devices, tasks) = (scenario.Settings.Plan.Devices, scenario.Settings.World.Tasks);
+        var (fewest, most) = (steps.Min(step => step.Sites), scenario.Settings.World.MecNodes);
+        var isAnyAllowed = scenario[Flag.Shards.Key].SetBy == Setter.Assumption;
+        return
+            from sites in Enumerable.Range(fewest, most - fewest + 1)
+            from shards in Enumerable.Range(1, ShardAxis.CountMost(scenario, sites))
+            where isAnyAllowed || steps.Any(step => step.Shards == shards)
+            select new SitePair(sites, shards, tasks * Divide(devices, tasks * sites));
+    }
+
+    /// <summary>Returns a pair as a value of the axis.</summary>
+    public static string WriteValue(ResolvedScenario scenario, SitePair pair) =>
+        $"{pair.Sites}+{pair.DevicesPerSite / scenario.Settings.World.Tasks}+{pair.Shards}";
 
     /// <exception cref="InputException">No number of sites suits the question.</exception>
     public string Write()
@@ -73,7 +91,8 @@ internal sealed class SiteAxis(Question question, ResolvedScenario draft)
         var round = LeverCatalog.ListWholeNumbers(start: fewest, end: MostSites).Select(sites => (int)sites);
         var reduced = round.Append(MostSites)
             .Select(sites => Divide(_devices, _tasks * Divide(_devices, _tasks * sites)));
-        var forShards = ListAllShards().Select(shards => shards * PlanSettings.MinSites);
+        var smallestShard = draft.Former.PlanSkipsShards ? PlanSettings.MinSites : ShardAxis.CountFewestMembers(draft);
+        var forShards = ListAllShards().Select(shards => shards * smallestShard);
         return reduced.Append(fewest).Union(forShards).Where(sites => sites >= fewest && sites <= MostSites).Order();
     }
 

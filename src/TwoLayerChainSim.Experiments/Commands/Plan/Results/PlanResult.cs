@@ -55,7 +55,7 @@ internal abstract record PlanResult(PlanState State)
     public PlanCandidate? FindNearestRefused()
     {
         var answer = State.Answer;
-        var cheaper = State.Candidates.TakeWhile(candidate => candidate != answer);
+        var cheaper = State.Candidates.TakeWhile(candidate => candidate != answer).Where(row => !row.IsOutranked);
         PlanCandidate[] refused = [.. cheaper.Where(candidate => candidate.Verdict == PlanVerdict.Refused)];
         if (answer is not null)
         {

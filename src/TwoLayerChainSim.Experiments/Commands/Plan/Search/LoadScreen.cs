@@ -20,36 +20,20 @@ internal static class LoadScreen
             return candidates;
         }
 
-        var loadsPerCandidate = 2 + (2 * CheaperLoad.MaxAttempts);
-        var budget = new PlanBudget(
-            loadsPerCandidate * candidates.Sum(candidate => 1 + (candidate.Load?.LeaderFailures.Length ?? 0)));
-        var runs = new VariationRuns(study, budget, onRun: () => { });
+        var runs = CreateRuns(study, candidates);
         var screened = candidates.ToBuilder();
         foreach (var (index, candidate) in candidates.Index())
         {
-            if (candidate is not { Verdict: PlanVerdict.Open, Load: { } load })
+            if (candidate is not { Verdict: PlanVerdict.Open, Load: not null })
             {
                 continue;
             }
 
             // Once a candidate has headroom, the more expensive ones are left to their own runs.
-            if (FindOverload(study, runs, candidate, Factor) is not { } higher)
-            {
-                break;
-            }
-
-            // Only checking takes the same time at every load.
-            var overload = higher is { Capacity: { } capacity, Bottleneck: null or ChainLimit.Checking }
-                ? (capacity < load.Offered ? higher : null)
-                : FindOverload(study, runs, candidate, factor: 1);
-            screened[index] = candidate with { Load = load with { Overload = overload, HigherOverload = higher } };
-            if (OverloadRate.Find(overload) is { } rate)
-            {
-                var verb = rate.IsCapacity ? "carry at most" : "commit";
-                screened[index] = screened[index].LeaveOutAsOverloaded(FormattableString.Invariant(
-                    $"its chains {verb} {rate.PerSecond:0.#} of {load.Offered:0.#} transactions/s"));
-            }
-            else if (study.HasTotalLoad && !study.HasTargets)
+            screened[index] = Screen(study, runs, candidate);
+            var hasHeadroom = screened[index].Load!.HigherOverload is null;
+            var isAdvice = screened[index].Verdict == PlanVerdict.Open && study.HasTotalLoad && !study.HasTargets;
+            if (hasHeadroom || isAdvice)
             {
                 break;
             }
@@ -58,10 +42,45 @@ internal static class LoadScreen
         return ExamineStrongest(study, runs, screened.ToImmutable());
     }
 
+    /// <summary>Measures the capacity of one candidate, and leaves it out if it has too little.</summary>
+    public static PlanCandidate Apply(PlanStudy study, PlanCandidate candidate) =>
+        candidate.Load is null ? candidate : Screen(study, CreateRuns(study, [candidate]), candidate);
+
     /// <summary>Returns whether the capacity is measured during the question's outages.</summary>
     /// <remarks>With targets, the plan reports the outages after its search instead.</remarks>
     public static bool IncludesOutages(PlanStudy study) => !study.Scenario.Former.PlanTimesOnlyStart
         && study is { HasTotalLoad: true, HasTargets: false, Scenario.Settings.Plan.Outages: > 0 };
+
+    private static VariationRuns CreateRuns(PlanStudy study, ImmutableArray<PlanCandidate> candidates)
+    {
+        var loadsPerCandidate = 2 + (2 * CheaperLoad.MaxAttempts);
+        var budget = new PlanBudget(
+            loadsPerCandidate * candidates.Sum(candidate => 1 + (candidate.Load?.LeaderFailures.Length ?? 0)));
+        return new VariationRuns(study, budget, onRun: () => { });
+    }
+
+    private static PlanCandidate Screen(PlanStudy study, VariationRuns runs, PlanCandidate candidate)
+    {
+        if (FindOverload(study, runs, candidate, Factor) is not { } higher)
+        {
+            return candidate;
+        }
+
+        // Only checking takes the same time at every load.
+        var load = candidate.Load!;
+        var overload = higher is { Capacity: { } capacity, Bottleneck: null or ChainLimit.Checking }
+            ? (capacity < load.Offered ? higher : null)
+            : FindOverload(study, runs, candidate, factor: 1);
+        candidate = candidate with { Load = load with { Overload = overload, HigherOverload = higher } };
+        if (OverloadRate.Find(overload) is not { } rate)
+        {
+            return candidate;
+        }
+
+        var verb = rate.IsCapacity ? "carry at most" : "commit";
+        return candidate.LeaveOutAsOverloaded(FormattableString.Invariant(
+            $"its chains {verb} {rate.PerSecond:0.#} of {load.Offered:0.#} transactions/s"));
+    }
 
     /// <summary>If no safe candidate carries the load, measures the strongest and what would relieve it.</summary>
     private static ImmutableArray<PlanCandidate> ExamineStrongest(

@@ -71,6 +71,9 @@ internal sealed record PlanCandidate(RunKey Key, double Price, double Asked)
     /// <summary>True if the candidate comes from a <see cref="SiteAxis"/>.</summary>
     public bool IsOfSiteSearch { get; init; }
 
+    /// <summary>True if its runs are too few to quote, as a <see cref="SiteScan"/> tested a faster one.</summary>
+    public bool IsOutranked { get; init; }
+
     /// <summary>The fault tolerance of the chains; null if MEC nodes do not vote.</summary>
     public ChainSafety? Safety { get; init; }
 

@@ -24,4 +24,7 @@ internal enum PlanReason
 
     /// <summary>The candidate has more shards than sites, and so no scenario.</summary>
     TooFewSites,
+
+    /// <summary>A <see cref="SiteScan"/> could neither confirm nor refute the candidate with few runs.</summary>
+    TooClose,
 }

@@ -17,6 +17,9 @@ internal sealed record PlanState(ImmutableArray<PlanCandidate> Candidates, int R
     /// <summary>True if some candidate was left out because of its risk of capture.</summary>
     public bool HasRiskyCandidate => Candidates.Any(candidate => candidate.Reason == PlanReason.TooRisky);
 
+    /// <summary>The sites at which a <see cref="SiteScan"/> ran out of runs; null if it did not.</summary>
+    public int? UntriedSites { get; init; }
+
     /// <summary>Whether a signal or the time limit ended the plan.</summary>
     public bool IsInterrupted { get; init; }
 

@@ -40,6 +40,13 @@ public class LoadAndSiteTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Ask("plan --sites 4 --devices 4 --consensus raft --backhaul 10Mbit/s --model-size 5MB "
             + "--transactions 640 --quick").Text);
 
+    /// <summary>An episode takes 0.4 s with a model of 100 kB, and a minute with the environment's.</summary>
+    [Fact]
+    public void A_deadline_under_a_load_is_for_the_model_of_the_environment() => Assert.Contains(
+        "model of 6.65 MB",
+        Ask("plan --sites 4 --devices 4 --environment public-5g --transactions 5 --deadline 10s "
+            + "--quick --set plan.runs=1").Text);
+
     /// <summary>One shard has a bound of 3,030, but commits about 3,000.</summary>
     [Fact]
     public void A_slight_overload_is_refused() => Assert.StartsWith("Use 2 ", Ask($"{City} --transactions 3010").Text);
@@ -65,6 +72,42 @@ public class LoadAndSiteTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.InRange(sites, 6, 12);
         Assert.Contains($"mec-nodes: {sites}", File.ReadAllText(reply.GetPath("recommended.yaml")));
         Assert.Empty(ResultFolderCheck.Problems(reply.Folder));
+    }
+
+    /// <summary>Only 3 shards are fast enough on 12 sites, and the steps of the search have 1, 2 and 4.</summary>
+    [Theory]
+    [InlineData("", "12 sites of 4 devices in 3 shards")]
+    [InlineData(" --shards 1,2,4", "16 sites of 3 devices in 4 shards")]
+    public void Any_number_of_shards_is_tried_unless_they_are_listed(string list, string advice)
+    {
+        var reply = Ask("plan --devices 48 --model-size 1MB --environment metro-5g --backhaul 10Mbit/s --as-published "
+            + $"--deadline 18s --quick{list}");
+
+        Assert.Contains(advice, reply.Text);
+        Assert.Contains(advice, CommandReply.Ask("plan", scratch.NewFolder(), reply.GetPath("config.yaml")).Text);
+        Assert.Empty(ResultFolderCheck.Problems(reply.Folder));
+    }
+
+    [Fact]
+    public void One_shard_fewer_than_the_advice_is_overloaded_in_a_long_run() =>
+        The_load_overloads_every_refused_number_of_shards("--sites 8 --devices 8 --transactions 3100", 1, advice: 2);
+
+    /// <summary>The loads are just within one shard's capacity, beyond the bound, and too much for the links.</summary>
+    [Theory]
+    [Trait("Category", "LongSearch")]
+    [InlineData("--sites 12 --devices 12 --transactions 3010", 2, 1)]
+    [InlineData("--sites 12 --devices 12 --transactions 4200", 3, 3)]
+    [InlineData("--sites 12 --devices 12 --transactions 500 --backhaul 10Mbit/s", 4, 2)]
+    public void The_load_overloads_every_refused_number_of_shards(string deployment, int seed, int advice)
+    {
+        var plan = Ask($"plan {deployment} --seed {seed}");
+
+        bool IsOverloaded(int shards) => CommandReply.Ask(
+            $"run --shards {shards} --episodes 30 --replications 1 --seed {100 + seed}", scratch.NewFolder(),
+            plan.GetPath("recommended.yaml")).Text.Contains("overload");
+
+        Assert.StartsWith($"Use {advice} shard", plan.Text);
+        Assert.Equal(advice, Enumerable.Range(1, advice).FirstOrDefault(shards => !IsOverloaded(shards)));
     }
 
     [Theory]
