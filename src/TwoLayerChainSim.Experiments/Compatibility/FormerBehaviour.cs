@@ -125,8 +125,11 @@ internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision
     /// <summary>A question from options does not choose <c>consensus.leader: auto</c>.</summary>
     public bool LeadersTakeTurns => ResumedRevision < 10;
 
-    /// <summary>The rates of detection are numbers by default, so no curve trains.</summary>
+    /// <summary>The rates of detection are numbers by default. The first release lacks the keys.</summary>
     public bool CatchesEveryAttack => ResumedRevision is > 0 and < 10;
+
+    /// <summary>Runs that only measure times never train.</summary>
+    public bool TimesWithoutTraining => ResumedRevision < 10;
 
     /// <summary>A fixed number of independent draws decides whether a deadline holds with sites down.</summary>
     public bool PlanEstimatesOutages => ResumedRevision < 10;

@@ -25,10 +25,11 @@ internal sealed record DelayStage(Metric<EpisodeReport> Metric, string Label)
     public static ImmutableArray<DelayStage> OfConsensus { get; } = All.RemoveAll(stage => stage != ToVoters
         && stage.Metric.Name is not ("delay_lmuc" or "delay_cross_chain" or "delay_gmuc" or "delay_restart"));
 
-    /// <summary>Returns whether a metric is the delay of an episode or a part of it.</summary>
+    /// <summary>The stages of the global chain.</summary>
     public static ImmutableArray<DelayStage> BetweenSites { get; } =
         OfConsensus.RemoveAll(stage => stage == ToVoters || stage.Metric.Name == "delay_lmuc");
 
+    /// <summary>Returns whether a metric is the delay of an episode or a part of it.</summary>
     public static bool IsDelay(Metric metric) => metric == Metrics.Delay || All.Any(stage => stage.Metric == metric);
 
     /// <summary>Returns the seconds of the stage.</summary>

@@ -52,7 +52,7 @@ internal static class TrainingNeed
     /// <param name="isWanted">Tells the scenarios to train without need, such as those that train anyway.</param>
     public static ResolvedScenario Decide(ResolvedScenario point, Func<ResolvedScenario, bool>? isWanted = null)
     {
-        if (!IsDeferred(point) || !MayTrain(point.Settings) || Train(point) is not { } trained)
+        if (!IsDeferred(point) || !MayTrain(point) || Train(point) is not { } trained)
         {
             return point;
         }
@@ -62,8 +62,8 @@ internal static class TrainingNeed
     }
 
     /// <summary>Returns false if a rate of detection would no longer act, or training has an unknown cost.</summary>
-    public static bool MayTrain(ScenarioSettings settings) =>
-        settings is { HasOwnCode: false, World.Attacks: { HasFixedDetection: false, Suspected: 0 } };
+    public static bool MayTrain(ResolvedScenario scenario) => !scenario.Former.TimesWithoutTraining
+        && scenario.Settings is { HasOwnCode: false, World.Attacks: { HasFixedDetection: false, Suspected: 0 } };
 
     /// <summary>Returns whether the data or the values of updates may decide something that takes time.</summary>
     public static bool CanChangeTimes(ScenarioSettings settings) => settings.HasUnequalData

@@ -128,7 +128,11 @@ public class UpgradeTests(TinyStudy study) : IClassFixture<TinyStudy>
 
         // A stored study fixes these two defaults, which a new one writes as comments.
         string[] links = ["--set", "backbone.transfer=store-and-forward", "--set", "backbone.routes=lowest-delay"];
-        string[] former = ["--set", "network.servers-fail=false", "--set", "consensus.patience=2"];
+        string[] former =
+        [
+            "--set", "network.servers-fail=false", "--set", "consensus.patience=2", "--set", "attacks.detected=0.99",
+            "--set", "attacks.detected-first=0.18",
+        ];
         Run([.. words, .. links, .. former, "--quiet", "--output", PathOf("typed")]);
 
         var result = Run(["sweep", PathOf("part/config.yaml"), .. links, "--output", PathOf("stored")]);
@@ -203,7 +207,8 @@ public class UpgradeTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Fact]
     public void The_added_size_of_a_comparison_is_no_difference_from_an_earlier_release()
     {
-        var scenario = ScenarioReader.ReadText("network: {devices-per-mec: 7}", "s.yaml").Scenario!;
+        const string Text = "{network: {devices-per-mec: 7}, compare: {delay-episodes: 1}}";
+        var scenario = ScenarioReader.ReadText(Text, "s.yaml").Scenario!;
         var today = ComparisonTerms.DeriveKeys(scenario).ToYaml();
         var earlier = scenario.ToYaml().Replace($"revision {ModelRevision.Current}", "revision 2");
 

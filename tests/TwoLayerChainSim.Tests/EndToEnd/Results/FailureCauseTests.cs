@@ -21,8 +21,11 @@ public class FailureCauseTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Contains("The global chain held: 1 of its 4 sites is compromised, and it tolerates 1.", answer);
         Assert.Contains(WayOut, answer);
         Assert.DoesNotMatch("faulty voters|try --episodes", answer);
-        Assert.StartsWith("An episode", Ask($"{command} {WayOut}"));
-        Assert.StartsWith("An episode", Ask($"{command} --set attacks.update-strength=1"));
+
+        // The compromised site also lies about its honest devices.
+        const string Working = @"^(Two-layer excluded \d+ % of the honest devices on average\. )?An episode";
+        Assert.Matches(Working, Ask($"{command} {WayOut}"));
+        Assert.Matches(Working, Ask($"{command} --set attacks.update-strength=1"));
     }
 
     [Fact]

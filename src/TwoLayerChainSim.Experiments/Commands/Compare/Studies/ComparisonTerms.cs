@@ -162,7 +162,7 @@ internal static class ComparisonTerms
 
     /// <summary>Returns whether a file that trains says nothing about the runs of its curves of delay.</summary>
     private static bool LeavesCurvesOpen(ResolvedScenario scenario) =>
-        scenario.Trains && TrainingNeed.MayTrain(scenario.Settings)
+        scenario.Trains && TrainingNeed.MayTrain(scenario)
         && scenario.Settings.Compare is { HasEdge: false, StatedDelays: false, WarmUp: 0, CitySites.IsEmpty: true }
         && IsOpen(scenario, DelayEpisodesKey) && IsOpen(scenario, DelayReplicationsKey);
 
@@ -176,7 +176,7 @@ internal static class ComparisonTerms
     private static int CountTimedEpisodes(ResolvedScenario scenario)
     {
         var isBrief = scenario[Flag.Episodes.Key].SetBy == Setter.Assumption && scenario.Settings.Faults.IsEmpty
-            && HasBaselines(scenario) && !TrainingNeed.MayTrain(scenario.Settings);
+            && HasBaselines(scenario) && !TrainingNeed.MayTrain(scenario);
         return Math.Min(scenario.Settings.Episodes, isBrief ? BriefEpisodes : CompareSettings.MaxDelayEpisodes);
     }
 

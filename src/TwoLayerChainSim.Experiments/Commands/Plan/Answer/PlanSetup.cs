@@ -50,6 +50,11 @@ internal sealed class PlanSetup(PlanStudy study, PlanResult result)
 
         var world = Scenario.Settings.World;
         var devices = world.DeviceFile is null ? $"{world.DevicesPerMec} per site" : "devices";
+        if (WorkforceText.Qualify(result.Chosen?.Samples ?? []).Length > 0)
+        {
+            devices = "working devices";
+        }
+
         return $" If all {devices} vote, {DescribeDelayWithAllVoting(seconds)}.";
     }
 

@@ -89,16 +89,18 @@ public class TrainingLengthTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.DoesNotContain("earlier in its run", brief.Text);
     }
 
-    [Fact]
-    public void An_assumed_length_is_repeated_and_spares_the_curves_of_delay()
+    [Theory]
+    [InlineData("", 100)]
+    [InlineData(" --set attacks.detected=0.9", 8)]
+    public void An_assumed_length_is_repeated_and_spares_only_curves_that_cannot_train(string rate, int timed)
     {
-        var first = Ask($"compare {Table} --sites 2 --devices 4 --designs central --replications 1");
+        var first = Ask($"compare {Table} --sites 2 --devices 4 --designs central --replications 1{rate}");
 
         var again = Ask($"compare --data {RandomData.Table}", first.GetPath("config.yaml"));
 
         var lengths = first.ReadRows("summary.csv").Where(row => row["episode"] != "")
             .ToLookup(row => row["study"], row => int.Parse(row["episode"]));
-        Assert.Equal((100, 8), (lengths["accuracy"].Max(), lengths["delay"].Max()));
+        Assert.Equal((100, timed), (lengths["accuracy"].Max(), lengths["delay"].Max()));
         Assert.Equal(File.ReadAllText(first.GetPath("summary.csv")), File.ReadAllText(again.GetPath("summary.csv")));
     }
 
