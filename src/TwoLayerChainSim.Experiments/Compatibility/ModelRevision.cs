@@ -214,6 +214,9 @@ internal static class ModelRevision
         new(10, "the probation and the lost groups under a budget", $"budget!=0 and {AnyTwoLayer} or privacy.group!=0"),
         new(10, "the rank of a design that excludes honest devices",
             $"{AnyTwoLayer} or incentive!=none and learning.mode=real") { NeedsSeveralPoints = true },
+        new(10, "the search for the fewest sites", "plan.devices!=0 and plan.sites=0 and plan.targets!=none"),
+        new(10, "the draws of outages in plan", "plan.outages!=0"),
+        new(10, "the attack keys and the ledger attacks of stress", Stress),
         new(10, "the elections of blocks in flight",
             "consensus.leader=elected and load.tasks!=0 or faults!=none"),
     ];

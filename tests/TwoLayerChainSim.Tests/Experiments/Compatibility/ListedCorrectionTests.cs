@@ -27,6 +27,8 @@ public class ListedCorrectionTests
         ("fullest site of each episode", "the fullest site"), ("One distant validator", "steady state"),
         ("until it missed `learning.deadline`", "deadline for training"),
         ("hired alone", "probation and the lost groups"), ("could be called the fastest", "excludes honest devices"),
+        ("skipped numbers of sites", "the fewest sites"), ("could miss a leader", "draws of outages"),
+        ("replaced your", "attack keys"), ("missed splits", "ledger attacks"),
         ("judged its deadline", "deadline with sites down"), ("median of three episodes", "worst link"),
 
         ("kept queues", "the queues"), ("attackers on probation", "on probation"),
