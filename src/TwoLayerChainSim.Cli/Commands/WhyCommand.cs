@@ -69,7 +69,9 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
             return ExitCodes.BadInput;
         }
 
-        var subjects = DecideTraining(GetSubjects(scenario, question, parsed), question.Sets(TrainingNeed.ModeKey));
+        var subjects = Array.ConvertAll(
+            GetSubjects(scenario, question, parsed),
+            subject => subject with { Scenario = TrainingNeed.Decide(subject.Scenario) });
         ResolvedScenario[] points = [.. subjects.Select(subject => subject.Scenario)];
         ScenarioSource.PrintCorrections(scenario, points);
         var ignored = new IgnoredKeys(scenario, points);
@@ -147,22 +149,6 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
             .. variants.Concat(question.Designs.Select(CreateNamed)).DefaultIfEmpty(Create(scenario)),
             .. parsed.GetValue(SharedOptions.Beside)!.Distinct().Select(CreateNamed),
         ];
-    }
-
-    /// <param name="isAsked">True if the command line sets the mode, so that any deferred subject is to train.</param>
-    private static Subject[] DecideTraining(Subject[] subjects, bool isAsked)
-    {
-        var decided = Array.ConvertAll(
-            subjects, subject => subject with { Scenario = TrainingNeed.Decide(subject.Scenario, _ => isAsked) });
-        if (isAsked && decided.Any(subject => TrainingNeed.IsDeferred(subject.Scenario)))
-        {
-            const string Problem = "has no effect; why cannot train with your own code, with a set rate of detection, "
-                + "or with data or sizes that run refuses";
-            ScenarioSource.PrintDiagnostics(
-                [new(Severity.Warning, new ValueOrigin("--set"), TrainingNeed.ModeKey, Problem)]);
-        }
-
-        return decided;
     }
 
     /// <summary>Protects a file that was meant for <c>--traces</c>. An earlier trace, in JSON, is replaced.</summary>

@@ -176,7 +176,7 @@ internal sealed class QuestionResolver
 
         if (_terms.NeedsOnlyTimes && Draft.Trains)
         {
-            _layers.Set(TrainingNeed.Deferred);
+            _layers.Set(TrainingNeed.Defer(Draft));
         }
     }
 

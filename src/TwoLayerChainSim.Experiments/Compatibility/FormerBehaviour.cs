@@ -128,6 +128,9 @@ internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision
     /// <summary>The rates of detection are numbers by default. The first release lacks the keys.</summary>
     public bool CatchesEveryAttack => ResumedRevision is > 0 and < 10;
 
+    /// <summary>The first episodes with attackers count as a warm-up, to which no deadline applies.</summary>
+    public bool PlanSkipsFirstAttacks => ResumedRevision < 10;
+
     /// <summary>Runs that only measure times never train.</summary>
     public bool TimesWithoutTraining => ResumedRevision < 10;
 

@@ -215,6 +215,12 @@ internal static class ModelRevision
         new(10, "the rank of a design that excludes honest devices",
             $"{AnyTwoLayer} or incentive!=none and learning.mode=real") { NeedsSeveralPoints = true },
         new(10, "the search for the fewest sites", "plan.devices!=0 and plan.sites=0 and plan.targets!=none"),
+        new(10, "the curves and maps that need training",
+            "learning.mode=real and attacks.malicious-fraction=0 and compare.designs!=none or map.x!=none")
+        {
+            NeedsSeveralPoints = true,
+        },
+        new(10, "the first episodes with attackers in plan", "plan.targets!=none and attacks.malicious-fraction!=0"),
         new(10, "the draws of outages in plan", "plan.outages!=0"),
         new(10, "the attack keys and the ledger attacks of stress", Stress),
         new(10, "the elections of blocks in flight",

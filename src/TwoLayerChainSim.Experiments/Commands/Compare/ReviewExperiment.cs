@@ -15,10 +15,10 @@ namespace TwoLayerChainSim.Experiments.Commands.Compare;
 /// </remarks>
 /// <exception cref="InputException">The scenario does not rank at least two designs.</exception>
 internal sealed class ReviewExperiment(ResolvedScenario scenario)
-    : Experiment(ComparisonTerms.DeriveKeys(scenario))
+    : Experiment(ComparisonTerms.DeriveKeys(scenario, isSearch: true))
 {
     private ImmutableArray<RankingQuestion> _questions =
-        RankingQuestion.Create(ComparisonTerms.DeriveKeys(scenario));
+        RankingQuestion.Create(ComparisonTerms.DeriveKeys(scenario, isSearch: true));
 
     private ImmutableArray<AssumptionReview> _reviews = [];
 

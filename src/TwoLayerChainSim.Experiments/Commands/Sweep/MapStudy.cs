@@ -20,7 +20,9 @@ internal sealed class MapStudy
             throw new InputException($"{Between.Source}: found one value; allowed: two or more that compete");
         }
 
-        var common = scenario.Settings.Map.By == MapGoal.Accuracy ? scenario : TrainingNeed.Defer(scenario);
+        var common = scenario.Settings.Map.By == MapGoal.Accuracy
+            ? scenario
+            : scenario.Changed(TrainingNeed.Defer(scenario));
         Runs = new Study(common, [X, Y, Between], scenario.Settings.Replications).PlanRuns();
 
         Axis ParseAxis(string key)

@@ -105,6 +105,11 @@ internal sealed record RunActivity(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public double? WorkingDevices { get; init; }
 
+    /// <summary>What became of the model of a run that reports no scores; null if it was not ruined.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonConverter(typeof(JsonStringEnumConverter<DesignStatus>))]
+    public DesignStatus? ModelFailure { get; init; }
+
     /// <summary>Whom reputations kept out; null without them, or for an earlier release.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ExclusionReport? Exclusion { get; init; }

@@ -96,11 +96,10 @@ internal sealed class Ranking
     public int Replications => Designs[0].Values.Count;
 
     /// <summary>The id of the design that is better than every other one; null if there is none.</summary>
-    public string? Winner => Tiers is [[var only], ..] && !only.Status.HasFailed() ? only.Id : null;
+    public string? Winner => Tiers is [[var only], ..] && CanLead ? only.Id : null;
 
     /// <summary>The id of the design whose mean leads by more than the margin, confirmed or not; else null.</summary>
-    public string? Leader => Winner
-        ?? (!Designs[0].Status.HasFailed() && ComputeLead(Designs[0].Id) > _margin ? Designs[0].Id : null);
+    public string? Leader => Winner ?? (CanLead && ComputeLead(Designs[0].Id) > _margin ? Designs[0].Id : null);
 
     /// <summary>The designs in groups, the best first. A group's first design beats all later groups.</summary>
     public ImmutableArray<DesignResult[]> Tiers
@@ -116,6 +115,9 @@ internal sealed class Ranking
             return tiers.DrainToImmutable();
         }
     }
+
+    /// <summary>A design is not the best only because the lead of its sole rival does not count.</summary>
+    private bool CanLead => !Designs[0].Status.HasFailed() && (Contenders.Length > 1 || !DiscountedLeaders.Any());
 
     public DesignResult Find(string id) => Designs.First(design => design.Id == id);
 

@@ -37,9 +37,10 @@ internal static class SetupText
     public static string DescribeUntrainedRuns(ImmutableArray<ObservedPoint> points, IEnumerable<PlannedRun> runs)
     {
         var all = runs.Where(run => run.Trials is null).Select(run => run.Scenario).Distinct();
+        ResolvedScenario[] assuming = [.. all.Where(TrainingNeed.AssumesExclusions)];
         var isUnsaid = !points.IsEmpty && !points.Any(point => TrainingNeed.AssumesExclusions(point.Run.Scenario));
-        return isUnsaid && all.Any(TrainingNeed.AssumesExclusions)
-            ? $"In runs without training, {AssumedExclusions}."
+        return isUnsaid && assuming.Length > 0
+            ? $"Timing only with {SizeText.Describe(assuming)}: {AssumedExclusions}."
             : string.Empty;
     }
 

@@ -80,6 +80,9 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
     /// <summary>True if the points only begin a search for limits, which goes on to further attacks.</summary>
     public bool SearchesAttacks { get; init; }
 
+    private bool NamesBuiltInAttack =>
+        scenario.IsChosen(AttackSuite.UpdateKey) && scenario[AttackSuite.UpdateKey].Value.Text != "program";
+
     /// <summary>The points that have each value that the user set. A command's own changes do not count.</summary>
     /// <remarks>
     /// A variant that repeats the user's value has that value too. Automatic leaders suit any design.
@@ -101,6 +104,7 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
     /// <summary>Warns of each key that none of its schemes reads, or whose value the study cannot use.</summary>
     public IEnumerable<ScenarioDiagnostic> ListUnread() =>
         ListForeign().Concat(ListUnusable()).Concat(ListReplacedByAxis()).Concat(ListReplacedBySearch())
+            .Concat(ListRefusedTraining())
             .Where(warning => !IsBuiltIn(warning.Origin))
             .Concat(new IgnoredFlags(scenario, [.. points.Except(TrialPoints)]).List());
 
@@ -132,10 +136,20 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
             point => point[key].Origin.Source == "--axis" && point[key].Value.Yaml != given.Value.Yaml)
         select CreateWarning(scenario, key, "has no effect, because --axis gives it other values");
 
+    private IEnumerable<ScenarioDiagnostic> ListRefusedTraining()
+    {
+        const string Problem = "real has no effect, because this command cannot train with your own code, with a set "
+            + "rate of detection, or with data or sizes that run refuses";
+        return points.Count > 0 && points.All(TrainingNeed.IsStillAsked)
+            ? [new(Severity.Warning, new ValueOrigin(scenario.Name), TrainingNeed.ModeKey, Problem)]
+            : [];
+    }
+
     /// <summary>Warns of each attack that the user named for a search that tries all of its own.</summary>
     private IEnumerable<ScenarioDiagnostic> ListReplacedBySearch() =>
-        from key in AttackSuite.NamingKeys
+        from key in AttackSuite.NamingKeys.Add(AttackSuite.StrengthKey)
         where SearchesAttacks && scenario.IsNewlyChosen(scenario[key])
+        where key != AttackSuite.StrengthKey || (!scenario.HasDefault(key) && NamesBuiltInAttack)
         where scenario[key].Origin.Source != Flag.Compromised.Option
         select CreateWarning(
             scenario, key, "has no effect on the limits, because stress tries its own attacks; for one, use compare");

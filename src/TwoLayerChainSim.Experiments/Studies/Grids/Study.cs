@@ -102,13 +102,9 @@ internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, i
             return this;
         }
 
-        // Attackers may also ruin the model, and a ruined design is not ranked by speed.
-        static bool NeedsTraining(ScenarioSettings settings) => TrainingNeed.CanChangeTimes(settings)
-            || settings.World.Attacks is not { MaliciousFraction: 0, MalfunctioningMecNodes: 0, MaliciousMecNodes: 0 };
-
         var timed = this with { Base = Base.Changed(TrainingNeed.Off) };
         var points = (timed with { Replications = 1 }).PlanRuns();
-        return points.Any(run => NeedsTraining(run.Scenario.Settings)) ? this : timed;
+        return points.Any(run => TrainingNeed.CanMatter(run.Scenario.Settings)) ? this : timed;
     }
 
     /// <summary>Plans every run. The first axis changes slowest.</summary>

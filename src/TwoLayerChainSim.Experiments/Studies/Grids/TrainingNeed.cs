@@ -22,6 +22,7 @@ internal static class TrainingNeed
     public const double MaxTestedAttackers = 0.3;
 
     private const string DeferredOrigin = "only times are needed";
+    private const string AskedOrigin = "only times are needed, but with training";
     private const string SamplesKey = "learning.train-samples";
 
     /// <summary>The sections whose keys can change the verdicts of the update check, or their consequences.</summary>
@@ -39,34 +40,38 @@ internal static class TrainingNeed
     /// <summary>Switches training off for good.</summary>
     public static ScenarioOverride Off { get; } = new(ModeKey, "timing-only");
 
-    /// <summary>Switches training off until <see cref="Decide"/> finds that a point needs it.</summary>
-    public static ScenarioOverride Deferred { get; } = new(ModeKey, "timing-only", DeferredOrigin);
+    /// <summary>Returns the value that switches a scenario's training off until <see cref="Decide"/>.</summary>
+    public static ScenarioOverride Defer(ResolvedScenario scenario) => scenario.Trains
+        ? new(ModeKey, "timing-only", scenario.IsChosen(ModeKey) ? AskedOrigin : DeferredOrigin)
+        : Off;
 
-    /// <summary>Applies <see cref="Deferred"/> to a scenario that trains.</summary>
-    public static ResolvedScenario Defer(ResolvedScenario scenario) =>
-        scenario.Trains ? scenario.Changed(Deferred) : scenario;
-
-    public static bool IsDeferred(ResolvedScenario point) => point[ModeKey].Origin.Source == DeferredOrigin;
+    /// <summary>Returns whether the user has asked for training, which the point has not got.</summary>
+    public static bool IsStillAsked(ResolvedScenario point) => point[ModeKey].Origin.Source == AskedOrigin;
 
     /// <summary>Returns a deferred point with training if it needs that and can have it; else the point.</summary>
-    /// <param name="isWanted">Tells the scenarios to train without need, such as those that train anyway.</param>
-    public static ResolvedScenario Decide(ResolvedScenario point, Func<ResolvedScenario, bool>? isWanted = null)
+    /// <param name="isFree">Tells the scenarios that train anyway, so that their times cost nothing.</param>
+    public static ResolvedScenario Decide(ResolvedScenario point, Func<ResolvedScenario, bool>? isFree = null)
     {
-        if (!IsDeferred(point) || !MayTrain(point) || Train(point) is not { } trained)
+        var isDeferred = point[ModeKey].Origin.Source is DeferredOrigin or AskedOrigin;
+        if (!isDeferred || !MayTrain(point) || Train(point) is not { } trained)
         {
             return point;
         }
 
-        var isNeeded = CanChangeTimes(point.Settings) && !IsTested(point);
-        return isNeeded || isWanted?.Invoke(trained) == true ? trained : point;
+        var isNeeded = CanMatter(point.Settings) && !IsTested(point);
+        return isNeeded || IsStillAsked(point) || isFree?.Invoke(trained) == true ? trained : point;
     }
 
     /// <summary>Returns false if a rate of detection would no longer act, or training has an unknown cost.</summary>
-    public static bool MayTrain(ResolvedScenario scenario) => !scenario.Former.TimesWithoutTraining
-        && scenario.Settings is { HasOwnCode: false, World.Attacks: { HasFixedDetection: false, Suspected: 0 } };
+    public static bool MayTrain(ResolvedScenario scenario) =>
+        !scenario.Former.TimesWithoutTraining && !scenario.Settings.HasOwnCode
+        && scenario.Settings.World.Attacks
+            is not ({ Suspected: > 0 } or { HasFixedDetection: true, MaliciousFraction: > 0 });
 
     /// <summary>Returns whether the data or the values of updates may decide something that takes time.</summary>
-    public static bool CanChangeTimes(ScenarioSettings settings) => settings.HasUnequalData
+    /// <remarks>Attackers may also ruin the model, and a ruined design is not ranked by speed.</remarks>
+    public static bool CanMatter(ScenarioSettings settings) => settings.HasUnequalData
+        || settings.World.Attacks is not { MaliciousFraction: 0, MalfunctioningMecNodes: 0, MaliciousMecNodes: 0 }
         || settings.HasOwnCode
         || settings.Incentive != "none"
         || settings.Check != QualityCheck.None

@@ -66,6 +66,7 @@ internal sealed class PointStatuses
         return scenario?.Settings switch
         {
             _ when isIdle => DesignStatus.Idle,
+            _ when run.Activity?.ModelFailure is { } failure => failure,
             null => worked,
             _ when IsGuessing(numbers, scenario) => DesignStatus.LearnedNothing,
             var settings when HasBackdoor(run, settings) => DesignStatus.Backdoored,

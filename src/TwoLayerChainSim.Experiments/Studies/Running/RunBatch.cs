@@ -205,18 +205,29 @@ internal sealed class RunBatch
         {
             foreach (var planned in byLength[episodes])
             {
-                results[planned.Key] = Measure(planned, run, reports) with
+                var result = Measure(planned, run, reports) with
                 {
                     Ledgers = [.. ledgers],
                     Loads = RecordsLoads ? run.NetworkLoad.Measure() : null,
                 };
+                results[planned.Key] = planned.TrainsOnlyForTimes ? RemoveScores(result, planned) : result;
             }
+        }
+
+        ReplicationResult RemoveScores(ReplicationResult scored, PlannedRun planned)
+        {
+            var status = PointStatuses.Judge(control.Complete(scored), planned.Scenario);
+            var isRuined = status is DesignStatus.LearnedNothing or DesignStatus.Backdoored;
+            var unscored = Measure(planned, run, reports.ConvertAll(report => report.WithoutScores()));
+            return scored.WithMeasurements([.. unscored.Measurements]) with
+            {
+                Activity = scored.Activity! with { ModelFailure = isRuined ? status : null },
+            };
         }
     }
 
     private static ReplicationResult Measure(PlannedRun planned, SchemeRun run, List<EpisodeReport> reports)
     {
-        reports = planned.TrainsOnlyForTimes ? reports.ConvertAll(report => report.WithoutScores()) : reports;
         var judging = LearningScore.Choose(planned.Scenario);
         var targets = planned.Scenario.Settings.Compare.TargetAccuracy;
         var timesToAccuracy = new[] { LearningScore.Plain, judging }.Distinct()

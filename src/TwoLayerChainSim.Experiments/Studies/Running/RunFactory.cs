@@ -38,10 +38,10 @@ internal sealed class RunFactory(
     /// <summary>The scenario's world, with its files loaded.</summary>
     internal WorldOptions World { get => _world; init => _world = value; }
 
-    /// <summary>The factory of the same runs without training, in which no attacker is caught.</summary>
-    internal RunFactory WithUncaughtAttackers => field ??= new(scenario, data, calendar, common, programs)
+    /// <summary>The factory of untrained runs that catch the attackers if these do not, and the reverse.</summary>
+    internal RunFactory WithOppositeVerdicts => field ??= new(scenario, data, calendar, common, programs)
     {
-        World = _world with { Attacks = _world.Attacks with { IsNeverCaught = true } },
+        World = _world with { Attacks = StandInVerdicts.ReverseDetection(_world.Attacks) },
     };
 
     /// <summary>The warnings and notes about the input files.</summary>

@@ -47,7 +47,17 @@ internal sealed class TaskWindow(int tasks, int episodes)
 
     public int MaxRounds => MaxSettlingRounds ?? episodes;
 
-    public int CountWarmUpRounds(int rounds) => MaxSettlingRounds is null ? rounds / 5 : rounds / 2;
+    public bool HasWarmUp { get; set; } = true;
+
+    public int CountWarmUpRounds(int rounds)
+    {
+        if (!HasWarmUp)
+        {
+            return 0;
+        }
+
+        return MaxSettlingRounds is null ? rounds / 5 : rounds / 2;
+    }
 
     /// <summary>Adds an episode that has just ended, and returns whether the window stays open.</summary>
     public bool Add(TimedEpisode episode)

@@ -61,6 +61,11 @@ public sealed class StandInVerdicts(
         return stream.NextDouble() >= rejectionRate;
     }
 
+    /// <summary>Returns the same attack, unnoticed if it is noticed, and the reverse.</summary>
+    internal static AttackOptions ReverseDetection(AttackOptions attacks) => IsNoticed(attacks)
+        ? attacks with { IsNeverCaught = true }
+        : attacks with { Detected = AttackOptions.UsualDetected };
+
     /// <summary>Returns whether the rates of detection apply to the attack of the malicious devices.</summary>
     internal static bool IsNoticed(AttackOptions attacks)
     {

@@ -142,6 +142,43 @@ public class UntrainedAgreementTests(TinyStudy scratch, ITestOutputHelper output
         Assert.Contains($"Simulated: {setup}", text);
     }
 
+    [Theory]
+    [InlineData("compare --devices 6,10")]
+    [InlineData("compare --devices 10,6")]
+    [InlineData("map --x network.devices-per-mec=6,10 --y backbone.delay-mean=1ms,2ms")]
+    public void A_ruined_design_is_not_ranked_where_only_times_are_asked_for(string command)
+    {
+        var reply = Ask($"{command} {Sensitive} --attackers 40% --attack ipm-strong --designs two-layer,flchain "
+            + "--set compare.defence=own --episodes 3 --replications 2");
+
+        Assert.StartsWith("FLchain learned nothing", reply.Text);
+        Assert.DoesNotMatch("FLchain is (the )?fastest|to confirm the fastest", reply.Text);
+    }
+
+    [Fact]
+    public void A_map_trains_if_the_user_asks() => Assert.Contains(
+        "Simulated: training",
+        Ask("map --x network.devices-per-mec=2,3 --y backbone.delay-mean=1ms,2ms --designs two-layer,flchain "
+            + "--episodes 1 --replications 1 --set learning.mode=real").Text);
+
+    [Fact]
+    public void A_rate_without_attackers_keeps_the_curve_trained()
+    {
+        string ReadCurve(string rate) => File.ReadAllText(
+            Ask($"compare {Sensitive} {Table} --devices 6 --episodes 40 --designs two-layer --replications 1{rate}")
+                .GetPath("figures/delay-by-devices.csv"));
+
+        Assert.Equal(ReadCurve(""), ReadCurve(" --set attacks.detected=0.99"));
+    }
+
+    /// <summary>Attackers are slowest before they are excluded, and free riders after it.</summary>
+    [Theory]
+    [InlineData($"{Sensitive} --devices 20 --voters all --attackers 30% --episodes 10 --deadline 25s")]
+    [InlineData("--sites 1 --devices 12 --model-size 1MB --attackers 5 --attack free-rider --episodes 20 "
+        + "--set collection.share=0.25 --deadline 2s")]
+    public void A_deadline_must_hold_before_and_after_exclusions(string question) =>
+        Assert.Contains("two-layer misses your", Ask($"plan {question} --quick").Text);
+
     [Fact]
     public void A_map_has_the_times_of_trained_runs()
     {

@@ -29,6 +29,7 @@ public class ListedCorrectionTests
         ("hired alone", "probation and the lost groups"), ("could be called the fastest", "excludes honest devices"),
         ("skipped numbers of sites", "the fewest sites"), ("could miss a leader", "draws of outages"),
         ("replaced your", "attack keys"), ("missed splits", "ledger attacks"),
+        ("could have fewer episodes", "curves and maps"), ("left out the first episodes", "first episodes"),
         ("judged its deadline", "deadline with sites down"), ("median of three episodes", "worst link"),
 
         ("kept queues", "the queues"), ("attackers on probation", "on probation"),

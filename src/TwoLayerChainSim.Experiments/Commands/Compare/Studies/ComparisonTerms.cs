@@ -31,8 +31,10 @@ internal static class ComparisonTerms
         SchemeCatalog.Entries.Where(entry => entry.IsBaseline).Select(entry => entry.Name);
 
     /// <summary>Derives the unset keys of the section <c>compare</c> from the scenario's own deployment.</summary>
-    public static ResolvedScenario DeriveKeys(ResolvedScenario scenario)
+    /// <param name="isSearch">True for a search of assumptions, whose many runs never train for their times.</param>
+    public static ResolvedScenario DeriveKeys(ResolvedScenario scenario, bool isSearch = false)
     {
+        var mayTrain = !isSearch && TrainingNeed.MayTrain(scenario);
         scenario = TradeOffStudies.YieldToOptions(CityStudy.YieldToOptions(scenario));
         var settings = scenario.Settings;
         var derived = new Dictionary<string, string>();
@@ -47,7 +49,7 @@ internal static class ComparisonTerms
             }
 
             derived[DelayReplicationsKey] = $"{settings.Replications}";
-            derived[DelayEpisodesKey] = $"{CountTimedEpisodes(scenario)}";
+            derived[DelayEpisodesKey] = $"{CountTimedEpisodes(scenario, mayTrain)}";
             derived[SizesKey] = FormatSizes(ListSizesAround(scenario));
         }
         else if (scenario.IsWritten(DevicesKey))
@@ -55,10 +57,10 @@ internal static class ComparisonTerms
             derived[SizesKey] = FormatSizes(settings.Compare.DelayDevices.Append(settings.World.DevicesPerMec));
         }
 
-        if (!settings.Compare.HasDesigns && LeavesCurvesOpen(scenario))
+        if (!settings.Compare.HasDesigns && mayTrain && LeavesCurvesOpen(scenario))
         {
             // These curves have many sizes, so longer runs replace most of their replications.
-            var episodes = CountTimedEpisodes(scenario);
+            var episodes = CountTimedEpisodes(scenario, mayTrain);
             var replications = Math.Max(2, Rounding.Up((double)new CompareSettings().DelayReplications / episodes));
             derived[DelayEpisodesKey] = $"{episodes}";
             derived[DelayReplicationsKey] = $"{Math.Min(replications, settings.Replications)}";
@@ -161,8 +163,7 @@ internal static class ComparisonTerms
         !scenario.IsWritten(key) || scenario[key].Origin.Source == "--quick";
 
     /// <summary>Returns whether a file that trains says nothing about the runs of its curves of delay.</summary>
-    private static bool LeavesCurvesOpen(ResolvedScenario scenario) =>
-        scenario.Trains && TrainingNeed.MayTrain(scenario)
+    private static bool LeavesCurvesOpen(ResolvedScenario scenario) => scenario.Trains
         && scenario.Settings.Compare is { HasEdge: false, StatedDelays: false, WarmUp: 0, CitySites.IsEmpty: true }
         && IsOpen(scenario, DelayEpisodesKey) && IsOpen(scenario, DelayReplicationsKey);
 
@@ -173,10 +174,10 @@ internal static class ComparisonTerms
         settings is { World.Learning.Table: not null, HasOwnCode: false, Compare.Incentives.Length: < 2 };
 
     /// <remarks>Drawn verdicts do not change while training settles, but a fault may begin late.</remarks>
-    private static int CountTimedEpisodes(ResolvedScenario scenario)
+    private static int CountTimedEpisodes(ResolvedScenario scenario, bool mayTrain)
     {
         var isBrief = scenario[Flag.Episodes.Key].SetBy == Setter.Assumption && scenario.Settings.Faults.IsEmpty
-            && HasBaselines(scenario) && !TrainingNeed.MayTrain(scenario);
+            && HasBaselines(scenario) && !mayTrain;
         return Math.Min(scenario.Settings.Episodes, isBrief ? BriefEpisodes : CompareSettings.MaxDelayEpisodes);
     }
 

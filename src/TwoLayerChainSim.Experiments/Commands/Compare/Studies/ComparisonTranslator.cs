@@ -255,7 +255,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
         // Delays beside those of training runs need their length, and a fault may begin in any episode.
         var replications = Math.Min(delays.Replications, Math.Max(own.Settings.Replications, WhatIfReplications));
         var study = (own.Trains && !isBrief) || !own.Settings.Faults.IsEmpty
-            ? new Study(TrainingNeed.Defer(own), [designs], replications)
+            ? new Study(own.Changed(TrainingNeed.Defer(own)), [designs], replications)
             : CreateTimingStudy(own, [designs]);
         var isTimedAlready = study.Base.ConfigHash == delays.Base.ConfigHash
             && study.WarmUpEpisodes == delays.WarmUpEpisodes
@@ -307,7 +307,8 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
         }
 
         var point = FindVerdictPoint(trains || TimesByTraining);
-        var start = HasTrainedVerdict && !point.Base.Trains ? point.Base.Changed(TrainingNeed.Deferred) : point.Base;
+        var isDeferred = HasTrainedVerdict && !point.Base.Trains;
+        var start = isDeferred ? point.Base.Changed(TrainingNeed.Defer(scenario)) : point.Base;
         var changed = ApplyDefence(start.WithVariant(change));
         if (point.Axes[0].Values.Length < 2)
         {

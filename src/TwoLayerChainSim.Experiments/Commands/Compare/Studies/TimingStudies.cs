@@ -24,7 +24,7 @@ internal static class TimingStudies
         // The paper's curves have too many runs and devices to train.
         var isAffordable =
             compare.HasDesigns || (!compare.HasEdge && compare.DelayReplications <= scenario.Settings.Replications);
-        var mode = scenario.Trains && isAffordable ? TrainingNeed.Deferred : TrainingNeed.Off;
+        var mode = isAffordable ? TrainingNeed.Defer(scenario) : TrainingNeed.Off;
         var timed = scenario.Changed([mode, new("episodes", episodes), .. changes]);
         return new Study(timed, axes, compare.DelayReplications) { WarmUpEpisodes = compare.WarmUp };
     }

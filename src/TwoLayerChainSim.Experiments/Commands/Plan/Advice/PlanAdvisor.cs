@@ -98,8 +98,8 @@ internal sealed class PlanAdvisor(
             return new PlanAdvice { Unchanged = unchanged };
         }
 
-        // A run that stopped or was overloaded meets no deadline, however short its episodes were.
-        var isAchievable = _confirms && !unchanged.Any(run => run.HasStopped || run.IsOverloaded);
+        // A run that failed meets no deadline, however short its episodes were.
+        var isAchievable = _confirms && !unchanged.Any(run => run.HasFailed);
         var longest = unchanged.SelectMany(run => run.Delays).Max(delay => (double?)delay);
         return FindRemedies(unchanged) with
         {

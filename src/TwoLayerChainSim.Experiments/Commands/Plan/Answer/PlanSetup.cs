@@ -114,7 +114,7 @@ internal sealed class PlanSetup(PlanStudy study, PlanResult result)
 
         if (study.DoubtsExclusions(Scenario))
         {
-            Add("Each run was repeated with no attacker caught, and the worse one counts.", isInBrief: true);
+            Add("Each run was made with the attackers caught and uncaught; the worse counts.", isInBrief: true);
         }
 
         Add(DescribeRuns(), isInBrief: _state.IsOutOfRuns || _state.IsInterrupted);

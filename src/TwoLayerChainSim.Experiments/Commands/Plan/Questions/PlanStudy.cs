@@ -3,6 +3,7 @@ using TwoLayerChainSim.Experiments.Commands.Plan.Search;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.World;
 
@@ -199,10 +200,11 @@ internal sealed class PlanStudy
         return Runner.Prepare(Scenario, [run]).Factories[run.Scenario].Create(replication: 0).World;
     }
 
-    /// <summary>Returns whether the targets must also hold if the update check catches no attacker.</summary>
+    /// <summary>Returns whether the targets must hold with the attackers both caught and uncaught.</summary>
+    /// <remarks>Attackers that stay make an episode longer, unless they skip training.</remarks>
     public bool DoubtsExclusions(ResolvedScenario point) => HasTargets && TrainingNeed.AssumesExclusions(point)
         && point.Settings.World.Attacks is { MaliciousFraction: > 0, HasFixedDetection: false } attacks
-        && StandInVerdicts.IsNoticed(attacks);
+        && (StandInVerdicts.IsNoticed(attacks) || attacks.RidesFree || attacks.SkipTraining);
 
     /// <summary>Executes one run, and also measures the quantiles that the targets ask for.</summary>
     public ReplicationResult Measure(RunKey key, RunFactory factory, CancellationToken cancellation)
@@ -213,9 +215,8 @@ internal sealed class PlanStudy
             return result;
         }
 
-        // Attackers that stay are usually slower, but not if they skip training.
-        var uncaught = Execute(key, factory.WithUncaughtAttackers, cancellation);
-        return new[] { result, uncaught }.MinBy(run =>
+        var opposite = Execute(key, factory.WithOppositeVerdicts, cancellation);
+        return new[] { result, opposite }.MinBy(run =>
         {
             var sample = PlanSample.FromResult(run);
             return (Targets.Min(target => target.Score(sample) - target.Least), -sample.MeanSeconds);
@@ -234,6 +235,11 @@ internal sealed class PlanStudy
         var quantiles = Targets.Select(target => target.Shown).OfType<Metric<LoadReport>>();
         var isLengthened =
             run.World.TransactionMeter is { ExtendsRun: true } || LongOperation.IsLengthened(Scenario);
+        if (HasTargets && !isLengthened && run.Tasks.Count == 1 && HasAttackersToExclude(factory.Scenario))
+        {
+            run.OmitWarmUp();
+        }
+
         return PlanSample.Execute(key, run, [.. quantiles], isLengthened, cancellation);
     }
 
@@ -281,6 +287,10 @@ internal sealed class PlanStudy
            let excess = ShardAxis.ListExcess(scenario, axis).Select(shards => $"{shards}")
            select axis with { Values = axis.Values.RemoveRange(excess) },
     ];
+
+    /// <summary>Returns whether attackers work in the first episodes, to which a deadline applies as well.</summary>
+    private static bool HasAttackersToExclude(ResolvedScenario point) => !point.Former.PlanSkipsFirstAttacks
+        && point.Settings is { World.Attacks.MaliciousFraction: > 0, Check: not QualityCheck.None };
 
     private static ImmutableArray<Axis> ParseWrittenAxes(ResolvedScenario scenario) =>
         [.. scenario.Settings.Plan.Vary.Select(axis => Axis.Parse(axis, scenario["plan.vary"].Origin, "plan.vary"))];

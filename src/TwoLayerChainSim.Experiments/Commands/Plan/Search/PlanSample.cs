@@ -176,10 +176,13 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
             Activity = RunActivity.Count(run, reports) with
             {
                 WorkingDevices = reports.GroupBy(report => report.Task)
-                    .Sum(task => task.Average(report => report.Counts.Selected)),
+                    .Sum(task => task.Average(report => CountPhysical(report.Counts))),
             },
             Captured = reports.Sum(report => report.Counts.Captured),
         };
+
+        double CountPhysical(EpisodeCounts counts) => counts.Selected - counts.SelectedMalicious
+            + ((double)counts.SelectedMalicious / run.World.Options.Attacks.SybilIdentities);
     }
 
     /// <summary>Extracts the sample from the result of a finished run.</summary>
@@ -208,7 +211,7 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
             IsModelRuined =
                 PointStatuses.Judge(run, scenario) is DesignStatus.LearnedNothing or DesignStatus.Backdoored,
             Updates = ValueOf(Metrics.Aggregated),
-            Devices = run.Activity?.Devices ?? 0,
+            Devices = scenario?.Settings.World.DeviceCount ?? run.Activity?.Devices ?? 0,
             IsSampled = scenario?.Settings.World.Collection.Sample < 1,
             WorkingDevices = run.Activity?.WorkingDevices,
             IsLimitedByBudget = run.Activity?.Pay?.Refusals.Keys.Any(

@@ -106,9 +106,11 @@ internal sealed record ChosenAttackKeys(ResolvedScenario System, bool IsOfSites,
     };
 
     /// <summary>A strength belongs to the scenario's attack on updates, or to all if it names none.</summary>
+    /// <remarks>The search replaces a built-in attack, and so its strength, which <c>new</c> always writes.</remarks>
     private bool IsStrengthMeantFor(SuiteAttack attack) =>
         System[AttackSuite.UpdateKey].SetBy == Setter.Default
-        || FindValue(attack, AttackSuite.UpdateKey) == Attacks.UpdateAttack;
+        || (Attacks.UpdateAttack == InformedAttacks.OfProgram.Name
+            && FindValue(attack, AttackSuite.UpdateKey) == Attacks.UpdateAttack);
 
     private string FormatSetting(string key) => $"{key}={System[key].Value.Yaml}";
 }

@@ -27,6 +27,9 @@ internal sealed class MapReport
     /// <summary>One entry for each cell that has a winner.</summary>
     private readonly Victory[] _victories;
 
+    /// <summary>The cells in which a rival would lead, but excludes honest devices.</summary>
+    private readonly int _discountedCells;
+
     public MapReport(MetricTable table, MapStudy study, MapGoal goal)
     {
         _study = study;
@@ -41,6 +44,7 @@ internal sealed class MapReport
             _ => (Metrics.Delay, "is fastest"),
         };
         var runsByCell = table.Rows.GroupBy(row => row.Run).GroupBy(run => FindCell(run.Key));
+        _discountedCells = runsByCell.Count(cell => Rank(cell).DiscountedLeaders.Any());
         _victories =
         [
             .. runsByCell
@@ -67,7 +71,10 @@ internal sealed class MapReport
             var finding = open == 0
                 ? new StudyFinding("certainty", Importance.Detail, certainty)
                 : new Caveat(CaveatKind.OpenFields, certainty);
-            var answer = new StudyAnswer(wins.FirstOrDefault(certainty)) { Explanation = [.. wins.Skip(1)] };
+            var answer = new StudyAnswer(wins.FirstOrDefault(certainty))
+            {
+                Explanation = [.. wins.Skip(1), .. DescribeDiscountedLeads()],
+            };
             return new ReportContent([Figure], answer.With(finding))
                 .With(PaymentCaveats.CheckCurrencies(_study.Runs, [_goal.Metric]));
         }
@@ -82,7 +89,7 @@ internal sealed class MapReport
         Id = $"map-{_goal.Metric.Name}",
         Title = $"Which {GetShortName(_study.Between.Key)} {_goal.WinnerPhrase}, by {_x.Name} and {_y.Name}",
         Description = "Colour and marker show the winner of each cell, the number its mean lead over the runner-up. "
-            + "Cells without a clear winner stay blank.",
+            + string.Join(' ', ["Cells without a clear winner stay blank.", .. DescribeDiscountedLeads()]),
         WidthMillimetres = Figure.TwoColumns,
         Form = FigureForm.Winners,
 
@@ -148,16 +155,22 @@ internal sealed class MapReport
         return CurveChart.Curve(label, color, CurveLine.Solid, Array.Empty<(double, double)>()).Style;
     }
 
+    private string[] DescribeDiscountedLeads() => _discountedCells == 0
+        ? []
+        : [$"At {_discountedCells} of {CellCount} points, a lead does not count, because honest devices are excluded."];
+
+    private string GetRival(RunKey run) => GetValueText(run, _study.Between.Key);
+
+    /// <remarks>The winner is chosen after the results are known, so any pair in any cell could be tested.</remarks>
+    private Ranking Rank(IEnumerable<IGrouping<RunKey, MetricRow>> runs) => new(
+        MetricRanking.Collect(runs.SelectMany(run => run), _goal.Metric, GetRival),
+        MetricRanking.GetScale(_goal.Metric), comparisons: CellCount * _rivals.Length * (_rivals.Length - 1) / 2);
+
     /// <summary>Returns the winner of a cell; null if there is none, or if a replication is missing.</summary>
     private Victory? FindVictory((int Column, int Row) cell, IGrouping<RunKey, MetricRow>[] runs)
     {
-        string GetRival(RunKey run) => GetValueText(run, _study.Between.Key);
-        var designs = MetricRanking.Collect(runs.SelectMany(run => run), _goal.Metric, GetRival);
-
-        // The winner is chosen after the results are known, so any pair of rivals in any cell could be the one tested.
-        var scale = MetricRanking.GetScale(_goal.Metric);
-        var ranking = new Ranking(designs, scale, comparisons: CellCount * _rivals.Length * (_rivals.Length - 1) / 2);
-        if (designs.Length < _rivals.Length
+        var ranking = Rank(runs);
+        if (MetricRanking.Collect(runs.SelectMany(run => run), _goal.Metric, GetRival).Length < _rivals.Length
             || ranking is not { Winner: { } best, Designs: [_, { Id: var next }, ..] }
             || ranking.Designs.Any(other => ranking.CompareValues(best, other.Id).Unpaired > 0))
         {
@@ -171,7 +184,8 @@ internal sealed class MapReport
         }
 
         Rival Describe(string id) => new(id, [.. runs.Where(run => GetRival(run.Key) == id)]);
-        var lead = scale.IsLessBetter ? ranking.CompareValues(next, best) : ranking.CompareValues(best, next);
+        var isLessBetter = MetricRanking.GetScale(_goal.Metric).IsLessBetter;
+        var lead = isLessBetter ? ranking.CompareValues(next, best) : ranking.CompareValues(best, next);
         return new Victory(cell, Describe(best), Describe(next), lead.Difference);
     }
 

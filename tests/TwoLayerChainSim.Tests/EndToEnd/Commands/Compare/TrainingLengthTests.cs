@@ -91,7 +91,7 @@ public class TrainingLengthTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     [Theory]
     [InlineData("", 100)]
-    [InlineData(" --set attacks.detected=0.9", 8)]
+    [InlineData(" --set attacks.suspected=0.01", 8)]
     public void An_assumed_length_is_repeated_and_spares_only_curves_that_cannot_train(string rate, int timed)
     {
         var first = Ask($"compare {Table} --sites 2 --devices 4 --designs central --replications 1{rate}");

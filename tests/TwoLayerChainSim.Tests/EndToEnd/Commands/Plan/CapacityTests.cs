@@ -87,8 +87,14 @@ public class CapacityTests(TinyStudy scratch, ITestOutputHelper output) : IClass
     [InlineData("--sites 4 --devices 80 --tasks 2 --set collection.sample=0.5", @"^Only [34]\d of the 80 devices work")]
     [InlineData("--sites 4 --devices 40 --incentive stackelberg --budget enough", "^Use 1 shard")]
     [InlineData("--sites 4 --devices 40 --deadline 1h --designs pooled", "^Likely answer")]
+    [InlineData(
+        "--sites 4 --devices 40 --attackers 20% --attack sybils --set collection.sample=0.5", @"^Only \d\d of the 40 ")]
     public void The_verdict_says_how_many_devices_work(string question, string expected) =>
         Assert.Matches(expected, Run($"plan {question} --quick").Answer);
+
+    [Fact]
+    public void No_deadline_can_be_met_if_nobody_is_hired() => Assert.DoesNotContain(
+        "can be met", Run("plan --sites 4 --devices 8 --deadline 2min --incentive stackelberg --budget 1e-6").Answer);
 
     /// <summary>FLchain is in time in eight runs with twice the devices, but too closely to pass the test.</summary>
     [Fact]

@@ -104,14 +104,19 @@ public class LimitAttackTests
         Assert.EndsWith(end ?? "", attack?.Definition.Meaning ?? "");
     }
 
-    [Fact]
-    public void The_strength_of_a_named_attack_does_not_change_the_others()
+    /// <summary>A file from new --attack sign-flip has a strength of 1, which would tame the huge update.</summary>
+    [Theory]
+    [InlineData("ipm", 5)]
+    [InlineData("sign-reversal", 1)]
+    public void The_strength_of_a_named_attack_is_replaced_with_it(string name, int strength)
     {
-        var strengths = ListAttacks(Plan(["attacks.update-attack=ipm", "attacks.update-strength=5"]))
-            .Where(attack => attack.UpdateStrength != 1)
-            .Select(attack => (attack.UpdateAttack, attack.UpdateStrength)).Distinct();
+        static IEnumerable<double> ListStrengths(params string[] settings) =>
+            ListAttacks(Plan(settings)).Select(attack => attack.UpdateStrength);
 
-        Assert.Equal([("ipm", 5), ("sign-reversal", 500)], strengths);
+        var strengths = ListStrengths($"attacks.update-attack={name}", $"attacks.update-strength={strength}");
+
+        Assert.Equal(ListStrengths(), strengths);
+        Assert.Contains(500, strengths);
     }
 
     [Fact]
