@@ -361,6 +361,15 @@ internal sealed class QuestionResolver
             _flags.Reset(CompareSettings.SharesKey);
         }
 
+        if (_question.Attackers is [{ IsShare: false, Value: > 0 } count, ..] && _question.Devices.Length > 1)
+        {
+            _flags.Imply(Flag.Attackers.Option, (CompareSettings.DelayAttackersKey, $"{count.Value:0}"));
+        }
+        else if (_question.Has(Flag.Attackers))
+        {
+            _flags.Reset(CompareSettings.DelayAttackersKey);
+        }
+
         if (_question.MayHaveSeparators)
         {
             _flags.Warn(Flag.Devices, "this is a list of sizes; write a single number without commas");

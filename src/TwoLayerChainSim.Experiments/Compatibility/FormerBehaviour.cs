@@ -131,6 +131,9 @@ internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision
     /// <summary>The first episodes with attackers count as a warm-up, to which no deadline applies.</summary>
     public bool PlanSkipsFirstAttacks => ResumedRevision < 10;
 
+    /// <summary>FLchain as a remedy has no update check, even with attackers.</summary>
+    public bool PlanDropsCheck => ResumedRevision < 10;
+
     /// <summary>Runs that only measure times never train.</summary>
     public bool TimesWithoutTraining => ResumedRevision < 10;
 

@@ -212,7 +212,7 @@ internal static class ModelRevision
         new(10, "incentives under a deadline for training",
             "incentive=stackelberg|contract|joint|combined and learning.deadline!=0"),
         new(10, "the probation and the lost groups under a budget", $"budget!=0 and {AnyTwoLayer} or privacy.group!=0"),
-        new(10, "the rank of a design that excludes honest devices",
+        new(10, "the ranking of designs that exclude honest devices",
             $"{AnyTwoLayer} or incentive!=none and learning.mode=real") { NeedsSeveralPoints = true },
         new(10, "the search for the fewest sites", "plan.devices!=0 and plan.sites=0 and plan.targets!=none"),
         new(10, "the curves and maps that need training",
@@ -220,7 +220,8 @@ internal static class ModelRevision
         {
             NeedsSeveralPoints = true,
         },
-        new(10, "the first episodes with attackers in plan", "plan.targets!=none and attacks.malicious-fraction!=0"),
+        new(10, "the first episodes and the remedies of plan with attackers",
+            "plan.targets!=none and attacks.malicious-fraction!=0 and load.tasks!=0"),
         new(10, "the draws of outages in plan", "plan.outages!=0"),
         new(10, "the attack keys and the ledger attacks of stress", Stress),
         new(10, "the elections of blocks in flight",

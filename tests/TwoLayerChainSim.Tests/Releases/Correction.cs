@@ -61,6 +61,10 @@ internal sealed record Correction(string ChangelogWords, string Pattern)
         new("Chains of sites send it no blocks or votes",
             @"\S+ .+mec-down.+: Means of (bytes_(backbone|total)|messages_gmuc|decided_leader|energy_(mec|total)): "
                 + "(limit-)?(flchain|two-layer)="),
+        new("train where that changes a time",
+            @"\S+ compare-(file|flags): Means of (honest_used|malicious_kept_out|updates_(aggregated|rejected)\w*): "),
+        new("they must now hold either way",
+            @"\S+ plan-file: Means of (delay_(download|lmuc|upload)|throughput_updates|updates_aggregated): "),
         new("included the episodes that ran on", @"\S+ .+ --tasks 2.*: Means of storage: \S+="),
     ];
 

@@ -81,7 +81,8 @@ internal static class KeyEffect
         if (context.Scheme == KeyContext.Plan)
         {
             return string.Join('\n', Comparison.Create(SchemeRuns.Scenario(context.Settings)).Runs.Select(
-                run => $"{run} {run.Scenario["learning.partition"].Value.Text}"));
+                run => $"{run} {run.Scenario["learning.partition"].Value.Text} "
+                    + run.Scenario["attacks.malicious-fraction"].Value.Yaml));
         }
 
         if (context.Scheme == KeyContext.Stress)

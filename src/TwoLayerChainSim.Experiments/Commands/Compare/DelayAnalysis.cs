@@ -17,7 +17,7 @@ namespace TwoLayerChainSim.Experiments.Commands.Compare;
 internal sealed class DelayAnalysis(IReadOnlyList<PlannedRun> runs, ResultFolder folder, Legend legend, int threads)
 {
     /// <summary>Explains the largest clear gap between the first design of a delay study and another one.</summary>
-    /// <returns>One sentence; none if there is no such gap.</returns>
+    /// <returns>One sentence; none if there is no such gap, or if a variant itself asks for training.</returns>
     public string[] Explain(IEnumerable<CurveRanking> rankings)
     {
         var working = rankings.Where(one => one.Ranking.Contenders.Length == one.Ranking.Designs.Length)
@@ -30,6 +30,10 @@ internal sealed class DelayAnalysis(IReadOnlyList<PlannedRun> runs, ResultFolder
         var slowRows = gap.Ranked.Rows.Where(row => row.Run.Scheme == gap.SlowScheme);
         var medianRow = SelectMedian(slowRows, row => row.Measurement.Value);
         var slowRun = runs.First(run => run.Key == medianRow.Run);
+        if (slowRun.Trains)
+        {
+            return [];
+        }
 
         // The faster scheme's run of the same replication has the same random numbers.
         var replication = slowRun.Key.Replication;

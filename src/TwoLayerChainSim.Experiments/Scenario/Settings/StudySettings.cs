@@ -51,6 +51,7 @@ internal sealed record CompareSettings
     public const string AxesKey = "compare.axes";
     public const string OverridesKey = "compare.overrides";
     public const string SizesKey = "compare.delay-devices";
+    public const string DelayAttackersKey = "compare.delay-attackers";
     public const string SharesKey = "compare.malicious-fractions";
     public const string TargetsKey = "compare.target-accuracy";
     public const string StudiesKey = "compare.studies";
@@ -106,6 +107,11 @@ internal sealed record CompareSettings
 
     [Setting("Devices per MEC node on the x axis of the delay figure", "Feng 2022, Fig. 5b", 1, 10_000)]
     public ImmutableArray<int> DelayDevices { get; init; } = [2, 5, 10, 15, 20, 30, 40, 50];
+
+    [Setting(
+        "Malicious devices at every size of compare.delay-devices; 0 keeps their share", "[P]", 0, 1_000_000,
+        Before = "0", SinceRevision = 10)]
+    public int DelayAttackers { get; init; }
 
     // The delay figure can use another total of MEC nodes, while the task's shard keeps its size. With 0, the figure
     // uses network.mec-nodes.

@@ -28,7 +28,7 @@ internal static class FixedSettings
             "compare.paper-episodes", "compare.delay-schemes", "compare.warm-up", "compare.city-sites",
             CompareSettings.SharesKey, CompareSettings.OverridesKey,
             "compare.city-devices", "compare.malicious-validators", "compare.designs", "compare.studies",
-            "compare.trade-off",
+            "compare.trade-off", CompareSettings.DelayAttackersKey,
             "compare.incentives", CompareSettings.TargetsKey, "compare.delay-replications", "compare.delay-episodes",
             "compare.delay-devices", "compare.delay-mec-nodes", "compare.stated-delays", "compare.variants",
             "compare.edge", "compare.what-if", "compare.axes", "compare.answer",

@@ -53,13 +53,17 @@ internal static class TrainingNeed
     public static ResolvedScenario Decide(ResolvedScenario point, Func<ResolvedScenario, bool>? isFree = null)
     {
         var isDeferred = point[ModeKey].Origin.Source is DeferredOrigin or AskedOrigin;
-        if (!isDeferred || !MayTrain(point) || Train(point) is not { } trained)
+        if (!isDeferred || !MayTrain(point))
         {
             return point;
         }
 
-        var isNeeded = CanMatter(point.Settings) && !IsTested(point);
-        return isNeeded || IsStillAsked(point) || isFree?.Invoke(trained) == true ? trained : point;
+        if (IsStillAsked(point) || (CanMatter(point.Settings) && !IsTested(point)))
+        {
+            return Train(point) ?? point;
+        }
+
+        return isFree is not null && Train(point) is { } trained && isFree(trained) ? trained : point;
     }
 
     /// <summary>Returns false if a rate of detection would no longer act, or training has an unknown cost.</summary>
@@ -86,7 +90,8 @@ internal static class TrainingNeed
         scenario.Settings is
         {
             IsBuiltIn: true, Incentive: "none", Episodes: <= MaxTestedEpisodes,
-            Check: QualityCheck.None or QualityCheck.Reference, World.Attacks.MaliciousFraction: <= MaxTestedAttackers,
+            Check: QualityCheck.None or QualityCheck.Reference,
+            World.Attacks: { MaliciousFraction: <= MaxTestedAttackers, MalfunctioningMecNodes: <= 1 },
         }
         && scenario.Values.Select(value => value.Key)
             .Where(key => LearningSections.Contains(key.Section) && !FreeKeys.Contains(key.Path))

@@ -95,13 +95,15 @@ public class UntrainedAgreementTests(TinyStudy scratch, ITestOutputHelper output
     public void The_tables_and_figures_of_many_questions_agree_with_trained_runs() =>
         Assert.All(Enumerable.Range(1, 40), The_table_and_the_figure_agree_with_trained_runs);
 
-    [Fact]
-    public void The_order_of_a_list_of_devices_changes_no_time()
+    [Theory]
+    [InlineData("30%")]
+    [InlineData("2")]
+    public void The_order_of_a_list_of_devices_changes_no_time(string attackers)
     {
         string[] ListTimes(string devices) =>
         [
-            .. Ask($"compare {Sensitive} --designs two-layer --devices {devices} --attackers 30% --episodes 4 "
-                    + "--replications 1 --set learning.partition=label-shards")
+            .. Ask($"compare {Sensitive} --designs two-layer --devices {devices} --attackers {attackers} "
+                    + "--episodes 4 --replications 1 --set learning.partition=label-shards")
                 .ReadRows("figures/delay-by-devices.csv").Select(row => row["two_layer_delay_s"]),
         ];
 
@@ -178,6 +180,34 @@ public class UntrainedAgreementTests(TinyStudy scratch, ITestOutputHelper output
         + "--set collection.share=0.25 --deadline 2s")]
     public void A_deadline_must_hold_before_and_after_exclusions(string question) =>
         Assert.Contains("two-layer misses your", Ask($"plan {question} --quick").Text);
+
+    [Theory]
+    [InlineData("")]
+    [InlineData(", delay-replications: 1")]
+    public void The_curve_of_a_file_without_designs_passes_through_its_table(string replications)
+    {
+        var file = scratch.PathOf($"hand-{replications.Length}.yaml");
+        File.WriteAllText(file, "{environment: metro-5g, episodes: 5, replications: 1, "
+            + "network: {mec-nodes: 1, devices-per-mec: 10}, learning: {parameters: 1250000}, "
+            + "attacks: {malicious-fraction: 0.4, malfunctioning-mec-nodes: 0}, "
+            + $"compare: {{delay-devices: [5, 10]{replications}}}}}");
+
+        var reply = CommandReply.Ask("compare --designs two-layer", scratch.NewFolder(), file);
+
+        Assert.Equal(
+            reply.Measure("delay", ("study", "accuracy")),
+            reply.Measure("delay", ("study", "delay"), ("network.devices-per-mec", "10")));
+    }
+
+    [Fact]
+    public void A_miss_names_its_assumption_and_the_remedy_keeps_the_check()
+    {
+        var reply = Ask($"plan {Sensitive} --devices 20 --voters all --attackers 25% --attack replacement "
+            + "--deadline 20s --quick");
+
+        Assert.Contains("whichever is worse, two-layer misses", reply.Text);
+        Assert.Contains("(--designs flchain --set aggregation.check=reference)", reply.Text);
+    }
 
     [Fact]
     public void A_map_has_the_times_of_trained_runs()

@@ -26,7 +26,7 @@ public class ListedCorrectionTests
         ("three timeouts in a row", "timeouts of chained protocols"), ("per day was too high", "the amounts and"),
         ("fullest site of each episode", "the fullest site"), ("One distant validator", "steady state"),
         ("until it missed `learning.deadline`", "deadline for training"),
-        ("hired alone", "probation and the lost groups"), ("could be called the fastest", "excludes honest devices"),
+        ("hired alone", "probation and the lost groups"), ("could be called the fastest", "exclude honest devices"),
         ("skipped numbers of sites", "the fewest sites"), ("could miss a leader", "draws of outages"),
         ("replaced your", "attack keys"), ("missed splits", "ledger attacks"),
         ("could have fewer episodes", "curves and maps"), ("left out the first episodes", "first episodes"),

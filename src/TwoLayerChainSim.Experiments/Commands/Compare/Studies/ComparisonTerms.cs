@@ -162,10 +162,10 @@ internal static class ComparisonTerms
     private static bool IsOpen(ResolvedScenario scenario, string key) =>
         !scenario.IsWritten(key) || scenario[key].Origin.Source == "--quick";
 
-    /// <summary>Returns whether a file that trains says nothing about the runs of its curves of delay.</summary>
+    /// <summary>Returns whether a file that trains says nothing about the length of its curves of delay.</summary>
     private static bool LeavesCurvesOpen(ResolvedScenario scenario) => scenario.Trains
         && scenario.Settings.Compare is { HasEdge: false, StatedDelays: false, WarmUp: 0, CitySites.IsEmpty: true }
-        && IsOpen(scenario, DelayEpisodesKey) && IsOpen(scenario, DelayReplicationsKey);
+        && IsOpen(scenario, DelayEpisodesKey);
 
     private static bool HasPaperStudies(ResolvedScenario scenario) => scenario.Settings.Compare
         is { PaperEpisodes: > 0 } or { StatedDelays: true, HasEdge: true } or { TradeOff.IsEmpty: false };

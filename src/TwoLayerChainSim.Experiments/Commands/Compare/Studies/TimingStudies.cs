@@ -14,6 +14,9 @@ internal static class TimingStudies
     /// <summary>The further events per pair of MEC nodes, so that no chain of MEC nodes is too costly.</summary>
     private const double MaxEventsPerNodePair = 100;
 
+    /// <summary>The episodes of all runs of a point that may train even if the verdict has fewer.</summary>
+    private const int CheapEpisodes = 60;
+
     /// <summary>Creates a study of times, with the length and warm-up of the section compare.</summary>
     public static Study CreateTimingStudy(
         ResolvedScenario scenario, ImmutableArray<Axis> axes, params IEnumerable<ScenarioOverride> changes)
@@ -21,9 +24,10 @@ internal static class TimingStudies
         var compare = scenario.Settings.Compare;
         var episodes = $"{compare.WarmUp + compare.DelayEpisodes}";
 
-        // The paper's curves have too many runs and devices to train.
-        var isAffordable =
-            compare.HasDesigns || (!compare.HasEdge && compare.DelayReplications <= scenario.Settings.Replications);
+        // The paper's curves have too many runs and devices to train, and a file's own may have too.
+        var work = (long)compare.DelayReplications * (compare.WarmUp + compare.DelayEpisodes);
+        var ofVerdict = (long)scenario.Settings.Replications * scenario.Settings.Episodes;
+        var isAffordable = compare.HasDesigns || (!compare.HasEdge && work <= Math.Max(CheapEpisodes, ofVerdict));
         var mode = isAffordable ? TrainingNeed.Defer(scenario) : TrainingNeed.Off;
         var timed = scenario.Changed([mode, new("episodes", episodes), .. changes]);
         return new Study(timed, axes, compare.DelayReplications) { WarmUpEpisodes = compare.WarmUp };
@@ -49,7 +53,10 @@ internal static class TimingStudies
         ImmutableArray<Axis> axes =
         [
             Axis.FromDesigns(scenario, "compare.delay-schemes").WithoutFlag(Flag.Devices),
-            Axis.FromList(DevicesKey, scenario, SizesKey),
+            Axis.FromList(DevicesKey, scenario, SizesKey) with
+            {
+                Fixed = compare.DelayAttackers > 0 ? [$"{Flag.Attackers.Name}={compare.DelayAttackers}"] : [],
+            },
         ];
         if (compare.StatedDelays)
         {

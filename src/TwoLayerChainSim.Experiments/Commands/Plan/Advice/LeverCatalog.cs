@@ -185,8 +185,9 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLi
             return new PlanLever(OtherChainName, Steps: []);
         }
 
-        var step = new PlanVariation(
-            $"{Key}-{other.Scheme}", $"{other.Name} instead of {design.Name}", new ScenarioOverride(Key, other.Scheme));
+        var check = design.KeepCheckAgainstAttackers();
+        var words = $"{other.Name}{(check.Length > 0 ? " with the update check" : "")} instead of {design.Name}";
+        var step = new PlanVariation($"{Key}-{other.Scheme}", words, [new(Key, other.Scheme), .. check]);
         return new PlanLever(OtherChainName, [step]) { AffectsLearning = false, SwitchesChain = true };
     }
 

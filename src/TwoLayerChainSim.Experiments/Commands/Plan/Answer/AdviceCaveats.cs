@@ -22,7 +22,8 @@ internal static class AdviceCaveats
 
         var design = new PlanDesign(study.ScenarioOf(chosen));
         var switchesChain = advice.Recommended.Any(remedy => remedy.Lever.SwitchesChain);
-        if (switchesChain && design.ChecksUpdates && design.FindOtherChain() is { ChecksUpdates: false } other)
+        var dropsCheck = switchesChain && design.ChecksUpdates && design.KeepCheckAgainstAttackers().Length == 0;
+        if (dropsCheck && design.FindOtherChain() is { ChecksUpdates: false } other)
         {
             const string Key = "aggregation.check";
             var hint = PlanWords.HintUnlessChosen(study, Key, $"; --set {Key}=reference adds one");

@@ -83,7 +83,10 @@ internal sealed class DeadlineVerdict(PlanStudy study, DeadlineResult result, Pl
     {
         var targets = HasOtherTargets ? $"{Deadline} or another target" : Deadline;
         var scope = DescribeScopeOfMiss();
-        return chosen switch
+        var condition = study.DoubtsExclusions(study.ScenarioOf(chosen))
+            ? "with the attackers caught or uncaught, whichever is worse, "
+            : string.Empty;
+        return condition + chosen switch
         {
             _ when IsDesignVaried => $"every candidate{scope} misses {targets}",
             _ when _state.Candidates.Length == 1 => $"{_design.Name} misses {targets}",
@@ -133,7 +136,9 @@ internal sealed class DeadlineVerdict(PlanStudy study, DeadlineResult result, Pl
         // The other chain ran with the keys of a built-in variant, which the option would drop.
         if (DesignNames.Identify(study.ScenarioOf(chosen)) == _design.Scheme)
         {
-            success += HintUnlessChosen(study, DesignNames.Key, $" ({Flag.Designs.Option} {other.Scheme})");
+            var check = _design.KeepCheckAgainstAttackers().Select(change => $" --set {change.Key}={change.Value}");
+            var options = $"{Flag.Designs.Option} {other.Scheme}{string.Concat(check)}";
+            success += HintUnlessChosen(study, DesignNames.Key, $" ({options})");
         }
 
         return remedy.Status switch

@@ -10,6 +10,9 @@ namespace TwoLayerChainSim.Experiments.Commands.Plan.Answer;
 /// <summary>The words on the conditions of a plan's advice: its voters, its model and its other assumptions.</summary>
 internal sealed class PlanSetup(PlanStudy study, PlanResult result)
 {
+    private const string DoubtNote = "Each run was made with the attackers caught and uncaught, and the worse counts; "
+        + "--set learning.mode=real tests the real check.";
+
     private static readonly string MarginNote = $"The confidence rests on {DeadlineMargin.Runs} runs below half the "
         + "deadline, and assumes log-normal delays.";
 
@@ -114,7 +117,7 @@ internal sealed class PlanSetup(PlanStudy study, PlanResult result)
 
         if (study.DoubtsExclusions(Scenario))
         {
-            Add("Each run was made with the attackers caught and uncaught; the worse counts.", isInBrief: true);
+            Add(DoubtNote, isInBrief: true);
         }
 
         Add(DescribeRuns(), isInBrief: _state.IsOutOfRuns || _state.IsInterrupted);

@@ -39,6 +39,15 @@ internal sealed class PlanDesign(ResolvedScenario scenario)
 
     public bool Reads(string key) => _entry.Reads(key);
 
+    /// <summary>Returns the change that gives the other chain this one's update check; none without need.</summary>
+    public ScenarioOverride[] KeepCheckAgainstAttackers()
+    {
+        const string Key = "aggregation.check";
+        var isNeeded = scenario.Settings.World.Attacks.MaliciousFraction > 0 && ChecksUpdates && !scenario.IsChosen(Key)
+            && !scenario.Former.PlanDropsCheck && FindOtherChain() is { ChecksUpdates: false };
+        return isNeeded ? [new(Key, KeyChoice.Word($"{scenario.Settings.Check}"))] : [];
+    }
+
     /// <summary>Returns the changes to edge averaging; none if it would change the model or need more trust.</summary>
     public ScenarioOverride[] ListChangesToEdgeAveraging()
     {

@@ -69,13 +69,15 @@ public class OwnDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     public void A_listed_study_has_the_numbers_of_a_sweep_also_in_a_rerun()
     {
         const string Axis = "'backbone.rate=1 Mbit/s,9 Mbit/s'";
+        const string NoAttackers = "attacks.malicious-fraction=0";
         var sweep = Execute(
-            "sweep", Timed, "compression.bits=8", $"sweep.axes=[{Axis}, 'scheme=flchain,blade-fl']",
+            "sweep", Timed, NoAttackers, "compression.bits=8", $"sweep.axes=[{Axis}, 'scheme=flchain,blade-fl']",
             "sweep.metrics=[energy]").Folder;
         var study = $"{{designs: [flchain, blade-fl], axis: {Axis}, metric: energy, compression.bits: 8}}";
 
         var (_, text, folder) = Execute(
-            "compare", [Timed, "compare.defence=own", $"compare.studies={{Slow links: {study}}}", .. OneDesign]);
+            "compare",
+            [Timed, NoAttackers, "compare.defence=own", $"compare.studies={{Slow links: {study}}}", .. OneDesign]);
         var again = scratch.NewFolder();
         InProcessCli.RunAsTyped("compare", Path.Combine(folder, "config.yaml"), "--output", again);
 
