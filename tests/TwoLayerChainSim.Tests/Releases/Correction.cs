@@ -63,6 +63,8 @@ internal sealed record Correction(string ChangelogWords, string Pattern)
                 + "(limit-)?(flchain|two-layer)="),
         new("train where that changes a time",
             @"\S+ compare-(file|flags): Means of (honest_used|malicious_kept_out|updates_(aggregated|rejected)\w*): "),
+        new("and excluded no honest device", @"\S+ compare bad-sites .+: Means of updates_rejected: two-layer"),
+        new("could have fewer episodes than the table", @"\S+ compare privacy .+: Means of \w+: \S+="),
         new("they must now hold either way",
             @"\S+ plan-file: Means of (delay_(download|lmuc|upload)|throughput_updates|updates_aggregated): "),
         new("included the episodes that ran on", @"\S+ .+ --tasks 2.*: Means of storage: \S+="),

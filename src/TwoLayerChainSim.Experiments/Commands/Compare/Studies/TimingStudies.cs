@@ -33,13 +33,12 @@ internal static class TimingStudies
         return new Study(timed, axes, compare.DelayReplications) { WarmUpEpisodes = compare.WarmUp };
     }
 
-    /// <summary>Creates the study of delay by devices per MEC node.</summary>
+    /// <summary>Creates the study of delay by devices per MEC node. Only a plain one has malfunctions.</summary>
     public static Study CreateDelayStudy(ResolvedScenario scenario)
     {
         var (compare, world) = (scenario.Settings.Compare, scenario.Settings.World);
         List<ScenarioOverride> changes = [];
-        var followsVerdict = compare.HasDesigns || scenario[DelayEpisodesKey].SetBy == Setter.Derivation;
-        if (!followsVerdict)
+        if (!compare.HasDesigns)
         {
             changes.Add(new(ScenarioSettings.MalfunctionsKey, "0"));
         }
