@@ -155,6 +155,7 @@ internal sealed class StudyReport(
             _runs.Where(run => content.Answer.Points.IsEmpty && !analysis.Controls.Contains(run.Key.Scheme)),
             experiment.Legend);
         var described = content.Answer.Points.IsEmpty ? points : content.Answer.Points;
+        var untrained = SetupText.DescribeUntrainedRuns(content.Answer.Findings, described, _runs);
         var answer = content.Answer.With(
         [
             .. DescribeProgress(),
@@ -163,7 +164,7 @@ internal sealed class StudyReport(
             .. Caveat.From(CaveatKind.LeftOut, content.LeftOut),
             .. Caveat.From(CaveatKind.UnequalChecks, unequalChecks),
             .. Ledgers.Verdicts.SelectMany(verdict => DescribeLedgers(verdict, points)),
-            .. StudyFinding.From("untrained", Importance.Setup, SetupText.DescribeUntrainedRuns(described, _runs)),
+            .. StudyFinding.From("untrained", Importance.Setup, untrained),
             .. StudyFinding.From("no-counts", Importance.Detail, hasCounts ? "" : NoCountsNote),
         ]);
         return answer.Complete(points, tables).Reword(Vocabulary);

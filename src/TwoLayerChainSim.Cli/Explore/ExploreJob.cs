@@ -149,8 +149,10 @@ internal sealed class ExploreJob(
 
         var planned = Plan(question);
         PlannedRun[] missing = [.. planned.Comparison.Runs.Where(run => cache.Find(run) is null)];
-        var seconds = EstimateSeconds(missing);
-        CheckWork(question, seconds);
+        CheckWork(question, EstimateSeconds(missing));
+
+        // The verdict appears before the curves, so only its runs make the user wait.
+        var seconds = EstimateSeconds([.. missing.Where(run => !run.TrainsOnlyForTimes)]);
         if (isWanted || (seconds / settings.Threads <= PromptSeconds && !missing.Any(run => run.Size.IsTimeUnknown)))
         {
             Report(default);

@@ -96,7 +96,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
         var answer = CommandPage.RunInFolder(cli, shown[1].Value.Split(' ')).Out;
 
         Assert.StartsWith(shown[2].Value.TrimEnd(), answer);
-        Assert.Matches(@"(?m)^ Two-layer +1: overstated samples +1: ", answer);
+        Assert.Matches(@"(?m)^ Two-layer +1: overstated +1: .*\n +samples", answer);
         Assert.Matches(@"(?m)^ FLchain robust +\d\d", answer);
     }
 

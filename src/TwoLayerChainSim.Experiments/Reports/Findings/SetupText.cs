@@ -34,11 +34,13 @@ internal static class SetupText
     }
 
     /// <summary>Says that runs beside the described points drew the verdicts of their check; else empty.</summary>
-    public static string DescribeUntrainedRuns(ImmutableArray<ObservedPoint> points, IEnumerable<PlannedRun> runs)
+    public static string DescribeUntrainedRuns(
+        IEnumerable<StudyFinding> said, ImmutableArray<ObservedPoint> points, IEnumerable<PlannedRun> runs)
     {
         var all = runs.Where(run => run.Trials is null).Select(run => run.Scenario).Distinct();
         ResolvedScenario[] assuming = [.. all.Where(TrainingNeed.AssumesExclusions)];
-        var isUnsaid = !points.IsEmpty && !points.Any(point => TrainingNeed.AssumesExclusions(point.Run.Scenario));
+        var isUnsaid = !points.IsEmpty && !points.Any(point => TrainingNeed.AssumesExclusions(point.Run.Scenario))
+            && !said.Any(finding => finding.Text.Contains(AssumedExclusions, StringComparison.Ordinal));
         return isUnsaid && assuming.Length > 0
             ? $"Timing only with {SizeText.Describe(assuming)}: {AssumedExclusions}."
             : string.Empty;
