@@ -162,7 +162,8 @@ public class OutcomeTests(TinyStudy study) : IClassFixture<TinyStudy>
     {
         var (result, folder) = Run(
             "compare", "--set", "time-unit=1 h", "--set", "backbone.delay-mean=10000 t", "--set", "episodes=300",
-            "--set", "compare.accuracy-schemes=[vanilla-ideal]", "--set", "compare.delay-schemes=[vanilla-ideal]");
+            "--set", "compare.accuracy-schemes=[vanilla-ideal]", "--set", "compare.delay-schemes=[vanilla-ideal]",
+            "--set", "compare.delay-episodes=1");
 
         Assert.Equal(1, result.ExitCode);
         Assert.Matches(
