@@ -33,6 +33,12 @@ internal sealed class SweepCommand(Terminal terminal, Interruption interruption,
         }
 
         var axes = lists.AppendTo(given, scenario);
+        if (axes.IsEmpty && Axis.FromSweep(scenario).IsEmpty)
+        {
+            axes = SavedLists.ListAxes(scenario);
+            axes = axes.RemoveAll(axis => axis.Key == DesignNames.Key && question.Designs.Length > 0);
+        }
+
         if (question.Designs is [_, ..] designs)
         {
             // The designs are the curves, in place of the file's axis of schemes.
@@ -40,7 +46,9 @@ internal sealed class SweepCommand(Terminal terminal, Interruption interruption,
                 .Add(new Axis(DesignNames.Key, [.. designs]) { Source = Flag.Designs.Option });
         }
 
-        return new SweepExperiment(new SweepStudy(scenario, axes, _metric.GetNames(parsed)));
+        var study = new SweepStudy(scenario, axes, _metric.GetNames(parsed));
+        ScenarioSource.PrintDiagnostics(SavedLists.ListWarnings(scenario, study.Axes));
+        return new SweepExperiment(study);
     }
 
     /// <summary>Parses the values of <c>--axis</c> and prints their warnings.</summary>

@@ -80,6 +80,37 @@ public class SavedQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.All(files, file => Assert.Equal(expected, Summarise(Ask($"{command} {later}", file))));
     }
 
+    [Theory]
+    [InlineData("--devices 16,32 --shards 1,2 --designs two-layer", "--devices 16,32 --variant One:shards=1", 4)]
+    [InlineData("--devices 16,32 --attackers 2 --designs flchain", "", 2)]
+    [InlineData("--attackers 0,25% --designs two-layer,flchain", "", 4)]
+    [InlineData("--backhaul 10Mbit/s,1Gbit/s --designs flchain", "", 2)]
+    public void Sweep_varies_the_lists_of_a_saved_question(string lists, string typedForm, int points)
+    {
+        string[] ListDelays(CommandReply reply) =>
+        [
+            .. from line in File.ReadLines(reply.GetPath("summary.csv"))
+               where line.Contains(",delay,", StringComparison.Ordinal)
+               select line[line.IndexOf(",delay,", StringComparison.Ordinal)..],
+        ];
+
+        var saved = Ask("sweep", Save($"{Brief} --sites 4 {lists}"));
+        var typed = Ask($"sweep {Brief} --sites 4 {(typedForm.Length > 0 ? typedForm : lists)}");
+
+        var means = saved.ReadRows("summary.csv").Where(row => row["metric"] == "delay" && row["episode"] == "");
+        Assert.Equal(points, means.Count());
+        Assert.NotEmpty(ListDelays(typed));
+        Assert.Empty(ListDelays(typed).Except(ListDelays(saved)));
+    }
+
+    [Fact]
+    public void Sweep_names_a_saved_list_that_its_own_axis_leaves_out()
+    {
+        var reply = Ask("sweep --axis backhaul=10Mbit/s,1Gbit/s", Save($"{Brief} --sites 4 --devices 16,32"));
+
+        Assert.Contains("--axis \"devices=16,32\"", reply.Result.Error);
+    }
+
     [Fact]
     public void An_edited_line_counts_as_chosen()
     {
