@@ -63,11 +63,11 @@ internal sealed class StagedStudy(Experiment experiment, StudyRunner runner, Pre
             return;
         }
 
-        var blocks = answer.Blocks.DefaultIfEmpty(answer with { Table = null });
+        var blocks = answer.Blocks.DefaultIfEmpty(answer with { Table = null, BriefTable = null });
         foreach (var block in blocks.Where(block => _shownQuestions.Add(block.Question)))
         {
-            string[] sentences = [block.Question, block.Verdict, _shownQuestions.Count == 1 ? Continuation : ""];
-            show(sentences.Where(sentence => sentence.Length > 0), block.Table);
+            string[] sentences = [block.Question, block.Headline, Continuation];
+            show(sentences.Where(sentence => sentence.Length > 0), block.ShownTable);
         }
     }
 }

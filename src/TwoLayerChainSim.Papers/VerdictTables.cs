@@ -80,6 +80,7 @@ internal static class VerdictTables
             rows);
         return new StudyAnswer(Headline(runs, record), table)
         {
+            ShowsExplanation = true,
             Findings =
             [
                 .. Caveat.From(CaveatKind.MissingFigure, missing),

@@ -41,7 +41,7 @@ internal static class CampaignAnswer
         StudyFinding[] caveats = [.. Caveat.From(CaveatKind.CoverageGap, ListGaps(report, isInterrupted))];
 
         var setup = Invariant($"Simulated: {report.Events:N0} events with seed {seed}; hash {report.TraceHash:x16}.");
-        return new StudyAnswer(verdict, table)
+        return new StudyAnswer(verdict, table) { ShowsExplanation = true }
             .With([.. caveats, new StudyFinding(StudyAnswer.SetupId, Importance.Setup, setup)]);
     }
 

@@ -41,12 +41,19 @@ internal static class OutcomeWriter
         var format = parsed.GetValue(SharedOptions.Format)!;
         terminal.Write(format, document, csvTable: outcome.Tables.FirstOrDefault(), writeText: () =>
         {
-            var shown = parsed.GetValue(SharedOptions.Verbose) || answer.IsNotice
-                ? terminal.WriteLongAnswer(answer, outcome.Digest)
-                : terminal.WriteShortAnswer(answer, FindReport(outcome.Folder));
+            var isLong = parsed.GetValue(SharedOptions.Verbose) || answer.IsNotice;
+            if (isLong)
+            {
+                terminal.WriteLongAnswer(answer, outcome.Digest);
+            }
+            else
+            {
+                terminal.WriteShortAnswer(answer, FindReport(outcome.Folder));
+            }
+
             if (terminal.IsOutOnScreen && terminal.IsErrorOnScreen)
             {
-                warnings = warnings.Except(shown);
+                warnings = warnings.Except(isLong ? answer.Caveats : answer.Warnings);
             }
         });
 

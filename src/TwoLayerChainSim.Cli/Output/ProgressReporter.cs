@@ -61,6 +61,9 @@ internal sealed class ProgressReporter : IProgress<ExperimentProgress>, IDisposa
     /// <summary>False within a command that prints each answer as soon as it is known.</summary>
     private bool AllowsInterjections { get; init; } = true;
 
+    /// <summary>The terminal if the answer follows on the same screen; otherwise null.</summary>
+    private Terminal? Screen { get; init; }
+
     /// <summary>Creates a reporter that writes to standard error, in the mode of <c>--progress</c>.</summary>
     /// <remarks>With <c>--quiet</c>, the mode <c>auto</c> means <c>off</c>.</remarks>
     public static ProgressReporter Create(Terminal terminal, ParseResult parsed)
@@ -72,6 +75,7 @@ internal sealed class ProgressReporter : IProgress<ExperimentProgress>, IDisposa
         return new ProgressReporter(effectiveMode, terminal.Error, getTerminalWidth, TimeProvider.System)
         {
             AllowsInterjections = terminal.TakeOutcome is null,
+            Screen = terminal is { IsOutOnScreen: true, IsErrorOnScreen: true } ? terminal : null,
         };
     }
 
@@ -92,19 +96,30 @@ internal sealed class ProgressReporter : IProgress<ExperimentProgress>, IDisposa
     }
 
     /// <summary>Writes sentences and a table above the progress line. Writes nothing if progress is off.</summary>
+    /// <remarks>Sentences before <see cref="StagedStudy.Continuation"/> are the headline of the answer.</remarks>
     public void Interject(IEnumerable<string> sentences, ResultTable? table)
     {
-        string[] lines =
+        var emphasis = sentences.Contains(StagedStudy.Continuation) ? Emphasis.Headline : Emphasis.None;
+        List<Paragraph> paragraphs =
         [
-            .. sentences.SelectMany(sentence => TextTable.ToLines(sentence, MaximumColumns)),
-            .. table is null ? [] : TextTable.ToLines(table, MaximumColumns, avoidsWrappedHeaders: true),
+            .. sentences.Select(
+                sentence => Paragraph.Wrap(sentence, sentence == StagedStudy.Continuation ? Emphasis.None : emphasis)),
+            .. table is null ? [] : new[] { ShortAnswer.FormatTable(table) },
         ];
-        if (!CanInterject || lines.Length == 0)
+        if (!CanInterject || paragraphs.All(paragraph => paragraph.Lines.Length == 0))
         {
             return;
         }
 
-        Suspend(() => _writer.WriteLine(string.Join('\n', lines) + '\n'));
+        Suspend(() =>
+        {
+            paragraphs.ForEach(paragraph => paragraph.WriteTo(_writer, Screen is { HasStyles: true }));
+            _writer.WriteLine();
+            if (emphasis == Emphasis.Headline)
+            {
+                Screen?.ShownEarly.UnionWith(paragraphs.Select(paragraph => paragraph.Text));
+            }
+        });
     }
 
     /// <summary>Lets another writer use the screen, without the progress line.</summary>

@@ -14,11 +14,19 @@ internal sealed record Terminal(TextWriter Out, TextWriter Error)
         IsOutOnScreen = !Console.IsOutputRedirected,
         IsErrorOnScreen = !Console.IsErrorRedirected,
         GetWidth = () => Console.WindowWidth,
+        HasStyles = !Console.IsOutputRedirected && string.IsNullOrEmpty(Environment.GetEnvironmentVariable("NO_COLOR"))
+            && Spectre.Console.AnsiConsole.Profile.Capabilities.Ansi,
     };
 
     public bool IsOutOnScreen { get; init; }
 
     public bool IsErrorOnScreen { get; init; }
+
+    /// <summary>True if answers get bold and coloured text.</summary>
+    public bool HasStyles { get; init; }
+
+    /// <summary>The paragraphs that the reader saw before the study ended. The answer does not repeat them.</summary>
+    public HashSet<string> ShownEarly { get; } = [];
 
     /// <summary>The receiver of a study's outcome if another command presents it; null to print it.</summary>
     public Action<ExperimentOutcome>? TakeOutcome { get; init; }
@@ -28,6 +36,21 @@ internal sealed record Terminal(TextWriter Out, TextWriter Error)
 
     /// <summary>The number of columns of the screen, which the user may change while a command runs.</summary>
     public Func<int> GetWidth { get; init; } = () => 80;
+
+    public void WriteParagraphs(IEnumerable<Paragraph> paragraphs)
+    {
+        var isAfterText = false;
+        foreach (var paragraph in paragraphs.Where(part => part.Lines.Length > 0 && !ShownEarly.Remove(part.Text)))
+        {
+            var isBlank = paragraph == Paragraph.Blank;
+            if (isAfterText || !isBlank)
+            {
+                paragraph.WriteTo(Out, HasStyles);
+            }
+
+            isAfterText = !isBlank;
+        }
+    }
 
     /// <summary>Replaces a writer that uses a code page by one that writes UTF-8 without a byte order mark.</summary>
     /// <remarks>Setting <see cref="Console.OutputEncoding"/> would change the user's shell too on Windows.</remarks>

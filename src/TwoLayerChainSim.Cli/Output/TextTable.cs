@@ -35,7 +35,7 @@ internal static class TextTable
         }
 
         var columns = CreateColumns(table);
-        var title = table.Title.Length > 0 ? Render(new Text(table.Title), width) : [];
+        var title = ToLines(table.Title, width);
         TextColumn[] withRemarksBelow = [.. columns.Select(column => column.MoveRemarksDown())];
         if (avoidsWrappedHeaders && (FitHeaders(columns, width) ?? FitHeaders(withRemarksBelow, width)) is { } fitted)
         {
@@ -47,7 +47,8 @@ internal static class TextTable
     }
 
     /// <summary>Returns the lines of a word-wrapped sentence.</summary>
-    public static IEnumerable<string> ToLines(string sentence, int width) => Render(new Text(sentence), width);
+    public static IEnumerable<string> ToLines(string sentence, int width) =>
+        Render(new Text(Phrases.BindUnits(sentence)), width).Select(line => line.Replace(Phrases.BoundSpace, ' '));
 
     /// <summary>Returns a copy of a table with only the leading columns that fit side by side.</summary>
     public static ResultTable KeepColumnsThatFit(ResultTable table, int width)

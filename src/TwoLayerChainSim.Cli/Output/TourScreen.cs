@@ -46,5 +46,5 @@ internal sealed class TourScreen(Terminal terminal, bool isVerbose)
         : answer;
 
     private void Write(StudyAnswer answer) =>
-        Array.ForEach(AnswerText.FormatBlock(answer, answer.Caveats), terminal.Out.WriteLine);
+        terminal.WriteParagraphs(ShortAnswer.LayOutResult(answer));
 }

@@ -93,7 +93,7 @@ internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scena
             .With(PublicNetworkText.List(grid, Fill(PublicNetwork.Suffix).Points))
             .With(ThresholdCaveats.List(runs, table, axes))
             .With(StudyFinding.From("design", Importance.Setup, design))
-            .With(StudyFinding.From("rounding", Importance.Setup, labels.DescribeRounding()))
+            .With(StudyFinding.FromSetting("rounding", labels.DescribeRounding()))
             .With(PaymentCaveats.CheckCurrencies(runs, study.DrawnMetrics))
             .With(PaymentCaveats.CheckBudgets(runs, table, axes));
     }

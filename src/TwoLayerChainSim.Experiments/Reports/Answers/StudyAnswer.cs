@@ -5,21 +5,21 @@ namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>The one result of a study, which is rendered short, with details, as JSON and as a page.</summary>
 /// <remarks>A command states its verdict. <see cref="Complete"/> adds what every answer must say.</remarks>
-/// <param name="Verdict">One or two sentences with the number that matters.</param>
-/// <param name="Table">A small table that supports the verdict; null for the study's first table.</param>
+/// <param name="Verdict">
+/// The result in the user's words. Its first two lines are the <see cref="Headline"/>, and have at most three numbers.
+/// </param>
+/// <param name="Table">The table of table.csv, which supports the verdict; null for the study's first table.</param>
 internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
 {
-    /// <summary>The maximum number of caveats on the first screen. The others are only counted.</summary>
-    public const int MaxCaveats = 3;
-
     /// <summary>The id of the finding that says what was simulated. A command may supply its own.</summary>
     public const string SetupId = "setup";
 
     /// <summary>The number of characters, about four lines, of plain sentences that open an answer.</summary>
     private const int MaxOpeningLength = 300;
 
-    /// <summary>The number of characters, about seven lines, beyond which a short answer may cut a verdict.</summary>
-    private const int MaxVerdictLength = 560;
+    private const int MaxWarnings = 2;
+    private const int HeadlineLines = 2;
+    private const int LineWidth = 80;
 
     public static StudyAnswer None { get; } = new(string.Empty);
 
@@ -33,13 +33,22 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
     /// <remarks>They replace the verdict and the table wherever the answer is laid out.</remarks>
     public IReadOnlyList<StudyAnswer> Blocks { get; private init; } = [];
 
-    /// <summary>True for a section whose verdict the terminal prints without <c>--verbose</c>.</summary>
+    /// <summary>A smaller table for the short answer and the top of the page; null for <see cref="Table"/>.</summary>
+    public ResultTable? BriefTable { get; init; }
+
+    /// <summary>True if the sentences after the headline are the answer's substance, as in <c>why</c>.</summary>
+    public bool ShowsExplanation { get; init; }
+
+    /// <summary>True if the verdict itself says which designs failed, so that their causes only follow it.</summary>
+    public bool NamesFailures { get; init; }
+
+    /// <summary>True for a section that the user asked for, which the short answer therefore counts.</summary>
     public bool IsLeading { get; init; }
 
     /// <summary>The points on which the verdict rests, if they are not the study's own deployment.</summary>
     public ImmutableArray<ObservedPoint> Points { get; init; } = [];
 
-    /// <summary>Sentences that follow the verdict, with less emphasis.</summary>
+    /// <summary>Sentences that follow the verdict in <c>--verbose</c>, JSON and the report.</summary>
     public IReadOnlyList<string> Explanation { get; init; } = [];
 
     /// <summary>The id of the figure that belongs beside the verdict; null for the report's first figure.</summary>
@@ -71,14 +80,34 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
             .Select(entry => entry.Item),
     ];
 
-    /// <summary>The caveats that are too grave to be only counted, whichever block they concern.</summary>
-    public IReadOnlyList<Caveat> GraveCaveats => [.. Caveats.Where(caveat => caveat.IsGrave).Take(MaxCaveats)];
+    /// <summary>The caveats of the short answer: the gravest two. An input without effect is always named.</summary>
+    public IReadOnlyList<Caveat> Warnings
+    {
+        get
+        {
+            var caveats = Caveats;
+            var isOfInput = caveats.ToLookup(caveat => caveat.NamesUnusedInput);
+            var gravest = isOfInput[false].Take(Math.Max(1, MaxWarnings - isOfInput[true].Count()));
+            return [.. caveats.Intersect(gravest.Concat(isOfInput[true]))];
+        }
+    }
+
+    /// <summary>The first sentences of the verdict that fit two lines; at least one.</summary>
+    public string Headline => string.Join(' ', Phrases.SplitSentences(Verdict).Take(CountHeadlineSentences()));
+
+    /// <summary>The rest of the verdict, and the explanation.</summary>
+    public IEnumerable<string> AfterHeadline =>
+        Phrases.SplitSentences(Verdict).Skip(CountHeadlineSentences()).Concat(Explanation);
+
+    /// <summary>The table below the headline.</summary>
+    public ResultTable? ShownTable => BriefTable ?? Table;
+
+    /// <summary>The few lines of the short answer that say what was simulated.</summary>
+    public string Setting => string.Join(' ', Findings.Where(finding => finding.Importance == Importance.Setup)
+        .OrderBy(finding => finding.Id != SetupId).Select(finding => finding.Brief).Except([string.Empty]));
 
     /// <summary>The paragraphs that say what was simulated.</summary>
     public IReadOnlyList<string> Setup => [.. ListTexts(Importance.Setup)];
-
-    public IReadOnlyList<string> FurtherStudies =>
-        [.. Sections.Where(one => one.IsLeading).Select(one => one.HeadedVerdict)];
 
     private string HeadedVerdict => IsLeading ? $"{Question}{(Question.EndsWith('?') ? "" : ":")} {Verdict}" : Verdict;
 
@@ -99,6 +128,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
         return new StudyAnswer(sentences.ElementAtOrDefault(0) ?? string.Empty)
         {
             Explanation = [.. sentences.Take(opening).Skip(1)],
+            ShowsExplanation = true,
             Findings = [.. StudyFinding.From("answer", Importance.Detail, sentences.Skip(opening))],
         };
     }
@@ -116,13 +146,6 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
 
     public StudyAnswer With(params IEnumerable<StudyFinding> findings) =>
         this with { Findings = [.. Findings, .. findings] };
-
-    /// <summary>Removes the findings that a crowded short answer omits first.</summary>
-    public StudyAnswer WithoutOptional() => this with
-    {
-        Findings = [.. Findings.Where(finding => !finding.IsOptional)],
-        Blocks = [.. Blocks.Select(block => block.WithoutOptional())],
-    };
 
     /// <summary>Moves the details of some kinds into a section, if there are any.</summary>
     public StudyAnswer MoveToSection(string question, string? figureId, params string[] ids)
@@ -145,7 +168,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
         {
             Table = Table ?? tables.FirstOrDefault(HasValues),
             Blocks = [.. Blocks.Select(block => block.AddFacts(block.Points))],
-            Sections = [.. Sections.Select(section => section.AddFacts(section.Points))],
+            Sections = [.. Sections.Select(section => section.AddFacts(section.Points, hasHeadline: false))],
         };
 
         // A study without a verdict answers with the reason why it has none.
@@ -156,18 +179,37 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
         };
     }
 
-    /// <summary>Adds the failures, the deployment and the caveats of some points.</summary>
-    private StudyAnswer AddFacts(ImmutableArray<ObservedPoint> points) =>
-        points.IsEmpty ? this : OpenWith(StatusText.Describe(points)).AddFindings(points);
+    public static bool FitsHeadline(string text) =>
+        Phrases.Wrap(Phrases.BindUnits(text), LineWidth).Count <= HeadlineLines;
 
-    private StudyAnswer OpenWith(string failures)
+    private int CountHeadlineSentences()
     {
-        if (failures.Length > 0 && failures.Length + Verdict.Length > MaxVerdictLength && !IsLeading)
+        var sentences = Phrases.SplitSentences(Verdict);
+        bool Fits(int count) => FitsHeadline(string.Join(' ', sentences[..count]));
+        return Math.Max(1, Enumerable.Range(1, sentences.Length).TakeWhile(Fits).Count());
+    }
+
+    /// <summary>Adds the failures, the deployment and the caveats of some points.</summary>
+    private StudyAnswer AddFacts(ImmutableArray<ObservedPoint> points, bool hasHeadline = true) =>
+        points.IsEmpty ? this : OpenWithFailures(points, hasHeadline).AddFindings(points);
+
+    /// <summary>Names the failures first. Causes that would displace the verdict become the first warning.</summary>
+    private StudyAnswer OpenWithFailures(ImmutableArray<ObservedPoint> points, bool hasHeadline)
+    {
+        var failures = StatusText.Describe(points);
+        if (failures.Length == 0 || NamesFailures)
         {
-            return this with { Verdict = failures, Explanation = [Verdict, .. Explanation] };
+            return this with { Explanation = [.. Explanation.Prepend(failures).Except([string.Empty])] };
         }
 
-        return this with { Verdict = $"{failures} {Verdict}".Trim() };
+        var first = Phrases.SplitSentences(Verdict).FirstOrDefault();
+        if (!hasHeadline || ShowsExplanation || FitsHeadline($"{failures} {first}"))
+        {
+            return this with { Verdict = $"{failures} {Verdict}".Trim() };
+        }
+
+        var opened = this with { Verdict = $"{StatusText.Summarise(points)} {Verdict}".Trim() };
+        return opened.With(Caveat.From(CaveatKind.FailedDesign, Phrases.SplitSentences(failures)));
     }
 
     private StudyAnswer AddFindings(ImmutableArray<ObservedPoint> points) => this with
@@ -175,12 +217,12 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
         Explanation = [.. Explanation, .. ProtocolText.DescribeTolerances(points)],
         Findings =
         [
-            .. Findings.Any(one => one.Id == SetupId) ? [] : new[] { SetupText.Describe(points, table: Table) },
+            .. Findings.Any(one => one.Id == SetupId) ? [] : new[] { SetupText.Describe(points) },
             .. Findings,
             .. Caveat.From(CaveatKind.NominalEpsilon, NominalEpsilon.Describe(points)),
             .. DpSgdText.List(points),
             .. FailureAdvice.List(points),
-            .. Caveat.From(CaveatKind.Tolerance, ToleranceText.DescribeExcesses(points)),
+            .. ToleranceText.ListViolations(points),
             .. Caveat.From(CaveatKind.MissedTurn, ProtocolText.DescribeMissedTurns(points)),
             .. Caveat.From(CaveatKind.LeaderTimeout, ProtocolText.DescribeTimeout(points)),
             .. Caveat.From(CaveatKind.ShortTimeout, ProtocolText.DescribeShortTimeouts(points)),
@@ -192,8 +234,8 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
             .. PaymentCaveats.ListOfBudgets(points),
             .. TraceText.List(points),
             .. Findings.Any(finding => finding.Id == TransactionText.Id) ? [] : TransactionText.List(points),
-            .. StudyFinding.From("added", Importance.Setup, SetupText.DescribeAdditions(points)),
-            .. StudyFinding.From("faults", Importance.Setup, FaultTimeline.Describe(points)),
+            .. AdditionText.List(points),
+            .. StudyFinding.FromSetting("faults", FaultTimeline.Describe(points)),
             .. Findings.Any(one => one.Id == ValidatorText.Id) ? [] : ValidatorText.List(points),
             .. StudyFinding.From("attacks", Importance.Detail, AttackText.Describe(points)),
             .. StudyFinding.From("variant", Importance.Setup, SetupText.DescribeVariants(points)),
@@ -209,6 +251,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
         Verdict = vocabulary.RewordSentences(Verdict),
         Explanation = [.. Explanation.Select(vocabulary.RewordSentences)],
         Table = Table is null ? null : vocabulary.Reword(Table),
+        BriefTable = BriefTable is null ? null : vocabulary.Reword(BriefTable),
         Findings = [.. Findings.Select(finding => finding.Reword(vocabulary))],
     };
 

@@ -60,7 +60,7 @@ internal static class ExplanationAnswer
         var caveat = new Caveat(CaveatKind.OneEpisode, "This is one episode of one run; others can have other causes.");
         var table = explanations.Count > 1 ? BuildDesignTable(explanations) : BuildSavingTable(first);
         var points = explanations.Zip(scenarios, Observe).ToImmutableArray();
-        return new StudyAnswer(verdict, table)
+        return new StudyAnswer(verdict, table) { ShowsExplanation = true }
             .With([caveat, .. UnusedMechanisms.ListWarnings(points), .. DataText.List(points, results: [], notes: [])])
             .Complete(points, tables: []);
     }

@@ -9,13 +9,13 @@ namespace TwoLayerChainSim.Experiments.Reports;
 internal static class AttackerClauses
 {
     /// <summary>Returns a clause each for malicious devices, malfunctioning MEC nodes and malicious ones.</summary>
-    public static IEnumerable<string> List(ImmutableArray<ObservedPoint> points)
+    public static IEnumerable<string> List(ImmutableArray<ObservedPoint> points, string noun = "malicious devices")
     {
         // A reference scheme that is never attacked would extend every range to zero.
         points = points.RemoveAll(point => point.Scheme.IgnoresAttacks);
         if (points.Any(point => point.HasAttackingDevices))
         {
-            yield return DescribeDevices(points);
+            yield return DescribeDevices(points, noun);
         }
 
         if (points.Any(point => point.MalfunctioningNodes > 0))
@@ -49,9 +49,9 @@ internal static class AttackerClauses
         return isCompromised ? "; the server is there" : "; the server is elsewhere";
     }
 
-    private static string DescribeDevices(ImmutableArray<ObservedPoint> points)
+    private static string DescribeDevices(ImmutableArray<ObservedPoint> points, string noun)
     {
-        var clause = $"{FormatRange(points.SelectMany(point => point.MaliciousPercentages))} % malicious devices";
+        var clause = $"{FormatRange(points.SelectMany(point => point.MaliciousPercentages))} % {noun}";
         string[] scopes = [.. points.Select(point => point.KnownScope).OfType<string>().Distinct()];
         var names = points.Where(point => point.HasUpdateAttack).Select(point => AttackText.Name(point.Attacks));
         if (scopes.Length > 0)

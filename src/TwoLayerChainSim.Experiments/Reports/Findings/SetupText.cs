@@ -20,18 +20,11 @@ internal static class SetupText
     private const string AssumedExclusions = "exclusions assumed (attacks.detected)";
 
     /// <summary>Describes the deployment of at least one point, in the same words for every command.</summary>
-    /// <param name="table">The answer's table, whose title may already have the size.</param>
-    public static StudyFinding Describe(
-        ImmutableArray<ObservedPoint> points, string opening = "Simulated", ResultTable? table = null)
-    {
-        Clause[] clauses = [.. ListClauses(points, table)];
-        string Compose(Func<Clause, string?> getText) =>
-            $"{opening}: {string.Join("; ", clauses.Select(getText).OfType<string>())}.";
-        return new(StudyAnswer.SetupId, Importance.Setup, Compose(clause => clause.Text))
+    public static StudyFinding Describe(ImmutableArray<ObservedPoint> points, string opening = "Simulated") =>
+        new(StudyAnswer.SetupId, Importance.Setup, $"{opening}: {string.Join("; ", ListClauses(points))}.")
         {
-            Brief = Compose(clause => clause.Brief),
+            Brief = $"{opening}: {string.Join(", ", ListBriefClauses(points))}.",
         };
-    }
 
     /// <summary>Says that runs beside the described points drew the verdicts of their check; else empty.</summary>
     public static string DescribeUntrainedRuns(
@@ -56,25 +49,79 @@ internal static class SetupText
         return $"{size}, {string.Join(", ", AttackerClauses.List(points).DefaultIfEmpty(NoAttackers))}";
     }
 
-    private static IEnumerable<Clause> ListClauses(ImmutableArray<ObservedPoint> points, ResultTable? table)
+    private static IEnumerable<string> ListClauses(ImmutableArray<ObservedPoint> points)
     {
         ResolvedScenario[] scenarios = [.. points.Select(point => point.Run.Scenario)];
-        var attackers = AttackerClauses.List(points).Select(text => new Clause(text));
-        return
+        string?[] clauses =
         [
-            new(DescribeTraining(points)),
-            DescribeEnvironment(scenarios, table),
+            DescribeTraining(points),
+            $"{NameEnvironments(scenarios)} with {SizeText.Describe(scenarios)}",
             DescribeVoters(points),
-            new(DescribeMovement(points)),
-            new(FindCommon(points.Select(point => DescribeModel(point.Settings))) ?? DescribeModels(points)),
-            new(DescribeTaskLength(points)),
-            new(DescribeMasking(points.RemoveAll(point => point.Settings.IsBaseline))),
+            DescribeMovement(points),
+            FindCommon(points.Select(point => DescribeModel(point.Settings))) ?? DescribeModels(points),
+            DescribeTaskLength(points),
+            DescribeMasking(points.RemoveAll(point => point.Settings.IsBaseline)),
             DescribeLinks(scenarios),
-            new(DescribeServer(scenarios)),
-            new(LinkText.DescribeServices(points)),
-            new(SiteDistances.DescribeDelays(scenarios)),
-            .. attackers.DefaultIfEmpty(new Clause(NoAttackers) { Brief = null }),
+            DescribeServer(scenarios),
+            LinkText.DescribeServices(points),
+            SiteDistances.DescribeDelays(scenarios),
+            FormatAbsence(points) is { } share ? $"{share} of the devices absent per episode (movement.churn)" : null,
+            .. AttackerClauses.List(points).DefaultIfEmpty(NoAttackers),
         ];
+        return clauses.OfType<string>();
+    }
+
+    /// <summary>Lists what a reader needs to quote the answer: size, network, attackers, model and data.</summary>
+    private static IEnumerable<string> ListBriefClauses(ImmutableArray<ObservedPoint> points)
+    {
+        ResolvedScenario[] scenarios = [.. points.Select(point => point.Run.Scenario)];
+        var absent = FormatAbsence(points) is { } share ? $" ({share} absent)" : string.Empty;
+
+        // Without a file, the rate of the links is the user's or that of the named environment.
+        var namesLinks = scenarios.All(scenario => scenario.Settings.Delays == CountedDelays.Stated)
+            || scenarios.Any(scenario => scenario.Settings.World.BackboneFile is not null);
+        var data = points.Where(point => point.Run.Trains).Select(DescribeData).Distinct()
+            .Select(name => name.StartsWith("IID ", StringComparison.Ordinal) ? name["IID ".Length..] : name);
+        string?[] clauses =
+        [
+            $"{SizeText.Describe(scenarios)}{absent} in {NameEnvironments(scenarios)}",
+            namesLinks ? DescribeLinks(scenarios) : null,
+            scenarios.Any(scenario => scenario.FewerVoters is not null) ? DescribeVoters(points) : null,
+            DescribeMovement(points),
+            .. AttackerClauses.List(points, noun: "attackers"),
+            DescribeModelSizes(points),
+            data.Any() ? Join(data, "or") : DescribeTraining(points),
+            DescribeRuns(points),
+        ];
+        return clauses.OfType<string>();
+    }
+
+    private static string NameEnvironments(ResolvedScenario[] scenarios) =>
+        Join(scenarios.Select(scenario => scenario.Settings.Environment).Distinct());
+
+    /// <summary>Returns the share of the devices that miss an episode; null if none do.</summary>
+    private static string? FormatAbsence(ImmutableArray<ObservedPoint> points)
+    {
+        double[] percentages = [.. points.Select(point => 100 * point.Settings.World.Movement.Churn)];
+        return percentages.Max() > 0 ? $"{FormatRange(percentages)} %" : null;
+    }
+
+    private static string DescribeModelSizes(ImmutableArray<ObservedPoint> points)
+    {
+        var sizes = points.Select(point => point.Settings.World)
+            .SelectMany(world => world.Load.HasUnequalTasks
+                ? world.Load.GroupTasksBySize().Select(tasks => tasks.Key)
+                : [world.Learning.SizeOfModel().ParameterCount])
+            .Order().Select(size => ScenarioWork.FormatModelSize(size)).Distinct().ToArray();
+        var kind = points.All(point => DescribeModelKind(point.Settings) == "dense ") ? "dense " : string.Empty;
+        return sizes.Length == 1 ? $"{sizes[0]} {kind}model" : $"{kind}models of {sizes[0]} to {sizes[^1]}";
+    }
+
+    private static string? DescribeRuns(ImmutableArray<ObservedPoint> points)
+    {
+        var runs = Count(points.Select(point => point.Counts.Length), "run");
+        var episodes = Count(points.Select(point => point.Settings.Episodes - point.Run.WarmUpEpisodes), "episode");
+        return points.All(point => !point.Counts.IsEmpty) ? $"{runs} of {episodes}" : null;
     }
 
     private static string DescribeTraining(ImmutableArray<ObservedPoint> points)
@@ -85,31 +132,18 @@ internal static class SetupText
         return isAssumed ? $"{training}, {AssumedExclusions}" : training;
     }
 
-    private static Clause DescribeEnvironment(ResolvedScenario[] scenarios, ResultTable? table)
-    {
-        var environments = Join(scenarios.Select(scenario => scenario.Settings.Environment).Distinct());
-        var size = SizeText.Describe(scenarios);
-        var clause = new Clause($"{environments} with {size}");
-        var isSizeShown = table?.Title.Contains(size, StringComparison.Ordinal) == true;
-        return isSizeShown ? clause with { Brief = environments } : clause;
-    }
-
-    private static Clause DescribeLinks(ResolvedScenario[] scenarios)
+    private static string? DescribeLinks(ResolvedScenario[] scenarios)
     {
         // The stated delays are modelled as immense rates and speeds, which are no facts about the deployment.
         if (scenarios.All(scenario => scenario.Settings.Delays == CountedDelays.Stated))
         {
-            return new("only the delays that Feng et al. state");
+            return "only the delays that Feng et al. state";
         }
 
         var backbones = scenarios.DistinctBy(one => (
             one[Flag.Network.Key].Value.Text, one[Flag.Backhaul.Key].Value.Number, one["backbone.port"].Value.Text,
             one[LinkChanges.DelayKey].Value.Number));
-        var clause = new Clause(FindCommon(backbones.Select(LinkText.Describe)));
-
-        // Without a file, the rate of the links is the user's or that of the named environment.
-        var hasFile = scenarios.Any(scenario => scenario.Settings.World.BackboneFile is not null);
-        return hasFile ? clause : clause with { Brief = null };
+        return FindCommon(backbones.Select(LinkText.Describe));
     }
 
     /// <summary>Names the site of a server or a store on the user's network; null if there is none.</summary>
@@ -127,16 +161,16 @@ internal static class SetupText
         return $"the {StatusText.NameServer(served[0].Settings)} at {sites} ({ServerSite.Key})";
     }
 
-    private static Clause DescribeVoters(ImmutableArray<ObservedPoint> points)
+    private static string? DescribeVoters(ImmutableArray<ObservedPoint> points)
     {
         var twoLayer = points.Where(point => point.Settings.Scheme == TwoLayerScheme.Entry.Name);
         int?[] voters = [.. twoLayer.Select(point => point.Run.Scenario.FewerVoters).Distinct()];
         return voters switch
         {
-            [] => new(Text: null),
-            [null] => new("all devices vote") { Brief = null },
-            [1] => new("1 voter per site"),
-            _ => new($"{Join(voters.Select(count => count is null ? "all" : $"{count}"), "or")} voters per site"),
+            [] => null,
+            [null] => "all devices vote",
+            [1] => "1 voter per site",
+            _ => $"{Join(voters.Select(count => count is null ? "all" : $"{count}"), "or")} voters per site",
         };
     }
 
@@ -190,66 +224,6 @@ internal static class SetupText
         return speeds[0] == speeds[^1] ? speeds[0] : $"{speeds[0]} to {speeds[^1]}";
     }
 
-    /// <summary>Lists the values that a command set in place of the scenario's; empty if there are none.</summary>
-    public static string DescribeAdditions(ImmutableArray<ObservedPoint> points)
-    {
-        ObservedPoint[] ListSetBy(string setting, string key) =>
-            [.. points.Where(point => point.Run.Scenario[key].Origin == new ValueOrigin(setting))];
-        var clauses = new List<string>();
-        if (ListSetBy("compare.partition", "learning.partition").Any(point => point.Run.ReportsScores))
-        {
-            clauses.Add("non-IID data (off with compare.partition=iid)");
-        }
-
-        if (ListSetBy("compare.edge", "environment").FirstOrDefault() is { } moved)
-        {
-            clauses.Add($"{moved.Settings.Environment} (off with compare.edge=feng2022)");
-        }
-
-        ObservedPoint[] filtered = [.. ListSetBy("compare.defence", "aggregation.check").Where(HasCommonCheck)];
-        List<string> sentences = [.. DescribeUnpublished(points, filtered)];
-        if (clauses.Count > 0)
-        {
-            sentences.Add($"Added: {string.Join("; ", clauses)}.");
-        }
-
-        if (ListSetBy(SampleShares.Origin, SampleShares.Key).FirstOrDefault() is { } divided)
-        {
-            var samples = divided.Settings.World.Learning.SamplesPerDevice;
-            sentences.Add($"The data suffice for only {samples} samples per device.");
-        }
-
-        return string.Join(' ', sentences);
-    }
-
-    /// <summary>Returns a sentence on what <c>--as-published</c> would switch off; none if nothing.</summary>
-    /// <param name="filtered">The points with an added update check.</param>
-    private static string[] DescribeUnpublished(ImmutableArray<ObservedPoint> points, ObservedPoint[] filtered)
-    {
-        const string Means = "Unlike in the paper, each site of two-layer sends one averaged update";
-        const string Off = "off with --as-published";
-        var hasMeans = points.Any(SendsMeansByDefault);
-        if (filtered.Length == 0)
-        {
-            return hasMeans ? [$"{Means} ({Off})."] : [];
-        }
-
-        var isEveryOther = filtered.DistinctBy(point => point.Label).Count() > 2
-            && points.All(point => filtered.Contains(point) || point.Settings.UsesValidationSets);
-        var designs = isEveryOther ? "all other designs" : JoinFirst(filtered.Select(point => point.Label));
-        var check = $"Added: two-layer's update check to {designs}";
-        return [hasMeans ? $"{check}. {Means} (both {Off})." : $"{check} ({Off})."];
-    }
-
-    /// <summary>Returns whether two-layer sends means where the paper sends updates, and nobody chose that.</summary>
-    private static bool SendsMeansByDefault(ObservedPoint point)
-    {
-        const string Key = TwoLayerOptions.CrossChainKey;
-        var (world, options) = (point.Settings.World, point.Settings.Schemes.TwoLayer);
-        return point.Scheme.Keys is { IsDefault: false } && point.Scheme.Reads(Key) && !point.Run.Scenario.IsChosen(Key)
-            && options.SendsMeans(world) && !(options with { CrossChain = CrossChain.Published }).SendsMeans(world);
-    }
-
     /// <summary>Says what the built-in variants that ran stand for.</summary>
     public static IEnumerable<string> DescribeVariants(ImmutableArray<ObservedPoint> points) => points
         .DistinctBy(point => point.Label)
@@ -288,7 +262,7 @@ internal static class SetupText
         var hasThree = points.Select(point => point.Run.Scenario).Any(scenario =>
             scenario[Flag.Voters.Key].Value.Text == "3"
             && DesignNames.Identify(scenario) is BuiltInVariants.TwoLayerRobustId or BuiltInVariants.TwoLayerTunedId);
-        return hasThree ? [new("variant", Importance.Setup, Text) { IsOptional = true }] : [];
+        return hasThree ? [new("variant", Importance.Setup, Text)] : [];
     }
 
     /// <summary>Names the model for which the times are, and its training time on the slowest processor.</summary>
@@ -366,11 +340,4 @@ internal static class SetupText
             $"data from {DataSource.ChooseName(point.Run.Scenario, path)}",
         _ => "data",
     };
-
-    /// <summary>One fact of the setup. Its text is null if it does not apply, or if the study varies it.</summary>
-    private sealed record Clause(string? Text)
-    {
-        /// <summary>The text in the short answer; null to leave it out.</summary>
-        public string? Brief { get; init; } = Text;
-    }
 }

@@ -14,9 +14,9 @@ internal enum Importance
 internal record StudyFinding
 {
     public StudyFinding(string id, Importance importance, string text)
-        : this(text) => (Id, Importance) = (id, importance);
+        : this(text) => (Id, Importance, Brief) = (id, importance, id == StudyAnswer.SetupId ? text : string.Empty);
 
-    protected StudyFinding(string text) => (Text, Brief) = (text, text);
+    protected StudyFinding(string text) => Text = text;
 
     /// <summary>One or more complete sentences, as plain text.</summary>
     public string Text { get; init; }
@@ -27,18 +27,16 @@ internal record StudyFinding
     /// <summary>The role of the statement in the answer; null for a <see cref="Caveat"/>.</summary>
     public Importance? Importance { get; }
 
-    /// <summary>The part of a setup that the short answer keeps, because it could change the verdict.</summary>
-    public string Brief { get; init; }
-
-    /// <summary>True for a setup that a short answer omits before it omits a caveat.</summary>
-    public bool IsOptional { get; init; }
-
-    /// <summary>The column of the answer's table that a setup defines; null for none.</summary>
-    public string? Column { get; init; }
+    /// <summary>The part of a setup that the short answer keeps. By default, it keeps only the deployment.</summary>
+    public string Brief { get; init; } = string.Empty;
 
     /// <summary>Returns one finding for each text that is not empty.</summary>
     public static IEnumerable<StudyFinding> From(string id, Importance importance, params IEnumerable<string> texts) =>
         texts.Where(text => text.Length > 0).Select(text => new StudyFinding(id, importance, text));
+
+    /// <summary>Returns a setup that the short answer keeps whole; nothing for an empty text.</summary>
+    public static IEnumerable<StudyFinding> FromSetting(string id, string text) =>
+        From(id, Reports.Importance.Setup, text).Select(finding => finding with { Brief = text });
 
     public StudyFinding Reword(Vocabulary vocabulary) =>
         this with { Text = vocabulary.RewordSentences(Text), Brief = vocabulary.RewordSentences(Brief) };

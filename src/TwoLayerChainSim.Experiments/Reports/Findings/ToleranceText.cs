@@ -16,15 +16,18 @@ internal static class ToleranceText
     private const double NegligibleRisk = 0.01;
 
     /// <summary>Returns at most one sentence for each kind of faulty member, about the worst case.</summary>
-    public static IEnumerable<string> DescribeExcesses(IEnumerable<ObservedPoint> points) =>
+    public static IEnumerable<StudyFinding> ListViolations(IEnumerable<ObservedPoint> points) =>
         from point in points
         where !point.Scheme.IgnoresAttacks
-        from excess in point.Scheme.Committees.SelectMany(committee => FindExcesses(point, committee))
+        from found in point.Scheme.Committees.SelectMany(committee => FindViolations(point, committee))
             .Concat(FindLostMajorities(point))
-        group (point.Label, Excess: excess) by excess.Kind into kind
-        let worst = kind.MaxBy(entry => entry.Excess.Size).Excess
-        let designs = kind.Where(entry => entry.Excess == worst).Select(entry => entry.Label)
-        select $"{worst.Heading} in {Phrases.JoinFirst(designs)}: {worst.Text}.";
+        let violation = found.Kind == "colluders" ? found with { Place = LocateShare(point, points) } : found
+        group (point.Label, Violation: violation) by violation.Kind into kind
+        let worst = kind.MaxBy(entry => (entry.Violation.HasCaptured, entry.Violation.Size)).Violation
+        let designs = kind.Where(entry => entry.Violation == worst).Select(entry => entry.Label)
+        select new Caveat(
+            worst.HasCaptured ? CaveatKind.CapturedBlocks : CaveatKind.Tolerance,
+            $"{worst.Heading} in {Phrases.JoinFirst(designs)}{worst.Place}: {worst.Text}.");
 
     /// <summary>Names the designs that have a malicious MEC node and no defence against it; empty for none.</summary>
     public static string DescribeBadSite(IEnumerable<ObservedPoint> points) => Phrases.JoinFirst(
@@ -52,7 +55,16 @@ internal static class ToleranceText
                 : string.Empty);
     }
 
-    private static IEnumerable<Excess> FindExcesses(ObservedPoint point, CommitteeOf committee)
+    /// <summary>Returns a phrase such as " with 60 % attackers"; empty if all points have the same share.</summary>
+    private static string LocateShare(ObservedPoint point, IEnumerable<ObservedPoint> points)
+    {
+        var shares = points.Where(other => other.Label == point.Label).Select(other => other.Attacks.MaliciousFraction);
+        return shares.Distinct().Count() > 1
+            ? $" with {100 * point.Attacks.MaliciousFraction:0.#} % attackers"
+            : string.Empty;
+    }
+
+    private static IEnumerable<Violation> FindViolations(ObservedPoint point, CommitteeOf committee)
     {
         var entry = point.GetProtocol(committee);
         var (world, attacks) = (point.Settings.World, point.Attacks);
@@ -82,8 +94,8 @@ internal static class ToleranceText
             var isCounted = point.Counts.Any(run => run.SiteVotes?.Worst.Faulty == faulty);
             var isCertain = ofNodes && (isCounted || (members == world.MecNodes && faults.Length == 0));
             var text = $"{subject} {bound} faulty, but {(isCertain ? "has" : "can have")} {faulty}";
-            var excess = new Excess(noun, faulty - bound, text);
-            yield return ofNodes ? AddOutcome(excess, point, $"{subject} {bound} faulty") : excess;
+            var violation = new Violation(noun, faulty - bound, text);
+            yield return ofNodes ? AddOutcome(violation, point, $"{subject} {bound} faulty") : violation;
         }
 
         if (!ofNodes && attacks.Votes().Any() && point.Counts.MaxBy(run => run.Attackers) is { Attackers: > 0 } counts)
@@ -98,9 +110,9 @@ internal static class ToleranceText
                     yield return point.IsAttackedOnlyBySites() ? BlameSites(outvoted, votes) : outvoted;
                 }
             }
-            else if (FindCollusion(counts, sample, hasAllDevices: members == counts.Devices) is var (risk, excess))
+            else if (FindCollusion(counts, sample, hasAllDevices: members == counts.Devices) is var (risk, violation))
             {
-                yield return new Excess("colluders", risk, $"{subject} {byzantineBound}, but {excess}");
+                yield return new Violation("colluders", risk, $"{subject} {byzantineBound}, but {violation}");
             }
         }
     }
@@ -114,11 +126,11 @@ internal static class ToleranceText
     }
 
     /// <summary>Says why a chain is safe and live although the scenario has more faulty sites than its bound.</summary>
-    private static Excess AddOutcome(Excess excess, ObservedPoint point, string bound)
+    private static Violation AddOutcome(Violation violation, ObservedPoint point, string bound)
     {
         if (point.HasToleratedSites())
         {
-            return excess with
+            return violation with
             {
                 Heading = "A risk of too many faulty voters",
                 Text = $"{bound}. No vote of these runs had more, but the faulty sites could meet in one",
@@ -129,14 +141,15 @@ internal static class ToleranceText
             && point.Counts.All(run => run.SiteVotes is { HasHeld: true });
         if (!hasHeld)
         {
-            return excess;
+            return violation;
         }
 
-        return excess with { Text = $"{excess.Text}. It lost no block in these runs, but that is not guaranteed" };
+        const string Outcome = "It lost no block in these runs, but that is not guaranteed";
+        return violation with { Text = $"{violation.Text}. {Outcome}" };
     }
 
     /// <summary>One device outvotes no committee, until its compromised site has shut the honest voters out.</summary>
-    private static Excess BlameSites(Excess outvoted, LocalVotes[] votes)
+    private static Violation BlameSites(Violation outvoted, LocalVotes[] votes)
     {
         var (captured, all) = (votes.Sum(one => one.Captured), votes.Sum(one => one.Count));
         return outvoted with
@@ -148,7 +161,7 @@ internal static class ToleranceText
     }
 
     /// <summary>Describes the local committees that sat with too many attackers; null for hardly any.</summary>
-    private static Excess? CountOutvoted(LocalVotes[] votes, ConsensusEntry entry, int siteVotes)
+    private static Violation? CountOutvoted(LocalVotes[] votes, ConsensusEntry entry, int siteVotes)
     {
         // A protocol may let only some members vote.
         double ComputeRisk(LocalVotes one) => HypergeometricLaw.SomeHasMore(one.Voters, one.Attackers,
@@ -165,10 +178,11 @@ internal static class ToleranceText
             ? $"attackers stalled {stalled:N0} of {total:N0} local votes"
             : $"attackers had too many seats in {100 * share:0} % of {total:N0} local votes";
         text += captured > 0 ? $", and chose the block in {captured:N0}" : string.Empty;
-        return share >= NegligibleRisk || captured > 0 ? new Excess("colluders", share, text) : null;
+        var violation = new Violation("colluders", share, text) { HasCaptured = captured > 0 };
+        return share >= NegligibleRisk || captured > 0 ? violation : null;
     }
 
-    private static IEnumerable<Excess> FindLostMajorities(ObservedPoint point)
+    private static IEnumerable<Violation> FindLostMajorities(ObservedPoint point)
     {
         var (world, attacks) = (point.Settings.World, point.Attacks);
         if (point.Scheme.Majorities(world, point.Settings.Schemes) is not var (servers, scorers))
@@ -183,17 +197,17 @@ internal static class ToleranceText
         {
             var text = $"a majority vote of {Phrases.Count([servers], "server")} tolerates {bound}, "
                 + $"but {faulty} can be faulty";
-            yield return new Excess("servers", faulty - bound, text);
+            yield return new Violation("servers", faulty - bound, text);
         }
 
         if (scorers > 0 && attacks.Votes().Any() && point.Counts.MaxBy(run => run.MaliciousDevices) is { } counts)
         {
             // Half of the scorers suffice to move a median.
             var sample = (Size: Math.Min(scorers, counts.Devices), Bound: (scorers - 1) / 2);
-            if (FindCollusion(counts, sample, hasAllDevices: sample.Size == counts.Devices) is var (risk, excess))
+            if (FindCollusion(counts, sample, hasAllDevices: sample.Size == counts.Devices) is var (risk, violation))
             {
                 var subject = $"the median of {Phrases.Count([scorers], "scorer")}";
-                yield return new Excess("scorers", risk, $"{subject} tolerates {sample.Bound}, but {excess}");
+                yield return new Violation("scorers", risk, $"{subject} tolerates {sample.Bound}, but {violation}");
             }
         }
     }
@@ -228,9 +242,14 @@ internal static class ToleranceText
         .DefaultIfEmpty()
         .Max();
 
-    /// <param name="Size">The measure by which excesses of one kind are compared.</param>
-    private sealed record Excess(string Kind, double Size, string Text)
+    /// <param name="Size">The measure by which violations of one kind are compared.</param>
+    private sealed record Violation(string Kind, double Size, string Text)
     {
         public string Heading { get; init; } = "Too many faulty voters";
+
+        public string Place { get; init; } = string.Empty;
+
+        /// <summary>True if attackers chose a block.</summary>
+        public bool HasCaptured { get; init; }
     }
 }

@@ -43,7 +43,9 @@ internal static class TransactionText
             + DescribeRelays(worlds) + DescribeIdleWorkers(loaded);
         var hasFaults = worlds.Any(world => world.Faults.Faults.Any(fault => !fault.IsNothing));
         var warmUp = hasFaults ? " Times are measured after the last start or end of a fault." : string.Empty;
-        return [new(Id, Importance.Setup, text + warmUp + DescribeReplacedModel(loaded))];
+        var model = DescribeReplacedModel(loaded);
+        var brief = $"Checking a transaction takes {cost}.{model}";
+        return [new(Id, Importance.Setup, text + warmUp + model) { Brief = brief }];
     }
 
     /// <summary>Gives the rate and the latency of a total load that some runs carried; otherwise empty.</summary>

@@ -1,8 +1,18 @@
+using System.Text.RegularExpressions;
+
 namespace TwoLayerChainSim.Experiments.Reports;
 
 /// <summary>Lists, ranges and counts in words.</summary>
-internal static class Phrases
+internal static partial class Phrases
 {
+    /// <summary>A private character that stands for a space at which no line may break.</summary>
+    public const char BoundSpace = '\uE000';
+
+    /// <summary>Replaces the space between a number and its unit by <see cref="BoundSpace"/>.</summary>
+    public static string BindUnits(string text) => SpaceBeforeUnit().Replace(text, $"{BoundSpace}");
+
+    public static string[] SplitSentences(string text) => text.Length == 0 ? [] : SpaceBetweenSentences().Split(text);
+
     /// <summary>Returns "a", "a and b" or "a, b and c".</summary>
     public static string Join(IEnumerable<string> items, string conjunction = "and") =>
         items.ToArray() is [.. { Length: > 0 } others, var last]
@@ -64,4 +74,10 @@ internal static class Phrases
         : $"{replications} replications are too few to confirm {claim}";
 
     public static string AddNoun(string amount, string noun) => amount == "1" ? $"1 {noun}" : $"{amount} {noun}s";
+
+    [GeneratedRegex(@"(?<=\d) (?=(?:%|×|[mµ]?s|min|h|[kMGT]?(?:B|bit|Hz|J|W)|k?m)(?![\w'-]))|(?<=\d ×) ")]
+    private static partial Regex SpaceBeforeUnit();
+
+    [GeneratedRegex(@"(?<=[.?])(?<!\b(?:Fig|al|St)\.) ")]
+    private static partial Regex SpaceBetweenSentences();
 }

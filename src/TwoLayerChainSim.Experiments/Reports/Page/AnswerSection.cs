@@ -5,72 +5,67 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The parts of report.html that show a <see cref="StudyAnswer"/> with one figure.</summary>
 internal static class AnswerSection
 {
-    /// <summary>Appends the short answer, and returns the caveats that it leaves out.</summary>
+    /// <summary>Appends the short answer with its details folded, and returns the caveats that it leaves out.</summary>
     /// <param name="figure">The figure of the first verdict; null if the report has none.</param>
     public static Caveat[] AddOpening(Html html, StudyAnswer answer, Figure? figure)
     {
-        if (answer.Blocks.Count == 0)
-        {
-            Add(html, answer, figure, isOpening: true);
-            return [.. answer.Caveats.Skip(StudyAnswer.MaxCaveats)];
-        }
-
-        if (answer.GraveCaveats.Count > 0)
-        {
-            ReportPage.AddList(html, answer.GraveCaveats.Select(caveat => caveat.Text), "caveats");
-        }
-
         foreach (var (index, block) in answer.Blocks.Index())
         {
             html.Add($"<h2>{block.Question}</h2>");
-            Add(html, block, index == 0 ? figure : null, isOpening: true);
+            AddBrief(html, block with { Findings = [] }, index == 0 ? figure : null);
         }
 
-        if (answer.Explanation.Count > 0)
+        if (answer.Blocks.Count == 0)
         {
-            html.Add($"<p>{string.Join(' ', answer.Explanation)}</p>");
+            AddBrief(html, answer, figure);
+        }
+        else
+        {
+            AddNotes(html, answer.Warnings, answer.Setting);
         }
 
-        var shown = answer.Blocks.SelectMany(block => block.Caveats.Take(StudyAnswer.MaxCaveats));
-        return [.. answer.Caveats.Except(answer.GraveCaveats).Except(shown)];
+        var blocks = answer.Blocks.DefaultIfEmpty(answer).ToList();
+        string[] sentences =
+        [
+            .. blocks.Where(block => !block.ShowsExplanation).SelectMany(block => block.AfterHeadline),
+            .. answer.Blocks.Count > 0 ? answer.Explanation : [],
+        ];
+        ReportPage.AddFolded(html, "In more detail", hasContent: true, () =>
+        {
+            AddParagraph(html, sentences);
+            foreach (var block in blocks.Where(block => block is { BriefTable: not null, Table: not null }))
+            {
+                ReportTables.AddTable(html, "Full table", block.Table!, hasDownloads: true);
+            }
+
+            AddParagraph(html, answer.Setup);
+        });
+        return [.. answer.Caveats.Except(answer.Warnings)];
     }
 
-    public static void Add(Html html, StudyAnswer answer, Figure? figure, bool isOpening)
+    /// <summary>Appends what the terminal shows: the headline, the table, the warnings and the setting.</summary>
+    public static void AddBrief(Html html, StudyAnswer answer, Figure? figure)
     {
-        var layout = figure is { NeedsFullWidth: false } ? "beside" : "stacked";
-        var label = answer.Question is "" ? "Answer" : answer.Question;
-        html.Add($"<section class=\"brief\" data-layout=\"{layout}\" aria-label=\"{label}\">");
-        html.Add($"<p class=\"{(isOpening ? "verdict" : "answer")}\">{answer.Verdict}</p>");
-        if (figure is not null)
+        Begin(html, answer, figure, ("verdict", answer.Headline));
+        AddParagraph(html, answer.ShowsExplanation ? answer.AfterHeadline : []);
+        if (answer.ShownTable is { } table)
         {
-            ReportPage.AddFigure(html, figure);
+            ReportTables.AddTable(html, "Summary", table, hasDownloads: answer.BriefTable is null);
         }
 
-        if (answer.Explanation.Count > 0)
-        {
-            html.Add($"<p>{string.Join(' ', answer.Explanation)}</p>");
-        }
+        var omitted = answer.Caveats.Count - answer.Warnings.Count;
+        var hint = omitted > 0 ? $" Further caveats below: {omitted}." : string.Empty;
+        AddNotes(html, answer.Warnings, answer.Setting + hint);
+        html.Add($"</section>");
+    }
 
-        if (isOpening && answer.Table is { } table)
-        {
-            ReportTables.AddTable(html, "Summary", table, hasDownloads: true);
-        }
-
-        html.Add($"<div class=\"notes\">");
-        if (answer.Caveats.Count > 0)
-        {
-            var shown = isOpening ? answer.Caveats.Take(StudyAnswer.MaxCaveats) : answer.Caveats;
-            ReportPage.AddList(html, shown.Select(caveat => caveat.Text), "caveats");
-        }
-
-        var omitted = isOpening ? answer.Caveats.Count - StudyAnswer.MaxCaveats : 0;
-        string[] notes = omitted > 0 ? [.. answer.Setup, $"Further caveats below: {omitted}."] : [.. answer.Setup];
-        if (notes.Length > 0)
-        {
-            html.Add($"<p class=\"soft\">{string.Join(' ', notes)}</p>");
-        }
-
-        html.Add($"</div></section>");
+    /// <summary>Appends the answer of a section, with all its sentences and caveats.</summary>
+    public static void Add(Html html, StudyAnswer answer, Figure? figure)
+    {
+        Begin(html, answer, figure, ("answer", answer.Verdict));
+        AddParagraph(html, answer.Explanation);
+        AddNotes(html, answer.Caveats, string.Join(' ', answer.Setup));
+        html.Add($"</section>");
     }
 
     public static void AddLinks(Html html, IEnumerable<(string Id, string Text)> links)
@@ -94,7 +89,7 @@ internal static class AnswerSection
         foreach (var ((answer, figure), link) in sections.Zip(links))
         {
             html.Add($"<h2 id=\"{link.Id}\">{answer.Question}</h2>");
-            Add(html, answer, figure, isOpening: false);
+            Add(html, answer, figure);
             string[] details = [.. answer.Details, .. answer.Statistics];
             var hasNumbers = details.Length > 0 || answer.Table is not null || figure is { HasSummaryTable: true };
             ReportPage.AddFolded(html, "Numbers", hasNumbers, () =>
@@ -111,5 +106,41 @@ internal static class AnswerSection
                 ReportPage.AddList(html, details);
             });
         }
+    }
+
+    private static void Begin(Html html, StudyAnswer answer, Figure? figure, (string Class, string Text) opening)
+    {
+        var layout = figure is { NeedsFullWidth: false } ? "beside" : "stacked";
+        var label = answer.Question is "" ? "Answer" : answer.Question;
+        html.Add($"<section class=\"brief\" data-layout=\"{layout}\" aria-label=\"{label}\">");
+        html.Add($"<p class=\"{opening.Class}\">{opening.Text}</p>");
+        if (figure is not null)
+        {
+            ReportPage.AddFigure(html, figure);
+        }
+    }
+
+    private static void AddParagraph(Html html, IEnumerable<string> sentences)
+    {
+        if (sentences.Any())
+        {
+            html.Add($"<p>{string.Join(' ', sentences)}</p>");
+        }
+    }
+
+    private static void AddNotes(Html html, IReadOnlyList<Caveat> caveats, string setting)
+    {
+        html.Add($"<div class=\"notes\">");
+        if (caveats.Count > 0)
+        {
+            ReportPage.AddList(html, caveats.Select(caveat => caveat.Text), "caveats");
+        }
+
+        if (setting.Length > 0)
+        {
+            html.Add($"<p class=\"soft\">{setting}</p>");
+        }
+
+        html.Add($"</div>");
     }
 }

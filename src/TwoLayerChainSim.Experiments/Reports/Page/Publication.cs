@@ -48,10 +48,9 @@ internal sealed class Publication
 
         var written = ledger.Episodes > 0 ? LedgerFiles.WriteTo(_folder, ledger) : [];
         _tables.AddRange(written);
-        var note = new StudyFinding("blocks", Importance.Setup, LedgerText.DescribeFiles(ledger, written.Length > 0))
-        {
-            IsOptional = written.Length > 0 && !ledger.IsCut,
-        };
+        var text = LedgerText.DescribeFiles(ledger, written.Length > 0);
+        var isWhole = written.Length > 0 && !ledger.IsCut;
+        var note = new StudyFinding("blocks", Importance.Setup, text) { Brief = isWhole ? string.Empty : text };
         return content.With([note]) with { Ledger = LedgerSection.Create(ledger) };
     }
 

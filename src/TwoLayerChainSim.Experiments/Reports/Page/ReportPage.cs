@@ -82,7 +82,7 @@ internal static class ReportPage
             : null;
         var caveats = answer.Verdict.Length > 0
             ? AnswerSection.AddOpening(html, answer, Take(answer.FigureId) ?? Take(figures.FirstOrDefault()?.Id))
-            : [.. answer.Caveats.Skip(StudyAnswer.MaxCaveats)];
+            : [.. answer.Caveats];
         AnswerSection.AddAll(html, [.. answer.Sections.Select(one => (one, Take(one.FigureId)))], links);
 
         var isMapOpen = content.Map is { ShowsOwnNetwork: true };

@@ -88,6 +88,11 @@ internal static class ReportTables
             html.Add($"</p>");
         }
 
+        if (!table.Notes.IsEmpty)
+        {
+            html.Add($"<p class=\"soft\">{string.Join(' ', table.Notes)}</p>");
+        }
+
         html.Add($"</div>");
         if (table.Rows.Length > MaximumRows)
         {

@@ -31,9 +31,12 @@ internal static class PublicNetworkText
             select Describe(delays, own.Point, repeated.Rank(Metrics.Delay, rivals));
         return effects.OrderByDescending(point => point.Effect).Select((point, index) =>
             index == 0 && point.Effect != Effect.None
-                ? new Caveat(CaveatKind.PublicNetwork, point.Text)
+                ? new Caveat(GetKind(point.Effect), point.Text)
                 : new StudyFinding("public-network", Importance.Detail, point.Text));
     }
+
+    private static CaveatKind GetKind(Effect effect) =>
+        effect == Effect.Reversal ? CaveatKind.Reversal : CaveatKind.PublicNetwork;
 
     private static (Effect Effect, string Text) Describe(GridDecision delays, PointResult point, Ranking ranking)
     {

@@ -54,7 +54,7 @@ internal sealed class CalibrationAnswer(
             .. rows.Where(prediction => !double.IsNaN(prediction.Error))
                 .GroupBy(prediction => prediction.Row.Metric.Unit).Select(BuildFigure),
         ],
-        new StudyAnswer(Headline, DisplayTable).With(
+        new StudyAnswer(Headline, DisplayTable) { ShowsExplanation = true }.With(
         [
             .. Caveat.From(CaveatKind.FitQuality, ListCaveats(scenario)),
             .. Caveat.From(CaveatKind.FitRemark, remarks),

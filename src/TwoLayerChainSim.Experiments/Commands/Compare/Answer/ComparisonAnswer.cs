@@ -32,8 +32,6 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
         var table = _grids.HasLists ? tables.BuildForLists() : tables.Build();
         var answer = GridAnswer.Compose(
             table, [.. DescribeChosen(chosen), .. DescribeDesigns(delays, isFirst: chosen.Length == 0)]);
-        StudyFinding[] consensus = _grids.HasLists ? [ComparisonTable.ConsensusMeaning with { Column = null }] : [];
-        StudyFinding[] ledger = chosen.Contains(Metrics.LedgerBytes) ? [] : [ComparisonTable.LedgerMeaning];
         return answer with
         {
             FigureId = figureId,
@@ -44,12 +42,10 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
                 .. answer.Findings,
                 .. RankingCaveats.List(delays),
                 .. Caveat.From(CaveatKind.IncentiveBaseline, DescribeMissingBaseline()),
-                .. StudyFinding.From("holes", Importance.Setup, grid.DescribeHoles()),
+                .. StudyFinding.FromSetting("holes", grid.DescribeHoles()),
                 .. GridAnswer.ListAmounts(grid, chosen),
                 .. new TimingNotes(results, own.Point).List(),
-                .. consensus,
-                .. new[] { ComparisonTable.ConsensusMeaning, ComparisonTable.ReceiversMeaning }.Concat(ledger)
-                    .Where(meaning => table.Columns.Any(column => column.Name == meaning.Column)),
+                .. tables.DefineColumns(table),
             ],
         };
     }

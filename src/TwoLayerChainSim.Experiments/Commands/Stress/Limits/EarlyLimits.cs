@@ -24,7 +24,7 @@ internal sealed class EarlyLimits(
         {
             _hasShownVerdict = true;
             var answer = new LimitAnswer(Decide(), legend).BuildVerdict().Reword(Vocabulary);
-            show([answer.Verdict, StagedStudy.Continuation], answer.Table);
+            show([answer.Headline, StagedStudy.Continuation], answer.ShownTable);
         }
     }
 

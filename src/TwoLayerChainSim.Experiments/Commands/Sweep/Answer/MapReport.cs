@@ -74,6 +74,7 @@ internal sealed class MapReport
             var answer = new StudyAnswer(wins.FirstOrDefault(certainty))
             {
                 Explanation = [.. wins.Skip(1), .. DescribeDiscountedLeads()],
+                ShowsExplanation = true,
             };
             return new ReportContent([Figure], answer.With(finding))
                 .With(PaymentCaveats.CheckCurrencies(_study.Runs, [_goal.Metric]));

@@ -47,7 +47,7 @@ internal static class TourPage
 
         var setup = answer.Findings.Where(finding => finding.Id == StudyAnswer.SetupId);
         var excerpt = block.Excerpt.With(setup) with { Question = step.Question };
-        AnswerSection.Add(html, excerpt, FindFigure(answer.FigureId), isOpening: true);
+        AnswerSection.AddBrief(html, excerpt, FindFigure(answer.FigureId));
         html.Add($"<pre>{step.Command}</pre>")
             .Add($"<p><a href=\"{step.Folder}/{ReportPage.FileName}\">Full report, with all caveats</a></p>");
 
@@ -55,7 +55,7 @@ internal static class TourPage
             && answer.Sections.FirstOrDefault(one => one.FigureId == further.Id) is { } section)
         {
             html.Add($"<h3>{section.Question}</h3>");
-            AnswerSection.Add(html, section, further, isOpening: false);
+            AnswerSection.Add(html, section, further);
         }
 
         block.Outcome.Ledger?.AddTo(html);

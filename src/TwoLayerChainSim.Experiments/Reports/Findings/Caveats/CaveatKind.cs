@@ -1,11 +1,12 @@
 namespace TwoLayerChainSim.Experiments.Reports;
 
-/// <summary>All kinds of caveats, the gravest first. A short answer has room for only the first few.</summary>
+/// <summary>All kinds of caveats, the gravest first. A short answer shows the first two.</summary>
 internal enum CaveatKind
 {
-    // The causes of an exit code.
+    // The causes of a failure or of an exit code.
     Interrupted,
     FailedRuns,
+    FailedDesign,
     ShortTimeout,
     Ledgers,
 
@@ -23,6 +24,11 @@ internal enum CaveatKind
     DoubtfulData,
     SlowDevice,
     PaperConditions,
+
+    // Conditions that reverse the verdict, and then a chain that attackers took over.
+    OtherWinner,
+    Reversal,
+    CapturedBlocks,
 
     // A verdict that longer or further runs could change, and the limits of a guarantee.
     Unsettled,
@@ -45,6 +51,9 @@ internal enum CaveatKind
     Diverged,
     OtherBuild,
     TraceEnds,
+
+    // A design that is not the published one.
+    Unpublished,
 
     // The conditions under which a design would not have failed.
     ChosenPlaces,
@@ -93,8 +102,6 @@ internal enum CaveatKind
     Overhearing,
     PublicNetwork,
     TcpWindow,
-    OtherWinner,
-    Reversal,
     Assumption,
     RealLimit,
     HeavyLoad,

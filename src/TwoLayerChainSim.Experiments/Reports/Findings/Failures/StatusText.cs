@@ -34,6 +34,29 @@ internal static class StatusText
         return string.Join(' ', sentences);
     }
 
+    /// <summary>Names the designs that did not work in one short sentence, without causes and places.</summary>
+    public static string Summarise(ImmutableArray<ObservedPoint> points)
+    {
+        ObservedPoint[] failed = [.. points.Where(point => point.Status.HasFailed())];
+        if (failed.Length == 0 || (failed.Length == points.Length && CountDesigns(points) > 1))
+        {
+            return string.Empty;
+        }
+
+        var statuses = failed.Select(point => point.Status).Distinct();
+        var outcome = statuses.Count() > 1 ? "failed" : failed[0].Status switch
+        {
+            DesignStatus.Stopped => failed.All(point => point.HasStoppedPartly()) ? "stopped in part" : "stopped",
+            DesignStatus.LearnedNothing => "learned nothing",
+            DesignStatus.Captured => CountDesigns(failed) == 1 ? "was captured" : "were captured",
+            _ => "failed",
+        };
+        var subject = NameDesigns(failed, points);
+        return subject.Place.Length == 0
+            ? $"{subject.Text} {outcome}."
+            : $"{Phrases.Capitalise(subject.Place)}, {subject.Text} {outcome}.";
+    }
+
     public static string NameServer(ScenarioSettings settings) => settings.Trust is { HasServer: true }
         ? "server"
         : "store";

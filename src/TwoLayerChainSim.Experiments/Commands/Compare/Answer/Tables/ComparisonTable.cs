@@ -18,29 +18,17 @@ internal sealed class ComparisonTable(ComparisonResult results, RankedPoint verd
     private const string Consensus = "Share of consensus";
     private const string LedgerGrowth = "Ledger growth";
 
-    public static readonly StudyFinding LedgerMeaning = new(
+    private static readonly StudyFinding LedgerMeaning = new(
         "ledger-growth", Importance.Setup,
-        $"{AmountText.LedgerMeaning} Storage: what the fullest site must keep so that its ledger can be audited.")
-    {
-        Brief = $"{LedgerGrowth} counts digests; storage is per site, with the updates.",
-        Column = LedgerGrowth,
-    };
+        $"{AmountText.LedgerMeaning} Storage: what the fullest site must keep so that its ledger can be audited.");
 
     public static readonly StudyFinding ReceiversMeaning = new(
-        "seen-by", Importance.Setup, $"{Receivers}: the other devices and sites that can read a device's update.")
-    {
-        Brief = "Receivers are the other devices and sites that can read an update.",
-        Column = Receivers,
-    };
+        "seen-by", Importance.Setup, $"{Receivers}: the other devices and sites that can read a device's update.");
 
-    public static readonly StudyFinding ConsensusMeaning = new(
+    private static readonly StudyFinding ConsensusMeaning = new(
         "consensus", Importance.Setup,
         $"{Consensus}: the part of an episode for sending updates to the voting devices and sites, checking them, "
-            + "and voting or mining.")
-    {
-        Brief = "Consensus includes the time to send updates to the voters.",
-        Column = Consensus,
-    };
+            + "and voting or mining.");
 
     private static readonly Metric Selected = MetricCatalog.Find("devices_selected");
 
@@ -128,6 +116,18 @@ internal sealed class ComparisonTable(ComparisonResult results, RankedPoint verd
         var sites = Phrases.Count(_point.Worlds.Select(world => world.MecNodes), "site");
         var title = DescribeNumbers(listsSizes ? sites : _point.DescribeSize());
         return table.Build("answer", title, AddedCheckText.GetCsvWord(Score.Heading));
+    }
+
+    public IEnumerable<StudyFinding> DefineColumns(ResultTable table)
+    {
+        bool Has(string name) => table.Columns.Any(column => column.Name == name);
+        (bool IsShown, StudyFinding Meaning)[] columns =
+        [
+            (results.Grids.HasLists || Has(Consensus), ConsensusMeaning),
+            (Has(Receivers), ReceiversMeaning),
+            (Has(LedgerGrowth) && !chosen.Contains(Metrics.LedgerBytes), LedgerMeaning),
+        ];
+        return columns.Where(column => column.IsShown).Select(column => column.Meaning);
     }
 
     /// <summary>Formats the number of other devices and sites that receive a raw update; null if unknown.</summary>
