@@ -23,19 +23,6 @@ internal static class GridComparison
         "compare.stated-delays", "compare.malicious-validators",
     ];
 
-    /// <summary>Gives a question the total of devices of a file's axis that its options replace.</summary>
-    public static Question KeepDevices(Question question, ResolvedScenario file)
-    {
-        if (question.Has(Flag.Devices) || question.Sets(Flag.Devices.Key))
-        {
-            return question;
-        }
-
-        var replaced = Axis.FromSweep(file, Key).Where(axis => question.Flags.Keys.Any(axis.Sets));
-        var totals = replaced.SelectMany(axis => axis.Fixed).Select(ScenarioOverride.Parse);
-        return question.WithFlags(totals.Where(total => total.Key == Flag.Devices.Name));
-    }
-
     /// <summary>Adds the load of 0 to <c>--transactions</c>, which shows what a load costs an episode.</summary>
     public static Question AddZeroLoad(Question question)
     {

@@ -44,7 +44,9 @@ internal sealed class QuestionResolver
         var hasFlags = !question.Flags.IsEmpty
             || question.Keys.Any(one => one is { Key: DataFiles.LabelKey, Value: not ("" or "none") });
         var setsRate = question.Has(Flag.Backhaul);
-        var lists = FindListsForAxes(question, terms, text);
+        var draft = OpenWithoutFlags(question, text);
+        question = SavedOptions.Restore(question, draft, isComparison: terms.Lists == ListUse.Comparison);
+        var lists = FindListsForAxes(question, terms, draft.Settings);
         question = lists?.RemoveLists() ?? question;
         question = terms.Plans ? PlanFlags.MoveToKeys(question) : question;
         var isBare = question.File is null && !hasFlags;
@@ -54,7 +56,6 @@ internal sealed class QuestionResolver
             return new ScenarioReadResult(Scenario: null, [.. diagnostics.Sorted()]);
         }
 
-        question = terms.Lists == ListUse.Comparison ? ShardVariants.KeepList(question, layers.Draft) : question;
         new QuestionResolver(question, terms, layers).Derive();
         FlagRules.WarnOfOmittedTarget(question, terms, layers);
         if (lists is not null && terms.Lists == ListUse.Comparison)
@@ -62,8 +63,7 @@ internal sealed class QuestionResolver
             GridComparison.StoreAxes(layers, lists);
         }
 
-        if (terms.NamesDefaultEnvironment && layers.Draft is { Stored: null } draft
-            && !draft.IsWritten(Flag.Environment.Key))
+        if (terms.NamesDefaultEnvironment && draft.Stored is null && !layers.Draft.IsWritten(Flag.Environment.Key))
         {
             diagnostics.Add(NoteDefaultEnvironment(question));
         }
@@ -95,6 +95,10 @@ internal sealed class QuestionResolver
         return ScenarioReader.OpenText(text, name, folder, question.LiteralKeys, diagnostics, question.Revision);
     }
 
+    /// <remarks>Errors are reported when the question itself is resolved.</remarks>
+    private static ResolvedScenario OpenWithoutFlags(Question question, string text) =>
+        Open(new OptionLists(question, hasSeveralTasks: true).RemoveLists(), text, new DiagnosticList()).Draft;
+
     /// <summary>Treats the flags of a variant as options, if the command takes only one design.</summary>
     private static Question TakeFlagsOfOnlyVariant(Question question, CommandTerms terms, string text)
     {
@@ -113,18 +117,14 @@ internal sealed class QuestionResolver
     }
 
     /// <summary>Returns the lists of a question; null if they do not become axes.</summary>
-    private static OptionLists? FindListsForAxes(Question question, CommandTerms terms, string text)
+    private static OptionLists? FindListsForAxes(Question question, CommandTerms terms, ScenarioSettings given)
     {
         if (terms.Lists == ListUse.Refused || question.Flags.IsEmpty)
         {
             return null;
         }
 
-        // Errors are reported when the question itself is resolved.
         var single = new OptionLists(question, hasSeveralTasks: true).RemoveLists();
-        var file = Open(single, text, new DiagnosticList()).Draft;
-        var given = file.Settings;
-        question = terms.Lists == ListUse.Comparison ? GridComparison.KeepDevices(question, file) : question;
         var lists = new OptionLists(question, hasSeveralTasks: (single.Tasks ?? given.World.Load.Tasks) > 1);
         return terms.Lists == ListUse.Axes || lists.NeedsGrid || !given.Compare.Axes.IsEmpty ? lists : null;
     }

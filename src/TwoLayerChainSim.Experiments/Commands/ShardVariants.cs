@@ -52,22 +52,6 @@ internal static class ShardVariants
         layers.Set([listed with { Value = Variant.ToValue(variants), Source = source }]);
     }
 
-    /// <summary>Gives a question the list of its file, if it names other designs that have shards.</summary>
-    public static Question KeepList(Question question, ResolvedScenario file)
-    {
-        var listed = file[Variant.Key];
-        bool HasShards(string design) =>
-            file.With(new ScenarioOverride(DesignNames.Key, design)).Scenario?.Settings.HasAreaShards == true;
-        if (listed.ImpliedBy != Flag.Shards || question.Has(Flag.Shards) || !question.Designs.Any(HasShards))
-        {
-            return question;
-        }
-
-        var counts = listed.Value.Variants.SelectMany(variant => variant.Flags)
-            .Where(flag => flag.Key == Flag.Shards.Name).Select(flag => flag.Value);
-        return question.With(Flag.Shards, string.Join(',', counts.Distinct()));
-    }
-
     private static bool TakesShards(Variant design, ResolvedScenario scenario)
     {
         var layers = ScenarioLayers.CreateEmpty(scenario.Former);

@@ -71,6 +71,8 @@ internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision
     /// <summary>A line such as <c>backbone.file: none</c> removes the values that a file would replace.</summary>
     public bool EmptyValuesReplaceEnvironment => StoredRevision < 10;
 
+    public bool StoredDefaultsCountAsChosen => StoredRevision < 10;
+
     public bool PlanSkipsEnvironmentModel => ResumedRevision < 10;
 
     public bool StressIgnoresLateAttacks => ResumedRevision < 10;

@@ -116,7 +116,9 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
             faults.Insert(flag == Flag.Crashed ? faults.Count : 0, $"{{name: {flag.Name}, {fields}}}");
         }
 
-        layers.Set(new ScenarioOverride(Flag.Crashed.Key, $"[{string.Join(", ", faults)}]", flag.Option));
+        var changed = new ScenarioOverride(Flag.Crashed.Key, $"[{string.Join(", ", faults)}]", flag.Option);
+        var isCrash = flag == Flag.Crashed && fields is not null;
+        layers.Set(isCrash ? changed with { Replaced = layers.Draft[Flag.Crashed.Key] } : changed);
     }
 
     /// <summary>Applies <c>--consensus</c> to every design whose sites vote.</summary>

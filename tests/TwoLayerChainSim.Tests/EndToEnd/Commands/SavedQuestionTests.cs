@@ -13,6 +13,8 @@ public class SavedQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     private const string Timed = $"{Small} --set learning.mode=timing-only";
     private const string Brief = "--episodes 1 --replications 1 --parameters 25k --set learning.mode=timing-only";
 
+    private const string Crash = "--episodes 2 --replications 1 --set learning.mode=timing-only --crashed 2";
+
     private static readonly string[] Additions =
     [
         "--transactions 300", "--transactions 100,400", "--attack arrive-first", "--attack sign-flip", "--crashed 1",
@@ -51,6 +53,8 @@ public class SavedQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("--attackers 25% --attack arrive-first", "--attack sign-flip")]
     [InlineData("--transactions 100", "--transactions 200")]
     [InlineData("--compromised 1", "--devices 64")]
+    [InlineData("--crashed 2", "--crashed 1")]
+    [InlineData("--attackers 25% --attack arrive-first --crashed 1", "--attack sign-flip")]
     public void An_option_withdraws_what_it_implied_earlier(string earlier, string later)
     {
         var options = Regex.Replace($"{Timed} {earlier}", $@"{later.Split(' ')[0]} \S+", later);
@@ -68,6 +72,9 @@ public class SavedQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("compare", $"{Brief} --devices 16,32 --designs two-layer,flchain", "--devices 24")]
     [InlineData("compare", "--devices 8 --transactions 5", "--transactions 20")]
     [InlineData("compare", "--devices 8 --transactions 5", "--crashed 1")]
+    [InlineData("compare", $"{Brief} --transactions 500 --designs two-layer", "--transactions 0")]
+    [InlineData("compare", $"{Brief} --sites 8 --shards 1,2", "--variant X:consensus=raft")]
+    [InlineData("compare", $"{Crash} --sites 12 --designs two-layer", "--validators 4")]
     [InlineData("run", "--devices 8 --replications 1 --transactions 5", "--transactions 0")]
     [InlineData("run", "--devices 8 --replications 1 --transactions 5", "--set learning.mode=real")]
     public void An_option_on_a_saved_question_gives_the_typed_table(string command, string earlier, string later)
@@ -131,6 +138,16 @@ public class SavedQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         File.WriteAllText(file, File.ReadAllText(file).Replace(old, edit));
 
         Assert.Equal(Summarise(Ask("compare --devices 8 --transactions 40")), Summarise(Ask("compare", file)));
+    }
+
+    [Fact]
+    public void A_saved_list_of_shards_applies_to_edited_designs()
+    {
+        const string Options = $"{Brief} --sites 8 --shards 1,2";
+        var file = Save($"{Options} --designs two-layer,central");
+        File.WriteAllText(file, File.ReadAllText(file).Replace("designs: [two-layer,", "designs: [flchain,"));
+
+        Assert.Equal(Summarise(Ask($"compare {Options} --designs flchain,central")), Summarise(Ask("compare", file)));
     }
 
     [Fact]

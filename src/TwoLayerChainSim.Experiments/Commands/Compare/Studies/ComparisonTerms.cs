@@ -158,8 +158,13 @@ internal static class ComparisonTerms
         };
     }
 
-    private static bool IsOpen(ResolvedScenario scenario, string key) =>
-        !scenario.IsWritten(key) || scenario[key].Source.Flag == Flag.Quick;
+    /// <remarks>The config.yaml of a grid or of another command has a line for each default of this section.</remarks>
+    private static bool IsOpen(ResolvedScenario scenario, string key)
+    {
+        var isStoredDefault = scenario[key].SetBy == Setter.Default && scenario.Settings.Compare.HasDesigns
+            && !scenario.Former.StoredDefaultsCountAsChosen;
+        return !scenario.IsWritten(key) || isStoredDefault || scenario[key].Source.Flag == Flag.Quick;
+    }
 
     /// <summary>Returns whether a file that trains says nothing about the length of its curves of delay.</summary>
     private static bool LeavesCurvesOpen(ResolvedScenario scenario) => scenario.Trains
