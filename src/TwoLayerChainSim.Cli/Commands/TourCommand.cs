@@ -89,7 +89,9 @@ internal sealed class TourCommand(Terminal terminal, Interruption interruption, 
         {
             if (OutcomeWriter.FindReport(folder) is { } report)
             {
+                terminal.Out.WriteLine();
                 terminal.Out.WriteLine($"Report: {report}");
+                terminal.Out.WriteLine("Next: twolayerchain explore opens a page with sliders.");
             }
         });
         terminal.WriteFolder(folder);

@@ -39,16 +39,16 @@ internal sealed record Terminal(TextWriter Out, TextWriter Error)
 
     public void WriteParagraphs(IEnumerable<Paragraph> paragraphs)
     {
-        var isAfterText = false;
+        var isAfterBlank = false;
         foreach (var paragraph in paragraphs.Where(part => part.Lines.Length > 0 && !ShownEarly.Remove(part.Text)))
         {
             var isBlank = paragraph == Paragraph.Blank;
-            if (isAfterText || !isBlank)
+            if (!(isAfterBlank && isBlank))
             {
                 paragraph.WriteTo(Out, HasStyles);
             }
 
-            isAfterText = !isBlank;
+            isAfterBlank = isBlank;
         }
     }
 

@@ -48,7 +48,7 @@ internal static class TextTable
 
     /// <summary>Returns the lines of a word-wrapped sentence.</summary>
     public static IEnumerable<string> ToLines(string sentence, int width) =>
-        Render(new Text(Phrases.BindUnits(sentence)), width).Select(line => line.Replace(Phrases.BoundSpace, ' '));
+        Render(new Text(Phrases.BindUnits(sentence)), width);
 
     /// <summary>Returns a copy of a table with only the leading columns that fit side by side.</summary>
     public static ResultTable KeepColumnsThatFit(ResultTable table, int width)
@@ -149,7 +149,8 @@ internal static class TextTable
         });
         console.Profile.Width = width;
         console.Write(content);
-        return [.. text.ToString().Split('\n').Select(line => line.TrimEnd()).Where(line => line.Length > 0)];
+        var lines = text.ToString().Replace(Phrases.BoundSpace, ' ').Split('\n');
+        return [.. lines.Select(line => line.TrimEnd()).Where(line => line.Length > 0)];
     }
 
     private sealed record TextColumn(string Header, string[] Cells, bool IsNumeric)
@@ -192,6 +193,12 @@ internal static class TextTable
         {
             var texts = RoundedNumbers.Format(cells);
             var isNumeric = texts.All(text => IsNumber(text) || text == DesignStatus.Stopped.ToWords());
+            if (isNumeric && texts.Any(text => text.EndsWith('*')))
+            {
+                // The digits stay aligned beside a mark.
+                texts = [.. texts.Select(text => text.EndsWith('*') ? text : text + Phrases.BoundSpace)];
+            }
+
             return new TextColumn(name.Replace('_', ' '), texts, isNumeric);
         }
 
@@ -201,7 +208,7 @@ internal static class TextTable
         /// <summary>Returns whether a cell has no value or starts with a number, as in "3.1 ± 0.2" or "> 3".</summary>
         private static bool IsNumber(string cell)
         {
-            var firstWord = cell.TrimStart('>', ' ').Split(' ')[0];
+            var firstWord = cell.TrimStart('>', ' ').Split(' ', '*', Phrases.BoundSpace)[0];
 
             // The typographic minus sign (U+2212) must become a hyphen to be parsed.
             return cell is "" or CurveTable.Missing

@@ -7,44 +7,38 @@ namespace TwoLayerChainSim.Cli.Output;
 /// <summary>The writer of the tour's blocks, which prints each part as soon as it is known.</summary>
 internal sealed class TourScreen(Terminal terminal, bool isVerbose)
 {
-    private const string Terms = "A site is a base station with its MEC node. An episode is one round of learning.";
-
-    /// <summary>The part of the current verdict that is on the screen; null before the first question.</summary>
-    private string? _shown;
+    private bool _hasBegun;
 
     public void WriteQuestion(TourStep step)
     {
-        terminal.Out.WriteLine(_shown is null ? Terms : string.Empty);
+        if (!_hasBegun)
+        {
+            _hasBegun = true;
+            terminal.WriteParagraphs([Paragraph.Wrap(TourStep.Terms)]);
+        }
 
         // The command is not wrapped, so that it can be copied.
-        terminal.Out.WriteLine(step.Heading);
-        terminal.Out.WriteLine($"$ {step.Command}");
-        _shown = string.Empty;
+        terminal.Out.WriteLine();
+        terminal.WriteParagraphs([new([step.Heading]), new([$"$ {step.Command}"], Emphasis.Command)]);
     }
 
-    public void WriteEarlyVerdict(string verdict)
+    public void WriteEarlyVerdict(string headline)
     {
-        Write(new StudyAnswer(verdict));
-        _shown = verdict;
+        var paragraph = Paragraph.Wrap(headline, Emphasis.Headline);
+        terminal.WriteParagraphs([paragraph]);
+        terminal.ShownEarly.Add(paragraph.Text);
     }
 
     public void WriteAnswer(TourBlock block)
     {
         if (isVerbose)
         {
-            terminal.WriteLongAnswer(RemoveShown(block.Outcome.Answer), block.Outcome.Digest);
-            terminal.WriteSentence(block.Step.Remark);
+            var answer = block.Answer;
+            var isShown = terminal.ShownEarly.Remove(Paragraph.Wrap(answer.Verdict).Text);
+            terminal.WriteLongAnswer(isShown ? answer with { Verdict = string.Empty } : answer, block.Outcome.Digest);
+            return;
         }
-        else
-        {
-            Write(RemoveShown(block.Excerpt));
-        }
+
+        terminal.WriteParagraphs(ShortAnswer.LayOutResult(block.Answer));
     }
-
-    private StudyAnswer RemoveShown(StudyAnswer answer) => _shown is [_, ..]
-        ? answer with { Verdict = answer.Verdict.Replace(_shown, "", StringComparison.Ordinal).Trim() }
-        : answer;
-
-    private void Write(StudyAnswer answer) =>
-        terminal.WriteParagraphs(ShortAnswer.LayOutResult(answer));
 }

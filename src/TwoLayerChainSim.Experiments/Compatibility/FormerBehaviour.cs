@@ -155,6 +155,8 @@ internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision
     /// <summary>A load adds only three numbers of shards, and the fewest sites are sought only in steps.</summary>
     public bool PlanSkipsShards => ResumedRevision < 10;
 
+    public bool CompareSkipsAveragingControls => ResumedRevision < 10;
+
     /// <summary>Under a load, a small model replaces that of the environment, also for a deadline.</summary>
     public bool PlanShrinksModelUnderLoad => ResumedRevision < 10;
 

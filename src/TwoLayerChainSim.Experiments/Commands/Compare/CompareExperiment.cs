@@ -33,7 +33,8 @@ internal sealed class CompareExperiment(Comparison comparison) : Experiment(comp
     /// <summary>The own deployment comes first, then the curves, then the replications of the verdict.</summary>
     public override IEnumerable<PlannedRun[]> ListFirstBatches(IReadOnlyList<PlannedRun> runs)
     {
-        var own = comparison.Studies.Where(study => study.Kind is StudyKind.Accuracy or StudyKind.Deployment)
+        var own = comparison.Studies
+            .Where(study => study.Kind is StudyKind.Accuracy or StudyKind.Deployment or StudyKind.Averaging)
             .SelectMany(study => study.Runs, (_, run) => run.Key).ToHashSet();
         return runs.GroupBy(run => (IsRepeat: run.Key.Replication > 0, IsOther: !own.Contains(run.Key)))
             .OrderBy(batch => batch.Key).SkipLast(1).Select(batch => batch.ToArray());

@@ -60,7 +60,12 @@ internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scena
         PlannedRun[] runs = [.. Runs.Where(run => !run.IsAside)];
         var own = runs.Select(run => run.Key).ToHashSet();
         var table = new MetricTable(all.SweptKeys, all.Rows.Where(row => own.Contains(row.Run))) { Score = all.Score };
-        var (axes, labels, grid) = (swept.Keys, swept.Labels, Fill(suffix: string.Empty));
+        var (axes, labels) = (swept.Keys, swept.Labels);
+        string[] controls = [EdgeAveraging.PublishedSuffix, EdgeAveraging.AveragedSuffix];
+        var grid = Fill(suffix: string.Empty) with
+        {
+            AveragingControls = [.. controls.SelectMany(suffix => Fill(suffix).Points)],
+        };
         var variesAttack = study.Axes.SelectMany(axis => axis.Keys)
             .Any(key => Flag.GetKey(key).StartsWith("attacks.", StringComparison.Ordinal));
         var targets = new TargetAnswer(grid, table.Score);
@@ -88,7 +93,7 @@ internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scena
             content = new BudgetAnswer(swept, grid, table.Score.Metric, observed, targets).Extend(content);
         }
 
-        return (content with { Answer = targets.OpenWithEnds(content.Answer) })
+        return (content with { Answer = targets.OpenWithTable(content.Answer) })
             .With(TargetAnswer.CheckTraining(Scenario, runs))
             .With(PublicNetworkText.List(grid, Fill(PublicNetwork.Suffix).Points))
             .With(ThresholdCaveats.List(runs, table, axes))

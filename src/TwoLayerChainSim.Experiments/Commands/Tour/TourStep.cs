@@ -7,7 +7,10 @@ namespace TwoLayerChainSim.Experiments.Commands.Tour;
 /// <param name="Arguments">The words after the program's name.</param>
 internal sealed record TourStep(string Folder, string Question, ImmutableArray<string> Arguments)
 {
-    private const string DataOffer = "For real digits, add --data mnist.";
+    public const string Terms = "Devices train a model in rounds (episodes). In two-layer, the devices at each edge "
+        + "server (site) keep a local chain, and the sites keep a global chain.";
+
+    private const string OnDigits = ", on generated digits";
 
     private TourStep(string folder, string question, string arguments)
         : this(folder, question, [.. arguments.Split(' ')])
@@ -18,14 +21,13 @@ internal sealed record TourStep(string Folder, string Question, ImmutableArray<s
     [
         new("designs", "1. Which design wins? (Fig. 5 of Feng et al.)", "compare paper")
         {
+            Heading = $"1. Which design wins? (Fig. 5 of Feng et al.{OnDigits})",
             HasEarlyVerdict = true,
-            Remark = DataOffer,
         },
         new(
             "shards", "2. How many shards does the global chain (GMUC) need?",
             "plan --sites 32 --devices 320 --model-size 2MB --backhaul 100Mbit/s --compromised 10% --as-published")
         {
-            Explanations = 2,
             Trains = false,
         },
 
@@ -35,12 +37,11 @@ internal sealed record TourStep(string Folder, string Question, ImmutableArray<s
             "compare --environment feng2022 --devices 20 --attackers 0,20%,40%,60% --as-published --replications 3 "
                 + "--set learning.validation-samples=10")
         {
-            Scope = "(They flip labels and cast false votes.)",
-            Remark = "Leave out --as-published to give all designs the update check. For worse attacks, run stress.",
+            Heading = "3. What if devices train on wrong labels and cast false votes?",
         },
         new("incentives", "4. Who works how fast, and who is paid?", "run incentives")
         {
-            Explanations = 1,
+            Heading = "4. Who is paid under the Stackelberg game and the reputation contract?",
             SectionFigureId = "reputation",
         },
     ];
@@ -51,13 +52,7 @@ internal sealed record TourStep(string Folder, string Question, ImmutableArray<s
         "run --incentive combined --attackers 20% --as-published --set learning.partition=quantity-skew "
             + "--set stackelberg.pace=0.8GHz");
 
-    /// <summary>The options or commands that answer the next question; empty for none. It states no result.</summary>
-    public string Remark { get; private init; } = string.Empty;
-
-    /// <summary>The number of the command's statements after its verdict that the block repeats.</summary>
-    public int Explanations { get; private init; }
-
-    /// <summary>True if the first sentences of the verdict are known long before the rest.</summary>
+    /// <summary>True if the headline is known long before the rest.</summary>
     public bool HasEarlyVerdict { get; private init; }
 
     /// <summary>The figure of a section of the command's report that the page repeats; null for none.</summary>
@@ -65,16 +60,14 @@ internal sealed record TourStep(string Folder, string Question, ImmutableArray<s
 
     public string Command => ShellText.Format([.. Arguments]);
 
-    public string Heading => $"{Question} {Scope}".TrimEnd();
-
-    /// <summary>A limit of the question that holds for any data; empty for none.</summary>
-    private string Scope { get; init; } = string.Empty;
+    /// <summary>The question for people. <see cref="Question"/> is a value of the tour's CSV and JSON.</summary>
+    public string Heading { get; private init; } = Question;
 
     private bool Trains { get; init; } = true;
 
     public TourStep AddOptions(string[] options) => this with { Arguments = [.. Arguments, .. options] };
 
-    /// <summary>Gives the user's data to a step that trains, which then offers no other data.</summary>
+    /// <summary>Gives the user's data to a step that trains.</summary>
     public TourStep AddData(string[] options)
     {
         if (!Trains || options.Length == 0)
@@ -82,6 +75,6 @@ internal sealed record TourStep(string Folder, string Question, ImmutableArray<s
             return this;
         }
 
-        return AddOptions(options) with { Remark = Remark == DataOffer ? string.Empty : Remark };
+        return AddOptions(options) with { Heading = Heading.Replace(OnDigits, "", StringComparison.Ordinal) };
     }
 }

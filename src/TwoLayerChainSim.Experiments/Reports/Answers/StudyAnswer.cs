@@ -123,8 +123,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
     /// <summary>Creates an answer from plain sentences. Those that do not fit its opening are details.</summary>
     public static StudyAnswer FromSentences(IReadOnlyList<string> sentences)
     {
-        var length = 0;
-        var opening = Math.Max(1, sentences.TakeWhile(text => (length += text.Length) <= MaxOpeningLength).Count());
+        var opening = CountLeading(sentences, text => text.Length <= MaxOpeningLength);
         return new StudyAnswer(sentences.ElementAtOrDefault(0) ?? string.Empty)
         {
             Explanation = [.. sentences.Take(opening).Skip(1)],
@@ -182,12 +181,14 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
     public static bool FitsHeadline(string text) =>
         Phrases.Wrap(Phrases.BindUnits(text), LineWidth).Count <= HeadlineLines;
 
-    private int CountHeadlineSentences()
+    /// <summary>Counts the first sentences that fit together; at least 1.</summary>
+    private static int CountLeading(IReadOnlyList<string> sentences, Predicate<string> fits)
     {
-        var sentences = Phrases.SplitSentences(Verdict);
-        bool Fits(int count) => FitsHeadline(string.Join(' ', sentences[..count]));
-        return Math.Max(1, Enumerable.Range(1, sentences.Length).TakeWhile(Fits).Count());
+        bool Fit(int count) => fits(string.Join(' ', sentences.Take(count)));
+        return Math.Max(1, Enumerable.Range(1, sentences.Count).TakeWhile(Fit).Count());
     }
+
+    private int CountHeadlineSentences() => CountLeading(Phrases.SplitSentences(Verdict), FitsHeadline);
 
     /// <summary>Adds the failures, the deployment and the caveats of some points.</summary>
     private StudyAnswer AddFacts(ImmutableArray<ObservedPoint> points, bool hasHeadline = true) =>
@@ -209,7 +210,10 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
         }
 
         var opened = this with { Verdict = $"{StatusText.Summarise(points)} {Verdict}".Trim() };
-        return opened.With(Caveat.From(CaveatKind.FailedDesign, Phrases.SplitSentences(failures)));
+        var sentences = Phrases.SplitSentences(failures);
+        var count = CountLeading(sentences, text => text.Length <= MaxOpeningLength);
+        return opened.With(Caveat.From(
+            CaveatKind.FailedDesign, string.Join(' ', sentences[..count]), string.Join(' ', sentences[count..])));
     }
 
     private StudyAnswer AddFindings(ImmutableArray<ObservedPoint> points) => this with

@@ -14,6 +14,9 @@ internal sealed record ValueCell(string[] Row, string Column, string Text)
     /// <summary>The mean with its confidence interval, if it has one.</summary>
     public string FullText { get; private init; } = Text;
 
+    /// <summary>The mean behind the text in the metric's own unit; null for any other cell.</summary>
+    public (double Mean, Metric Metric, ReadableUnit Unit)? Value { get; private init; }
+
     /// <summary>Formats a design's mean. A cost says if its design failed, and a stopped design has none.</summary>
     public static ValueCell Create(string[] row, string column, DesignResult? result, Metric metric, ReadableUnit unit)
     {
@@ -29,7 +32,10 @@ internal sealed record ValueCell(string[] Row, string Column, string Text)
         }
 
         var estimate = unit.Convert(Estimate.OfMean([.. result.Values.Values]).ClipToRange(metric));
-        var cell = new ValueCell(row, column, EstimateText.Significant(estimate.Mean!.Value, digits: 3));
+        var cell = new ValueCell(row, column, EstimateText.Significant(estimate.Mean!.Value, digits: 3))
+        {
+            Value = (result.Mean, metric, unit),
+        };
         if (isVoided)
         {
             return new(row, column, $"{cell.Text} (failed)");
@@ -89,6 +95,18 @@ internal static class ValueTable
                 OptionalColumns = cells.Where(cell => cell.IsOptional).DistinctBy(cell => cell.Column).Count(),
             };
         }
+    }
+
+    /// <summary>Lays out the same cells for a short answer: no intervals, and one format for each metric.</summary>
+    public static ResultTable BuildBrief(string title, string[] headings, IReadOnlyList<ValueCell> cells)
+    {
+        var formats = cells.Where(cell => cell.Value is not null).Select(cell => cell.Value!.Value)
+            .GroupBy(value => (value.Metric, value.Unit), value => value.Mean)
+            .ToDictionary(same => same.Key, same => ColumnFormat.Choose(same.Key.Metric, same, same.Key.Unit));
+        ValueCell Reformat(ValueCell cell) => cell.Value is var (mean, metric, unit)
+            ? cell with { Text = formats[(metric, unit)].FormatNumber(mean) }
+            : cell;
+        return Build("brief", title, headings, [.. cells.Select(cell => Reformat(cell).WithoutInterval())]);
     }
 
     /// <summary>Measures a table whose headings wrap after each word.</summary>

@@ -21,7 +21,7 @@ internal static class AnswerSection
         }
         else
         {
-            AddNotes(html, answer.Warnings, answer.Setting);
+            AddWarnings(html, answer);
         }
 
         var blocks = answer.Blocks.DefaultIfEmpty(answer).ToList();
@@ -53,9 +53,7 @@ internal static class AnswerSection
             ReportTables.AddTable(html, "Summary", table, hasDownloads: answer.BriefTable is null);
         }
 
-        var omitted = answer.Caveats.Count - answer.Warnings.Count;
-        var hint = omitted > 0 ? $" Further caveats below: {omitted}." : string.Empty;
-        AddNotes(html, answer.Warnings, answer.Setting + hint);
+        AddWarnings(html, answer);
         html.Add($"</section>");
     }
 
@@ -126,6 +124,13 @@ internal static class AnswerSection
         {
             html.Add($"<p>{string.Join(' ', sentences)}</p>");
         }
+    }
+
+    private static void AddWarnings(Html html, StudyAnswer answer)
+    {
+        var omitted = answer.Caveats.Count - answer.Warnings.Count;
+        var hint = omitted > 0 ? $" The full report has {Phrases.Count([omitted], "more warning")}." : string.Empty;
+        AddNotes(html, answer.Warnings, answer.Setting + hint);
     }
 
     private static void AddNotes(Html html, IReadOnlyList<Caveat> caveats, string setting)

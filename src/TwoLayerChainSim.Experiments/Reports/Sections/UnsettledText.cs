@@ -45,7 +45,7 @@ internal static class UnsettledText
         }
 
         var rows = rival.IsOfOwnRows ? " on a site's own data" : "";
-        return $"the accuracy{rows} still rises with {name(unsettled.Rising.Run)}, and its gap to {name(rival.Run)} "
-            + "still closes";
+        return $"the accuracy{rows} still rises with {name(unsettled.Rising.Run)}, which is catching up with "
+            + name(rival.Run);
     }
 }

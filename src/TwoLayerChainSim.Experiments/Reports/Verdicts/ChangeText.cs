@@ -12,17 +12,33 @@ internal static class ChangeText
 
     /// <summary>Describes each condition at the last values of the others, the largest change first.</summary>
     /// <param name="onlyConfirmed">True to skip even the first condition if it has no confirmed effect.</param>
-    public static IEnumerable<string> DescribeConditions(GridDecision decision, bool onlyConfirmed)
-    {
-        var effects =
-            from condition in decision.Grid.Conditions
-            from trends in decision.ListTrends(condition).TakeLast(1)
-            let largest = FindLargest(trends)
-            let isConfirmed = trends[0].Change.IsConfirmed || (trends[0].Extreme ?? largest) is not null
-            orderby isConfirmed descending, (largest ?? trends[0].Change).Size descending
-            select (Best: trends[0], Largest: largest, IsConfirmed: isConfirmed);
-        return effects.Where((effect, index) => effect.IsConfirmed || (index == 0 && !onlyConfirmed)).Select(
+    public static IEnumerable<string> DescribeConditions(GridDecision decision, bool onlyConfirmed) =>
+        ListEffects(decision).Where((effect, index) => effect.IsConfirmed || (index == 0 && !onlyConfirmed)).Select(
             effect => DescribeTrend(decision, effect.Best) + DescribeLargest(decision, effect.Largest, effect.Best));
+
+    /// <summary>Gives the first of these changes by its size alone, for a headline above the table.</summary>
+    public static string SummariseLargest(GridDecision decision)
+    {
+        var (condition, change, extreme) = ListEffects(decision).First().Best;
+        change = extreme ?? change;
+        var words = MetricWords.Choose(change.Metric);
+        var subject = $"{Phrases.Capitalise(words.Subject)} of {decision.Name(change.After, change.Design)}";
+        var others = decision.Grid.Conditions.Where(axis => axis != condition)
+            .Select(axis => $" (with {axis.Describe(axis.GetValue(change.After))})");
+        var step = $"with {DescribeStep(condition, change)}{string.Concat(others)}";
+        if (change.Standing == Standing.Same || change.Size == 0)
+        {
+            return $"{subject} stays at about {words.Format(change.End)} {step}.";
+        }
+
+        var text = $"{subject} {(change.IsRise ? words.Rises : words.Falls)} {DescribeSize(change, words)} {step}";
+        if (!change.IsConfirmed)
+        {
+            return $"{text}, but the difference is not significant.";
+        }
+
+        var withStages = $"{text}, mainly in {NameStages(change)}.";
+        return change.Metric == Metrics.Delay && StudyAnswer.FitsHeadline(withStages) ? withStages : $"{text}.";
     }
 
     /// <summary>Describes every design's trend along the first condition, with its paired interval.</summary>
@@ -71,6 +87,33 @@ internal static class ChangeText
         return seconds <= EqualRatio * change.Size || Format(seconds) == Format(change.Size)
             ? $" {subject} {verb} {Format(seconds)} of that."
             : $" {subject} {verb} {Format(seconds)}, which others partly offset.";
+    }
+
+    private static IEnumerable<(Trend Best, MetricChange? Largest, bool IsConfirmed)> ListEffects(
+        GridDecision decision) =>
+        from condition in decision.Grid.Conditions
+        from trends in decision.ListTrends(condition).TakeLast(1)
+        let largest = FindLargest(trends)
+        let isConfirmed = trends[0].Change.IsConfirmed || (trends[0].Extreme ?? largest) is not null
+        orderby isConfirmed descending, (largest ?? trends[0].Change).Size descending
+        select (trends[0], largest, isConfirmed);
+
+    private static string DescribeSize(MetricChange change, MetricWords words)
+    {
+        if (MetricRanking.GetScale(change.Metric).IsShare)
+        {
+            return $"by {RatioText.FormatPoints(change.Size)}";
+        }
+
+        if (change.Start <= 0 || change.End <= 0)
+        {
+            return $"to {words.Format(change.End)}";
+        }
+
+        var ratio = change.End / change.Start;
+        return ratio >= 2
+            ? $"by a factor of {EstimateText.Significant(ratio, digits: 2)}"
+            : $"by {RatioText.FormatShare(change.Size / change.Start)}";
     }
 
     private static string NameStages(MetricChange change)

@@ -7,28 +7,25 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The sentences of compare and sweep on a grid: winners first, then changes, metric by metric.</summary>
 internal static class GridAnswer
 {
-    /// <summary>The number of characters, about seven lines, that may follow a verdict. The rest are details.</summary>
-    private const int MaxExplanationLength = 520;
-
-    /// <summary>The same above a table with more than <see cref="MaxShortRows"/>.</summary>
-    private const int ShortExplanationLength = 360;
-
-    private const int MaxShortRows = 6;
-
     /// <summary>Describes one metric; nothing if no point measured it.</summary>
     /// <param name="isFirst">False if another metric precedes it. A list then gets only confirmed findings.</param>
     public static IEnumerable<string> Describe(GridDecision decision, bool isFirst, string opening = "")
     {
         string[] changes = [.. ChangeText.DescribeConditions(decision, onlyConfirmed: !isFirst)];
-        var isBrief = !isFirst && decision.Points.Length > 1;
+        var isFurtherList = !isFirst && decision.Points.Length > 1;
         var contests = decision.Points.Where(point => point.Outcome < RankOutcome.Unopposed);
-        var saysNothing = isBrief && contests.All(point => point.Outcome == RankOutcome.Unconfirmed);
-        if (saysNothing || (!contests.Any() && changes.Length > 0))
+        var saysNothing = isFurtherList && contests.All(point => point.Outcome == RankOutcome.Unconfirmed);
+        if (saysNothing)
         {
             return changes;
         }
 
-        var verdict = new GridVerdict(decision) { IsBrief = isBrief, Opening = opening };
+        if (!contests.Any() && changes.Length > 0)
+        {
+            return isFirst ? changes.Prepend(ChangeText.SummariseLargest(decision)) : changes;
+        }
+
+        var verdict = new GridVerdict(decision) { Opening = opening };
         return changes.Prepend(verdict.Describe()).Where(text => text.Length > 0);
     }
 
@@ -88,21 +85,10 @@ internal static class GridAnswer
             + $"{Phrases.JoinFirst(worst.Designs.Select(grid.NameDesign))} is {range}{grid.Locate(worst)}.";
     }
 
-    /// <summary>Opens an answer with the first text. A later one that does not fit becomes a detail.</summary>
+    /// <summary>Makes the first text the verdict, and the others its explanation.</summary>
     public static StudyAnswer Compose(ResultTable? table, IEnumerable<string> texts)
     {
-        var limit = table?.Rows.Length > MaxShortRows ? ShortExplanationLength : MaxExplanationLength;
         string[] all = [.. texts.Where(text => text.Length > 0).Distinct()];
-        List<string> explanation = [];
-        foreach (var text in all.Skip(1))
-        {
-            if (explanation.Count == 0 || explanation.Sum(kept => kept.Length) + text.Length <= limit)
-            {
-                explanation.Add(text);
-            }
-        }
-
-        return new StudyAnswer(all.FirstOrDefault(string.Empty), table) { Explanation = explanation }
-            .With(StudyFinding.From("answer", Importance.Detail, all.Skip(1).Except(explanation)));
+        return new StudyAnswer(all.FirstOrDefault(string.Empty), table) { Explanation = [.. all.Skip(1)] };
     }
 }

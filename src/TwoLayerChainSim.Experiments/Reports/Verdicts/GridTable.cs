@@ -11,6 +11,8 @@ internal sealed class GridTable(GridAxis[] rowAxes, GridAxis? columnAxis, bool n
 {
     private readonly List<ValueCell> _cells = [];
 
+    private string[] Headings => Prefix(ValueTable.Result, rowAxes.Select(axis => Phrases.Capitalise(axis.Name)));
+
     /// <summary>Adds a result that is a text. The first cell at a position counts.</summary>
     public void AddText(string name, PlannedRun run, string text) =>
         _cells.Add(new(IdentifyRow(name, run), NameColumn(name, run), text));
@@ -48,11 +50,10 @@ internal sealed class GridTable(GridAxis[] rowAxes, GridAxis? columnAxis, bool n
             select new ValueCell(IdentifyRow(heading, run), column, text) { IsOptional = true });
     }
 
-    public ResultTable Build(string name, string title, params IEnumerable<(string Shown, string Stored)> csvWords)
-    {
-        var headings = Prefix(ValueTable.Result, rowAxes.Select(axis => Phrases.Capitalise(axis.Name)));
-        return ValueTable.Build(name, title, headings, _cells, csvWords);
-    }
+    public ResultTable Build(string name, string title, params IEnumerable<(string Shown, string Stored)> csvWords) =>
+        ValueTable.Build(name, title, Headings, _cells, csvWords);
+
+    public ResultTable BuildBrief(string title) => ValueTable.BuildBrief(title, Headings, _cells);
 
     public static ReadableUnit ChooseUnit(Metric metric, ResultGrid grid) => ReadableUnit.Choose(
         metric.Unit, grid.Points.SelectMany(point => point.Measure(metric)).Max(design => (double?)design.Mean) ?? 0);

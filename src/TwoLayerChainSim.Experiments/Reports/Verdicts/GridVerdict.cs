@@ -9,8 +9,14 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The sentences on a <see cref="GridDecision"/>'s choices: who wins in each range of conditions.</summary>
 internal sealed class GridVerdict(GridDecision decision)
 {
-    /// <summary>The most winners, or rivals at one point, that a verdict names.</summary>
+    /// <summary>The most winners that a verdict names.</summary>
     private const int MaxListed = 3;
+
+    /// <summary>The lead in points below which two unconfirmed scores are close.</summary>
+    private const double SimilarScores = 2;
+
+    /// <summary>The share of an episode from which training explains why designs are about equally fast.</summary>
+    private const double DominantTraining = 0.75;
 
     private readonly MetricWords _words = MetricWords.Choose(decision.Metric);
     private readonly ResultGrid _grid = decision.Grid;
@@ -18,17 +24,16 @@ internal sealed class GridVerdict(GridDecision decision)
     /// <summary>Words before the first sentence, such as "Without attackers, ".</summary>
     public string Opening { get; init; } = string.Empty;
 
-    /// <summary>True to leave the numbers to the table.</summary>
-    public bool IsBrief { get; init; }
-
     /// <summary>True to say that only blockchains compete. An <see cref="Opening"/> may name the rivals.</summary>
     public bool IsAmongChains { get; init; } = decision.HasReferences;
+
+    private bool IsShare => MetricRanking.GetScale(decision.Metric).IsShare;
 
     private string Rival => IsAmongChains ? "blockchain" : "design";
 
     private string Best => IsAmongChains ? _words.BestChain : _words.Best;
 
-    /// <summary>Returns one sentence for each winner, and one for all other points; empty without results.</summary>
+    /// <summary>Returns one sentence on the winners, and one for all other points; empty without results.</summary>
     public string Describe()
     {
         if (decision.Points.Length == 0)
@@ -44,7 +49,9 @@ internal sealed class GridVerdict(GridDecision decision)
             return Opening + DescribeWithoutContest() + DescribeDiscountedLeads();
         }
 
-        List<string> sentences = [.. DescribeWinners([.. hasWinner[true].TakeLast(MaxListed)])];
+        List<string> sentences = hasWinner.Contains(true)
+            ? [DescribeWinners([.. hasWinner[true].TakeLast(MaxListed)])]
+            : [];
         if (hasWinner[true].Count() > MaxListed)
         {
             sentences.Add("Others win elsewhere.");
@@ -115,18 +122,42 @@ internal sealed class GridVerdict(GridDecision decision)
         return sentence;
     }
 
-    private IEnumerable<string> DescribeWinners(RankedPoint[][] ranges)
+    private string DescribeWinners(RankedPoint[][] ranges)
     {
-        string Claim(RankedPoint[] range) =>
-            $"{NameWinner(range[^1])} {_words.Verb} {Best}{LimitToWorking(range)}{Locate(range)}";
-
-        if (!IsBrief || ranges.Length < 2)
+        var first = ranges[0];
+        var claim = $"{NameWinner(first[^1])} {_words.Verb} {Best}{LimitToWorking(first)}{Locate(first)}";
+        if (ranges.Length == 1)
         {
-            return ranges.Select(range => AddNumbers(Claim(range), range, FormatRange));
+            var cause = CountAveragingWins(first) == first.Length ? "but only" : "partly";
+            var fairness = CountAveragingWins(first) > 0 ? $", {cause} because its sites average their updates" : "";
+            return $"{claim}{DescribeLead(first[0], first[0].RunnerUp!)}{fairness}.";
         }
 
-        var others = ranges.Skip(1).Select(range => $", and {NameWinner(range[^1])}{Locate(range)}");
-        return [$"{Claim(ranges[0])}{string.Concat(others)}."];
+        string Qualify(RankedPoint[] range) => CountAveragingWins(range) > 0 ? " (by averaging at its sites)" : "";
+        var others = ranges.Skip(1).Select(range => $", and {NameWinner(range[^1])}{Locate(range)}{Qualify(range)}");
+        return $"{claim}{Qualify(first)}{string.Concat(others)}.";
+    }
+
+    private int CountAveragingWins(RankedPoint[] range) =>
+        range.Count(ranked => AveragingWin.Find(decision, ranked) is not null);
+
+    /// <summary>Returns a phrase such as ", 3 % ahead of FLchain"; empty for a list, whose leads differ.</summary>
+    private string DescribeLead(RankedPoint ranked, DesignResult rival)
+    {
+        var (best, name) = (ranked.Leaders[0], decision.Name(ranked.Point, rival.Id));
+        if (decision.Points.Length > 1 || rival.Status.HasFailed())
+        {
+            return string.Empty;
+        }
+
+        if (decision.Metric == Metrics.Delay && rival.Mean / best.Mean >= RatioText.MinFactor)
+        {
+            return $", {RatioText.FormatFactor(rival.Mean / best.Mean)} as fast as {name}";
+        }
+
+        var lead = ranked.Ranking.ComputeLead(best.Id, rival.Id) / 100;
+        var amount = IsShare ? RatioText.FormatPoints(lead) : RatioText.FormatShare(lead);
+        return $", {amount} ahead of {name}";
     }
 
     private string NameWinner(RankedPoint ranked) => ranked.Leaders.Length > 1
@@ -137,54 +168,62 @@ internal sealed class GridVerdict(GridDecision decision)
     {
         RankedPoint[] points = [.. ranges.SelectMany(range => range)];
         var last = points[^1];
+        var place = points.Length > 1 && points.Length == decision.Points.Length ? string.Empty : Locate(points);
         if (ranges.Length == 1 && last.Outcome == RankOutcome.Tie)
         {
-            return AddNumbers($"{NameLeaders(points, isFirst)} {_words.Equal}{Locate(points)}", points, FormatRange);
+            return $"{NameLeaders(points, last.Leaders, isFirst)} {_words.Equal}{Locate(points)}.";
         }
 
-        var claim = last.Outcome switch
+        if (!isFirst)
         {
-            RankOutcome.Unconfirmed when !isFirst => "The runs confirm no winner",
-            _ when ranges.Length > 1 => Begin($"no {Rival} {_words.Verb} clearly {_words.Best}", isFirst),
-            RankOutcome.TooClose => $"{NameLeaders(points, isFirst)} are too close to rank",
-            _ => Begin(Phrases.DescribeDoubt(last.Ranking.Replications, Best), isFirst),
-        };
+            return $"The difference is not significant{place}.";
+        }
 
-        // "Not confirmed in every deployment" would suggest that it is confirmed in some.
-        var isEverywhere = points.Length > 1 && points.Length == decision.Points.Length;
-        return AddNumbers(isEverywhere ? claim : claim + Locate(points), points, ListLeaders);
+        var close = ListClose(last);
+        bool HasSameIds(RankedPoint ranked) => ListClose(ranked).Select(design => design.Id).Order()
+            .SequenceEqual(close.Select(design => design.Id).Order());
+        if (!points.All(HasSameIds))
+        {
+            return Begin($"no {Rival} {_words.Verb} clearly {_words.Best}{place}.");
+        }
+
+        if (close.Length > 1)
+        {
+            var metric = decision.Metric == Metrics.Delay ? "" : $" in {PlainNames.NameMetric(decision.Metric)}";
+            var cause = points.All(IsMostlyTraining) ? ": training takes most of an episode" : string.Empty;
+            return $"{NameLeaders(points, close, isFirst)} are too close to rank{metric}{place}{cause}.";
+        }
+
+        var averaging = CountAveragingWins(points) > 0 ? " (by averaging at its sites)" : string.Empty;
+        var doubt = Phrases.DescribeDoubt(last.Ranking.Replications, "it");
+        return $"{decision.Name(last.Point, close[0].Id)} {_words.Verb} {Best}{place}{averaging}"
+            + $"{DescribeLead(last, last.Leaders[1])}, but {doubt}.";
     }
 
-    /// <summary>Ends a claim, with the numbers of the quoted point if that is in its range.</summary>
-    private string AddNumbers(string claim, RankedPoint[] range, Func<RankedPoint, string> formatLeaders)
+    /// <summary>Lists the best design, and the unbeaten ones whose means are near its own.</summary>
+    private DesignResult[] ListClose(RankedPoint ranked)
     {
-        var quoted = decision.Quoted;
-        if (IsBrief || !range.Contains(quoted))
-        {
-            return $"{claim}.";
-        }
-
-        var numbers = formatLeaders(quoted);
-        if (quoted.RunnerUp is { } next)
-        {
-            numbers += $", against {_words.Format(next.Mean)} for {decision.Name(quoted.Point, next.Id)}";
-        }
-
-        return range.Length == 1
-            ? $"{claim}: {numbers}."
-            : $"{claim}. {GridWords.Place(numbers, _grid.Locate(quoted.Point))}.";
+        var (best, limit) = (ranked.Leaders[0].Id, IsShare ? SimilarScores : Ranking.SimilarLead);
+        return Array.FindAll(ranked.Leaders, design =>
+            ranked.Ranking.ComputeLead(best, design.Id) < limit || ranked.Ranking.IsWithinModelError(best, design.Id));
     }
 
-    private string NameLeaders(RankedPoint[] range, bool isFirst)
+    private bool IsMostlyTraining(RankedPoint ranked) => decision.Metric == Metrics.Delay && ListClose(ranked).All(
+        design => ranked.Point.MeasureStage(design.Id, DelayStage.Training) >= DominantTraining * design.Mean);
+
+    private string NameLeaders(RankedPoint[] range, DesignResult[] leaders, bool isFirst)
     {
-        var (point, _, _, leaders, _) = range[^1];
-        if (leaders.Length > 2 && range.All(ranked => ranked.RunnerUp is null))
+        if (leaders.Length > 2 && range.All(ranked => ranked.Ranking.Contenders.Length == leaders.Length))
         {
             var rivals = _grid.Choices.Length > 0 && !IsAmongChains ? "choices" : $"{Rival}s";
             return Begin($"all {rivals}{LimitToWorking(range)}", isFirst);
         }
 
-        return Phrases.JoinFirst(leaders.Select(rival => decision.Name(point, rival.Id)));
+        var point = range[^1].Point;
+        var designs = leaders.Select(rival => _grid.NameDesign(point.GetRun(rival.Id))).Distinct();
+        return Phrases.JoinFirst(leaders.Length > 2 && designs.Count() > 1
+            ? designs
+            : leaders.Select(rival => decision.Name(point, rival.Id)));
     }
 
     private static string LimitToWorking(RankedPoint[] range)
@@ -193,24 +232,6 @@ internal sealed class GridVerdict(GridDecision decision)
             ranking.Contenders.Length > 1 && ranking.Contenders.Length < ranking.Designs.Length;
 
         return range.All(ranked => OmitsRivals(ranked.Ranking)) ? " of the rest" : string.Empty;
-    }
-
-    private string FormatRange(RankedPoint ranked)
-    {
-        double[] ends = [ranked.Leaders[0].Mean, ranked.Leaders[^1].Mean];
-        return string.Join(" to ", ends.Order().Select(_words.Format).Distinct()) + _words.Period;
-    }
-
-    /// <summary>Lists the leaders' means. Of many, it gives the best and the worst.</summary>
-    private string ListLeaders(RankedPoint ranked)
-    {
-        var leaders = ranked.Leaders;
-        string Format(DesignResult rival, int index) => $"{_words.Format(rival.Mean)}"
-            + $"{(index == 0 ? _words.Period : "")} for {decision.Name(ranked.Point, rival.Id)}";
-
-        return leaders.Length > MaxListed
-            ? $"from {Format(leaders[0], 0)} to {Format(leaders[^1], 1)}"
-            : Phrases.Join(leaders.DistinctBy(rival => decision.Name(ranked.Point, rival.Id)).Select(Format));
     }
 
     private string Locate(RankedPoint[] range) => _grid.Locate(range.Select(ranked => ranked.Point));

@@ -18,9 +18,6 @@ internal sealed record MetricWords(
 
     public string Falls { get; private init; } = "falls";
 
-    /// <summary>The words after the first value of a ranking, unless the claim has them.</summary>
-    public string Period { get; private init; } = string.Empty;
-
     public static MetricWords Choose(Metric metric)
     {
         if (metric == Metrics.Delay)
@@ -31,7 +28,6 @@ internal sealed record MetricWords(
                 Is = "takes",
                 Rises = "lengthens",
                 Falls = "shortens",
-                Period = " per episode",
             };
         }
 

@@ -19,6 +19,10 @@ internal sealed class TargetAnswer(ResultGrid grid, LearningScore score)
 
     public bool HasTimes => _results.Length > 0;
 
+    public string FirstHeading => FormatHeading(_results[0], suffix: string.Empty);
+
+    private GridDecision Delays => field ??= new(grid, Metrics.Delay);
+
     /// <summary>Returns the caveat that a chosen target needs training, if no run trains.</summary>
     public static IEnumerable<StudyFinding> CheckTraining(ResolvedScenario scenario, IEnumerable<PlannedRun> runs)
     {
@@ -34,21 +38,26 @@ internal sealed class TargetAnswer(ResultGrid grid, LearningScore score)
         ? EstimateText.Significant(median, digits: 3)
         : $"> {EstimateText.Significant(times.CensoredDurations.Max(), digits: 3)}";
 
-    /// <summary>Puts some sentences before the verdict of an answer.</summary>
-    public static StudyAnswer Open(StudyAnswer answer, IEnumerable<string> sentences)
+    /// <summary>Opens an answer with the design that first reaches the lowest target.</summary>
+    /// <param name="times">Sentences with every time, for an answer whose table lacks them.</param>
+    public StudyAnswer Open(StudyAnswer answer, params IEnumerable<string> times)
     {
-        var text = string.Join(' ', sentences);
-        if (text.Length == 0)
+        if (!HasTimes)
         {
             return answer;
         }
 
-        var led = GridAnswer.Compose(answer.Table, [text, answer.Verdict, .. answer.Explanation]);
-        return answer.With(led.Findings) with { Verdict = led.Verdict, Explanation = led.Explanation };
+        string[] explanation = [.. times, answer.Verdict, .. answer.Explanation];
+        return answer with
+        {
+            Verdict = DescribeFirst(),
+            Explanation = [.. explanation.Where(text => text.Length > 0)],
+            NamesFailures = false,
+        };
     }
 
-    /// <summary>Opens an answer whose table has the cells, with the fastest designs at both ends of the grid.</summary>
-    public StudyAnswer OpenWithEnds(StudyAnswer answer)
+    /// <summary>Opens an answer whose table has the cells.</summary>
+    public StudyAnswer OpenWithTable(StudyAnswer answer)
     {
         if (!HasTimes || answer.Table is not { } table)
         {
@@ -56,11 +65,15 @@ internal sealed class TargetAnswer(ResultGrid grid, LearningScore score)
         }
 
         answer = answer with { Table = table with { Title = $"{table.Title}; median time to the target" } };
-        return Open(answer, Describe(namesAll: grid.Conditions.Length == 0)).With(ExplainCells()).With(ListUntrained());
+        return Open(answer).With(ExplainCells()).With(ListUntrained());
     }
 
-    /// <summary>Opens an answer with every time.</summary>
-    public StudyAnswer OpenWithAll(StudyAnswer answer) => Open(answer, Describe(namesAll: true));
+    /// <summary>Gives every time in sentences.</summary>
+    public IEnumerable<string> DescribeAll() =>
+        from results in _results.GroupBy(result => result.Target)
+        where results.Any(result => result.Times.Median is not null)
+        let clauses = string.Join("; ", results.GroupBy(result => result.Point).Select(DescribePoint))
+        select $"Time to {NameTarget(results.Key)} (median{DescribeScope(results)}): {clauses}.";
 
     /// <summary>Lists the heading and the text of each target for one run.</summary>
     public IEnumerable<(string Heading, string Text)> ListCells(RunKey run) =>
@@ -115,7 +128,7 @@ internal sealed class TargetAnswer(ResultGrid grid, LearningScore score)
             sentences.Add("Brackets count the runs that reached the target.");
         }
 
-        return StudyFinding.From("target", Importance.Setup, string.Join(' ', sentences));
+        return StudyFinding.FromSetting("target", string.Join(' ', sentences));
     }
 
     private IEnumerable<StudyFinding> ListUntrained()
@@ -130,47 +143,52 @@ internal sealed class TargetAnswer(ResultGrid grid, LearningScore score)
             + "target is missing there. Ask for that alone, with --set learning.mode=real.");
     }
 
-    private IEnumerable<string> Describe(bool namesAll)
-    {
-        foreach (var results in _results.GroupBy(result => result.Target))
-        {
-            var target = $"{score.WithArticle} of {CsvNumbers.Text(results.Key)}";
-            if (results.All(result => result.Times.Median is null))
-            {
-                yield return $"No design reaches {target} in most runs.";
-                continue;
-            }
+    private static string DescribeScope(IEnumerable<TargetResult> results) =>
+        results.Any(result => result.HasSeveralTasks) ? " of the slowest task" : string.Empty;
 
-            var points = results.GroupBy(result => result.Point).ToArray();
-            var named = namesAll ? points : points.Take(1).Union(points.TakeLast(1));
-            var omitsDesigns = !namesAll && points.Any(point => point.Count() > 1);
-            var scope = results.Any(result => result.HasSeveralTasks) ? " of the slowest task" : "";
-            var clauses = string.Join("; ", named.Select(point => DescribePoint(point, namesAll)));
-            yield return $"{(omitsDesigns ? "Shortest time" : "Time")} to {target} (median{scope}): {clauses}.";
+    private string NameTarget(double target) => $"{score.WithArticle} of {CsvNumbers.Text(target)}";
+
+    private string Name(TargetResult result) => Delays.Name(result.Point, result.Point.GetId(result.Run));
+
+    /// <summary>Names the fastest designs where the target is reached soonest.</summary>
+    private string DescribeFirst()
+    {
+        var target = _results[0].Target;
+        TargetResult[] all = [.. _results.Where(result => result.Target == target)];
+        if (all.Where(result => result.IsReached).MinBy(result => result.Times.Median) is not { } best)
+        {
+            var designs = all.Any(result => result.Times.Median is not null) ? "working design" : "design";
+            return $"No {designs} reaches {NameTarget(target)} in most runs.";
         }
+
+        var limit = best.Times.Median * (1 + (Ranking.DefaultMargin / 100));
+        string[] names =
+        [
+            .. all.Where(result => result.Point == best.Point && result.IsReached && result.Times.Median <= limit)
+                .OrderBy(result => result.Times.Median).Select(Name).Distinct(),
+        ];
+        var first = all.Length > 1 ? " soonest" : string.Empty;
+        var scope = best.HasSeveralTasks ? " for the slowest task" : string.Empty;
+        return $"{Phrases.JoinFirst(names)} {(names.Length == 1 ? "reaches" : "reach")} {NameTarget(target)}{first}"
+            + $"{grid.Locate(best.Point)}, after {EstimateText.WithUnit(best.Times.Median!.Value, "s")}{scope}.";
     }
 
-    private string DescribePoint(IGrouping<PointResult, TargetResult> results, bool namesAll)
+    private string DescribePoint(IGrouping<PointResult, TargetResult> results)
     {
-        var point = results.Key;
-        var delays = new GridDecision(grid, Metrics.Delay);
-        string Name(TargetResult result) => delays.Name(point, point.GetId(result.Run));
-
-        var isReached = results.ToLookup(result => result.Times.Median is not null && !result.HasFailed);
-        var fastestFirst = isReached[true].OrderBy(result => result.Times.Median)
-            .Select(result => $"{Name(result)} {FormatTime(result.Times)} s").Distinct();
-        var text = string.Join(", then ", namesAll ? fastestFirst : fastestFirst.Take(1));
+        var isReached = results.ToLookup(result => result.IsReached);
+        var text = string.Join(", then ", isReached[true].OrderBy(result => result.Times.Median)
+            .Select(result => $"{Name(result)} {FormatTime(result.Times)} s").Distinct());
         if (text.Length == 0)
         {
             var hasOnlyFailed = results.Any(result => result.Times.Median is not null);
             text = hasOnlyFailed ? "no working design reaches it" : "too few runs reach it";
         }
-        else if (namesAll && isReached.Contains(false))
+        else if (isReached.Contains(false))
         {
             text += $", but not {Phrases.Join(isReached[false].Select(Name).Distinct(), "or")}";
         }
 
-        var place = grid.Locate(point).TrimStart();
+        var place = grid.Locate(results.Key).TrimStart();
         return place.Length == 0 ? text : $"{place}, {text}";
     }
 
@@ -181,6 +199,8 @@ internal sealed class TargetAnswer(ResultGrid grid, LearningScore score)
         /// <remarks>Under overload, a time says only how long the queue was.</remarks>
         public bool HasFailed => Point.Find(Point.GetId(Run), Metrics.Delay)!.Status.HasFailed()
             || Point.FindMean(Point.GetId(Run), LoadMetrics.TransactionsOverloaded) > 0;
+
+        public bool IsReached => Times.Median is not null && !HasFailed;
 
         public bool IsPartlyReached => !Times.Reached.IsEmpty && !Times.CensoredDurations.IsEmpty;
     }

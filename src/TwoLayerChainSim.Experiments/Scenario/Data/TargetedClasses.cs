@@ -84,13 +84,13 @@ internal static class TargetedClasses
     }
 
     /// <summary>Names both classes of the targeted attack, as in "class 'walk' as 'run'".</summary>
-    public static string Describe(WorldOptions world)
-    {
-        string Name(int position) => world.Learning.Table?.ClassNames.ElementAtOrDefault(position) is { } label
+    public static string Describe(WorldOptions world) =>
+        $"class {NameClass(world, world.Attacks.TargetFrom)} as {NameClass(world, world.Attacks.TargetTo)}";
+
+    public static string NameClass(WorldOptions world, int position) =>
+        world.Learning.Table?.ClassNames.ElementAtOrDefault(position) is { } label
             ? TableText.Quote([label])
             : $"{position}";
-        return $"class {Name(world.Attacks.TargetFrom)} as {Name(world.Attacks.TargetTo)}";
-    }
 
     /// <summary>Returns an error for each chosen class beyond those that the model can answer.</summary>
     public static ScenarioDiagnostic[] FindInvalid(ResolvedScenario scenario, int classCount) =>

@@ -29,7 +29,7 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
         var invalid = DescribeOutcome(AlternativeOutcome.Invalid, "Not valid in this scenario:");
         StudyFinding[] findings =
         [
-            .. StudyFinding.From("sizes", Importance.Setup, DescribeOtherSizes()),
+            .. StudyFinding.FromSetting("sizes", DescribeOtherSizes()),
             .. StudyFinding.From("reversal", Importance.Detail, reversals.Select(DescribeReversal)),
             .. Caveat.From(CaveatKind.NotTried, failures),
             .. Caveat.From(CaveatKind.Tie, ties),
@@ -45,6 +45,7 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
 
         var answer = new StudyAnswer(string.Join(' ', verdicts), table.Rows.IsEmpty ? null : table)
         {
+            Explanation = [.. reviews.SelectMany(DescribeBaseline)],
             Findings = findings,
         };
         return new ReportContent([.. reviews.Select(DrawTornado).OfType<Figure>()], answer) { Tables = tables };
@@ -61,16 +62,6 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
 
     private static string FormatValue(AssumptionReview review, DesignResult design) =>
         EstimateText.Significant(design.Mean, digits: 3) + GetWording(review).ValueSuffix;
-
-    private static string NameFirstPlace(RankingQuestion question)
-    {
-        if (question.IsDelay)
-        {
-            return $"the fastest with {SizeText.Describe(question.Baseline)}";
-        }
-
-        return $"the most accurate after {question.Baseline.Settings.Episodes} episodes";
-    }
 
     /// <summary>Returns a clause such as "2 of 80 alternatives reverse this".</summary>
     private static string CountReversals(AssumptionReview review, string verb) => review.Reversals.Length switch
@@ -127,25 +118,27 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
             return $"The assumptions about {question.Metric.Name} were not tried: {review.Baseline.Problem}.";
         }
 
-        var best = NameFirstPlace(question);
+        var best = question.IsDelay ? "the fastest" : "the most accurate";
         if (baseline.DiscountedLeaders.FirstOrDefault() is { } discounted)
         {
-            var rival = baseline.Designs[0];
-            return $"{legend.Label(discounted.Id)} is {best} only without many of its honest devices "
-                + $"({FormatValue(review, discounted)}, {legend.Label(rival.Id)} {FormatValue(review, rival)}), so "
-                + $"its lead does not count; {CountReversals(review, "change")}.";
+            return $"{legend.Label(discounted.Id)} is {best} only without many of its honest devices, so its lead "
+                + $"does not count; {CountReversals(review, "change")}.";
         }
 
-        var leader = legend.Label(baseline.Designs[0].Id);
-        var leaderValue = FormatValue(review, baseline.Designs[0]);
-        var second = $"{legend.Label(baseline.Designs[1].Id)} {FormatValue(review, baseline.Designs[1])}";
-        if (baseline.Winner is null)
+        return baseline.Winner is null
+            ? $"No design is clearly {best}; {CountReversals(review, "change")}."
+            : $"{legend.Label(baseline.Winner)} is {best}; {CountReversals(review, "reverse")}.";
+    }
+
+    /// <summary>Gives the means without any alternative, which the table lacks.</summary>
+    private IEnumerable<string> DescribeBaseline(AssumptionReview review)
+    {
+        if (review.Baseline.Ranking is { } baseline)
         {
-            var values = $"{leader} {leaderValue}, {second}";
-            return $"No design is clearly {best} ({values}); {CountReversals(review, "change")}.";
+            var means = baseline.Designs.Select(design => $"{legend.Label(design.Id)} {FormatValue(review, design)}");
+            yield return $"With {SizeText.Describe(review.Question.Baseline)}, the {review.Question.Metric.Name} is: "
+                + $"{string.Join(", ", means)}.";
         }
-
-        return $"{leader} is {best} ({leaderValue}, {second}); {CountReversals(review, "reverse")}.";
     }
 
     /// <summary>

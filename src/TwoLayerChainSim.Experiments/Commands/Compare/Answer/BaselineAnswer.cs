@@ -36,20 +36,20 @@ internal sealed class BaselineAnswer(ComparisonResult results, PointResult point
         var hasTwoTests = decision.HasWorked && decision.JudgeOwnRows() is not null;
         var outcome = Phrases.Capitalise((hasTwoTests ? "tested on all sites' data, " : "") + Name(decision.Judge()));
         var baselines = $"{Format(decision.Alone, metric)} if each site learns alone{DescribeSpared()}";
-        if (decision.Pooled is { } pooled)
-        {
-            baselines += $", and {DescribePooled(pooled)}";
-        }
+        var pooled = decision.Pooled is { } id ? $"Pooled data give {DescribePooled(id)}." : "";
+        var result = decision.HasWorked
+            ? $"{outcome}: {_score.WithArticle} of {Format(decision.Best, metric)} with "
+                + $"{results.Legend.Label(decision.Best)}, against {baselines}."
+            : $"{outcome}. The {_score.Name} is {baselines}.";
+        var advice = decision.HasWorked ? SuggestReplications(decision.Judge(), decision.JudgeOwnRows()) : "";
+        return string.Join(' ', new[] { result, DescribeOwnRows(), pooled }.Except([""])) + advice;
+    }
 
-        if (!decision.HasWorked)
-        {
-            return $"{outcome}. The {_score.Name} is {baselines}. {DescribeOwnRows()}".Trim();
-        }
-
-        var best = decision.Best;
-        var federated = $"{_score.WithArticle} of {Format(best, metric)} with {results.Legend.Label(best)}";
-        var sentences = $"{outcome}: {federated}, against {baselines}. {DescribeOwnRows()}".Trim();
-        return sentences + SuggestReplications(decision.Judge(), decision.JudgeOwnRows());
+    /// <summary>Returns the caveat that the sites' own rows favour learning alone, if all rows do not.</summary>
+    public IEnumerable<StudyFinding> ListReversal()
+    {
+        var reverses = decision.JudgeOwnRows() is { } outcome && IsForAlone(outcome) && !IsForAlone(decision.Judge());
+        return Caveat.From(CaveatKind.Reversal, reverses ? DescribeOwnRows() : string.Empty);
     }
 
     /// <summary>Says what the fastest blockchain costs beyond a central server; empty unless both worked.</summary>
@@ -124,7 +124,7 @@ internal sealed class BaselineAnswer(ComparisonResult results, PointResult point
 
     private string DescribePooled(string pooled)
     {
-        var text = $"{Format(pooled, _score.Metric)} pooled";
+        var text = Format(pooled, _score.Metric);
         if (decision.Federated.Privacy.Noise != PrivacyNoise.None)
         {
             var hasNoise = point.GetSettings(pooled).World.Privacy.Noise != PrivacyNoise.None;
@@ -148,8 +148,7 @@ internal sealed class BaselineAnswer(ComparisonResult results, PointResult point
         }
 
         var mean = decision.GetOwnScore();
-        var turn = IsForAlone(outcome) && !IsForAlone(decision.Judge()) ? "But if" : "If";
-        var text = $"{turn} each site is tested only on its own data, {Name(outcome)} "
+        var text = $"If each site is tested only on its own data, {Name(outcome)} "
             + $"({Format(decision.Best, mean)} federated, {Format(decision.Alone, mean)} alone)";
         string[] losers = [.. decision.ListLosers().Select(site => site.Name)];
         return losers.Length == 0 ? $"{text}." : $"{text}; alone is better for {TableText.Quote(losers, limit: 3)}.";

@@ -25,6 +25,9 @@ internal sealed class CheatingAnswer
         _options = CheatingDecision.ListOptions(results.Studies);
     }
 
+    /// <summary>The options of the verdict, followed by those of the other designs.</summary>
+    private CheatingOption[] Rows => field ??= [.. _options, .. CheatingDecision.ListOtherDesigns(_results.Studies)];
+
     private CheatingOption[] Paid => field ??= [.. _options.Where(option => option.Poisoned is not null)];
 
     /// <summary>Builds the verdict, its table and its figure; null unless attackers could have been paid.</summary>
@@ -40,11 +43,12 @@ internal sealed class CheatingAnswer
     {
         var design = SchemeStyle.Get(Paid[0].Point.GetSettings(Paid[0].Design).Scheme).Label;
         design = _options.DistinctBy(one => one.Design).Count() > 1 ? design : _results.Legend.Label(Paid[0].Design);
-        var verdict = $"In {design}, poisoning ({Paid[0].Poisoned!.Attack}) {DescribeOutcomes(one => one.Poisoned)}.";
+        var verdict = $"In {design}, poisoning {DescribeOutcomes(option => option.Poisoned)}.";
+        var attacks = $"Poisoners use {Paid[0].Poisoned!.Attack}.";
         if (Paid.Select(option => option.BestRider).OfType<Takings>().ToArray() is [_, ..] riders)
         {
-            var attack = Phrases.Join(riders.Select(rider => rider.Attack).Distinct(), "or");
-            verdict += $" Free riding ({attack}) {DescribeOutcomes(one => one.BestRider)}.";
+            verdict += $" Free riding {DescribeOutcomes(option => option.BestRider)}.";
+            attacks += $" Free riders send {Phrases.Join(riders.Select(rider => rider.Attack).Distinct(), "or")}.";
         }
 
         var underpaid = Phrases.Join(Paid.Where(option => option.Poisoned!.Kept.IsWorkUnderpaid).Select(Name));
@@ -61,9 +65,10 @@ internal sealed class CheatingAnswer
         ];
         return new([Draw()], new StudyAnswer(verdict, BuildTable())
         {
+            BriefTable = BuildBriefTable(),
             FigureId = FigureId,
             Explanation = [string.Join(' ', explanation.Where(sentence => sentence.Length > 0))],
-            Findings = [.. StudyFinding.From("protection", Importance.Detail, protections[false])],
+            Findings = [.. StudyFinding.From("protection", Importance.Detail, protections[false].Append(attacks))],
         });
     }
 
@@ -100,7 +105,9 @@ internal sealed class CheatingAnswer
     {
         var outcomes = Paid.Where(option => getTakings(option) is not null)
             .GroupBy(option => DescribeOutcome(getTakings(option)!));
-        return string.Join(", and ", outcomes.Select(same => $"{same.Key} with {Phrases.Join(same.Select(Name))}"));
+        return outcomes.Count() == 1 && outcomes.First().Count() == Paid.Length && Paid.Length > 1
+            ? outcomes.First().Key
+            : string.Join(", and ", outcomes.Select(same => $"{same.Key} with {Phrases.Join(same.Select(Name))}"));
     }
 
     private static string DescribeOutcome(Takings attack) => CheatingDecision.Judge(attack) switch
@@ -146,28 +153,53 @@ internal sealed class CheatingAnswer
             (true, var name) => $"Your reward on {nameIncentive(name)}",
             (false, var name) => nameIncentive(name),
         };
-        return _options.Count(other => Describe(other) == Describe(option)) > 1
+        return !_options.Contains(option) || _options.Count(other => Describe(other) == Describe(option)) > 1
             ? $"{Describe(option)} ({nameDesign(option.Design)})"
             : Describe(option);
     }
 
     private ResultTable BuildTable()
     {
-        static string Describe(double[]? earned, double[]? kept) =>
-            earned is null ? "0" : $"{Format(earned.Average())} {Math.Round(kept!.Average(), 2):+0.00;−0.00;±0.00}";
+        static string Describe(double[] earned, double[] kept) =>
+            $"{Format(earned.Average())} {Math.Round(kept.Average(), 2):+0.00;−0.00;±0.00}";
+        const string Title = "Pay and then profit of a device, and the publisher's bill; honest work costs 1";
+        return BuildTable(Title, Describe, "Publisher", seconds => EstimateText.WithUnit(seconds, "s"));
+    }
+
+    private ResultTable BuildBriefTable()
+    {
+        var times = ColumnFormat.Choose(Metrics.Delay, Rows.Select(option => option.Delay));
+        return BuildTable(
+            "Profit of a device, and the publisher's bill, if honest work costs 1",
+            (_, kept) => Format(kept.Average()), "Bill", times.Format);
+    }
+
+    /// <param name="describe">Formats a device's pay and profit in each run.</param>
+    private ResultTable BuildTable(
+        string title, Func<double[], double[], string> describe, string bill, Func<double, string> formatTime)
+    {
+        string Describe(CheatingOption option, Takings? takings, Func<Takings, string> format)
+        {
+            var untried = option.AnyTakings is null ? "0" : CurveTable.Missing;
+            return takings is null ? untried : format(takings);
+        }
+
+        string DescribeAttacker(Takings takings) => describe(takings.AttackerPay, takings.Kept.Attacker);
         return ResultTable.Of(
             "answer",
-            "Pay and profit (±) of a device, and the publisher's bill; honest work costs 1",
+            title,
             [
                 new("Incentive", option => Name(option)),
-                new("Honest", option => Describe(option.Poisoned?.HonestPay, option.Poisoned?.Kept.Honest)),
-                new("Poisoner", option => Describe(option.Poisoned?.AttackerPay, option.Poisoned?.Kept.Attacker)),
-                new("Free rider", option => Describe(option.BestRider?.AttackerPay, option.BestRider?.Kept.Attacker)),
-                new("Publisher", option => option.Poisoned is { } paid ? Format(paid.PublisherPay) : "0"),
-                new("Episode", option =>
-                    EstimateText.WithUnit(option.Point.FindMean(option.Design, Metrics.Delay)!.Value, "s")),
+                new("Honest", one => Describe(one, one.AnyTakings, own => describe(own.HonestPay, own.Kept.Honest))),
+                new("Poisoner", option => Describe(option, option.Poisoned, DescribeAttacker)),
+                new("Free rider", option => Describe(option, option.BestRider, DescribeAttacker)),
+                new(bill, option => Describe(option, option.AnyTakings, own => Format(own.PublisherPay))),
+                new("Episode", option => formatTime(option.Delay)),
             ],
-            _options);
+            Rows) with
+        {
+            ListsAskedValues = true,
+        };
     }
 
     private Figure Draw()

@@ -29,18 +29,23 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
         var delays = _grids.HasLists ? new GridDecision(grid, Metrics.Delay) : _grids.Delays!;
         var chosen = AskedMetrics.ListOpening(results.Plan.Scenario, results.Studies[0].Table);
         var tables = new ComparisonTable(results, own, chosen);
-        var table = _grids.HasLists ? tables.BuildForLists() : tables.Build();
+        var (table, brief) = BuildTables(tables, own.Point, chosen);
+        var attacked = chosen.Length == 0 ? DescribeAttackers() : string.Empty;
         var answer = GridAnswer.Compose(
-            table, [.. DescribeChosen(chosen), .. DescribeDesigns(delays, isFirst: chosen.Length == 0)]);
+            table,
+            [attacked, .. DescribeChosen(chosen), DescribeRecall(), .. DescribeDesigns(delays, chosen.Length == 0)]);
         return answer with
         {
+            BriefTable = brief,
+            NamesFailures = attacked.Length > 0,
             FigureId = figureId,
             Explanation = [.. answer.Explanation, .. tolerance],
             Points = results.IsTrainedApart ? results.Observe(own.Point.Designs, results.Legend) : [],
             Findings =
             [
-                .. answer.Findings,
+                .. DescribeListedSizes(),
                 .. RankingCaveats.List(delays),
+                .. BaselineAnswer.Create(results)?.ListReversal() ?? [],
                 .. Caveat.From(CaveatKind.IncentiveBaseline, DescribeMissingBaseline()),
                 .. StudyFinding.FromSetting("holes", grid.DescribeHoles()),
                 .. GridAnswer.ListAmounts(grid, chosen),
@@ -56,6 +61,59 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
         var opening = delays.HasReferences ? "Among blockchains that record every update, " : string.Empty;
         var verdict = new GridVerdict(delays) { Opening = opening, IsAmongChains = false };
         return $"{verdict.Describe()} {verdict.DescribeCause()}".TrimEnd();
+    }
+
+    private (ResultTable Full, ResultTable? Brief) BuildTables(ComparisonTable tables, PointResult own, Metric[] chosen)
+    {
+        var brief = new BriefComparison(results, chosen);
+        if (!_grids.HasLists)
+        {
+            return (tables.Build(), _grids.IsCity ? null : brief.Build(own, tables.Rows));
+        }
+
+        (Metric metric, var name) = (Metrics.Delay, "episode");
+        if (chosen.Length > 0)
+        {
+            (metric, name) = (chosen[0], PlainNames.NameMetric(chosen[0]));
+        }
+        else if (results.Shares.Length > 0)
+        {
+            (metric, name) = ChooseScore();
+        }
+
+        var (full, ofAllLists) = tables.BuildForLists();
+        return (full, brief.BuildForList(metric, name) ?? ofAllLists);
+    }
+
+    /// <summary>Returns the score that an attack on the model lowers.</summary>
+    private (Metric Metric, string Name) ChooseScore() => TargetedRecall.Find(_grids.Main.Points) is { } recall
+        ? (recall.Metric, recall.Name)
+        : (results.Score.Metric, results.Score.Name);
+
+    private string DescribeAttackers()
+    {
+        var (metric, name) = ChooseScore();
+        return results.Shares.Length > 0 ? AttackerVerdict.Describe(new(_grids.Main, metric), name) : string.Empty;
+    }
+
+    /// <summary>Gives the recall under a targeted attack in the own deployment; otherwise empty.</summary>
+    private string DescribeRecall()
+    {
+        if (results is not { Trained: { } point, Shares.Length: 0 } || TargetedRecall.Find(point) is not { } recall)
+        {
+            return string.Empty;
+        }
+
+        var designs = point.Measure(recall.Metric).ExceptBy(point.Baselines, design => design.Id);
+        var range = Phrases.FormatRange(designs.Select(design => design.Mean), format: "0.00");
+        return $"Under this attack, the {recall.Name} is {range}.";
+    }
+
+    /// <summary>Describes all listed sizes, of which the general setup would name only the own one.</summary>
+    private IEnumerable<StudyFinding> DescribeListedSizes()
+    {
+        var points = _grids.Main.Points.SelectMany(point => results.Observe(point.Designs, results.Legend));
+        return _grids.Main.Conditions.Contains(ComparisonGrids.Devices) ? [SetupText.Describe([.. points])] : [];
     }
 
     /// <summary>Describes the metrics of <c>--metric</c>.</summary>
@@ -98,25 +156,30 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
         var scores = new GridDecision(trained, results.Score.Metric);
         var repeated = _grids.ListPoints(StudyKind.WithoutAddedCheck);
         var check = GridAnswer.DescribeAddedCheck(trained, repeated, results.Score);
-        if (scores.Points.Length > 1)
+        if (results.Shares.Length > 0)
         {
-            // The cause of a lead stays beside it, also in an excerpt of the answer.
-            string[] learning = [.. DescribeScores(scores).DefaultIfEmpty(string.Empty)];
-            learning[0] = $"{learning[0]} {DescribeLoneCheck(scores.Points[^1].Point)}".Trim();
             var placed = GridWords.Place(alone, _grids.LocateOwn());
-            return [learning[0], placed, .. learning[1..], check, .. DescribeDelays(delays, isFirst: false), costs];
+            return [.. DescribeScores(scores), placed, check, .. DescribeDelays(delays, isFirst: false), costs];
         }
 
         // If the working designs learn alike, the comparison with the baselines says all about accuracy.
         var isCovered = baselines is not null && scores.Points.All(point => point.RunnerUp is null);
         var times = DescribeDelays(delays, isFirst && baselines is null);
-        string[] sentences = [.. times, costs, .. isCovered ? [] : DescribeScores(scores)];
-        if (_grids.HasLists || !isFirst)
+        string[] learning = [.. isCovered ? [] : DescribeScores(scores)];
+        if (_grids.HasLists)
         {
-            return [alone, .. sentences, check];
+            return [.. times, GridWords.Place(alone, _grids.LocateOwn()), costs, .. learning, check];
         }
 
-        return [alone, string.Join(' ', sentences.Where(sentence => sentence.Length > 0)), check];
+        if (!isFirst)
+        {
+            return [alone, .. times, costs, .. learning, check];
+        }
+
+        // A design that learns better than the others matters more than one that is faster.
+        var hasBestLearner = scores.Points.Any(point => point.Outcome == RankOutcome.Winner);
+        string[] opening = hasBestLearner ? [.. learning.Take(1), .. times] : [.. times, .. learning.Take(1)];
+        return [alone, string.Join(' ', opening).Trim(), costs, .. learning.Skip(1), check];
     }
 
     private IEnumerable<string> DescribeScores(GridDecision scores)
@@ -135,11 +198,6 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
         return GridAnswer.Describe(scores, isFirst: true, isDueToCheck ? "With the same update check, " : string.Empty)
             .Append(scores.Points.Length == 1 ? DescribeRace(scores.Quoted.Ranking) : string.Empty);
     }
-
-    /// <summary>Names the only attacked design with an update check; empty if none or several have one.</summary>
-    private string DescribeLoneCheck(PointResult point) => point.FindOnlyChecked() is { } design
-        ? $"Only {results.Legend.Label(design)} has an update check in these runs."
-        : string.Empty;
 
     /// <summary>Gives the price of a blockchain if there is one to give, and ranks the designs that it omits.</summary>
     private IEnumerable<string> DescribeDelays(GridDecision delays, bool isFirst)

@@ -123,7 +123,8 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
         opening = opening.With(TargetAnswer.CheckTraining(results.Plan.Scenario, results.Plan.Runs));
         if (results.Find(StudyKind.Incentives) is { } incentives)
         {
-            return new TargetAnswer(results.Grids.CreateForIncentives(incentives), results.Score).OpenWithAll(opening);
+            var byIncentive = new TargetAnswer(results.Grids.CreateForIncentives(incentives), results.Score);
+            return byIncentive.Open(opening, byIncentive.DescribeAll());
         }
 
         if (results.Trained is null)
@@ -139,10 +140,11 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
 
         if (results.Grids.HasLists && new TargetAnswer(results.Grids.Main, results.Score) is { HasTimes: true } listed)
         {
-            return listed.OpenWithEnds(opening);
+            return listed.OpenWithTable(opening);
         }
 
-        return TargetAnswer.Open(opening, times).With(ListUntrainedSizes(results.Trained));
+        var own = new TargetAnswer(results.Grids.Create([results.Trained]), results.Score);
+        return own.Open(opening, times).With(ListUntrainedSizes(results.Trained));
     }
 
     /// <summary>Without <c>compare.designs</c>, the sizes are those of the paper's curve of delay.</summary>

@@ -29,6 +29,8 @@ internal sealed class DeploymentAnswer(
         var answer = new StudyAnswer(verdict, tasks.Table ?? designs.Table)
         {
             Explanation = [.. explanation.Where(sentence => sentence.Length > 0)],
+            BriefTable = tasks.Table is null ? designs.BriefTable : null,
+            NamesFailures = designs.NamesFailures && verdict == designs.Verdict,
             FigureId = Devices.LeadingFigureId ?? designs.FigureId,
             Findings = [.. designs.Findings, .. tasks.Findings],
         };

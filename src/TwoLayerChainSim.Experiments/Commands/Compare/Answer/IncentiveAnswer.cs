@@ -60,10 +60,14 @@ internal sealed class IncentiveAnswer(IncentiveDecision decision, Legend legend)
 
         var delay = Compare(paid, Metrics.Delay);
         var verdict = $"With {Name(paid)} instead of {NameInSentence(baseline)}, an episode of {design} "
-            + $"{ChangeText.DescribeValues(delay)}.{ChangeText.DescribeStages(delay)} The publisher pays "
-            + $"{PaymentCaveats.FormatTokens(paid.FindMean(Metrics.Payment)!.Value)} tokens per episode, which is "
-            + $"{EstimateText.Percent(paid.FindMean(DeviceMetrics.PaymentRatio)!.Value)} of the cost of honest work.";
-        List<string> sentences = [$"The devices' energy {ChangeText.DescribeValues(Compare(paid, Metrics.Energy))}."];
+            + $"{ChangeText.DescribeValues(delay)}.{ChangeText.DescribeStages(delay)}";
+        List<string> sentences =
+        [
+            $"The publisher pays {PaymentCaveats.FormatTokens(paid.FindMean(Metrics.Payment)!.Value)} tokens per "
+                + $"episode, which is {EstimateText.Percent(paid.FindMean(DeviceMetrics.PaymentRatio)!.Value)} of the "
+                + "cost of honest work.",
+            $"The devices' energy {ChangeText.DescribeValues(Compare(paid, Metrics.Energy))}.",
+        ];
         if (decision.IsMeasured(decision.Score.Metric))
         {
             var score = Compare(paid, decision.Score.Metric);
@@ -75,8 +79,10 @@ internal sealed class IncentiveAnswer(IncentiveDecision decision, Legend legend)
             where option.Design == paid.Design
             select $"With {NameInSentence(option)}{(option == deadline ? ", which pays nothing" : "")}, an episode "
                 + $"{ChangeText.DescribeValues(Compare(option, Metrics.Delay))}.");
-        var rows = decision.Options.All.Where(option => option.Design == paid.Design);
-        return new(verdict, BuildTable($"Mean episode of {design}", rows, Name)) { Explanation = sentences };
+        var rows = decision.Options.All.OrderBy(option => option.Design != paid.Design);
+        string NameRow(IncentiveOption option) =>
+            option.Design == paid.Design ? Name(option) : $"{Name(option)} ({legend.Label(option.Design)})";
+        return new(verdict, BuildTable($"Mean episode of {design}", rows, NameRow)) { Explanation = sentences };
     }
 
     private PointResult Collect(IncentiveOption option, StudyResult study)
@@ -100,7 +106,12 @@ internal sealed class IncentiveAnswer(IncentiveDecision decision, Legend legend)
             var front => $"No option is best in all of {criteria}. "
                 + $"{front.Length} of {decision.Rivals.Length} are worth considering.",
         };
-        var table = BuildTable("Mean episode", [.. decision.Front, .. decision.Options.Excluded], Label);
+        IncentiveOption[] rows = [.. decision.Front, .. decision.Options.Excluded];
+        var beaten = decision.Options.All.Where(option => rows.All(row => row.Design != option.Design));
+        var table = BuildTable("Mean episode", [.. rows, .. beaten], Label) with
+        {
+            Notes = beaten.Any() ? [$"Other options beat the last {Phrases.Count([beaten.Count()], "row")}."] : [],
+        };
         return new StudyAnswer(verdict, table).With(new Caveat(CaveatKind.ParetoByMeans, Scope));
     }
 

@@ -54,6 +54,8 @@ internal sealed class LeakageAnswer(PointResult point, LearningScore score, Lege
             Verdict = $"{DescribeLeak()} {DescribeHiding()}".TrimEnd(),
             Explanation = _decision.Protections is [] ? ranking : DescribeGuarantee(),
             Table = BuildTable(),
+            BriefTable = null,
+            NamesFailures = false,
             FigureId = figures.FirstOrDefault()?.Id,
             Findings =
             [
@@ -88,7 +90,7 @@ internal sealed class LeakageAnswer(PointResult point, LearningScore score, Lege
     {
         { Leaks: false } or { Protections: [] } => string.Empty,
         { Hiding: { } best } =>
-            $"The cheapest remedy is {legend.Label(best.Id)}: {Percent(best.Mean)} guessed, {DescribeCost(best.Id)}."
+            $"The cheapest remedy is {legend.Label(best.Id)}."
                 + (_decision.GetPrivacy(best.Id).Group > 0 ? MaskingCondition : ""),
         _ => "No protection that keeps learning is confirmed to halve this lead.",
     };

@@ -41,6 +41,7 @@ internal sealed class PaperAnswer(ComparisonResult results)
         {
             yield return new StudyAnswer(verdict)
             {
+                ShowsExplanation = true,
                 Question = $"{Question} (Feng et al. 2022, in their setting)",
                 FigureId = OverviewFigure.PaperId,
                 Explanation = [.. DescribeEndOfLead(), .. DescribeIgnoredOptions()],
@@ -118,11 +119,10 @@ internal sealed class PaperAnswer(ComparisonResult results)
             return string.Empty;
         }
 
-        var opening = claims.All(claim => claim.Holds) ? "Our runs agree with"
-            : claims.Any(claim => claim.Holds) ? "Our runs partly confirm"
-            : "Our runs do not confirm";
-        return $"{opening} its claims; the paper's numbers are not shown. "
-            + $"Two-layer is {string.Join(" and ", claims.Select(claim => claim.Text))}.";
+        var opening = claims.All(claim => claim.Holds) ? "Our runs agree with its claims"
+            : claims.Any(claim => claim.Holds) ? "Our runs partly confirm its claims"
+            : "Our runs do not confirm its claims";
+        return $"{opening}. Two-layer is {string.Join(" and ", claims.Select(claim => claim.Text))}.";
     }
 
     /// <summary>Names the sites if the task uses only some, because FLchain sends its model to all.</summary>

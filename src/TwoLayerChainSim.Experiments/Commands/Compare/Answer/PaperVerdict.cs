@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Commands.Compare.Answer.Figures;
+using TwoLayerChainSim.Experiments.Commands.Compare.Answer.Tables;
 using TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
@@ -10,6 +11,9 @@ namespace TwoLayerChainSim.Experiments.Commands.Compare.Answer;
 /// <summary>The answer of <c>compare paper</c>: the accuracies of Fig. 5a, and the winners along Fig. 5b.</summary>
 internal sealed class PaperVerdict(PaperDecision paper, ComparisonResult results)
 {
+    private const string Omissions =
+        "As in the paper, the times by devices omit radio limits, vote processing, training and backhaul bandwidth.";
+
     public static Caveat Replaced { get; } = new(
         CaveatKind.PaperConditions,
         "With these options, the times are not those of Fig. 5b, which has its own sizes and only the paper's delays. "
@@ -25,7 +29,7 @@ internal sealed class PaperVerdict(PaperDecision paper, ComparisonResult results
         }
 
         var trained = results.Observe(paper.Accuracy!.Runs, results.Legend);
-        var answer = new StudyAnswer(DescribeAccuracy(accuracy, trained[0]) + DescribePrice(accuracy.Point))
+        var answer = new StudyAnswer(DescribeTrained(accuracy))
         {
             FigureId = ComparisonFigures.Accuracy.Id,
             Points = trained,
@@ -33,71 +37,69 @@ internal sealed class PaperVerdict(PaperDecision paper, ComparisonResult results
         };
         if (paper.Sizes.Any(size => paper.JudgeDelay(size) is not null))
         {
-            return AddDelays(answer with { Table = BuildTable(accuracy.Point) });
+            return AddDelays(answer with { Table = BuildTable(accuracy.Point) }, accuracy.Point);
         }
 
         return paper.AwaitsDelays ? answer : null;
     }
 
-    private StudyAnswer AddDelays(StudyAnswer answer)
+    private StudyAnswer AddDelays(StudyAnswer answer, PointResult trained)
     {
         var timed = results.Observe(paper.Curves.SelectMany(study => study.Runs), results.Legend);
         var isHonest = paper.Sizes.All(
             size => size.Settings.World.Attacks is { MaliciousFraction: 0, MaliciousMecNodes: 0 });
         var sizes = new GridDecision(results.Grids.Create(paper.Sizes, ComparisonGrids.DevicesPerSite), Metrics.Delay);
-        var delays = new GridVerdict(sizes) { IsBrief = true, Opening = isHonest ? "Without attackers, " : "" };
-        var wasAttacked = answer.Points.Any(point => point.Attacks.MaliciousFraction > 0);
-        var times = isHonest && wasAttacked ? "Times without attackers" : "Times by devices per site";
+        var delays = new GridVerdict(sizes) { Opening = isHonest ? "Without attackers, " : "" };
 
-        // The caveat has room only for the loss that the omitted delays cause.
-        var isInCaveat = ListLosses()
-            .ToLookup(loss => loss.Limit == paper.WithAllDelays && loss.Duel.Standing == Standing.Worse);
-        string[] conditions =
-        [
-            paper.IsOnlyTwoLayerChecked ? "Only two-layer checks updates against clean samples." : string.Empty,
-            $"{times} omit training and backhaul bandwidth, as the paper does.",
-            .. DescribeLosses(isInCaveat[true].Select(loss => ("all delays included", loss.Duel))),
-        ];
+        var hasAllDelays = ListLosses().ToLookup(loss => loss.Limit == paper.WithAllDelays);
+        var reversals = hasAllDelays[true].Select(loss => loss.Duel).Select(duel =>
+            $"With radio limits, vote processing and all other delays, {Label(duel.Rival.Id)} beats two-layer at "
+            + $"{duel.DevicesPerSite} devices per site: {FormatTimes(duel)}.");
+        var others = hasAllDelays[false].Select(loss => (loss.Limit.Study.Name, loss.Duel));
         return answer with
         {
-            Verdict = $"{answer.Verdict} {delays.Describe()}",
-            Explanation = [.. DescribeLosses(isInCaveat[false].Select(loss => (loss.Limit.Study.Name, loss.Duel)))],
+            BriefTable = BuildBriefTable(trained, sizes, isHonest),
+            Explanation = [delays.Describe(), .. DescribeLosses(others)],
             FigureId = OverviewFigure.PaperId,
             Findings =
             [
-                new Caveat(CaveatKind.PaperConditions, string.Join(' ', conditions).Trim()),
+                new Caveat(CaveatKind.PaperConditions, string.Join(' ', reversals.DefaultIfEmpty(Omissions))),
                 .. answer.Findings,
                 new(StudyAnswer.SetupId, Importance.Setup, SetupText.DescribeBriefly(timed, "Delay")),
             ],
         };
     }
 
-    private string DescribeAccuracy(PaperDuel duel, ObservedPoint observed)
+    /// <summary>Says who learns best in the training runs, and who is faster in them.</summary>
+    private string DescribeTrained(PaperDuel accuracy)
     {
-        var others =
-            from design in duel.Point.Rank(results.Score.Metric, results.SelectRivals(duel.Point)).Designs
-            where design.Id != duel.Own.Id
-            group Label(design.Id) by $"{design.Mean:0.00}" into same
-            select $"{same.Key} for {Phrases.Join(same)}";
-        var share = EstimateText.Percent(duel.Point.Settings.World.Attacks.MaliciousFraction);
-        var sites = duel.Point.Settings.World.Attacks.MalfunctioningMecNodes;
-        var faults = sites > 0 ? $" and {Phrases.Count([sites], "malfunctioning site")}" : "";
-        var doubt = duel.Standing == Standing.Unconfirmed ? $"; {Phrases.DescribeDoubt(duel.Own.Values.Count)}" : "";
-        return $"With {share} attackers{faults}, two-layer reaches {results.Score.WithArticle} of "
-            + $"{duel.Own.Mean:0.00} on {SetupText.NameData(observed)}, against {Phrases.Join(others)}{doubt}.";
-    }
-
-    /// <summary>Returns a further sentence on the delay of the training runs, against the fastest rival.</summary>
-    private string DescribePrice(PointResult trained)
-    {
-        if (paper.JudgeDelay(trained) is not { } duel || duel.Own.Status.HasFailed() || duel.Rival.Status.HasFailed())
+        var rival = Label(accuracy.Rival.Id);
+        var learning = accuracy.Standing switch
         {
-            return string.Empty;
-        }
-
-        return $" In these runs, its episodes take {FormatTime(duel.Own)} s, against {FormatTime(duel.Rival)} s for "
-            + $"{Label(duel.Rival.Id)}{DescribeDoubt(duel)}.";
+            Standing.Better => "two-layer learns best",
+            Standing.Worse => $"{rival} learns better than two-layer",
+            Standing.Same => $"two-layer learns as well as {rival}",
+            _ when accuracy.Leads => "two-layer probably learns best",
+            _ => $"two-layer does not clearly learn better than {rival}",
+        };
+        var attacks = accuracy.Point.Settings.World.Attacks;
+        var opening = attacks.MaliciousFraction > 0 ? "Under attack" : "Without attackers";
+        var turn = accuracy.Leads ? "but" : "and";
+        var speed = paper.JudgeDelay(accuracy.Point) switch
+        {
+            null => string.Empty,
+            var duel when duel.Own.Status.HasFailed() || duel.Rival.Status.HasFailed() => string.Empty,
+            { Standing: Standing.Better } => ", and two-layer is the fastest blockchain",
+            { Standing: Standing.Worse } duel => $", {turn} {Label(duel.Rival.Id)} is faster",
+            { Standing: Standing.Unconfirmed, Leads: false } duel when duel.Rival.Mean < duel.Own.Mean =>
+                $", {turn} {Label(duel.Rival.Id)} is probably faster",
+            _ => string.Empty,
+        };
+        return $"{opening}, {learning}{speed}.";
     }
+
+    private static string FormatTimes(PaperDuel duel) =>
+        $"{FormatTime(duel.Rival)} s against {FormatTime(duel.Own)} s{DescribeDoubt(duel)}";
 
     private static string DescribeDoubt(PaperDuel duel) =>
         duel.Standing == Standing.Unconfirmed ? "; the gap is unconfirmed" : string.Empty;
@@ -112,8 +114,8 @@ internal sealed class PaperVerdict(PaperDecision paper, ComparisonResult results
     private IEnumerable<string> DescribeLosses(IEnumerable<(string Study, PaperDuel Duel)> losses) =>
         from loss in losses
         let duel = loss.Duel
-        let means = $"{FormatTime(duel.Rival)} s against {FormatTime(duel.Own)} s{DescribeDoubt(duel)}"
-        group $"with {loss.Study} ({means})" by (duel.DevicesPerSite, Rival: Label(duel.Rival.Id)) into same
+        let place = (duel.DevicesPerSite, Rival: Label(duel.Rival.Id))
+        group $"with {loss.Study} ({FormatTimes(duel)})" by place into same
         select $"At {same.Key.DevicesPerSite} devices per site, {same.Key.Rival} is faster {Phrases.Join(same)}.";
 
     private ResultTable BuildTable(PointResult trained)
@@ -127,8 +129,43 @@ internal sealed class PaperVerdict(PaperDecision paper, ComparisonResult results
             $"{results.Score.Heading} after episode {trained.Settings.Episodes}, "
                 + "and seconds per episode by devices per site",
             [new("Design", design => Label(design)), new(results.Score.Heading, one => FormatScore(one)), .. delays],
-            paper.Sizes.Prepend(trained).SelectMany(point => point.Designs, (_, run) => run.Key.Scheme).Distinct());
+            ListRows(trained));
     }
+
+    private ResultTable BuildBriefTable(PointResult trained, GridDecision sizes, bool isHonest)
+    {
+        var means = paper.Sizes.SelectMany(point => point.Measure(Metrics.Delay), (_, design) => design.Mean);
+        var format = ColumnFormat.Choose(Metrics.Delay, means, new ReadableUnit("s", 1));
+        string Format(RankedPoint ranked, string design)
+        {
+            var result = ranked.Point.Find(design, Metrics.Delay);
+            var isWinner = ranked.Outcome == RankOutcome.Winner && ranked.Leaders[0].Id == design;
+            return result is null || result.Status.HasFailed()
+                ? FormatTime(result)
+                : format.FormatNumber(result.Mean) + (isWinner ? "*" : string.Empty);
+        }
+
+        var attacks = AttackerClauses.List(results.Observe(trained.Designs, results.Legend), noun: "attackers");
+        var attackers = Phrases.Join(attacks.DefaultIfEmpty("no attackers"));
+        return ResultTable.Of<string>(
+            "brief",
+            $"{results.Score.Heading} and episode with {attackers}; then the episode (s) by devices per site, with "
+                + $"{(isHonest ? "no attack and " : "")}only the paper's delays",
+            [
+                new("Design", design => Label(design)),
+                .. BriefComparison.CreateColumn(results.Score.Heading, trained, results.Score.Metric),
+                .. BriefComparison.CreateColumn("Episode", trained, Metrics.Delay),
+                .. sizes.Points.Select(ranked => new Column<string>(
+                    $"{ranked.Point.Settings.World.DevicesPerMec}", design => Format(ranked, design))),
+            ],
+            ListRows(trained)) with
+        {
+            Notes = ["* the fastest blockchain, with 95 % confidence"],
+        };
+    }
+
+    private IEnumerable<string> ListRows(PointResult trained) =>
+        paper.Sizes.Prepend(trained).SelectMany(point => point.Designs, (_, run) => run.Key.Scheme).Distinct();
 
     private static string FormatTime(DesignResult? result) => result switch
     {

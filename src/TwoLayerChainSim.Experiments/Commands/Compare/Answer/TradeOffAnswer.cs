@@ -106,7 +106,7 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
         var (question, verdict) = Price is null
             ? ("Which design is faster?", DescribeSpeeds())
             : ("What does a blockchain cost?",
-                new ChainPriceAnswer(Price, _legend, isOfLastEpisode: true).DescribeCostOfValidators());
+                new ChainPriceAnswer(Price, _legend, isOfLastEpisode: true).DescribeCost());
         var ports = Timed.SelectMany(column => Pairs.Select(pair => RankingCaveats.DescribePort(
             column.Points[0], column.Points[0].Rank(Metrics.Delay, pair), _legend.Label,
             $" with {column.Study.Name}")));

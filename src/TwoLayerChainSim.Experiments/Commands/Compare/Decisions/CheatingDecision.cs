@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Incentives;
+using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
 
@@ -43,6 +44,11 @@ internal sealed record CheatingOption(string Design, PointResult Point)
 
     public Takings? BestRider => Ridden.MaxBy(rider => rider.Kept.Attacker.Average());
 
+    /// <summary>The takings that give the pay of honest devices; null if nobody is paid.</summary>
+    public Takings? AnyTakings => Poisoned ?? BestRider;
+
+    public double Delay => Point.FindMean(Design, Metrics.Delay)!.Value;
+
     public bool HasIncentive => Point.Settings.Incentive != NoIncentive.Entry.Name;
 
     public bool HasOwnReward => Point.GetSettings(Design).HasOwnReward;
@@ -84,6 +90,22 @@ internal static class CheatingDecision
         // An own reward replaces the payments of every incentive, so one row suffices if it also ran without any.
         var alone = options.Where(option => option is { HasOwnReward: true, HasIncentive: false }).ToArray();
         return [.. options.Where(option => !option.HasIncentive || alone.All(one => one.Design != option.Design))];
+    }
+
+    /// <summary>Lists the paying options of the designs that ran only with the scenario's own attackers.</summary>
+    public static IEnumerable<CheatingOption> ListOtherDesigns(IReadOnlyList<StudyResult> studies)
+    {
+        var main = studies.First(result => result.Study.Kind == StudyKind.Incentives);
+        var tried = studies.First(result => result.Study.Kind == StudyKind.Poisoners).Study.Designs.Values;
+        return
+            from design in main.Runs.Select(run => run.Design).Except(tried)
+            from point in main.Points
+            where point.Has(design)
+            let takings = Takings.Measure(point, design)
+            where takings is not null
+            select takings.Settings.World.Attacks.RidesFree
+                ? new CheatingOption(design, point) { Ridden = [takings] }
+                : new CheatingOption(design, point) { Poisoned = takings };
     }
 
     public static CheatingOutcome Judge(Takings attack) => attack switch

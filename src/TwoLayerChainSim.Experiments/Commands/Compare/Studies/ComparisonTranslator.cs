@@ -162,7 +162,21 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
         }
 
         studies.AddRange(_compare.WhatIf.Select(CreateWhatIf));
+        studies.AddRange(isTimed && !IsAboutCity ? CreateAveragingControls() : []);
         return studies;
+    }
+
+    private IEnumerable<NamedStudy> CreateAveragingControls()
+    {
+        var point = DeferTraining(FindVerdictPoint(TimesByTraining));
+        var own = EdgeAveraging.CreateControls(point with { Base = ApplyDefence(point.Base) });
+        var delays = SelectDelays(Defended, "all");
+        var sizes = delays.Axes[1].Values.Except([$"{scenario.Settings.World.DevicesPerMec}"]);
+        var bySize = ListsSizes(scenario) && sizes.Any()
+            ? EdgeAveraging.CreateControls(delays with { Axes = delays.Axes.SetItem(1, delays.Axes[1].Only(sizes)) })
+            : [];
+        return own.Select(study => CreateTimed(StudyKind.Averaging, study))
+            .Concat(bySize.Select(study => CreateTimed(StudyKind.AveragingBySize, study)));
     }
 
     /// <summary>Lists the studies of <c>compare.studies</c>.</summary>

@@ -60,6 +60,12 @@ internal enum StudyKind
     /// <summary>The smallest and the largest listed size in the public network, unless a what-if has them.</summary>
     PublicSizes,
 
+    /// <summary>A control of <see cref="EdgeAveraging"/> in the scenario's own deployment.</summary>
+    Averaging,
+
+    /// <summary>The same at the other listed sizes.</summary>
+    AveragingBySize,
+
     /// <summary>An entry of <c>compare.studies</c>.</summary>
     Listed,
 

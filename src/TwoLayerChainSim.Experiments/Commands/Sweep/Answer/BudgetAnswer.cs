@@ -52,11 +52,13 @@ internal sealed class BudgetAnswer(
             return sweep;
         }
 
+        var (full, brief) = BuildTables();
         var answer = sweep.Answer with
         {
             Verdict = Describe(paying[0]),
             Explanation = [.. paying.Take(MaxDescribed).Skip(1).Select(Describe)],
-            Table = BuildTable(),
+            Table = full,
+            BriefTable = brief,
             FigureId = Name,
         };
         return sweep with { Answer = answer, Figures = [Draw(), .. sweep.Figures] };
@@ -70,24 +72,33 @@ internal sealed class BudgetAnswer(
     private string Describe(RunKey[] series)
     {
         RunKey[] ends = [.. series.Take(1).Union(series.TakeLast(1))];
-        string Format(RunKey point, Metric metric) =>
-            ReadableUnit.Format(grid.Collect(point, metric)?.Mean, metric.Unit) ?? CurveTable.Missing;
-        string Compare(Metric metric) => string.Join(" against ", ends.Select(point => Format(point, metric)));
         var hires =
             from point in ends
-            let label = LabelBudget(point)
-            let budget = char.IsAsciiDigit(label[0]) ? $"a budget of {label}" : $"{label} budget"
-            select $"{budget} hires {Phrases.CountMean(grid.Collect(point, Hired)!.Mean, "device")} "
-                + $"for {PaymentCaveats.FormatTokens(grid.Collect(point, Metrics.Payment)!.Mean)} tokens";
+            let budget = LabelBudget(point) switch
+            {
+                "own" => "the incentive's own budget",
+                var label => char.IsAsciiDigit(label[0]) ? $"a budget of {label}" : "an unlimited budget",
+            }
+            select $"{budget} hires {Phrases.CountMean(grid.Collect(point, Hired)!.Mean, "device")}";
         var place = _otherAxes.Length > 0 ? $"with {swept.Labels.Describe(series[0], _otherAxes)}, " : string.Empty;
-        var quality = grid.Collect(series[0], score) is null
-            ? string.Empty
-            : $", and the final {PlainNames.NameMetric(score)} is {Compare(score)}";
-        return Phrases.Capitalise($"{place}{string.Join(", and ", hires)} per episode.")
-            + $" An episode takes {Compare(Metrics.Delay)}{quality}.";
+        var verdict = Phrases.Capitalise($"{place}{string.Join(", and ", hires)}.");
+        if (ends.Length < 2 || ends.Any(point => grid.Collect(point, score) is null))
+        {
+            return verdict;
+        }
+
+        DesignResult Read(int end) => grid.Collect(ends[end], score)!.IgnoreStatus() with { Id = $"{end}" };
+        var effect = new Ranking([Read(0), Read(1)], RankingScale.Accuracy).Compare("1", "0") switch
+        {
+            Standing.Better => "raises the",
+            Standing.Worse => "lowers the",
+            Standing.Same => "does not change the",
+            _ => "has no clear effect on the",
+        };
+        return $"{verdict} The larger budget {effect} {PlainNames.NameMetric(score)}.";
     }
 
-    private ResultTable BuildTable()
+    private (ResultTable Full, ResultTable Brief) BuildTables()
     {
         RunKey[] points = [.. Series.SelectMany(series => series)];
         var cells =
@@ -110,7 +121,8 @@ internal sealed class BudgetAnswer(
         var counts = swept.Points.Select(point => grid.Collect(point, Hired)?.Values.Count).OfType<int>();
         var title = $"Per episode: means of {Phrases.Count(counts, "replication")}";
         ValueCell[] all = [.. cells, .. ofBlocks, .. ofTargets];
-        return ValueTable.Build(Name, title, headings, all, swept.Labels.ListCsvWords());
+        var brief = ValueTable.BuildBrief("Per episode", headings, [.. cells, .. ofTargets]);
+        return (ValueTable.Build(Name, title, headings, all, swept.Labels.ListCsvWords()), brief);
     }
 
     private string[] LabelRow(RunKey point) =>

@@ -14,10 +14,21 @@ internal sealed class LoadGridAnswer(
 
     public ReportContent Build()
     {
-        var answer = new StudyAnswer(string.Join(' ', ChooseSeries().Select(DescribeSeries)), BuildTable())
+        string[] headings =
+            ["Offered (1/s)", "Shards", .. grid.OtherAxes.Select(labels.Name).Select(Phrases.Capitalise)];
+        var counts = grid.Points.Select(point => point.Collect(point.EpisodeMetric)?.Values.Count).OfType<int>();
+        var title = $"By load and shards, after a warm-up: means of {Phrases.Count(counts, "replication")}";
+        ValueCell[] cells = [.. grid.Points.SelectMany(ListCells)];
+        var verdict = string.Join(' ', ChooseSeries().Select(DescribeSeries));
+        var answer = new StudyAnswer(verdict, ValueTable.Build("transactions", title, headings, cells))
         {
-            Explanation = [.. DescribeBottlenecks(), .. DescribeUncertainty(), .. DescribeEpisodes()],
-            Findings = [.. TransactionText.ListAssumptions(grid.Points.Select(point => point.Scenario))],
+            BriefTable = ValueTable.BuildBrief(title: string.Empty, headings, cells),
+            Explanation = [.. DescribeBottlenecks(), .. DescribeEpisodes()],
+            Findings =
+            [
+                .. Caveat.From(CaveatKind.Unsettled, DescribeUncertainty()),
+                .. TransactionText.ListAssumptions(grid.Points.Select(point => point.Scenario)),
+            ],
         };
         return new ReportContent([.. new LoadGridFigure(grid, labels).Draw()], answer);
     }
@@ -38,7 +49,9 @@ internal sealed class LoadGridAnswer(
     {
         LoadPoint[][] series = [.. grid.Series.Where(points => points.Any(point => point.HasWorked))];
         var lastCarried = Array.FindLastIndex(series, points => points.Any(point => point.CarriesLoad));
-        return series.Take(Math.Max(MaxSentences, lastCarried + 2)).TakeLast(MaxSentences);
+        return grid.OtherAxes.Length > 0
+            ? series.Take(Math.Max(MaxSentences, lastCarried + 2)).TakeLast(MaxSentences)
+            : series.Take(lastCarried + 2).TakeLast(lastCarried + 1 == series.Length ? 1 : 2);
     }
 
     private string DescribeSeries(LoadPoint[] series)
@@ -57,7 +70,7 @@ internal sealed class LoadGridAnswer(
 
         var latency = TransactionText.FormatSeconds(fewest.Collect(LoadMetrics.ConfirmationLatency)!.Mean);
         var carries = fewest.Shards == 1 ? "carries" : "carry";
-        var fewer = overloaded is null ? "" : $"; with {CountShards(overloaded)}, only {limit} are committed";
+        var fewer = overloaded is null ? "" : ", and fewer are overloaded";
         return $"{place}{CountShards(fewest)} {carries} {load} at a latency of {latency}{fewer}.";
     }
 
@@ -79,11 +92,10 @@ internal sealed class LoadGridAnswer(
             : $"With {Name(same.Last())}, {char.ToLowerInvariant(same.Key[0])}{same.Key[1..]}");
     }
 
-    private string[] DescribeUncertainty()
+    private string DescribeUncertainty()
     {
         var points = observed.Select(point => point.Counts.Select(run => run.Transactions).OfType<TransactionReport>());
-        var text = TransactionText.DescribeUncertainty([.. points.Select(runs => runs.ToArray())]);
-        return text.Length > 0 ? [text] : [];
+        return TransactionText.DescribeUncertainty([.. points.Select(runs => runs.ToArray())]);
     }
 
     private IEnumerable<string> DescribeEpisodes()
@@ -93,19 +105,11 @@ internal sealed class LoadGridAnswer(
         LoadPoint[] idle = [.. unloaded.IntersectBy(carrying.Select(Locate), Locate)];
         if (idle.Length > 0)
         {
-            yield return $"An episode takes {DescribeRange(carrying)} beside a load, and {DescribeRange(idle)} alone.";
+            yield return $"An episode takes {DescribeRange(carrying)} with transactions, and "
+                + $"{DescribeRange(idle)} without.";
         }
 
         (int, string) Locate(LoadPoint point) => (point.Shards, Swept.GetPoint(point.Key, grid.OtherAxes));
-    }
-
-    private ResultTable BuildTable()
-    {
-        string[] headings =
-            ["Offered (1/s)", "Shards", .. grid.OtherAxes.Select(labels.Name).Select(Phrases.Capitalise)];
-        var counts = grid.Points.Select(point => point.Collect(point.EpisodeMetric)?.Values.Count).OfType<int>();
-        var title = $"By load and shards, after a warm-up: means of {Phrases.Count(counts, "replication")}";
-        return ValueTable.Build("transactions", title, headings, [.. grid.Points.SelectMany(ListCells)]);
     }
 
     private IEnumerable<ValueCell> ListCells(LoadPoint point)

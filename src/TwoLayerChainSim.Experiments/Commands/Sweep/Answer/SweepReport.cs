@@ -80,7 +80,15 @@ internal sealed class SweepReport(SweptGrid swept, ResultGrid grid, MetricTable 
             .. further,
             .. rates,
         ];
-        var answer = GridAnswer.Compose(BuildTable(metrics), sentences);
+        var (full, brief) = BuildTables(metrics);
+        var attacked = LearningScore.IsScore(metrics[0]) && grid.Conditions.Length == 1
+            ? AttackerVerdict.Describe(decisions[0], table.Score.Name)
+            : string.Empty;
+        var answer = GridAnswer.Compose(full, sentences.Prepend(attacked)) with
+        {
+            BriefTable = brief,
+            NamesFailures = attacked.Length > 0,
+        };
         var scores = decisions.Where(decision => LearningScore.IsScore(decision.Metric)).Take(1);
         return (answer with { FigureId = Swept.GetFigureId(metrics[0], swept.Keys[0]) })
             .With(GridAnswer.ListAmounts(grid, amounts))
@@ -116,7 +124,7 @@ internal sealed class SweepReport(SweptGrid swept, ResultGrid grid, MetricTable 
         return UnsettledText.List(unsettled, Name, place, AdviseEpisodes);
     }
 
-    private ResultTable BuildTable(Metric[] metrics)
+    private (ResultTable Full, ResultTable Brief) BuildTables(Metric[] metrics)
     {
         var column = ChooseColumnAxis(metrics.Length);
         var hasSeveralResults = metrics.Length + Unchecked.Points.Length > 1 || Targets is { HasTimes: true };
@@ -161,7 +169,8 @@ internal sealed class SweepReport(SweptGrid swept, ResultGrid grid, MetricTable 
         }
 
         var csvWords = swept.Labels.ListCsvWords(column).Append(AddedCheckText.GetCsvWord(Swept.Title(score)));
-        return cells.Build("sweep", DescribeNumbers(metrics), csvWords);
+        var briefTitle = metrics.Length == 1 && column is not null ? NameOnly(metrics[0]) : string.Empty;
+        return (cells.Build("sweep", DescribeNumbers(metrics), csvWords), cells.BuildBrief(briefTitle));
     }
 
     private void AddTargets(GridTable cells)
@@ -200,6 +209,9 @@ internal sealed class SweepReport(SweptGrid swept, ResultGrid grid, MetricTable 
         return metrics == 1 ? candidates.LastOrDefault(key => key != swept.Keys[0]) : null;
     }
 
+    private string NameOnly(Metric metric) =>
+        GridTable.ChooseUnit(metric, grid).FormatHeading(PlainNames.NameSummary(metric));
+
     /// <summary>Says what the table's numbers are: means over episodes, or values of the last one.</summary>
     private string DescribeNumbers(Metric[] metrics)
     {
@@ -207,8 +219,7 @@ internal sealed class SweepReport(SweptGrid swept, ResultGrid grid, MetricTable 
         var replications = Phrases.Count(counts.OfType<int>(), "replication");
         if (metrics.Length == 1)
         {
-            var heading = GridTable.ChooseUnit(metrics[0], grid).FormatHeading(PlainNames.NameSummary(metrics[0]));
-            return $"{heading}: means of {replications}";
+            return $"{NameOnly(metrics[0])}: means of {replications}";
         }
 
         Metric[] final = [.. metrics.Where(metric => metric.Summary == RunSummary.Final)];

@@ -44,8 +44,7 @@ internal sealed class ValidatorAnswer(ValidatorTradeOff tradeOff, SweptGrid swep
         if (DescribeEnds() is { Length: > 0 } verdict)
         {
             // A winner in delay alone would hide what its validators give up.
-            var details = StudyFinding.From("ranking", Importance.Detail, [answer.Verdict, .. answer.Explanation]);
-            answer = answer.With(details) with { Verdict = verdict, Explanation = [] };
+            answer = answer with { Verdict = verdict, Explanation = [answer.Verdict, .. answer.Explanation] };
         }
 
         return new ReportContent(figures, answer);
@@ -62,11 +61,12 @@ internal sealed class ValidatorAnswer(ValidatorTradeOff tradeOff, SweptGrid swep
 
         string[] otherAxes = [.. ListVariedAxes()];
         var place = otherAxes.Length == 0 ? string.Empty : $" and {swept.Labels.Describe(fewest, otherAxes)}";
-        return $"With {CountValidators(fewest)}{place}, {swept.Labels.Legend.Label(fewest.Scheme)} takes "
-            + $"{Format(fewest, Metrics.Delay, digits: 3)} per episode and sends {Format(fewest, Traffic)} between "
-            + $"sites; its ledger tolerates {Phrases.Count([CountTolerated(fewest)], "compromised site")}. "
-            + $"With {CountValidators(most)}, it takes {Format(most, Metrics.Delay, digits: 3)}, sends "
-            + $"{Format(most, Traffic)} and tolerates {CountTolerated(most)}.";
+        var ratio = grid.Collect(most, Traffic)!.Mean / grid.Collect(fewest, Traffic)!.Mean;
+        var isSafer = CountTolerated(most) > CountTolerated(fewest);
+        var tolerance = isSafer ? "more compromised sites, but" : "no more compromised sites, and";
+        return $"With {CountValidators(most)} instead of {tradeOff.CountValidators(fewest)}{place}, "
+            + $"{swept.Labels.Legend.Label(fewest.Scheme)} tolerates {tolerance} sends "
+            + $"{RatioText.Compare(ratio, ("as much", "more", "less"))} between sites.";
     }
 
     /// <summary>Names the designs whose model is less safe than the tolerated sites suggest.</summary>
@@ -138,7 +138,4 @@ internal sealed class ValidatorAnswer(ValidatorTradeOff tradeOff, SweptGrid swep
 
     private string CountValidators(RunKey point) =>
         Phrases.Count([tradeOff.CountValidators(point)!.Value], "validator");
-
-    private string? Format(RunKey point, Metric metric, int digits = 2) =>
-        ReadableUnit.Format(grid.Collect(point, metric)?.Mean, metric.Unit, digits);
 }

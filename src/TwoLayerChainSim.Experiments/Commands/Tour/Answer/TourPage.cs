@@ -19,7 +19,7 @@ internal static class TourPage
             .Add($"<header><h1>{Title}</h1>")
             .Add($"<p class=\"soft\">{Vocabulary.SiteDefinition} {Vocabulary.ChainDefinition} {Introduction}</p>")
             .Add($"</header><main>");
-        var links = blocks.Select(block => (Id: $"tour-{block.Step.Folder}", Text: block.Step.Question)).ToList();
+        var links = blocks.Select(block => (Id: $"tour-{block.Step.Folder}", Text: block.Step.Heading)).ToList();
         if (blocks.Any(block => block.Outcome.Ledger is not null))
         {
             links.Add((LedgerSection.Id, LedgerSection.Title));
@@ -45,8 +45,7 @@ internal static class TourPage
         var (step, answer) = (block.Step, block.Outcome.Answer);
         Figure? FindFigure(string? id) => block.Outcome.Figures.FirstOrDefault(figure => figure.Id == id);
 
-        var setup = answer.Findings.Where(finding => finding.Id == StudyAnswer.SetupId);
-        var excerpt = block.Excerpt.With(setup) with { Question = step.Question };
+        var excerpt = answer with { Question = step.Heading, BriefTable = answer.ShownTable };
         AnswerSection.AddBrief(html, excerpt, FindFigure(answer.FigureId));
         html.Add($"<pre>{step.Command}</pre>")
             .Add($"<p><a href=\"{step.Folder}/{ReportPage.FileName}\">Full report, with all caveats</a></p>");

@@ -14,6 +14,13 @@ internal sealed class Legend(ImmutableArray<Variant> variants)
     /// <summary>Colours that no scheme has, with a contrast of 3:1 on the light and the dark page.</summary>
     private static readonly string[] SpareColors = ["#7B52D3", "#A07800", "#808080"];
 
+    /// <summary>The ends of the ids and of the labels of designs that are only timed with a change.</summary>
+    private static readonly (string Suffix, string Words)[] Controls =
+    [
+        (PublicNetwork.Suffix, $"in {PublicNetwork.Name}"), (EdgeAveraging.PublishedSuffix, "as published"),
+        (EdgeAveraging.AveragedSuffix, "with averaging"),
+    ];
+
     private readonly string[] _colors = ChooseColors(variants);
 
     /// <summary>The legend of a study without variants.</summary>
@@ -51,10 +58,11 @@ internal sealed class Legend(ImmutableArray<Variant> variants)
             return style with { Label = $"{style.Label} without the added check", Dash = "1 2", IsOpen = true };
         }
 
-        if (index < 0 && id.EndsWith(PublicNetwork.Suffix, StringComparison.Ordinal))
+        if (index < 0 && Array.Find(Controls, control => id.EndsWith(control.Suffix, StringComparison.Ordinal))
+            is ({ } suffix, var words))
         {
-            var style = Style(id[..^PublicNetwork.Suffix.Length]);
-            return style with { Label = $"{style.Label} in {PublicNetwork.Name}" };
+            var style = Style(id[..^suffix.Length]);
+            return style with { Label = $"{style.Label} {words}" };
         }
 
         if (index < 0)

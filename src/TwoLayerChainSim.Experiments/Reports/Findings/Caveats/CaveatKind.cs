@@ -23,6 +23,7 @@ internal enum CaveatKind
     ValuesClipped,
     DoubtfulData,
     SlowDevice,
+    UnequalChecks,
     PaperConditions,
 
     // Conditions that reverse the verdict, and then a chain that attackers took over.
@@ -81,7 +82,6 @@ internal enum CaveatKind
     Overspending,
 
     // Unequal terms.
-    UnequalChecks,
     UnequalTrust,
     LessWork,
     TooCostly,

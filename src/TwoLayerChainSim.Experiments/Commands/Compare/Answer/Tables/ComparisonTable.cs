@@ -36,6 +36,14 @@ internal sealed class ComparisonTable(ComparisonResult results, RankedPoint verd
     private readonly bool _isCity = results.Grids.IsCity;
     private readonly PointResult[] _unchecked = results.Grids.ListPoints(StudyKind.WithoutAddedCheck);
 
+    /// <summary>The ids of the designs: the rivals by their delay, then the others.</summary>
+    public string[] Rows =>
+    [
+        .. _point.Rank(Metrics.Delay).Designs.Select(design => design.Id).OrderByDescending(id =>
+            _isCity ? verdict.Ranking.Contenders.Any(rival => rival.Id == id) : results.Blockchains.Contains(id))
+            .Union(_point.Baselines),
+    ];
+
     private LearningScore Score => results.Score;
 
     private bool HasAccuracy => _point.Designs[0].ReportsScores;
@@ -58,9 +66,7 @@ internal sealed class ComparisonTable(ComparisonResult results, RankedPoint verd
             ? $"{settings.Environment}, {Phrases.Count([settings.World.MecNodes], "site")} × "
                 + $"{Phrases.Count([settings.World.DevicesPerMec], "device")}; traffic per episode, energy per update"
             : DescribeNumbers(_point.DescribeSize());
-        var rows = _point.Rank(Metrics.Delay).Designs.Select(design => design.Id).OrderByDescending(id =>
-            _isCity ? verdict.Ranking.Contenders.Any(rival => rival.Id == id) : results.Blockchains.Contains(id))
-            .Union(_point.Baselines);
+        var rows = Rows;
         Column<string>[] KeepFilled(IEnumerable<(string Name, Func<string, string?> Format)> columns) =>
         [
             .. columns.Where(column => rows.Any(id => column.Format(id) is not null)).DistinctBy(column => column.Name)
@@ -76,8 +82,8 @@ internal sealed class ComparisonTable(ComparisonResult results, RankedPoint verd
         };
     }
 
-    /// <summary>Builds the table for lists of attackers or devices, which has a column per design.</summary>
-    public ResultTable BuildForLists()
+    /// <summary>Builds the tables for lists of attackers or devices, which have a column per design.</summary>
+    public (ResultTable Full, ResultTable Brief) BuildForLists()
     {
         var grid = results.Grids.Main;
         ResultGrid Only(Func<PointResult, bool> isShown) => grid with { Points = [.. grid.Points.Where(isShown)] };
@@ -111,11 +117,13 @@ internal sealed class ComparisonTable(ComparisonResult results, RankedPoint verd
             table.AddMeans(AddedCheckText.NameScore(Score.Heading), metric, repeated, hasIntervals: false);
         }
 
+        var brief = table.BuildBrief("Per episode");
+
         // Each number of shards has its own rows, which leaves room for the consensus of only one size.
         AddConsensus(table, results.ListsShards ? timed.Points[^1..] : timed.Points);
         var sites = Phrases.Count(_point.Worlds.Select(world => world.MecNodes), "site");
         var title = DescribeNumbers(listsSizes ? sites : _point.DescribeSize());
-        return table.Build("answer", title, AddedCheckText.GetCsvWord(Score.Heading));
+        return (table.Build("answer", title, AddedCheckText.GetCsvWord(Score.Heading)), brief);
     }
 
     public IEnumerable<StudyFinding> DefineColumns(ResultTable table)

@@ -1,0 +1,44 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Studies;
+
+/// <summary>A lead in delay that two-layer has only by its <see cref="EdgeAveraging"/>.</summary>
+/// <param name="Published">Two-layer as published if it then loses its lead; otherwise null.</param>
+/// <param name="Averaged">FLchain with the same averaging if it then wins; otherwise null.</param>
+internal sealed record AveragingWin(RankedPoint Ranked, DesignResult? Published, DesignResult? Averaged)
+{
+    /// <summary>Returns null unless two-layer leads, and one of the control runs changes that.</summary>
+    public static AveragingWin? Find(GridDecision decision, RankedPoint ranked)
+    {
+        var (point, contenders) = (ranked.Point, ranked.Ranking.Contenders);
+        bool HasOurDefault(DesignResult design) => EdgeAveraging.IsOurDefault(point.GetScenario(design.Id));
+        if (decision.Metric != Metrics.Delay || contenders.Length < 2 || !HasOurDefault(contenders[0])
+            || Array.Find(contenders, design => !HasOurDefault(design)) is not { } rival
+            || ranked.Ranking.ComputeLead(contenders[0].Id, rival.Id) <= Ranking.DefaultMargin)
+        {
+            return null;
+        }
+
+        DesignResult? FindFastest(string suffix) => (
+            from control in decision.Grid.AveragingControls
+            where control.Designs[0].ControlSuffix == suffix
+            where decision.Grid.Identify(control) == decision.Grid.Identify(point)
+            from design in control.Measure(Metrics.Delay)
+            where point.Has(design.Id) && !design.Status.HasFailed()
+            where control.GetSettings(design.Id).World.DeviceCount == point.GetSettings(design.Id).World.DeviceCount
+            select design).MinBy(design => design.Mean);
+        var published = FindFastest(EdgeAveraging.PublishedSuffix);
+        var averaged = FindFastest(EdgeAveraging.AveragedSuffix);
+        published = published is not null && MeasureRatio(published, rival) > 1 ? published : null;
+        averaged = averaged is not null && MeasureRatio(averaged, contenders[0]) < 1 ? averaged : null;
+        return published is null && averaged is null ? null : new(ranked, published, averaged);
+    }
+
+    /// <summary>Compares the replications that both have, because a control may have fewer.</summary>
+    private static double MeasureRatio(DesignResult control, DesignResult other)
+    {
+        var paired = control.Values.Keys.Intersect(other.Values.Keys).ToArray();
+        return paired.Sum(run => control.Values[run]) / paired.Sum(run => other.Values[run]);
+    }
+}
