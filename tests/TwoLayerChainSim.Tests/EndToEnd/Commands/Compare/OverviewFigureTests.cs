@@ -1,6 +1,9 @@
 using System.Globalization;
+using TwoLayerChainSim.Experiments.Commands.Compare.Answer.Figures;
 using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
+using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Tests.Cli;
@@ -49,6 +52,21 @@ public class OverviewFigureTests(TinyStudy study) : IClassFixture<TinyStudy>
             Parse(delays["flchain_delay_s"]) - Parse(delays["vanilla_ideal_delay_s"]),
             Parse(ReadFigure(folder, "added-delay").Last()["flchain_added_delay_s"]),
             tolerance: 1e-6);
+    }
+
+    [Fact]
+    public void The_panel_of_the_city_has_the_points_of_a_far_slower_design()
+    {
+        var y = new FigureAxis("delay", "Delay", "s");
+        var city = CurveChart.Create(
+            "city", "City", "", new FigureAxis(CityStudy.DevicesColumn, "Devices", "1"), y,
+            CurveChart.Curve("fast", 0, CurveLine.Solid, [(10, 1.0), (20, 1.5)]),
+            CurveChart.Curve("slow", 1, CurveLine.Solid, [(10, 2.0), (20, 9.0)]));
+
+        var overview = OverviewFigure.Build(
+            city, city, city, city, ResolvedScenario.Default.Settings, LearningScore.Plain);
+
+        Assert.Equal(city.Curves, overview.Subplots[3].Curves);
     }
 
     [Fact]

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using TwoLayerChainSim.Cli;
@@ -101,6 +102,16 @@ public class TourTests(TourTests.Tour tour, TinyStudy scratch, Chromium chromium
         Assert.InRange(Flatten(Readme).Split(' ').Length, 1, 799);
         GoldenFile.AssertHasText(
             Path.Combine(SourceTree.Root, "docs/images/paper.svg"), tour.Read("designs/figures/paper.svg"));
+    }
+
+    [Fact]
+    public void The_figure_of_the_paper_draws_the_slowest_point()
+    {
+        var ticks = Regex.Matches(tour.Read("designs/figures/paper.svg").Split(">(b) ")[1], @"""end"">([\d.]+)<");
+        var delays = tour.Read("designs/figures/paper.csv").Split('\n').Where(row => row.StartsWith('b'));
+        static double Parse(string text) => double.Parse(text, CultureInfo.InvariantCulture);
+
+        Assert.InRange(delays.Max(row => Parse(row.Split(',')[5])), 3, ticks.Max(tick => Parse(tick.Groups[1].Value)));
     }
 
     [Fact]

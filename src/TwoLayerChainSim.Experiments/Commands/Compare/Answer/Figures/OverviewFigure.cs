@@ -1,7 +1,6 @@
 using TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
 using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
 using TwoLayerChainSim.Experiments.Measurements;
-using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Learning;
@@ -15,9 +14,6 @@ internal static class OverviewFigure
     public const string Id = "overview";
 
     public const string PaperId = "paper";
-
-    /// <summary>The multiple of the shortest delay up to which the panel of the city shows delays.</summary>
-    private const double ShownDelayFactor = 3;
 
     /// <summary>Builds the one figure of a plain comparison from the curves of its studies.</summary>
     /// <param name="panels">Accuracy by episode and delay by devices per MEC node, as far as they ran.</param>
@@ -36,29 +32,7 @@ internal static class OverviewFigure
         var check = paper.IsOnlyTwoLayerChecked ? "; only two-layer checks updates" : "";
         accuracy = accuracy with { Title = $"(a) {score.Heading}{check}" };
         delay = delay with { Title = "(b) Only the paper's delays", Y = delay.Y with { IsLogarithmic = false } };
-        var whole = Combine([accuracy, delay], Source, score) with { Id = PaperId };
-
-        // The lead of two-layer is small, so that a far slower design would hide where it ends.
-        var limit = 1.5 * paper.Sizes.Max(point => paper.JudgeDelay(point)?.Own.Mean);
-        string[] omitted =
-        [
-            .. from curve in delay.Curves
-               from point in curve.Points
-               where point.Y > limit
-               select $"{curve.Style.Label} takes {EstimateText.WithUnit(point.Y, "s", digits: 2)} "
-                   + $"with {point.X} devices",
-        ];
-        if (!paper.StandsAlone || omitted.Length == 0)
-        {
-            return whole;
-        }
-
-        var description = $"{Source} Beyond the axis of (b): {Phrases.JoinFirst(omitted)}.";
-        return Combine([accuracy, ShowUpTo(limit!.Value, delay)], description, score) with
-        {
-            Id = PaperId,
-            Tabulated = whole,
-        };
+        return Combine([accuracy, delay], Source, score) with { Id = PaperId };
     }
 
     /// <summary>Builds four panels: the conditions of Feng et al. 2022 above a measured environment.</summary>
@@ -89,11 +63,7 @@ internal static class OverviewFigure
             : ("episode delay", ".");
         if (delay.X.Column == CityStudy.DevicesColumn)
         {
-            var limit = ShownDelayFactor * delay.Curves.Min(curve => curve.At(delay.Positions[^1])?.Y)!.Value;
-            var isCut = delay.Curves.Any(curve => curve.Points.Any(point => point.Y > limit));
-            delay = ShowUpTo(limit, delay);
             delayTitle = "a city that grows by sites";
-            delayNote = isCut ? $"; (d) leaves out delays above {EstimateText.WithUnit(limit, "s", digits: 2)}." : ".";
         }
 
         Figure[] subplots =
@@ -124,15 +94,4 @@ internal static class OverviewFigure
             HasSummaryTable = false,
         };
     }
-
-    /// <summary>Drops the points of far slower designs, which would hide where the fast ones cross.</summary>
-    private static Figure ShowUpTo(double limit, Figure figure) => figure with
-    {
-        Y = figure.Y with { IsLogarithmic = false },
-        Curves =
-        [
-            .. figure.Curves.Select(curve => curve with { Points = [.. curve.Points.Where(point => point.Y <= limit)] })
-                .Where(curve => curve.Points.Count > 0),
-        ],
-    };
 }
