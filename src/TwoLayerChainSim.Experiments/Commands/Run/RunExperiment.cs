@@ -83,7 +83,13 @@ internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scen
             var unsettled = point?.FindCause() == FailureCause.HugeUpdate
                 ? null
                 : UnsettledTraining.Find(new LearningCurves(results.Runs, summary, table.Score).Read(results.Runs));
-            return ReportContent.Join(opening, curves, own.Devices.BuildSections(opening.Answer))
+            var asked = ReportContent.TryBuild(
+                "the figures of the chosen metrics", () => DrawAsked(results, table, legend));
+            opening = opening with
+            {
+                Answer = opening.Answer with { FigureId = asked.Answer.FigureId ?? opening.Answer.FigureId },
+            };
+            return ReportContent.Join(opening, curves, own.Devices.BuildSections(opening.Answer), asked)
                 .With(UnsettledText.List(unsettled, run => legend.Label(run.Scheme)))
                 .With(StudyFinding.From("saved-model", Importance.Setup, DescribeModel(table, point)));
         }
@@ -95,6 +101,23 @@ internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scen
             HasPlayer = true,
             BuildTables = _ => BuildTables(means, results.Ledgers),
         };
+    }
+
+    /// <summary>Draws the metrics of <c>--metric</c>, and names the first figure. The score always has one.</summary>
+    private ReportContent DrawAsked(StudyResults results, MetricTable table, Legend legend)
+    {
+        Metric[] metrics = [.. AskedMetrics.List(Scenario, table).Except([table.Score.Metric])];
+        if (metrics.Length == 0)
+        {
+            return ReportContent.Empty;
+        }
+
+        // The summary of a report has only the last episode of most metrics.
+        var rows = results.Folder.Rows(seen: (_, _) => { });
+        SummaryRow[] summary = [.. Summary.Compute(rows).Where(row => metrics.Contains(row.Metric))];
+        var point = new PointResult(results.Runs, [.. table.Rows]);
+        Figure[] figures = [.. metrics.SelectMany(metric => new AskedFigures(metric, legend).Draw(point, summary))];
+        return new(figures, StudyAnswer.None with { FigureId = figures.FirstOrDefault()?.Id });
     }
 
     private OutcomeTables BuildTables(RunMeans means, LedgerVerdicts ledgers)

@@ -45,15 +45,19 @@ internal static class AskedMetrics
     }
 
     /// <summary>Lists the metrics that open the answer of a comparison or a run. Both give the delay.</summary>
+    public static Metric[] ListOpening(ResolvedScenario scenario, MetricTable table) =>
+        [.. List(scenario, table).Except([Metrics.Delay])];
+
+    /// <summary>Lists the metrics that the user asked of a comparison or a run, as they are reported.</summary>
     /// <remarks>The metrics of a scenario with axes belong to its sweep.</remarks>
-    public static Metric[] ListOpening(ResolvedScenario scenario, MetricTable table)
+    public static Metric[] List(ResolvedScenario scenario, MetricTable table)
     {
         if (scenario.Settings.Sweep is not { Axes.IsEmpty: true, Metrics.IsEmpty: false })
         {
             return [];
         }
 
-        return AddStorage(Resolve(scenario).Except([Metrics.Delay]).Select(metric => GetReported(metric, table)));
+        return AddStorage(Resolve(scenario).Select(metric => GetReported(metric, table)));
     }
 
     /// <summary>Puts the storage after the growth of the ledgers, which alone would pass for a disk's size.</summary>

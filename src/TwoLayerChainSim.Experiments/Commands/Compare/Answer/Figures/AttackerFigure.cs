@@ -7,6 +7,8 @@ internal static class AttackerFigure
 {
     public const string Id = "accuracy-by-attackers";
 
+    public static FigureAxis Axis { get; } = new("attackers_percent", "Malicious devices (%)", Unit: "1");
+
     /// <summary>Joins the ends of the curves by episode; none without a list, or with several tasks.</summary>
     /// <param name="byShare">The accuracy by episode for each share and task.</param>
     public static Figure[] Draw(ComparisonResult results, Figure[] byShare)
@@ -27,7 +29,7 @@ internal static class AttackerFigure
         var figure = CurveChart.Create(
             Id, $"{results.Score.Heading} by attackers",
             $"{results.Score.Heading} after the last episode, one curve per design. {ComparisonFigures.Bands}",
-            new FigureAxis("attackers_percent", "Malicious devices (%)", Unit: "1"), byShare[0].Y, curves);
+            Axis, byShare[0].Y, curves);
         return [figure with { WidthMillimetres = Figure.OneColumn, HasSummaryTable = false }];
     }
 }

@@ -4,6 +4,7 @@ using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.Vanilla;
 
@@ -25,6 +26,30 @@ internal sealed class ComparisonCharts(ComparisonResult results, OptionalSection
     /// <summary>Returns the page's figures in order, those that are only files, and that of the verdict.</summary>
     /// <param name="scores">The bar charts of the time to an accuracy.</param>
     public (Figure[] Shown, Figure[] FilesOnly, Figure? Main) Draw(IEnumerable<Figure> scores)
+    {
+        var (shown, files, main) = DrawStudies(scores);
+        Figure[] asked = [.. AskedMetrics.List(results.Plan.Scenario, results.Studies[0].Table).SelectMany(DrawAsked)];
+
+        // The usual main figure already shows the delay and the score.
+        string[] usual = [Metrics.Delay.Name, results.Score.Metric.Name];
+        return ([.. shown, .. asked], files, Array.Find(asked, figure => !usual.Contains(figure.Y.Column)) ?? main);
+    }
+
+    /// <summary>Draws the first task's accuracy and delay by devices, and the stages of the verdict's runs.</summary>
+    public Figure[] DrawDeployment() =>
+    [
+        .. DrawCurves(StudyKind.Accuracy).Take(1).Select(figure => NoteStandIn(figure) with { Id = "accuracy" }),
+        .. DrawDelayByAllDevices().Take(1).Select(figure => figure with { Id = "delay" }),
+        .. results.Verdict is { } verdict && StageFigures.Build(verdict.Point, results.Legend) is { } stages
+            ? [stages]
+            : Array.Empty<Figure>(),
+    ];
+
+    private Figure[] DrawAsked(Metric metric) => optional.TryBuild<Figure[]>(
+        $"the figure of {PlainNames.NameMetric(metric)}",
+        () => new AskedFigures(metric, results.Legend).Draw(results), []);
+
+    private (Figure[] Shown, Figure[] FilesOnly, Figure? Main) DrawStudies(IEnumerable<Figure> scores)
     {
         var (accuracy, paper) = (DrawCurves(StudyKind.Accuracy), DrawCurves(StudyKind.PaperAccuracy));
         var (delay, stated) = (DrawCurves(StudyKind.Delay), DrawCurves(StudyKind.StatedDelay));
@@ -80,16 +105,6 @@ internal sealed class ComparisonCharts(ComparisonResult results, OptionalSection
         Figure[] candidates = [.. overview, .. city, .. results.HasUnequalData ? byTime : [], .. ofDelay];
         return (all, totals, candidates.FirstOrDefault());
     }
-
-    /// <summary>Draws the first task's accuracy and delay by devices, and the stages of the verdict's runs.</summary>
-    public Figure[] DrawDeployment() =>
-    [
-        .. DrawCurves(StudyKind.Accuracy).Take(1).Select(figure => NoteStandIn(figure) with { Id = "accuracy" }),
-        .. DrawDelayByAllDevices().Take(1).Select(figure => figure with { Id = "delay" }),
-        .. results.Verdict is { } verdict && StageFigures.Build(verdict.Point, results.Legend) is { } stages
-            ? [stages]
-            : Array.Empty<Figure>(),
-    ];
 
     private Figure[] TryDraw(string subject, StudyKind kind, Func<StudyResult, IEnumerable<Figure?>> draw) =>
         optional.TryBuild<Figure[]>(subject, () => [.. results.List(kind).SelectMany(draw).OfType<Figure>()], []);
