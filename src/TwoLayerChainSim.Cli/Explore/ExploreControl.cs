@@ -16,6 +16,9 @@ internal enum ControlKind
 
     /// <summary>Any of the choices, joined by commas.</summary>
     Boxes,
+
+    /// <summary>One box, whose value is its choice or empty.</summary>
+    Switch,
 }
 
 /// <summary>A control of the page. Its choices are the only values that a request may carry.</summary>
@@ -25,15 +28,20 @@ internal sealed record ExploreControl(
     string Id, string Label, ControlKind Kind, string Key, string Initial,
     (string Value, string Text)[] Choices)
 {
+    public const string CheckId = "check";
+    public const string PublishedId = "published";
+    public const string On = "on";
+
     /// <summary>The flag that takes the control's values; null if they are set as a key.</summary>
     public Flag? Flag => Flag.All.LastOrDefault(flag => flag.Key == Key && !flag.IsSwitch && flag != Flag.Devices);
 
     public bool Allows(string value) => value == Initial
+        || (Kind == ControlKind.Switch && value.Length == 0)
         || (Kind == ControlKind.Boxes ? value.Split(',', StringSplitOptions.RemoveEmptyEntries) : [value])
             .All(one => Choices.Any(choice => choice.Value == one));
 
     /// <summary>Creates all controls, each with the scenario's value among its choices.</summary>
-    public static ExploreControl[] Create(ResolvedScenario scenario, ModelControls? model)
+    public static ExploreControl[] Create(ResolvedScenario scenario, ModelControls? model, bool isAsPublished)
     {
         ExploreControl CreateSlider(
             string id, string label, string key, double[] steps, Func<double, string>? format = null)
@@ -87,8 +95,10 @@ internal sealed record ExploreControl(
                 ("stackelberg", "Stackelberg prices"), ("contract", "Reputation contract"),
                 ("combined", "Both, each paying")),
             CreateList(
-                "check", "Update check", "compare.defence", ("same", "In every design"),
+                CheckId, "Update check", "compare.defence", ("same", "In every design"),
                 ("own", "Only its own"), ("none", "None")),
+            new(PublishedId, "As published", ControlKind.Switch, TwoLayerOptions.CrossChainKey,
+                isAsPublished ? On : string.Empty, [(On, Flag.AsPublished.Description)]),
             new("designs", compare.Variants.IsEmpty ? "Designs" : "Designs, in place of the scenario's variants",
                 ControlKind.Boxes, CompareSettings.DesignsKey,
                 string.Join(',', offered.Union(designs).Intersect(designs)),

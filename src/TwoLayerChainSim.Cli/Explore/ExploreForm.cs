@@ -52,7 +52,7 @@ internal sealed class ExploreForm
         _start = lacksDesigns ? SetDesigns(question, string.Join(',', designs.Distinct())) : question;
         Base = Resolve(_start, CommandTerms.Common);
         _model = ModelControls.Create(Base);
-        Controls = ExploreControl.Create(Base, _model);
+        Controls = ExploreControl.Create(Base, _model, _start.Has(Flag.AsPublished));
     }
 
     public ResolvedScenario Base { get; }
@@ -112,6 +112,20 @@ internal sealed class ExploreForm
     private static ResolvedScenario Resolve(Question question, CommandTerms terms) =>
         ScenarioChanges.RequireValid(QuestionResolver.Resolve(question, terms));
 
+    /// <remarks>The option also sets the update check. With another check, only its second key remains.</remarks>
+    private static Question ApplyPublished(Question question, Dictionary<string, string> values)
+    {
+        var check = new ScenarioOverride(Flag.AsPublished.Key, values[ExploreControl.CheckId]);
+        if (values[ExploreControl.PublishedId] != ExploreControl.On)
+        {
+            return question.Has(Flag.AsPublished) ? question.With(check) : question;
+        }
+
+        return check.Value == "own"
+            ? question.With(Flag.AsPublished, "true")
+            : question.With(check).With(new(TwoLayerOptions.CrossChainKey, "published"));
+    }
+
     private Question Ask(Dictionary<string, string> values, bool trains)
     {
         var question = _start;
@@ -119,6 +133,7 @@ internal sealed class ExploreForm
         {
             question = (control, values[control.Id]) switch
             {
+                ({ Kind: ControlKind.Switch }, _) => question,
                 (_, "") => throw new InputException(
                     [new(Severity.Error, ValueOrigin.Default, control.Key, "choose at least one")]),
                 ({ Id: ModelControls.SizeId or ModelControls.TypeId }, _) => question,
@@ -132,6 +147,7 @@ internal sealed class ExploreForm
             };
         }
 
+        question = ApplyPublished(question, values);
         if (trains != Base.Trains)
         {
             question = question.With(new("learning.mode", trains ? "real" : "timing-only"));

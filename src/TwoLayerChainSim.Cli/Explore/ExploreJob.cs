@@ -17,21 +17,18 @@ internal sealed class ExploreJob(
     /// <summary>The most estimated processor seconds of one study.</summary>
     private const double MaxSeconds = 900;
 
-    /// <summary>The estimated seconds of waiting up to which training starts without the button.</summary>
-    private const double PromptSeconds = 10;
-
     /// <summary>Planned on first use, so that an error belongs to the step that shows it.</summary>
     private readonly Lazy<PlannedQuestion> _timing = new(() => Plan(form.AskComparison(values, trains: false)));
 
     private string _activity = "Timing";
 
-    /// <param name="isTrainingWanted">True if the user has pressed the button.</param>
-    public void Run(bool isTrainingWanted)
+    /// <summary>Fills all parts. Training comes last, so that only controls at rest reach it.</summary>
+    public void Run()
     {
         if (TryStep("answer", () => Compare(_timing.Value)))
         {
             TryStep("shards", SurveyShards);
-            TryStep("accuracy", () => Train(isTrainingWanted));
+            TryStep("accuracy", Train);
         }
     }
 
@@ -138,7 +135,7 @@ internal sealed class ExploreJob(
         show("shards", ExplorePage.WriteShards(content, question));
     }
 
-    private void Train(bool isWanted)
+    private void Train()
     {
         _activity = "Training";
         var question = form.AskComparison(values, trains: true);
@@ -150,19 +147,8 @@ internal sealed class ExploreJob(
         var planned = Plan(question);
         PlannedRun[] missing = [.. planned.Comparison.Runs.Where(run => cache.Find(run) is null)];
         CheckWork(question, EstimateSeconds(missing));
-
-        // The verdict appears before the curves, so only its runs make the user wait.
-        var seconds = EstimateSeconds([.. missing.Where(run => !run.TrainsOnlyForTimes)]);
-        if (isWanted || (seconds / settings.Threads <= PromptSeconds && !missing.Any(run => run.Size.IsTimeUnknown)))
-        {
-            Report(default);
-            Compare(planned);
-        }
-        else
-        {
-            show("accuracy", ExplorePage.WriteNote("Training is too slow to follow the controls at this size.")
-                + "<button type=\"button\" id=\"train\">Train the model</button>");
-        }
+        Report(default);
+        Compare(planned);
     }
 
     private sealed record PlannedQuestion(ShownCommand Question, Comparison Comparison)

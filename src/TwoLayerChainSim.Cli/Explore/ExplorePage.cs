@@ -106,6 +106,11 @@ internal static class ExplorePage
             Array.ForEach(choices, choice => html.Add($"<option value=\"{choice.Value}\">{choice.Text}</option>"));
             html.Add($"</select>");
         }
+        else if (control.Kind == ControlKind.Switch)
+        {
+            html.Add($"<label for=\"{id}-input\" title=\"{choices[0].Text}\">{control.Label}</label>")
+                .Add($"<input id=\"{id}-input\" type=\"checkbox\" role=\"switch\" value=\"{choices[0].Value}\">");
+        }
         else
         {
             html.Add($"<fieldset><legend>{control.Label}</legend>");

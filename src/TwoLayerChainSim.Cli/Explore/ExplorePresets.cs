@@ -18,7 +18,7 @@ internal static class ExplorePresets
         ("sites", "12"), ("devices", "10"), ("shards", "1"), ("voters", "all"), ("attackers", "30%"),
         ("compromised", "0"), ("rate", "200 Mbit/s"), ("network", "public-5g"), (ModelControls.SizeId, "1 MB"),
         (ModelControls.TypeId, ModelControls.Dense), ("incentive", "none"), ("check", "same"),
-        ("designs", "two-layer,flchain,vanilla-plain"),
+        (ExploreControl.PublishedId, ""), ("designs", "two-layer,flchain,vanilla-plain"),
     ];
 
     /// <summary>A city in which training takes little of an episode, so that the sliders matter.</summary>
@@ -28,7 +28,8 @@ internal static class ExplorePresets
     [
         ("The paper", ChangeCity(
             ("devices", "5"), ("network", PaperSetting), ("check", "own"), ("rate", "1 Gbit/s"),
-            (ModelControls.SizeId, "100 kB"), ("designs", "two-layer,flchain"))),
+            (ModelControls.SizeId, "100 kB"), (ExploreControl.PublishedId, ExploreControl.On),
+            ("designs", "two-layer,flchain"))),
         ("Two-layer wins", ChangeCity(("devices", "15"), ("network", "metro-5g"))),
         ("Two-layer loses", ChangeCity(("devices", "15"))),
         ("One compromised site", ChangeCity(

@@ -123,8 +123,7 @@ internal sealed class ExploreServer : IDisposable
             // The page itself reads no parameters, so it tolerates those that an editor's browser adds.
             ("/", _) => exchange.RespondAsync(HttpStatusCode.OK, ExplorePage.Write(_form)),
             (_, null) => RefuseAsync(HttpStatusCode.BadRequest, "The page has no such control or choice."),
-            ("/results", var values) => StreamAsync(exchange, values, isTrainingWanted: false, stop),
-            ("/training", var values) => StreamAsync(exchange, values, isTrainingWanted: true, stop),
+            ("/results", var values) => StreamAsync(exchange, values, stop),
             ("/player", var values) => PlayAsync(exchange, values, stop),
             _ => RefuseAsync(HttpStatusCode.NotFound, "There is no such page."),
         };
@@ -150,11 +149,10 @@ internal sealed class ExploreServer : IDisposable
     }
 
     /// <summary>Sends the changed parts of the page as lines of JSON. The last line of a job has "done".</summary>
-    private async Task StreamAsync(
-        HttpExchange exchange, Dictionary<string, string> values, bool isTrainingWanted, CancellationToken stop)
+    private async Task StreamAsync(HttpExchange exchange, Dictionary<string, string> values, CancellationToken stop)
     {
         var unsent = new ConcurrentDictionary<string, string>();
-        var (job, stopJob) = Start(values, (part, html) => unsent[part] = html, one => one.Run(isTrainingWanted), stop);
+        var (job, stopJob) = Start(values, (part, html) => unsent[part] = html, started => started.Run(), stop);
         try
         {
             await exchange.RespondAsync(HttpStatusCode.OK, body: "", type: "application/x-ndjson");

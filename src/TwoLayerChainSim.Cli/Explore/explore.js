@@ -9,11 +9,8 @@ const dialog = /** @type {HTMLDialogElement} */ (getElement("player"));
 let request = new AbortController();
 let timer = 0;
 
-/**
- * The request that the player has interrupted; null if the results are complete.
- * @type {string | null}
- */
-let unfinished = null;
+/** True while results are missing, so that the page asks again after the player has interrupted it. */
+let isUnfinished = false;
 
 /** @param {string} id */
 function getElement(id) {
@@ -72,8 +69,8 @@ function onChange() {
   }
   for (const part of document.querySelectorAll(".part")) part.classList.add("stale");
   getElement("status").textContent = "Timing";
-  unfinished = "results";
-  timer = setTimeout(() => loadResults("results"), settleMilliseconds);
+  isUnfinished = true;
+  timer = setTimeout(loadResults, settleMilliseconds);
 }
 
 /**
@@ -90,31 +87,29 @@ function showParts(line) {
   return done;
 }
 
-/** @param {string} path */
-async function loadResults(path) {
+async function loadResults() {
   stopRequest();
   request = new AbortController();
   const { signal } = request;
-  unfinished = path;
   history.replaceState(null, "", `#${createQuery()}`);
   getElement("again").hidden = true;
   let status = "Stopped by another tab, or by Ctrl-C.";
   try {
-    const response = await fetch(createAddress(path), { signal });
+    const response = await fetch(createAddress("results"), { signal });
     if (!response.ok || !response.body) throw new Error(response.statusText);
     const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
     let rest = "";
     for (let chunk = await reader.read(); !chunk.done && !signal.aborted; chunk = await reader.read()) {
       const lines = (rest + chunk.value).split("\n");
       rest = lines.pop() ?? "";
-      if (lines.map(showParts).includes(true)) [status, unfinished] = ["Done.", null];
+      if (lines.map(showParts).includes(true)) [status, isUnfinished] = ["Done.", false];
     }
   } catch {
     status = "No answer. Start twolayerchain explore again, and open its new address.";
   }
   if (!signal.aborted) {
     getElement("status").textContent = status;
-    getElement("again").hidden = unfinished === null;
+    getElement("again").hidden = !isUnfinished;
   }
 }
 
@@ -126,20 +121,22 @@ function openPlayer() {
 
 dialog.addEventListener("close", () => {
   dialog.querySelector("iframe")?.remove();
-  if (unfinished) loadResults(unfinished);
+  if (isUnfinished) loadResults();
 });
 document.addEventListener("click", ({ target }) => {
   if (!(target instanceof HTMLButtonElement)) return;
   if (target.dataset.preset) writeControls(target.dataset.preset);
-  if (target.id === "again") loadResults(unfinished ?? "results");
+  if (target.id === "again") loadResults();
   if (target.id === "watch") openPlayer();
   if (target.id === "close") dialog.close();
-  if (target.id === "train") {
-    target.disabled = true;
-    loadResults("training");
-  }
 });
-document.addEventListener("input", onChange);
+document.addEventListener("input", ({ target }) => {
+  // As published, each design has only its own check. The list shows that, and can change it again.
+  if (target instanceof HTMLInputElement && target.id === "published-input" && target.checked) {
+    /** @type {HTMLSelectElement} */ (getElement("check-input")).value = "own";
+  }
+  onChange();
+});
 document.addEventListener("submit", event => event.preventDefault());
 addEventListener("hashchange", () => writeControls(location.hash.slice(1)));
 writeControls(location.hash.slice(1) || (getElement("controls").dataset.start ?? ""));

@@ -91,6 +91,22 @@ public sealed class ExplorePresetTests : IDisposable
         Assert.Equal([15, 10, 60], new[] { "sites=12", "sites=2", "sites=12&shards=4" }.Select(CountDevices));
     }
 
+    [Theory]
+    [InlineData(false, "published=on&check=own", true, "own")]
+    [InlineData(false, "published=on&check=same", true, "same")]
+    [InlineData(true, "check=none", true, "none")]
+    [InlineData(true, "published=", false, "own")]
+    public void The_switch_and_the_update_check_both_act(
+        bool startsPublished, string query, bool isPublished, string defence)
+    {
+        var form = new ExploreForm(startsPublished ? new Question().With(Flag.AsPublished, "true") : new Question());
+
+        var scenario = form.AskComparison(form.ReadValues(HttpUtility.ParseQueryString(query))!, false).Scenario;
+
+        Assert.Equal(isPublished, scenario["two-layer.cross-chain"].Value.Text == "published");
+        Assert.Equal(defence, scenario["compare.defence"].Value.Text);
+    }
+
     [Fact]
     public void Every_preset_works_with_several_tasks()
     {

@@ -80,6 +80,42 @@ public sealed class ExploreTests(Chromium chromium) : IClassFixture<Chromium>, I
         Assert.NotNull(await page.QuerySelectorAsync("#delay.stale svg"));
     }
 
+    [BrowserFact]
+    [Trait("Category", "LongManual")]
+    public async Task The_switch_As_published_is_on_in_the_paper_and_changes_the_command()
+    {
+        using var server = Start();
+        await using var page = await chromium.OpenAddressAsync($"{server.Address}#sites=2&devices=2");
+        async Task<string> ClickAsync(string selector)
+        {
+            await page.EvaluateExpressionAsync($"document.querySelector('{selector}').click()");
+            await page.WaitForSelectorAsync("#command:not(.stale) code");
+            return await page.EvaluateExpressionAsync<string>("document.querySelector('#command code').innerText");
+        }
+
+        Assert.Contains("--as-published", await ClickAsync("#published-input"));
+        Assert.DoesNotContain("published", await ClickAsync("#published-input"));
+        Assert.Contains("--as-published", await ClickAsync("[data-preset]"));
+        Assert.True(await page.EvaluateExpressionAsync<bool>("document.querySelector('#published-input').checked"));
+        Assert.DoesNotContain("published", await ClickAsync("[data-preset]:nth-child(2)"));
+    }
+
+    [BrowserFact]
+    [Trait("Category", "LongManual")]
+    public async Task A_long_training_starts_by_itself_and_gives_way_to_a_change()
+    {
+        using var server = Start("--set", "learning.local-epochs=30");
+        await using var page = await chromium.OpenAddressAsync($"{server.Address}#sites=8&devices=10");
+        await page.WaitForExpressionAsync("/Training|Done/.test(document.querySelector('#status').textContent)");
+        Assert.False(await page.EvaluateExpressionAsync<bool>(IsDone));
+
+        await page.EvaluateExpressionAsync("location.hash = 'sites=2&devices=2'");
+
+        await page.WaitForExpressionAsync(
+            $"{IsDone} && document.querySelector('#command code').innerText.includes('--sites 2 ')");
+        Assert.NotNull(await page.QuerySelectorAsync("#accuracy:not(.stale) svg"));
+    }
+
     [Fact]
     public async Task The_server_answers_only_its_own_page()
     {
@@ -316,7 +352,7 @@ public sealed class ExploreTests(Chromium chromium) : IClassFixture<Chromium>, I
             .Sum(cell => double.Parse(cell.Second, CultureInfo.InvariantCulture));
     }
 
-    private ExploreProcess Start(params string[] file) => new(_cli.Start(["explore", "--threads", "2", .. file]));
+    private ExploreProcess Start(params string[] options) => new(_cli.Start(["explore", "--threads", "2", .. options]));
 
     private (string Printed, string Folder) Run(string command)
     {
