@@ -42,6 +42,9 @@ internal abstract class Experiment(ResolvedScenario scenario)
     /// <summary>The table of <c>--dry-run</c>, with one row for each point.</summary>
     public virtual ResultTable DryRunTable => ListWork(Runs, titlePrefix: string.Empty);
 
+    /// <summary>The words for people in place of headings and cells of the <see cref="DryRunTable"/>.</summary>
+    public virtual IReadOnlyDictionary<string, string> DryRunWords => ImmutableDictionary<string, string>.Empty;
+
     /// <summary>True if the study is to write devices.csv.</summary>
     public virtual bool WantsDevices => Scenario.Settings.DeviceTable == DeviceTable.Always;
 

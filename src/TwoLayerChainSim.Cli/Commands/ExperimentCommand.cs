@@ -72,7 +72,7 @@ internal abstract class ExperimentCommand(Terminal terminal, Interruption interr
             var plan = experiment.DryRunTable;
             var format = parsed.GetValue(SharedOptions.Format)!;
             plan = plan with { Title = plan.Title + memory.TitleSuffix };
-            terminal.WriteWork(plan, format, isVerbose: parsed.GetValue(SharedOptions.Verbose));
+            terminal.WriteWork(plan, format, parsed.GetValue(SharedOptions.Verbose), experiment.DryRunWords);
             return ExitCodes.Done;
         }
 

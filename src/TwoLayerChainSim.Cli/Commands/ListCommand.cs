@@ -175,15 +175,15 @@ internal sealed class ListCommand(Terminal terminal) : ICliCommand
     /// <summary>Refuses a misspelt list, whose table a script would expect, and a switch beside a search.</summary>
     private static void RequireSearch(string word, bool hasSwitch)
     {
-        var found = $"list: found '{TextNode.Printable(word)}'";
+        var problem = $"list: there is no list '{TextNode.Printable(word)}'";
         if (Topics.Concat(OverviewKeys).FirstOrDefault(name => WordLookup.IsTypo(word, name)) is { } meant)
         {
-            throw new InputException($"{found}; did you mean '{meant}'?");
+            throw new InputException($"{problem}; did you mean '{meant}'?");
         }
 
         if (hasSwitch)
         {
-            throw new InputException($"{found}; to search for it, leave out --keys, --reproductions and --markdown");
+            throw new InputException($"{problem}; to search for it, leave out --keys, --reproductions and --markdown");
         }
     }
 

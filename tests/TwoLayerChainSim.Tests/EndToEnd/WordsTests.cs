@@ -45,6 +45,7 @@ public class WordsTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.DoesNotContain("flchain", environments);
         Assert.Equal(ExitCodes.BadInput, InProcessCli.RunReal("list", "enviroment").ExitCode);
         Assert.Equal(ExitCodes.BadInput, InProcessCli.RunReal("list", "enviroment", "--keys").ExitCode);
+        Assert.Contains("there is no list 'MHz'", InProcessCli.RunReal("list", "MHz", "--keys").Error);
     }
 
     [Fact]

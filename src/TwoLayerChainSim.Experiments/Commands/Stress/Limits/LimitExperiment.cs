@@ -41,6 +41,10 @@ internal sealed class LimitExperiment : Experiment
 
     public override ResultTable DryRunTable => ListWork(Runs, titlePrefix: "Roughly ", CountTypicalRuns, GetWorkFactor);
 
+    /// <remarks>The column <c>scheme</c> also has the committees of the trials and the searches for limits.</remarks>
+    public override IReadOnlyDictionary<string, string> DryRunWords => Runs.Select(run => run.Key.Scheme).Distinct()
+        .Select(id => (id, NameWork(id))).Append((Swept.Scheme, "Runs of")).ToDictionary();
+
     public override Preparation Prepare(StudyRunner runner)
     {
         if (!_plan.IsModelSmall && Scenario.Trains)
@@ -185,4 +189,13 @@ internal sealed class LimitExperiment : Experiment
         var trials = new StressPlan(Scenario).Runs.Where(run => run.Key.Replication < plan.AsideReplications);
         return (plan, [.. plan.IsModelSmall ? SmallModel.Apply(trials, introduce) : trials]);
     }
+
+    private string NameWork(string id) => id switch
+    {
+        TrialCommittees.Shard => "Votes in one shard",
+        TrialCommittees.Gmuc => "Votes among all sites",
+        TrialCommittees.Episode => "Votes of a whole episode",
+        _ when DesignNames.RemoveLimitPrefix(id) != id => $"{Legend.Label(id)}: search for limits",
+        _ => Legend.Label(id),
+    };
 }

@@ -1,0 +1,24 @@
+using TwoLayerChainSim.Tests.Cli;
+
+namespace TwoLayerChainSim.Tests.EndToEnd;
+
+/// <summary>The words of <c>stress --dry-run</c>.</summary>
+[Trait("Category", "EndToEnd")]
+public class DryRunWordTests
+{
+    [Theory]
+    [InlineData]
+    [InlineData("--verbose")]
+    public void Only_programs_get_the_committees_as_schemes(params string[] options)
+    {
+        string[] command = ["stress", "--dry-run", "--quick", "--designs", "two-layer", .. options];
+
+        var text = InProcessCli.RunAsTyped(command).Out;
+        var csv = InProcessCli.RunAsTyped([.. command, "--format", "csv"]).Out;
+
+        Assert.Contains("Votes among all sites", text);
+        Assert.DoesNotMatch("scheme|gmuc |limit-", text);
+        Assert.StartsWith("scheme,", csv);
+        Assert.Contains("\ngmuc,", csv);
+    }
+}
