@@ -70,7 +70,7 @@ internal static class ValueTable
     {
         var full = LayOut($"{title}; with 95 % intervals", cell => cell.FullText);
         var hasIntervals = cells.Any(cell => cell.FullText != cell.Text);
-        var fits = MeasureWidth(full.UseCsvWords()) <= TerminalWidth;
+        var fits = MeasureWidth(PlainNames.UseReleasedWords(full)) <= TerminalWidth;
         return hasIntervals && fits ? full : LayOut(title, cell => cell.Text);
 
         ResultTable LayOut(string caption, Func<ValueCell, string> getText)

@@ -43,7 +43,8 @@ internal static class ProtocolText
         var length = string.Join(" to ", ends.Select(EstimateText.Seconds).Distinct());
         var electing = faulty.SelectMany(ListUses).FirstOrDefault(use => use.Protocol.Committee!.HoldsElections);
         var spread = electing is null ? "" : $", in {electing.Protocol.Label} up to twice that";
-        var timeout = $"A failed leader costs a timeout of {length}{spread}{DescribeDoubling(faulty)}.";
+        var chain = NameChain(changes.Layers, faulty);
+        var timeout = $"A failed leader{chain} costs a timeout of {length}{spread}{DescribeDoubling(faulty)}.";
         if (faulty.FirstOrDefault(WouldGainFromElection) is not { } repeating)
         {
             return timeout;
@@ -93,6 +94,20 @@ internal static class ProtocolText
             + (designs.Key == WaitLimit.Patience
                 ? "consensus.patience. Add --set consensus.patience=auto to wait for a working leader."
                 : "consensus.views-max. A higher limit tries more leaders, but does not repair faulty links.");
+
+    /// <summary>Returns the words that tell which chain is meant; empty if the designs have only one layer.</summary>
+    private static string NameChain(ChainLayers layers, ObservedPoint[] points)
+    {
+        var hasLocalChains = points.SelectMany(point => point.Scheme.Committees)
+            .Any(committee => committee.Layer == ChainLayers.Local);
+        return layers switch
+        {
+            ChainLayers.Local => " of a local chain",
+            ChainLayers.Global when hasLocalChains => " of the global chain",
+            ChainLayers.All => " of a local or the global chain",
+            _ => string.Empty,
+        };
+    }
 
     /// <summary>Returns a further clause if failed leaders in a row have doubled the timeout.</summary>
     private static string DescribeDoubling(ObservedPoint[] faulty)

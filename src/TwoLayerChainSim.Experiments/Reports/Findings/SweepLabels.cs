@@ -121,6 +121,11 @@ internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
             return $"{value} {name}";
         }
 
+        if (PlainNames.EndsInPhrase(axis))
+        {
+            return $"{name} = {value}";
+        }
+
         // A whole number precedes a regular plural, as in "4 devices per site".
         var noun = name.Split(" per ")[0];
         var isCount = (Flag.FindTranslated(axis)?.Key ?? axis) is var key

@@ -30,7 +30,9 @@ internal readonly record struct ReadableUnit(string Symbol, double Size)
         return value is { } known ? EstimateText.WithUnit(known / readable.Size, readable.Symbol, digits) : null;
     }
 
-    public string Format(double value) => value == 0 ? "0" : EstimateText.WithUnit(value / Size, Symbol);
+    /// <summary>Formats a value for a sentence, in which "1.58 1/s" would read as two numbers.</summary>
+    public string Format(double value) =>
+        value == 0 ? "0" : EstimateText.WithUnit(value / Size, Symbol == "1/s" ? "per second" : Symbol);
 
     /// <summary>Returns the heading of a column in this unit, narrow enough for five metrics side by side.</summary>
     public string FormatHeading(string name) =>

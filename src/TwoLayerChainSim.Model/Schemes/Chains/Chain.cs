@@ -100,7 +100,8 @@ internal class Chain(
             name, request.Layer, [.. members.Select(member => member.Node)], startedAt, outcome.ViewChanges));
         if (Leaders.Record(request.Options, members, outcome) is { } change)
         {
-            (episode.Task.Learning as ICountsActivity)?.Activity.AddLeaderChange(change);
+            var located = change with { Layers = request.Layer };
+            (episode.Task.Learning as ICountsActivity)?.Activity.AddLeaderChange(located);
         }
 
         Leaders.NoteDisturbance(request.Options, faults, outcome, length: world.Simulator.Now - startedAt);

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Learning.Quality;
 
@@ -12,13 +13,19 @@ internal readonly record struct LocalVotes(int Voters, int Attackers, int Count,
 /// <param name="MostInARow">The most view changes of one decision; 0 for a run of an earlier release.</param>
 internal sealed record LeaderChanges(double ShortestSeconds, double LongestSeconds, bool IsRepeated, int MostInARow = 0)
 {
+    /// <summary>The layers of the chains that changed their leader; none in the journal of an older study.</summary>
+    public ChainLayers Layers { get; init; }
+
     /// <summary>Returns the summary of some changes; null if there are none.</summary>
     public static LeaderChanges? Combine(params IEnumerable<LeaderChanges?> changes)
     {
         LeaderChanges[] all = [.. changes.OfType<LeaderChanges>()];
         return all is [] ? null : new(
             all.Min(one => one.ShortestSeconds), all.Max(one => one.LongestSeconds), all.Any(one => one.IsRepeated),
-            all.Max(change => change.MostInARow));
+            all.Max(change => change.MostInARow))
+        {
+            Layers = all.Aggregate(default(ChainLayers), (layers, change) => layers | change.Layers),
+        };
     }
 }
 

@@ -138,7 +138,36 @@ public class SweepAnswerTests : ResultScratch
             "--set", "network.mec-nodes=5", "--set", "faults=[{kind: crash, on: mec-nodes, nodes: [0, 3]}]");
 
         Assert.Contains("of two-layer (Raft) is", text);
-        Assert.Matches(@"a timeout of 20\.0 s.*consensus.leader=elected", text);
+        Assert.Matches(@"leader of the global chain costs a timeout of 20\.0 s.*consensus.leader=elected", text);
+    }
+
+    [Theory]
+    [InlineData("feng2022", "device")]
+    [InlineData("cross-silo", "participant")]
+    public void Plain_names_are_shown_and_the_table_file_keeps_its_headings(string environment, string noun)
+    {
+        var text = Sweep(
+            "--axis", "collection.drop-out=0,0.3", "--metric", "throughput_updates,decided_last", "--tasks", "2",
+            "--environment", environment);
+
+        Assert.Contains($"chance that a {noun} drops out = 0", text, StringComparison.OrdinalIgnoreCase);
+        Assert.Matches(@"rate of aggregated updates [^:]*\d per second", text);
+        Assert.Contains(
+            $">Chance that a {noun} drops out<",
+            File.ReadAllText($"{Scratch}/out/figures/throughput-updates-by-drop-out.svg"));
+        Assert.Equal(
+            "Collection drop out,Throughput updates (1/s),Decided last (s)",
+            File.ReadLines($"{Scratch}/out/table.csv").First());
+    }
+
+    [Fact]
+    public void The_values_of_a_reworded_key_keep_their_headings_in_the_table_file()
+    {
+        Sweep("--axis", "network.devices-per-mec=2,4", "--axis", "collection.drop-out=0,0.3", "--metric", "delay");
+
+        Assert.Equal(
+            "Devices,collection drop out 0,collection drop out 0.3",
+            File.ReadLines($"{Scratch}/out/table.csv").First());
     }
 
     [Theory]
