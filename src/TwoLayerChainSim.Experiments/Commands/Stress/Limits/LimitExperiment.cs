@@ -2,6 +2,7 @@ using TwoLayerChainSim.Experiments.Commands.Stress.Answer;
 using TwoLayerChainSim.Experiments.Commands.Stress.Trials;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 
@@ -43,7 +44,7 @@ internal sealed class LimitExperiment : Experiment
 
     /// <remarks>The column <c>scheme</c> also has the committees of the trials and the searches for limits.</remarks>
     public override IReadOnlyDictionary<string, string> DryRunWords => Runs.Select(run => run.Key.Scheme).Distinct()
-        .Select(id => (id, NameWork(id))).Append((Swept.Scheme, "Runs of")).ToDictionary();
+        .Select(id => (id, SchemeStyle.Display(NameWork(id)))).Append((Swept.Scheme, "Runs of")).ToDictionary();
 
     public override Preparation Prepare(StudyRunner runner)
     {

@@ -11,13 +11,13 @@ public class DryRunWordTests
     [InlineData("--verbose")]
     public void Only_programs_get_the_committees_as_schemes(params string[] options)
     {
-        string[] command = ["stress", "--dry-run", "--quick", "--designs", "two-layer", .. options];
+        string[] command = ["stress", "--dry-run", "--quick", "--designs", "vanilla-plain,flchain", .. options];
 
         var text = InProcessCli.RunAsTyped(command).Out;
         var csv = InProcessCli.RunAsTyped([.. command, "--format", "csv"]).Out;
 
         Assert.Contains("Votes among all sites", text);
-        Assert.DoesNotMatch("scheme|gmuc |limit-", text);
+        Assert.DoesNotMatch("scheme|gmuc |limit-|Vanilla", text);
         Assert.StartsWith("scheme,", csv);
         Assert.Contains("\ngmuc,", csv);
     }
