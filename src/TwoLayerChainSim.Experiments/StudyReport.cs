@@ -22,7 +22,14 @@ internal sealed class StudyReport(
     private readonly IReadOnlyList<PlannedRun> _runs = prepared.Runs;
     private readonly ExperimentFacts _facts = StudyFacts.Collect(scenario, prepared.Runs, prepared.Data);
     private readonly string[] _dataNotes = [.. prepared.Data.Select(data => data.Images.Note).Distinct()];
-    private readonly ReplicationResult[] _ended = [.. folder.Results().Where(result => result.HasEnded)];
+
+    /// <summary>The ended runs without the controls of averaging, which must not change an exit code.</summary>
+    private readonly ReplicationResult[] _ended =
+    [
+        .. folder.Results().Where(result => result.HasEnded)
+            .ExceptBy(prepared.Runs.Where(EdgeAveraging.IsControl).Select(run => run.Key), result => result.Run),
+    ];
+
 
     private readonly string[] _loadWarnings =
         [.. prepared.Factories.Values.Select(factory => factory.HeavyLoadWarning).OfType<string>().Distinct()];
@@ -227,7 +234,7 @@ internal sealed class StudyReport(
 
     private IEnumerable<StudyFinding> DescribeProgress()
     {
-        var finished = _ended.Count(result => result.Outcome.Status != RunStatus.Failed);
+        var finished = folder.Results().Count(result => result.HasEnded && result.Outcome.Status != RunStatus.Failed);
         var resume = $"the same command with --resume --output {folder.Path}";
         if (isInterrupted)
         {

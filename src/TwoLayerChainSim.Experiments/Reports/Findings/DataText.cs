@@ -31,7 +31,8 @@ internal static class DataText
         [
             .. Caveat.From(CaveatKind.DoubtfulData, string.Join(' ', warnings.Distinct())),
             .. Caveat.From(CaveatKind.UnequalClasses, isMisleading ? classes : []),
-            .. StudyFinding.From("data", Importance.Setup, string.Join(' ', sentences.Except([""]))),
+            .. StudyFinding.From("data", Importance.Setup, string.Join(' ', sentences.Except([""])))
+                .Select(data => data with { Brief = string.Join(' ', notes.Except([""])) }),
             .. StudyFinding.From("own-scores", Importance.Setup, DescribeOwnScores(trained, results)),
         ];
     }

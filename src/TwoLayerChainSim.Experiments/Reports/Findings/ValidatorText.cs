@@ -37,12 +37,10 @@ internal static class ValidatorText
         string[] layouts = [.. scenarios.DistinctBy(ListNumbers).Take(MaxLayouts).Select(NameValidators)];
         var noun = scenarios.All(one => ShardLayout.ListFewValidators(one.Settings.World) is [[_]]) ? "site" : "sites";
         var names = $"Validators{owner}: {noun} {string.Join($"; or {noun} ", layouts)}.";
-        var brief = layouts.Length == 1 && names.Length <= MaxNamesLength
-            ? names
-            : $"Validators{owner} are spread evenly over each shard; --verbose names them.";
+        string[] brief = layouts.Length == 1 && names.Length <= MaxNamesLength ? [names] : [];
         return new(Id, Importance.Setup, string.Join(' ', [names, .. further]))
         {
-            Brief = string.Join(' ', [brief, .. further]),
+            Brief = string.Join(' ', [.. brief, .. further]),
         };
     }
 

@@ -37,15 +37,16 @@ internal readonly record struct ColumnFormat(ReadableUnit Unit, int Decimals)
         }
 
         static int CountDecimals(double size, int digits) => digits - 1 - (int)Math.Floor(Math.Log10(size));
-        var median = sizes[(sizes.Length - 1) / 2];
-        var ofMedian = CountDecimals(median, digits: metric.Unit == "B" || metric.IsShare ? 2 : 3);
+
+        // The low values are the rivals for the first place, but a single tiny one would only add digits.
+        var ofLow = CountDecimals(sizes[sizes.Length / 3], digits: metric.Unit == "B" || metric.IsShare ? 2 : 3);
         var ofSmallest = Math.Min(CountDecimals(sizes[0], digits: 2), CountDecimals(sizes[^1], MaxDigits));
-        var decimals = Math.Max(ofMedian, ofSmallest);
+        var decimals = Math.Max(ofLow, ofSmallest);
         return new(unit, Math.Clamp(decimals, 0, 12));
     }
 
-    public string FormatNumber(double value) =>
-        (value / Unit.Size).ToString($"F{Decimals}", CultureInfo.InvariantCulture).Replace('-', '−');
+    public string FormatNumber(double value) => Math.Round(value / Unit.Size, Decimals, MidpointRounding.AwayFromZero)
+        .ToString($"F{Decimals}", CultureInfo.InvariantCulture).Replace('-', '−');
 
     public string Format(double value) =>
         Unit.Symbol == "1" ? FormatNumber(value) : $"{FormatNumber(value)} {Unit.Symbol}";

@@ -52,6 +52,8 @@ internal static class EdgeAveraging
         ];
     }
 
+    public static bool IsControl(PlannedRun run) => run.ControlSuffix is PublishedSuffix or AveragedSuffix;
+
     /// <summary>Returns whether two-layer sends means where the paper sends updates, and nobody chose that.</summary>
     public static bool IsOurDefault(ResolvedScenario design)
     {

@@ -84,7 +84,7 @@ internal sealed class SweepReport(SweptGrid swept, ResultGrid grid, MetricTable 
         var attacked = LearningScore.IsScore(metrics[0]) && grid.Conditions.Length == 1
             ? AttackerVerdict.Describe(decisions[0], table.Score.Name)
             : string.Empty;
-        var answer = GridAnswer.Compose(full, sentences.Prepend(attacked)) with
+        var answer = GridAnswer.Compose(full, [attacked, SummariseOtherMetric(decisions), .. sentences]) with
         {
             BriefTable = brief,
             NamesFailures = attacked.Length > 0,
@@ -94,6 +94,16 @@ internal sealed class SweepReport(SweptGrid swept, ResultGrid grid, MetricTable 
             .With(GridAnswer.ListAmounts(grid, amounts))
             .With(decisions.Where(decision => decision.Metric == Metrics.Delay).SelectMany(RankingCaveats.List))
             .With(scores.SelectMany(ListUnsettled));
+    }
+
+    /// <summary>Gives the change of a later metric if the only design's first metric has none; else empty.</summary>
+    private string SummariseOtherMetric(GridDecision[] decisions)
+    {
+        var changed = Array.Find(decisions, one => ChangeText.DescribeConditions(one, onlyConfirmed: true).Any());
+        var hasOneDesign = grid.Points.All(point => point.Designs.Length == 1);
+        return hasOneDesign && !OpensWithScore && changed is not null && changed != decisions[0]
+            ? ChangeText.SummariseLargest(changed)
+            : string.Empty;
     }
 
     private ReportContent BuildSection(GridDecision decision)

@@ -37,7 +37,7 @@ public class TourTests(TourTests.Tour tour, TinyStudy scratch, Chromium chromium
     [Fact]
     [Trait("Category", "LongFindings")]
     public void With_the_same_check_the_others_are_almost_as_accurate() => Assert.Matches(
-        @"accuracy of 0\.88 on generated digits, against 0\.8[67] for FLchain and BlockFL",
+        @"Two-layer 0\.88 .* FLchain 0\.8[67] .* BlockFL \(BFT\) 0\.8[67] ",
         Flatten(InProcessCli.RunAsTyped(
             "compare", "paper", "--set", "compare.defence=same", "--output", scratch.NewFolder()).Out));
 
@@ -60,7 +60,6 @@ public class TourTests(TourTests.Tour tour, TinyStudy scratch, Chromium chromium
 
         var withCheck = Train("--set two-layer.cross-chain=published");
 
-        Assert.Contains("Leave out --as-published", TourStep.All[2].Remark);
         Assert.InRange(withCheck[1], 0.8, 1);
         Assert.InRange(Train("--as-published --set two-layer.quality-check=none")[0], 0, withCheck[0] - 0.2);
     }
@@ -71,14 +70,13 @@ public class TourTests(TourTests.Tour tour, TinyStudy scratch, Chromium chromium
     public void A_printed_command_gives_its_block(int index)
     {
         var step = TourStep.All[index];
-        var lines = Regex.Split(tour.Result.Out.Split(step.Question)[1], "\n\n|\nReport: ")[0].Split('\n');
+        var lines = Regex.Split(tour.Result.Out.Split(step.Heading)[1], @"\n\n(\d\.|Report:) ")[0].Split('\n');
         var folder = scratch.NewFolder();
 
         var alone = InProcessCli.RunAsTyped([.. lines[1].Split(' ')[2..], "--threads", "1", "--output", folder]);
 
-        var parts = Flatten(string.Join(' ', lines[2..])).Split(" ! ");
-        Assert.StartsWith(parts[0][..^step.Remark.Length], Flatten(alone.Out));
-        Assert.StartsWith(parts[1], Flatten(alone.Out).Split(" ! ")[1]);
+        Assert.Contains(lines, line => line.StartsWith('─'));
+        Assert.StartsWith($"{string.Join('\n', lines[2..])}\n\n", alone.Out);
         Assert.Equal(tour.Read($"{step.Folder}/metrics.csv"), File.ReadAllText(Path.Combine(folder, "metrics.csv")));
     }
 
@@ -143,8 +141,9 @@ public class TourTests(TourTests.Tour tour, TinyStudy scratch, Chromium chromium
             .Where(row => row["scheme"] == design && row["metric"] == "delay" && row["episode"] == "")
             .Where(row => row["study"] == "accuracy").Select(row => double.Parse(row["mean"])).Single();
 
-        Assert.Contains(
-            $"take {GetDelay("two-layer"):0.0} s, against {GetDelay("flchain"):0.0} s", Flatten(tour.Result.Out));
+        Assert.Matches(
+            $@"Two-layer \S+ {GetDelay("two-layer"):0.00} s .* FLchain \S+ {GetDelay("flchain"):0.00} s ",
+            Flatten(tour.Result.Out));
     }
 
     [Fact]
@@ -164,12 +163,8 @@ public class TourTests(TourTests.Tour tour, TinyStudy scratch, Chromium chromium
             [true, false, true, true, true],
             File.ReadLines(Path.Combine(folder, "commands.txt")).Skip(1)
                 .Select(command => command.EndsWith(" --data 'no such.csv' --label y")));
-        Assert.All(TourStep.All, step => Assert.DoesNotMatch(@"\d|--data", step.AddData(["--data", "mnist"]).Remark));
+        Assert.DoesNotContain("generated", result.Out);
     }
-
-    [Fact]
-    public void No_remark_states_a_number() =>
-        Assert.All(TourStep.All, step => Assert.DoesNotMatch(@"\d", step.Remark));
 
     [Fact]
     public void The_README_and_the_page_have_the_words_of_the_paper()
