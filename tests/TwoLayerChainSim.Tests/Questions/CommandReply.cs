@@ -35,6 +35,10 @@ internal sealed record CommandReply(string Command, CliResult Result, string Fol
         return new(command, InProcessCli.RunAsTyped([.. words, .. file, .. output, "--threads", "1"]), folder);
     }
 
+    /// <summary>Asks for the whole answer, whose table is that of table.csv.</summary>
+    public static CommandReply AskVerbose(string command, string folder, params string[] file) =>
+        Ask(command, folder, [.. file, "--verbose"]);
+
     /// <summary>Splits a command into words. A tilde stands for a space within a word.</summary>
     public static string[] Split(string command) => [.. command.Split(' ').Select(word => word.Replace('~', ' '))];
 

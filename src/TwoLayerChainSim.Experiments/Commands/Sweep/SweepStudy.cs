@@ -34,8 +34,7 @@ internal sealed class SweepStudy
 
         // Scripts may read the accuracies of any other scenario, whatever metric it draws.
         var study = new Study(Scenario, Axes, scenario.Settings.Replications);
-        var own = (scenario.Settings.Compare.HasDesigns ? SkipNeedlessTraining(study) : study).PlanRuns();
-        Runs = [.. own, .. PlanAveragingControls(study)];
+        Runs = (scenario.Settings.Compare.HasDesigns ? SkipNeedlessTraining(study) : study).PlanRuns();
         ConfigComments = string.Concat(Axes.Select(axis => $"{AxisComment}{Describe(axis)}\n"));
     }
 
@@ -48,8 +47,12 @@ internal sealed class SweepStudy
         DrawnMetrics = AskedMetrics.Resolve(scenario);
         var controls = DrawnMetrics.Any(LearningScore.IsScore) ? control?.PlanRuns() : null;
         var repeats = DrawnMetrics.Contains(Metrics.Delay) ? inPublic?.PlanRuns() : null;
-        Runs = [.. SkipNeedlessTraining(grid).PlanRuns(), .. controls ?? [], .. repeats ?? []];
-        Runs = Runs.AddRange(PlanAveragingControls(grid));
+        var ofAveraging = DrawnMetrics.Contains(Metrics.Delay) ? EdgeAveraging.CreateControls(grid) : [];
+        Runs =
+        [
+            .. SkipNeedlessTraining(grid).PlanRuns(), .. controls ?? [], .. repeats ?? [],
+            .. ofAveraging.SelectMany(study => study.PlanRuns()),
+        ];
     }
 
     public bool IsComparison { get; }
@@ -69,10 +72,6 @@ internal sealed class SweepStudy
 
     public static string FormatAxis(Axis axis) =>
         $"{axis.Key}={string.Join(',', ListPortableValues(axis))}{axis.Suffix}";
-
-    private IEnumerable<PlannedRun> PlanAveragingControls(Study study) => DrawnMetrics.Contains(Metrics.Delay)
-        ? EdgeAveraging.CreateControls(study).SelectMany(control => control.PlanRuns())
-        : [];
 
     private Study SkipNeedlessTraining(Study study) =>
         Scenario.IsChosen(CompareSettings.TargetsKey) ? study : study.SkipNeedlessTraining(DrawnMetrics);

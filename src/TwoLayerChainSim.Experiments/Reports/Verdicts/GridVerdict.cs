@@ -128,18 +128,26 @@ internal sealed class GridVerdict(GridDecision decision)
         var claim = $"{NameWinner(first[^1])} {_words.Verb} {Best}{LimitToWorking(first)}{Locate(first)}";
         if (ranges.Length == 1)
         {
-            var cause = CountAveragingWins(first) == first.Length ? "but only" : "partly";
-            var fairness = CountAveragingWins(first) > 0 ? $", {cause} because its sites average their updates" : "";
-            return $"{claim}{DescribeLead(first[0], first[0].RunnerUp!)}{fairness}.";
+            var isOnlyCause = first.All(ranked => AveragingWin.Find(decision, ranked) is not null);
+            var cause = isOnlyCause ? ", but only because its sites average their updates" : NameAveraging(first);
+            return $"{claim}{DescribeLead(first[0], first[0].RunnerUp!)}{cause}.";
         }
 
-        string Qualify(RankedPoint[] range) => CountAveragingWins(range) > 0 ? " (by averaging at its sites)" : "";
-        var others = ranges.Skip(1).Select(range => $", and {NameWinner(range[^1])}{Locate(range)}{Qualify(range)}");
-        return $"{claim}{Qualify(first)}{string.Concat(others)}.";
+        var others = ranges.Skip(1)
+            .Select(range => $", and {NameWinner(range[^1])}{Locate(range)}{NameAveraging(range)}");
+        return $"{claim}{NameAveraging(first)}{string.Concat(others)}.";
     }
 
-    private int CountAveragingWins(RankedPoint[] range) =>
-        range.Count(ranked => AveragingWin.Find(decision, ranked) is not null);
+    /// <summary>Returns a remark if two-layer wins by our averaging, or may do so; otherwise empty.</summary>
+    private string NameAveraging(RankedPoint[] range)
+    {
+        if (range.Any(ranked => AveragingWin.Find(decision, ranked) is not null))
+        {
+            return " (by averaging at its sites)";
+        }
+
+        return range.Any(ranked => AveragingWin.IsUntested(decision, ranked)) ? " (with averaging at its sites)" : "";
+    }
 
     /// <summary>Returns a phrase such as ", 3 % ahead of FLchain"; empty for a list, whose leads differ.</summary>
     private string DescribeLead(RankedPoint ranked, DesignResult rival)
@@ -194,9 +202,8 @@ internal sealed class GridVerdict(GridDecision decision)
             return $"{NameLeaders(points, close, isFirst)} are too close to rank{metric}{place}{cause}.";
         }
 
-        var averaging = CountAveragingWins(points) > 0 ? " (by averaging at its sites)" : string.Empty;
         var doubt = Phrases.DescribeDoubt(last.Ranking.Replications, "it");
-        return $"{decision.Name(last.Point, close[0].Id)} {_words.Verb} {Best}{place}{averaging}"
+        return $"{decision.Name(last.Point, close[0].Id)} {_words.Verb} {Best}{place}{NameAveraging(points)}"
             + $"{DescribeLead(last, last.Leaders[1])}, but {doubt}.";
     }
 

@@ -11,15 +11,12 @@ internal sealed record AveragingWin(RankedPoint Ranked, DesignResult? Published,
     /// <summary>Returns null unless two-layer leads, and one of the control runs changes that.</summary>
     public static AveragingWin? Find(GridDecision decision, RankedPoint ranked)
     {
-        var (point, contenders) = (ranked.Point, ranked.Ranking.Contenders);
-        bool HasOurDefault(DesignResult design) => EdgeAveraging.IsOurDefault(point.GetScenario(design.Id));
-        if (decision.Metric != Metrics.Delay || contenders.Length < 2 || !HasOurDefault(contenders[0])
-            || Array.Find(contenders, design => !HasOurDefault(design)) is not { } rival
-            || ranked.Ranking.ComputeLead(contenders[0].Id, rival.Id) <= Ranking.DefaultMargin)
+        if (FindBeatenRival(decision, ranked) is not { } rival)
         {
             return null;
         }
 
+        var (point, contenders) = (ranked.Point, ranked.Ranking.Contenders);
         DesignResult? FindFastest(string suffix) => (
             from control in decision.Grid.AveragingControls
             where control.Designs[0].ControlSuffix == suffix
@@ -33,6 +30,25 @@ internal sealed record AveragingWin(RankedPoint Ranked, DesignResult? Published,
         published = published is not null && MeasureRatio(published, rival) > 1 ? published : null;
         averaged = averaged is not null && MeasureRatio(averaged, contenders[0]) < 1 ? averaged : null;
         return published is null && averaged is null ? null : new(ranked, published, averaged);
+    }
+
+    /// <summary>Returns whether two-layer leads with that averaging in a study that has no controls.</summary>
+    public static bool IsUntested(GridDecision decision, RankedPoint ranked) =>
+        decision.Grid.AveragingControls.Length == 0 && FindBeatenRival(decision, ranked) is not null;
+
+    /// <summary>Returns the best other design if two-layer has the shorter mean episode; otherwise null.</summary>
+    private static DesignResult? FindBeatenRival(GridDecision decision, RankedPoint ranked)
+    {
+        var contenders = ranked.Ranking.Contenders;
+        bool HasOurDefault(DesignResult design) => EdgeAveraging.IsOurDefault(ranked.Point.GetScenario(design.Id));
+        if (decision.Metric != Metrics.Delay || contenders.Length == 0 || !HasOurDefault(contenders[0]))
+        {
+            return null;
+        }
+
+        var rival = Array.Find(contenders, design => !HasOurDefault(design));
+        var leads = rival is not null && ranked.Ranking.ComputeLead(contenders[0].Id, rival.Id) > Ranking.DefaultMargin;
+        return leads ? rival : null;
     }
 
     /// <summary>Compares the replications that both have, because a control may have fewer.</summary>

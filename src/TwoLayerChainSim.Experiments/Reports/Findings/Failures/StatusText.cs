@@ -38,18 +38,25 @@ internal static class StatusText
     public static string Summarise(ImmutableArray<ObservedPoint> points)
     {
         ObservedPoint[] failed = [.. points.Where(point => point.Status.HasFailed())];
-        if (failed.Length == 0 || (failed.Length == points.Length && CountDesigns(points) > 1))
+        if (failed.Length == points.Length && CountDesigns(points) > 1)
         {
             return string.Empty;
         }
 
-        var statuses = failed.Select(point => point.Status).Distinct();
-        var outcome = statuses.Count() > 1 ? "failed" : failed[0].Status switch
+        failed = failed.Length > 0 ? failed : [.. points.Where(point => point.Status == DesignStatus.ExcludesHonest)];
+        if (failed.Length == 0)
+        {
+            return string.Empty;
+        }
+
+        var outcome = failed.DistinctBy(point => point.Status).Count() > 1 ? "failed" : failed[0].Status switch
         {
             DesignStatus.Stopped => failed.All(point => point.HasStoppedPartly()) ? "stopped in part" : "stopped",
-            DesignStatus.LearnedNothing => "learned nothing",
             DesignStatus.Captured => CountDesigns(failed) == 1 ? "was captured" : "were captured",
-            _ => "failed",
+            DesignStatus.Backdoored => "learned a backdoor",
+            DesignStatus.Idle => "used no update",
+            DesignStatus.ExcludesHonest => "excluded many honest devices",
+            _ => "learned nothing",
         };
         var subject = NameDesigns(failed, points);
         return subject.Place.Length == 0

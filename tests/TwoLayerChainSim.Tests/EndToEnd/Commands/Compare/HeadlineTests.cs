@@ -1,0 +1,142 @@
+using System.Text.RegularExpressions;
+
+namespace TwoLayerChainSim.Tests.EndToEnd;
+
+/// <summary>The headlines and short tables of <c>compare</c> and <c>sweep</c>, against their result files.</summary>
+[Trait("Category", "EndToEnd")]
+public class HeadlineTests(TinyStudy scratch) : IClassFixture<TinyStudy>
+{
+    private const string Timed = "--episodes 2 --replications 2 --set learning.mode=timing-only";
+    private const string SlowLinks =
+        $"--sites 8 --devices 48 --environment public-5g --model-size 1MB --backhaul 20Mbit/s {Timed}";
+
+    private const string Trained = "--environment feng2022 --devices 20 --replications 2 --episodes 4";
+
+    [Fact]
+    public void A_win_by_averaging_says_so_and_its_controls_equal_the_full_runs()
+    {
+        var reply = Ask($"compare {SlowLinks} --designs two-layer,flchain");
+        var published = Ask($"run {SlowLinks} --designs two-layer --as-published");
+        var averaged = Ask($"run {SlowLinks} --designs flchain-edge --set aggregation.check=reference");
+
+        Assert.Matches("^Two-layer is the fastest, .* only because its sites average", ReadHeadline(reply));
+        Assert.Equal(ReadDelay(published, "two-layer"), ReadDelay(reply, "two-layer-as-published"), 1e-9);
+        Assert.Equal(ReadDelay(averaged, "flchain-edge"), ReadDelay(reply, "flchain-with-averaging"), 1e-9);
+        Assert.Contains($"! As published, two-layer takes {ReadDelay(published, "two-layer"):0.0} s", reply.Text);
+    }
+
+    [Fact]
+    public void A_win_that_survives_both_controls_does_not_name_averaging()
+    {
+        var reply = Ask($"compare --sites 4 --devices 40 --model-size 1MB {Timed} --designs two-layer,blockfl");
+
+        Assert.True(ReadDelay(reply, "two-layer-as-published") < ReadDelay(reply, "blockfl-pow"));
+        Assert.Matches("^Two-layer is the fastest[^()]*$", ReadHeadline(reply));
+        Assert.DoesNotContain("averag", ReadHeadline(reply));
+    }
+
+    [Theory]
+    [InlineData("compare", "--backhaul 20Mbit/s,10Gbit/s", "by averaging")]
+    [InlineData("compare", "--devices 48,64", "its sites average")]
+    [InlineData("sweep", "--backhaul 20Mbit/s,10Gbit/s", "with averaging")]
+    public void A_list_names_the_averaging_where_two_layer_wins(string command, string list, string words)
+    {
+        var options = Regex.Replace(SlowLinks, $@"{list.Split(' ')[0]} \S+", list);
+
+        Assert.Contains(words, ReadHeadline(Ask($"{command} {options} --designs two-layer,flchain")));
+    }
+
+    [Theory]
+    [InlineData("--as-published")]
+    [InlineData("--set two-layer.cross-chain=aggregate")]
+    public void A_chosen_exchange_gets_no_controls(string choice) => Assert.Equal(
+        ["flchain", "two-layer"],
+        Ask($"compare {SlowLinks} --designs two-layer,flchain {choice}").ReadRows("summary.csv")
+            .Select(row => row["scheme"]).Distinct().Order());
+
+    [Fact]
+    public void The_controls_have_no_ledger_verdict() => Assert.Equal(
+        ["flchain", "two-layer"],
+        Ask($"compare {SlowLinks} --designs two-layer,flchain --crashed 4").ReadRows("verdicts.csv")
+            .Select(row => row["scheme"]).Distinct().Order());
+
+    [Fact]
+    public void The_lead_in_the_headline_is_that_of_the_means()
+    {
+        var reply = Ask($"compare {SlowLinks} --designs two-layer,flchain --as-published");
+        var (twoLayer, flChain) = (ReadDelay(reply, "two-layer"), ReadDelay(reply, "flchain"));
+
+        Assert.Matches($"^FLchain is the fastest, {100 * (1 - (flChain / twoLayer)):0} % ahead of", reply.Text);
+    }
+
+    [Theory]
+    [InlineData("0,60% --as-published", "^Two-layer keeps its accuracy even if 60 % attack. FLchain then ")]
+    [InlineData("0,10%", "^Two-layer and FLchain keep their accuracy even if 10 % attack.$")]
+    [InlineData("0,60% --set compare.defence=none", "^No design keeps its accuracy if 60 % attack. They then ")]
+    public void A_list_of_attackers_names_the_designs_that_keep_their_accuracy(string options, string headline) =>
+        Assert.Matches(
+            headline, ReadHeadline(Ask($"compare {Trained} --designs two-layer,flchain --attackers {options}")));
+
+    [Fact]
+    public void Captured_blocks_outrank_returning_attackers()
+    {
+        var reply = Ask(
+            "compare --environment feng2022 --devices 20 --attackers 0,20%,40%,60% --designs two-layer,flchain "
+                + "--replications 3 --set learning.validation-samples=10");
+
+        Assert.Matches("^[^!]*! [^!]*with 60 % attackers: [^!]* chose the block in", reply.Text);
+    }
+
+    [Fact]
+    public void A_targeted_attack_shows_the_recall_of_its_class()
+    {
+        var reply = Ask("compare --devices 20 --episodes 4 --replications 1 --designs flchain --attackers 40% "
+            + "--attack targeted");
+
+        Assert.Contains("recall of class 1", ReadHeadline(reply));
+        Assert.Equal(
+            reply.Measure("recall_1", ("scheme", "flchain")), double.Parse(ReplyRules.ReadTable(reply)[0][1]), 0.005);
+    }
+
+    [Theory]
+    [InlineData("contract,stackelberg --attackers 10%")]
+    [InlineData("none,contract")]
+    public void Every_design_of_a_comparison_of_incentives_has_a_row(string incentives)
+    {
+        var reply = Ask(
+            $"compare --designs two-layer,flchain --devices 20 --episodes 2 --replications 1 --incentive {incentives}");
+
+        Assert.Contains(ReplyRules.ReadTable(reply), row => row[0].Contains("FLchain"));
+        Assert.Contains(reply.ReadRows("table.csv"), row => row["Incentive"].Contains("FLchain"));
+    }
+
+    [Theory]
+    [InlineData($"compare {Timed}")]
+    [InlineData($"compare {Timed} --devices 8,16,32")]
+    [InlineData($"compare {Timed} --metric energy")]
+    [InlineData($"compare {Timed} --designs flchain-robust,central-robust")]
+    [InlineData($"compare {Timed} --backhaul 10Mbit/s,1Gbit/s")]
+    [InlineData($"sweep {Timed} --sites 4,8")]
+    public void The_answer_fits_a_terminal_and_a_column_has_one_format(string command)
+    {
+        var reply = Ask(command);
+        var table = ReplyRules.ReadTable(reply);
+
+        Assert.InRange(reply.Result.Out.TrimEnd().Split('\n').Length, 8, 24);
+        Assert.InRange(reply.Result.Out.Split("\n\n")[0].Split('\n').Length, 1, 2);
+        Assert.InRange(Regex.Count(ReadHeadline(reply), @"\d[\d.]*"), 0, 3);
+        Assert.Contains("(8 % absent)", reply.Text);
+        Assert.All(Enumerable.Range(1, table[0].Length - 1), column => Assert.Single(
+            table.Select(row => Regex.Replace(row[column].TrimStart("0123456789".ToCharArray()), @"\d", "0"))
+                .Distinct()));
+    }
+
+    private static string ReadHeadline(CommandReply reply) => reply.Accepted.Out.Split("\n\n")[0].Replace('\n', ' ');
+
+    private static double ReadDelay(CommandReply reply, string design) => reply.ReadRows("summary.csv")
+        .Where(row => row["scheme"] == design && row["metric"] == "delay" && row["episode"] == "")
+        .Where(row => row.GetValueOrDefault("network.devices-per-mec", "") is "" or "6" or "10")
+        .Select(row => double.Parse(row["mean"])).Last();
+
+    private CommandReply Ask(string command) => CommandReply.Ask(command, scratch.NewFolder());
+}
