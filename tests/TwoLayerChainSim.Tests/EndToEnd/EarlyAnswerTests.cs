@@ -83,21 +83,21 @@ public class EarlyAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         AssertSurvivesInterruption(() => StressExperiment.Create(Read(Stress)), "None survives");
 
     [Theory]
-    [InlineData("^Use two-layer with 1 shard", "plan.deadline=2min", "plan.devices=8")]
-    [InlineData("^Two-layer misses", "plan.deadline=5s", "plan.devices=8", "plan.runs=100")]
-    [InlineData("^Up to", "plan.deadline=1min")]
+    [InlineData("Use two-layer with 1 shard", "plan.deadline=2min", "plan.devices=8")]
+    [InlineData("Two-layer misses", "plan.deadline=5s", "plan.devices=8", "plan.runs=100")]
+    [InlineData("Up to", "plan.deadline=1min")]
     [Trait("Category", "LongRandom")]
-    public void A_plan_shows_its_confirmed_verdict_before_its_side_results(string pattern, params string[] keys)
+    public void A_plan_shows_its_confirmed_verdict_before_its_side_results(string opening, params string[] keys)
     {
         var scenario = ReadPlan(keys);
         Experiment Create() => new PlanExperiment(scenario, TimeProvider.System);
         var (whole, cut) = (scratch.NewFolder(), scratch.NewFolder());
 
         var (outcome, _) = Run(Create, whole);
-        var verdict = Run(Create, cut, stopsAt: "95 % confidence").Shown.Single(text => text.Contains("95 % conf"));
+        var verdict = Run(Create, cut, stopsAt: opening).Shown.Single(text => text.StartsWith(opening));
 
-        Assert.Matches(pattern, verdict);
-        Assert.StartsWith(verdict.Split(" The plan goes on")[0], outcome.Answer.Verdict);
+        Assert.DoesNotContain("not confirmed", verdict);
+        Assert.StartsWith(verdict.Split($" {StagedStudy.Continuation}")[0], outcome.Answer.Verdict);
         Assert.InRange(CountRows(cut), 1, CountRows(whole) - 1);
     }
 

@@ -18,10 +18,10 @@ public class SameDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         const string Flags = "--sites 4 --devices 48 --model-size 5MB --environment public-5g";
         var (plan, folder) = Ask($"plan {Flags} --verbose");
-        var advised = Find(plan, "let 4 devices per site vote: an episode takes");
+        var advised = Find(plan, "shard: an episode takes");
 
         Assert.Equal(Find(Ask($"run {Flags} --episodes 1 --set learning.mode=timing-only").Text, "takes"),
-            Find(plan, "If all 12 per site vote, it takes"));
+            Find(plan, "4 voters per site. If all 12 vote, an episode takes"));
         Assert.Contains("Unlike run, plan assumes up to 4 voters, chains that never give up and 1 episode.", plan);
         Assert.Equal(advised, Find(Ask("run", $"{folder}/recommended.yaml").Text, "takes"), tolerance: 0.5);
         Assert.Equal(advised, Find(Ask("compare", $"{folder}/recommended.yaml").Text, "against"), tolerance: 0.5);
@@ -34,10 +34,10 @@ public class SameDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("flchain-hardened", "FLchain hardened", "Two-layer hardened")]
     public void A_recommended_design_keeps_its_name_and_says_what_it_leaves_out(string id, string name, string rival)
     {
-        var (plan, folder) = Ask($"plan --sites 4 --devices 16 --compromised 1 --designs {id}");
+        var (plan, folder) = Ask($"plan --sites 4 --devices 16 --compromised 1 --designs {id} --verbose");
         var file = $"{folder}/recommended.yaml";
 
-        Assert.Contains("This risk covers consensus failure, not model poisoning.", plan);
+        Assert.Matches("! (The risk covers the chain, not the model|Shards do not protect the model)", plan);
         Assert.Contains("--compromised 1", File.ReadAllText(file));
         Assert.DoesNotContain("lmuc-committee", File.ReadAllText(file));
         Assert.Matches($"─ {name} [0-9].* {rival} [0-9]|─ {rival} [0-9].* {name} [0-9]", Ask("compare", file).Text);

@@ -60,7 +60,7 @@ public class ShortAnswerTests(TinyStudy study) : IClassFixture<TinyStudy>
 
         AssertFitsOneScreen("^Use ", result);
         Assert.Contains("Candidates 4 to 8 of 8", result.Out, StringComparison.Ordinal);
-        Assert.Matches(@"\d.* answer ", result.Out);
+        Assert.Matches(@"\d.* <- use ", result.Out);
     }
 
     [Theory]

@@ -21,8 +21,8 @@ public class TaskTests(TinyStudy study) : IClassFixture<TinyStudy>
     public void Plan_run_and_why_give_each_task_the_same_delay()
     {
         // Longer runs have a warm-up, which only plan leaves out.
-        var (plan, folder) = Execute($"plan {Unequal} --episodes 4");
-        var times = Regex.Match(plan, @"an episode takes (\S+ s) for 100 kB and (\S+ s) for 1 MB").Groups;
+        var (plan, folder) = Execute($"plan {Unequal} --episodes 4 --verbose");
+        var times = Regex.Match(plan, @"100 kB 1 MB .*? (\S+ s) (\S+ s) \d+ use").Groups;
         var advice = Path.Combine(folder, "recommended.yaml");
 
         Assert.Contains($"Two-layer {times[1]} {times[2]}", Execute("run", advice).Text);

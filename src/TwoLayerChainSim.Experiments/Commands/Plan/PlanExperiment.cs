@@ -116,5 +116,5 @@ internal sealed class PlanExperiment(ResolvedScenario scenario, TimeProvider clo
     }
 
     private void ShowReworded(IEnumerable<string> sentences, ResultTable? table) =>
-        Show?.Invoke(sentences.Select(Vocabulary.Reword), table is null ? null : Vocabulary.Reword(table));
+        Show?.Invoke(sentences.Select(Vocabulary.RewordSentences), table is null ? null : Vocabulary.Reword(table));
 }

@@ -3,6 +3,7 @@ using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
 using TwoLayerChainSim.Experiments.Commands.Plan.Results;
 using TwoLayerChainSim.Experiments.Commands.Plan.Search;
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Studies;
 
 namespace TwoLayerChainSim.Experiments.Commands.Plan;
@@ -19,8 +20,6 @@ internal sealed class PlanProgress(
     /// would overstate it.
     /// </summary>
     private const int RunsBeforeForecast = 6;
-
-    private const string Continuation = "The plan goes on; Ctrl-C ends it with a report.";
 
     private static readonly TimeSpan ForecastInterval = TimeSpan.FromSeconds(0.5);
     private static readonly TimeSpan FirstRowDelay = TimeSpan.FromSeconds(2);
@@ -44,7 +43,7 @@ internal sealed class PlanProgress(
         }
         else if (result is DeadlineResult { Shards: { } survey })
         {
-            show([], new ShardTables(study, survey, result.State.Answer).Rounded);
+            show([], new ShardTables(study, survey, result.State.Answer).Brief);
         }
     }
 
@@ -67,7 +66,9 @@ internal sealed class PlanProgress(
         ReportForecast(state, elapsed, getSecondsLeft());
         ShowLikelyAnswer(state);
         var isSurveying = (study.Survey != SurveyKind.None || study.SeeksCapacity) && !HasSearchBegun(state);
-        if (elapsed >= _nextTable && !isSurveying && !study.SeeksSites)
+
+        // Further tables would push an early headline, which the answer does not repeat, out of the screen.
+        if (elapsed >= _nextTable && !isSurveying && !study.SeeksSites && state.Answer is null)
         {
             _nextTable = elapsed + TableInterval;
             show([], new PlanTables(study, state).Rounded with { Title = $"After {DescribeState(state)}" });
@@ -118,7 +119,7 @@ internal sealed class PlanProgress(
     {
         if (_shownAnswers.Add(answer))
         {
-            show([$"{answer} {Continuation}"], null);
+            show([new StudyAnswer(answer).Headline, StagedStudy.Continuation], null);
         }
     }
 

@@ -40,21 +40,6 @@ internal static class ToleranceText
             + "the ledger is safe. In compare, --compromised 1 trains with this attack."
         : string.Empty;
 
-    /// <summary>Returns the caveat of a plan whose compromised sites are assumed instead of simulated.</summary>
-    public static IEnumerable<StudyFinding> LimitRiskToLedger(ResolvedScenario scenario)
-    {
-        var settings = scenario.Settings;
-        var choice = scenario.IsChosen(DesignNames.Key) ? "the design" : Flag.Designs.Option;
-        var advice = settings.SurvivesBadSite == false
-            ? $"One compromised site can ruin this design's model; try {choice} flchain-robust."
-            : "The command stress also attacks the model.";
-        return Caveat.From(
-            settings.SurvivesBadSite == false ? CaveatKind.UnprotectedModel : CaveatKind.ModelSafety,
-            settings.World.Attacks.MaliciousMecNodes == 0
-                ? $"This risk covers consensus failure, not model poisoning. {advice}"
-                : string.Empty);
-    }
-
     /// <summary>Returns a phrase such as " with 60 % attackers"; empty if all points have the same share.</summary>
     private static string LocateShare(ObservedPoint point, IEnumerable<ObservedPoint> points)
     {

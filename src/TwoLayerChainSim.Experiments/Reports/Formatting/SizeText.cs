@@ -34,7 +34,8 @@ internal static class SizeText
         if (worlds.Any(world => world.Load.Tasks > 1 || (world.Load.Tasks == 1 && world.CellsPerTask < world.MecNodes)))
         {
             var sites = Count(worlds.Select(world => world.CellsPerTask), "site");
-            return $"{nodes}{inShards} and {tasks} of {sites} × {devices}";
+            var area = worlds.All(world => world.CellsPerTask == world.MecNodes) ? string.Empty : $" of {sites}";
+            return $"{nodes}{inShards} and {allDevices} in {tasks}{area}";
         }
 
         if (worlds.All(world => world.Tasks * world.CellsPerTask == world.MecNodes))

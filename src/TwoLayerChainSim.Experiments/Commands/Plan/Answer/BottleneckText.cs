@@ -20,15 +20,6 @@ internal static class BottleneckText
         }
 
         var state = NameState(study, candidate);
-        string DescribeOneShard(double ratio) =>
-            $"1 shard takes only about {WithUnit(ratio * candidate.MeanSeconds, "s", digits: 2)}"
-            + (state is null ? "." : $" with {state}.");
-
-        if (bottleneck.UnshardedWithMeans is <= SurveyDecision.SimilarDelayRatio and var withMeans)
-        {
-            yield return $"If sites average their updates first, {DescribeOneShard(withMeans)}";
-        }
-
         var episode = candidate.Samples.First().TaskDelays.IsEmpty ? "an episode" : "the largest task's episode";
         string[] conditions = [.. new[] { candidate.Size?.Words, state }.OfType<string>()];
         episode += conditions is [] ? string.Empty : $" with {Phrases.Join(conditions)}";
@@ -49,8 +40,21 @@ internal static class BottleneckText
         if (bottleneck.Unsharded is (var links, <= SurveyDecision.SimilarDelayRatio and var ratio))
         {
             var rate = links.Changes[0].Key == LinkChanges.Key ? links.Words : links.Changes[0].Value;
-            yield return $"With {rate} between sites, {DescribeOneShard(ratio)}";
+            yield return $"With {rate} between sites, 1 shard takes only {FormatDelay(study, candidate, ratio)}.";
         }
+    }
+
+    /// <summary>Warns that the shards are needed only because the sites send every update; otherwise empty.</summary>
+    public static string DescribeAveraging(PlanStudy study, Bottleneck? bottleneck)
+    {
+        if (bottleneck?.UnshardedWithMeans is not { } ratio || ratio > SurveyDecision.SimilarDelayRatio)
+        {
+            return string.Empty;
+        }
+
+        var saving = ratio * SurveyDecision.SimilarDelayRatio < 1 ? "more" : "as much";
+        var delay = FormatDelay(study, bottleneck.Candidate, ratio);
+        return $"Averaging updates at each site saves {saving}: 1 shard then takes {delay}.";
     }
 
     /// <summary>Names the settings of the runs that confirmed the bottleneck.</summary>
@@ -63,6 +67,10 @@ internal static class BottleneckText
         result is { Chosen.Samples.Count: > 0, Bottleneck.Links: not null }
             ? $"{RecommendedScenario.UpgradedFileName} has the upgrade."
             : string.Empty;
+
+    private static string FormatDelay(PlanStudy study, PlanCandidate candidate, double ratio) =>
+        $"about {WithUnit(ratio * candidate.MeanSeconds, "s", digits: 2)}"
+        + (NameState(study, candidate) is { } state ? $" with {state}" : string.Empty);
 
     private static string? Name(Bottleneck bottleneck)
     {

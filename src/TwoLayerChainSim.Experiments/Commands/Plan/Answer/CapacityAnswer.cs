@@ -5,7 +5,6 @@ using TwoLayerChainSim.Experiments.Commands.Plan.Search;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
-using TwoLayerChainSim.Experiments.Scenario;
 using static TwoLayerChainSim.Experiments.Commands.Plan.Answer.PlanWords;
 
 namespace TwoLayerChainSim.Experiments.Commands.Plan.Answer;
@@ -31,7 +30,7 @@ internal sealed class CapacityAnswer : PlanAnswer
         _deadline = study.Targets.MaxBy(target => PlanTarget.ComputeShareOfLimit([target], _capacity.Result.Samples))!;
     }
 
-    public override string EarlyAdvice => Workforce + DescribeVerdict();
+    public override string EarlyAdvice => DescribeVerdict();
 
     protected override string Scope => string.Empty;
 
@@ -72,6 +71,30 @@ internal sealed class CapacityAnswer : PlanAnswer
         ],
         _capacity.Curve);
 
+    private ResultTable Brief
+    {
+        get
+        {
+            var rows = _capacity.Curve
+                .Select(point => (point.Devices, point.Samples, Remark: Advise(point.Devices, point.Samples))).ToList();
+            if (_result.Doubling.Recommended is [var way, ..])
+            {
+                rows.Add((rows[^1].Devices, way.Samples, MarkEstimate($"with {SpellOut(way.Step)}", way)));
+            }
+
+            var format = CreateTimeFormat(rows.Select(row => _deadline.Measure(row.Samples)), _deadline.LimitSeconds);
+            return ResultTable.Of(
+                Name, Title,
+                [
+                    new("Devices", row => $"{row.Devices:N0}"),
+                    new(Percentile, row => format(_deadline.Measure(row.Samples))),
+                    new("On time", row => FormatShareOnTime(_deadline, row.Samples)),
+                    new("", row => row.Remark == "use" ? Use : row.Remark),
+                ],
+                rows);
+        }
+    }
+
     /// <summary>Says how many devices fit after a missed deadline; empty if that is unknown.</summary>
     public static string DescribeFewer(Capacity? capacity) => capacity is var (candidate, result)
         ? $"{(result.Status == LeverStatus.Confirmed ? "Up to" : "About")} {result.Step.Words}"
@@ -81,12 +104,17 @@ internal sealed class CapacityAnswer : PlanAnswer
     protected override ReportContent Build(Func<ImmutableArray<Figure>> drawCandidates)
     {
         var assumptions = _result.Assumptions.Select(effect => Findings.DescribeAssumption(effect));
-        var allVoting = IsConfirmed ? Setup.DescribeAllVoting(_result.SecondsWithAllVoting) : string.Empty;
-        var answer = new StudyAnswer(DescribeVerdict() + allVoting, Rounded)
+        var answer = new StudyAnswer(DescribeVerdict(), Rounded)
         {
-            Explanation = [DescribeDoubling()],
+            BriefTable = Brief,
+            Explanation = [IsConfirmed ? Confirmed : string.Empty, DescribeDoubling()],
             FigureId = Name,
-            Findings = [.. AdviceCaveats.List(Study, _best, _result.Doubling), .. Findings.ListForSurvey(assumptions)],
+            Findings =
+            [
+                .. IsConfirmed ? Setup.DescribeAllVoting(_result.SecondsWithAllVoting) : [],
+                .. AdviceCaveats.List(Study, _best, _result.Doubling),
+                .. Findings.ListForSurvey(assumptions),
+            ],
         };
         var content = new ReportContent(Draw() is { } figure ? [figure] : [], answer)
         {
@@ -98,7 +126,7 @@ internal sealed class CapacityAnswer : PlanAnswer
         }
 
         var shards = new ShardTables(Study, _result.Shards, _best);
-        return shards.AddTo(content with { Answer = answer with { Table = shards.Rounded } });
+        return shards.AddTo(content with { Answer = answer with { Table = shards.Rounded, BriefTable = shards.Brief } });
     }
 
     private string DescribeVerdict()
@@ -108,14 +136,11 @@ internal sealed class CapacityAnswer : PlanAnswer
         var deadline = _deadline.Task is null ? NameDeadline(Study) : "every task's deadline";
         var devices = $"{bound} {_capacity.Result.Step.Words}";
         var claim = Workforce.Length > 0 ? $"a pool of {devices} meets {deadline}" : $"{devices} meet {deadline}";
-        var design = new PlanDesign(Study.Scenario).Name;
-        if (!PlanStudy.IsVaried(Study.Scenario, DesignNames.Key) && design != Names(_best))
-        {
-            claim += $" in {design}";
-        }
 
-        claim += $" with {Names(_best)}{Outage}{Setup.ModelSize}";
-        return IsConfirmed ? $"{Phrases.Capitalise(claim)} (95 % confidence)." : $"{Likely} {claim}.";
+        // With an outage, the shards would be a fourth number. The table names them.
+        var condition = NameOutage(Study) is { } outage && IsAboutShards(_best) ? outage : Names(_best) + Outage;
+        var (opening, doubt) = (Phrases.Capitalise(claim), IsConfirmed ? string.Empty : Likely);
+        return ChooseFitting($"{opening} with {condition}{Setup.ModelSize}{doubt}.", $"{opening}{doubt}.");
     }
 
     private string Advise(int devices, ImmutableArray<PlanSample> runs)

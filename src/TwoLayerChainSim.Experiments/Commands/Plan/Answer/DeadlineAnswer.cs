@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Commands.Plan.Advice;
 using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
 using TwoLayerChainSim.Experiments.Commands.Plan.Results;
 using TwoLayerChainSim.Experiments.Commands.Plan.Search;
@@ -29,7 +30,7 @@ internal sealed class DeadlineAnswer : PlanAnswer
 
     /// <remarks>The search has ended once it has a candidate to analyse.</remarks>
     public override string? EarlyAdvice =>
-        _result.Analysed is null ? base.EarlyAdvice : Workforce + _verdict.DescribeOutcome();
+        _result.Analysed is null ? base.EarlyAdvice : _verdict.DescribeOutcome();
 
     public override string? LikelyAnswer => _verdict.Outcome == DeadlineOutcome.LikelyMet ? _verdict.Text : null;
 
@@ -57,14 +58,16 @@ internal sealed class DeadlineAnswer : PlanAnswer
 
     private PlanTarget Deadline => Study.Deadline;
 
-    private AdviceText Advice => new(Study, _result.Advice);
+    private string Title => $"Episodes with {Names(_chosen)}"
+        + (NameOutage(Study) is { } outage ? $"; each change is tested with {outage}" : string.Empty);
 
     protected override ReportContent Build(Func<ImmutableArray<Figure>> drawCandidates)
     {
         var options = ListOptions();
         var answer = new StudyAnswer(_verdict.Text, BuildOptionTable(options))
         {
-            Explanation = [.. Explain(options)],
+            BriefTable = BuildBriefTable(options),
+            Explanation = [.. Explain()],
             FigureId = DeadlineFigure.Id,
             Findings = [.. ListFindings()],
         };
@@ -85,27 +88,38 @@ internal sealed class DeadlineAnswer : PlanAnswer
             return content;
         }
 
-        // The table of options says more than the sentences only if it has remedies.
+        // table.csv has the options only if there are remedies.
         var shards = new ShardTables(Study, _result.Shards, State.Answer);
         if (_result.Advice.Recommended.Length == 0 || Study.HasShardList)
         {
             answer = answer with { Table = shards.Rounded, FigureId = shards.Draw()?.Id ?? DeadlineFigure.Id };
         }
 
+        var hasOtherOptions = State.Best == State.Candidates[0] || _result.Advice.Recommended.Length > 0
+            || _result.Outage is not null || _result.FewerDevices is not null;
+        if (!hasOtherOptions || Study.HasShardList)
+        {
+            answer = answer with { BriefTable = shards.Brief };
+        }
+
         return shards.AddTo(content with { Answer = answer });
     }
 
-    private IEnumerable<string> Explain(ImmutableArray<DeadlineOption> options)
+    private static DeadlineOption CreateOption(LeverResult change, string briefLabel) =>
+        new(change.Step.Words, change.Samples) { PlainLabel = SpellOut(change.Step), BriefLabel = briefLabel };
+
+    private static string FormatUpdates(DeadlineOption option) =>
+        Invariant($"{option.Samples.Average(run => run.Updates):N0}");
+
+    private IEnumerable<string> Explain()
     {
+        yield return _verdict.Outcome is DeadlineOutcome.Met or DeadlineOutcome.Missed ? Confirmed : string.Empty;
+        yield return _verdict.DescribeOtherChain();
         yield return CapacityAnswer.DescribeFewer(_result.FewerDevices);
-        yield return DescribeDelay(options);
         if (IsAboutBackhaul(_chosen) && State.Best == State.Candidates[0])
         {
             yield return "Slower links were not tried.";
         }
-
-        yield return Advice.DescribeRemedies();
-        yield return Advice.DescribeHeadroom();
     }
 
     private IEnumerable<StudyFinding> ListFindings()
@@ -122,9 +136,10 @@ internal sealed class DeadlineAnswer : PlanAnswer
             .Take(SearchFindings.MaxSentences);
         return
         [
+            .. State.Best is null ? [] : Setup.DescribeAllVoting(_result.SecondsWithAllVoting),
             .. search.ListResults(),
             new("model", Importance.Detail, $"The delays are for {DescribeModel()}."),
-            .. Advice.ListFindings(),
+            .. new AdviceText(Study, _result.Advice).ListFindings(),
             .. search.ListMissingConfirmation(),
             .. AdviceCaveats.List(Study, _chosen, _result.Advice),
             .. search.ListOthers(),
@@ -156,34 +171,47 @@ internal sealed class DeadlineAnswer : PlanAnswer
             options.Add(new DeadlineOption($"only {cheaper.Choices[0].Value}{sitesUp}", [.. cheaper.Samples]));
         }
 
-        var changes = advice.Recommended.Concat(advice.FoundHeadroom);
-        options.AddRange(changes.Select(
-            change => new DeadlineOption(change.Step.Words, change.Samples) { PlainLabel = SpellOut(change.Step) }));
+        options.AddRange(advice.Recommended.Select(way => CreateOption(way, MarkEstimate(SpellOut(way.Step), way))));
+        options.AddRange(
+            advice.FoundHeadroom.Select(room => CreateOption(room, $"room for {AdviceText.DescribeLimit(room)}")));
         return [.. options.Where(option => option.Samples.Any(run => !run.Delays.IsEmpty))];
     }
 
-    private ResultTable BuildOptionTable(ImmutableArray<DeadlineOption> options)
+    private ResultTable BuildOptionTable(ImmutableArray<DeadlineOption> options) => ResultTable.Of(
+        "options", Title,
+        [
+            new("Option", option => option.PlainLabel),
+            new(SlowEpisode, option => FormatSlowEpisode(option, seconds => $"{Number(seconds)} s")),
+            new(OnTime, option => FormatShareOnTime(Deadline, option.Samples)),
+            new("Updates per episode", option => FormatUpdates(option)),
+        ],
+        options);
+
+    private ResultTable BuildBriefTable(ImmutableArray<DeadlineOption> options)
     {
-        var title = $"Episodes with {Names(_chosen)}{_verdict.Voters}";
-        if (NameOutage(Study) is { } outage)
+        if (_result.FewerDevices is var (candidate, fewer))
         {
-            title += $"; each change is tested with {outage}";
+            var shards = candidate.Key == _chosen.Key ? string.Empty : $" with {Names(candidate)}";
+            var label = $"only {fewer.Step.Words}{WorkforceText.Qualify(fewer.Samples)}{shards}";
+            options = options.Add(CreateOption(fewer, MarkEstimate(label, fewer)));
         }
 
+        var format = CreateTimeFormat(options.Select(one => Deadline.Measure(one.Samples)), Deadline.LimitSeconds);
         return ResultTable.Of(
-            "options", title,
+            "options", Title,
             [
-                new("Option", option => option.PlainLabel),
-                new(SlowEpisode, option => FormatSlowEpisode(option)),
-                new(OnTime, option => FormatShareOnTime(Deadline, option.Samples)),
-                new("Updates per episode", option => Invariant($"{option.Samples.Average(run => run.Updates):N0}")),
+                new("Option", option => option.BriefLabel),
+                new(Percentile, option => FormatSlowEpisode(option, format)),
+                new("On time", option => FormatShareOnTime(Deadline, option.Samples)),
+                new("Updates", option => FormatUpdates(option)),
             ],
             options);
     }
 
-    private string FormatSlowEpisode(DeadlineOption option) => option.Samples.All(run => run.HasStopped)
-        ? DesignStatus.Stopped.ToWords()
-        : $"{Number(Deadline.Measure(option.Samples))} s";
+    private string FormatSlowEpisode(DeadlineOption option, Func<double, string> format) =>
+        option.Samples.All(run => run.HasStopped)
+            ? DesignStatus.Stopped.ToWords()
+            : format(Deadline.Measure(option.Samples));
 
     /// <summary>Names the tasks, the size of the model and the time until the last device has trained it.</summary>
     private string DescribeModel()
@@ -199,40 +227,5 @@ internal sealed class DeadlineAnswer : PlanAnswer
         }
 
         return Invariant($"{world.Tasks:N0} tasks of {world.DeviceCount / world.Tasks:N0} devices, each with {model}");
-    }
-
-    /// <summary>Gives the delay and the model. If the deadline is missed, it also names the longest stage.</summary>
-    private string DescribeDelay(ImmutableArray<DeadlineOption> options)
-    {
-        var outage = _result.Outage;
-        if (outage is { MissesDeadline: true } || _chosen.Status == DesignStatus.Stopped)
-        {
-            return $"This is for {DescribeModel()}.";
-        }
-
-        if (State.Best is not null)
-        {
-            var duringOutage = outage is null ? "" : $" ({Number(outage.Seconds)} s with {outage.Variation.Words})";
-            return $"{Achieved(Deadline, _chosen)}{duringOutage}, for {DescribeModel()}.";
-        }
-
-        if (options.IsEmpty)
-        {
-            return string.Empty;
-        }
-
-        var asPlanned = options[0];
-        var delay = $"{Number(Deadline.Measure(asPlanned.Samples))} s";
-        var (stage, seconds) = asPlanned.ListStagesAtQuantile(Deadline).MaxBy(stage => stage.Seconds);
-
-        // The description of the model already gives the time of training.
-        if (stage != DelayStage.Training)
-        {
-            delay += $" ({stage.Label.ToLowerInvariant()}: {Number(seconds)} s)";
-        }
-
-        // The sentence before may name fewer devices.
-        var opening = _result.FewerDevices is null ? "" : "With all your devices, ";
-        return $"{opening}95 % of episodes finish within {delay}, for {DescribeModel()}.";
     }
 }

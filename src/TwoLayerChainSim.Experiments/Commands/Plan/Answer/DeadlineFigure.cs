@@ -10,8 +10,11 @@ namespace TwoLayerChainSim.Experiments.Commands.Plan.Answer;
 /// <param name="Label">Its words. They also identify its row in the figure's CSV file, so they must stay.</param>
 internal sealed record DeadlineOption(string Label, ImmutableArray<PlanSample> Samples)
 {
-    /// <summary>Its words in the answer's table.</summary>
+    /// <summary>Its words in table.csv.</summary>
     public string PlainLabel { get; init; } = Label;
+
+    /// <summary>Its words in the short answer, which also say what kind of change it is and how certain.</summary>
+    public string BriefLabel { get; init; } = Label;
 
     /// <summary>Splits the delay at the deadline's quantile, such as the 95th percentile, into stages.</summary>
     /// <remarks>

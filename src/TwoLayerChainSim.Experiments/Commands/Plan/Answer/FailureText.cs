@@ -19,19 +19,22 @@ internal static class FailureText
         }
 
         string Explain(FailureEffect effect) => DescribeEffect(effect, failures.IntactSeconds);
-        var ofLink = link.IsHarmless
-            ? "No single cut link slows an episode or cuts a device off"
-            : $"Worst link to lose: {link.Failure.Name}, which {Explain(link)}";
+        var ofLink = link.IsHarmless ? "No single cut link slows an episode or cuts a device off. " : string.Empty;
         if (!link.IsHarmless && busiest.Failure.Name != link.Failure.Name)
         {
-            ofLink += $". Losing the busiest, {busiest.Failure.Name}, {Explain(busiest)}";
+            ofLink = $"Losing the busiest link, {busiest.Failure.Name}, {Explain(busiest)}. ";
         }
 
         var ofSite = site.IsHarmless
             ? "No single lost site slows an episode or cuts a device off, even if it forwards no traffic"
             : $"Worst site, if it forwards no traffic either: {site.Failure.Name}, which {Explain(site)}";
-        return $"{ofLink}. {ofSite}. Run {RecommendedScenario.LinkFileName} or {RecommendedScenario.SiteFileName}.";
+        return $"{ofLink}{ofSite}. Run {RecommendedScenario.LinkFileName} or {RecommendedScenario.SiteFileName}.";
     }
+
+    /// <summary>Warns of the link whose loss does the most harm; empty if none does any.</summary>
+    public static string DescribeWorstLink(WorstFailures? failures) => failures?.Link is { IsHarmless: false } link
+        ? $"Worst link to lose: {link.Failure.Name}, which {DescribeEffect(link, failures.IntactSeconds)}."
+        : string.Empty;
 
     /// <summary>Warns of a stall that the division into shards may have made possible.</summary>
     public static string DescribeStall(PlanResult result) =>

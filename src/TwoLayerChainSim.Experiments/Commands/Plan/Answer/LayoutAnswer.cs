@@ -61,13 +61,19 @@ internal sealed class LayoutAnswer : PlanAnswer
         var shown = State.Best ?? _survey.Recommended;
         if (shown is not null)
         {
-            explanation.Add(DescribeHoldUp(shown));
+            explanation.AddRange([DescribeEvidence(shown), DescribeHoldUp(shown)]);
             findings.AddRange(StudyFinding.From("task-window", Importance.Setup, DescribeCoverage(shown)));
         }
 
         findings.AddRange(Study.HasTargets ? new SearchFindings(Study, _result).List() : Findings.ListForSurvey());
         var verdict = shown is null ? DescribeNoAdvice() : DescribeVerdict(shown);
-        var answer = new StudyAnswer(verdict, table) { Explanation = explanation, FigureId = Name }.With(findings);
+        var answer = new StudyAnswer(verdict, table)
+        {
+            BriefTable = BuildBrief(),
+            Explanation = explanation,
+            FigureId = Name,
+            Findings = findings,
+        };
         return new ReportContent(Worked.Length < 2 ? [] : [Draw()], answer)
         {
             Tables = Tables.All.Append(Exact, table),
@@ -79,7 +85,8 @@ internal sealed class LayoutAnswer : PlanAnswer
         List<Column<PlanCandidate>> columns =
         [
             new("Layout", row => NameRow(row)),
-            .. _survey.Sizes.Select(tasks => new Column<PlanCandidate>(Label(tasks), row => FormatDelay(row, tasks))),
+            .. _survey.Sizes.Select(
+                tasks => new Column<PlanCandidate>(Label(tasks), row => FormatDelay(row, tasks, Seconds))),
             new("Sites", row => row.Safety?.Capture.NodesToBreakOne),
         ];
         if (Study.HasAttackers)
@@ -93,17 +100,36 @@ internal sealed class LayoutAnswer : PlanAnswer
         return ResultTable.Of(Name, title, [.. columns], State.Candidates);
     }
 
+    private ResultTable BuildBrief()
+    {
+        Column<PlanCandidate> CreateColumn(IGrouping<int, int> tasks)
+        {
+            var format = CreateTimeFormat(Worked.Select(row => Measure(row, tasks)));
+            return new(Label(tasks), row => FormatDelay(row, tasks, format));
+        }
+
+        return ResultTable.Of(
+            Name, $"{(Study.HasTargets ? "95 % of episodes end within" : "Mean episode")}, by the size of the model",
+            [
+                new("Layout", row => NameRow(row)),
+                .. _survey.Sizes.Select(CreateColumn),
+                new("", row => row == State.Best ? Use : Advise(row)),
+                ShardTables.CreateSafetyColumn(Study, "chain"),
+            ],
+            State.Candidates);
+    }
+
     private string NameRow(PlanCandidate row)
     {
         var name = Phrases.Capitalise(Names(row));
         return _survey.IsRough(row) ? $"{name} (rough)" : name;
     }
 
-    private string FormatDelay(PlanCandidate row, IEnumerable<int> tasks)
+    private string FormatDelay(PlanCandidate row, IEnumerable<int> tasks, Func<double, string> format)
     {
         if (Worked.Contains(row))
         {
-            return Seconds(Measure(row, tasks));
+            return format(Measure(row, tasks));
         }
 
         return row.Samples.Count > 0 ? "failed" : string.Empty;
@@ -165,38 +191,34 @@ internal sealed class LayoutAnswer : PlanAnswer
 
     private string DescribeVerdict(PlanCandidate shown)
     {
-        var advice = $"{Names(shown)}{Setup.Voters}";
         if (!Study.HasTargets)
         {
-            var times = _survey.Sizes.Select(tasks => $"{Seconds(GetMean(shown, tasks))} for {Label(tasks)}");
-            return $"Use {advice}: an episode takes {Phrases.Join(times)}.";
+            return _survey.ComputeExcess(shown) <= SurveyDecision.SimilarDelayRatio
+                ? $"Use {Names(shown)}: no safe layout is much faster for any task."
+                : $"Use {Names(shown)}: it is the best compromise, since no safe layout is fast for every task.";
         }
 
-        if (shown.Verdict == PlanVerdict.Answer)
+        if (State.Best is null)
         {
-            return $"Use {advice}: every task meets its deadline (95 % confidence).";
+            return $"No layout meets every deadline{(State.Open.Length == 0 ? string.Empty : SoFar)}.";
         }
 
-        if (State.Best is not null)
-        {
-            return $"Likely, but not confirmed: every task meets its deadline with {advice}.";
-        }
-
-        return DescribeMiss(shown);
+        return $"Use {Names(shown)}: every task meets its deadline{(State.Answer is null ? Likely : string.Empty)}.";
     }
 
-    private string DescribeMiss(PlanCandidate shown)
+    /// <summary>Says how certain the verdict on the deadlines is, and which of them are missed.</summary>
+    private string DescribeEvidence(PlanCandidate shown)
     {
-        var certainty = State.Open.Length == 0 ? "(95 % confidence)" : "so far";
-        var verdict = $"No layout meets every deadline {certainty}.";
+        var isConfirmed = Study.HasTargets && (State.Answer is not null || State.Open.Length == 0);
+        var certainty = isConfirmed ? Confirmed : string.Empty;
         var missed = Study.Targets.Where(target => shown.Samples.Average(target.Score) < target.Least).ToArray();
-        if (missed.Length == 0)
+        if (State.Best is not null || missed.Length == 0)
         {
-            return verdict;
+            return certainty;
         }
 
         var names = missed.Select(target => $"'{target.Text}' ({Measured(target, shown)})");
-        return $"{verdict} With {Names(shown)}, the runs miss {Phrases.JoinFirst(names)}.";
+        return $"{certainty} With {Names(shown)}, the runs miss {Phrases.JoinFirst(names)}.".TrimStart();
     }
 
     /// <summary>Says how much the other tasks slow down the one with the smallest model.</summary>

@@ -12,6 +12,11 @@ internal sealed class LoadText(PlanStudy study, PlanState state)
 {
     private readonly PlanCandidate[] _safe = [.. state.Candidates.Where(row => row.Load is not null && !row.IsUnsafe)];
 
+    /// <summary>The safe candidate that carries the most; null unless all safe ones are overloaded.</summary>
+    /// <remarks>A bound may be far above the capacity, so it counts only if none was measured.</remarks>
+    private PlanCandidate? Strongest =>
+        _safe.All(row => row.IsOverloaded) ? _safe.MaxBy(row => (FindRate(row)?.PerSecond, row.Load!.Bound)) : null;
+
     private string DuringOutage => LoadScreen.IncludesOutages(study)
         ? $" with {(study.Scenario.Settings.Plan.Outages > 1 ? "up to " : "")}{PlanWords.NameOutage(study)}"
         : "";
@@ -24,22 +29,24 @@ internal sealed class LoadText(PlanStudy study, PlanState state)
             return [DescribeCarried(world, best.Samples.Select(run => run.Transactions)), DescribeFewerShards(best)];
         }
 
-        if (_safe.Length == 0 || !_safe.All(row => row.IsOverloaded))
+        if (Strongest is not { } strongest)
         {
             return [];
         }
 
-        // A bound may be far above the capacity, so it counts only if none was measured.
-        var strongest = _safe.MaxBy(row => (FindRate(row)?.PerSecond, row.Load!.Bound))!;
-
         // Without a survey or runs, the verdict already gives the limit of the first candidate.
         var isInVerdict = study.Survey == SurveyKind.None && state.Runs == 0 && strongest == state.Candidates[0]
             && strongest.Load is { Overload: null } or { IsBeyondBound: false };
-        var limit = isInVerdict ? string.Empty : DescribeLimit(strongest);
+        var limit = isInVerdict ? string.Empty : DescribeLimit();
         return strongest.Load!.Cheaper is { } cheaper
             ? [limit, DescribeSufficientShards(strongest), DescribeCheaperLoad(strongest, cheaper)]
             : [limit, DescribeOtherLimit(strongest)];
     }
+
+    public string DescribeLimit() => Strongest is { } row
+        ? $"At best, with {PlanWords.Names(row)}, the sites {DescribeRate(row)} of {FormatRate(row.Load!.Offered)} "
+            + $"transactions/s{DuringOutage}."
+        : string.Empty;
 
     public IEnumerable<StudyFinding> ListFindings()
     {
@@ -61,10 +68,6 @@ internal sealed class LoadText(PlanStudy study, PlanState state)
     private static string DescribeRate(PlanCandidate row) => FindRate(row) is { } rate
         ? $"{(rate.IsCapacity ? "carry" : "commit")} only about {FormatRate(rate.PerSecond)}"
         : $"check at most {FormatRate(row.Load!.Bound)}";
-
-    private string DescribeLimit(PlanCandidate row) =>
-        $"At best, with {PlanWords.Names(row)}, the sites {DescribeRate(row)} of {FormatRate(row.Load!.Offered)} "
-        + $"transactions/s{DuringOutage}.";
 
     /// <summary>Names the limit of fewer shards whose runs were overloaded, although their bound suffices.</summary>
     private string DescribeFewerShards(PlanCandidate best)

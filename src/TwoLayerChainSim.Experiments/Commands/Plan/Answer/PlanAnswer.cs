@@ -16,7 +16,7 @@ internal abstract class PlanAnswer(PlanStudy study, PlanResult result)
 {
     /// <summary>The advice that is known before the remaining runs; null if there is none.</summary>
     public virtual string? EarlyAdvice =>
-        State.Answer is { } answer ? $"Likely advice: use {PlanWords.Names(answer)}." : null;
+        State.Answer is { } answer ? $"Use {PlanWords.Names(answer)}{PlanWords.Likely}." : null;
 
     /// <summary>The verdict while it is likely but not confirmed; otherwise null.</summary>
     public virtual string? LikelyAnswer => null;
@@ -47,10 +47,10 @@ internal abstract class PlanAnswer(PlanStudy study, PlanResult result)
 
     /// <summary>The words before the verdict if it answers another question than was asked.</summary>
     protected virtual string Scope => Study.SeeksCapacity && State.Runs > 0
-        ? $"No capacity was found, so this is for the fewest devices ({Study.Scenario.Settings.Plan.Devices:N0}). "
+        ? $"No number of devices was found to fit, so this is for only {Study.Scenario.Settings.Plan.Devices:N0}. "
         : string.Empty;
 
-    /// <summary>The words before the verdict if fewer devices work than it counts.</summary>
+    /// <summary>The caveat that fewer devices work than the answer counts; empty if about all do.</summary>
     protected string Workforce => WorkforceText.Describe(
         (result.Chosen ?? State.Candidates.LastOrDefault(row => row.Samples.Count > 0))?.Samples ?? []);
 
@@ -105,21 +105,29 @@ internal abstract class PlanAnswer(PlanStudy study, PlanResult result)
         var check = BottleneckText.DescribeCheck(result.Bottleneck);
         var leftOut = CandidateCaveats.DescribeLeftOutShards(Study.HasShardList ? Rows : []);
         var load = new LoadText(Study, State);
-        var explanation = answer.Explanation.Prepend(Findings.AdviseOnValidators()).Concat(load.Explain())
+        var validators = Findings.AdviseOnValidators();
+        var verdict = $"{Scope}{answer.Verdict} {validators.Result}".TrimEnd();
+        var explanation = answer.Explanation.Prepend(validators.Advice).Concat(load.Explain())
             .Concat(leftOut).Concat(BottleneckText.Describe(Study, result.Bottleneck))
             .Append(BottleneckText.DescribeScenario(result))
-            .Append(FailureText.Describe(result.Failures));
+            .Append(FailureText.Describe(result.Failures))
+            .Where(sentence => sentence.Length > 0 && !verdict.Contains(sentence, StringComparison.Ordinal));
+        var gravest = Caveat.From(
+            CaveatKind.Reversal, Workforce, BottleneckText.DescribeAveraging(Study, result.Bottleneck));
+        answer = answer with { Findings = [.. gravest, .. answer.Findings] };
         answer = answer.With(Caveat.From(CaveatKind.FewSites, Findings.DescribeFewSites()));
         answer = answer.With(Caveat.From(CaveatKind.TransferError, TransferMargin.Describe(Study, result)));
         answer = answer.With(load.ListFindings());
-        answer = answer.With(State.Runs == 0 ? [] : AdviceCaveats.DescribeAssumedModel(Study, result));
+        answer = answer.With(
+            State.Runs == 0 ? [Setup.DescribeDeployment()] : AdviceCaveats.DescribeAssumedModel(Study, result));
         var method = FailureText.DescribeMethod(result.Failures);
         answer = answer.With(StudyFinding.From("failures", Importance.Detail, method))
-            .With(Caveat.From(CaveatKind.Failures, FailureText.DescribeStall(result)));
+            .With(Caveat.From(CaveatKind.Failures, FailureText.DescribeStall(result)))
+            .With(Caveat.From(CaveatKind.Failures, FailureText.DescribeWorstLink(result.Failures)));
         answer = answer.With(StudyFinding.From("bottleneck", Importance.Detail, check)) with
         {
-            Verdict = Scope + Workforce + answer.Verdict,
-            Explanation = [.. explanation.Where(sentence => sentence.Length > 0)],
+            Verdict = verdict,
+            Explanation = [.. explanation],
             FollowUps = State.Best is null ? [] : [new("run", RecommendedScenario.FileName)],
         };
         return answer

@@ -42,8 +42,7 @@ internal sealed class PlanFindings(PlanStudy study, PlanResult result)
             return [new("capture", safety.HasFewValidators ? Importance.Setup : Importance.Detail, text)];
         }
 
-        var scope = ToleranceText.LimitRiskToLedger(study.ScenarioOf(chosen));
-        return [WeighRisk(safety, text), .. scope];
+        return [WeighRisk(safety, text), .. LimitRiskToChain(study.ScenarioOf(chosen))];
     }
 
     /// <summary>Warns of a chain on fewer sites than it needs to tolerate a fault; otherwise empty.</summary>
@@ -62,23 +61,23 @@ internal sealed class PlanFindings(PlanStudy study, PlanResult result)
     }
 
     /// <summary>Names the fewest safe validators if no candidate is safe with the user's; otherwise empty.</summary>
-    public string AdviseOnValidators()
+    public (string Result, string Advice) AdviseOnValidators()
     {
         var safest = _state.Candidates.Where(one => one.Safety is { HasFewValidators: true })
             .MinBy(one => one.Safety!.Risk.Probability);
         if (safest is null || _state.Candidates.Any(one => one.Safety is not null && !one.IsUnsafe))
         {
-            return string.Empty;
+            return (string.Empty, string.Empty);
         }
 
         if (safest.Safety!.ListSafeValidators(study.AcceptedRisk ?? 1).FirstOrDefault() is not { } safe)
         {
-            return "No number of validators is safe.";
+            return ("No number of validators is safe.", string.Empty);
         }
 
-        var risk = study.HasAttackers ? $"with a risk of {FormatRisk(safe.Risk)} " : string.Empty;
-        return $"The smallest safe number of validators is {safe.Validators}, {risk}in {Names(safest)}; "
-            + $"ask again with {Flag.Validators.Option} {safe.Validators}.";
+        var risk = study.HasAttackers ? $", which has a risk of {FormatRisk(safe.Risk)}" : string.Empty;
+        return ($"The smallest safe number of validators is {safe.Validators}.",
+            $"Ask again with {Flag.Validators.Option} {safe.Validators} for {Names(safest)}{risk}.");
     }
 
     public IEnumerable<StudyFinding> ListKnown() =>
@@ -89,8 +88,13 @@ internal sealed class PlanFindings(PlanStudy study, PlanResult result)
     public StudyFinding DescribeAssumption(AssumptionEffect effect, bool isNotable = false)
     {
         var state = NameState(study, result.Judged) is { } words ? $", and {words}" : string.Empty;
-        var text = $"With {effect.Variation.Words}{state}: {DescribeEffect(effect)}.";
-        return isNotable || effect.Choice != GetAnswerWithout(effect)
+        var text = $"With {effect.Variation.Words}{state}, {DescribeEffect(effect)}.";
+        if (effect.Choice != GetAnswerWithout(effect))
+        {
+            return new Caveat(CaveatKind.Reversal, text);
+        }
+
+        return isNotable
             ? new Caveat(CaveatKind.Assumption, text)
             : new StudyFinding("assumption", Importance.Detail, text);
     }
@@ -98,14 +102,34 @@ internal sealed class PlanFindings(PlanStudy study, PlanResult result)
     /// <summary>Returns the candidate that meets the deadline without a change; null if none does.</summary>
     public PlanCandidate? GetAnswerWithout(AssumptionEffect effect) => effect.FollowsMiss ? null : _state.Best;
 
+    /// <summary>Lists the limits of a risk whose compromised sites are assumed instead of simulated.</summary>
+    private static IEnumerable<StudyFinding> LimitRiskToChain(ResolvedScenario scenario)
+    {
+        if (scenario.Settings.World.Attacks.MaliciousMecNodes > 0)
+        {
+            return [];
+        }
+
+        if (scenario.Settings.SurvivesBadSite != false)
+        {
+            const string Scope = "The risk covers the chain, not the model. The command stress also attacks the model.";
+            return [new Caveat(CaveatKind.ModelSafety, Scope)];
+        }
+
+        const string Warning = "Shards do not protect the model: one compromised site can still poison it.";
+        var choice = scenario.IsChosen(DesignNames.Key) ? "the design" : Flag.Designs.Option;
+        var advice = $"To protect the model from a compromised site, try {choice} flchain-robust.";
+        return [new Caveat(CaveatKind.UnprotectedModel, Warning), new("capture", Importance.Detail, advice)];
+    }
+
     private StudyFinding WeighRisk(ChainSafety safety, string text)
     {
         if (safety.Risk.Probability > 0)
         {
-            return new Caveat(CaveatKind.Capture, text);
+            return new Caveat(study.AcceptedRisk is null ? CaveatKind.Capture : CaveatKind.AcceptedRisk, text);
         }
 
-        // Without targets, the verdict already says that no shard can break.
+        // Without targets, the table already shows that no shard can break.
         return new("capture", study.HasTargets || safety.HasFewValidators ? Importance.Setup : Importance.Detail, text);
     }
 
@@ -116,11 +140,13 @@ internal sealed class PlanFindings(PlanStudy study, PlanResult result)
         var delay = $"about {Number(effect.Seconds)} s";
         if (effect.Choice == present)
         {
-            return $"{(GetAnswerWithout(effect) is null ? "" : "still ")}{Names(present)} ({delay})";
+            return GetAnswerWithout(effect) is null
+                ? $"the deadline is met: an episode takes {delay}"
+                : $"the advice stays, and an episode takes {delay}";
         }
 
-        var choice = effect.Choice is null ? "no candidate is fast enough" : Names(effect.Choice);
+        var choice = effect.Choice is null ? "no option is fast enough" : $"use {Names(effect.Choice)}";
         var outcome = double.IsFinite(effect.Seconds) ? $"take {delay}" : "be overloaded";
-        return $"{choice} ({Names(present)} would {outcome})";
+        return $"{choice}: {Names(present)} would {outcome}";
     }
 }

@@ -4,7 +4,6 @@ using TwoLayerChainSim.Experiments.Commands.Plan.Search;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Scenario.Reading;
 
 namespace TwoLayerChainSim.Experiments.Commands.Plan.Answer;
 
@@ -16,47 +15,31 @@ internal sealed class PlanSetup(PlanStudy study, PlanResult result)
 
     private readonly PlanState _state = result.State;
 
-    /// <summary>The clause of the advice on voters; empty if all vote.</summary>
-    public string Voters => Scenario.FewerVoters is { } voters
-        ? $", and let {Phrases.Count([voters], "device")} per site vote"
-        : string.Empty;
-
-    /// <summary>The clause of the verdict on the size of the model; empty if the user gave or varies it.</summary>
-    public string ModelSize
-    {
-        get
-        {
-            var sizes = study.Points.Select(point => ScenarioWork.Parameters(point.Scenario.Settings.World.Learning))
-                .Distinct().ToArray();
-            if (sizes.Length > 1 || PlanAssumptions.HasGivenModelSize(Scenario))
-            {
-                return string.Empty;
-            }
-
-            var model = PlanAssumptions.HasAssumedModel(Scenario) ? "an assumed model" : "a model";
-            return $" for {model} of {ScenarioWork.FormatModelSize(sizes[0])}";
-        }
-    }
+    /// <summary>The clause of the headline on the model; empty if the user chose one.</summary>
+    public string ModelSize => PlanAssumptions.HasAssumedModel(Scenario) ? " for an assumed small model" : string.Empty;
 
     private ResolvedScenario Scenario => field ??= study.ScenarioOf(result.Chosen ?? _state.Candidates[0]);
 
-    /// <summary>Returns the sentence that follows the verdict, with a leading space; empty if all vote.</summary>
-    /// <param name="seconds">The verdict's delay if all devices vote; null if that was not timed.</param>
-    public string DescribeAllVoting(double? seconds)
+    /// <summary>Warns that only some devices vote; nothing if all do.</summary>
+    /// <param name="seconds">The delay of the advice if all devices vote; null if that was not timed.</param>
+    public IEnumerable<StudyFinding> DescribeAllVoting(double? seconds)
     {
-        if (Scenario.FewerVoters is null)
+        if (Scenario.FewerVoters is not { } voters)
         {
-            return string.Empty;
+            return [];
         }
 
         var world = Scenario.Settings.World;
-        var devices = world.DeviceFile is null ? $"{world.DevicesPerMec} per site" : "devices";
+        var devices = world.DeviceFile is null ? $"{world.DevicesPerMec}" : "devices";
         if (WorkforceText.Qualify(result.Chosen?.Samples ?? []).Length > 0)
         {
             devices = "working devices";
         }
 
-        return $" If all {devices} vote, {DescribeDelayWithAllVoting(seconds)}.";
+        var isLate = study.HasTargets && seconds > Scenario.Settings.Plan.Deadline.TotalSeconds;
+        var delay = DescribeDelayWithAllVoting(seconds) + (isLate ? ", which misses the deadline" : string.Empty);
+        var text = $"This is for {Phrases.Count([voters], "voter")} per site. If all {devices} vote, {delay}.";
+        return [new Caveat(isLate ? CaveatKind.Reversal : CaveatKind.Assumption, text)];
     }
 
     /// <summary>Lists what is known before any run: the left-out candidates, and the study's remarks.</summary>
@@ -90,10 +73,27 @@ internal sealed class PlanSetup(PlanStudy study, PlanResult result)
         return [.. ListKnown(), start, "The more devices fit, the longer it takes."];
     }
 
+    /// <summary>Describes the first candidate, for an answer that needed no stored run.</summary>
+    public StudyFinding DescribeDeployment() =>
+        SetupText.Describe([new ObservedPoint("", study.GetPoint(_state.Candidates[0]), Counts: [])], "Deployment");
+
     public StudyFinding Describe()
     {
-        List<string> full = [.. DescribeAssumptions(isBrief: false)];
-        List<string> brief = [.. DescribeAssumptions(isBrief: true)];
+        List<string> full = [];
+        List<string> brief = [];
+        if (study.IsOperatorQuestion && !PlanStudy.IsVaried(Scenario, DesignNames.Key))
+        {
+            var design = new PlanDesign(Scenario).Name;
+            full.Add($"Design: {design}{DescribeProtocol()}.");
+            brief.Add($"Design: {design}.");
+        }
+
+        string[] differences = study.IsOperatorQuestion ? [.. PlanAssumptions.ListDifferences(Scenario)] : [];
+        if (differences.Length > 0)
+        {
+            full.Add($"Unlike run, plan assumes {Phrases.Join(differences)}.");
+        }
+
         if (study.AcceptedRisk is { } accepted)
         {
             Add($"Accepted risk: {PlanWords.FormatLimit(accepted)}.", isInBrief: _state.HasRiskyCandidate);
@@ -101,7 +101,7 @@ internal sealed class PlanSetup(PlanStudy study, PlanResult result)
 
         if (_state.Best?.Trial?.RestsOnMargin == true)
         {
-            Add(MarginNote, isInBrief: true);
+            full.Add(MarginNote);
         }
 
         if (LongOperation.IsLengthened(Scenario) && _state.Runs > 0)
@@ -110,20 +110,20 @@ internal sealed class PlanSetup(PlanStudy study, PlanResult result)
             var reason =
                 LongOperation.CoversRotations(Scenario) ? "faulty sites lead in turn" : "faults begin only once";
             var timed = LongOperation.CountTimed(episodes);
-            Add($"Timed: the last {timed} of {episodes} episodes, since {reason}.", isInBrief: true);
+            full.Add($"Timed: the last {timed} of {episodes} episodes, since {reason}.");
         }
 
         var doubts = _state.Candidates.SelectMany(row => row.Samples).ToLookup(run => run.Doubt);
         if (doubts.Contains(ExclusionDoubt.Trained))
         {
-            Add("Runs trained where the attackers' exclusion matters.", isInBrief: true);
+            full.Add("Runs trained where the attackers' exclusion matters.");
         }
 
         if (doubts.Contains(ExclusionDoubt.Open) || doubts.Contains(ExclusionDoubt.BothMiss))
         {
             const string Note = "Where the attackers' exclusion matters, the worse case counts; "
                 + "--set learning.mode=real tests the real check.";
-            Add(Note, isInBrief: true);
+            Add(Note, isInBrief: doubts.Contains(ExclusionDoubt.Open));
         }
 
         Add(DescribeRuns(), isInBrief: _state.IsOutOfRuns || _state.IsInterrupted);
@@ -144,17 +144,16 @@ internal sealed class PlanSetup(PlanStudy study, PlanResult result)
         if (measured is not { } seconds)
         {
             var hint = PlanWords.HintUnlessChosen(study, Flag.Voters.Key, "; --voters all times that");
-            return $"it can take far longer{hint}";
+            return $"an episode can take far longer{hint}";
         }
 
         if (!study.HasTargets)
         {
-            return $"it takes {EstimateText.WithUnit(seconds, "s")}";
+            return $"an episode takes {EstimateText.WithUnit(seconds, "s")}";
         }
 
         var delay = $"95 % of episodes take up to about {EstimateText.WithUnit(seconds, "s", digits: 2)}";
-        delay += PlanWords.NameState(study, result.Judged) is { } state ? $" with {state}" : string.Empty;
-        return seconds > Scenario.Settings.Plan.Deadline.TotalSeconds ? $"{delay}, which misses it" : delay;
+        return PlanWords.NameState(study, result.Judged) is { } state ? $"{delay} with {state}" : delay;
     }
 
     private string DescribeRuns()
@@ -168,34 +167,7 @@ internal sealed class PlanSetup(PlanStudy study, PlanResult result)
         return _state.IsInterrupted ? $"{runs} so far." : $"{runs}.";
     }
 
-    private IEnumerable<string> DescribeAssumptions(bool isBrief)
-    {
-        if (!study.IsOperatorQuestion)
-        {
-            yield break;
-        }
-
-        if (!PlanStudy.IsVaried(Scenario, DesignNames.Key))
-        {
-            yield return DescribeDesign(namesProtocol: !isBrief);
-        }
-
-        string[] differences = [.. PlanAssumptions.ListDifferences(Scenario, isBrief)];
-        if (differences.Length > 0)
-        {
-            var opening = isBrief ? "Assumed:" : "Unlike run, plan assumes";
-            yield return $"{opening} {Phrases.Join(differences)}.";
-        }
-    }
-
-    private string DescribeDesign(bool namesProtocol)
-    {
-        var design = new PlanDesign(Scenario);
-        if (namesProtocol && Scenario.ConsensusKey is { } key && !PlanStudy.IsVaried(Scenario, key))
-        {
-            return $"Design: {design.Name} with {Scenario[key].Value.Text} among the sites.";
-        }
-
-        return $"Design: {design.Name}.";
-    }
+    private string DescribeProtocol() => Scenario.ConsensusKey is { } key && !PlanStudy.IsVaried(Scenario, key)
+        ? $" with {Scenario[key].Value.Text} among the sites"
+        : string.Empty;
 }

@@ -26,6 +26,14 @@ internal sealed class PlanTables(PlanStudy study, PlanState state)
 
     private readonly ImmutableArray<PlanTarget> _targets = study.Targets;
 
+    private Column<PlanCandidate>[] ChoiceColumns =>
+    [
+        .. state.Candidates[0].Choices.Select(
+            (choice, i) => new Column<PlanCandidate>(choice.Key, candidate => candidate.Choices[i].Value)),
+        .. state.Candidates.Any(candidate => candidate.Price != state.Candidates[0].Price)
+            ? (Column<PlanCandidate>[])[new("price", candidate => candidate.Price)] : [],
+    ];
+
     private Column<PlanCandidate>[] RiskColumns => !study.HasAttackers ? [] :
     [
         new("risk", candidate => candidate.Safety is { } safety ? FormatRisk(safety.Risk) : ""),
@@ -39,20 +47,8 @@ internal sealed class PlanTables(PlanStudy study, PlanState state)
     public ResultTable Rounded => ResultTable.Of(
         "plan", Title,
         [
-            .. state.Candidates[0].Choices.Select(
-                (choice, i) => new Column<PlanCandidate>(choice.Key, candidate => candidate.Choices[i].Value)),
-
-            .. state.Candidates.Any(candidate => candidate.Price != state.Candidates[0].Price)
-                ? (Column<PlanCandidate>[])[new("price", candidate => candidate.Price)] : [],
-
-            new("verdict", candidate => candidate.Verdict switch
-            {
-                PlanVerdict.Dearer => "more expensive",
-                PlanVerdict.LeftOut => "left out",
-                _ when candidate.Reason != PlanReason.None => DescribeReason(candidate),
-                PlanVerdict.Open => Undecided,
-                _ => FormatVerdict(candidate),
-            }),
+            .. ChoiceColumns,
+            new("verdict", candidate => DescribeVerdict(candidate)),
 
             // For a target on a delay percentile, the score is the share of episodes that finish in time.
             .. _targets.SelectMany(target => (Column<PlanCandidate>[])
@@ -71,6 +67,17 @@ internal sealed class PlanTables(PlanStudy study, PlanState state)
     {
         CsvWords = [(Undecided, "open"), .. state.Candidates.Select(NameBusiest)],
     };
+
+    /// <summary>The table of the short answer, which has only the targets and the verdicts.</summary>
+    public ResultTable Brief => ResultTable.Of(
+        "plan", Title,
+        [
+            .. ChoiceColumns,
+            new("verdict", candidate => candidate == state.Best ? Use : DescribeVerdict(candidate)),
+            .. _targets.Where(_ => state.Runs > 0).Select(CreateBriefColumn),
+            .. study.HasAttackers ? [ShardTables.CreateSafetyColumn(study, "chain")] : (Column<PlanCandidate>[])[],
+        ],
+        state.Candidates);
 
     private ResultTable CsvTable => ResultTable.Of(
         "plan", Title,
@@ -153,12 +160,11 @@ internal sealed class PlanTables(PlanStudy study, PlanState state)
         ],
         changes);
 
-    /// <summary>Returns the rows of <see cref="Rounded"/> for one candidate and its neighbours in price.</summary>
-    public ResultTable ExcerptAround(PlanCandidate candidate)
+    /// <summary>Returns the rows of a table for one candidate and its neighbours in price; all of a list.</summary>
+    public ResultTable ExcerptAround(PlanCandidate candidate, ResultTable all)
     {
         const int Size = (2 * Neighbours) + 1;
-        var all = Rounded;
-        if (all.Rows.Length <= Size)
+        if (all.Rows.Length <= Size || study.HasShardList)
         {
             return all;
         }
@@ -221,4 +227,22 @@ internal sealed class PlanTables(PlanStudy study, PlanState state)
     private static string ColumnName(PlanTarget target) => target.Name.Replace(' ', '_').Replace('.', '_');
 
     private static string FormatVerdict(PlanCandidate candidate) => KeyChoice.Word(candidate.Verdict.ToString());
+
+    private static string DescribeVerdict(PlanCandidate candidate) => candidate.Verdict switch
+    {
+        PlanVerdict.Dearer => "more expensive",
+        PlanVerdict.LeftOut => "left out",
+        _ when candidate.Reason != PlanReason.None => DescribeReason(candidate),
+        PlanVerdict.Open => Undecided,
+        _ => FormatVerdict(candidate),
+    };
+
+    private Column<PlanCandidate> CreateBriefColumn(PlanTarget target)
+    {
+        var measured = state.Candidates.Where(row => row.Samples.Count > 0).Select(row => target.Measure(row.Samples));
+        var format = target.Unit == "s"
+            ? CreateTimeFormat(measured, target.LimitSeconds)
+            : value => $"{value:0.000} {target.Unit}".TrimEnd();
+        return new(target.Text, row => row.Samples.Count == 0 ? null : format(target.Measure(row.Samples)));
+    }
 }

@@ -15,7 +15,11 @@ namespace TwoLayerChainSim.Experiments.Commands.Plan.Answer;
 /// </summary>
 internal static partial class PlanWords
 {
-    public const string Likely = "Likely answer, not confirmed:";
+    public const string Likely = " (likely, but not confirmed)";
+    public const string SoFar = " so far (not confirmed)";
+    public const string Confirmed = "The runs confirm this with 95 % confidence.";
+    public const string Use = "<- use";
+    public const string Percentile = "95 % within";
     public const string SlowEpisode = "Slow episode (95th percentile)";
     public const string OnTime = "Episodes on time";
 
@@ -37,7 +41,7 @@ internal static partial class PlanWords
 
         if (candidates[0].IsOfSiteSearch)
         {
-            return Phrases.JoinFirst(candidates.Select(candidate => NameSites(candidate, devices: string.Empty)));
+            return Phrases.JoinFirst(candidates.Select(NameSites));
         }
 
         if (candidates[0].Choices is [var (key, _)])
@@ -57,24 +61,18 @@ internal static partial class PlanWords
         var all => $"({string.Join(", ", all)})",
     };
 
-    /// <summary>Names a candidate with its committee size, such as "2 shards of 6 sites".</summary>
-    public static string FullName(PlanCandidate candidate)
+    /// <summary>Returns the first of some sentences that fits a headline, or else the last.</summary>
+    public static string ChooseFitting(params string[] sentences) =>
+        sentences.FirstOrDefault(StudyAnswer.FitsHeadline, sentences[^1]);
+
+    /// <summary>Creates the format of a column of times, which gives the shortest of them two digits.</summary>
+    /// <param name="limitSeconds">A deadline, which gets three digits so that a near miss shows.</param>
+    public static Func<double, string> CreateTimeFormat(
+        IEnumerable<double> times, double limitSeconds = double.PositiveInfinity)
     {
-        if (candidate.IsOfSiteSearch)
-        {
-            var devices = Phrases.Count([candidate.DevicesPerSite], "device");
-            return NameSites(candidate, $" of {devices}");
-        }
-
-        if (!IsAboutShards(candidate) || candidate.Safety is not { } safety)
-        {
-            return Names(candidate);
-        }
-
-        var sizes = string.Join(" or ", safety.Sites.Distinct().Order());
-        var noun = safety.Sites.Max() == 1 ? "site" : "sites";
-        var validators = safety.HasFewValidators ? $" ({Phrases.Count([safety.Validators], "validator")})" : "";
-        return $"{Names(candidate)} of {sizes} {noun}{validators}";
+        var shortest = times.Where(seconds => seconds > 0).Append(limitSeconds / 10).Min();
+        var decimals = Math.Max(0, 1 - Math.Floor(Math.Log10(shortest)));
+        return seconds => $"{seconds.ToString($"N{decimals}", CultureInfo.InvariantCulture)} s";
     }
 
     /// <summary>Returns the axis title for a varied key.</summary>
@@ -90,13 +88,8 @@ internal static partial class PlanWords
         : target.IsQuantile ? Invariant($"{target.Least:0.# %} of episodes finish within {Measured(target, candidate)}")
         : $"the {(target.IsMean ? "mean delay" : target.Name)} is {Measured(target, candidate)}";
 
-    /// <summary>Names an operator's deadline as it was written, and in seconds too if it has another unit.</summary>
-    public static string NameDeadline(PlanStudy study)
-    {
-        var written = study.Scenario["plan.deadline"].Value.Yaml;
-        var isInSeconds = written.EndsWith(" s", StringComparison.Ordinal);
-        return $"your {written}{(isInSeconds ? "" : $" ({Number(study.Deadline.LimitSeconds)} s)")} deadline";
-    }
+    /// <summary>Names an operator's deadline as it was written.</summary>
+    public static string NameDeadline(PlanStudy study) => $"your {study.Scenario["plan.deadline"].Value.Yaml} deadline";
 
     /// <summary>Returns a phrase such as "2 sites down"; null if the question names no outages.</summary>
     public static string? NameOutage(PlanStudy study) =>
@@ -218,8 +211,7 @@ internal static partial class PlanWords
     /// <summary>Returns whether the rate of the links between sites is the only key that varies.</summary>
     public static bool IsAboutBackhaul(PlanCandidate candidate) => candidate.Key.Swept is [{ Key: Backhaul }];
 
-    private static string NameSites(PlanCandidate candidate, string devices) =>
-        Phrases.Count([candidate.Sites], "site") + devices
+    private static string NameSites(PlanCandidate candidate) => Phrases.Count([candidate.Sites], "site")
         + (candidate.Safety is null ? string.Empty : $" in {Phrases.Count([candidate.Shards], "shard")}");
 
     [GeneratedRegex(@"(\d+)-bit updates")]

@@ -41,7 +41,6 @@ internal sealed class SearchFindings(PlanStudy study, PlanResult result)
             }
 
             findings.AddRange(Caveat.From(CaveatKind.LedgerProblems, DescribeLedgerProblems(best)));
-            findings.AddRange(StudyFinding.From("best-candidate", Importance.Detail, DescribeBusiest(best)));
         }
 
         return [.. findings, .. _common.ListSafety()];
@@ -72,7 +71,7 @@ internal sealed class SearchFindings(PlanStudy study, PlanResult result)
         return [.. findings, .. _common.ListKnown()];
     }
 
-    public string DescribeBest(PlanCandidate best)
+    private string DescribeBest(PlanCandidate best)
     {
         var results = DescribeResults(best);
         if (Outage is null)
@@ -95,7 +94,7 @@ internal sealed class SearchFindings(PlanStudy study, PlanResult result)
     }
 
     /// <summary>Describes the refused candidate that is nearest to the answer, or else to the targets.</summary>
-    public IEnumerable<string> DescribeRefused()
+    private IEnumerable<string> DescribeRefused()
     {
         if (result.FindNearestRefused() is not { } refused)
         {

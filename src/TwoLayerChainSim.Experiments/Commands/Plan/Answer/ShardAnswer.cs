@@ -16,6 +16,8 @@ internal sealed class ShardAnswer(PlanStudy study, ShardResult result) : PlanAns
     /// <summary>The smallest saving that is given as a number.</summary>
     private const double MinSaving = 0.01;
 
+    private const int NoteWidth = 80;
+
     private readonly SurveyDecision _survey = result.Survey;
     private readonly AssumptionEffect? _inPublicNetwork = result.InPublicNetwork;
     private readonly double? _secondsWithAllVoting = result.SecondsWithAllVoting;
@@ -23,16 +25,30 @@ internal sealed class ShardAnswer(PlanStudy study, ShardResult result) : PlanAns
     protected override ReportContent Build(Func<ImmutableArray<Figure>> drawCandidates)
     {
         var shards = new ShardTables(Study, _survey, State.Answer);
-        var answer = State.Answer is { } best ? BuildAdvice(best) : new StudyAnswer(DescribeNoAdvice());
-        answer = answer with { Table = shards.Rounded, FigureId = ShardFigure.Id };
+        var answer = State.Answer is { } best ? BuildAdvice(best) : BuildRefusal();
+        var members = State.Answer is { Shards: > 1 } ? Loads?.DescribeShards() : null;
+        answer = answer with
+        {
+            Table = shards.Rounded,
+            BriefTable = shards.Brief with { Notes = members is [_, ..] ? [.. Phrases.Wrap(members, NoteWidth)] : [] },
+            FigureId = ShardFigure.Id,
+        };
         answer = answer.With(ListLimitsOfDelays()).With(Findings.ListForSurvey(DescribePublicNetwork()));
         return shards.AddTo(new ReportContent(drawCandidates(), answer) { Tables = Tables.All });
     }
 
-    private StudyAnswer BuildAdvice(PlanCandidate best) => new(DescribeAdvice(best))
+    private StudyAnswer BuildAdvice(PlanCandidate best)
     {
-        Explanation = Study.HasTotalLoad ? [] : [DescribeMoreShards(best)],
-        Findings = [.. Caveat.From(CaveatKind.CloseCall, DescribeDoubt())],
+        var answer = Study.HasTotalLoad
+            ? new StudyAnswer(DescribeCarrier(best))
+            : new StudyAnswer(DescribeAdvice(best)).With(Setup.DescribeAllVoting(_secondsWithAllVoting));
+        var kind = _survey.Runs == 1 ? CaveatKind.Unconfirmed : CaveatKind.CloseCall;
+        return answer.With(Caveat.From(kind, DescribeDoubt()));
+    }
+
+    private StudyAnswer BuildRefusal() => new(DescribeNoAdvice())
+    {
+        Explanation = _survey.IsNoneSafe ? [DescribeSafety(_survey.Safest!.Safety!, hasAttackers: true)] : [],
     };
 
     private IEnumerable<StudyFinding> ListLimitsOfDelays()
@@ -50,7 +66,7 @@ internal sealed class ShardAnswer(PlanStudy study, ShardResult result) : PlanAns
     {
         if (_inPublicNetwork is { } effect)
         {
-            // The delay is part of the verdict, so its change matters too.
+            // The delay is part of the answer, so its change matters too.
             var ownSeconds = State.Best!.Samples.SelectMany(run => run.Delays).Average();
             yield return Findings.DescribeAssumption(effect, PublicNetwork.IsNotable(effect.Seconds / ownSeconds));
         }
@@ -63,23 +79,23 @@ internal sealed class ShardAnswer(PlanStudy study, ShardResult result) : PlanAns
         if (_survey.IsNoneSafe)
         {
             var safest = _survey.Safest!;
-            var verdict = _survey.Rows.Length == 1 && safest.Shards > 1
-                ? $"{Names(safest)} are not safe."
-                : $"{numbers} is safe, not even {safest.Shards}.";
             if (safest.Safety!.HasFewValidators)
             {
-                verdict = $"{Phrases.Count([safest.Safety.Validators], "validator")} cannot keep the chain safe "
+                return $"{Phrases.Count([safest.Safety.Validators], "validator")} cannot keep the chain safe "
                     + $"with {Names(safest)}.";
             }
 
-            return $"{verdict} {DescribeSafety(safest.Safety, hasAttackers: true)}";
+            return _survey.Rows.Length == 1 && safest.Shards > 1
+                ? $"{Names(safest)} are not safe against {CountFaultySites(safest.Safety)}."
+                : $"{numbers} is safe against {CountFaultySites(safest.Safety)}.";
         }
 
         if (_survey.IsAllOverloaded)
         {
             var safe = _survey.Rows.Any(row => row.IsUnsafe) ? "safe " : string.Empty;
             var listed = PlanAssumptions.HasChosenAxes(Study.Scenario) ? " that is listed" : string.Empty;
-            return $"The transactions overload every {safe}number of shards{listed}.";
+            var limit = new LoadText(Study, State).DescribeLimit();
+            return $"The transactions overload every {safe}number of shards{listed}. {limit}".TrimEnd();
         }
 
         if (_survey.Safe.IsEmpty)
@@ -95,59 +111,47 @@ internal sealed class ShardAnswer(PlanStudy study, ShardResult result) : PlanAns
         return "No recommendation: not every safe number of shards has a finished run.";
     }
 
+    private string DescribeCarrier(PlanCandidate best)
+    {
+        var hasGap = best.Shards > ShardAxis.ListForLoad(Study.ScenarioOf(best)).FirstOrDefault()
+            && _survey.Rows.All(row => row.Shards != best.Shards - 1);
+        var among = hasGap || PlanAssumptions.HasChosenAxes(Study.Scenario) ? " listed" : string.Empty;
+        var load = TransactionText.FormatRate(Study.ScenarioOf(best).Settings.World.Transactions.Total);
+        return $"Use {Names(best)}: the smallest{among} safe number that carries {load} transactions/s.";
+    }
+
     private string DescribeAdvice(PlanCandidate best)
     {
-        if (Study.HasTotalLoad)
+        PlanCandidate[] more =
+            [.. _survey.Rows.Where(row => row.Shards > best.Shards && row.Reason != PlanReason.TooFewSites)];
+        var fastest = more.Where(_survey.IsMeasured).MinBy(GetMean);
+        if (fastest is null || _survey.Safe.Contains(fastest)
+            || GetMean(best) <= SurveyDecision.SimilarDelayRatio * GetMean(fastest))
         {
-            var hasGap = best.Shards > ShardAxis.ListForLoad(Study.ScenarioOf(best)).FirstOrDefault()
-                && _survey.Rows.All(row => row.Shards != best.Shards - 1);
-            var among = hasGap || PlanAssumptions.HasChosenAxes(Study.Scenario) ? " listed" : string.Empty;
-            return $"Use {Names(best)}: the smallest{among} safe number that carries the load. An episode takes "
-                + $"{FormatDelay(best)}{Setup.ModelSize}.";
+            return $"Use {Names(best)}: an episode takes {FormatDelay(best)}{Setup.ModelSize}. "
+                + DescribeMoreShards(best, more, fastest);
         }
 
-        var advice = $"Use {Names(best)}{Setup.Voters}: an episode takes {FormatDelay(best)}";
-        var fewest = _survey.Rows[0];
-        if (best != fewest && _survey.HasWorked(fewest))
-        {
-            advice += $" instead of {FormatDelay(fewest)} with {Names(fewest)}";
-        }
-
-        advice += Setup.ModelSize;
-        if (Study.HasAttackers && best.Safety is { Risk.Probability: 0 })
-        {
-            advice += $", and {CountFaultySites(best.Safety)} cannot break a shard";
-        }
-
-        return $"{advice}.{Setup.DescribeAllVoting(_secondsWithAllVoting)}";
+        return fastest.Reason == PlanReason.TooRisky
+            ? $"Use {Names(best)}. More are faster, but {CountFaultySites(fastest.Safety!)} could break one."
+            : $"Use {Names(best)}. More are faster, but tolerate too few faulty sites.";
     }
 
     /// <remarks>The savings are those of the table's means, although the advice compares paired runs.</remarks>
-    private string DescribeMoreShards(PlanCandidate best)
+    private string DescribeMoreShards(PlanCandidate best, PlanCandidate[] more, PlanCandidate? fastest)
     {
-        var more = _survey.Rows.Where(row => row.Shards > best.Shards && row.Reason != PlanReason.TooFewSites).ToList();
-        if (more.Count == 0)
+        if (more.Length == 0)
         {
             return Study.HasFewSites ? string.Empty : "More shards were not tried.";
         }
 
-        if (more.Where(_survey.IsMeasured).MinBy(GetMean) is not { } fastest)
+        if (fastest is null)
         {
             return "More shards are not safe.";
         }
 
         var saved = 1 - (GetMean(fastest) / GetMean(best));
-        if (!_survey.Safe.Contains(fastest) && GetMean(best) > SurveyDecision.SimilarDelayRatio * GetMean(fastest))
-        {
-            return $"{Names(fastest)} would save {Percent(saved)} more, but are too risky.";
-        }
-
         var saving = saved < MinSaving ? $"less than {Percent(MinSaving)}" : $"at most {Percent(saved)}";
-        if (saved > 0)
-        {
-            saving += $" (with {Names(fastest)})";
-        }
-
         if (!more.All(_survey.IsMeasured))
         {
             return $"More shards save {saving}, or are not safe.";

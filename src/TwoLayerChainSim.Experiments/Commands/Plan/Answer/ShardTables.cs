@@ -11,6 +11,11 @@ internal sealed class ShardTables(PlanStudy study, SurveyDecision survey, PlanCa
 {
     private const string Name = "shards";
 
+    /// <summary>The cells of the longest bar, beside which the other columns still fit a line.</summary>
+    private const int BarCells = 19;
+
+    private const int MaxBriefRows = 6;
+
     /// <summary>The columns on safety that shards.csv and plan.csv share.</summary>
     public static Column<PlanCandidate>[] SafetyColumns { get; } =
     [
@@ -110,6 +115,55 @@ internal sealed class ShardTables(PlanStudy study, SurveyDecision survey, PlanCa
         }
     }
 
+    /// <summary>The table of the short answer, which has only what decides the advice.</summary>
+    public ResultTable Brief
+    {
+        get
+        {
+            var rows = ListDecidingRows();
+            var delays = rows.Where(survey.HasWorked).ToDictionary(row => row.Key, GetMean);
+            var formatDelay = PlanWords.CreateTimeFormat(delays.Values);
+            List<Column<PlanCandidate>> columns = [new("Shards", row => row.Shards)];
+            if (study.HasTotalLoad)
+            {
+                columns.Add(new("Transactions/s at most", row => $"{FindBound(row):N0}"));
+            }
+
+            if (delays.Count > 0)
+            {
+                var heading = study.HasTargets ? "Mean episode" : "Episode";
+                columns.Add(new(heading, row => survey.HasWorked(row) ? formatDelay(GetMean(row)) : null));
+            }
+
+            if (delays.Count > 1 && !study.HasTotalLoad && !study.HasTargets)
+            {
+                var cellSeconds = delays.Values.Max() / BarCells;
+                columns.Add(new("", row => DrawBar(delays.GetValueOrDefault(row.Key) / cellSeconds)));
+            }
+
+            columns.Add(CreateSafetyColumn(study, "shard"));
+            columns.Add(new("", row => Remark(row)));
+            var title = chosen?.Size is { } size ? $"With {size.Words}" : string.Empty;
+            return ResultTable.Of(Name, title, [.. columns], rows) with { ListsAskedValues = study.HasShardList };
+        }
+    }
+
+    /// <summary>Creates the column of a short answer on the safety of a shard or a chain.</summary>
+    public static Column<PlanCandidate> CreateSafetyColumn(PlanStudy study, string noun)
+    {
+        if (!study.HasAttackers)
+        {
+            return new($"Sites that break a {noun}", row => row.Safety?.Capture.NodesToBreakOne);
+        }
+
+        return new($"Risk that a {noun} breaks", row => row.Safety switch
+        {
+            null => null,
+            { Risk.Probability: 0 } => "0 %",
+            var safety => PlanWords.FormatRisk(safety.Risk),
+        });
+    }
+
     public Figure? Draw() => ShardFigure.Build(study, survey, chosen);
 
     /// <summary>Appends the survey's tables and figure to a report.</summary>
@@ -137,8 +191,45 @@ internal sealed class ShardTables(PlanStudy study, SurveyDecision survey, PlanCa
     private static double? FindLatency(PlanCandidate row) =>
         row.IsOverloaded ? null : row.Samples.Average(run => run.Transactions?.LatencySeconds);
 
+    private static string DrawBar(double cells) => new('█', (int)Math.Round(cells));
+
     private static double RoundToThreeDigits(double value) =>
         double.Parse(value.ToString("G3", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture);
+
+    private double GetMean(PlanCandidate row) => survey.EstimateDelay(row).Mean!.Value;
+
+    /// <summary>Lists the user's numbers of shards, or else those up to the first unsafe one and the fastest.</summary>
+    private PlanCandidate[] ListDecidingRows()
+    {
+        if (study.HasShardList)
+        {
+            return [.. survey.Rows];
+        }
+
+        var advised = chosen ?? survey.Recommended;
+        var safe = survey.Rows.TakeWhile(row => !row.IsUnsafe || row.Shards < advised?.Shards).Count();
+        var rows = survey.Rows.Take(safe + 1).Where(row => survey.HasDelay(row) || Advise(row).Length > 0).ToList();
+        var fastest = study.HasTotalLoad ? null : survey.Rows.Where(survey.IsMeasured).MinBy(GetMean);
+        rows.AddRange(fastest is null || rows.Contains(fastest) ? [] : [fastest]);
+
+        // The rows that are furthest from the advice give way.
+        var centre = advised is null ? rows.Count : rows.FindIndex(row => row.Key == advised.Key);
+        var kept = rows.OrderBy(row => (row != fastest, Math.Abs(rows.IndexOf(row) - centre))).Take(MaxBriefRows);
+        return [.. kept.OrderBy(row => row.Shards)];
+    }
+
+    private string Remark(PlanCandidate row) => row switch
+    {
+        _ when row == chosen => PlanWords.Use,
+        _ when survey.GetStatus(row).HasFailed() => survey.GetStatus(row).ToWords(),
+
+        // The column of the risk already shows that such a row is unsafe.
+        { Reason: PlanReason.TooRisky, IsOverloaded: false } when survey.HasDelay(row) => RemarkOnRuns(row),
+        _ => Advise(row) is [_, ..] advice ? advice : RemarkOnRuns(row),
+    };
+
+    private string RemarkOnRuns(PlanCandidate row) =>
+        survey.EstimateDelay(row).Count == 1 && survey.Runs > 1 ? "(time from one run)" : string.Empty;
 
     /// <summary>Returns the displayed advice, which has more words than that of shards.csv.</summary>
     private string Advise(PlanCandidate row) => row switch

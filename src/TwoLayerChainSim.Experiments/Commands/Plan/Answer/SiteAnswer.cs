@@ -23,6 +23,8 @@ internal sealed class SiteAnswer(PlanStudy study, PlanState state, PlanCandidate
             .Select(same => same.MinBy(row => (row.Key != chosen.Key, study.Deadline.Measure(row.Samples)))!),
     ];
 
+    private IEnumerable<PlanCandidate> ShownRows => _rows.Where(row => row.Sites <= chosen.Sites).TakeLast(MaxRows);
+
     /// <summary>Lists the smaller numbers of sites that were neither confirmed nor refuted.</summary>
     public static int[] ListCloseCalls(PlanState state, PlanCandidate chosen) =>
     [
@@ -32,16 +34,20 @@ internal sealed class SiteAnswer(PlanStudy study, PlanState state, PlanCandidate
 
     public ReportContent Extend(ReportContent content)
     {
-        var answer = content.Answer with { Explanation = [DescribeRange(), .. content.Answer.Explanation] };
-        answer = answer.With(Caveat.From(CaveatKind.Inconclusive, DescribeUntried()));
-        if (_rows.Length < 2)
-        {
-            return content with { Answer = answer };
-        }
+        var range = DescribeRange();
+        var answer = content.Answer with { Explanation = [range, .. content.Answer.Explanation] };
+        answer = answer.With(Caveat.From(CaveatKind.Unconfirmed, DescribeUntried()));
 
         // After a missed deadline, the table of remedies says more.
-        answer = answer with { FigureId = Name, Table = state.Best is null ? answer.Table : BuildTable() };
-        return content with { Answer = answer, Figures = [Draw(), .. content.Figures] };
+        if (_rows.Length > 1 && state.Best is not null)
+        {
+            answer = answer with { Table = BuildTable(), BriefTable = BuildBriefTable() };
+        }
+
+        answer = answer with { BriefTable = answer.BriefTable! with { Notes = range.Length > 0 ? [range] : [] } };
+        return _rows.Length < 2
+            ? content with { Answer = answer }
+            : content with { Answer = answer with { FigureId = Name }, Figures = [Draw(), .. content.Figures] };
     }
 
     private string DescribeUntried() => state.UntriedSites is { } sites
@@ -53,7 +59,7 @@ internal sealed class SiteAnswer(PlanStudy study, PlanState state, PlanCandidate
     {
         if (state.Best is null)
         {
-            return $"The rest is for {PlanWords.FullName(chosen)}, about the fastest that was tried.";
+            return $"The rest is for {PlanWords.Names(chosen)}, about the fastest that was tried.";
         }
 
         if (state.Candidates.LastOrDefault(row => row.Sites < chosen.Sites) is { } fewer)
@@ -88,7 +94,24 @@ internal sealed class SiteAnswer(PlanStudy study, PlanState state, PlanCandidate
             new(PlanWords.SlowEpisode, row => $"{PlanWords.Number(study.Deadline.Measure(row.Samples))} s"),
             new("Advice", row => Advise(row)),
         ],
-        _rows.Where(row => row.Sites <= chosen.Sites).TakeLast(MaxRows));
+        ShownRows);
+
+    private ResultTable BuildBriefTable()
+    {
+        var deadline = study.Deadline;
+        var times = ShownRows.Select(row => deadline.Measure(row.Samples));
+        var format = PlanWords.CreateTimeFormat(times, deadline.LimitSeconds);
+        return ResultTable.Of(
+            Name, Title,
+            [
+                new("Sites", row => row.Sites),
+                new("Devices per site", row => row.DevicesPerSite),
+                new("Shards", row => row.Shards),
+                new(PlanWords.Percentile, row => format(deadline.Measure(row.Samples))),
+                new("", row => row.Key == chosen.Key ? PlanWords.Use : Advise(row)),
+            ],
+            ShownRows);
+    }
 
     private string Advise(PlanCandidate row) => row switch
     {

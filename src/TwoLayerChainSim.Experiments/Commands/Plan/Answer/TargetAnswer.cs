@@ -12,42 +12,42 @@ namespace TwoLayerChainSim.Experiments.Commands.Plan.Answer;
 internal sealed class TargetAnswer(PlanStudy study, PlanResult result, SurveyDecision? shards)
     : PlanAnswer(study, result)
 {
-    private readonly SearchFindings _search = new(study, result);
+    private readonly PlanResult _result = result;
 
     protected override ReportContent Build(Func<ImmutableArray<Figure>> drawCandidates)
     {
-        var evidence = State.Best is { } best ? [_search.DescribeBest(best)] : _search.DescribeRefused();
-        var verdict = string.Join(' ', evidence.Take(1).Prepend(DescribeChoice()));
-        var table = Study.HasShardList ? Tables.Rounded : Tables.ExcerptAround(State.Best ?? State.Candidates[0]);
-        var answer = new StudyAnswer(verdict, table).With(_search.List());
+        var shown = State.Best ?? State.Candidates[0];
+        var isConfirmed = State.Answer is not null || (State.Open.Length == 0 && State.Runs > 0);
+        var verdict = ChooseFitting(DescribeChoice(Names(shown)), DescribeChoice("the option marked in the table"));
+        var answer = new StudyAnswer(verdict, Tables.ExcerptAround(shown, Tables.Rounded))
+        {
+            BriefTable = Tables.ExcerptAround(shown, Tables.Brief),
+            Explanation = isConfirmed ? [Confirmed] : [],
+            Findings = [.. new SearchFindings(Study, _result).List()],
+        };
         var content = new ReportContent(drawCandidates(), answer) { Tables = Tables.All };
         return shards is null ? content : new ShardTables(Study, shards, State.Answer).AddTo(content);
     }
 
-    private string DescribeChoice()
+    private string DescribeChoice(string option)
     {
         var isAnyOpen = State.Open.Length > 0;
-        if (State.Answer is { } answer)
+        if (State.Answer is not null)
         {
-            var option = isAnyOpen ? "the cheapest option so far" : "the cheapest option";
-            return $"Use {FullName(answer)}: {option} that meets every target{Setup.ModelSize} (95 % confidence).";
+            var soFar = isAnyOpen ? " so far" : string.Empty;
+            return $"Use {option}: the cheapest option{soFar} that meets every target{Setup.ModelSize}.";
         }
 
-        if (State.Best is { } best)
+        if (State.Best is not null)
         {
-            return $"Best so far, not confirmed: {FullName(best)}{Setup.ModelSize}.";
+            return $"Every target is met with {option}{Setup.ModelSize}{SoFar}.";
         }
 
-        if (isAnyOpen)
-        {
-            return $"No candidate meets all targets{Setup.ModelSize} so far.";
-        }
-
-        if (State.Runs == 0)
+        if (State.Runs == 0 && !isAnyOpen)
         {
             return $"No candidate meets all targets ({DescribeReason(State.Candidates[0])}).";
         }
 
-        return $"No candidate meets all targets{Setup.ModelSize} (95 % confidence).";
+        return $"No candidate meets all targets{Setup.ModelSize}{(isAnyOpen ? SoFar : string.Empty)}.";
     }
 }

@@ -9,7 +9,7 @@ internal static class WorkforceText
     /// <remarks>Reputations keep some devices out of most episodes.</remarks>
     private const double UsualShare = 0.5;
 
-    /// <summary>Returns the sentence that opens a verdict, with a trailing space; empty if about all work.</summary>
+    /// <summary>Returns the sentence of a caveat; empty if about all work.</summary>
     public static string Describe(IEnumerable<PlanSample> runs)
     {
         if (Count(runs) is not var (working, all))
@@ -19,8 +19,8 @@ internal static class WorkforceText
 
         var verb = working == 1 ? "works" : "work";
         return runs.Any(run => run.IsLimitedByBudget)
-            ? $"The budget hires only {working:N0} of the {all:N0} devices per episode. "
-            : $"Only {working:N0} of the {all:N0} devices {verb} in an episode. ";
+            ? $"The budget hires only {working:N0} of the {all:N0} devices per episode."
+            : $"Only {working:N0} of the {all:N0} devices {verb} in an episode.";
     }
 
     /// <summary>Returns the clause that follows a number of devices; empty if about all work.</summary>

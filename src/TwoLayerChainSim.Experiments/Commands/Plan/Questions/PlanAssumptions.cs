@@ -92,8 +92,7 @@ internal static class PlanAssumptions
     }
 
     /// <summary>Lists the words of the assumptions with which <c>run</c> would not answer the same question.</summary>
-    /// <param name="isBrief">True to omit the method, and what the answer says in other places.</param>
-    public static IEnumerable<string> ListDifferences(ResolvedScenario scenario, bool isBrief)
+    public static IEnumerable<string> ListDifferences(ResolvedScenario scenario)
     {
         var assumed = All.Where(one => IsAssumed(scenario, one.Key) && scenario[one.Key].Value.Yaml == one.Value)
             .Where(one => one.Key != Flag.Episodes.Key || one.Settles == Settles(scenario))
@@ -108,21 +107,12 @@ internal static class PlanAssumptions
             where draft[one.Key].Value.Yaml != one.Value && scenario.Uses(one.Key)
                 && !PlanStudy.IsVaried(scenario, one.Key)
                 && (one.Key != Flag.Voters.Key || limitsVoters)
-            where !isBrief || ScenarioKeys.Get(one.Key).Section is "network" or "d2d" or "radio" or "backbone"
-                || (one.Key == Flag.Voters.Key && scenario.FewerVoters is null)
             group one by one.Words into same
             select same.Key;
     }
 
     public static bool HasAssumedModel(ResolvedScenario scenario) =>
         scenario.Settings is { Plan: { ModelSizeBits: 0, Devices: > 0 }, World.Learning.Parameters: Parameters };
-
-    public static bool HasGivenModelSize(ResolvedScenario scenario)
-    {
-        var world = scenario.Settings.World;
-        var hasParameters = scenario.IsChosen(Flag.Parameters.Key) && world.Learning.Parameters > 0;
-        return !HasAssumedModel(scenario) && (hasParameters || !world.Load.Parameters.IsEmpty);
-    }
 
     public static bool HasChosenAxes(ResolvedScenario scenario) => scenario.Former.PlanRecordsAxisAsChosen
         ? scenario["plan.vary"].Source.Flag == Flag.Shards

@@ -204,6 +204,9 @@ internal sealed class SurveyDecision
         return pairs.Sum(pair => pair.First) / pairs.Sum(pair => pair.Second);
     }
 
+    /// <summary>Returns the largest ratio of a row's delay to the best one, over the sizes of the tasks.</summary>
+    public double ComputeExcess(PlanCandidate row) => ComputeRatio(row, FindRival(row), FindWorstTasks(row));
+
     private static bool IsScaled(PlanCandidate row) => row.Samples.Any(run => run.IsScaled);
 
     private PlanCandidate? FindFastest(IEnumerable<int>? tasks) =>
@@ -219,9 +222,6 @@ internal sealed class SurveyDecision
         Sizes.MaxBy(tasks => ComputeRatio(row, FindFastest(tasks)!, tasks));
 
     private PlanCandidate FindRival(PlanCandidate row) => FindFastest(FindWorstTasks(row))!;
-
-    /// <summary>Returns the largest ratio of a row's delay to the best one, over the sizes of the tasks.</summary>
-    private double ComputeExcess(PlanCandidate row) => ComputeRatio(row, FindRival(row), FindWorstTasks(row));
 
     private IEnumerable<PlanCandidate> ListCloseCalls() => _eligible.Take(Array.IndexOf(_eligible, Recommended) + 1)
         .Where(row => !_study.HasTotalLoad && IsNearLimit(row, FindRival(row)));

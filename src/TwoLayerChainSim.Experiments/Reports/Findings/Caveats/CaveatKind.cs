@@ -24,11 +24,13 @@ internal enum CaveatKind
     DoubtfulData,
     SlowDevice,
     PaperConditions,
+    AssumedModel,
 
     // Conditions that reverse the verdict, and then a chain that attackers took over.
     OtherWinner,
     Reversal,
     CapturedBlocks,
+    FewSites,
 
     // A verdict that longer or further runs could change, and the limits of a guarantee.
     Unsettled,
@@ -60,7 +62,6 @@ internal enum CaveatKind
     RuinedMean,
 
     // Safety.
-    FewSites,
     Backdoor,
     LoneUpdate,
     CompromisedSite,
@@ -95,7 +96,6 @@ internal enum CaveatKind
     ShardsByNames,
     ReferenceData,
     AssumedPort,
-    AssumedModel,
 
     // Conditions under which the answer differs.
     UnprotectedModel,
@@ -119,6 +119,7 @@ internal enum CaveatKind
 
     // The scope of the answer.
     ModelSafety,
+    AcceptedRisk,
     AccuracyNotSimulated,
     ScopeOfLimits,
     UnbeatenAttacks,

@@ -25,7 +25,7 @@ public class AssumedModelTests(TinyStudy study) : IClassFixture<TinyStudy>
     [InlineData("--deadline 1h --quick")]
     public void Plan_times_its_advice_with_the_model_of_compare(string options)
     {
-        var timed = Ask("run --set learning.mode=timing-only");
+        var timed = Ask("run --set learning.mode=timing-only --verbose");
         var expected = ReadNumber(timed, @"two-layer takes ([\d.]+) s");
 
         var answer = Ask($"plan {options}");
@@ -64,7 +64,7 @@ public class AssumedModelTests(TinyStudy study) : IClassFixture<TinyStudy>
         var answer = Ask($"{command} --transactions 1");
         var options = Regex.Match(answer, @"For the environment's model, add (.*?\d)\. ").Groups[1].Value;
 
-        var restored = Ask($"{command} --transactions 1 {options}");
+        var restored = Ask($"{command} --transactions 1 {options} --verbose");
 
         Assert.Equal(Options, options);
         Assert.DoesNotContain("compare's model", answer);

@@ -28,7 +28,8 @@ public class CapacityTests(TinyStudy scratch, ITestOutputHelper output) : IClass
         var change = ResultFolderCheck.Rows(Path.Combine(folder, "changes.csv"))
             .First(row => row["status"] == "confirmed");
         var upgrade = $" --devices {devices * 2} --set {change["settings"].Replace(" ", "")}";
-        Assert.Contains("(95 % confidence)", Run($"{Lte} --deadline 80s{upgrade}") is (0, var text, _) ? text : "");
+        var doubled = Run($"{Lte} --deadline 80s{upgrade} --verbose");
+        Assert.Equal((0, true), (doubled.ExitCode, doubled.Answer.Contains("confirm this with 95 % confidence")));
         Assert.InRange(CountLate(""), 0, 5);
         Assert.InRange(CountLate($" --devices {devices * 3 / 2}"), 6, 100);
         Assert.InRange(CountLate(upgrade), 0, 5);
@@ -80,34 +81,35 @@ public class CapacityTests(TinyStudy scratch, ITestOutputHelper output) : IClass
     }
 
     [Theory]
-    [InlineData($"--sites 4 --devices 40 --deadline 2min {Budget}", @"^The budget hires only \d of the 40 devices")]
-    [InlineData($"--devices 40 --deadline 2min {Budget}", @"^The budget hires only \d of the 40 devices")]
-    [InlineData($"--sites 8 --devices 40 {Budget}", @"^The budget hires only \d of the 40 devices")]
-    [InlineData("--sites 4 --deadline 2s --set collection.sample=0.25", @"^Only \d+ of the .* a pool of at least")]
-    [InlineData("--sites 4 --devices 80 --tasks 2 --set collection.sample=0.5", @"^Only [34]\d of the 80 devices work")]
-    [InlineData("--sites 4 --devices 40 --incentive stackelberg --budget enough", "^Use 1 shard")]
-    [InlineData("--sites 4 --devices 40 --deadline 1h --designs pooled", "^Likely answer")]
+    [InlineData($"--sites 4 --devices 40 --deadline 2min {Budget}", @"! The budget hires only \d of the 40 devices")]
+    [InlineData($"--devices 40 --deadline 2min {Budget}", @"! The budget hires only \d of the 40 devices")]
+    [InlineData($"--sites 8 --devices 40 {Budget}", @"! The budget hires only \d of the 40 devices")]
+    [InlineData("--sites 4 --deadline 2s --set collection.sample=0.25", @"^A pool of at least.*! Only \d+ of the")]
+    [InlineData("--sites 4 --devices 80 --tasks 2 --set collection.sample=0.5", @"! Only [34]\d of the 80 devices work")]
+    [InlineData("--sites 4 --devices 40 --incentive stackelberg --budget enough", "^Use 1 shard(?!.* hires only)")]
+    [InlineData("--sites 4 --devices 40 --deadline 1h --designs pooled", @"^[^.]* meets [^.]*\(likely(?!.*Only)")]
     [InlineData(
-        "--sites 4 --devices 40 --attackers 20% --attack sybils --set collection.sample=0.5", @"^Only \d\d of the 40 ")]
-    public void The_verdict_says_how_many_devices_work(string question, string expected) =>
+        "--sites 4 --devices 40 --attackers 20% --attack sybils --set collection.sample=0.5", @"! Only \d\d of the 40 ")]
+    public void A_warning_says_how_many_devices_work(string question, string expected) =>
         Assert.Matches(expected, Run($"plan {question} --quick").Answer);
 
     [Fact]
     public void No_deadline_can_be_met_if_nobody_is_hired() => Assert.DoesNotContain(
-        "can be met", Run("plan --sites 4 --devices 8 --deadline 2min --incentive stackelberg --budget 1e-6").Answer);
+        "can be met",
+        Run("plan --sites 4 --devices 8 --deadline 2min --incentive stackelberg --budget 1e-6 --verbose").Answer);
 
     /// <summary>FLchain is in time in eight runs with twice the devices, but too closely to pass the test.</summary>
     [Fact]
     [Trait("Category", "LongSearch")]
     public void A_doubling_that_leaves_no_room_is_not_offered() => Assert.DoesNotMatch(
         "Twice as many [^!]*FLchain",
-        Run("plan --sites 12 --model-size 3MB --environment public-lte --deadline 90s").Answer);
+        Run("plan --sites 12 --model-size 3MB --environment public-lte --deadline 90s --verbose").Answer);
 
     [Fact]
     [Trait("Category", "LongSearch")]
     public void Both_doublings_are_confirmed_and_their_estimates_stay()
     {
-        var (_, answer, folder) = Run("plan --sites 4 --model-size 2MB --deadline 8s");
+        var (_, answer, folder) = Run("plan --sites 4 --model-size 2MB --deadline 8s --verbose");
 
         var levers = ResultFolderCheck.Rows(Path.Combine(folder, "changes.csv"))
             .ToLookup(row => row["status"], row => row["lever"]);
@@ -129,15 +131,17 @@ public class CapacityTests(TinyStudy scratch, ITestOutputHelper output) : IClass
     }
 
     [Theory]
-    [InlineData($"{Lte} --deadline 80s --devices 80 --quick", 4, @"misses .* About [23]\d devices would fit")]
-    [InlineData($"{Lte} --deadline 1s --quick", 4, @"^No capacity was found, .* devices \(4\)")]
+    [InlineData($"{Lte} --deadline 80s --devices 80 --quick", 4, @"misses .* only [23]\d devices \(estimated\)")]
+    [InlineData($"{Lte} --deadline 1s --quick", 4, @"^No number of devices was found to fit, .* only 4\.")]
     [InlineData($"{Lte} --deadline 80s --attackers 2", 2, "give a share")]
     [InlineData(Lte, 2, "or a deadline for which it finds the most")]
-    [InlineData($"{Lte} --devices 80", 0, "Bottleneck: the downlink")]
-    [InlineData($"{Eight} --backhaul 1Mbit/s", 0, "Bottleneck: the links .* With 10 Mbit/s between sites, 1 shard")]
+    [InlineData($"{Lte} --devices 80 --verbose", 0, "Bottleneck: the downlink")]
+    [InlineData($"{Eight} --backhaul 1Mbit/s --verbose", 0,
+        "Bottleneck: the links .* With 10 Mbit/s between sites, 1 shard")]
     [InlineData($"{Eight} --set consensus.store=5s --verbose", 0,
         "Bottleneck: the storing of blocks.* all devices vote")]
-    [InlineData("plan --sites 4 --devices 1600 --deadline 1h --set plan.runs=8", 0, "confidence rests on 5 runs")]
+    [InlineData("plan --sites 4 --devices 1600 --deadline 1h --set plan.runs=8 --verbose", 0,
+        "confidence rests on 5 runs")]
     public void The_answer_names_the_limit(string command, int exitCode, string expected)
     {
         var result = Run(command);

@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 [Trait("Category", "EndToEnd")]
 public class LinkBottleneckTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 {
-    private const string Plan = "plan --devices 8 --model-size 3MB";
+    private const string Plan = "plan --devices 8 --model-size 3MB --verbose";
     private const string Slow = "5 Mbit/s,1 ms", Fast = "1 Gbit/s,1 ms", Far = "1 Gbit/s,3 s", Unrated = ",1 ms";
 
     private static readonly string[] Towns = ["Graz", "Linz", "St-Veit"];
@@ -60,7 +60,7 @@ public class LinkBottleneckTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var cell = Regex.Match(File.ReadAllText($"{folder}/changes.csv"), "\"(backbone.link-changes=.*?\\])\"");
         var settings = cell.Groups[1].Value.Replace("\"\"", "\"");
 
-        Assert.Matches(@"\(1\) Graz–Hub at \d\d Mbit/s and Hub–Linz at \d\d Mbit/s;", answer);
+        Assert.Matches(@"way to meet it: Graz–Hub at \d\d Mbit/s and Hub–Linz at \d\d Mbit/s\.", answer);
         Assert.InRange(Time($"{folder}/recommended.yaml", settings), 10, 15);
     }
 
@@ -69,7 +69,8 @@ public class LinkBottleneckTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         var network = WriteStar(Slow, Fast, Fast);
 
-        var (answer, _) = Ask("plan --designs flchain --model-size 3MB --deadline 60s --quick", "--network", network);
+        var (answer, _) =
+            Ask("plan --designs flchain --model-size 3MB --deadline 60s --quick --verbose", "--network", network);
 
         Assert.Matches(@"Twice as many probably fit with Graz–Hub at [\d.]+ Mbit/s", answer);
         Assert.Contains("To confirm that, leave out --quick", answer);

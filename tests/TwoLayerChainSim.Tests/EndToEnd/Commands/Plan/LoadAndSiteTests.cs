@@ -13,7 +13,7 @@ public class LoadAndSiteTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Fact]
     public void The_advice_is_the_fewest_safe_shards_that_carry_the_load()
     {
-        var reply = Ask($"{City} --transactions 5000");
+        var reply = Ask($"{City} --transactions 5000 --verbose");
 
         Assert.Equal(0, reply.Result.ExitCode);
         Assert.Matches(@"^Use 3 shards.* Little headroom.* commits about 5,\d{3}.* 67 % cross", reply.Text);
@@ -26,7 +26,7 @@ public class LoadAndSiteTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("at most 7 % may cross", "transactions.cross-shard=7%")]
     public void Without_a_safe_number_the_answer_says_what_would_do(string remedy, string setting)
     {
-        var reply = Ask($"{City} --transactions 8000");
+        var reply = Ask($"{City} --transactions 8000 --verbose");
 
         Assert.Equal(4, reply.Result.ExitCode);
         Assert.Matches(
@@ -43,7 +43,7 @@ public class LoadAndSiteTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     /// <summary>An episode takes 0.4 s with a model of 100 kB, and a minute with the environment's.</summary>
     [Fact]
     public void A_deadline_under_a_load_is_for_the_model_of_the_environment() => Assert.Contains(
-        "model of 6.65 MB",
+        "6.65 MB model",
         Ask("plan --sites 4 --devices 4 --environment public-5g --transactions 5 --deadline 10s "
             + "--quick --set plan.runs=1").Text);
 
@@ -54,7 +54,7 @@ public class LoadAndSiteTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Fact]
     public void The_table_of_shards_has_the_updates_per_second()
     {
-        var reply = Ask("plan --sites 8 --devices 16 --quick");
+        var reply = Ask("plan --sites 8 --devices 16 --quick --verbose");
 
         Assert.Contains("Updates/s", reply.Text);
         Assert.All(reply.ReadRows("shards.csv"), row => Assert.Equal(
@@ -68,7 +68,7 @@ public class LoadAndSiteTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var reply = Ask($"{Phones} --quick");
 
         var sites = Enumerable.Range(4, 20).First(count => Regex.IsMatch(
-            Ask($"{Phones} --quick --sites {count}").Text, "^(Best so far|Likely answer[^.]* meets)"));
+            Ask($"{Phones} --quick --sites {count}").Text, "^[^.]* meets your"));
         Assert.InRange(sites, 6, 12);
         Assert.Contains($"mec-nodes: {sites}", File.ReadAllText(reply.GetPath("recommended.yaml")));
         Assert.Empty(ResultFolderCheck.Problems(reply.Folder));
@@ -76,8 +76,8 @@ public class LoadAndSiteTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     /// <summary>Only 3 shards are fast enough on 12 sites, and the steps of the search have 1, 2 and 4.</summary>
     [Theory]
-    [InlineData("", "12 sites of 4 devices in 3 shards")]
-    [InlineData(" --shards 1,2,4", "16 sites of 3 devices in 4 shards")]
+    [InlineData("", "12 sites × 4 devices in 3 shards")]
+    [InlineData(" --shards 1,2,4", "16 sites × 3 devices in 4 shards")]
     public void Any_number_of_shards_is_tried_unless_they_are_listed(string list, string advice)
     {
         var reply = Ask("plan --devices 48 --model-size 1MB --environment metro-5g --backhaul 10Mbit/s --as-published "
@@ -111,14 +111,14 @@ public class LoadAndSiteTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData("--compromised 2", "7 sites of 6 devices in 1 shard")]
-    [InlineData("--shards 3", "12 sites of 4 devices in 3 shards")]
-    [InlineData("--transactions 5000", "12 sites of 4 devices in 3 shards")]
-    [InlineData("--crashed 2", "7 sites of 6 devices in 1 shard")]
-    [InlineData("--tasks 2", "4 sites of 10 devices in 1 shard")]
-    [InlineData("--designs central", "1 site of 40 devices")]
+    [InlineData("--compromised 2", "7 sites in 1 shard .* 7 sites × 6 devices")]
+    [InlineData("--shards 3", "12 sites × 4 devices in 3 shards")]
+    [InlineData("--transactions 5000", "12 sites × 4 devices in 3 shards")]
+    [InlineData("--crashed 2", "7 sites in 1 shard .* 7 sites × 6 devices")]
+    [InlineData("--tasks 2", "4 sites in 1 shard .* 4 sites and 40 devices in 2 tasks")]
+    [InlineData("--designs central", "1 site × 40 devices")]
     public void The_sites_also_suffice_for_the_other_options(string options, string advice) =>
-        Assert.Contains(advice, Ask($"plan --devices 40 --deadline 1min --quick {options}").Text);
+        Assert.Matches(advice, Ask($"plan --devices 40 --deadline 1min --quick {options}").Text);
 
     [Theory]
     [InlineData($"{Phones} --quick")]

@@ -33,9 +33,8 @@ public class OperatorPlanTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.False(Directory.Exists(steps[0].Folder));
         Assert.InRange(Count(estimate, @"About (\d+) runs") / Count(answer, @"\. (\d+) runs\."), 0.8, 1.25);
         Assert.Matches(
-            @"^Use two-layer with 1 shard of 4 sites: .*\n95 % of .* within \S+ s \(\S+ s with 1 site down",
-            answer);
-        Assert.Matches(@"costs no updates.*\nBusiest: ", answer);
+            @"(?s)^Use two-layer with 1 shard: .*\n95 % of [^\n]* within \S+ s; with 1 site down, \S+ s", answer);
+        Assert.Contains("costs no updates", answer);
         Assert.Contains("chooses the sites needs 2 to break a shard", answer);
         Assert.Matches("Simulated: .*4 sites × 2 devices.*100 kB", answer);
         Assert.Matches(@"\n(With .*\n){3}", answer);
@@ -58,21 +57,21 @@ public class OperatorPlanTests(TinyStudy study) : IClassFixture<TinyStudy>
             Plan([.. question, "--set", "backbone.rate=1Mbit/s", "--set", "plan.runs=8"]).Result.Out);
 
         Assert.StartsWith("Use two-layer with 1 shard", fast, StringComparison.Ordinal);
-        Assert.InRange(Count(slow, @"^Best.* with (\d) shards"), 2, 4);
+        Assert.InRange(Count(slow, @"^Two-layer with (\d) shards"), 2, 4);
         Assert.Equal(
-            Count(slow, @"^Best.* with (\d) shards"),
-            Count(fast, @"\n! With links of 1 Mbit/s instead of 10: (\d) shards"));
+            Count(slow, @"^Two-layer with (\d) shards"),
+            Count(fast, @"\n! With links of 1 Mbit/s instead of 10, use (\d) shards"));
     }
 
     [Theory]
-    [InlineData(1, "Best so far")]
-    [InlineData(23, "Likely answer")]
-    public void The_limit_of_runs_is_kept_exactly_and_ends_with_the_best_so_far(int runs, string opening)
+    [InlineData(1, @"so far \(not confirmed\)")]
+    [InlineData(23, @"\(likely, but not confirmed\)")]
+    public void The_limit_of_runs_is_kept_exactly_and_ends_with_the_best_so_far(int runs, string doubt)
     {
         var (result, folder) = Plan([.. Question, "--set", $"plan.runs={runs}", "--threads", "3"]);
 
         Assert.Equal(4, result.ExitCode);
-        Assert.Matches($"^{opening}, not confirmed: two-layer with 1 shard of 8 sites", result.Out);
+        Assert.Matches($"(?s)^Two-layer with 1 shard meets [^.]*{doubt}.* 8 sites", result.Out);
         Assert.Equal(runs == 1, result.Out.Contains("Inconclusive", StringComparison.Ordinal));
         Assert.Equal(
             runs, ResultFolderCheck.Rows(Path.Combine(folder, "metrics.csv")).DistinctBy(row => row["run_id"]).Count());
@@ -104,7 +103,7 @@ public class OperatorPlanTests(TinyStudy study) : IClassFixture<TinyStudy>
         var early = Run(cut, stop.Token);
 
         Assert.Matches(@"Interrupted after \d runs\.", File.ReadAllText(Path.Combine(cut, "report.html")));
-        Assert.Matches(@"(?s)^[\w ]+, not confirmed:.* --resume.* \d runs so far\.", string.Join(' ', early.Findings));
+        Assert.Matches(@"(?s)^[^.]+not confirmed.* --resume.* \d runs so far\.", string.Join(' ', early.Findings));
         Assert.Equal(
             Run(whole, CancellationToken.None).Findings, Run(cut, CancellationToken.None).Findings.AsEnumerable());
         Assert.Equal(ResultFolderCheck.Hashes(whole), ResultFolderCheck.Hashes(cut));
@@ -122,7 +121,7 @@ public class OperatorPlanTests(TinyStudy study) : IClassFixture<TinyStudy>
             new() { Threads = 1, Location = new() { Output = Path.Combine(study.NewFolder(), "results") } },
             new Progress<ExperimentProgress>(), CancellationToken.None);
 
-        Assert.Single(shown, text => text.StartsWith("Likely answer, not confirmed: ", StringComparison.Ordinal));
+        Assert.Single(shown, text => text.EndsWith("(likely, but not confirmed).", StringComparison.Ordinal));
     }
 
     [Fact]

@@ -10,7 +10,7 @@ public class OutageAdviceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Fact]
     public void Assumptions_and_voters_are_changed_with_the_sites_down()
     {
-        var reply = Ask($"{Plan} --devices 32 --deadline 28s --set plan.runs=340");
+        var reply = Ask($"{Plan} --devices 32 --deadline 28s --set plan.runs=340 --verbose");
 
         var uplink = reply.ReadRows("assumptions.csv").Single(row => row["variation"] == "uplink");
         Assert.Equal("none", uplink["answer"]);
@@ -23,22 +23,23 @@ public class OutageAdviceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("--deadline 30s", @"\d+ devices and ")]
     public void The_bottleneck_is_that_with_the_sites_down(string question, string devices) => Assert.Matches(
         $@"Bottleneck: the uplink; ten times the spectrum saves \d+ % of an episode with {devices}1 site down",
-        Ask($"{Plan} {question} --quick").Text);
+        Ask($"{Plan} {question} --quick --verbose").Text);
 
     [Fact]
     public void The_sites_that_are_down_are_the_first_validators_of_the_chosen_shards()
     {
         var reply = Ask(
             "plan --sites 20 --devices 20 --model-size 1MB --validators 7 --shards 2,3 --outages 2 --compromised 0 "
-            + "--deadline 10s --quick");
+            + "--deadline 10s --quick --verbose");
 
         // Two leaders in a row cost three timeouts. The first validators of a single shard would cost two.
-        Assert.Matches(@"^With 2 sites down, episodes take 1\d\.\d s and miss your 10 s deadline", reply.Text);
+        Assert.Matches(@"^With 2 sites down, episodes miss your 10 s deadline", reply.Text);
+        Assert.Matches(@"with 2 sites down, 1\d\.\d s", reply.Text);
     }
 
     [Fact]
     public void A_capacity_is_judged_without_the_first_validators_of_its_own_shards() => Assert.Matches(
-        "^No capacity was found.* With 2 sites down, episodes take .* miss your 10 s deadline",
+        "^No number of devices was found to fit.* With 2 sites down, episodes miss your 10 s deadline",
         Ask("plan --sites 20 --model-size 1MB --validators 7 --shards 2,3 --outages 2 --compromised 0 "
             + "--deadline 10s --quick").Text);
 
@@ -56,7 +57,7 @@ public class OutageAdviceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             .Where(row => (row["variation"], row["metric"]) == ("outages", "load_delay"))
             .Select(row => double.Parse(row["value"])).ToArray();
         Assert.Equal((48, 3), (delays.Length, delays.Count(seconds => seconds > 2)));
-        Assert.StartsWith("With 1 site down, episodes take 4", reply.Text);
+        Assert.Matches(@"^With 1 site down, episodes miss .* as planned, 1 site down 4\.", reply.Text);
     }
 
     private CommandReply Ask(string command) => CommandReply.Ask(command, scratch.NewFolder());

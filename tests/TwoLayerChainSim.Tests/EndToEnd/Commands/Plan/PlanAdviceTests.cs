@@ -26,11 +26,14 @@ public class PlanAdviceTests(TinyStudy study) : IClassFixture<TinyStudy>
 
         Assert.Equal(4, result.ExitCode);
         Assert.Matches(
-            @"^Two-layer misses your 8 s deadline .* FLchain with 1 shard is too slow as well .* "
-                + @"6\.4 MB that trains in 1[01].* "
-                + @"Confirmed ways to meet it: \(1\) .*; \(2\) .* a deadline of \d+ s can be met\..* Simulated: ",
+            @"^Two-layer misses your 8 s deadline\. One way to meet it: a model of .* as planned .* "
+                + @"a model of .* 100 % .* samples per device .* 100 % .* Simulated: ",
             answer);
         Assert.InRange(result.Out.Split('\n').Length, 10, 30);
+        Assert.Matches(
+            @"FLchain with 1 shard is too slow as well .* 6\.4 MB that trains in 1[01].* "
+                + @"a deadline of \d+ s can be met",
+            Plan([.. arguments, "--verbose"]).Answer);
         Assert.Empty(ResultFolderCheck.Problems(folder));
 
         // Training alone takes longer than the deadline, so no change to the transfers can help.
@@ -39,7 +42,7 @@ public class PlanAdviceTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.All(["backhaul", "compression"], lever => Assert.Equal("insufficient", changes[lever]["status"]));
 
         var report = File.ReadAllText(Path.Combine(folder, "report.html"));
-        Assert.Matches("(?s)<section class=\"brief\".*Confirmed ways.*target 8 s.*<details", report);
+        Assert.Matches("(?s)<section class=\"brief\".*One way to meet it.*target 8 s.*<details", report);
         Assert.DoesNotMatch("not as expected|asks for", report);
 
         // A plan that starts from a remedy reaches the same conclusion by its own test.
@@ -54,21 +57,22 @@ public class PlanAdviceTests(TinyStudy study) : IClassFixture<TinyStudy>
 
         Assert.Equal(0, result.ExitCode);
         Assert.Matches(
-            @"^With 1 site down, episodes take [\d.]+ s and miss your 1 s deadline for an assumed model of 100 kB\. "
-                + "With all sites up, it is met by two-layer with 1 shard .*"
-                + "onfirmed ways? to meet it: .*a leader timeout of ",
+            @"^With 1 site down, episodes miss your 1 s deadline for an assumed small model\. "
+                + @"With all sites up, two-layer with 1 shard meets it\..* as planned, 1 site down [\d.]+ s .*"
+                + "a leader timeout of (?!.*estimated)",
             answer);
         Assert.Contains(
             "target 1 s", File.ReadAllText(Path.Combine(folder, "figures", "deadline.svg")), StringComparison.Ordinal);
     }
 
     [Theory]
-    [InlineData(@"an assumed model of 100 kB that trains in 0\.1\d+ s.*--model-size")]
+    [InlineData(@"--model-size.*an assumed model of 100 kB that trains in 0\.1\d+ s")]
     [InlineData(@"a model of 6\.65 MB that trains in [78]\d", "--set", "environment=metro-5g")]
     [InlineData("a model of 200 kB", "--parameters", "50k", "--set", "environment=metro-5g")]
     [InlineData("a model of 200 kB", "--parameters", "50000")]
     public void The_answer_names_the_model_and_its_training_time(string model, params string[] options) =>
-        Assert.Matches(model, Plan([.. Small, "--deadline", "1h", "--set", "plan.runs=3", .. options]).Answer);
+        Assert.Matches(
+            model, Plan([.. Small, "--deadline", "1h", "--set", "plan.runs=3", "--verbose", .. options]).Answer);
 
     [Fact]
     public void A_default_link_rate_is_not_attributed_to_the_network_file()

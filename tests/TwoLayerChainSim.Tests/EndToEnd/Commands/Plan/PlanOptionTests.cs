@@ -18,8 +18,8 @@ public class PlanOptionTests(TinyStudy study) : IClassFixture<TinyStudy>
 
         Assert.Equal(4, result.ExitCode);
         Assert.Matches(
-            @"^Likely answer, not confirmed: FLchain misses your 8 s deadline for an assumed model of 100 kB\. "
-                + @"Two-layer with 1 shard likely meets it.*\(1\) two-layer instead of FLchain",
+            @"^FLchain misses your 8 s deadline for an assumed small model \(likely, but not confirmed\)\. "
+                + @"One likely way to meet it: two-layer instead of FLchain\..* 100 kB dense model",
             answer);
         Assert.InRange(result.Out.Split('\n').Length, 10, 30);
         var runs = ResultFolderCheck.Rows(Path.Combine(folder, "metrics.csv")).ToLookup(row => row["variation"]);
@@ -35,7 +35,7 @@ public class PlanOptionTests(TinyStudy study) : IClassFixture<TinyStudy>
 
         Assert.Equal(4, result.ExitCode);
         Assert.Matches(
-            "^Likely answer, not confirmed: two-layer with 1 shard .* 3 tasks of 8 devices.* 8 runs", answer);
+            @"^Two-layer with 1 shard [^.]*\(likely, but not confirmed\).* 8 runs.* 3 tasks of 8 devices", answer);
         Assert.DoesNotContain("Inconclusive", answer, StringComparison.Ordinal);
         var again = Plan([Path.Combine(folder, "config.yaml"), "--threads", "1"]);
         Assert.Equal(
@@ -64,8 +64,8 @@ public class PlanOptionTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.True(rates.Success, answer);
         string AskWith(Group rate) => Plan(
             [.. Small, "--deadline", "2s", "--backhaul", $"{rate}Mbit/s", "--quick", "--set", "plan.runs=6"]).Answer;
-        Assert.Contains("not confirmed: two-layer with 1 shard", AskWith(rates.Groups[1]), StringComparison.Ordinal);
-        Assert.Contains("not confirmed: two-layer misses", AskWith(rates.Groups[2]), StringComparison.Ordinal);
+        Assert.Contains("Two-layer with 1 shard meets", AskWith(rates.Groups[1]), StringComparison.Ordinal);
+        Assert.Contains("Two-layer misses", AskWith(rates.Groups[2]), StringComparison.Ordinal);
     }
 
     [Theory]
@@ -84,12 +84,12 @@ public class PlanOptionTests(TinyStudy study) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData("--deadline 1h", "deadline for an assumed model of 100 kB. 95 %")]
-    [InlineData("--deadline 1h --environment public-lte", "deadline for a model of 6.65 MB. 95 %")]
-    [InlineData("--environment public-lte", " s for a model of 6.65 MB. More")]
-    [InlineData("--deadline 1h --model-size 100kB", "deadline. 95 %")]
-    public void The_verdict_names_a_model_size_that_the_user_did_not_give(string options, string ending) =>
-        Assert.Contains(ending, Plan($"--sites 4 --devices 4 --quick {options}".Split(' ')).Answer);
+    [InlineData("--deadline 1h", @"^[^.]*deadline for an assumed small model.* 100 kB dense model")]
+    [InlineData("--deadline 1h --environment public-lte", @"^[^.]*deadline \(likely.* 6\.65 MB model")]
+    [InlineData("--environment public-lte", @"^Use 1 shard: an episode takes \S+ s\. More.* 6\.65 MB model")]
+    [InlineData("--deadline 1h --model-size 100kB", @"^[^.]*deadline \(likely")]
+    public void The_headline_names_an_assumed_model_and_the_setting_its_size(string options, string expected) =>
+        Assert.Matches(expected, Plan($"--sites 4 --devices 4 --quick {options}".Split(' ')).Answer);
 
     [Theory]
     [InlineData("--deadline 3s --model-size 1MB --backhaul 20Mbit/s --designs flchain")]

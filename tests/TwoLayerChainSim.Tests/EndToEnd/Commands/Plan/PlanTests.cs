@@ -30,8 +30,8 @@ public class PlanTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.Equal(ResultFolderCheck.Hashes(folder), ResultFolderCheck.Hashes(other));
         Assert.Empty(ResultFolderCheck.Problems(folder));
         Assert.Matches(
-            @"^Use \d shards of \d sites: the cheapest option that meets every target for a model of [\d.]+ kB "
-                + @"\(95 % confidence\)\. 80 % of ",
+            @"(?s)^Use \d shards: the cheapest option that meets every target\.\s+The runs confirm this with 95 % "
+                + @"confidence\..* model of [\d.]+ kB.*\n80 % of ",
             one.Out);
         Assert.Matches(
             @"\nRefused: \d shards? \(\S+\)\. 80 % of episodes finish within \S+ s\. Busiest: chains \(\d+ % busy",

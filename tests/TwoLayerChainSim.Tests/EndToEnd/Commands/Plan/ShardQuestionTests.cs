@@ -40,41 +40,44 @@ public class ShardQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             $"plan --sites 12 --devices 48 --voters all --model-size 2MB --backhaul 20Mbit/s {options}",
             scratch.NewFolder());
 
-        var withMeans = Ask("--seed 1");
-        var seconds = double.Parse(Regex.Match(withMeans.Text, @"([\d.]+) s with 1 shard").Groups[1].Value);
-        var said = Regex.Match(Ask("--as-published").Text, @"first, 1 shard takes only about ([\d.]+) s");
+        var withMeans = Ask("--seed 1 --verbose");
+        var seconds = double.Parse(Regex.Match(withMeans.Text, @"─ 1 ([\d.]+) ").Groups[1].Value);
+        var said = Regex.Match(Ask("--as-published").Text, @"! Averaging updates .* 1 shard then takes about ([\d.]+) s");
 
         Assert.Equal(seconds, double.Parse(said.Groups[1].Value), tolerance: 0.05 * seconds);
-        Assert.DoesNotContain("If sites average", withMeans.Text);
-        Assert.DoesNotContain("If sites average", Ask("--as-published --set aggregation.rule=median").Text);
+        Assert.DoesNotContain("Averaging updates", withMeans.Text);
+        Assert.DoesNotContain(
+            "Averaging updates", Ask("--as-published --set aggregation.rule=median --verbose").Text);
     }
 
     [Theory]
     [InlineData("--sites 4 --devices 4 --set learning.learning-rate=0.3", 0, "learning-rate: has no effect here")]
-    [InlineData(SlowChain, 0, "Use 3 shards: .* instead of .* with 1 shard for an assumed model of 100 kB")]
+    [InlineData(SlowChain, 0, "Use 3 shards: .* for an assumed small model.* 1 .* 3 .* <- use .* 100 kB")]
     [InlineData($"{SlowChain} --set scheme=flchain", 0, "Use [34] shards")]
-    [InlineData($"{SlowChain} --compromised 15%", 0, "Use 2 shards: .* 2 compromised sites cannot .* too risky")]
+    [InlineData($"{SlowChain} --compromised 15%", 0, "^Use 2 shards. More are faster, but 2 compromised sites could")]
     [InlineData($"{SlowChain} --compromised 2 --set plan.targets=[capture<=0.21]", 0, "Use 4 .* 20 %.*risk: 21 %")]
     [InlineData($"{SlowChain} --set attacks.malicious-mec-nodes=4", 0, "Use 1 shard.*More shards are not safe")]
-    [InlineData($"{SlowChain} --compromised 2 --deadline 1h --quick", 4, "Sites to .*break one .* unsafe")]
+    [InlineData($"{SlowChain} --compromised 2 --deadline 1h --quick --verbose", 4, "Sites to .*break one .* unsafe")]
     [InlineData($"{SlowChain} --set plan.runs=1", 4, "No recommendation")]
-    [InlineData("--sites 8 --devices 16 --parameters 1M", 0, "Use 1 shard.*Bottleneck: training.* saves [5-9]. %")]
+    [InlineData("--sites 8 --devices 16 --parameters 1M --verbose", 0,
+        "Use 1 shard.*Bottleneck: training.* saves [5-9]. %")]
     [InlineData("--sites 8 --devices 8 --compromised 1 --set gmuc.consensus=raft", 4, "No number of shards is safe")]
     [InlineData("--sites 8 --devices 8 --deadline 1h --set plan.byzantine-mec-nodes=3", 4, "No number of shards is")]
-    [InlineData("--sites 8 --devices 8 --compromised 1 --outages 1 --shards 2", 4, "1 failed site .* is 43 %")] // 3/7
-    [InlineData("--sites 8 --devices 8 --compromised 1 --outages 1", 0, "Use 1 shard.* and 1 failed site cannot")]
+    [InlineData("--sites 8 --devices 8 --compromised 1 --outages 1 --shards 2", 4, "1 failed site.* 2 43 %")] // 3/7
+    [InlineData("--sites 8 --devices 8 --compromised 1 --outages 1 --verbose", 0,
+        "Use 1 shard.* and 1 failed site cannot")]
     [InlineData("--sites 8 --devices 8 --compromised 9", 2, "up to 8 sites")]
     [InlineData("--sites 8 --devices 8 --backhaul least", 2, "plan.deadline: is missing")]
-    [InlineData("--sites 16 --shards 4 --compromised 3", 4, "^4 shards are not safe.* is 54 %")] // 1 - 256/560
+    [InlineData("--sites 16 --shards 4 --compromised 3", 4, "^4 shards are not safe.* 4 54 %")] // 1 - 256/560
     [InlineData("--sites 8 --compromised 1 --quick", 0, "^Use 1 shard.* 8 sites × 10 devices")]
-    [InlineData("--sites 8 --devices 8 --shards 1,4", 0, @" 4 [\d.]+ \(rough\) \S+ 1 unsafe")]
+    [InlineData("--sites 8 --devices 8 --shards 1,4 --verbose", 0, @" 4 [\d.]+ \(rough\) \S+ 1 unsafe")]
     [InlineData("--sites 8 --devices 8 --shards 9,10", 2, "network.mec-nodes")]
     [InlineData("--sites 8 --shards 1,2 --designs central --deadline 1s", 2, "has no shards to compare")]
     [InlineData("--sites 8 --devices 8 --shards 1,2 --set gmuc.shards=2", 2, "keep one")]
     [InlineData("--sites 1 --devices 2", 0, "^Use 1 shard.*! 1 site tolerates no faulty one")]
     [InlineData("--sites 3 --model-size 1MB --deadline 3s --quick", 4, @"\d devices meet.*3 sites tolerate no faulty")]
     [InlineData("--sites 3 --devices 3 --set gmuc.consensus=raft", 0, "3 sites tolerate no compromised one")]
-    [InlineData("--sites 3 --devices 3 --compromised 1", 4, "is 100 %.*3 sites tolerate no faulty one")]
+    [InlineData("--sites 3 --devices 3 --compromised 1", 4, " 1 100 %.*3 sites tolerate no faulty one")]
     [InlineData("--sites 2 --devices 2 --outages 1", 2, "tolerate no faulty one; leave --outages out")]
     public void The_answer_follows_from_delay_and_risk(string options, int exitCode, string expected)
     {
@@ -91,8 +94,8 @@ public class ShardQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Trait("Category", "LongSearch")]
     public void Every_listed_number_has_a_row_also_in_a_rerun(string options, string adviceOnOne)
     {
-        var (result, folder) = Plan($"--sites 12 --shards 13,1,6,3 --quick {options}".Split(' '));
-        var again = Plan(Path.Combine(folder, "config.yaml"));
+        var (result, folder) = Plan($"--sites 12 --shards 13,1,6,3 --quick --verbose {options}".Split(' '));
+        var again = Plan(Path.Combine(folder, "config.yaml"), "--verbose");
 
         var rows = ResultFolderCheck.Rows(Path.Combine(folder, "shards.csv"));
         Assert.Equal(["1", "3", "6", "13"], rows.Select(row => row["shards"]));
@@ -115,7 +118,9 @@ public class ShardQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         double[] delays = [.. rows.Select(row => CsvNumbers.TryParse(row["delay_s"])!.Value)];
 
         Assert.NotEqual(rows.First()["runs"], rows.MinBy(row => CsvNumbers.TryParse(row["delay_s"]))!["runs"]);
-        Assert.Contains($"More shards save at most {100 * (1 - (delays.Min() / delays[0])):0} %", result.Out);
+        Assert.Contains(
+            $"More shards save at most {100 * (1 - (delays.Min() / delays[0])):0} %",
+            Regex.Replace(result.Out, @"\s+", " "));
     }
 
     [Fact]

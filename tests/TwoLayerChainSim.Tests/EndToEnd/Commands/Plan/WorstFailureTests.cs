@@ -26,6 +26,6 @@ public class WorstFailureTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     private string AskAboutBackhaul(string question)
     {
         var links = Path.Combine(SourceTree.Root, "examples", "backhaul", "links.csv").Replace(' ', '~');
-        return CommandReply.Ask($"plan --network {links} {question} --shards 1", scratch.NewFolder()).Text;
+        return CommandReply.Ask($"plan --network {links} {question} --shards 1 --verbose", scratch.NewFolder()).Text;
     }
 }
