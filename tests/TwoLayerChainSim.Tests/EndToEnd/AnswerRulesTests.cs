@@ -224,7 +224,7 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
             + "vary: ['backbone.rate=100Mbit/s,1Gbit/s'], prices: ['backbone.rate=1e-6']}";
 
         var peaceful = Ask("plan", Question);
-        var attacked = Ask("plan", Question, "attacks.malicious-mec-nodes=1");
+        var attacked = Ask("plan --verbose", Question, "attacks.malicious-mec-nodes=1");
 
         Assert.StartsWith("Use two-layer with 100 Mbit/s between sites:", peaceful, StringComparison.Ordinal);
         Assert.DoesNotMatch("100000000|Assumed:.*bit/s|risk|break", peaceful);

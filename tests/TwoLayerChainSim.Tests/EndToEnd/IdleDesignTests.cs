@@ -35,7 +35,7 @@ public class IdleDesignTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         ["map"] = ($"map {Three} {Timed} --x sites=4 --y episodes=3", "Busy is fastest", "Lazy is fastest"),
         ["plan of shards"] = (Plan, "No number of shards works", "Use |Try it"),
         ["plan of a deadline"] = (
-            $"{Plan} --deadline 1h", "FLchain misses", "meets your|With [^:]+: (still )?1 shard"),
+            $"{Plan} --deadline 1h", "FLchain misses", "meets your|the advice stays|the deadline is met|, use 1 shard"),
         ["limits"] = (
             $"{Stress} {FewTrials} --set stress.malicious-devices=[0] --attackers 6",
             "Lazy used no update", "Choose Lazy|Lazy survives"),

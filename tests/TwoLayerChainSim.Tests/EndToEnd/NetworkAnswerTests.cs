@@ -8,7 +8,7 @@ public class NetworkAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 {
     private const string Timed = "--episodes 1 --replications 2 --set learning.mode=timing-only";
     private const string Compare = $"compare --devices 80 --designs two-layer,flchain,central {Timed}";
-    private const string Plan = "plan --sites 8 --devices 320 --parameters 1.6M --quick";
+    private const string Plan = "plan --sites 8 --devices 320 --parameters 1.6M --quick --verbose";
 
     [Theory]
     [InlineData(Compare, "the times change: FLchain", "--environment metro-5g")]
@@ -17,7 +17,7 @@ public class NetworkAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         "the answer changes: FLchain", "--environment metro-5g")]
     [InlineData(Compare, "In public-5g", "--set radio.fading=ergodic")]
     [InlineData(Plan, "! With public-5g", "--environment metro-5g")]
-    [InlineData($"{Plan} --deadline 80s", "or D2D): no candidate is fast enough", "--environment public-5g")]
+    [InlineData($"{Plan} --deadline 80s", "or D2D), no option is fast enough", "--environment public-5g")]
     [InlineData($"run {Timed} --verbose", "Gbit/s per site", "--set delays=stated")]
     [InlineData($"run {Timed}", "cells with multicast; D2D unused", "--environment public-lte")]
     [InlineData($"run {Timed} --set radio.uplink-bandwidth=5MHz", "upper bound", "--set radio.rate-model=practical")]
@@ -85,7 +85,7 @@ public class NetworkAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var folder = scratch.NewFolder();
         InProcessCli.RunAsTyped([.. command.Split(' '), "--output", folder]);
 
-        Assert.Equal(isTimed, Ask("plan", Path.Combine(folder, "config.yaml")).Contains("public-5g"));
+        Assert.Equal(isTimed, Ask("plan --verbose", Path.Combine(folder, "config.yaml")).Contains("public-5g"));
     }
 
     [Fact]

@@ -45,12 +45,12 @@ public class TaskTests(TinyStudy study) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData("1s,60s", 0, "every task meets its deadline (95 % confidence)")]
+    [InlineData("1s,60s", 0, "every task meets its deadline. The runs confirm this with 95 % confidence")]
     [InlineData("60s,1s", 4, "miss 'task 1 delay p95 <= 1s'")]
     [InlineData("1s", 4, "miss 'task 1 delay p95 <= 1 s'")]
     [Trait("Category", "LongFindings")]
     public void A_deadline_must_hold_for_each_task(string deadlines, int exitCode, string words) =>
-        Assert.Contains(words, Execute($"plan {Unequal} --deadline {deadlines}", exitCode: exitCode).Text);
+        Assert.Contains(words, Execute($"plan {Unequal} --deadline {deadlines} --verbose", exitCode: exitCode).Text);
 
     [Fact]
     public void Compare_gives_each_design_a_time_per_task()

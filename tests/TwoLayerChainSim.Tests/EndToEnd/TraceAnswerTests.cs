@@ -74,7 +74,7 @@ public sealed class TraceAnswerTests(TinyStudy scratch) : IClassFixture<TinyStud
     [InlineData("a,500,1", "downlinks")]
     public void Plan_names_the_slow_direction_as_the_bottleneck(string row, string links) => Assert.Contains(
         $"Bottleneck: the devices' {links}; ten times the rate",
-        Ask("plan --sites 4 --devices 16 --model-size 2MB --quick", $"id,up (Mbit/s),down (Mbit/s)\n{row}"));
+        Ask("plan --sites 4 --devices 16 --model-size 2MB --quick --verbose", $"id,up (Mbit/s),down (Mbit/s)\n{row}"));
 
     [Theory]
     [InlineData("--set radio.downlink-bandwidth=5MHz", "no measured rates")]

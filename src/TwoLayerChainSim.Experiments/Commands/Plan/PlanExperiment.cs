@@ -2,6 +2,7 @@ using TwoLayerChainSim.Experiments.Commands.Plan.Advice;
 using TwoLayerChainSim.Experiments.Commands.Plan.Answer;
 using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
 using TwoLayerChainSim.Experiments.Commands.Plan.Results;
+using TwoLayerChainSim.Experiments.Commands.Plan.Search;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Scenario;
@@ -100,8 +101,7 @@ internal sealed class PlanExperiment(ResolvedScenario scenario, TimeProvider clo
 
         return new StudyAnalysis((table, _) => AddRareWaits(answer.BuildContent(table), results))
         {
-            IsDescribed = run => advice is null || run.Key == advice.Key,
-            FoundRuns = advice?.Size is { } size ? [Study.PlanVariationRun(advice with { Size = null }, size)] : null,
+            FoundRuns = advice is null ? null : [FindRun(advice)],
             Loads = answer.Loads,
             BuildTables = content => content.Tables,
             AdjustFacts = facts => facts with
@@ -114,6 +114,9 @@ internal sealed class PlanExperiment(ResolvedScenario scenario, TimeProvider clo
             },
         };
     }
+
+    private PlannedRun FindRun(PlanCandidate advice) =>
+        advice.Size is { } size ? Study.PlanVariationRun(advice with { Size = null }, size) : Study.GetPoint(advice);
 
     private void ShowReworded(IEnumerable<string> sentences, ResultTable? table) =>
         Show?.Invoke(sentences.Select(Vocabulary.RewordSentences), table is null ? null : Vocabulary.Reword(table));

@@ -79,11 +79,11 @@ public class BackhaulTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData($"A,B,1000,1 B,A,20,1 {Others}", @"\(1\) B→A at \d+ Mbit/s;.* the link B→A; ten times")]
-    [InlineData(TwoLines, @"\(1\) A–B at \d+ Mbit/s in total;.* the link A–B; ten times")]
+    [InlineData($"A,B,1000,1 B,A,20,1 {Others}", @"it: B→A at \d+ Mbit/s\..* the link B→A; ten times")]
+    [InlineData(TwoLines, @"it: A–B at \d+ Mbit/s in total\..* the link A–B; ten times")]
     public void A_plan_upgrades_one_direction_or_all_lines(string links, string advice)
     {
-        var (answer, folder) = Ask($"plan {Silos} --devices 16 --deadline 2s", "--network", Write(links));
+        var (answer, folder) = Ask($"plan {Silos} --devices 16 --deadline 2s --verbose", "--network", Write(links));
 
         double Time(string scenario) => ReadExchange(Ask("run", $"{folder}/{scenario}.yaml").Folder);
         Assert.Matches(advice, answer);

@@ -179,7 +179,7 @@ public class UntrainedAgreementTests(TinyStudy scratch, ITestOutputHelper output
     [InlineData("--sites 1 --devices 12 --model-size 1MB --attackers 5 --attack free-rider --episodes 20 "
         + "--set collection.share=0.25 --deadline 2s")]
     public void A_deadline_must_hold_before_and_after_exclusions(string question) =>
-        Assert.Contains("two-layer misses your", Ask($"plan {question} --quick").Text);
+        Assert.Contains("Two-layer misses your", Ask($"plan {question} --quick").Text);
 
     [Theory]
     [InlineData("", 0)]
@@ -204,7 +204,7 @@ public class UntrainedAgreementTests(TinyStudy scratch, ITestOutputHelper output
     public void The_remedy_for_a_miss_keeps_the_check()
     {
         var reply = Ask($"plan {Sensitive} --devices 20 --voters all --attackers 25% --attack replacement "
-            + "--deadline 20s --quick");
+            + "--deadline 20s --quick --verbose");
 
         Assert.Contains("(--designs flchain --set aggregation.check=reference)", reply.Text);
     }
@@ -214,14 +214,14 @@ public class UntrainedAgreementTests(TinyStudy scratch, ITestOutputHelper output
     public void A_refusal_does_not_rest_on_assumed_exclusions()
     {
         const string Question = $"plan {Sensitive} --devices 20 --voters all --attackers 25% --attack ipm-strong "
-            + "--deadline 27s --set plan.runs=240";
+            + "--deadline 27s --set plan.runs=240 --verbose";
 
         var (usual, untrained) = (Ask(Question), Ask($"{Question} --set learning.mode=timing-only"));
 
         Assert.Equal("answer", Assert.Single(usual.ReadRows("plan.csv"))["verdict"]);
         Assert.Contains("Runs trained where", usual.Text);
         Assert.DoesNotContain("has no effect", usual.Result.Error);
-        Assert.StartsWith("Not confirmed: two-layer misses your 27 s deadline in the worse case", untrained.Text);
+        Assert.Matches(@"^Two-layer misses your 27 s deadline in the worse case[^.]*\(not confirmed", untrained.Text);
     }
 
     [Theory]
@@ -253,7 +253,7 @@ public class UntrainedAgreementTests(TinyStudy scratch, ITestOutputHelper output
     {
         var reply = Ask($"plan {Sensitive} --devices 20 --voters all --attackers 25% {attack} --deadline 27s --quick");
 
-        Assert.Equal(isMissed, reply.Text.Contains("two-layer misses your 27 s deadline"));
+        Assert.Equal(isMissed, reply.Text.Contains("Two-layer misses your 27 s deadline"));
     }
 
     [Fact]
@@ -292,9 +292,9 @@ public class UntrainedAgreementTests(TinyStudy scratch, ITestOutputHelper output
     public void An_undecided_plan_that_looks_good_seeks_no_fewer_devices()
     {
         var reply = Ask($"plan {Sensitive} --devices 20 --voters all --attackers 25% --episodes 10 --deadline 28s "
-            + "--set plan.runs=60");
+            + "--set plan.runs=60 --verbose");
 
-        Assert.StartsWith("Best so far, not confirmed", reply.Text);
+        Assert.Matches(@"^[^.]* meets your 28 s deadline so far \(not confirmed", reply.Text);
         Assert.DoesNotContain("devices would fit", reply.Text);
     }
 

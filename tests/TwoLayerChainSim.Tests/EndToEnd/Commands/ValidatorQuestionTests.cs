@@ -23,10 +23,12 @@ public class ValidatorQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy
     [InlineData($"compare {Timed} --validators 4,7 --crashed 2", 0, "With 7 validators, the global chain .* held")]
     [InlineData($"run {Timed} --validators 4 --designs central", 0, "gmuc.validators: has no effect on")]
     [InlineData($"run {Timed} --validators 4 --designs flchain --set flchain.mode=asynchronous", 2, "mode=synchronous")]
-    [InlineData("plan --sites 100 --validators 4 --compromised 10 --shards 1", 4, "4.9 %.*needs 2.*validators is 16")]
+    [InlineData("plan --sites 100 --validators 4 --compromised 10 --shards 1 --verbose", 4,
+        "validators is 16.*4.9 %.*needs 2")]
     [InlineData("plan --sites 16 --validators 4 --devices 16 --outages 2 --deadline 1h", 4, "validators is 7")]
     [InlineData("plan --sites 16 --validators 4 --compromised 8 --shards 1", 4, "No number of validators is safe")]
-    [InlineData("plan --sites 8 --validators 4 --devices 8 --quick", 0, "among the 4 validators needs 2.*0, 2, 4, 6")]
+    [InlineData("plan --sites 8 --validators 4 --devices 8 --quick --verbose", 0,
+        "among the 4 validators needs 2.*0, 2, 4, 6")]
     [InlineData("plan --sites 8 --validators 3 --devices 8 --quick", 0, "3 validators tolerate no faulty one")]
     [InlineData($"stress {Timed} --validators 4 --quick", 0, "Of the 4 validators, 2 can stop the chain and 3 can cap")]
     public void The_answer_is_about_the_validators(string command, int exitCode, string expected)
@@ -106,7 +108,7 @@ public class ValidatorQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy
         var (text, _, _) = Ask($"plan {Ring} --deadline 30s --compromised {compromised}", "--network", ring);
 
         Assert.Contains("misses your 30 s deadline", text);
-        Assert.Equal(isAdvised, Regex.IsMatch(text, @"\(1\) \d+ validators \(tolerating \d+ faulty sites\)"));
+        Assert.Equal(isAdvised, Regex.IsMatch(text, @"to meet it: \d+ validators \(tolerating \d+ faulty sites\)"));
     }
 
     private (string Text, int ExitCode, string Folder) Ask(string command, params string[] further)

@@ -69,7 +69,7 @@ public class LoadFileTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Fact]
     public void A_small_plan_names_its_sites_and_writes_the_loads_of_its_advice()
     {
-        var (result, folder) = Execute("plan --sites 4 --devices 12 --model-size 1MB --deadline 1h");
+        var (result, folder) = Execute("plan --sites 4 --devices 12 --model-size 1MB --deadline 1h --verbose");
 
         Assert.Contains("Sites: Graz (2 sites), Linz, =Wels<b>.", result.Out.ReplaceLineEndings(" "));
         Assert.All(Read(folder, "site-loads.csv"), site => Assert.True(Parse(site["storage_bytes"]) > 1e6));

@@ -126,7 +126,8 @@ internal sealed class CapacityAnswer : PlanAnswer
         }
 
         var shards = new ShardTables(Study, _result.Shards, _best);
-        return shards.AddTo(content with { Answer = answer with { Table = shards.Rounded, BriefTable = shards.Brief } });
+        answer = answer with { Table = shards.Rounded, BriefTable = shards.Brief };
+        return shards.AddTo(content with { Answer = answer });
     }
 
     private string DescribeVerdict()

@@ -95,8 +95,8 @@ internal sealed class DeadlineAnswer : PlanAnswer
             answer = answer with { Table = shards.Rounded, FigureId = shards.Draw()?.Id ?? DeadlineFigure.Id };
         }
 
-        var hasOtherOptions = State.Best == State.Candidates[0] || _result.Advice.Recommended.Length > 0
-            || _result.Outage is not null || _result.FewerDevices is not null;
+        var hasOtherOptions = (State.Best == State.Candidates[0] && options.Length > 1)
+            || _result.Advice.Recommended.Length > 0 || _result.Outage is not null || _result.FewerDevices is not null;
         if (!hasOtherOptions || Study.HasShardList)
         {
             answer = answer with { BriefTable = shards.Brief };

@@ -84,6 +84,9 @@ internal abstract class PlanAnswer(PlanStudy study, PlanResult result)
     /// <param name="drawCandidates">Draws the candidates' metrics against the varied keys.</param>
     protected abstract ReportContent Build(Func<ImmutableArray<Figure>> drawCandidates);
 
+    private static bool HasTrouble(PlanCandidate candidate) =>
+        candidate.Samples.Any(run => run.Status.HasFailed() || run.Status == DesignStatus.ExcludesHonest);
+
     private ImmutableArray<Figure> DrawCandidates(MetricTable table)
     {
         if (!Study.HasTargets || Study.SeeksSites || Study.Scenario.Settings.World.Load.HasUnequalTasks)
@@ -127,6 +130,9 @@ internal abstract class PlanAnswer(PlanStudy study, PlanResult result)
         answer = answer.With(StudyFinding.From("bottleneck", Importance.Detail, check)) with
         {
             Verdict = verdict,
+
+            // That the chains held under a fault is no answer to the question, and would displace it.
+            NamesFailures = !(result.Chosen is { } chosen ? [chosen] : State.Candidates).Any(HasTrouble),
             Explanation = [.. explanation],
             FollowUps = State.Best is null ? [] : [new("run", RecommendedScenario.FileName)],
         };

@@ -75,7 +75,7 @@ public class SteadyAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("at most # % may cross", "transactions.cross-shard={0}%")]
     public void The_remedies_of_a_plan_carry_its_load(string remedy, string setting)
     {
-        const string Plan = "plan --sites 12 --devices 12 --transactions 6000 --consensus hotstuff --quick";
+        const string Plan = "plan --sites 12 --devices 12 --transactions 6000 --consensus hotstuff --quick --verbose";
 
         var change = string.Format(CultureInfo.InvariantCulture, setting, Read(Ask(Plan).Text, remedy));
 
@@ -85,7 +85,7 @@ public class SteadyAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Fact]
     public void A_plan_names_the_limit_that_faster_checks_would_meet() => Assert.Matches(
         "checks of 0.18 ms, they still commit only about 3,.* the leader's link",
-        Ask("plan --sites 7 --devices 7 --transactions 5000 --backhaul 100Mbit/s").Text);
+        Ask("plan --sites 7 --devices 7 --transactions 5000 --backhaul 100Mbit/s --verbose").Text);
 
     [Theory]
     [InlineData("--transactions 1500 --consensus dpos")]
@@ -124,7 +124,7 @@ public class SteadyAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Fact]
     public void A_plan_for_the_least_backhaul_describes_its_fastest_candidate() => Assert.Matches(
         "about 3,0.. of 3,500 .* a check must take at most",
-        Ask("plan --sites 8 --devices 8 --transactions 3500 --deadline 10s --backhaul least").Text);
+        Ask("plan --sites 8 --devices 8 --transactions 3500 --deadline 10s --backhaul least --verbose").Text);
 
     [Fact]
     public void The_row_without_a_load_leaves_out_the_joint_start_of_tasks()

@@ -74,10 +74,11 @@ public class ThroughputByShardsTests(TinyStudy scratch) : IClassFixture<TinyStud
 
     [Theory]
     [InlineData("compare --backhaul 10Mbit/s", "The limit is the leader's link")]
-    [InlineData("plan --consensus ibft --set backbone.delay-mean=200ms", "The limit is the round trips")]
+    [InlineData("plan --consensus ibft --set backbone.delay-mean=200ms --verbose", "The limit is the round trips")]
     [InlineData("run --replications 1 --set gmuc.batch-count=0", "512 B .* close at 2.* MB .gmuc.block-limit.")]
-    [InlineData("plan --backhaul 10Mbit/s --set consensus.entry-processing=1ms", "only about 7.* the leader's link")]
-    [InlineData("plan --consensus ibft --outages 1", "with 1 site down.* a faulty site leads")]
+    [InlineData("plan --backhaul 10Mbit/s --set consensus.entry-processing=1ms --verbose",
+        "only about 7.* the leader's link")]
+    [InlineData("plan --consensus ibft --outages 1 --verbose", "with 1 site down.* a faulty site leads")]
     [InlineData(
         "compare --consensus ibft --set transactions.size=4kB --set backbone.delay-mean=100ms",
         "gmuc.batch-count and gmuc.block-limit")]
@@ -87,7 +88,7 @@ public class ThroughputByShardsTests(TinyStudy scratch) : IClassFixture<TinyStud
     [Fact]
     public void A_plan_names_the_limit_of_fewer_shards() => Assert.Matches(
         "Use 2 shards.*With 1 shard, the sites commit only about .* The limit is the leader's link",
-        Ask("plan --sites 8 --devices 8 --backhaul 20Mbit/s --transactions 800").Text);
+        Ask("plan --sites 8 --devices 8 --backhaul 20Mbit/s --transactions 800 --verbose").Text);
 
     [Fact]
     public void Plan_and_compare_have_the_same_leader_and_name_the_slow_link()
@@ -173,7 +174,7 @@ public class ThroughputByShardsTests(TinyStudy scratch) : IClassFixture<TinyStud
 
     [Theory]
     [InlineData("run --replications 1")]
-    [InlineData("plan --quick")]
+    [InlineData("plan --quick --verbose")]
     public void An_overload_that_ends_with_its_fault_is_none(string command) => Assert.Contains(
         "All 2,500 transactions/s are committed",
         Ask($"{command} --sites 4 --devices 4 --transactions 2500 --set consensus.leader=turns "
@@ -202,7 +203,8 @@ public class ThroughputByShardsTests(TinyStudy scratch) : IClassFixture<TinyStud
     [Fact]
     public void A_plan_finds_the_link_that_stops_a_loaded_shard() => Assert.Matches(
         "Worst link to lose: D–E, which .*stalls learning",
-        Ask($"plan --network {WriteLinks($"{TwoRings}\nD,E,1000")} --devices 8 --shards 2 --transactions 100").Text);
+        Ask($"plan --network {WriteLinks($"{TwoRings}\nD,E,1000")} --devices 8 --shards 2 --transactions 100 --verbose")
+            .Text);
 
     [Fact]
     public void A_plan_finds_the_link_whose_loss_overloads_the_chain()
@@ -232,7 +234,8 @@ public class ThroughputByShardsTests(TinyStudy scratch) : IClassFixture<TinyStud
 
         var fit = CommandReply.Ask(
             "calibrate", scratch.NewFolder(), measured, Path.Combine(SourceTree.Root, "examples/fabric/fabric.yaml"));
-        var plan = CommandReply.Ask("plan --transactions 50", scratch.NewFolder(), fit.GetPath("calibrated.yaml"));
+        var plan =
+            CommandReply.Ask("plan --transactions 50 --verbose", scratch.NewFolder(), fit.GetPath("calibrated.yaml"));
 
         Assert.Matches(@"All 50 transactions/s are committed.* takes (9|10)(\.\d+)? ms", plan.Text);
     }

@@ -85,11 +85,13 @@ public class CapacityTests(TinyStudy scratch, ITestOutputHelper output) : IClass
     [InlineData($"--devices 40 --deadline 2min {Budget}", @"! The budget hires only \d of the 40 devices")]
     [InlineData($"--sites 8 --devices 40 {Budget}", @"! The budget hires only \d of the 40 devices")]
     [InlineData("--sites 4 --deadline 2s --set collection.sample=0.25", @"^A pool of at least.*! Only \d+ of the")]
-    [InlineData("--sites 4 --devices 80 --tasks 2 --set collection.sample=0.5", @"! Only [34]\d of the 80 devices work")]
+    [InlineData("--sites 4 --devices 80 --tasks 2 --set collection.sample=0.5",
+        @"! Only [34]\d of the 80 devices work")]
     [InlineData("--sites 4 --devices 40 --incentive stackelberg --budget enough", "^Use 1 shard(?!.* hires only)")]
     [InlineData("--sites 4 --devices 40 --deadline 1h --designs pooled", @"^[^.]* meets [^.]*\(likely(?!.*Only)")]
     [InlineData(
-        "--sites 4 --devices 40 --attackers 20% --attack sybils --set collection.sample=0.5", @"! Only \d\d of the 40 ")]
+        "--sites 4 --devices 40 --attackers 20% --attack sybils --set collection.sample=0.5",
+        @"! Only \d\d of the 40 ")]
     public void A_warning_says_how_many_devices_work(string question, string expected) =>
         Assert.Matches(expected, Run($"plan {question} --quick").Answer);
 

@@ -42,7 +42,7 @@ public class ShardQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         var withMeans = Ask("--seed 1 --verbose");
         var seconds = double.Parse(Regex.Match(withMeans.Text, @"─ 1 ([\d.]+) ").Groups[1].Value);
-        var said = Regex.Match(Ask("--as-published").Text, @"! Averaging updates .* 1 shard then takes about ([\d.]+) s");
+        var said = Regex.Match(Ask("--as-published").Text, @"! Averaging .* 1 shard then takes about ([\d.]+) s");
 
         Assert.Equal(seconds, double.Parse(said.Groups[1].Value), tolerance: 0.05 * seconds);
         Assert.DoesNotContain("Averaging updates", withMeans.Text);
@@ -57,7 +57,7 @@ public class ShardQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData($"{SlowChain} --compromised 15%", 0, "^Use 2 shards. More are faster, but 2 compromised sites could")]
     [InlineData($"{SlowChain} --compromised 2 --set plan.targets=[capture<=0.21]", 0, "Use 4 .* 20 %.*risk: 21 %")]
     [InlineData($"{SlowChain} --set attacks.malicious-mec-nodes=4", 0, "Use 1 shard.*More shards are not safe")]
-    [InlineData($"{SlowChain} --compromised 2 --deadline 1h --quick --verbose", 4, "Sites to .*break one .* unsafe")]
+    [InlineData($"{SlowChain} --compromised 2 --deadline 1h --quick --verbose", 4, "Sites .*break .*one .* unsafe")]
     [InlineData($"{SlowChain} --set plan.runs=1", 4, "No recommendation")]
     [InlineData("--sites 8 --devices 16 --parameters 1M --verbose", 0,
         "Use 1 shard.*Bottleneck: training.* saves [5-9]. %")]
