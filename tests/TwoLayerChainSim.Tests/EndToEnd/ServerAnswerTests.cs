@@ -63,7 +63,7 @@ public class ServerAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         Assert.All(commands, command =>
         {
-            var reply = Ask($"{command} --devices 12 --designs central{options}", file);
+            var reply = Ask($"{command} --devices 12 --designs central{options} --verbose", file);
             Assert.Equal(site, reply.ReadRows("site-loads.csv").MaxBy(row => double.Parse(row["sent_bytes"]))!["name"]);
             Assert.Contains($"the server at {site} (backbone.server-site)", reply.Text);
         });

@@ -112,6 +112,7 @@ internal sealed class CapacityAnswer : PlanAnswer
             Findings =
             [
                 .. IsConfirmed ? Setup.DescribeAllVoting(_result.SecondsWithAllVoting) : [],
+                .. new SearchFindings(Study, _result).ListMissingConfirmation(),
                 .. AdviceCaveats.List(Study, _best, _result.Doubling),
                 .. Findings.ListForSurvey(assumptions),
             ],

@@ -93,9 +93,9 @@ internal sealed class ShardAnswer(PlanStudy study, ShardResult result) : PlanAns
         if (_survey.IsAllOverloaded)
         {
             var safe = _survey.Rows.Any(row => row.IsUnsafe) ? "safe " : string.Empty;
-            var listed = PlanAssumptions.HasChosenAxes(Study.Scenario) ? " that is listed" : string.Empty;
+            var listed = PlanAssumptions.HasChosenAxes(Study.Scenario) ? "listed " : string.Empty;
             var limit = new LoadText(Study, State).DescribeLimit();
-            return $"The transactions overload every {safe}number of shards{listed}. {limit}".TrimEnd();
+            return $"Every {safe}{listed}number of shards is overloaded. {limit}".TrimEnd();
         }
 
         if (_survey.Safe.IsEmpty)

@@ -343,7 +343,8 @@ public class SteadyAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         var rate = Read(Ask($"plan {Question} --outages 1 --transactions 2000").Text, "carry only about # of");
 
-        string Run(double load) => Ask($"run {Question} --crashed 1 --replications 1 --transactions {load:0}").Text;
+        string Run(double load) =>
+            Ask($"run {Question} --crashed 1 --replications 1 --transactions {load:0} --verbose").Text;
         Assert.Contains("transactions/s are committed", Run(0.85 * rate));
         Assert.Contains("is overloaded", Run(1.15 * rate));
     }

@@ -98,7 +98,7 @@ public class ThroughputByShardsTests(TinyStudy scratch) : IClassFixture<TinyStud
 
         Assert.Contains("1 shard carries 200", Ask($"compare {question} --transactions 200").Text);
         Assert.Contains("Use 1 shard", Ask($"plan {question} --transactions 200 --quick").Text);
-        Assert.Contains("The limit is the link D–E", Ask($"compare {question} --transactions 1000").Text);
+        Assert.Contains("The limit is the link D–E", Ask($"compare {question} --transactions 1000 --verbose").Text);
     }
 
     [Fact]
