@@ -44,7 +44,9 @@ internal sealed class SiteAnswer(PlanStudy study, PlanState state, PlanCandidate
             answer = answer with { Table = BuildTable(), BriefTable = BuildBriefTable() };
         }
 
-        answer = answer with { BriefTable = answer.BriefTable! with { Notes = range.Length > 0 ? [range] : [] } };
+        // The table marks close calls itself.
+        var isNoted = range.Length > 0 && ListCloseCalls(state, chosen).Length == 0;
+        answer = answer with { BriefTable = answer.BriefTable! with { Notes = isNoted ? [range] : [] } };
         return _rows.Length < 2
             ? content with { Answer = answer }
             : content with { Answer = answer with { FigureId = Name }, Figures = [Draw(), .. content.Figures] };
