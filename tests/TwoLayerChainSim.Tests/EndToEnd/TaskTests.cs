@@ -21,8 +21,8 @@ public class TaskTests(TinyStudy study) : IClassFixture<TinyStudy>
     public void Plan_run_and_why_give_each_task_the_same_delay()
     {
         // Longer runs have a warm-up, which only plan leaves out.
-        var (plan, folder) = Execute($"plan {Unequal} --episodes 4");
-        var times = Regex.Match(plan, @"an episode takes (\S+ s) for 100 kB and (\S+ s) for 1 MB").Groups;
+        var (plan, folder) = Execute($"plan {Unequal} --episodes 4 --verbose");
+        var times = Regex.Match(plan, @"100 kB 1 MB .*? (\S+ s) (\S+ s) \d+ use").Groups;
         var advice = Path.Combine(folder, "recommended.yaml");
 
         Assert.Contains($"Two-layer {times[1]} {times[2]}", Execute("run", advice).Text);
@@ -45,12 +45,12 @@ public class TaskTests(TinyStudy study) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData("1s,60s", 0, "every task meets its deadline (95 % confidence)")]
+    [InlineData("1s,60s", 0, "every task meets its deadline. The runs confirm this with 95 % confidence")]
     [InlineData("60s,1s", 4, "miss 'task 1 delay p95 <= 1s'")]
     [InlineData("1s", 4, "miss 'task 1 delay p95 <= 1 s'")]
     [Trait("Category", "LongFindings")]
     public void A_deadline_must_hold_for_each_task(string deadlines, int exitCode, string words) =>
-        Assert.Contains(words, Execute($"plan {Unequal} --deadline {deadlines}", exitCode: exitCode).Text);
+        Assert.Contains(words, Execute($"plan {Unequal} --deadline {deadlines} --verbose", exitCode: exitCode).Text);
 
     [Fact]
     public void Compare_gives_each_design_a_time_per_task()
