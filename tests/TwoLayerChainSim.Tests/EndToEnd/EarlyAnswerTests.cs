@@ -80,7 +80,7 @@ public class EarlyAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     [Fact]
     public void An_interrupted_stress_test_keeps_its_verdict() =>
-        AssertSurvivesInterruption(() => StressExperiment.Create(Read(Stress)), "None survives");
+        AssertSurvivesInterruption(() => StressExperiment.Create(Read(Stress)), "One malicious device");
 
     [Theory]
     [InlineData("^Use two-layer with 1 shard", "plan.deadline=2min", "plan.devices=8")]

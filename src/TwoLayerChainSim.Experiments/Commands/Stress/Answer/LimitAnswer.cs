@@ -14,6 +14,8 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
 
     private bool HasModels => _plan.Questions.Any(question => question.IsOfModel);
 
+    private bool HasRivals => decision.Designs.Eligible.Length > 1;
+
     /// <param name="trained">The designs without attackers, with the attacked model.</param>
     /// <param name="timed">The same without training.</param>
     public ReportContent Build(ImmutableArray<ObservedPoint> trained, ImmutableArray<ObservedPoint> timed)
@@ -28,7 +30,7 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
             + $"{RunHealth.LastEpisodes} episodes{backdoor}. "
             + "A ledger is broken if it splits or takes a forged block, or if over "
             + $"{EstimateText.Percent(_stress.MaxUndecided)} of its episodes stall or are censored. For devices, a "
-            + "local chain counts. Each site that attacks the model has a malicious device of its own.";
+            + $"local chain counts. {LimitTables.Accomplice}";
         var meanings = attacks.Select(one => $"{one.Name}: {one.Meaning}.")
             .Concat(HasModels ? LimitAttacks.Excluded.Select(one => $"{one.Name} was not tried: {one.Reason}.") : [])
             .Concat(ListStoppedLeaders());
@@ -44,18 +46,16 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
                 .. Caveat.From(CaveatKind.Unconfirmed, DescribeSingleRuns(attacks.Length)),
                 .. ReferenceDataCaveat.List(trained),
                 .. Caveat.From(CaveatKind.ScopeOfLimits, ListCaveats(attacks.Length)),
-                .. StudyFinding.From(StudyAnswer.SetupId, Importance.Setup, ListSetup(trained)),
-                .. timed.IsEmpty ? [] : new[] { SetupText.Describe(timed, "Delays") },
+                .. ListSetup(trained, timed),
             ],
             Sections = [definitions],
         };
-        answer = new OwnAttackAnswer(decision, legend).Lead(answer, tables.OfOwnAttack);
+        answer = new OwnAttackAnswer(decision, legend).Lead(answer);
         return new ReportContent(Figures: [], answer) { Tables = new([tables.Exact], []) };
     }
 
     /// <summary>Builds the verdict and its table, which no run of a side result changes.</summary>
-    public StudyAnswer BuildVerdict() => new OwnAttackAnswer(decision, legend)
-        .Lead(BuildBuiltInVerdict(), new LimitTables(decision, legend).OfOwnAttack);
+    public StudyAnswer BuildVerdict() => new OwnAttackAnswer(decision, legend).Lead(BuildBuiltInVerdict());
 
     /// <summary>Returns one sentence on a design whose searches have ended; empty if runs failed.</summary>
     public string DescribeLimits(DesignLimits design)
@@ -66,7 +66,7 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
         }
 
         var attackers = ListAttackers([design], limit => limit.Count, "or");
-        return $"{legend.Label(design.Id)} {(attackers.Length > 0 ? $"falls to {attackers}" : "holds")}.";
+        return $"{legend.Label(design.Id)} {(attackers.Length > 0 ? $"is broken by {attackers}" : "holds")}.";
     }
 
     public static string CountAttackers(IEnumerable<int> counts, bool areSites) =>
@@ -80,74 +80,105 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
             select CountAttackers(counts, ofSites),
             conjunction);
 
-    private StudyAnswer BuildBuiltInVerdict() =>
-        new(string.Join(' ', ListVerdicts()), new LimitTables(decision, legend).Rounded)
+    /// <summary>Says which single attackers break a design that has fallen in a search.</summary>
+    private static string NameBreakers(DesignLimits design)
+    {
+        if (design.Limits.Any(limit => limit.Count == 0))
         {
-            Explanation = [.. ListExplanations()],
+            return "Even a run without attackers";
+        }
+
+        if (design.FallsOnlyWithServer)
+        {
+            return "One compromised site, that of the server,";
+        }
+
+        var attackers = ListAttackers([design], limit => limit.Count == 1 ? 1 : null, "or");
+        return Phrases.Capitalise(attackers.Replace("1 ", "one ", StringComparison.Ordinal));
+    }
+
+    private static string DescribeDispute(params DesignLimits[] designs) =>
+        designs.Any(design => design.Find(ofSites: false) is { IsUncertain: true }
+            || design.Find(ofSites: true) is { IsUncertain: true })
+            ? " in most runs"
+            : string.Empty;
+
+    private StudyAnswer BuildBuiltInVerdict()
+    {
+        var tables = new LimitTables(decision, legend);
+        string[] validators = [.. ValidatorLimits.Describe(decision, legend)];
+        return new(string.Join(' ', _plan.IsSearch ? ListSearchVerdicts() : ListGivenVerdicts()), tables.Rounded)
+        {
+            BriefTable = tables.BuildBrief(validators),
+            Explanation = [.. validators, .. ListExplanations()],
             FigureId = LimitTables.Id,
             FollowUps = decision.ShownBreak is { } first ? [new("run", AttackScenario.GetPath(first))] : [],
         };
+    }
 
-    /// <summary>Returns some designs with a verb that agrees with them.</summary>
-    private string Say(DesignLimits[] designs, string verb) =>
-        $"{Phrases.JoinFirst(designs.Select(one => legend.Label(one.Id)), limit: 5)} {verb}"
-        + (designs is [_] ? "s" : "");
+    private string Name(IEnumerable<DesignLimits> designs) =>
+        Phrases.JoinFirst(designs.Select(design => legend.Label(design.Id)));
 
-    private IEnumerable<string> ListVerdicts()
+    private string Recommend(DesignLimits choice) =>
+        HasModels ? $"Choose {Name([choice])}." : $"{Name([choice])} has the safest ledger.";
+
+    private string DescribeHold(DesignLimits design) =>
+        $"{Name([design])} holds against {ListAttackers([design], limit => limit.Held, "or")}"
+        + $"{(HasModels ? "" : " that attack its ledger")}{DescribeDispute(design)}.";
+
+    private IEnumerable<string> ListSearchVerdicts()
     {
-        var (survivors, fallen) = (decision.Survivors, decision.Fallen);
-        var given = ListAttackers([.. survivors, .. fallen], limit => limit.MostTried, "with");
-        if (_plan.IsSearch && fallen is not [])
-        {
-            foreach (var group in fallen.GroupBy(design => design.FallsOnlyWithServer))
-            {
-                DesignLimits[] designs = [.. group];
-                var attackers = group.Key
-                    ? "1 compromised site, that of the server"
-                    : ListAttackers(designs, limit => limit.Count, "or");
-                yield return $"{Say(designs, "fall")} to {attackers}.";
-            }
-        }
-        else if (!_plan.IsSearch && survivors is not [])
-        {
-            yield return $"{Say(survivors, "survive")} {given}.";
-        }
-
-        if (decision.Choice is { } choice)
+        var (choice, fallen) = (decision.Choice, decision.Fallen.GroupBy(NameBreakers).ToArray());
+        if (choice is not null && HasRivals)
         {
             yield return Recommend(choice);
         }
-        else if (fallen is not [])
+
+        if (fallen.Length > 1 && decision.Fallen.Length == decision.Designs.Eligible.Length)
         {
-            yield return _plan.IsSearch
-                ? "None survives: one attacker of some kind suffices for each."
-                : $"No design survives {given}.";
+            yield return "A single attacker breaks every design.";
+        }
+
+        foreach (var designs in fallen)
+        {
+            yield return $"{designs.Key} breaks {Name(designs)}.";
+        }
+
+        if (choice is not null)
+        {
+            yield return DescribeHold(choice);
         }
     }
 
-    private string Recommend(DesignLimits choice)
+    private IEnumerable<string> ListGivenVerdicts()
     {
-        var reason = _plan.IsSearch ? $": it holds against {ListAttackers([choice], limit => limit.Held, "or")}" : "";
-        var isDisputed = choice.Find(ofSites: false) is { IsUncertain: true }
-            || choice.Find(ofSites: true) is { IsUncertain: true };
-        reason += isDisputed ? ", though runs disagree" : "";
-        var name = legend.Label(choice.Id);
-        static string? FormatDelay(DesignLimits design) => ReadableUnit.Format(design.DelaySeconds, "s");
-        return decision.Rival switch
+        var (survivors, fallen) = (decision.Survivors, decision.Fallen);
+        var given = ListAttackers([.. survivors, .. fallen], limit => limit.MostTried, "with");
+        if (survivors.Length > 0)
         {
-            _ when !HasModels => $"{name} has the safest ledger{reason}.",
-            null => $"Choose {name}{reason}.",
-            var rival => $"Choose {name}{reason}. Unattacked, it reaches {_plan.Score.WithArticle} of "
-                + $"{choice.Accuracy:0.00} and takes {FormatDelay(choice)} per episode ({legend.Label(rival.Id)}: "
-                + $"{rival.Accuracy:0.00} and {FormatDelay(rival)}).",
-        };
+            var verb = survivors.Length == 1 ? "survives" : "survive";
+            yield return $"{Name(survivors)} {verb} {given}{DescribeDispute(survivors)}.";
+        }
+        else if (fallen.Length > 0)
+        {
+            var outcome = fallen.Length == 1 ? $"{Name(fallen)} does not survive" : "No design survives";
+            yield return $"{outcome} {given}.";
+        }
+
+        if (decision.Choice is { } choice && HasRivals)
+        {
+            yield return Recommend(choice);
+        }
     }
 
     private IEnumerable<string> ListExplanations()
     {
-        foreach (var sentence in ValidatorLimits.Describe(decision, legend))
+        if (HasModels && decision.Choice is { } choice && decision.Rival is { } rival)
         {
-            yield return sentence;
+            static string? FormatDelay(DesignLimits design) => ReadableUnit.Format(design.DelaySeconds, "s");
+            yield return $"Unattacked, {Name([choice])} reaches {_plan.Score.WithArticle} of {choice.Accuracy:0.00} "
+                + $"and takes {FormatDelay(choice)} per episode ({Name([rival])}: {rival.Accuracy:0.00} and "
+                + $"{FormatDelay(rival)}).";
         }
 
         if (decision.ListSaferShards().Select(one => $"{one.Sites} sites with {Phrases.Count([one.Shards], "shard")}")
@@ -166,7 +197,7 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
         {
             var losses = losers.Select(design => $"{design.LossToOneSite:0.00} in {legend.Label(design.Id)}");
             yield return $"The {_plan.Score.Name} lost to 1 compromised site is {Phrases.Join(losses)}; "
-                + $"over {_stress.MaxAccuracyLoss} counts as a fall.";
+                + $"over {_stress.MaxAccuracyLoss} counts as broken.";
         }
 
         // The table shows only the lower of the devices' two limits.
@@ -262,17 +293,28 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
         yield return $"A design holds only against the {attacks} attacks tried, for up to {episodes}.{identities}";
     }
 
-    private IEnumerable<string> ListSetup(ImmutableArray<ObservedPoint> trained)
+    /// <summary>Lists the setting. The short answer has that of the attacked runs, not that of the delays.</summary>
+    private IEnumerable<StudyFinding> ListSetup(
+        ImmutableArray<ObservedPoint> trained, ImmutableArray<ObservedPoint> timed)
     {
         if (!legend.HasVariants && decision.Designs.All.Any(one => BuiltInVariants.Hardened.Contains(one.Id)))
         {
-            yield return BuiltInVariants.HardenedText;
+            yield return new("variant", Importance.Setup, BuiltInVariants.HardenedText);
         }
 
         if (trained is [var first, ..])
         {
-            yield return $"Attacked: {(_plan.IsModelSmall ? "a small" : "your")} model, for "
+            var text = $"Attacked: {(_plan.IsModelSmall ? "a small" : "your")} model, for "
                 + $"{Phrases.Count([first.Settings.Episodes], "episode")} on {SetupText.DescribeData(first)}.";
+            var setup = SetupText.Describe(trained);
+            var standIn = _plan.IsModelSmall ? " A smaller model is attacked." : string.Empty;
+            yield return setup with { Text = text, Brief = setup.Brief + standIn };
+        }
+
+        if (!timed.IsEmpty)
+        {
+            var brief = trained.IsEmpty ? SetupText.Describe(timed).Brief : string.Empty;
+            yield return SetupText.Describe(timed, "Delays") with { Brief = brief };
         }
     }
 }

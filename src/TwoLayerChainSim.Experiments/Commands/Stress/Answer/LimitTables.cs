@@ -10,11 +10,15 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
 {
     public const string Id = "limits";
 
+    public const string Accomplice = "A site that attacks the model has a malicious device too.";
+
+    private const string Doubt = $"{SuiteWords.UncertainMark} Runs disagree.";
+
     private static readonly (string Name, Func<LimitQuestion, bool> IsShown)[] Columns =
     [
-        ("Malicious devices", one => !one.IsOfSites),
-        ("Sites to ruin model", one => one.Kind == LimitKind.SitesModel),
-        ("Sites to break ledger", one => one.Kind == LimitKind.SitesLedger),
+        ("Malicious devices", question => !question.IsOfSites),
+        ("Sites to ruin model", question => question.Kind == LimitKind.SitesModel),
+        ("Sites to break ledger", question => question.Kind == LimitKind.SitesLedger),
     ];
 
     public ResultTable Rounded => ResultTable.Of<DesignLimits>(
@@ -32,8 +36,7 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
         [
             new("Design", design => legend.Label(design.Id)),
             new("Your attack", design => FormatOwn(design)),
-            new("Built-in attacks", design => Format(
-                design, design.OwnAttack?.BuiltIn ?? design.Find(one => one.Kind == LimitKind.DevicesModel))),
+            new("Built-in attacks", design => Format(design, FindBuiltIn(design))),
         ],
         decision.Designs.EligibleFirst);
 
@@ -70,6 +73,34 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
         KeyColumns = 3,
     };
 
+    /// <summary>Builds the table of the short answer, which names only the attack of the devices.</summary>
+    public ResultTable BuildBrief(IEnumerable<string> notes)
+    {
+        List<Column<DesignLimits>> columns = [];
+        foreach (var (heading, isShown) in Columns.Where(column => decision.Plan.Questions.Any(column.IsShown)))
+        {
+            columns.Add(new(heading, design => FormatBriefly(design, design.Find(isShown))));
+            if (heading == Columns[0].Name)
+            {
+                columns.Add(new("Their attack", design => NameAnyAttack(design, design.Find(isShown))));
+            }
+        }
+
+        var hasAccomplices = decision.Plan.Questions.Any(question => question.Kind == LimitKind.SitesModel);
+        return BuildBrief(
+            "Fewest attackers that broke most runs", columns, hasAccomplices ? notes.Prepend(Accomplice) : notes);
+    }
+
+    public ResultTable BuildBriefOfOwnAttack(IEnumerable<string> notes) => BuildBrief(
+        "Fewest malicious devices that broke most runs",
+        [
+            new("Your attack", design => FormatBriefly(design, design.OwnAttack?.Own)),
+            new($"Lost {decision.Plan.Score.Name}", design => FormatLoss(design) ?? CurveTable.Missing),
+            new("Built-in", design => FormatBriefly(design, FindBuiltIn(design))),
+            new("Their attack", design => NameAnyAttack(design, FindBuiltIn(design))),
+        ],
+        notes);
+
     /// <summary>Names the way in which a design was broken, in a few plain words.</summary>
     public static string NameAttack(Limit limit) => limit switch
     {
@@ -84,6 +115,26 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
     /// <summary>Returns the range in which a limit lies, because the search tries the counts in steps.</summary>
     public static string FormatRange(Limit limit) =>
         limit.Held + 1 < limit.Count ? $"{limit.Held + 1} to {limit.Count}" : $"{limit.Count}";
+
+    private static Limit? FindBuiltIn(DesignLimits design) =>
+        design.OwnAttack?.BuiltIn ?? design.Find(question => question.Kind == LimitKind.DevicesModel);
+
+    private static string NameAnyAttack(DesignLimits design, Limit? limit) =>
+        design.Status.IsEligible() && limit is { IsUnknown: false, Count: not null }
+            ? NameAttack(limit)
+            : CurveTable.Missing;
+
+    /// <remarks>The loss shows whether the threshold alone separates a design that holds from one that falls.</remarks>
+    private static string? FormatLoss(DesignLimits design)
+    {
+        if (!design.Status.IsEligible() || design.OwnAttack?.Own is not { IsUnknown: false, Decisive: { } sample })
+        {
+            return null;
+        }
+
+        var loss = sample.BreaksMostRuns ? sample.Broken.Average(run => run.Harm) : sample.Harm;
+        return $"{Math.Max(0, loss):0.00}";
+    }
 
     private static string GetMark(Limit limit) => limit.IsUncertain ? SuiteWords.UncertainMark : "";
 
@@ -125,18 +176,24 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
     private string Format(DesignLimits design, Limit? limit) =>
         Format(design, limit, one => $"{FormatRange(one)}{GetMark(one)}: {NameAttack(one)}");
 
-    /// <remarks>The loss shows whether the threshold alone separates a design that holds from one that falls.</remarks>
+    private ResultTable BuildBrief(string title, List<Column<DesignLimits>> columns, IEnumerable<string> notes)
+    {
+        var table = ResultTable.Of<DesignLimits>(
+            "answer", title, [new("Design", design => legend.Label(design.Id)), .. columns],
+            decision.Designs.EligibleFirst);
+        var hasDoubt = table.Rows.SelectMany(row => row.Skip(1))
+            .Any(cell => cell.ToString().EndsWith(SuiteWords.UncertainMark, StringComparison.Ordinal));
+        return table with { Notes = Phrases.WrapNotes(hasDoubt ? notes.Prepend(Doubt) : notes) };
+    }
+
+    private string FormatBriefly(DesignLimits design, Limit? limit) =>
+        FormatCount(design, limit, broken => $"{FormatRange(broken)}{GetMark(broken)}");
+
     private string FormatOwn(DesignLimits design)
     {
         var limit = design.OwnAttack?.Own;
-        var count = FormatCount(design, limit, one => $"{FormatRange(one)}{GetMark(one)}");
-        if (!design.Status.IsEligible() || limit is not { IsUnknown: false, Decisive: { } sample })
-        {
-            return count;
-        }
-
-        var loss = sample.BreaksMostRuns ? sample.Broken.Average(run => run.Harm) : sample.Harm;
-        return $"{count}: loses {Math.Max(0, loss):0.00}{DescribeDispute(limit)}";
+        var count = FormatBriefly(design, limit);
+        return FormatLoss(design) is { } loss ? $"{count}: loses {loss}{DescribeDispute(limit!)}" : count;
     }
 
     private string Format(DesignLimits design, Limit? limit, Func<Limit, string> describeBreak) =>

@@ -10,6 +10,8 @@ internal sealed class OwnAttackAnswer(LimitDecision decision, Legend legend)
 {
     public const string Id = "own-attack";
 
+    private const int MaxNames = 3;
+
     /// <summary>The share of rejected updates from which an attack does little more than send none.</summary>
     private const double NearlyAll = 0.9;
 
@@ -17,7 +19,7 @@ internal sealed class OwnAttackAnswer(LimitDecision decision, Legend legend)
         [.. decision.Designs.Eligible.Where(design => design.OwnAttack is { Own.IsUnknown: false })];
 
     /// <summary>Puts the user's attack first. The answer about all attacks becomes a section.</summary>
-    public StudyAnswer Lead(StudyAnswer general, ResultTable table)
+    public StudyAnswer Lead(StudyAnswer general)
     {
         if (decision.Designs.All.All(design => design.OwnAttack is null))
         {
@@ -30,13 +32,16 @@ internal sealed class OwnAttackAnswer(LimitDecision decision, Legend legend)
             Explanation = general.Explanation,
             FigureId = general.FigureId,
         };
+        var tables = new LimitTables(decision, legend);
+        string[] conditions = _designs.Length == 0 ? [] : [.. ListIdentities()];
         return general with
         {
             Verdict = _designs.Length == 0
                 ? "The effect of your attack could not be measured."
-                : string.Join(' ', [.. ListLimits(), .. ListIdentities(), .. ListComparisons()]),
-            Table = table,
-            Explanation = [.. ListRejections(), .. ListWeakerPoints()],
+                : string.Join(' ', [.. ListLimits(), .. ListComparisons()]),
+            Table = tables.OfOwnAttack,
+            BriefTable = tables.BuildBriefOfOwnAttack(conditions),
+            Explanation = [.. conditions, .. ListRejections(), .. ListWeakerPoints()],
             FigureId = _designs.Length == 0 ? general.FigureId : Id,
             Sections = [section, .. general.Sections],
         };
@@ -50,21 +55,21 @@ internal sealed class OwnAttackAnswer(LimitDecision decision, Legend legend)
         var broken = _designs.Where(design => design.OwnAttack!.Own.Count is not null)
             .OrderBy(design => design.OwnAttack!.Own.Count)
             .GroupBy(design => LimitTables.FormatRange(design.OwnAttack!.Own))
-            .Select((same, index) => index > 0
-                ? $"{same.Key} to break {Name(same)}"
-                : $"{same.Key} malicious device{(same.Key == "1" ? "" : "s")} to break {Name(same)}")
             .ToArray();
-        if (broken.Length > 0)
+        foreach (var (index, same) in broken.Index())
         {
-            yield return $"Your attack needs {string.Join("; ", broken)}.";
+            var names = Phrases.JoinFirst(same.Select(design => legend.Label(design.Id)));
+            yield return index == 0
+                ? $"Your attack needs {Phrases.AddNoun(same.Key, "malicious device")} to break {names}."
+                : $"It needs {same.Key} to break {names}.";
         }
 
         DesignLimits[] held = [.. _designs.Where(design => design.OwnAttack!.Own.Count is null)];
         if (held.Length > 0)
         {
             var most = LimitAnswer.CountAttackers(held.Select(one => one.OwnAttack!.Own.MostTried), areSites: false);
-            yield return $"{(broken.Length > 0 ? "It" : "Your attack")} does not break {Name(held, "or")} "
-                + $"with up to {most}.";
+            var names = held.Length > MaxNames ? $"{held.Length} designs" : Name(held, "or");
+            yield return $"{(broken.Length > 0 ? "It" : "Your attack")} does not break {names} with up to {most}.";
         }
     }
 

@@ -15,7 +15,7 @@ namespace TwoLayerChainSim.Experiments.Commands.Stress.Answer;
 internal static class StressAnswer
 {
     /// <summary>The maximum number of designs that the verdict names. The table has all.</summary>
-    private const int MaxNamed = 3;
+    private const int MaxNamed = 2;
 
     public static ReportContent BuildReport(
         IReadOnlyList<SummaryRow> summary, IEnumerable<PlannedRun> runs, Legend legend, ScenarioSettings settings)
@@ -41,36 +41,37 @@ internal static class StressAnswer
         var accuracies = results.CommonAccuracies.SelectMany(rows => rows).OrderBy(row => legend.Rank(row.Scheme));
         var decision = new ToleranceDecision([.. accuracies], runs, maxLoss);
         StudyFinding[] unattacked = [.. UnattackedText.List(decision.Designs, design => design.Design, legend)];
-        var sentences = new List<string>();
-        if (decision is { Percentages.Length: > 1, Designs.Eligible.IsEmpty: false })
+        var ofShard = shards.MaxBy(shard => shard.Probability.Mean) is { } worst ? DescribeShard(worst) : string.Empty;
+        var answer = new StudyAnswer(ofShard, BuildShardTable(shards)).With(unattacked);
+        if (decision.Percentages.Length > 1)
         {
-            // Only the runs know whether a program has replaced the scenario's attack.
-            var attacks = runs.Where(run => run.ReportsScores).Select(run => run.Scenario.Settings.World.Attacks)
-                .MaxBy(one => one.MaliciousFraction)!;
-            sentences.Add($"Against one attack only ({AttackText.Name(attacks)}), {DescribeLimits(decision, legend)}");
-            sentences.Add(attacks.AsksProgram
-                ? "To find the fewest devices that it needs, add compare.designs to the file."
-                : "Stronger attacks need far fewer devices: stress without a file searches for them.");
-        }
-
-        if (shards.MaxBy(shard => shard.Probability.Mean) is { } worst)
-        {
-            sentences.Add(DescribeShard(worst));
-        }
-
-        if (sentences.Count == 0 && unattacked.Length == 0)
-        {
-            return null;
-        }
-
-        var verdict = string.Join(' ', sentences);
-        StudyAnswer answer = decision.Percentages.Length > 1
-            ? new(verdict, BuildAccuracyTable(decision, legend, maxLoss, results.Score))
+            ResultTable Tabulate(Func<double, string> format) =>
+                BuildAccuracyTable(decision, legend, maxLoss, results.Score, format);
+            answer = answer with
             {
+                Table = Tabulate(mean => EstimateText.Significant(mean, digits: 2)),
+                BriefTable = Tabulate(mean => $"{mean:0.00}"),
                 FigureId = StressFigures.AccuracyId,
-            }
-            : new(verdict, BuildShardTable(shards));
-        return answer.With(unattacked);
+            };
+        }
+
+        if (decision.Percentages.Length <= 1 || decision.Designs.Eligible.IsEmpty)
+        {
+            return ofShard.Length == 0 && unattacked.Length == 0 ? null : answer;
+        }
+
+        // Only the runs know whether a program has replaced the scenario's attack.
+        var attacks = runs.Where(run => run.ReportsScores).Select(run => run.Scenario.Settings.World.Attacks)
+            .MaxBy(options => options.MaliciousFraction)!;
+        var advice = attacks.AsksProgram
+            ? "To find the fewest devices that it needs, add compare.designs to the file."
+            : "Stronger attacks may need far fewer devices: stress without a file searches for them.";
+        return answer with
+        {
+            Verdict = $"{DescribeBest(decision, legend)} against one attack only ({AttackText.Name(attacks)}).",
+            BriefTable = answer.BriefTable! with { Notes = Phrases.WrapNotes(ofShard) },
+            Explanation = [advice, .. Phrases.SplitSentences(ofShard)],
+        };
     }
 
     /// <summary>Returns each misbehaviour's trials at the most Byzantine nodes that the GMUC tolerates.</summary>
@@ -90,28 +91,27 @@ internal static class StressAnswer
         var attackers = Phrases.Count([shard.ByzantineMecNodes], "compromised site");
         var outcome = shard.Failures == 0
             ? $"none of {shard.Trials} trials"
-            : $"{shard.Failures} of {shard.Trials} trials if they {StressFigures.GetVerbPhrase(shard.Misbehaviour)}";
-        return $"With {attackers}, which one committee of all sites tolerates, a shard of {shard.Size} fails in "
-            + $"{outcome}.";
+            : $"{shard.Failures} of {shard.Trials} trials";
+        var cause = shard.Failures == 0 ? string.Empty : $" ({shard.Misbehaviour})";
+        return $"A shard fails in {outcome} with {attackers}{cause}, which one committee of all sites tolerates.";
     }
 
-    /// <summary>Returns a sentence such as "A holds up to 40 % malicious devices, B up to 20 %."</summary>
-    private static string DescribeLimits(ToleranceDecision decision, Legend legend)
+    /// <summary>Returns a clause such as "A and B hold up to 40 % malicious devices".</summary>
+    private static string DescribeBest(ToleranceDecision decision, Legend legend)
     {
-        var best = decision.Designs.Eligible[0];
-        var remark = best.HeldPercent == decision.Percentages[^1] ? " (the most that were tried)" : string.Empty;
-        var others = decision.Designs.Eligible.Take(1..MaxNamed)
-            .Select(other => $", {legend.Label(other.Design)} up to {other.HeldPercent} %");
-        return $"{legend.Label(best.Design)} holds up to {best.HeldPercent} % malicious devices{remark}"
-            + $"{string.Concat(others)}.";
+        var percent = decision.Designs.Eligible[0].HeldPercent;
+        var best = decision.Designs.Eligible.Where(design => design.HeldPercent == percent).ToArray();
+        var names = Phrases.JoinFirst(best.Select(design => legend.Label(design.Design)), MaxNamed);
+        var remark = percent == decision.Percentages[^1] ? ", the most tried," : string.Empty;
+        return $"{names} {(best.Length == 1 ? "holds" : "hold")} up to {percent} % malicious devices{remark}";
     }
 
     private static ResultTable BuildAccuracyTable(
-        ToleranceDecision decision, Legend legend, double maxLoss, LearningScore score)
+        ToleranceDecision decision, Legend legend, double maxLoss, LearningScore score, Func<double, string> format)
     {
         Column<DesignTolerance> CreateColumn(int percent) => new(
             $"{score.Heading} at {percent} %",
-            row => row.Accuracies.TryGetValue(percent, out var mean) ? EstimateText.Significant(mean, digits: 2) : "");
+            row => row.Accuracies.TryGetValue(percent, out var mean) ? format(mean) : "");
         return ResultTable.Of<DesignTolerance>(
             "answer",
             $"A design holds while it loses at most {CsvNumbers.Text(maxLoss)} of {score.Name}",

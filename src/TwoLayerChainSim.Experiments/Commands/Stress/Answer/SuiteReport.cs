@@ -12,14 +12,14 @@ internal sealed class SuiteReport(SuitePlan suite, SuiteDecision decision, Legen
     /// <summary>The accuracy without attack below which a design may hold only because it has little to lose.</summary>
     private const double MinimumUsefulAccuracy = 0.5;
 
-    /// <summary>The maximum number of clauses about weakest points in the verdict. The table has all designs.</summary>
-    private const int MaxClauses = 4;
+    /// <summary>The maximum number of sentences about weakest points. The table has all designs.</summary>
+    private const int MaxSentences = 4;
 
     /// <summary>The number of shares for which a caveat lists the attacks that break every design.</summary>
     private const int MaxUnbeatenShares = 2;
 
-    /// <summary>The maximum number of designs that a clause of the verdict names.</summary>
-    private const int MaxNames = 4;
+    /// <summary>The maximum number of designs that a sentence of the verdict names.</summary>
+    private const int MaxNames = 2;
 
     private readonly ImmutableArray<DesignBaseline> _baselines = DesignBaseline.Collect(decision.Points);
 
@@ -32,7 +32,8 @@ internal sealed class SuiteReport(SuitePlan suite, SuiteDecision decision, Legen
     {
         var breakingPoints = SuiteTables.BuildBreakingPoints(suite, decision);
         ResultTable[] probabilities = suite.EstimatesProbabilities ? [SuiteTables.BuildProbabilities(decision)] : [];
-        var summary = new SuiteSummary(suite, decision, _baselines, legend, score).Build();
+        var tables = new SuiteSummary(suite, decision, _baselines, legend, score);
+        var summary = tables.Build(mean => EstimateText.Significant(mean, digits: 2));
 
         // The table of version 2 already shows which attackers break every design.
         var unbeaten = suite.EstimatesProbabilities
@@ -47,10 +48,14 @@ internal sealed class SuiteReport(SuitePlan suite, SuiteDecision decision, Legen
             .. Caveat.From(CaveatKind.NoLearning, DescribeWeakBaselines()),
             .. Caveat.From(CaveatKind.UntouchedChains, DescribeUntouchedChains()),
             .. Caveat.From(CaveatKind.FewReplications, doubt),
-            new("suite", Importance.Setup, DescribeSuite()),
+            .. StudyFinding.FromSetting("suite", DescribeSuite()),
             .. StudyFinding.From("breaking-points", Importance.Detail, Attacked.Select(ListBreakingPoints)),
         ];
-        var answer = new StudyAnswer(DescribeWeakestPoints(), summary).With(findings);
+        var answer = new StudyAnswer(DescribeWeakestPoints(), summary)
+        {
+            BriefTable = tables.Build(mean => $"{mean:0.00}"),
+            Findings = findings,
+        };
         var chart = new SuiteChart(suite, decision, legend, score).Build(breakingPoints);
         return new ReportContent([chart, .. ProbabilityFigures.Build(suite, decision.AttackedPoints, legend)], answer)
         {
@@ -70,21 +75,17 @@ internal sealed class SuiteReport(SuitePlan suite, SuiteDecision decision, Legen
 
     /// <summary>
     /// Names the weakest point of each design, the strongest design first. Designs with the same weakest point are
-    /// named in one clause.
+    /// named in one sentence.
     /// </summary>
     private string DescribeWeakestPoints()
     {
-        // The result reads "Weakest point of A: unsafe at 20 % attackers (Sybils). B and C: backdoored at ...".
         var groups = decision.Order.Where(design => decision.IsAttacked(design.Id))
-            .GroupBy(DescribeWeakestPoint, design => legend.Label(design.Id)).ToArray();
-        if (groups.Length == 0)
-        {
-            return string.Empty;
-        }
-
-        var clauses = groups.Take(MaxClauses).Select(group => $"{Phrases.JoinFirst(group, MaxNames)}: {group.Key}.");
-        var others = groups.Length > MaxClauses ? " The table has the other designs." : string.Empty;
-        return $"Weakest point of {string.Join(' ', clauses)}{others}";
+            .GroupBy(DescribeWeakestPoint, design => legend.Label(design.Id));
+        var sentences =
+            from designs in groups.Take(MaxSentences)
+            let verb = designs.Key.Verb + (designs.Count() == 1 ? "s" : string.Empty)
+            select $"{Phrases.JoinFirst(designs, MaxNames)} {verb} {designs.Key.Complement}.";
+        return string.Join(' ', sentences);
     }
 
     /// <summary>
@@ -103,25 +104,28 @@ internal sealed class SuiteReport(SuitePlan suite, SuiteDecision decision, Legen
             : FindWeakest(design).Point;
     }
 
-    private string DescribeWeakestPoint(SuiteDesign option)
+    /// <summary>Returns the predicate of a sentence, with its verb in the plural.</summary>
+    private (string Verb, string Complement) DescribeWeakestPoint(SuiteDesign option)
     {
         if (option.Status.HasFailed())
         {
-            return $"{option.Status.ToWords()} even without attackers";
+            return ("fail", $"even without attackers ({option.Status.ToWords()})");
         }
 
         var design = option.Id;
-        var doubt = suite.EstimatesProbabilities && FindWeakest(design).IsUncertain ? ", uncertain" : string.Empty;
+        var isUncertain = suite.EstimatesProbabilities && FindWeakest(design).IsUncertain;
+        var doubt = isUncertain ? ", but that is uncertain" : string.Empty;
         if (ChooseWeakestPoint(design) is not { Result: var worst } weakest)
         {
-            var isComplete = suite.Attacks.All(attack => Withstands(design, attack));
-            return isComplete ? $"none in these attacks and shares{doubt}" : "unknown, because runs failed";
+            return suite.Attacks.All(attack => Withstands(design, attack))
+                ? ("withstand", $"all tried attacks and shares{doubt}")
+                : ("lack", "a result, because runs failed");
         }
 
         var outcome = SuiteWords.GetName(worst.Outcome);
         return worst.Percent == 0
-            ? $"{outcome} even without attackers"
-            : $"{outcome} at {worst.Percent} % attackers ({weakest.Case.Attack.Label}){doubt}";
+            ? ("fail", $"even without attackers ({outcome})")
+            : ("break", $"at {worst.Percent} % attackers ({weakest.Case.Attack.Label}: {outcome}){doubt}");
     }
 
     /// <summary>Returns the smallest share at which an attack breaks a design on any data; null if none does.</summary>

@@ -13,11 +13,16 @@ internal sealed class SuiteSummary(
 {
     private const string NoBreak = "-";
 
-    public ResultTable Build()
+    /// <param name="format">Formats the accuracy and the delay.</param>
+    public ResultTable Build(Func<double, string> format)
     {
         var (title, columns) = suite.EstimatesProbabilities
             ? ("Breaking points in % (random / placed), and results without attack", ListColumnsByAttacker())
             : ($"Worst and median attack; {score.Name} and delay without attack", ListColumnsOfVersion1());
+        string FormatMean(string design, Func<DesignBaseline, double?> getValue, string unit = "") =>
+            baselines.Where(baseline => baseline.Design == design).Average(getValue) is { } mean
+                ? format(mean) + unit
+                : string.Empty;
         Column<string>[] accuracy =
             [new(score.Heading, design => FormatMean(design, baseline => baseline.Accuracy))];
         return ResultTable.Of(
@@ -80,9 +85,4 @@ internal sealed class SuiteSummary(
             .OrderBy(share => share ?? int.MaxValue);
         return breaks.ElementAt((suite.Attacks.Length - 1) / 2) is { } median ? $"{median} %" : NoBreak;
     }
-
-    private string FormatMean(string design, Func<DesignBaseline, double?> getValue, string unit = "") =>
-        baselines.Where(baseline => baseline.Design == design).Average(getValue) is { } mean
-            ? EstimateText.Significant(mean, digits: 2) + unit
-            : string.Empty;
 }

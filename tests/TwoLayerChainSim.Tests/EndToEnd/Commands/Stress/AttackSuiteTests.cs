@@ -10,8 +10,8 @@ public class AttackSuiteTests(TinyStudy study) : IClassFixture<TinyStudy>
     private static readonly string[] Options = ["--quick", "--progress", "off"];
 
     [Theory]
-    [InlineData("attack-suite-v1", "backdoor", "Two-layer: backdoored at 20 % attackers (Backdoor).")]
-    [InlineData("attack-suite", "bounded-backdoor", "Undefended: backdoored at 20 % attackers (Bounded backdoor), un")]
+    [InlineData("attack-suite-v1", "backdoor", "wo-layer breaks at 20 % attackers (Backdoor: backdoored).")]
+    [InlineData("attack-suite", "bounded-backdoor", "at 20 % attackers (Bounded backdoor: backdoored), but that is un")]
     public void A_backdoor_breaks_two_layer_but_not_its_hardened_variant(string suite, string attack, string verdict)
     {
         var folder = study.NewFolder();
@@ -73,7 +73,7 @@ public class AttackSuiteTests(TinyStudy study) : IClassFixture<TinyStudy>
 
     private static CliResult Execute(params string[] arguments)
     {
-        var result = InProcessCli.RunAsTyped(arguments);
+        var result = InProcessCli.RunReal(arguments);
         Assert.True(result.ExitCode == 0, $"exit code {result.ExitCode}: {result.Error}");
         return result;
     }

@@ -45,7 +45,7 @@ public class StressAttackTests(TinyStudy study) : IClassFixture<TinyStudy>
         var text = Regex.Replace(Stress(question).Text, @"\s+", " ");
 
         Assert.Contains(" 2: free riders ", text);
-        Assert.Contains("! Each number rests on one run.", text);
+        Assert.Contains("Each number rests on one run.", text);
         var advice = Regex.Match(text, @"Under free riders, [^!]* may do lasting harm; [^!]* add --episodes (\d+)\.");
         Assert.True(advice.Success, text);
         Assert.Contains(" 2: hidden backdoor ", Stress([.. question, "--episodes", advice.Groups[1].Value]).Text);
@@ -89,7 +89,7 @@ public class StressAttackTests(TinyStudy study) : IClassFixture<TinyStudy>
     private (string Text, string Folder) Stress(params string[] options)
     {
         var folder = study.NewFolder();
-        var result = InProcessCli.RunAsTyped(
+        var result = InProcessCli.RunReal(
         [
             "stress", "--designs", "flchain-robust", "--set", "stress.trials=1", "--set",
             "stress.malicious-devices=[0]", "--set", "stress.byzantine-mec-nodes=[0]", "--output", folder, .. options,

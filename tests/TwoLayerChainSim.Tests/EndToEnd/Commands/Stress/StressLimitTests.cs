@@ -23,12 +23,30 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
     {
         var (text, folder) = Stress(Trained);
 
-        Assert.Matches("^FLchain falls to 1 malicious device or 1 compromised site. Choose FLchain robust", text);
+        Assert.StartsWith("Choose FLchain robust. One malicious device or one compromised site breaks FLchain.", text);
         Assert.InRange(ReadLimit(folder, "flchain-robust", "sites", "model"), 2, 4);
         Assert.Empty(ResultFolderCheck.Problems(folder));
         Assert.All(
             ["limits.csv", "accuracy-by-malicious.csv"],
             name => Assert.True(File.Exists(Path.Combine(folder, "figures", name)), name));
+    }
+
+    [Fact]
+    public void The_short_answer_has_the_limits_of_the_file_and_names_the_device_that_helps_a_site()
+    {
+        var folder = study.NewFolder();
+
+        var result = InProcessCli.RunAsTyped(
+            [.. Small, "--sites", "4", "--devices", "12", "--designs", "flchain", "--output", folder]);
+
+        var text = Regex.Replace(result.Out, @"\s+", " ");
+        Assert.StartsWith("One malicious device or one compromised site breaks FLchain. Fewest", text);
+        int Read(string attackers, string target) => ReadLimit(folder, "flchain", attackers, target);
+        Assert.Matches(
+            $"FLchain {Read("devices", "model")} [a-z ]+ {Read("sites", "model")} {Read("sites", "ledger")} ", text);
+        Assert.Contains("A site that attacks the model has a malicious device too.", text);
+        Assert.Contains("% absent", text);
+        Assert.InRange(result.Out.TrimEnd().Split('\n').Length, 1, 24);
     }
 
     [Fact]
@@ -65,8 +83,8 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData("Weakest point of FLchain", "stress.suite=v1", "stress.attacks=[sybils]", "stress.partitions=[iid]")]
-    [InlineData("Weakest point of FLchain", "stress.suite=v2", "stress.attacks=[sybils]", "stress.partitions=[iid]")]
+    [InlineData("^FLchain (br|with)", "stress.suite=v1", "stress.attacks=[sybils]", "stress.partitions=[iid]")]
+    [InlineData("^FLchain (br|with)", "stress.suite=v2", "stress.attacks=[sybils]", "stress.partitions=[iid]")]
     [InlineData("FLchain holds up to", "device-table=always")]
     public void The_suite_and_the_trials_do_not_rank_a_design_that_ignores_attackers(
         string verdict, params string[] settings)
@@ -80,7 +98,7 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
         ]);
 
         var opening = text[..text.IndexOf("Design", StringComparison.Ordinal)];
-        Assert.Contains(verdict, opening);
+        Assert.Matches(verdict, opening);
         Assert.DoesNotContain("Sites alone", opening);
         Assert.Matches("Sites alone +not attacked", text);
     }
@@ -144,7 +162,7 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
             "--sites", "7", "--devices", "49", "--set", "attacks.sybil-identities=1",
             "--variant", "Mean: scheme=central-robust, aggregation.rule=fedavg");
 
-        Assert.Matches(@"^Mean falls to \d+ malicious devices or 1 compromised site\.", text);
+        Assert.Matches(@"^One (malicious device or one )?compromised site breaks Mean\.", text);
     }
 
     [Fact]
@@ -166,9 +184,9 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
     {
         var (text, folder) = Stress("--sites", "7", "--devices", "21", "--designs", "flchain-robust,central-robust");
 
-        Assert.StartsWith("Central robust falls to 1 compromised site, that of the server. Choose FLchain", text);
+        Assert.StartsWith("Choose FLchain robust. One compromised site, that of the server, breaks central", text);
         Assert.Contains("1: server forges", text);
-        Assert.DoesNotContain("counts as a fall", text);
+        Assert.DoesNotContain("counts as broken", text);
         Assert.Equal(1, ReadLimit(folder, "central-robust", "sites", "model"));
     }
 
@@ -325,7 +343,7 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
 
     private static string Execute(params string[] arguments)
     {
-        var result = InProcessCli.RunAsTyped(arguments);
+        var result = InProcessCli.RunReal(arguments);
         Assert.True(result.ExitCode == 0, result.Error);
         return result.Out.ReplaceLineEndings(" ");
     }

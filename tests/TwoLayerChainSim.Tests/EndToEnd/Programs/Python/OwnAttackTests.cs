@@ -90,7 +90,7 @@ public sealed class OwnAttackTests : IDisposable
 
     [PythonFact]
     public void The_trials_name_the_attack_of_the_program() => Assert.Contains(
-        "Against one attack only (your attack)",
+        "against one attack only (your attack)",
         _study.Run(
             "own", Reverse,
             "stress --designs flchain --set device-table=always --set stress.trials=1 "

@@ -73,7 +73,7 @@ public class BreakingSearchTests
             key => ReplicationResult.Censored(key, new RunOutcome(RunStatus.Failed, "the program ended")),
             BreakAt(100));
 
-        Assert.Equal("Weakest point of FLchain: unknown, because runs failed.", report.Answer.Verdict);
+        Assert.Equal("FLchain lacks a result, because runs failed.", report.Answer.Verdict);
     }
 
     [Fact]
@@ -81,7 +81,7 @@ public class BreakingSearchTests
     {
         var report = BuildReport(key => CreateRun(key, "updates_aggregated", 0), BreakAt(100));
 
-        Assert.Equal("Weakest point of FLchain: stalled even without attackers.", report.Answer.Verdict);
+        Assert.Equal("FLchain fails even without attackers (stalled).", report.Answer.Verdict);
     }
 
     [Fact]
@@ -98,8 +98,7 @@ public class BreakingSearchTests
     {
         var report = BuildReport(BreakAt(100), BreakAt(40));
 
-        Assert.Equal(
-            "Weakest point of FLchain: inaccurate at 40 % attackers (Label flip).", report.Answer.Verdict);
+        Assert.Equal("FLchain breaks at 40 % attackers (Label flip: inaccurate).", report.Answer.Verdict);
         Assert.Contains(
             "flchain,iid,label-flip,40,inaccurate,20,2,1,false,holds at 60; inaccurate at 40,",
             report.Tables.Exact[0].ToCsv(),

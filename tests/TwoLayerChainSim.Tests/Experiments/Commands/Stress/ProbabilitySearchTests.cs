@@ -57,7 +57,7 @@ public class ProbabilitySearchTests
 
         Assert.Contains($"20: {brokenOfTwelve} of 12", Describe(points[0]));
         Assert.Equal(
-            $"Weakest point of FLchain: inaccurate at {expected} % attackers (Label flip), uncertain.",
+            $"FLchain breaks at {expected} % attackers (Label flip: inaccurate), but that is uncertain.",
             report.Answer.Verdict);
         Assert.Contains($">{expected} i?<", report.Figures[0].ToSvg(), StringComparison.Ordinal);
         Assert.EndsWith("Raise stress.replications (12).", report.Answer.Caveats[0].Text, StringComparison.Ordinal);
