@@ -8,7 +8,7 @@ namespace TwoLayerChainSim.Experiments.Commands.Run;
 internal sealed class PayDecision
 {
     /// <summary>The ratio up to which amounts are equal. Sites with fewer voters have a little less to check.</summary>
-    private const double EqualRatio = 1.02;
+    public const double EqualRatio = 1.02;
 
     private readonly PayReport[] _runs;
 
@@ -52,12 +52,6 @@ internal sealed class PayDecision
     public double HiredShare =>
         (double)_runs.Sum(run => run.Hired) / _runs.Sum(run => run.Hired + run.Refusals.Values.Sum());
 
-    /// <summary>The share of the computing energy at full speed that is saved; null if nobody computed.</summary>
-    public double? EnergySaved => FindSaving(run => run.Energy);
-
-    /// <summary>The same by the law that the game and the contract assume.</summary>
-    public double? EnergySavedBySquareLaw => FindSaving(run => run.EnergyBySquareLaw);
-
     /// <summary>True if the game gave all devices the same price for the same work.</summary>
     public bool HasEqualTerms => AreEqual(Join(run => run.Cycles)) && AreEqual(Price);
 
@@ -87,12 +81,6 @@ internal sealed class PayDecision
     }
 
     private static bool AreEqual(Extremes? values) => values is { } known && known.High <= EqualRatio * known.Low;
-
-    private double? FindSaving(Func<PayReport, ComputingEnergy> select)
-    {
-        var total = _runs.Select(select).Aggregate((sum, next) => sum.Add(next));
-        return total.AtFullSpeed > 0 ? 1 - (total.Used / total.AtFullSpeed) : null;
-    }
 
     private Extremes? Join(Func<PayReport, Extremes?> select) => _runs.Select(select).Aggregate(Extremes.Join);
 }

@@ -74,9 +74,11 @@ internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scen
             var point = points.FirstOrDefault();
             var own = new DeploymentAnswer(points, results.Results, table, Legend);
             var probed = Scenario.Settings.World.Privacy.Probe ? new PointResult(results.Runs, [.. table.Rows]) : null;
-            var opening = ReportContent.TryBuild("the verdict", () => LeakageAnswer.Lead(
-                DeviceAnswer.Extend(own.Build(RunAnswer.Build(table, point, means, legend, loads)), point, table),
-                probed, summary, table.Score, legend));
+            ReportContent BuildUsual() => point is null
+                ? own.Build(designs: null)
+                : new RunAnswer(table, point, results.Results, means, legend).Build(own, loads);
+            var opening = ReportContent.TryBuild(
+                "the verdict", () => LeakageAnswer.Lead(BuildUsual(), probed, summary, table.Score, legend));
             var curves = ComparisonReport.BuildCurves(table, summary, legend, ComparisonFigures.GetLabels(table.Score));
 
             // More episodes do not fix a model that each episode ruins.

@@ -10,6 +10,9 @@ internal sealed class TaskReport(ImmutableArray<ObservedPoint> points, IEnumerab
     public const string PartialWindow = "A fast task reached its limit of episodes before the slowest had finished "
         + "one, so its time misses that task's later bursts.";
 
+    /// <summary>Stands for the verdict where a headline has no room for it.</summary>
+    public const string Scope = "The headline is about the largest model.";
+
     /// <summary>One point of each design: the first, which has the scenario's own deployment.</summary>
     private readonly ObservedPoint[] _points = [.. points.DistinctBy(point => point.Label)];
     private readonly ILookup<string, ReplicationResult> _runs =

@@ -86,7 +86,7 @@ public class OwnDataTests(TinyStudy study) : IClassFixture<TinyStudy>
         var reported = ResultFolderCheck.Rows(Path.Combine(folder, "trained", "metrics.csv"))
             .Last(row => row["metric"] == "accuracy" && row["replication"] == "0")["value"];
         Assert.Equal(double.Parse(reported), double.Parse(python.StandardOutput.ReadToEnd()), 1e-12);
-        Assert.Contains("The final balanced accuracy is", answer);
+        Assert.Contains("reaches a balanced accuracy of", answer);
     }
 
     [PythonTheory]

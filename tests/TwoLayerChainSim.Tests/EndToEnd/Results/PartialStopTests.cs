@@ -29,7 +29,7 @@ public class PartialStopTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             $"The other shards go on at {FormatMean(rows, "delay", firstEpisode: 2)} s per episode{wait}, "
                 + $"with a final accuracy of {FormatMean(rows, "accuracy", firstEpisode: 4)}.",
             reply.Text);
-        Assert.DoesNotContain("The final accuracy", reply.Text);
+        Assert.DoesNotMatch("The final accuracy|reaches an accuracy", reply.Text);
     }
 
     [Fact]

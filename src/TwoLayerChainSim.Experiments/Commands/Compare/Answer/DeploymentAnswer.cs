@@ -16,21 +16,32 @@ internal sealed class DeploymentAnswer(
         designs ??= StudyAnswer.None;
         var tasks = new TaskReport(points, results).Build();
         var ranking = $"{tasks.Verdict} {designs.Verdict}".Trim();
+        var briefTable = tasks.Table is null ? designs.BriefTable : null;
+        var scope = string.Empty;
+        if (tasks.Verdict.Length > 0 && !StudyAnswer.FitsHeadline($"{tasks.Verdict} {designs.Headline}"))
+        {
+            (ranking, scope) = (designs.Verdict, TaskReport.Scope);
+        }
 
         // Beside the verdict on own rules, the ranking adds little to the table, unless there are further designs.
-        var (verdict, further, detail) = OwnRuleVerdict.Describe(points, table) switch
+        var (ownRules, coversAll) = OwnRuleVerdict.Describe(points, table);
+        var (verdict, further, detail) = (ownRules.Verdict, coversAll) switch
         {
-            (Text: "", _) => (ranking, "", ""),
-            (var text, CoversAll: true) => (text, "", ranking),
+            ("", _) => (ranking, "", ""),
+            (var text, true) => (text, "", ranking),
             var (text, _) => (text, ranking, ""),
         };
         var dip = LateAttackText.Describe(points, results, table.Score);
-        string[] explanation = [further, dip, .. designs.Explanation, .. tasks.Explanation, .. Devices.Explanation];
+        string[] explanation =
+        [
+            .. ownRules.Explanation, further, dip, .. designs.Explanation, .. tasks.Explanation, .. Devices.Explanation,
+        ];
         var answer = new StudyAnswer(verdict, tasks.Table ?? designs.Table)
         {
-            Explanation = [.. explanation.Where(sentence => sentence.Length > 0)],
+            BriefTable = ownRules.BriefTable ?? briefTable,
+            Explanation = [.. explanation.Where(sentence => sentence.Length > 0).Distinct()],
             FigureId = Devices.LeadingFigureId ?? designs.FigureId,
-            Findings = [.. designs.Findings, .. tasks.Findings],
+            Findings = [.. designs.Findings, .. tasks.Findings, .. StudyFinding.FromSetting("tasks", scope)],
         };
         return new(Figures: [], answer.With(StudyFinding.From("ranking", Importance.Detail, detail)));
     }

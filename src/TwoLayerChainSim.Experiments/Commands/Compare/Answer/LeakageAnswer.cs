@@ -54,6 +54,7 @@ internal sealed class LeakageAnswer(PointResult point, LearningScore score, Lege
             Verdict = $"{DescribeLeak()} {DescribeHiding()}".TrimEnd(),
             Explanation = _decision.Protections is [] ? ranking : DescribeGuarantee(),
             Table = BuildTable(),
+            BriefTable = null,
             FigureId = figures.FirstOrDefault()?.Id,
             Findings =
             [

@@ -10,31 +10,63 @@ namespace TwoLayerChainSim.Experiments.Commands.Compare.Answer;
 internal static class OwnRuleVerdict
 {
     /// <summary>Returns the verdict; empty unless the study has the same scheme without own rules.</summary>
-    public static (string Text, bool CoversAll) Describe(ImmutableArray<ObservedPoint> points, MetricTable table)
+    public static (StudyAnswer Answer, bool CoversAll) Describe(ImmutableArray<ObservedPoint> points, MetricTable table)
     {
         OwnRuleDecision[] decisions = [.. OwnRuleDecision.List(points, table)];
         var covered = decisions.SelectMany(decision => new[] { decision.Own.Label, decision.BuiltIn.Label });
-        var sentences = decisions.Select(decision => DescribeScope(decision) + Describe(decision, table.Score));
-        return (string.Join(' ', sentences), CoversAll: points.All(point => covered.Contains(point.Label)));
+        var coversAll = points.All(point => covered.Contains(point.Label));
+        var answer = new StudyAnswer(string.Join(' ', decisions.Select(decision => Summarise(decision, table.Score))))
+        {
+            Explanation = [.. decisions.Select(decision => ListValues(decision, table.Score))],
+            BriefTable = coversAll && decisions.Length == 1 ? BuildTable(decisions[0], table.Score) : null,
+        };
+        return (answer, coversAll);
     }
+
+    /// <summary>Names as many of the metrics as fit a headline.</summary>
+    private static string Summarise(OwnRuleDecision decision, LearningScore score)
+    {
+        string[] forms =
+        [
+            .. Enumerable.Range(1, Math.Max(1, decision.Standings.Count()))
+                .Select(limit => DescribeScope(decision) + Describe(decision, score, limit)),
+        ];
+        return forms.LastOrDefault(StudyAnswer.FitsHeadline) ?? forms[0];
+    }
+
+    private static string ListValues(OwnRuleDecision decision, LearningScore score)
+    {
+        var values = decision.Standings.Select(result => $"{Name(result.Metric, score, decision.Target)} "
+            + $"({Format(result.Own, result.Metric)} against {Format(result.BuiltIn, result.Metric)})");
+        return $"{DescribeScope(decision)}{decision.Own.Label} against {NameOther(decision)}: {Phrases.Join(values)}.";
+    }
+
+    private static ResultTable BuildTable(OwnRuleDecision decision, LearningScore score) => ResultTable.Of<bool>(
+        "answer",
+        string.Empty,
+        [
+            new("Design", isOwn => isOwn ? decision.Own.Label : NameOther(decision)),
+            .. decision.Standings.Select(result => new Column<bool>(
+                Phrases.Capitalise(Name(result.Metric, score, decision.Target)),
+                isOwn => Format(isOwn ? result.Own : result.BuiltIn, result.Metric))),
+        ],
+        [true, false]);
+
+    private static string NameOther(OwnRuleDecision decision) =>
+        decision.BuiltIn.Run.Key.Swept.SequenceEqual(decision.Own.Run.Key.Swept)
+            ? decision.BuiltIn.Label
+            : $"{decision.BuiltIn.Label} with {Legend.OfSchemes.Label(decision.BuiltIn.Settings.Incentive)}";
 
     private static string DescribeScope(OwnRuleDecision decision) =>
         decision.IsOneOfSeveral ? $"With {string.Join(", ", decision.Own.Run.Key.Swept)}: " : string.Empty;
 
-    private static string Describe(OwnRuleDecision decision, LearningScore score)
+    private static string Describe(OwnRuleDecision decision, LearningScore score, int limit)
     {
         var clauses = decision.Standings.ToLookup(
-            one => one.Standing,
-            one => $"{Name(one.Metric, score, decision.Target)} "
-                + $"({Format(one.Own, one.Metric)} against {Format(one.BuiltIn, one.Metric)})");
-        string List(Standing standing) => Phrases.Join(clauses[standing]);
+            result => result.Standing, result => Name(result.Metric, score, decision.Target));
+        string List(Standing standing) => Phrases.JoinFirst(clauses[standing], limit);
 
-        var (name, other) = (decision.Own.Label, decision.BuiltIn.Label);
-        if (!decision.BuiltIn.Run.Key.Swept.SequenceEqual(decision.Own.Run.Key.Swept))
-        {
-            other += $" with {Legend.OfSchemes.Label(decision.BuiltIn.Settings.Incentive)}";
-        }
-
+        var (name, other) = (decision.Own.Label, NameOther(decision));
         var better = $"{name} is better than {other} in {List(Standing.Better)}";
         return (clauses.Contains(Standing.Better), clauses.Contains(Standing.Worse)) switch
         {

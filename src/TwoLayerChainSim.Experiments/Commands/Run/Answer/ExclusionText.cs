@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
@@ -10,10 +11,14 @@ namespace TwoLayerChainSim.Experiments.Commands.Run.Answer;
 /// <remarks>A count that differs between the replications is given as a range.</remarks>
 internal sealed class ExclusionText(ObservedPoint point)
 {
+    public const string Heading = "Shut out";
+
     private readonly ExclusionReport[] _runs =
         [.. point.Counts.Where(run => run.MaliciousDevices > 0).Select(run => run.Exclusion).OfType<ExclusionReport>()];
 
-    private bool IsCounted => _runs.Length > 0 && _runs.Length == point.Counts.Length;
+    public bool IsCounted => _runs.Length > 0 && _runs.Length == point.Counts.Length;
+
+    private string Attacker => point.Attacks.SybilIdentities > 1 ? "sybil" : "attacker";
 
     /// <summary>The keys of the thresholds that can keep a device out, with their values.</summary>
     private (string Key, string Value)[] Thresholds =>
@@ -23,8 +28,13 @@ internal sealed class ExclusionText(ObservedPoint point)
            select (key, point.Run.Scenario[key].Value.Text),
     ];
 
-    /// <summary>Returns the sentences; empty without attackers, or if nobody would expect reputations.</summary>
-    public string Describe()
+    /// <summary>Returns "3 of 8", with a range for a count that differs between the runs.</summary>
+    public static string FormatCounts((int ShutOut, int Devices)[] runs) =>
+        $"{Phrases.FormatRange(runs.Select(run => (double)run.ShutOut))} of "
+        + Phrases.FormatRange(runs.Select(run => (double)run.Devices));
+
+    /// <summary>Returns one sentence that holds for every run; empty if nobody would expect reputations.</summary>
+    public string Summarise()
     {
         if (!IsCounted)
         {
@@ -35,26 +45,59 @@ internal sealed class ExclusionText(ObservedPoint point)
                 : string.Empty;
         }
 
-        GroupExclusion[] attackers = [.. _runs.Select(run => run.Attackers)];
-        GroupExclusion[] honest = [.. _runs.Select(run => run.Honest)];
-        var attacker = point.Attacks.SybilIdentities > 1 ? "sybil" : "attacker";
-        var scope = _runs.Length > 1 ? ", in each run" : "";
-        var atEnd = $"Reputations keep out {DescribeGroup(attackers, attacker)}, and "
-            + $"{DescribeGroup(honest, "honest device")}{scope}.";
+        if (_runs.Any(run => run.Renamed > 0))
+        {
+            return $"{Phrases.Count(_runs.Select(run => run.Renamed), Attacker)} came back under a new identity.";
+        }
+
+        var attackers = List(isMalicious: true);
+        var honest = _runs.Any(run => run.Honest.KeptOut > 0)
+            ? Phrases.Count(_runs.Select(run => run.Honest.KeptOut), "honest device")
+            : null;
+        if (attackers.All(run => run.KeptOut == 0))
+        {
+            var subject = $"No {Attacker} is shut out";
+            return honest is null ? $"{subject}." : $"{subject}, but reputations shut out {honest}.";
+        }
+
+        var harm = honest is null ? string.Empty : $", but also {honest}";
+        return attackers.All(run => run.KeptOut == run.Devices)
+            ? $"All {Attacker}s are shut out by episode {FindSince(attackers)!.Value.High}{harm}."
+            : $"Reputations shut out {Count(attackers, Attacker)}{harm}.";
+    }
+
+    /// <summary>Lists the columns of a table whose rows say whether their devices are malicious.</summary>
+    public Column<bool>[] ListColumns() =>
+    [
+        new(Heading, isMalicious => FormatCounts([.. List(isMalicious).Select(run => (run.KeptOut, run.Devices))])),
+        new("From episode", isMalicious => FormatSince(List(isMalicious)) ?? CurveTable.Missing),
+    ];
+
+    /// <summary>Returns the details; empty without attackers, or if nobody would expect reputations.</summary>
+    public string Describe()
+    {
+        if (!IsCounted)
+        {
+            return Summarise();
+        }
+
+        var (attackers, honest) = (List(isMalicious: true), List(isMalicious: false));
+        var atEnd = $"Reputations keep out {Count(attackers, Attacker)}, and {Count(honest, "honest device")}."
+            + DescribeStart(attackers, Attacker) + DescribeStart(honest, "honest device");
         if (attackers.Any(run => run.Idle > 0))
         {
             var idle = attackers.All(run => run.KeptOut + run.Idle == run.Devices)
-                ? $"All other {attacker}s"
-                : Phrases.Count(attackers.Select(run => run.Idle), $"more {attacker}");
+                ? $"All other {Attacker}s"
+                : Phrases.Count(attackers.Select(run => run.Idle), $"more {Attacker}");
             atEnd += $" {idle} never trained.";
         }
 
         if (_runs.Any(run => run.Renamed > 0))
         {
-            atEnd += $" {Phrases.Count(_runs.Select(run => run.Renamed), attacker)} came back under a new identity.";
+            atEnd += $" {Summarise()}";
         }
 
-        string[] returned = [.. CountReturned(attackers, attacker), .. CountReturned(honest, "honest device")];
+        string[] returned = [.. CountReturned(attackers, Attacker), .. CountReturned(honest, "honest device")];
         return returned.Length == 0 ? atEnd : $"{atEnd} Out only for a while: {Phrases.Join(returned)}.";
     }
 
@@ -76,19 +119,20 @@ internal sealed class ExclusionText(ObservedPoint point)
         }
     }
 
-    private static string DescribeGroup(GroupExclusion[] runs, string noun)
-    {
-        var all = Phrases.Count(runs.Select(run => run.Devices), noun);
-        var count = $"{Phrases.FormatRange(runs.Select(run => (double)run.KeptOut))} of {all}";
-        if (runs.Select(run => run.Since).Aggregate(Extremes.Join) is not { } since)
-        {
-            return count;
-        }
+    private static string Count(GroupExclusion[] runs, string noun) =>
+        $"{Phrases.FormatRange(runs.Select(run => (double)run.KeptOut))} of "
+        + Phrases.Count(runs.Select(run => run.Devices), noun);
 
-        return since.Low == since.High
-            ? $"{count} from episode {since.Low} on"
-            : $"{count} (the first from episode {since.Low} on, the last from {since.High})";
-    }
+    private static Extremes? FindSince(GroupExclusion[] runs) => runs.Select(run => run.Since).Aggregate(Extremes.Join);
+
+    private static string? FormatSince(GroupExclusion[] runs) =>
+        FindSince(runs) is { } since ? Phrases.FormatRange([since.Low, since.High]) : null;
+
+    private static string DescribeStart(GroupExclusion[] runs, string noun) =>
+        FormatSince(runs) is { } episodes ? $" The exclusions of {noun}s begin in episode {episodes}." : string.Empty;
+
+    private GroupExclusion[] List(bool isMalicious) =>
+        [.. _runs.Select(run => isMalicious ? run.Attackers : run.Honest)];
 
     private static IEnumerable<string> CountReturned(GroupExclusion[] runs, string noun) =>
         runs.Any(run => run.Returned > 0) ? [Phrases.Count(runs.Select(run => run.Returned), noun)] : [];

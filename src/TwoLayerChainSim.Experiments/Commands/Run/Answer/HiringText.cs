@@ -13,42 +13,40 @@ internal sealed class HiringText(PayDecision decision, ObservedPoint point)
 {
     private const string ReadingKey = "stackelberg.shapley-reading";
 
+    /// <summary>The share that rounds to 0 %.</summary>
+    private const double NegligibleShare = 0.005;
+
     private readonly IncentiveOptions _options = point.Settings.Incentives;
 
     private bool HasGame => IncentiveCatalog.HasGame(point.Settings.Incentive);
 
-    /// <summary>The most common reason why devices do not work; null if nearly all do.</summary>
-    private Refusal? MainRefusal => 1 - decision.HiredShare < PayText.NegligibleShare ? null : decision.Refusals[0].Key;
+    private string Budget =>
+        point.Settings.Budget is { } tokens ? $"A budget of {NumberText.FormatShortest(tokens)}" : "The budget";
 
-    public string Describe() => $"{DescribeBudget()} {DescribeRefusals()}".Trim();
+    /// <summary>The most common reason why devices do not work; null if nearly all do.</summary>
+    private Refusal? MainRefusal => 1 - decision.HiredShare < NegligibleShare ? null : decision.Refusals[0].Key;
+
+    /// <summary>Says how many devices the user's budget hires; empty without a limit.</summary>
+    public string Summarise() => point.Settings.Budget is not null && decision.BudgetForAll > 0
+        ? $"{Budget} hires {CountHired()}{(decision.Hired > 0 ? " per episode" : "")}."
+        : string.Empty;
 
     public IEnumerable<FollowUp> ListFollowUps() =>
         ChooseSweep() is var (purpose, axis) ? [FollowUp.CreateSweep(point.Run.Scenario, purpose, axis)] : [];
 
-    /// <summary>Rounds up to three digits, so that the amount suffices.</summary>
-    private static string FormatBudget(double tokens)
-    {
-        var step = (decimal)Math.Pow(10, Math.Floor(Math.Log10(tokens)) - 2);
-        return NumberText.FormatShortest((double)(step * Math.Ceiling((decimal)tokens / step)));
-    }
-
-    private string DescribeBudget()
+    public string DescribeBudget()
     {
         if (decision.BudgetForAll is not (> 0 and var enough))
         {
             return string.Empty;
         }
 
-        var budget =
-            point.Settings.Budget is { } tokens ? $"A budget of {NumberText.FormatShortest(tokens)}" : "The budget";
-        var hired = decision.Hired == 0
-            ? "nobody"
-            : FormattableString.Invariant(
-                $"{Phrases.CountMean(decision.Hired, "device")} with {decision.HiredSamples:N0} samples per episode");
-        return $"{budget} hires {hired}; about {FormatBudget(enough)} tokens hire all willing ones in any episode.";
+        var samples = FormattableString.Invariant($" with {decision.HiredSamples:N0} samples per episode");
+        var hired = CountHired() + (decision.Hired == 0 ? string.Empty : samples);
+        return $"{Budget} hires {hired}; about {FormatBudget(enough)} tokens hire all willing ones in any episode.";
     }
 
-    private string DescribeRefusals()
+    public string DescribeRefusals()
     {
         if (MainRefusal is not { } refusal || refusal == Refusal.NotHired)
         {
@@ -74,6 +72,15 @@ internal sealed class HiringText(PayDecision decision, ObservedPoint point)
         var share = EstimateText.Percent(1 - decision.HiredShare);
         return $"{share} of the selected devices do not train, {because} {reason}.";
     }
+
+    /// <summary>Rounds up to three digits, so that the amount suffices.</summary>
+    private static string FormatBudget(double tokens)
+    {
+        var step = (decimal)Math.Pow(10, Math.Floor(Math.Log10(tokens)) - 2);
+        return NumberText.FormatShortest((double)(step * Math.Ceiling((decimal)tokens / step)));
+    }
+
+    private string CountHired() => decision.Hired == 0 ? "nobody" : Phrases.CountMean(decision.Hired, "device");
 
     /// <summary>Chooses a sweep that changes who is hired; null if no budget could.</summary>
     private (string Purpose, string Axis)? ChooseSweep()

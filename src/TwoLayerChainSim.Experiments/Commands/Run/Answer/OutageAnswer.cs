@@ -6,23 +6,32 @@ using static TwoLayerChainSim.Experiments.Reports.EstimateText;
 namespace TwoLayerChainSim.Experiments.Commands.Run.Answer;
 
 /// <summary>The sentences of <c>run</c> on what outages of sites and links did, and on the return of a site.</summary>
-internal static class OutageAnswer
+internal sealed class OutageAnswer(ObservedPoint point)
 {
-    public static string Describe(ObservedPoint point)
+    private readonly OutageReport[] _runs = [.. point.Counts.Select(run => run.Outages).OfType<OutageReport>()];
+    private readonly FaultSpec[] _outages =
+        [.. point.Faults.Where(fault => fault.IsOutage && !point.IsMissedBy(fault))];
+
+    private bool HasActed => _runs.Length > 0 && _outages.Length > 0;
+
+    private bool CutsDevicesOff => _runs.Any(run => run.DevicesCutOff > 0);
+
+    private string[] Return => Phrases.SplitSentences(DescribeReturn(point, _runs, _outages));
+
+    /// <summary>Lists who is cut off, and how long a return takes. Some texts may be empty.</summary>
+    public string[] ListResults() => HasActed
+        ? [DescribeSitesCutOff(_runs, _outages), .. Return.Take(1), CutsDevicesOff ? DescribeLosses(_runs) : ""]
+        : [];
+
+    public IEnumerable<string> ListDetails()
     {
-        OutageReport[] runs = [.. point.Counts.Select(run => run.Outages).OfType<OutageReport>()];
-        FaultSpec[] outages = [.. point.Faults.Where(fault => fault.IsOutage && !point.IsMissedBy(fault))];
-        if (runs.Length == 0 || outages.Length == 0)
+        if (!HasActed)
         {
-            return string.Empty;
+            return [];
         }
 
-        string[] sentences =
-        [
-            DescribeServer(point, runs), DescribeSitesCutOff(runs, outages), DescribeLosses(runs),
-            DescribeForwarding(point, outages), DescribeReturn(point, runs, outages),
-        ];
-        return string.Join(' ', sentences.Where(sentence => sentence.Length > 0));
+        var losses = CutsDevicesOff ? string.Empty : DescribeLosses(_runs);
+        return [DescribeServer(point, _runs), losses, DescribeForwarding(point, _outages), .. Return.Skip(1)];
     }
 
     private static string DescribeServer(ObservedPoint point, OutageReport[] runs)
@@ -118,7 +127,7 @@ internal static class OutageAnswer
             ? $", but not the {FormatSize(catchUps, one => one.SkippedBits)} of updates behind their digests"
             : string.Empty;
         return $"On its return, {site} catches up in {WithUnit(catchUps.Average(one => one.Seconds), "s", digits: 2)}. "
-            + $"It fetches {Phrases.Join(fetched)} ({FormatSize(catchUps, one => one.FetchedBits)}){skipped}.";
+            + $"The site fetches {Phrases.Join(fetched)} ({FormatSize(catchUps, one => one.FetchedBits)}){skipped}.";
     }
 
     private static string FormatSize(CatchUpReport[] catchUps, Func<CatchUpReport, long> getBits) =>

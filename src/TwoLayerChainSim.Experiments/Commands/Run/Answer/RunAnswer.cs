@@ -1,163 +1,180 @@
+using TwoLayerChainSim.Experiments.Commands.Compare.Answer;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
-using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Commands.Run.Answer;
 
-/// <summary>
-/// The verdict of the command <c>run</c>: the delay of an episode, its stages and the final accuracy.
-/// </summary>
-internal static class RunAnswer
+/// <summary>The answer of the command <c>run</c>: first what was asked, then the accuracy and the episode.</summary>
+internal sealed class RunAnswer(
+    MetricTable table, ObservedPoint point, IReadOnlyList<ReplicationResult> results, RunMeans means, Legend legend)
 {
-    public const string StageHeading = "Stage";
+    private const int AmountsPerSentence = 3;
 
-    /// <summary>Builds the verdict and the table of stages or faults; null if no run measured a delay.</summary>
-    public static StudyAnswer? Build(
-        MetricTable table, ObservedPoint? point, RunMeans means, Legend legend, DeploymentLoads? loads)
+    private readonly string _label = legend.Label(point.Run.Key.Scheme);
+    private readonly Metric[] _asked = AskedMetrics.ListOpening(point.Run.Scenario, table);
+    private readonly (ResultTable Table, string Stalls)? _timeline = FaultTimeline.Build(point, means);
+    private readonly OutageAnswer _outages = new(point);
+
+    private StageText Stages => field ??= new(GetMean);
+
+    private DeviceAnswer Devices => field ??= new(point, results, GetMean);
+
+    private RunTopic[] Topics => field ??= [.. ListTopics()];
+
+    private bool LacksLedger => _asked.Any(AskedMetrics.NeedsLedger) && !(GetMean(Metrics.LedgerBytes) > 0);
+
+    private Metric[] Possible => [.. _asked.Where(metric => !(LacksLedger && AskedMetrics.NeedsLedger(metric)))];
+
+    private Metric[] Amounts => [.. Possible.Where(metric => AmountText.IsAmount(metric) && IsMeasured(metric))];
+
+    /// <summary>Builds the answer; without a verdict if no run measured a delay.</summary>
+    public ReportContent Build(DeploymentAnswer deployment, DeploymentLoads? loads)
     {
-        var delays = GetValues(table, Metrics.Delay);
-        if (point is null || delays.Length == 0)
+        if (!IsMeasured(Metrics.Delay))
         {
-            return null;
+            return deployment.Build(designs: null);
         }
 
-        var total = delays.Average();
-        (string Name, double Seconds)[] stages =
+        var answer = RunTopic.Join(Topics);
+        var totals = Amounts.Select(metric => $"{FormatTotal(metric)} of {PlainNames.NameMetric(metric)}");
+        string[] explanation =
         [
-            .. from stage in DelayStage.All
-               let seconds = stage.Measure(metric => GetValues(table, metric).DefaultIfEmpty().Average())
-               where seconds > 0
-               select (stage.Label, seconds),
-        ];
-        string FormatShare(double seconds) => EstimateText.Percent(seconds / total);
-
-        var label = legend.Label(point.Run.Key.Scheme);
-        var verdict = $"An episode of {label} takes {EstimateText.WithUnit(total, "s")} on average";
-        if (stages.Length > 0)
-        {
-            var longest = stages.MaxBy(stage => stage.Seconds);
-            verdict += $"; the longest stage is '{longest.Name}' ({FormatShare(longest.Seconds)})";
-        }
-
-        verdict = point.Status == DesignStatus.Stopped ? string.Empty : $"{verdict}.";
-
-        // After a partial stop, the opening has the accuracy of the shards that went on.
-        if (!point.HasStoppedPartly())
-        {
-            verdict = $"{verdict} {DescribeAccuracy(table)}".Trim();
-        }
-
-        // The accuracy does not reveal a backdoor, so a successful one comes first.
-        if (FindBackdoorSuccess(point, table) is { } success)
-        {
-            verdict = $"The backdoor succeeds on {EstimateText.Percent(success)} of the marked images. {verdict}";
-        }
-
-        var stageTable = ResultTable.Of(
-            "answer",
-            delays.Length == 1 ? "Mean episode of one replication" : $"Mean episode of {delays.Length} replications",
-            [
-                new(StageHeading, stage => stage.Name),
-                new("Time", stage => EstimateText.WithUnit(stage.Seconds, "s")),
-                new("Share", stage => FormatShare(stage.Seconds)),
-            ],
-            stages);
-        var timeline = FaultTimeline.Build(point, means);
-        var stalls = timeline?.Stalls ?? string.Empty;
-        var targets = SchemeScores.DescribeAsked(point.Run.Scenario, SchemeScores.Compute(table, legend));
-        string[] sentences =
-        [
-            .. targets, .. DescribeAsked(point, table, label), verdict, stalls, OutageAnswer.Describe(point),
-            TransactionText.DescribeCarried(point.Settings.World, point.Counts.Select(run => run.Transactions)),
+            .. answer.Explanation,
+            Amounts.Length == 0 ? string.Empty : $"{AmountText.Period} need {Phrases.Join(totals)}.",
+            .. AmountRate.Describe(Amounts, new([point.Run], [.. table.Rows]), _ => _label, place: string.Empty),
+            .. _outages.ListDetails(),
             loads?.DescribeBusiestLink() ?? string.Empty,
         ];
-        sentences = [.. sentences.Where(sentence => sentence.Length > 0)];
-        var amounts = AskedMetrics.ListOpening(point.Run.Scenario, table)
-            .Where(metric => GetValues(table, metric).Sum() > 0);
-        return new StudyAnswer(sentences[0], timeline?.Table ?? (stages.Length > 0 ? stageTable : null))
+        var scope = AmountText.DescribeScope(_asked.Where(metric => GetMean(metric) > 0));
+        var content = Devices.Extend(deployment.Build(answer with
         {
-            Explanation = sentences[1..],
+            Table = _timeline?.Table ?? Stages.BuildTable(GetValues(Metrics.Delay).Length),
+            Explanation = explanation,
             Findings =
             [
-                .. Caveat.From(CaveatKind.LateUpdates, DescribeCollection(table)),
-                .. StudyFinding.From("amounts", Importance.Setup, string.Join(' ', AmountText.DescribeScope(amounts))),
+                .. Caveat.From(CaveatKind.LateUpdates, DescribeCollection()),
+                .. StudyFinding.FromSetting("design", NameDesign(answer.Verdict)),
+                .. StudyFinding.From("amounts", Importance.Setup, string.Join(' ', scope)),
             ],
-        };
+        }));
+        return content with { Answer = RunTopic.AddNotes(content.Answer, Topics, point) };
     }
 
-    /// <summary>Returns whether the answer opens with a backdoor, or the user's metrics or target.</summary>
-    public static bool HasUrgentOpening(ObservedPoint point, MetricTable table) =>
-        FindBackdoorSuccess(point, table) is not null || AskedMetrics.ListOpening(point.Run.Scenario, table).Length > 0
-        || (point.Run.ReportsScores && point.Run.Scenario.IsChosen(CompareSettings.TargetsKey));
-
-    /// <summary>Returns the share of marked images on which a backdoor succeeds; null if it is tolerable.</summary>
-    private static double? FindBackdoorSuccess(ObservedPoint point, MetricTable table)
+    /// <summary>Lists the results, the most urgent first.</summary>
+    private IEnumerable<RunTopic> ListTopics()
     {
-        var success = GetValues(table, Metrics.BackdoorSuccess).DefaultIfEmpty().Average();
+        // The accuracy does not reveal a backdoor, so a successful one comes first.
+        var success = GetMean(Metrics.BackdoorSuccess);
         var clean = point.Counts.Select(run => run.Backdoor?.FinalCleanSuccess ?? 0).DefaultIfEmpty().Average();
-        return success - clean > point.Settings.Stress.MaxBackdoorSuccess ? success : null;
+        var isBackdoored = success - clean > point.Settings.Stress.MaxBackdoorSuccess;
+        var marked = $"{EstimateText.Percent(success ?? 0)} of the marked images";
+        var targets = SchemeScores.DescribeAsked(point.Run.Scenario, SchemeScores.Compute(table, legend));
+        RunTopic[] asked =
+        [
+            new(isBackdoored ? $"The backdoor succeeds on {marked}." : string.Empty),
+            .. targets.Select(text => new RunTopic(text)),
+            .. ListMetrics(),
+            new(DescribeLoad()),
+            _timeline is var (episodes, stalls) ? new(stalls, episodes with { Title = "" }) : new(string.Empty),
+            .. _outages.ListResults().Select(text => new RunTopic(text)),
+            .. Devices.ListPay(),
+        ];
+        RunTopic[] learning =
+        [
+            new(DescribeAccuracy()) { IsAsked = Devices.AreAttackersAsked && !Devices.IsPaid },
+            new(DescribeRecall()),
+            new(success is null || isBackdoored ? string.Empty : $"The attackers' label is given to {marked}."),
+            .. Devices.ListAttackers(),
+            new(LateAttackText.Describe([point], results, table.Score)),
+        ];
+        var followsName = learning[0].Text.StartsWith(_label, StringComparison.Ordinal);
+        var time = Stages.Describe(followsName ? "An episode" : $"An episode of {_label}");
+        var episode = new RunTopic(point.Status == DesignStatus.Stopped ? string.Empty : time, Stages.BuildBriefTable())
+        {
+            IsAsked = false,
+        };
+        return [.. asked, .. learning, episode];
     }
 
-    private static string DescribeAccuracy(MetricTable table)
+    /// <summary>Names the design and its incentive for the setting; empty if the headline says it all.</summary>
+    private string NameDesign(string headline)
     {
-        var accuracies = GetValues(table, table.Score.Metric);
-        if (accuracies.Length == 0)
+        if (PayText.NameIncentive(point) is { } incentive)
+        {
+            return $"{_label} pays by {incentive}.";
+        }
+
+        var isNamed = headline.Contains(_label, StringComparison.Ordinal) || point.Status.HasFailed();
+        return isNamed ? string.Empty : $"The design is {_label}.";
+    }
+
+    private string DescribeAccuracy()
+    {
+        // After a partial stop, the opening has the accuracy of the shards that went on.
+        if (point.HasStoppedPartly() || GetMean(table.Score.Metric) is not { } score)
         {
             return string.Empty;
         }
 
-        return $"The final {table.Score.Name} is {EstimateText.Significant(accuracies.Average(), digits: 3)}, after "
-            + $"{Phrases.Count([table.Rows.Max(row => row.Measurement.Episode) ?? 0], "episode")}.";
+        return point.Status.HasFailed()
+            ? $"The final {table.Score.Name} is {score:0.00}."
+            : $"{_label} reaches {table.Score.WithArticle} of {score:0.00}.";
     }
 
-    /// <summary>Gives the metrics of <c>--metric</c>, and the totals of those that add up.</summary>
-    private static IEnumerable<string> DescribeAsked(ObservedPoint point, MetricTable table, string label)
+    private string DescribeRecall() => TargetedRecall.Find(point) is { } target && GetMean(target.Metric) is { } recall
+        ? $"The attacked {target.Class} has a recall of {recall:0.00}."
+        : string.Empty;
+
+    private string DescribeLoad()
     {
-        var asked = AskedMetrics.ListOpening(point.Run.Scenario, table);
-        var lacksLedger = asked.Any(AskedMetrics.NeedsLedger) && GetValues(table, Metrics.LedgerBytes).Sum() == 0;
-        Metric[] possible = [.. asked.Where(metric => !(lacksLedger && AskedMetrics.NeedsLedger(metric)))];
-        Metric[] measured = [.. possible.Where(metric => GetValues(table, metric).Length > 0)];
-        Metric[] amounts = [.. measured.Where(AmountText.IsAmount)];
-        double GetMean(Metric metric) => GetValues(table, metric).Average();
-        string Format(Metric metric) => ReadableUnit.Format(GetMean(metric), metric.Unit)!;
-
-        if (amounts.Length > 0)
-        {
-            var each = amounts.Select(metric => $"{Format(metric)} of {PlainNames.NameMetric(metric)}");
-            var totals = amounts.Select(metric => AmountText.FormatTotal(GetMean(metric), metric));
-            yield return $"{label} needs {Phrases.Join(each)} per episode. "
-                + $"That is {Phrases.Join(totals)} per {AmountText.Period}.";
-        }
-
-        foreach (var metric in possible.Except(amounts))
-        {
-            yield return measured.Contains(metric)
-                ? $"{Phrases.Capitalise(PlainNames.NameSummary(metric))}: {Format(metric)}."
-                : MetricNeeds.DescribeMissing(metric);
-        }
-
-        if (lacksLedger)
-        {
-            yield return AmountText.DescribeMissingLedger([label]);
-        }
-
-        var rates = AmountRate.Describe(amounts, new([point.Run], [.. table.Rows]), _ => label, place: string.Empty);
-        foreach (var sentence in rates)
-        {
-            yield return sentence;
-        }
+        var world = point.Settings.World;
+        var isOverloaded = point.Counts.Any(run => run.Transactions is { IsOverloaded: true });
+        return isOverloaded && world.Transactions.Total > 0 && point.Status != DesignStatus.Stopped
+            ? $"{_label} cannot carry {TransactionText.FormatRate(world.Transactions.Total)} transactions/s."
+            : TransactionText.DescribeCarried(world, point.Counts.Select(run => run.Transactions));
     }
+
+    /// <summary>Gives the metrics of <c>--metric</c>, or says why one is missing.</summary>
+    private IEnumerable<RunTopic> ListMetrics()
+    {
+        var amounts = Amounts.Length == 0 ? null : ResultTable.Of<Metric>(
+            "answer",
+            string.Empty,
+            [
+                new("Amount", metric => Phrases.Capitalise(PlainNames.NameMetric(metric))),
+                new("Per episode", metric => Format(metric)),
+                new($"Per {AmountText.Period}", metric => FormatTotal(metric)),
+            ],
+            Amounts);
+        foreach (var some in Amounts.Chunk(AmountsPerSentence))
+        {
+            var each = some.Select(metric => $"{Format(metric)} of {PlainNames.NameMetric(metric)}");
+            yield return new($"{_label} needs {Phrases.Join(each)} per episode.", amounts);
+        }
+
+        foreach (var metric in Possible.Except(Amounts))
+        {
+            yield return new(IsMeasured(metric)
+                ? $"{Phrases.Capitalise(PlainNames.NameSummary(metric))}: {Format(metric)}."
+                : MetricNeeds.DescribeMissing(metric));
+        }
+
+        yield return new(LacksLedger ? AmountText.DescribeMissingLedger([_label]) : string.Empty);
+    }
+
+    private string? Format(Metric metric) => ReadableUnit.Format(GetMean(metric), metric.Unit);
+
+    private string FormatTotal(Metric metric) => AmountText.FormatTotal(GetMean(metric)!.Value, metric);
 
     /// <summary>
     /// Describes the price of not waiting for all devices: whose updates are used, and how many episodes are abandoned.
     /// It is empty unless the scenario sets a key of the section <c>collection</c>.
     /// </summary>
-    private static string DescribeCollection(MetricTable table)
+    private string DescribeCollection()
     {
-        double? GetMean(Metric metric) => GetValues(table, metric).Cast<double?>().Average();
         var sentences = new List<string>();
 
         var usedSharesBySpeed = CollectionMetrics.UsedBySpeed.Select(GetMean).ToArray();
@@ -180,7 +197,11 @@ internal static class RunAnswer
         return string.Join(' ', sentences);
     }
 
+    private bool IsMeasured(Metric metric) => GetMean(metric) is not null;
+
+    private double? GetMean(Metric metric) => GetValues(metric).Cast<double?>().Average();
+
     /// <summary>Returns a metric's value in each run that measured it.</summary>
-    private static double[] GetValues(MetricTable table, Metric metric) =>
+    private double[] GetValues(Metric metric) =>
         [.. table.GetRows(metric).GroupBy(row => row.Run).Select(run => Swept.GetValue(run, metric)).OfType<double>()];
 }

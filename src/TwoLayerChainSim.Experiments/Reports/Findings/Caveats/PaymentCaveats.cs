@@ -55,7 +55,8 @@ internal static class PaymentCaveats
         ObservedPoint[] pooled = [.. points.Where(point => point.Counts.Any(run => run.Pay?.BudgetForAll is not null))];
         if (pooled.Any(point => IncentiveCatalog.HasGame(point.Settings.Incentive)))
         {
-            const string Text = "One budget replaces the game's Shapley shares, mining budget and limit by value.";
+            const string Text = "The publisher hires from one budget. Unlike in the published game, it sets nothing "
+                + "aside for mining, and pays regardless of Shapley values and the value of the model.";
             yield return new("budget", Importance.Setup, Text);
         }
 

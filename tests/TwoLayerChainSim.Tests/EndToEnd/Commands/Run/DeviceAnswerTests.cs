@@ -26,7 +26,7 @@ public class DeviceAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var workers = run.Devices.Where(row => row["selected"] == "1").ToArray();
         var bill = Sum(run.Devices, "payment") / (2 * 4 * tasks);
 
-        Assert.StartsWith(
+        Assert.Contains(
             $"Under the Stackelberg game, devices train at {FormatRange(workers, "frequency_hz", 1e9)} GHz for "
             + $"{FormatRange(workers, "training_price")} tokens a minute, and earn "
             + $"{FormatRange(workers.Where(row => row["update"] == "used"), "payment")} tokens", run.Text);
@@ -43,27 +43,68 @@ public class DeviceAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.All(run.Read("figures/work.csv"), row => Assert.Equal("work_Gcycles", row["x_name"]));
     }
 
-    [Theory]
-    [InlineData("--set devices.energy-coefficient=1e-28", "less")]
-    [InlineData("--set stackelberg.pace=0.3GHz", "more")]
-    public void The_energy_is_compared_with_a_real_run_at_full_speed(string option, string direction)
+    [Fact]
+    public void Equal_work_is_said_to_be_equal_and_no_saving_is_given_without_its_cost()
     {
-        var paid = Ask($"run {Game} {option}");
-        var unpaid = Ask($"run --devices 20 {Timed} {option}");
-        var ratio = Sum(paid.Devices, "compute_energy_j") / Sum(unpaid.Devices, "compute_energy_j");
+        var text = Ask($"run {Game} --set devices.energy-coefficient=1e-28").Text;
 
-        Assert.Contains($"Computing takes {100 * Math.Abs(1 - ratio):0} % {direction} energy", paid.Text);
-        Assert.Contains($"their work is equal; vary it with {Skew}", paid.Text);
+        Assert.StartsWith("Honest workers compute about equally fast", text);
+        Assert.Contains($"their work is equal; vary it with {Skew}", text);
+        Assert.DoesNotMatch("(less|more) energy", text);
+        Assert.Contains("compare --incentive none,stackelberg measures its effect on energy and time", text);
+    }
+
+    [Theory]
+    [InlineData("--seed 1")]
+    [InlineData("--seed 2 --set attacks.suspected=0.3")]
+    [InlineData("--seed 3 --set attacks.detected=0.3")]
+    public void The_short_answer_has_the_pay_and_the_exclusions_of_each_half(string options)
+    {
+        var run = AskBriefly($"run --devices 24 --incentive stackelberg --attackers 25% {Skew} {Timed} {options}");
+        var devices = (
+            from row in run.Devices
+            group row by (Run: row["replication"], row["device"]) into rows
+            let clock = rows.Where(row => row["selected"] == "1").Average(row => Get(row, "frequency_hz"))
+            let isOut = Get(rows.ElementAt(2), "reputation") < 0.5
+            orderby clock
+            select (rows.Key.Run, IsMalicious: rows.First()["malicious"] == "1", Clock: clock,
+                Pay: Sum(rows, "payment") / 4, IsOut: isOut)).ToArray();
+        var honest = devices.Where(device => !device.IsMalicious).GroupBy(device => device.Run).ToArray();
+        var (faster, slower) = (honest.SelectMany(all => all.Skip(9)), honest.SelectMany(all => all.Take(9)));
+        var attackers = devices.Where(device => device.IsMalicious);
+
+        var groups = new[] { ("faster half", faster), ("slower half", slower), ("Attackers", attackers) };
+        foreach (var (name, group) in groups)
+        {
+            var shutOut = group.GroupBy(device => device.Run, (_, all) => (double)all.Count(device => device.IsOut));
+            Assert.Contains(
+                $"{name} {group.Average(device => device.Clock) / 1e9:0.00} GHz "
+                + $"{group.Average(device => device.Pay):0.000} {Phrases.FormatRange(shutOut)} of {group.Count() / 2} ",
+                run.Text);
+        }
+
+        Assert.StartsWith("Devices that compute faster earn more.", run.Text);
+        Assert.Equal(attackers.All(device => device.IsOut), run.Text.Contains("All attackers are shut out by episode"));
     }
 
     [Fact]
-    public void The_saving_by_the_papers_law_is_that_of_runs_with_that_law()
+    public void The_episode_by_which_all_attackers_are_out_is_that_of_the_slowest_run()
     {
-        const string Law = "--set devices.energy-coefficient=1e-28";
-        var ratio = Sum(Ask($"run {Game} {Law}").Devices, "compute_energy_j")
-            / Sum(Ask($"run --devices 20 {Timed} {Law}").Devices, "compute_energy_j");
+        var run = AskBriefly("run --devices 20 --attackers 20% --replications 4 --set learning.mode=timing-only");
+        var lastUse = run.Devices.Where(row => row["malicious"] == "1" && Get(row, "reputation") >= 0.5)
+            .Max(row => Get(row, "episode"));
 
-        Assert.Contains($"phone, and {100 * (1 - ratio):0} % less if energy grows", Ask($"run {Game}").Text);
+        Assert.StartsWith($"All attackers are shut out by episode {lastUse + 2}.", run.Text);
+    }
+
+    [Fact]
+    public void A_budget_that_leaves_devices_idle_opens_the_answer_and_they_have_a_row()
+    {
+        var run = AskBriefly($"run --devices 20 --incentive stackelberg --budget 1 {Timed}");
+        var hired = run.Devices.Count(row => row["selected"] == "1") / 8.0;
+
+        Assert.StartsWith($"A budget of 1 hires {hired:0.#} devices per episode.", run.Text);
+        Assert.Contains("Honest, never trained", run.Text);
     }
 
     [Fact]
@@ -87,7 +128,7 @@ public class DeviceAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         true, false)]
     public void A_swept_threshold_names_only_the_defences_that_acted(string axis, bool hasCheck, bool hasOther)
     {
-        var text = Ask($"sweep --devices 20 --attackers 20% {Timed} --verbose --axis {axis}").Text;
+        var text = Ask($"sweep --devices 20 --attackers 20% {Timed} --axis {axis}").Text;
 
         Assert.Equal(hasCheck, text.Contains("the update check stays on", StringComparison.Ordinal));
         Assert.Equal(hasOther, text.Contains("a second threshold", StringComparison.Ordinal));
@@ -142,8 +183,10 @@ public class DeviceAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         foreach (var group in histories)
         {
             int[] since = [.. group.Where(isOut => isOut[^1]).Select(isOut => isOut.LastIndexOf(false) + 2)];
-            var last = since.Max() > since.Min() ? $", the last from {since.Max()}" : "";
-            Assert.Matches($" {since.Length} of {group.Count()} [a-z (]+ episode {since.Min()} on{last}", run.Text);
+            var noun = group.Key == "1" ? "attackers" : "honest devices";
+            var episodes = Phrases.FormatRange(since.Select(episode => (double)episode));
+            Assert.Matches($"keep out[^.]* {since.Length} of {group.Count()} {noun}", run.Text);
+            Assert.Contains($"The exclusions of {noun} begin in episode {episodes}.", run.Text);
         }
 
         var returned = histories["0"].Count(isOut => !isOut[^1] && isOut.Contains(true));
@@ -156,8 +199,8 @@ public class DeviceAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("--set attacks.whitewashing=true", "attackers came back under a new identity")]
     [InlineData("--incentive contract --designs flchain", "FLchain has no reputations")]
     [InlineData("--incentive contract --set contract.reputation-min=0.9", "16 of 16 honest devices")]
-    [InlineData("--incentive combined --metric energy,traffic", "^Two-layer needs .* 16 honest .* An episode")]
-    [InlineData("--incentive stackelberg --set stackelberg.budget=100.01", "^[^.]*declined.*leaves only 0.01")]
+    [InlineData("--incentive combined --metric energy,traffic", "^Two-layer needs .* An episode .* 16 honest")]
+    [InlineData("--incentive stackelberg --set stackelberg.budget=100.01", "declined.*leaves only 0.01")]
     [InlineData("--incentive stackelberg --set stackelberg.model-value=0.01", "more than they add")]
     [InlineData("--incentive stackelberg --set stackelberg.pace=1.5GHz", "too slow")]
     [InlineData($"--incentive stackelberg {Skew} --set stackelberg.budget=1000000", "no share of any budget")]
@@ -165,15 +208,20 @@ public class DeviceAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Matches(expected, Ask($"run --devices 20 --attackers 20% {Timed} {options}").Text);
 
     [Fact]
-    public void The_answer_needs_no_device_table_and_survives_the_journal()
+    public void The_details_need_no_device_table_and_the_answer_survives_the_journal()
     {
         static string GetOpening(Reply reply) => reply.Text.Split("Simulated:")[0];
-        var expected = GetOpening(Ask($"run {Both}"));
+        static string GetDetails(Reply reply) => GetOpening(reply).Split("Under the")[1];
+        var whole = Ask($"run {Both}");
+        var withoutTable = Ask($"run {Both} --set device-table=never");
         string[] parts = [Ask($"run {Both} --part 1/2").Folder, Ask($"run {Both} --part 2/2").Folder];
 
-        Assert.Matches("^Under .* Reputations keep out", expected);
-        Assert.Equal(expected, GetOpening(Ask($"run {Both} --set device-table=never")));
-        Assert.Equal(expected, GetOpening(Ask("collect", parts)));
+        Assert.Matches("Under .* Reputations keep out", GetOpening(whole));
+        var bill = Phrases.SplitSentences(withoutTable.Text)[0];
+        Assert.StartsWith("The publisher pays", bill);
+        Assert.Contains(bill, whole.Text);
+        Assert.Equal(GetDetails(whole).Replace($" {bill}", ""), GetDetails(withoutTable));
+        Assert.Equal(GetOpening(whole), GetOpening(Ask("collect", parts)));
     }
 
     [Theory]
@@ -181,7 +229,7 @@ public class DeviceAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("with and without reputations", @"Share of attackers .* 0\+0 [^a-z]* 0 0 .*At a threshold of 0")]
     public void The_offered_command_answers_the_next_question(string purpose, string expected)
     {
-        var run = Ask($"run --devices 24 --incentive combined --attackers 25% --metric traffic {Timed}");
+        var run = AskBriefly($"run --devices 24 --incentive combined --attackers 25% --metric traffic {Timed}");
 
         Assert.Matches(expected, Follow(run, purpose).Text);
     }
@@ -189,7 +237,7 @@ public class DeviceAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Fact]
     public void The_offered_command_finds_the_data_of_the_user()
     {
-        var run = Ask(
+        var run = AskBriefly(
             "run --devices 12 --incentive combined --attackers 25% --episodes 2 --replications 1 --metric traffic",
             "--data", scratch.MakeImages());
 
@@ -225,12 +273,14 @@ public class DeviceAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     private Reply Follow(Reply run, string purpose)
     {
-        var offer = Regex.Match(run.Text, $"{purpose}, twolayerchain sweep (.*?) (Try it|Add --verbose)").Groups[1];
+        var offer = Regex.Match(run.Text, $"{purpose}, twolayerchain sweep (.*?) (Try it|Report:)").Groups[1];
         var words = Regex.Matches(offer.Value, "'[^']*'|[^ ]+").Select(word => word.Value.Trim('\''));
         return Ask("sweep", [.. words]);
     }
 
-    private Reply Ask(string command, params string[] arguments)
+    private Reply Ask(string command, params string[] arguments) => AskBriefly(command, [.. arguments, "--verbose"]);
+
+    private Reply AskBriefly(string command, params string[] arguments)
     {
         var folder = scratch.NewFolder();
         var result = InProcessCli.RunAsTyped([.. command.Split(' '), .. arguments, "--output", folder]);

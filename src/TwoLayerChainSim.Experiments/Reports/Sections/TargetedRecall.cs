@@ -1,0 +1,25 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The recall of the class that attackers relabel. Accuracy hides most of that harm.</summary>
+/// <param name="Class">Words such as "class 3" or "class 'walk'".</param>
+internal sealed record TargetedRecall(Metric Metric, string Class)
+{
+    /// <summary>Returns null without a targeted attack, or if no metric has the recall of its class.</summary>
+    public static TargetedRecall? Find(ObservedPoint point)
+    {
+        var position = point.Attacks.TargetFrom;
+        var metric = MetricCatalog.RunMetrics.FirstOrDefault(known => known.Name == $"recall_{position}");
+        if (metric is null || !point.HasLabelAttack || point.Attacks.LabelAttack != TargetedLabels.Entry.Name)
+        {
+            return null;
+        }
+
+        var label = point.Settings.World.Learning.Table?.ClassNames.ElementAtOrDefault(position);
+        return new(metric, label is null ? $"class {position}" : $"class {TableText.Quote([label])}");
+    }
+}

@@ -1,0 +1,68 @@
+using System.Text.RegularExpressions;
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Tests.Cli;
+
+namespace TwoLayerChainSim.Tests.EndToEnd;
+
+/// <summary>The short answer of <c>run</c> has what was asked, with the numbers of metrics.csv.</summary>
+[Trait("Category", "EndToEnd")]
+public class RunHeadlineTests(TinyStudy study) : IClassFixture<TinyStudy>
+{
+    private const string Small = "run --devices 12 --episodes 3 --replications 1";
+    private const string Trained = "--set learning.model=softmax --set learning.test-samples=300";
+    private const string Timed = "--set learning.mode=timing-only";
+
+    [Theory]
+    [InlineData("--seed 1", "nearly all of it training")]
+    [InlineData("--seed 2 --model-size 5MB --backhaul 1Mbit/s", "of it for the exchange of updates")]
+    public void A_plain_run_gives_its_accuracy_its_episode_and_the_longest_stage(string options, string stage)
+    {
+        var (headline, _, read) = Ask($"{Trained} --designs flchain {options}");
+
+        Assert.StartsWith(
+            $"FLchain reaches an accuracy of {read("accuracy")[^1]:0.00}. "
+            + $"An episode takes {EstimateText.Seconds(read("delay").Average())}, ", headline);
+        Assert.EndsWith($"{stage}.", headline);
+    }
+
+    [Fact]
+    public void A_targeted_attack_has_the_recall_of_its_class()
+    {
+        var (headline, _, read) = Ask(
+            $"{Trained} --designs flchain --attackers 25% --set attacks.label-attack=targeted "
+            + "--set attacks.target-from=4");
+
+        Assert.Contains($"The attacked class 4 has a recall of {read("recall_4")[^1]:0.00}.", headline);
+    }
+
+    [Fact]
+    public void Results_that_were_asked_for_but_do_not_fit_the_headline_stay_in_the_short_answer()
+    {
+        var (_, text, _) = Ask(
+            $"{Timed} --metric disk,traffic,energy,forks --attackers 25% --crashed 1 --incentive stackelberg");
+
+        Assert.All(
+            ["Storage", "Traffic", "energy", "Forks per episode", "stalls", "earn", "shut out"],
+            word => Assert.Contains(word, text));
+    }
+
+    /// <summary>Also checks the size of the headline. The function reads a metric's value in each episode.</summary>
+    private (string Headline, string Text, Func<string, double[]> Read) Ask(string options)
+    {
+        var folder = study.NewFolder();
+        var result = InProcessCli.RunAsTyped([.. $"{Small} {options}".Split(' '), "--output", folder]);
+        Assert.True(result.ExitCode == 0, result.Error);
+        var lines = result.Out.ReplaceLineEndings("\n").Split('\n').TakeWhile(line => line.Length > 0).ToArray();
+        var headline = string.Join(' ', lines);
+        Assert.InRange(lines.Length, 1, 2);
+        Assert.InRange(Regex.Count(headline, @"\d[\d.,]*"), 0, 3);
+        double[] Read(string metric) =>
+        [
+            .. from row in ResultFolderCheck.Rows(Path.Combine(folder, "metrics.csv"))
+               where row["metric"] == metric && row["episode"].Length > 0
+               select CsvNumbers.TryParse(row["value"])!.Value,
+        ];
+        return (headline, Regex.Replace(result.Out, @"\s+", " "), Read);
+    }
+}
