@@ -42,10 +42,10 @@ public class IdleDesignTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         ["suite"] = (
             $"{Stress} --set stress.suite=v1 --set stress.schemes=[] --set stress.attacks=[sybils] "
                 + "--set stress.partitions=[iid] --set stress.malicious-devices=[0,50]",
-            "Weakest point of Busy.* Lazy: no updates", "Weakest point of Lazy"),
+            @"^Busy .*breaks at .* Lazy fails even without attackers \(no updates\)", "Lazy (lasts|breaks|withstands)"),
         ["trials"] = (
             $"{Stress} {FewTrials} --set compare.designs=[] --set stress.malicious-devices=[0,50]",
-            "Busy holds up to", "Lazy (holds )?up to"),
+            "Busy (holds up to|does not hold against)", "Lazy (holds|does not)"),
     };
 
     public static TheoryData<string> Names => [.. Studies.Keys];

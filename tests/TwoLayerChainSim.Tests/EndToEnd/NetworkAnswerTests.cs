@@ -19,7 +19,7 @@ public class NetworkAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData(Plan, "! With public-5g", "--environment metro-5g")]
     [InlineData($"{Plan} --deadline 80s", "or D2D): no candidate is fast enough", "--environment public-5g")]
     [InlineData($"run {Timed} --verbose", "Gbit/s per site", "--set delays=stated")]
-    [InlineData($"run {Timed}", "cells with multicast; D2D unused", "--environment public-lte")]
+    [InlineData($"run {Timed} --verbose", "cells with multicast; D2D unused", "--environment public-lte")]
     [InlineData($"run {Timed} --set radio.uplink-bandwidth=5MHz", "upper bound", "--set radio.rate-model=practical")]
     [InlineData($"run {Timed} --environment wide-area", "114 Mbit/s", "--set backbone.tcp-window=4MiB")]
     public void A_statement_appears_until_the_user_decides(string command, string statement, string decision)
@@ -44,7 +44,7 @@ public class NetworkAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData("10.028,50", 200, "^An episode[^!]*$")]
+    [InlineData("10.028,50", 200, "^An episode([^!]|! Unlike in the paper)*$")]
     [InlineData("10.028,50", 10, "! The trace is too short")]
     [InlineData("10.1,50", 2000, "50 % of the positions are out of reach")]
     [InlineData("300,50", 200, "cells lie on a grid, because the trace is in metres")]

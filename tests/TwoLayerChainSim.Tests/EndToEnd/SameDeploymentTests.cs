@@ -63,7 +63,7 @@ public class SameDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("flchain-robust", "FLchain robust", false)]
     public void A_robust_design_is_named_and_explained(string design, string name, bool hasThreeVoters)
     {
-        var text = Ask($"run --sites 4 --devices 24 --designs {design} {Timed}").Text;
+        var text = Ask($"run --sites 4 --devices 24 --designs {design} {Timed} --verbose").Text;
 
         Assert.StartsWith($"An episode of {name} ", text);
         Assert.Contains("Robust designs check updates", text);
@@ -88,8 +88,9 @@ public class SameDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     [Fact]
     public void A_failed_variant_has_one_name_in_run() => Assert.Matches(
-        "^FLchain tuned learned nothing[^.]*\\. The global chain held[^.]*\\. An episode of FLchain tuned",
-        Ask($"run --sites 4 --devices 16 --attackers 8 --compromised 1 --designs flchain-tuned {Trained}").Text);
+        "^FLchain tuned learned nothing[^.]*\\. The global chain held[^.]*\\. .*An episode of FLchain tuned",
+        Ask($"run --sites 4 --devices 16 --attackers 8 --compromised 1 --designs flchain-tuned {Trained} --verbose")
+            .Text);
 
     [Fact]
     public void A_plan_with_attackers_times_as_many_episodes_as_run() => Assert.Contains(
@@ -149,8 +150,9 @@ public class SameDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("compare --designs central,flchain-edge --compromised 1", "^The central .* captured.*An episode")]
     [InlineData(
         "sweep --devices 12 --scheme blade-fl --axis blade-fl.block-time=1s,60s", "1 s,.* stopped.* 1 s stopped")]
-    [InlineData("run --parameters 1663370", "dense model of 6.65 MB, trained in up to 12 s")]
-    [InlineData("run --designs flchain-tuned", "^An episode of FLchain tuned .* convolutional model of 6.65 MB")]
+    [InlineData("run --parameters 1663370 --verbose", "dense model of 6.65 MB, trained in up to 12 s")]
+    [InlineData(
+        "run --designs flchain-tuned --verbose", "^An episode of FLchain tuned .* convolutional model of 6.65 MB")]
     public void The_answer_says_what_happened(string command, string pattern) =>
         Assert.Matches(pattern, Ask($"{command} {Timed}").Text);
 

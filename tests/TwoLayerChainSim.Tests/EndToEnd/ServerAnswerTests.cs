@@ -37,7 +37,7 @@ public class ServerAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         var reply = Ask(
             $"run --devices 12 {Timed} --designs central --crashed 2 --set backbone.server-site=F "
-                + "--set faults=[{kind:~slow-device,count:~1,factor:~2}] --network",
+                + "--set faults=[{kind:~slow-device,count:~1,factor:~2}] --verbose --network",
             Line);
 
         Assert.Contains("Nothing is aggregated without the server at site 5 (F).", reply.Text);
@@ -63,7 +63,7 @@ public class ServerAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         Assert.All(commands, command =>
         {
-            var reply = Ask($"{command} --devices 12 --designs central{options}", file);
+            var reply = Ask($"{command} --devices 12 --designs central{options} --verbose", file);
             Assert.Equal(site, reply.ReadRows("site-loads.csv").MaxBy(row => double.Parse(row["sent_bytes"]))!["name"]);
             Assert.Contains($"the server at {site} (backbone.server-site)", reply.Text);
         });
@@ -112,7 +112,7 @@ public class ServerAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var config = Regex.Replace(today.Config, @"# Model revision \d+", "# Model revision 7");
         File.WriteAllText(stored, config.Replace("  servers-fail: true\n", ""));
 
-        var rerun = Ask("run", stored);
+        var rerun = Ask("run --verbose", stored);
 
         Assert.Equal(0, today.Measure("updates_aggregated", ("episode", "3")));
         Assert.Equal(8, rerun.Measure("updates_aggregated", ("episode", "3")));

@@ -10,10 +10,11 @@ public class ShortAnswerTests(TinyStudy study) : IClassFixture<TinyStudy>
     [InlineData("the fastest blockchain: .* per episode", "compare")]
     [InlineData("^a and b are equally fast to within 1 %", "compare", "--variant", "a:", "--variant", "b:")]
     [InlineData("^In two-layer, poisoning", "compare", "--incentive", "none,stackelberg")]
-    [InlineData(@"^An episode of .* takes [\d.]+ s", "run")]
+    [InlineData(@"^Two-layer reaches an accuracy of 0\.\d\d\. An episode takes [\d.]+ s", "run")]
     [InlineData(@"^With 12 devices instead of 8, an episode .* [\d.]+ s",
         "sweep", "--axis", "network.devices-per-mec=2,3")]
-    [InlineData(@"holds up to \d+ %", "stress", "--set", "stress.trials=3", "--set", "stress.replications=1")]
+    [InlineData(
+        @"^No design holds against \d+ %", "stress", "--set", "stress.trials=3", "--set", "stress.replications=1")]
     [InlineData(
         "^Use ", "plan", "--set", "plan.vary=['network.devices-per-mec=2,3']",
         "--set", "plan.targets=['delay p50 <= 100 s']")]

@@ -87,7 +87,7 @@ internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scen
                 : UnsettledTraining.Find(new LearningCurves(results.Runs, summary, table.Score).Read(results.Runs));
             return ReportContent.Join(opening, curves, own.Devices.BuildSections(opening.Answer))
                 .With(UnsettledText.List(unsettled, run => legend.Label(run.Scheme)))
-                .With(StudyFinding.From("saved-model", Importance.Setup, DescribeModel(table, point)));
+                .With(StudyFinding.FromSetting("saved-model", DescribeModel(table, point)));
         }
 
         return new StudyAnalysis(Build)

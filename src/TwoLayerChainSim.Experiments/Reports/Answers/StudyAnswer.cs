@@ -203,7 +203,11 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
         }
 
         var first = Phrases.SplitSentences(Verdict).FirstOrDefault();
-        if (!hasHeadline || ShowsExplanation || FitsHeadline($"{failures} {first}"))
+
+        // The cause of the only design's failure is the answer, and may displace the verdict.
+        var opensWithCause =
+            points.Length == 1 && points[0].Status.HasFailed() && FitsHeadline(Phrases.SplitSentences(failures)[0]);
+        if (!hasHeadline || ShowsExplanation || opensWithCause || FitsHeadline($"{failures} {first}"))
         {
             return this with { Verdict = $"{failures} {Verdict}".Trim() };
         }

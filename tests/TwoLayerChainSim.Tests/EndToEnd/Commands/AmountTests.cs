@@ -14,9 +14,9 @@ public class AmountTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Fact]
     public void A_run_gives_a_thousand_times_the_mean_episode()
     {
-        var (text, folder) = Ask("run --designs flchain --metric disk,traffic,energy");
+        var (text, folder) = Ask("run --designs flchain --metric disk,traffic,energy --verbose");
 
-        var totals = Regex.Match(text, @"That is ([\d.]+) GB, ([\d.]+) GB and ([\d.]+) kJ per 1,000 episodes");
+        var totals = Regex.Match(text, @"1,000 episodes need ([\d.]+) GB of \w+, ([\d.]+) GB of \w+ and ([\d.]+) kJ");
         Assert.True(totals.Success, text);
         Assert.Equal(1, 1e6 * Read(1) / GetMean(folder, "storage"), tolerance: 0.005);
         Assert.Equal(1, 1e6 * Read(2) / GetMean(folder, "bytes_total"), tolerance: 0.005);
@@ -28,7 +28,7 @@ public class AmountTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     [Theory]
     [InlineData("run --designs central --metric disk", "^The central server has no ledger. An episode")]
-    [InlineData("run --metric ledger_bytes", "kB of ledger growth and .* MB of storage .* counts digests")]
+    [InlineData("run --metric ledger_bytes --verbose", "kB of ledger growth and .* MB of storage .* counts digests")]
     [InlineData("run --metric accuracy,forks",
         "^These runs did not measure accuracy. It needs .* Forks per episode: 0")]
     [InlineData("compare --designs central,two-layer,flchain --metric disk",
@@ -49,12 +49,13 @@ public class AmountTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("compare --designs flchain,central")]
     [InlineData("sweep --designs flchain,two-layer")]
     public void A_participating_device_uploads_one_model(string command) => Assert.Matches(
-        @"uplink traffic is 5\.00 MB.* devices were absent", Ask($"{command} --metric bytes_uplink").Text);
+        @"uplink traffic is 5\.00 MB.* devices were absent",
+        Ask($"{command} --metric bytes_uplink --verbose").Text);
 
     [Fact]
     public void A_day_and_the_absent_devices_follow_from_the_episodes()
     {
-        var (text, folder) = Ask("run --designs flchain --metric disk,traffic");
+        var (text, folder) = Ask("run --designs flchain --metric disk,traffic --verbose");
 
         var gigabytes = GetMean(folder, "storage") * 86_400 / GetMean(folder, "delay") / 1e9;
         Assert.Contains($"Per day of continuous episodes, storage is {gigabytes:0} GB", text);
@@ -110,7 +111,7 @@ public class AmountTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     private CommandReply AskWithTasks(string options) => CommandReply.Ask(
         $"run --designs flchain --sites 4 --episodes 20 --replications 1 --set learning.mode=timing-only {options}",
-        scratch.NewFolder());
+        scratch.NewFolder(), "--verbose");
 
     private static double GetMean(string folder, string metric) => ResultFolderCheck.Rows($"{folder}/metrics.csv")
         .Where(row => row["metric"] == metric && row["episode"] != "")

@@ -24,7 +24,7 @@ public class BudgetTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData($"--incentive combined {Unequal}")]
     public void The_bill_stays_within_each_budget_and_the_named_one_hires_all(string options)
     {
-        var all = Ask($"run {Timed} {options} --budget enough");
+        var all = Ask($"run {Timed} {options} --budget enough --verbose");
         var enough = double.Parse(Regex.Match(all.Text, @"about ([\d.]+) tokens hire all").Groups[1].Value);
         double[] budgets = [.. Enumerable.Range(1, 20).Select(step => Math.Round(enough * step / 20, 6))];
 

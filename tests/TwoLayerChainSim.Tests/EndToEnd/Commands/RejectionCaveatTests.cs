@@ -51,7 +51,7 @@ public class RejectionCaveatTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Fact]
     public void More_clean_samples_end_the_rejections_that_a_poor_reference_causes()
     {
-        const string Skewed = $"run {Sized} --seed 2 --set learning.partition=label-shards";
+        const string Skewed = $"run {Sized} --seed 2 --set learning.partition=label-shards --verbose";
         static double ReadAccuracy(string text) => double.Parse(
             Regex.Match(text, @"final accuracy is (\d\.\d+)").Groups[1].Value, CultureInfo.InvariantCulture);
 

@@ -15,7 +15,7 @@ public sealed class TableCommandTests : IDisposable
     private int _results;
 
     [Theory]
-    [InlineData($"run {Brief}")]
+    [InlineData($"run {Brief} --verbose")]
     [InlineData($"compare --designs central,flchain --set learning.mode=timing-only {Brief}")]
     [InlineData($"sweep --axis attackers=0,20% {Brief}")]
     [InlineData("plan --sites 4 --devices 8 --deadline 1s --quick")]
@@ -56,7 +56,7 @@ public sealed class TableCommandTests : IDisposable
         var config = first.GetPath("config.yaml");
         Assert.DoesNotContain("give the label away", first.Text);
         Assert.Contains($"the CSV table with the column '{label}', also as --data FILE", Ask("run", config).Cause);
-        Assert.Equal(first.Measure("loss"), Ask($"run --data {file}", config).Measure("loss"));
+        Assert.Equal(first.Measure("loss"), Ask($"run --data {file} --verbose", config).Measure("loss"));
     }
 
     [Theory]
@@ -121,12 +121,12 @@ public sealed class TableCommandTests : IDisposable
             "released.yaml", Regex.Replace(first.Config, @"# Model revision \d+", "# Model revision 6").Split('\n')
                 .Where(line => !line.Contains("table-rules")));
 
-        var second = Ask($"run --data {file}", released);
+        var second = Ask($"run --data {file} --verbose", released);
         var third = Ask($"run --data {file}", second.GetPath("config.yaml"));
 
         Assert.All([second, third], rerun => Assert.Contains("Left out: 'kind_id' (identifier).", rerun.Text));
         Assert.Equal(first.Measure("loss"), third.Measure("loss"));
-        Assert.DoesNotContain("Left out", Ask($"run {Brief} --data {file} --label y").Text);
+        Assert.DoesNotContain("Left out", Ask($"run {Brief} --data {file} --label y --verbose").Text);
     }
 
     public void Dispose() => _folder.Dispose();

@@ -90,10 +90,10 @@ public class OwnDataTests(TinyStudy study) : IClassFixture<TinyStudy>
     }
 
     [PythonTheory]
-    [InlineData("((x % 40 == 0) == y).mean()", "^An episode .* balanced accuracy is 0.750")]
+    [InlineData("((x % 40 == 0) == y).mean()", "^The central server reaches .* balanced accuracy is 0.750")]
     [InlineData("(y == 0).mean()", "learned nothing.* balanced accuracy is 0.500")]
     [InlineData("0.95", "learned nothing.* final accuracy is 0.950")]
-    [InlineData("0.8", "^An episode .* final accuracy is 0.800.* the most common has an accuracy of 0.95")]
+    [InlineData("0.8", "reaches an accuracy .* final accuracy is 0.800.* the most common has an accuracy of 0.95")]
     public void A_program_is_judged_by_its_rare_class_if_it_scores_the_given_samples(string score, string expected)
     {
         using var toy = new ToyStudy($"{RareClass}serve(np.zeros(1), train, lambda _, x, y: ({score}, 1), data=data)");

@@ -15,7 +15,7 @@ public class DeviceTableTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Fact]
     public void The_rows_give_the_metrics_and_the_figures()
     {
-        var (result, folder) = Execute($"run {Attacked}");
+        var (result, folder) = Execute($"run {Attacked} --verbose");
 
         var rows = Read(folder, "devices.csv");
         double Summarise(string metric) => Parse(
@@ -40,7 +40,7 @@ public class DeviceTableTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Fact]
     public void Attacking_pays_where_nobody_checks_a_device_that_skips_its_training() => Assert.Contains(
         "Attackers earned more",
-        Execute($"run {Attacked} --scheme flchain --set attacks.skip-training=true").Result.Out);
+        Execute($"run {Attacked} --scheme flchain --set attacks.skip-training=true --verbose").Result.Out);
 
     [Fact]
     public void A_sweep_writes_the_file_on_request_also_from_parts()

@@ -13,7 +13,7 @@ public class FailureCauseTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     public void A_huge_update_ruins_a_mean_while_the_chain_holds(string design)
     {
         const string WayOut = "--set aggregation.rule=median";
-        var command = $"run --compromised 1 --designs {design} {Trained}";
+        var command = $"run --compromised 1 --designs {design} {Trained} --verbose";
 
         var answer = Ask(command);
 
@@ -23,7 +23,7 @@ public class FailureCauseTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.DoesNotMatch("faulty voters|try --episodes", answer);
 
         // The compromised site also lies about its honest devices.
-        const string Working = @"^(Two-layer excluded \d+ % of the honest devices on average\. )?An episode";
+        const string Working = @"^(Two-layer excluded \d+ % of the honest devices on average\. )?\S+ reaches";
         Assert.Matches(Working, Ask($"{command} {WayOut}"));
         Assert.Matches(Working, Ask($"{command} --set attacks.update-strength=1"));
     }
@@ -34,7 +34,7 @@ public class FailureCauseTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Ask($"run --compromised 1 --designs flchain-edge {Trained} --set learning.learning-rate=0.000001"));
 
     [Theory]
-    [InlineData("run --crashed 1", "The global chain held: 1 of its 4 sites is down, and it tolerates 1. An episode")]
+    [InlineData("run --crashed 1", "The global chain held: 1 of its 4 sites is down, and it tolerates 1. No episode")]
     [InlineData("run --sites 7 --crashed 2", "The global chain held: 2 of its 7 sites are down, and it tolerates 2.")]
     [InlineData("run --compromised 2", "Two-layer stopped: 2 of the global chain's 4 sites are compromised, and it")]
     [InlineData("run --compromised 3", "Two-layer was captured: 3 of the global chain's 4 sites are compromised")]
@@ -58,7 +58,7 @@ public class FailureCauseTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Fact]
     public void A_stopped_chain_has_a_way_out_but_no_time_per_episode()
     {
-        var answer = Ask($"run --crashed 2 {Timed}");
+        var answer = Ask($"run --crashed 2 {Timed} --verbose");
 
         Assert.Contains("2 to 3 outage stopped", answer);
         Assert.Contains("needs 7 sites", answer);
@@ -74,7 +74,7 @@ public class FailureCauseTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Fact]
     public void A_captured_shard_comes_with_the_risk_at_random_places() => Assert.Contains(
         "a probability of 54 %, and enough to take it over with 2.9 %",
-        Ask($"run --sites 16 --devices 48 --shards 4 --compromised 3 {Timed}"));
+        Ask($"run --sites 16 --devices 48 --shards 4 --compromised 3 {Timed} --verbose"));
 
     private string Ask(string command) => CommandReply.Ask(command, scratch.NewFolder()).Text;
 }

@@ -20,7 +20,7 @@ internal sealed class DeviceAnswer(
     /// <summary>True if the pay is a result. That of a design that failed is only a detail.</summary>
     public bool IsPaid => (_decision is not null || point.Settings.HasOwnReward) && !point.Status.HasFailed();
 
-    public bool AreAttackersAsked => point.Counts.Any(run => run.MaliciousDevices > 0)
+    public bool AreAttackersAsked => point.Counts.Any(run => run.MaliciousDevices > 0) && !point.IsAttackedOnlyBySites()
         && (point.Run.Scenario.IsChosen(Flag.Attackers.Key) || point.Settings.HasOwnJudgement);
 
     private bool HasOwnRules => point.Settings.HasOwnJudgement || point.Settings.HasOwnAllocation;

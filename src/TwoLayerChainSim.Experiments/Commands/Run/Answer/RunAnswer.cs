@@ -24,6 +24,9 @@ internal sealed class RunAnswer(
 
     private RunTopic[] Topics => field ??= [.. ListTopics()];
 
+    /// <summary>The final score; null after a partial stop, whose text has that of the shards that went on.</summary>
+    private double? Score => point.HasStoppedPartly() ? null : GetMean(table.Score.Metric);
+
     private bool LacksLedger => _asked.Any(AskedMetrics.NeedsLedger) && !(GetMean(Metrics.LedgerBytes) > 0);
 
     private Metric[] Possible => [.. _asked.Where(metric => !(LacksLedger && AskedMetrics.NeedsLedger(metric)))];
@@ -43,6 +46,7 @@ internal sealed class RunAnswer(
         string[] explanation =
         [
             .. answer.Explanation,
+            point.Status.HasFailed() ? string.Empty : DescribeFinalScore(),
             Amounts.Length == 0 ? string.Empty : $"{AmountText.Period} need {Phrases.Join(totals)}.",
             .. AmountRate.Describe(Amounts, new([point.Run], [.. table.Rows]), _ => _label, place: string.Empty),
             .. _outages.ListDetails(),
@@ -111,18 +115,14 @@ internal sealed class RunAnswer(
         return isNamed ? string.Empty : $"The design is {_label}.";
     }
 
-    private string DescribeAccuracy()
-    {
-        // After a partial stop, the opening has the accuracy of the shards that went on.
-        if (point.HasStoppedPartly() || GetMean(table.Score.Metric) is not { } score)
-        {
-            return string.Empty;
-        }
+    private string DescribeAccuracy() => Score is null || point.Status.HasFailed()
+        ? DescribeFinalScore()
+        : $"{_label} reaches {table.Score.WithArticle} of {Score:0.00}.";
 
-        return point.Status.HasFailed()
-            ? $"The final {table.Score.Name} is {score:0.00}."
-            : $"{_label} reaches {table.Score.WithArticle} of {score:0.00}.";
-    }
+    private string DescribeFinalScore() => Score is { } score
+        ? $"The final {table.Score.Name} is {EstimateText.Significant(score, digits: 3)}, after "
+            + $"{Phrases.Count([table.Rows.Max(row => row.Measurement.Episode) ?? 0], "episode")}."
+        : string.Empty;
 
     private string DescribeRecall() => TargetedRecall.Find(point) is { } target && GetMean(target.Metric) is { } recall
         ? $"The attacked {target.Class} has a recall of {recall:0.00}."

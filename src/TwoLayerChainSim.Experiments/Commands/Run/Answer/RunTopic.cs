@@ -41,10 +41,13 @@ internal sealed partial record RunTopic(string Text, ResultTable? Table = null)
     public static StudyAnswer AddNotes(StudyAnswer answer, RunTopic[] topics, ObservedPoint point)
     {
         // A failure opens the headline later, and can displace a result.
-        var headline = answer.Complete([point], tables: []).Headline;
+        var complete = answer.Complete([point], tables: []);
+        var said = string.Join(' ', complete.Warnings.Select(warning => warning.Text).Prepend(complete.Headline));
         var missing = topics.Where(topic => topic.IsAsked && topic.Table != answer.ShownTable)
-            .SelectMany(topic => Phrases.SplitSentences(topic.Text))
-            .Where(sentence => !headline.Contains(sentence, StringComparison.Ordinal)).ToArray();
+            .Select(topic => topic.Text)
+            .Prepend(point.Status.HasFailed() ? StatusText.Describe([point]) : string.Empty)
+            .SelectMany(Phrases.SplitSentences)
+            .Where(sentence => !said.Contains(sentence, StringComparison.Ordinal)).ToArray();
         if (missing.Length == 0 || answer.ShownTable is not { } table)
         {
             return answer;

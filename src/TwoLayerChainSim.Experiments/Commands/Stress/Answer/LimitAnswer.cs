@@ -123,8 +123,8 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
         HasModels ? $"Choose {Name([choice])}." : $"{Name([choice])} has the safest ledger.";
 
     private string DescribeHold(DesignLimits design) =>
-        $"{Name([design])} holds against {ListAttackers([design], limit => limit.Held, "or")}"
-        + $"{(HasModels ? "" : " that attack its ledger")}{DescribeDispute(design)}.";
+        $"{(HasModels ? "" : "The ledger of ")}{Name([design])} holds against "
+        + $"{ListAttackers([design], limit => limit.Held, "or")}{DescribeDispute(design)}.";
 
     private IEnumerable<string> ListSearchVerdicts()
     {
@@ -259,7 +259,7 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
 
     /// <summary>Warns that chance decides the limits near a threshold; empty if runs were repeated.</summary>
     private string DescribeSingleRuns(int attacks) => _stress.Replications == 1 && HasAttackedDesign(attacks)
-        ? "Each number rests on one run. Further runs can move it either way, and change the verdict."
+        ? "Each number rests on one run. Further runs can change the verdict."
         : string.Empty;
 
     private IEnumerable<string> ListCaveats(int attacks)
@@ -306,9 +306,7 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
         {
             var text = $"Attacked: {(_plan.IsModelSmall ? "a small" : "your")} model, for "
                 + $"{Phrases.Count([first.Settings.Episodes], "episode")} on {SetupText.DescribeData(first)}.";
-            var setup = SetupText.Describe(trained);
-            var standIn = _plan.IsModelSmall ? " A smaller model is attacked." : string.Empty;
-            yield return setup with { Text = text, Brief = setup.Brief + standIn };
+            yield return SetupText.Describe(trained) with { Text = text };
         }
 
         if (!timed.IsEmpty)

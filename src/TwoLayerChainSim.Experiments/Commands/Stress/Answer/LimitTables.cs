@@ -87,12 +87,11 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
         }
 
         var hasAccomplices = decision.Plan.Questions.Any(question => question.Kind == LimitKind.SitesModel);
-        return BuildBrief(
-            "Fewest attackers that broke most runs", columns, hasAccomplices ? notes.Prepend(Accomplice) : notes);
+        return BuildBrief("attackers", columns, hasAccomplices ? notes.Prepend(Accomplice) : notes);
     }
 
     public ResultTable BuildBriefOfOwnAttack(IEnumerable<string> notes) => BuildBrief(
-        "Fewest malicious devices that broke most runs",
+        "malicious devices",
         [
             new("Your attack", design => FormatBriefly(design, design.OwnAttack?.Own)),
             new($"Lost {decision.Plan.Score.Name}", design => FormatLoss(design) ?? CurveTable.Missing),
@@ -176,8 +175,10 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
     private string Format(DesignLimits design, Limit? limit) =>
         Format(design, limit, one => $"{FormatRange(one)}{GetMark(one)}: {NameAttack(one)}");
 
-    private ResultTable BuildBrief(string title, List<Column<DesignLimits>> columns, IEnumerable<string> notes)
+    private ResultTable BuildBrief(string attackers, List<Column<DesignLimits>> columns, IEnumerable<string> notes)
     {
+        var isModelSmall = decision.Plan.IsModelSmall && decision.Plan.Questions.Any(question => question.IsOfModel);
+        var title = $"Fewest {attackers} that broke most runs{(isModelSmall ? ", tried on a small model" : "")}";
         var table = ResultTable.Of<DesignLimits>(
             "answer", title, [new("Design", design => legend.Label(design.Id)), .. columns],
             decision.Designs.EligibleFirst);

@@ -68,7 +68,7 @@ internal static class StressAnswer
             : "Stronger attacks may need far fewer devices: stress without a file searches for them.";
         return answer with
         {
-            Verdict = $"{DescribeBest(decision, legend)} against one attack only ({AttackText.Name(attacks)}).",
+            Verdict = $"{DescribeBest(decision, legend)}; only one attack was tried ({AttackText.Name(attacks)}).",
             BriefTable = answer.BriefTable! with { Notes = Phrases.WrapNotes(ofShard) },
             Explanation = [advice, .. Phrases.SplitSentences(ofShard)],
         };
@@ -102,7 +102,13 @@ internal static class StressAnswer
         var percent = decision.Designs.Eligible[0].HeldPercent;
         var best = decision.Designs.Eligible.Where(design => design.HeldPercent == percent).ToArray();
         var names = Phrases.JoinFirst(best.Select(design => legend.Label(design.Design)), MaxNamed);
-        var remark = percent == decision.Percentages[^1] ? ", the most tried," : string.Empty;
+        if (percent == decision.Percentages[0])
+        {
+            var outcome = best.Length == 1 ? $"{names} does not hold" : "No design holds";
+            return $"{outcome} against {decision.Percentages[1]} % malicious devices";
+        }
+
+        var remark = percent == decision.Percentages[^1] ? " (the most tried)" : string.Empty;
         return $"{names} {(best.Length == 1 ? "holds" : "hold")} up to {percent} % malicious devices{remark}";
     }
 

@@ -79,12 +79,16 @@ internal sealed class SuiteReport(SuitePlan suite, SuiteDecision decision, Legen
     /// </summary>
     private string DescribeWeakestPoints()
     {
-        var groups = decision.Order.Where(design => decision.IsAttacked(design.Id))
-            .GroupBy(DescribeWeakestPoint, design => legend.Label(design.Id));
+        var groups = decision.Order.Where(design => decision.IsAttacked(design.Id)).GroupBy(DescribeWeakestPoint)
+            .Take(MaxSentences).ToArray();
+        int? GetPercent(int group) => groups.ElementAtOrDefault(group)?.First().Weakest.Point?.Result.Percent;
         var sentences =
-            from designs in groups.Take(MaxSentences)
-            let verb = designs.Key.Verb + (designs.Count() == 1 ? "s" : string.Empty)
-            select $"{Phrases.JoinFirst(designs, MaxNames)} {verb} {designs.Key.Complement}.";
+            from entry in groups.Index()
+            let designs = entry.Item
+            let ending = designs.Count() == 1 ? "s" : string.Empty
+            let lead = entry.Index == 0 && GetPercent(0) > GetPercent(1) ? $"last{ending} longest, and " : string.Empty
+            let names = Phrases.JoinFirst(designs.Select(design => legend.Label(design.Id)), MaxNames)
+            select $"{names} {lead}{designs.Key.Verb}{ending} {designs.Key.Complement}.";
         return string.Join(' ', sentences);
     }
 

@@ -85,7 +85,8 @@ public class CheatingTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Fact]
     public void An_attack_with_a_smaller_profit_has_paid_less() => Assert.Contains(
         "Attacking paid less than honest work",
-        Execute($"run {Small} --incentive stackelberg --set stackelberg.margin=1 --set attacks.first-episode=4").Text);
+        Execute($"run {Small} --incentive stackelberg --set stackelberg.margin=1 --set attacks.first-episode=4 "
+            + "--verbose").Text);
 
     [Fact]
     public void The_option_for_voters_overrides_a_tuned_design() => Assert.Contains(

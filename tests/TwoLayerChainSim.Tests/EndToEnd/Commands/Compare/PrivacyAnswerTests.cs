@@ -22,7 +22,8 @@ public class PrivacyAnswerTests(TinyStudy study) : IClassFixture<TinyStudy>
     [InlineData("--designs two-layer", false)]
     [InlineData("--designs two-layer --voters 20", false)]
     public void Copying_an_update_that_was_not_received_assumes_overhearing(string design, bool isAssumed) =>
-        Assert.Equal(isAssumed, Execute($"run {Copying} {design}", exitCode: 0).Contains("assumed to overhear"));
+        Assert.Equal(
+            isAssumed, Execute($"run {Copying} {design} --verbose", exitCode: 0).Contains("assumed to overhear"));
 
     [Theory]
     [InlineData("--designs two-layer --set privacy.group=5", "two-layer's voters must judge single updates")]
@@ -57,7 +58,7 @@ public class PrivacyAnswerTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Fact]
     public void The_answer_names_the_groups_and_says_if_sites_are_too_small_for_one()
     {
-        var text = Execute($"run {Masked} --tasks 4 --set learning.mode=timing-only", exitCode: 0);
+        var text = Execute($"run {Masked} --tasks 4 --set learning.mode=timing-only --verbose", exitCode: 0);
 
         Assert.Contains("secure aggregation (masks reveal only the sum of each group of 5 devices);", text);
         Assert.Contains("a site with fewer than 3 devices forms no group", text);

@@ -14,7 +14,7 @@ public class SteadyAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         var text = Ask($"why {Load} --set consensus.leader=turns {Down("1", "start:~6s")}").Text;
 
-        var (mean, took) = (Read(text, "takes # s on average"), Read(text, "warm-up, took # s"));
+        var (mean, took) = (Read(text, "takes # s,"), Read(text, "warm-up, took # s"));
         Assert.InRange(took, mean, 2 * mean);
         var intact = Ask($"run {Load} --set consensus.leader=turns").Measure("delay");
         Assert.Equal(took - intact, Read(text, "# s less without the fault"), 0.2);
@@ -32,7 +32,7 @@ public class SteadyAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("from-episode:~3,to-episode:~20", "stalls in episodes 3 to 20, .* outage in episodes 3 to 20")]
     public void A_stall_in_the_added_episodes_is_reported_and_not_averaged(string period, string sentence)
     {
-        var reply = Ask($"run {Load} {Down("0,1", period)}");
+        var reply = Ask($"run {Load} {Down("0,1", period)} --verbose");
 
         Assert.Matches(sentence, reply.Text);
         Assert.InRange(reply.Measure("delay") / Ask($"run {Load}").Measure("delay"), 0.95, 1.05);
@@ -285,13 +285,13 @@ public class SteadyAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Fact]
     public void A_slow_design_does_not_outlast_a_long_outage_that_a_fast_one_is_measured_in()
     {
-        var question = "run --sites 4 --devices 4 --transactions 50 --consensus ibft --replications 1 "
+        var question = "run --sites 4 --devices 4 --transactions 50 --consensus ibft --replications 1 --verbose "
             + Down("1", "start:~1s,stop:~20min");
 
         string[] answers = [Ask(question).Text, Ask($"{question} --set consensus.leader=elected").Text];
 
         Assert.All(answers, text => Assert.Contains("measured during a fault that ends later", text));
-        Assert.InRange(Read(answers[0], "takes # s on average") / Read(answers[1], "takes # s on average"), 3, 20);
+        Assert.InRange(Read(answers[0], "takes # s,") / Read(answers[1], "takes # s,"), 3, 20);
     }
 
     [Fact]

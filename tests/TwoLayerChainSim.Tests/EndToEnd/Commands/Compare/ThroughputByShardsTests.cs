@@ -75,7 +75,8 @@ public class ThroughputByShardsTests(TinyStudy scratch) : IClassFixture<TinyStud
     [Theory]
     [InlineData("compare --backhaul 10Mbit/s", "The limit is the leader's link")]
     [InlineData("plan --consensus ibft --set backbone.delay-mean=200ms", "The limit is the round trips")]
-    [InlineData("run --replications 1 --set gmuc.batch-count=0", "512 B .* close at 2.* MB .gmuc.block-limit.")]
+    [InlineData(
+        "run --replications 1 --set gmuc.batch-count=0 --verbose", "512 B .* close at 2.* MB .gmuc.block-limit.")]
     [InlineData("plan --backhaul 10Mbit/s --set consensus.entry-processing=1ms", "only about 7.* the leader's link")]
     [InlineData("plan --consensus ibft --outages 1", "with 1 site down.* a faulty site leads")]
     [InlineData(
@@ -137,7 +138,7 @@ public class ThroughputByShardsTests(TinyStudy scratch) : IClassFixture<TinyStud
         var network = WriteLinks($"{TwoRings}\nD,E,0.5".Replace("1000", "20"));
 
         var reply = Ask($"run --network {network} --devices 8 --shards 2 --replications 1 --transactions 5000 "
-            + "--consensus ibft --model-size 1MB --set transactions.cross-shard=0");
+            + "--consensus ibft --model-size 1MB --set transactions.cross-shard=0 --verbose");
 
         Assert.Matches("busiest link, D–E.* The limit is the (?!link D–E)", reply.Text);
     }
@@ -166,7 +167,7 @@ public class ThroughputByShardsTests(TinyStudy scratch) : IClassFixture<TinyStud
         var mesh = WriteLinks("A,B,1000\nA,C,1000\nA,D,1000\nB,D,1000\nC,D,1000\nB,C,1", delay: 40);
 
         var reply = Ask($"run --network {mesh} --devices 4 --transactions 2500 --replications 1 --model-size 4MB "
-            + "--set gmuc.window=1 --set backbone.routes=lowest-delay --set consensus.leader=A");
+            + "--set gmuc.window=1 --set backbone.routes=lowest-delay --set consensus.leader=A --verbose");
 
         Assert.Matches("busiest link, B–C.* The limit is the round trips", reply.Text);
     }
@@ -183,7 +184,7 @@ public class ThroughputByShardsTests(TinyStudy scratch) : IClassFixture<TinyStud
     public void A_fault_just_after_the_reported_episodes_is_measured()
     {
         var reply = Ask($"run {Small} --shards 2 --transactions 2000 --replications 1 "
-            + "--set faults=[{kind:~mec-down,nodes:~[0,1],start:~5s}]");
+            + "--set faults=[{kind:~mec-down,nodes:~[0,1],start:~5s}] --verbose");
 
         Assert.InRange(reply.Measure("transactions_committed"), 475, 525);
         Assert.Matches(@"goes on at 1\d(\.\d)? s per episode.* A chain stalls in episodes 9 to", reply.Text);

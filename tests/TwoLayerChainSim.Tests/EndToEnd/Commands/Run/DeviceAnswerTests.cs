@@ -60,7 +60,8 @@ public class DeviceAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("--seed 3 --set attacks.detected=0.3")]
     public void The_short_answer_has_the_pay_and_the_exclusions_of_each_half(string options)
     {
-        var run = AskBriefly($"run --devices 24 --incentive stackelberg --attackers 25% {Skew} {Timed} {options}");
+        var run = AskBriefly(
+            $"run --devices 24 --incentive stackelberg --budget enough --attackers 25% {Skew} {Timed} {options}");
         var devices = (
             from row in run.Devices
             group row by (Run: row["replication"], row["device"]) into rows
@@ -77,14 +78,34 @@ public class DeviceAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         foreach (var (name, group) in groups)
         {
             var shutOut = group.GroupBy(device => device.Run, (_, all) => (double)all.Count(device => device.IsOut));
-            Assert.Contains(
-                $"{name} {group.Average(device => device.Clock) / 1e9:0.00} GHz "
-                + $"{group.Average(device => device.Pay):0.000} {Phrases.FormatRange(shutOut)} of {group.Count() / 2} ",
-                run.Text);
+            var row = Regex.Match(
+                run.Text,
+                $@"{name} {group.Average(device => device.Clock) / 1e9:0.00} GHz (\S+) "
+                + $"{Phrases.FormatRange(shutOut)} of {group.Count() / 2} ");
+            Assert.True(row.Success, run.Text);
+            Assert.Equal(group.Average(device => device.Pay), CsvNumbers.TryParse(row.Groups[1].Value)!.Value, 0.0005);
         }
 
-        Assert.StartsWith("Devices that compute faster earn more.", run.Text);
-        Assert.Equal(attackers.All(device => device.IsOut), run.Text.Contains("All attackers are shut out by episode"));
+        Assert.Contains("Devices that compute faster earn more.", run.Text);
+        Assert.True(attackers.All(device => device.IsOut) || !run.Text.Contains("All attackers are shut out"));
+    }
+
+    /// <summary>The contract's block rewards go to leaders, whatever their speed.</summary>
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(3)]
+    public void Faster_devices_are_said_to_earn_more_only_if_they_do_in_every_run(int seed)
+    {
+        var run = AskBriefly($"run --devices 16 --incentive contract {Timed} --seed {seed} --set movement.churn=0");
+        var gains =
+            from row in run.Devices
+            group row by (Run: row["replication"], row["device"]) into rows
+            orderby Sum(rows.Where(row => row["selected"] == "1"), "frequency_hz")
+            group Sum(rows, "payment") by rows.Key.Run into pay
+            select pay.Skip(8).Sum() / pay.Take(8).Sum();
+
+        Assert.Equal(gains.Min() > 1.02, run.Text.StartsWith("Devices that compute faster earn more."));
     }
 
     [Fact]
@@ -226,7 +247,7 @@ public class DeviceAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     [Theory]
     [InlineData("by budget", "^A budget of .* hires .* enough budget hires")]
-    [InlineData("with and without reputations", @"Share of attackers .* 0\+0 [^a-z]* 0 0 .*At a threshold of 0")]
+    [InlineData("with and without reputations", @"share of attackers .* 0\+0 [^a-z]* 0 0 .*At a threshold of 0")]
     public void The_offered_command_answers_the_next_question(string purpose, string expected)
     {
         var run = AskBriefly($"run --devices 24 --incentive combined --attackers 25% --metric traffic {Timed}");

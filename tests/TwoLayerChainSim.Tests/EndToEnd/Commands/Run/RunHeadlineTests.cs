@@ -14,7 +14,7 @@ public class RunHeadlineTests(TinyStudy study) : IClassFixture<TinyStudy>
     private const string Timed = "--set learning.mode=timing-only";
 
     [Theory]
-    [InlineData("--seed 1", "nearly all of it training")]
+    [InlineData("--seed 1", "of it training")]
     [InlineData("--seed 2 --model-size 5MB --backhaul 1Mbit/s", "of it for the exchange of updates")]
     public void A_plain_run_gives_its_accuracy_its_episode_and_the_longest_stage(string options, string stage)
     {

@@ -140,7 +140,7 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Theory]
     [InlineData("stress.suite=none")]
     [InlineData("stress.suite=v2", "stress.attacks=[sybils]", "stress.partitions=[iid]")]
-    public void A_study_without_an_attacked_design_has_one_warning_and_no_caveat(params string[] settings)
+    public void A_study_without_an_attacked_design_has_one_warning_and_no_caveat_on_attacks(params string[] settings)
     {
         var result = InProcessCli.RunAsTyped(
         [
@@ -150,7 +150,7 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
         ]);
 
         Assert.StartsWith("The ideal server ignores attackers", result.Out);
-        Assert.DoesNotContain("\n!", result.Out);
+        Assert.DoesNotMatch("\n! (?!Unlike in the paper)", result.Out);
         Assert.Single(result.Error.Split('\n'), line => line.Contains(" ignores ", StringComparison.Ordinal));
     }
 

@@ -25,7 +25,7 @@ public sealed class OwnAttackTests : IDisposable
         var keys = $"--set attacks.label-attack=none --set attacks.update-attack={builtIn}";
 
         _study.Run("built-in", null, $"{attacked} {keys}");
-        var text = _study.Run("own", $"serve(attack=lambda honest: {formula})", attacked);
+        var text = _study.Run("own", $"serve(attack=lambda honest: {formula})", $"{attacked} --verbose");
         _study.Run("clean", null, design);
 
         _study.AssertSameLoss("built-in", "own", tolerance);
@@ -90,7 +90,7 @@ public sealed class OwnAttackTests : IDisposable
 
     [PythonFact]
     public void The_trials_name_the_attack_of_the_program() => Assert.Contains(
-        "against one attack only (your attack)",
+        "only one attack was tried (your attack)",
         _study.Run(
             "own", Reverse,
             "stress --designs flchain --set device-table=always --set stress.trials=1 "
