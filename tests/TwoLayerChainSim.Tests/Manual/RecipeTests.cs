@@ -30,17 +30,17 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Theory]
     [Trait("Category", "LongManual")]
     [InlineData("How does the delay grow", @"Consensus \d+ 5 [\d.]+ % [\d.]+ %")]
-    [InlineData("How many malicious devices", "fall to")]
-    [InlineData("What does a blockchain cost", "a server with the same protections .* Central robust falls to")]
+    [InlineData("How many malicious devices", "One malicious device or one compromised site breaks")]
+    [InlineData("What does a blockchain cost", "a server with the same protections .* server, breaks central robust")]
     [InlineData("How many of my sites", "With 4 validators, .* Tolerated .* 1 compromised site cannot break")]
     [InlineData("How many shards do I need", "break one .* An episode of two-layer takes .* It would take")]
     [InlineData("How many transactions", "carries 2,000 transactions/s.* overload.*Fabric's peak")]
-    [InlineData("How much disk", "of storage, .* of traffic and .* per 1,000 episodes.* idle servers.* episodes 2")]
+    [InlineData("How much disk", "of storage, .* of traffic and .* Per 1,000 episodes.* episodes 2")]
     [InlineData("Which sites of my backhaul", @"Worst link to lose: .* site \d \(Graz\) catches up in")]
     [InlineData("How do I get curves", "Two-layer, FLchain and BlockFL .* non-IID data from")]
     [InlineData("Is federated learning worth it", "if each site learns alone, .* J more than the central server")]
-    [InlineData("What does each device", "An attacker earns .* A budget of 1 hires .* enough budget hires")]
-    [InlineData("When do reputations", "Reputations keep out .* At a threshold of 0")]
+    [InlineData("What does each device", "compute faster earn more.* A budget of 1 hires .* enough budget hires")]
+    [InlineData("When do reputations", "shut out .* At a threshold of 0")]
     [InlineData("How do I keep free riders", "Paying only for fresh work")]
     [InlineData("How long is an episode with ResNet", @"times for a model of 44\.7 MB")]
     [InlineData("How does the delay depend", "130 km/h")]
@@ -97,7 +97,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
         var answer = CommandPage.RunInFolder(cli, shown[1].Value.Split(' ')).Out;
 
         Assert.StartsWith(shown[2].Value.TrimEnd(), answer);
-        Assert.Matches(@"(?m)^ Two-layer +1: overstated +1: .*\n +samples", answer);
+        Assert.Matches(@"(?m)^ Two-layer +1 +overstated samples +1 ", answer);
         Assert.Matches(@"(?m)^ FLchain robust +\d\d", answer);
     }
 

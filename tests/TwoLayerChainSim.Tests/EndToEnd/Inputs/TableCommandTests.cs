@@ -122,7 +122,7 @@ public sealed class TableCommandTests : IDisposable
                 .Where(line => !line.Contains("table-rules")));
 
         var second = Ask($"run --data {file} --verbose", released);
-        var third = Ask($"run --data {file}", second.GetPath("config.yaml"));
+        var third = Ask($"run --data {file} --verbose", second.GetPath("config.yaml"));
 
         Assert.All([second, third], rerun => Assert.Contains("Left out: 'kind_id' (identifier).", rerun.Text));
         Assert.Equal(first.Measure("loss"), third.Measure("loss"));

@@ -28,7 +28,7 @@ internal static class OwnRuleVerdict
     {
         string[] forms =
         [
-            .. Enumerable.Range(1, Math.Max(1, decision.Standings.Count()))
+            .. Enumerable.Range(1, Math.Max(1, decision.Standings.Length))
                 .Select(limit => DescribeScope(decision) + Describe(decision, score, limit)),
         ];
         return forms.LastOrDefault(StudyAnswer.FitsHeadline) ?? forms[0];

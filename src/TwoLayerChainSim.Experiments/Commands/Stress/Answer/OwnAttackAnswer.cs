@@ -1,5 +1,4 @@
 using TwoLayerChainSim.Experiments.Commands.Stress.Limits;
-using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 

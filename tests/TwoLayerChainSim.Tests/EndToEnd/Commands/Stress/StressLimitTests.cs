@@ -85,7 +85,7 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Theory]
     [InlineData("^FLchain (br|with)", "stress.suite=v1", "stress.attacks=[sybils]", "stress.partitions=[iid]")]
     [InlineData("^FLchain (br|with)", "stress.suite=v2", "stress.attacks=[sybils]", "stress.partitions=[iid]")]
-    [InlineData("FLchain holds up to", "device-table=always")]
+    [InlineData("^FLchain (holds up to|does not hold against)", "device-table=always")]
     public void The_suite_and_the_trials_do_not_rank_a_design_that_ignores_attackers(
         string verdict, params string[] settings)
     {

@@ -162,7 +162,7 @@ public sealed class OwnAttackTests : IDisposable
     [Trait("Category", "LongPrograms")]
     public void Stress_leads_with_the_devices_that_it_needs_and_both_kinds_of_break_can_be_repeated()
     {
-        var text = _study.Run("own", Reverse, "stress --designs flchain,flchain-robust");
+        var text = _study.Run("own", Reverse, "stress --designs flchain,flchain-robust --verbose");
 
         Assert.StartsWith("Your attack needs 1 malicious device to break FLchain", text);
         Assert.Contains("A built-in attack needs fewer against FLchain robust.", text);
@@ -199,7 +199,7 @@ public sealed class OwnAttackTests : IDisposable
         var text = _study.Run(
             "own", Program,
             "stress --designs flchain-robust --attackers 1 --set attacks.sybil-identities=1 "
-                + "--set stress.max-backdoor-success=1 --set stress.max-accuracy-loss=0.2");
+                + "--set stress.max-backdoor-success=1 --set stress.max-accuracy-loss=0.2 --verbose");
 
         var limit = Assert.Single(ResultFolderCheck.Rows(_study.PathOf("own/limits.csv")));
         Assert.Equal(("1", "0", ""), (limit["breaks_at"], limit["holds_up_to"], limit["built_in_breaks_at"]));
