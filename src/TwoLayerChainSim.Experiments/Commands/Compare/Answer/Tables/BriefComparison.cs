@@ -42,7 +42,7 @@ internal sealed class BriefComparison(ComparisonResult results, Metric[] chosen)
         [
             .. ListTargetColumns(point, rows),
             .. chosen.SelectMany(metric => CreateColumn(Swept.Title(metric), point, metric)),
-            .. recall is null ? [] : CreateColumn(recall.Heading, point, recall.Metric),
+            .. recall is null ? [] : CreateColumn(Phrases.Capitalise(recall.Name), point, recall.Metric),
             .. recall is null ? [] : CreateColumn("Without check", _unchecked.FirstOrDefault(), recall.Metric),
         ];
         Column<string>[] main =
