@@ -68,6 +68,6 @@ internal static class SavedOptions
         }
 
         var crash = file.Settings.Faults.First(fault => fault.Spec.Name == Flag.Crashed.Name);
-        return question.With(Flag.Crashed, $"{crash.Spec.Select.Nodes.Count()}");
+        return question.With(Flag.Crashed, $"{crash.Spec.Select.Nodes.Length}");
     }
 }

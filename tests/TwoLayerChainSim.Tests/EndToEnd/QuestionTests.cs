@@ -118,7 +118,7 @@ public class QuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var folder = scratch.NewFolder();
         var words = command.Split(' ');
         string[] output = words[0] == "why" ? [] : ["--output", folder];
-        var result = InProcessCli.RunAsTyped([.. words, .. file, .. output]);
+        var result = InProcessCli.RunReal([.. words, .. file, .. output]);
         Assert.True(result.ExitCode == (words[0] == "plan" ? 4 : 0), result.Out + result.Error);
         return (result, folder);
     }

@@ -37,7 +37,7 @@ internal sealed record CommandReply(string Command, CliResult Result, string Fol
 
     /// <summary>Asks for the whole answer, whose table is that of table.csv.</summary>
     public static CommandReply AskVerbose(string command, string folder, params string[] file) =>
-        Ask(command, folder, [.. file, "--verbose"]);
+        Ask(command.Replace(" --verbose", ""), folder, [.. file, "--verbose"]);
 
     /// <summary>Splits a command into words. A tilde stands for a space within a word.</summary>
     public static string[] Split(string command) => [.. command.Split(' ').Select(word => word.Replace('~', ' '))];

@@ -109,7 +109,7 @@ public class AmountTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Equal(1, 1e6 * CsvNumbers.TryParse(megabytes.Value)!.Value / expected, tolerance: 0.01);
     }
 
-    private CommandReply AskWithTasks(string options) => CommandReply.Ask(
+    private CommandReply AskWithTasks(string options) => CommandReply.AskVerbose(
         $"run --designs flchain --sites 4 --episodes 20 --replications 1 --set learning.mode=timing-only {options}",
         scratch.NewFolder(), "--verbose");
 
@@ -120,7 +120,7 @@ public class AmountTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     private (string Text, string Folder) Ask(string command)
     {
         var folder = scratch.NewFolder();
-        var result = InProcessCli.RunAsTyped([.. $"{command} {Small}".Split(' '), "--output", folder]);
+        var result = InProcessCli.RunReal([.. $"{command} {Small}".Split(' '), "--output", folder]);
         Assert.True(result.ExitCode == 0, result.Error);
         return (Regex.Replace(result.Out, @"\s+", " "), folder);
     }

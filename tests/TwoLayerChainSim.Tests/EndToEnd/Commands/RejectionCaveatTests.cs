@@ -84,7 +84,7 @@ public class RejectionCaveatTests(TinyStudy study) : IClassFixture<TinyStudy>
 
     private string Execute(string command)
     {
-        var result = InProcessCli.RunAsTyped(
+        var result = InProcessCli.RunReal(
             [.. $"{command} {Small}".Split(' '), "--progress", "off", "--output", study.NewFolder()]);
         Assert.True(result.ExitCode != 2, result.Error);
         return Regex.Replace(result.Out, @"\s+", " ");

@@ -193,7 +193,7 @@ public class UntrainedAgreementTests(TinyStudy scratch, ITestOutputHelper output
             + $"attacks: {{malicious-fraction: 0.4, malfunctioning-mec-nodes: {malfunctions}}}, "
             + $"compare: {{delay-devices: [5, 10]{replications}}}}}");
 
-        var reply = CommandReply.Ask("compare --designs two-layer", scratch.NewFolder(), file);
+        var reply = CommandReply.AskVerbose("compare --designs two-layer", scratch.NewFolder(), file);
 
         Assert.Equal(
             reply.Measure("delay", ("study", "accuracy")),
@@ -348,5 +348,5 @@ public class UntrainedAgreementTests(TinyStudy scratch, ITestOutputHelper output
     private CommandReply SweepModes(string options) =>
         Ask($"sweep {options} --designs two-layer --axis learning.mode=real,timing-only");
 
-    private CommandReply Ask(string command) => CommandReply.Ask(command, scratch.NewFolder());
+    private CommandReply.AskVerbose(string command) => CommandReply.Ask(command, scratch.NewFolder());
 }

@@ -92,7 +92,7 @@ public class CompareOptionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     private (string Text, string Folder) Ask(string command, params string[] file)
     {
         var folder = scratch.NewFolder();
-        var result = InProcessCli.RunAsTyped([.. command.Split(' '), .. file, "--output", folder]);
+        var result = InProcessCli.RunReal([.. command.Split(' '), .. file, "--output", folder]);
         Assert.True(result.ExitCode == 0, result.Error);
         return (Regex.Replace(result.Out, @"\s+", " "), folder);
     }

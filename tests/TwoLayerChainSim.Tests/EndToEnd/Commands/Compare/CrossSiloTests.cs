@@ -73,7 +73,7 @@ public partial class CrossSiloTests(TinyStudy scratch) : IClassFixture<TinyStudy
     {
         string[] settings = [setting, "stress.trials=8", "compare.delay-replications=1", "compare.delay-episodes=1"];
 
-        var result = InProcessCli.RunAsTyped(
+        var result = InProcessCli.RunReal(
         [
             "compare", "hospitals", "--output", scratch.NewFolder(),
             .. settings.SelectMany(change => (string[])["--set", change]),

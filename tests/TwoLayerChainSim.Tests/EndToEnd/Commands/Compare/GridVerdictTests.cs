@@ -99,7 +99,7 @@ public class GridVerdictTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     public void A_list_warns_of_a_reversal_in_the_public_network_and_so_does_its_rerun(string list, string place)
     {
         var reply = Ask($"compare --sites 8 --designs two-layer,flchain {list} {Timed}");
-        var again = CommandReply.Ask("compare", scratch.NewFolder(), reply.GetPath("config.yaml"));
+        var again = CommandReply.AskVerbose("compare", scratch.NewFolder(), reply.GetPath("config.yaml"));
 
         Assert.All([reply, again], one => Assert.Contains($"the answer changes with {place}: FLchain", one.Text));
         Assert.DoesNotContain("what-if", reply.Result.Error + again.Result.Error);
@@ -206,7 +206,7 @@ public class GridVerdictTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Matches("^Two-layer takes .* and the central server", builtIn);
     }
 
-    private CommandReply Ask(string command) => CommandReply.Ask(command, scratch.NewFolder());
+    private CommandReply.AskVerbose(string command) => CommandReply.Ask(command, scratch.NewFolder());
 
     private (string Verdict, string All) Read(string command)
     {

@@ -106,7 +106,7 @@ public class OwnDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     private (CliResult Result, string Text, string Folder) Execute(string command, params string[] settings)
     {
         var folder = scratch.NewFolder();
-        var result = InProcessCli.RunAsTyped(
+        var result = InProcessCli.RunReal(
             [command, scratch.Scenario, "--output", folder, .. settings.SelectMany(one => new[] { "--set", one })]);
         return (result, Regex.Replace(result.Out, @"\s+", " "), folder);
     }

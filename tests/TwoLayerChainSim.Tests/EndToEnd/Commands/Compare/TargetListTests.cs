@@ -101,9 +101,9 @@ public class TargetListTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         string[] data = ["--data", file, "--label", "ill"];
         const string Common = "--designs central --episodes 6 --replications 1 --target-accuracy 60%";
 
-        var reply = CommandReply.Ask($"{command} --devices 8,16 {Common}", scratch.NewFolder(), data);
+        var reply = CommandReply.AskVerbose($"{command} --devices 8,16 {Common}", scratch.NewFolder(), data);
 
-        var single = CommandReply.Ask($"run --devices 16 {Common}", scratch.NewFolder(), data);
+        var single = CommandReply.AskVerbose($"run --devices 16 {Common}", scratch.NewFolder(), data);
         Assert.Contains("Time to a balanced accuracy of 0.6", reply.Text);
         Assert.Equal(Format(single.Measure("time_to_balanced_accuracy")), ListTargetCells(reply)[^1]);
     }
@@ -120,8 +120,8 @@ public class TargetListTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var file = Path.Combine(cli.Folder, "question.yaml");
 
         var typed = Ask($"compare {options}");
-        var saved = CommandReply.Ask("compare", scratch.NewFolder(), file);
-        var stored = CommandReply.Ask("compare", scratch.NewFolder(), typed.GetPath("config.yaml"));
+        var saved = CommandReply.AskVerbose("compare", scratch.NewFolder(), file);
+        var stored = CommandReply.AskVerbose("compare", scratch.NewFolder(), typed.GetPath("config.yaml"));
 
         Assert.NotEmpty(ListTargetCells(typed));
         Assert.All([saved, stored], reply => Assert.Equal(ReplyRules.ReadTable(typed), ReplyRules.ReadTable(reply)));
@@ -165,5 +165,5 @@ public class TargetListTests(TinyStudy scratch) : IClassFixture<TinyStudy>
            select cell.Value,
     ];
 
-    private CommandReply Ask(string command) => CommandReply.Ask(command, scratch.NewFolder());
+    private CommandReply.AskVerbose(string command) => CommandReply.Ask(command, scratch.NewFolder());
 }

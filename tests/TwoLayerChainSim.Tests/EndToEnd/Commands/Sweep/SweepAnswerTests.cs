@@ -227,7 +227,7 @@ public class SweepAnswerTests : ResultScratch
     private string Sweep(params string[] options)
     {
         File.WriteAllText($"{Scratch}/s.yaml", Scenario);
-        var result = InProcessCli.RunAsTyped(["sweep", $"{Scratch}/s.yaml", "--output", $"{Scratch}/out", .. options]);
+        var result = InProcessCli.RunReal(["sweep", $"{Scratch}/s.yaml", "--output", $"{Scratch}/out", .. options]);
         Assert.True(result.ExitCode == 0, result.Error);
         Assert.InRange(result.Out.Split('\n').Length, 1, 30);
         return Regex.Replace(result.Out, @"\s+", " ");
