@@ -76,7 +76,7 @@ internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scen
             var probed = Scenario.Settings.World.Privacy.Probe ? new PointResult(results.Runs, [.. table.Rows]) : null;
             ReportContent BuildUsual() => point is null
                 ? own.Build(designs: null)
-                : new RunAnswer(table, point, results.Results, means, legend).Build(own, loads);
+                : new RunAnswer(table, point, results.Results, means, legend).Build(own.Build, loads);
             var opening = ReportContent.TryBuild(
                 "the verdict", () => LeakageAnswer.Lead(BuildUsual(), probed, summary, table.Score, legend));
             var curves = ComparisonReport.BuildCurves(table, summary, legend, ComparisonFigures.GetLabels(table.Score));

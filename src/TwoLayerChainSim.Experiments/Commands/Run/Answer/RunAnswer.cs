@@ -1,4 +1,3 @@
-using TwoLayerChainSim.Experiments.Commands.Compare.Answer;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
@@ -34,11 +33,12 @@ internal sealed class RunAnswer(
     private Metric[] Amounts => [.. Possible.Where(metric => AmountText.IsAmount(metric) && IsMeasured(metric))];
 
     /// <summary>Builds the answer; without a verdict if no run measured a delay.</summary>
-    public ReportContent Build(DeploymentAnswer deployment, DeploymentLoads? loads)
+    /// <param name="addDeployment">Adds the parts that <c>compare</c> has too, such as the results per task.</param>
+    public ReportContent Build(Func<StudyAnswer?, ReportContent> addDeployment, DeploymentLoads? loads)
     {
         if (!IsMeasured(Metrics.Delay))
         {
-            return deployment.Build(designs: null);
+            return addDeployment(null);
         }
 
         var answer = RunTopic.Join(Topics);
@@ -53,7 +53,7 @@ internal sealed class RunAnswer(
             loads?.DescribeBusiestLink() ?? string.Empty,
         ];
         var scope = AmountText.DescribeScope(_asked.Where(metric => GetMean(metric) > 0));
-        var content = Devices.Extend(deployment.Build(answer with
+        var content = Devices.Extend(addDeployment(answer with
         {
             Table = _timeline?.Table ?? Stages.BuildTable(GetValues(Metrics.Delay).Length),
             Explanation = explanation,
