@@ -60,7 +60,8 @@ internal static class ShortAnswer
     {
         var narrow = TextTable.KeepColumnsThatFit(table, Paragraph.Width);
         var limited = LimitRows(narrow, table.ListsAskedValues ? MaxAskedRows : MaxRows);
-        return new([.. TextTable.ToLines(limited, Paragraph.Width, avoidsWrappedHeaders: true), .. table.Notes]);
+        var lines = TextTable.ToLines(limited, Paragraph.Width, avoidsWrappedHeaders: true);
+        return new([.. lines, .. TextTable.ToLines(table.Note, Paragraph.Width)]);
     }
 
     private static Paragraph FormatWarning(Caveat caveat)

@@ -1,6 +1,5 @@
 using TwoLayerChainSim.Experiments.Commands.Tour;
 using TwoLayerChainSim.Experiments.Commands.Tour.Answer;
-using TwoLayerChainSim.Experiments.Reports;
 
 namespace TwoLayerChainSim.Cli.Output;
 

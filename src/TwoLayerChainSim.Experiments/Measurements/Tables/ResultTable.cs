@@ -52,8 +52,8 @@ public sealed record ResultTable(
     /// <summary>The number of last columns that a short answer omits before it wraps a name.</summary>
     internal int OptionalColumns { get; init; }
 
-    /// <summary>Short lines below the table of a short answer that explain its marks.</summary>
-    internal ImmutableArray<string> Notes { get; init; } = [];
+    /// <summary>The sentences below the table of a short answer, which explain or complete it.</summary>
+    internal string Note { get; init; } = string.Empty;
 
     /// <summary>The headings and cells of an answer's table that have another, released form in table.csv.</summary>
     internal ImmutableArray<(string Shown, string Stored)> CsvWords { get; init; } = [];

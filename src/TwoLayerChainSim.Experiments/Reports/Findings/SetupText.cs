@@ -1,4 +1,3 @@
-using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Environments;
 using TwoLayerChainSim.Experiments.Scenario.Reading;

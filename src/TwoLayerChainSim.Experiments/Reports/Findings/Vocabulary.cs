@@ -100,7 +100,7 @@ internal sealed record Vocabulary(string Device, string Node)
     }
 
     public ResultTable Reword(ResultTable table) =>
-        table.MapTexts(Reword) with { Title = RewordSentences(table.Title), Notes = [.. table.Notes.Select(Reword)] };
+        table.MapTexts(Reword) with { Title = RewordSentences(table.Title), Note = RewordSentences(table.Note) };
 
     /// <summary>Rewords the labels of a figure. The columns and values of its CSV file stay.</summary>
     public Figure Reword(Figure figure) => figure with

@@ -68,13 +68,6 @@ internal static partial class Phrases
         return lines;
     }
 
-    /// <summary>Breaks the notes of a table into lines of 80 columns; none for an empty text.</summary>
-    public static ImmutableArray<string> WrapNotes(params IEnumerable<string> sentences) =>
-    [
-        .. Wrap(BindUnits(string.Join(' ', sentences)), length: 80)
-            .Where(line => line.Length > 0).Select(line => line.Replace(BoundSpace, ' ')),
-    ];
-
     /// <summary>Returns the clause that follows two means whose standing is unconfirmed.</summary>
     public static string DescribeDoubt(int replications, string claim = "the difference") => replications == 1
         ? $"one replication cannot confirm {claim}"

@@ -88,9 +88,9 @@ internal static class ReportTables
             html.Add($"</p>");
         }
 
-        if (!table.Notes.IsEmpty)
+        if (table.Note.Length > 0)
         {
-            html.Add($"<p class=\"soft\">{string.Join(' ', table.Notes)}</p>");
+            html.Add($"<p class=\"soft\">{table.Note}</p>");
         }
 
         html.Add($"</div>");

@@ -12,12 +12,6 @@ internal sealed class EnergyMeter(WorldOptions options)
     /// <summary>Energy used by the devices' processors so far.</summary>
     public double DeviceJoules { get; private set; }
 
-    /// <summary>The part of <see cref="DeviceJoules"/> for training and for checking updates.</summary>
-    public ComputingEnergy Computing { get; private set; }
-
-    /// <summary>The same, up to a factor, if a cycle's energy grows with the square of the frequency.</summary>
-    public ComputingEnergy ComputingBySquareLaw { get; private set; }
-
     /// <summary>Each device's energy for training and for checking updates; null if nobody reads it.</summary>
     public Dictionary<int, double>? JoulesByDevice { get; set; }
 
@@ -38,14 +32,9 @@ internal sealed class EnergyMeter(WorldOptions options)
     /// <param name="fullSpeedHz">The device's own speed, at which it draws its full measured power.</param>
     public void Compute(int device, double cycles, double frequencyHz, double fullSpeedHz)
     {
-        double GetJoules(double hz) => UsesMeasuredPower
-            ? GetComputingWatts(hz / fullSpeedHz) * cycles / hz
-            : _coefficient * cycles * hz * hz;
-
-        var joules = GetJoules(frequencyHz);
-        Computing = Computing.Add(new(joules, GetJoules(fullSpeedHz)));
-        ComputingBySquareLaw =
-            ComputingBySquareLaw.Add(new(cycles * frequencyHz * frequencyHz, cycles * fullSpeedHz * fullSpeedHz));
+        var joules = UsesMeasuredPower
+            ? GetComputingWatts(frequencyHz / fullSpeedHz) * cycles / frequencyHz
+            : _coefficient * cycles * frequencyHz * frequencyHz;
         DeviceJoules += joules;
         JoulesByDevice?[device] = JoulesByDevice.GetValueOrDefault(device) + joules;
     }

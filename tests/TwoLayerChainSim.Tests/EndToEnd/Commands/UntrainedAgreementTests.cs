@@ -348,5 +348,5 @@ public class UntrainedAgreementTests(TinyStudy scratch, ITestOutputHelper output
     private CommandReply SweepModes(string options) =>
         Ask($"sweep {options} --designs two-layer --axis learning.mode=real,timing-only");
 
-    private CommandReply.AskVerbose(string command) => CommandReply.Ask(command, scratch.NewFolder());
+    private CommandReply Ask(string command) => CommandReply.AskVerbose(command, scratch.NewFolder());
 }

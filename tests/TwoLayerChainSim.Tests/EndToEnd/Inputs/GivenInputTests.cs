@@ -202,5 +202,5 @@ public class GivenInputTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     private JsonArray ListRuns(string command) =>
         JsonNode.Parse(Ask($"{command} --dry-run --format json").Accepted.Out)!.AsArray();
 
-    private CommandReply.AskVerbose(string command) => CommandReply.Ask(command, scratch.NewFolder());
+    private CommandReply Ask(string command) => CommandReply.AskVerbose(command, scratch.NewFolder());
 }

@@ -110,7 +110,7 @@ internal sealed class IncentiveAnswer(IncentiveDecision decision, Legend legend)
         var beaten = decision.Options.All.Where(option => rows.All(row => row.Design != option.Design));
         var table = BuildTable("Mean episode", [.. rows, .. beaten], Label) with
         {
-            Notes = beaten.Any() ? [$"Other options beat the last {Phrases.Count([beaten.Count()], "row")}."] : [],
+            Note = beaten.Any() ? $"Other options beat the last {Phrases.Count([beaten.Count()], "row")}." : "",
         };
         return new StudyAnswer(verdict, table).With(new Caveat(CaveatKind.ParetoByMeans, Scope));
     }

@@ -160,7 +160,7 @@ internal sealed class PaperVerdict(PaperDecision paper, ComparisonResult results
             ],
             ListRows(trained)) with
         {
-            Notes = ["* the fastest blockchain, with 95 % confidence"],
+            Note = "* the fastest blockchain, with 95 % confidence",
         };
     }
 

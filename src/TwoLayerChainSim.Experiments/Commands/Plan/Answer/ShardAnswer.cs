@@ -16,8 +16,6 @@ internal sealed class ShardAnswer(PlanStudy study, ShardResult result) : PlanAns
     /// <summary>The smallest saving that is given as a number.</summary>
     private const double MinSaving = 0.01;
 
-    private const int NoteWidth = 80;
-
     private readonly SurveyDecision _survey = result.Survey;
     private readonly AssumptionEffect? _inPublicNetwork = result.InPublicNetwork;
     private readonly double? _secondsWithAllVoting = result.SecondsWithAllVoting;
@@ -30,7 +28,7 @@ internal sealed class ShardAnswer(PlanStudy study, ShardResult result) : PlanAns
         answer = answer with
         {
             Table = shards.Rounded,
-            BriefTable = shards.Brief with { Notes = members is [_, ..] ? [.. Phrases.Wrap(members, NoteWidth)] : [] },
+            BriefTable = shards.Brief with { Note = members ?? string.Empty },
             FigureId = ShardFigure.Id,
         };
         answer = answer.With(ListLimitsOfDelays()).With(Findings.ListForSurvey(DescribePublicNetwork()));

@@ -46,7 +46,7 @@ internal sealed class SiteAnswer(PlanStudy study, PlanState state, PlanCandidate
 
         // The table marks close calls itself.
         var isNoted = range.Length > 0 && ListCloseCalls(state, chosen).Length == 0;
-        answer = answer with { BriefTable = answer.BriefTable! with { Notes = isNoted ? [range] : [] } };
+        answer = answer with { BriefTable = answer.BriefTable! with { Note = isNoted ? range : string.Empty } };
         return _rows.Length < 2
             ? content with { Answer = answer }
             : content with { Answer = answer with { FigureId = Name }, Figures = [Draw(), .. content.Figures] };

@@ -53,7 +53,7 @@ internal sealed partial record RunTopic(string Text, ResultTable? Table = null)
             return answer;
         }
 
-        return answer with { BriefTable = table with { Notes = [.. table.Notes, .. Phrases.WrapNotes(missing)] } };
+        return answer with { BriefTable = table with { Note = string.Join(' ', missing.Prepend(table.Note)).Trim() } };
     }
 
     /// <summary>Chooses one format for a column, with three digits for its largest value.</summary>

@@ -184,7 +184,7 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
             decision.Designs.EligibleFirst);
         var hasDoubt = table.Rows.SelectMany(row => row.Skip(1))
             .Any(cell => cell.ToString().EndsWith(SuiteWords.UncertainMark, StringComparison.Ordinal));
-        return table with { Notes = Phrases.WrapNotes(hasDoubt ? notes.Prepend(Doubt) : notes) };
+        return table with { Note = string.Join(' ', hasDoubt ? notes.Prepend(Doubt) : notes).Trim() };
     }
 
     private string FormatBriefly(DesignLimits design, Limit? limit) =>

@@ -69,7 +69,7 @@ internal static class StressAnswer
         return answer with
         {
             Verdict = $"{DescribeBest(decision, legend)}; only one attack was tried ({AttackText.Name(attacks)}).",
-            BriefTable = answer.BriefTable! with { Notes = Phrases.WrapNotes(ofShard) },
+            BriefTable = answer.BriefTable! with { Note = ofShard },
             Explanation = [advice, .. Phrases.SplitSentences(ofShard)],
         };
     }

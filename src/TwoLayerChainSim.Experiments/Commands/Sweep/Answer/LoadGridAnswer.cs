@@ -1,4 +1,3 @@
-using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Schemes;

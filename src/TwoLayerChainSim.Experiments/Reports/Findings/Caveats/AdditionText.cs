@@ -1,13 +1,5 @@
-using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Scenario.Environments;
-using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Experiments.Studies;
-using TwoLayerChainSim.Model.Learning;
-using TwoLayerChainSim.Model.Learning.Quality;
-using TwoLayerChainSim.Model.Schemes;
-using TwoLayerChainSim.Model.Schemes.TwoLayer;
-using TwoLayerChainSim.Model.World;
 using static TwoLayerChainSim.Experiments.Reports.Phrases;
 
 namespace TwoLayerChainSim.Experiments.Reports;

@@ -73,12 +73,6 @@ internal sealed record PayReport
     /// <summary>The tokens of a device whose update was used and paid.</summary>
     public Extremes? Pay { get; set; }
 
-    /// <summary>The devices' energy for training and for checking updates.</summary>
-    public ComputingEnergy Energy { get; set; }
-
-    /// <inheritdoc cref="EnergyMeter.ComputingBySquareLaw"/>
-    public ComputingEnergy EnergyBySquareLaw { get; set; }
-
     /// <summary>The last contract that devices of the first task signed; only in replication 0.</summary>
     public IReadOnlyList<SignedItem> Items { get; set; } = [];
 

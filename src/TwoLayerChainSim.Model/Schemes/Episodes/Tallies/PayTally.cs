@@ -32,8 +32,6 @@ internal sealed class PayTally
         _sums.Paid += episode.Participation.PaidByIncentive.Sum(payment => payment.Amount.InTokens);
         _sums.RewardedBlocks += episode.Participation.RewardedBlocks;
         _sums.PaidByDesign += episode.Rewards.Sum(payment => payment.Amount.InTokens);
-        _sums.Energy = _sums.Energy.Add(episode.Energy.Computing);
-        _sums.EnergyBySquareLaw = _sums.EnergyBySquareLaw.Add(episode.Energy.ComputingBySquareLaw);
         foreach (var device in outcomes.Devices)
         {
             var terms = episode.Participation.FindTerms(device);

@@ -206,7 +206,7 @@ public class GridVerdictTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Matches("^Two-layer takes .* and the central server", builtIn);
     }
 
-    private CommandReply.AskVerbose(string command) => CommandReply.Ask(command, scratch.NewFolder());
+    private CommandReply Ask(string command) => CommandReply.AskVerbose(command, scratch.NewFolder());
 
     private (string Verdict, string All) Read(string command)
     {

@@ -165,5 +165,5 @@ public class TargetListTests(TinyStudy scratch) : IClassFixture<TinyStudy>
            select cell.Value,
     ];
 
-    private CommandReply.AskVerbose(string command) => CommandReply.Ask(command, scratch.NewFolder());
+    private CommandReply Ask(string command) => CommandReply.AskVerbose(command, scratch.NewFolder());
 }
