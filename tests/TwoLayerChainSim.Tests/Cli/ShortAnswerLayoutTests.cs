@@ -127,7 +127,7 @@ public class ShortAnswerLayoutTests
         var answer = new StudyAnswer("verdict").With(findings);
 
         Assert.Equal(
-            ["failed", "reversal 1", "unequal", "other", "reversal 2", "reversal 3"],
+            ["failed", "unequal", "reversal 1", "other", "reversal 2", "reversal 3"],
             answer.Caveats.Select(caveat => caveat.Text));
     }
 

@@ -53,16 +53,14 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
         var verdict = json.GetProperty("verdict").GetString()!;
         string[] caveats = [.. json.GetProperty("caveats").EnumerateArray().Select(caveat => caveat.GetString()!)];
         Assert.NotEmpty(verdict);
-        Assert.All([brief, verbose], text =>
-        {
-            Assert.StartsWith(verdict, text, StringComparison.Ordinal);
-            Assert.Contains($"! {caveats[0][..40]}", text, StringComparison.Ordinal);
-        });
+        Assert.StartsWith(verdict, verbose, StringComparison.Ordinal);
+        Assert.StartsWith(WhiteSpace().Replace(Execute(command, Timed, attack).Split("\n\n")[0], " "), verdict);
+        Assert.Contains($"! {caveats[0]}", brief, StringComparison.Ordinal);
         var setup = json.GetProperty("setup").GetString()!;
         Assert.Contains(setup, verbose, StringComparison.Ordinal);
-        Assert.Contains(setup.Split(';')[0], brief, StringComparison.Ordinal);
-        var briefSetup = brief[brief.IndexOf("Simulated:", StringComparison.Ordinal)..].Split(". ")[0];
-        Assert.All(briefSetup.Split("; "), clause => Assert.Contains(clause, setup, StringComparison.Ordinal));
+        Assert.All(
+            ["4 sites × 3 devices", "feng2022", "2 compromised sites (colluding)", "31.4 kB"],
+            fact => Assert.All([brief.Split("Simulated:")[1], setup], text => Assert.Contains(fact, text)));
         Assert.All(caveats, caveat => Assert.Contains(caveat, verbose, StringComparison.Ordinal));
     }
 
@@ -73,21 +71,21 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
     public void An_added_filter_is_named_with_the_setting_that_removes_it(string command)
     {
         Assert.Matches(
-            @"Added: two-layer's update check to [^;]*the central server[^;]*\(off with --as-published\)",
+            "! Unlike in the papers, [^!]*the central server[^!]* checks? updates. Add --as-published",
             Ask(command, Trained));
-        Assert.DoesNotContain("Added:", Ask($"{command} --as-published", Trained), StringComparison.Ordinal);
+        Assert.DoesNotContain("Unlike", Ask($"{command} --as-published", Trained), StringComparison.Ordinal);
     }
 
     [Fact]
     public void The_settings_that_an_answer_names_remove_all_its_additions()
     {
         var yaml = Trained.Replace("compare: {", "compare: {edge: campus, partition: dirichlet, ");
-        var named = Regex.Matches(Ask(Compare, yaml), @"\(off with (\S+)\)");
+        var named = Regex.Matches(Ask($"{Compare} --verbose", yaml), @"(?:\(off with|\. Add) ([^ )]+)");
 
-        var without = Ask(Compare, yaml, [.. named.Select(setting => setting.Groups[1].Value)]);
+        var without = Ask($"{Compare} --verbose", yaml, [.. named.Select(setting => setting.Groups[1].Value)]);
 
         Assert.Equal(3, named.Count);
-        Assert.DoesNotContain("Added:", without, StringComparison.Ordinal);
+        Assert.DoesNotMatch("Added:|Unlike", without);
     }
 
     [Theory]
@@ -99,7 +97,7 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
 
         var answer = Ask(command, yaml, "network.devices-per-mec=1");
 
-        Assert.Matches(@"(Per episode with|fastest with) 4 sites × 1 device\b", answer);
+        Assert.Matches(@"Simulated: 4 sites × 1 device\b", answer);
     }
 
     [Fact]
@@ -121,15 +119,15 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
         string[] timing = ["compare.delay-replications=2", "compare.delay-schemes=[vanilla-plain, flchain]"];
 
         var same = Ask(Compare, Trained, [.. timing, "compare.delay-devices=[2]"]);
-        var other = Ask(Compare, Trained,
+        var other = Ask($"{Compare} --verbose", Trained,
         [
             .. timing, "compare.delay-devices=[2]", "network.mec-nodes=3", "network.devices-per-mec=10",
             "compare.city-sites=[4]", "compare.city-devices=2",
         ]);
 
-        Assert.Matches("Design Time [^─]*Accuracy Share [^─]*─", same);
+        Assert.Matches("Design Episode Accuracy [^─]*─", same);
         Assert.Matches("4 sites × 2 devices.* Trained on 3 sites × 10 devices, ", other);
-        Assert.DoesNotMatch("Design Time [^─]*Accuracy", other);
+        Assert.DoesNotContain("Accuracy", other.Split('─')[0]);
     }
 
     [Theory]
@@ -147,11 +145,11 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
     [InlineData(Compare)]
     [InlineData(Sweep)]
     public void The_share_of_attackers_does_not_depend_on_who_was_sampled(string command) => Assert.Contains(
-        "; 30 % malicious devices", Ask(command, Trained, "collection.sample=0.2"), StringComparison.Ordinal);
+        ", 30 % attackers", Ask(command, Trained, "collection.sample=0.2"), StringComparison.Ordinal);
 
     [Theory]
-    [InlineData(Compare, @"One replication cannot confirm the fastest: [\d.]+ s per episode .* and [\d.]+ s for")]
-    [InlineData(Sweep, @"takes [\d.]+ s instead of [\d.]+ s; one replication cannot confirm a change")]
+    [InlineData(Compare, @"seems to be the fastest.* one replication cannot confirm it.* [\d.]+ s .* [\d.]+ s")]
+    [InlineData(Sweep + " --verbose", @"takes [\d.]+ s instead of [\d.]+ s; one replication cannot confirm a change")]
     [InlineData(
         Sweep + " --verbose", @"Difference \(s\): \S+ \(one pair\)")]
     public void Too_few_runs_give_both_means_and_no_claim(string command, string pattern)
@@ -159,12 +157,12 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
         var answer = Ask(command, Timed, "replications=1", "compare.delay-replications=1");
 
         Assert.Matches(pattern, answer);
-        Assert.DoesNotMatch("significant|less than", answer);
+        Assert.DoesNotMatch("is significant|less than", answer);
     }
 
     [Theory]
     [InlineData(Compare, "equally fast to within 1 %")]
-    [InlineData("sweep --axis backbone.rate=10Gbit/s,11Gbit/s", "stays at about")]
+    [InlineData("sweep --axis backbone.rate=10Gbit/s,11Gbit/s --verbose", "stays at about")]
     public void No_difference_is_claimed_if_the_interval_lies_within_the_margin(string command, string expected)
     {
         var variants = "compare.variants={A: {scheme: flchain}, B: {scheme: flchain, consensus.processing: 1 us}}";
@@ -253,7 +251,7 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
     [MemberData(nameof(AllCommands))]
     [InlineData("plan --sites 4 --devices 12")]
     public void Moving_devices_are_named_with_the_limit_of_their_handovers(string command) => Assert.Matches(
-        "(Simulated: .*; d|D)evices move at 30 km/h, and handovers take no time",
+        "Simulated: .*, devices move at 30 km/h, and handovers take no time",
         Ask(command, Timed, "movement.model=random-waypoint", "movement.speed=30 km/h"));
 
     [Fact]

@@ -9,7 +9,7 @@ public class AsPublishedTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     private const string Timed = "--sites 4 --devices 40 --model-size 1MB --episodes 1 --replications 1 "
         + "--set learning.mode=timing-only --set movement.churn=0";
 
-    private const string OurChoice = "each site of two-layer sends one averaged update";
+    private const string OurChoice = "two-layer's sites average";
 
     /// <summary>Each of 4 sites sends to 3 others. Votes and headers add less than a megabyte.</summary>
     [Theory]

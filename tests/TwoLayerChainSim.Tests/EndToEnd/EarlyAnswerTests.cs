@@ -76,7 +76,7 @@ public class EarlyAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     [Fact]
     public void The_accuracy_of_the_paper_precedes_its_delays() => AssertSurvivesInterruption(
-        () => new CompareExperiment(Comparison.Create(Read(Paper))), "reaches an accuracy");
+        () => new CompareExperiment(Comparison.Create(Read(Paper))), "learn");
 
     [Fact]
     public void An_interrupted_stress_test_keeps_its_verdict() =>

@@ -13,7 +13,7 @@ public class NetworkAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Theory]
     [InlineData(Compare, "the times change: FLchain", "--environment metro-5g")]
     [InlineData(
-        $"compare --sites 8 --devices 160 --backhaul 100Mbit/s --designs two-layer,flchain {Timed}",
+        $"compare --sites 8 --devices 160 --backhaul 100Mbit/s --designs two-layer,flchain {Timed} --verbose",
         "the answer changes: FLchain", "--environment metro-5g")]
     [InlineData(Compare, "In public-5g", "--set radio.fading=ergodic")]
     [InlineData(Plan, "! With public-5g", "--environment metro-5g")]

@@ -29,7 +29,7 @@ public class QuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData($"run --attackers 0.25 {Timed}", "25 % malicious")]
     [InlineData($"run --attackers 3 {Timed}", "25 % malicious")]
     [InlineData($"run classroom --shards 1 {Timed}", "feng2022 with 4 sites × 3 devices;")]
-    [InlineData($"sweep --axis compression.bits=8,32 --designs FLchain,central {Timed}", "Central server")]
+    [InlineData($"sweep --axis compression.bits=8,32 --designs FLchain,central {Timed}", "The central server")]
     [InlineData($"compare --variant two-layer-tuned --variant blockfl-pow {Timed}", "BlockFL (PoW)")]
     [InlineData($"run --set attacks.malicious-mec-nodes=1 --set attacks.mec-attack=lie {Timed}", "(lying)")]
     [InlineData($"stress --set stress.trials=1 {Timed}", "Fewest attackers that broke most runs")]

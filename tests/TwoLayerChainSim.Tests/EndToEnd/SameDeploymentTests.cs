@@ -24,7 +24,7 @@ public class SameDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             Find(plan, "4 voters per site. If all 12 vote, an episode takes"));
         Assert.Contains("Unlike run, plan assumes up to 4 voters, chains that never give up and 1 episode.", plan);
         Assert.Equal(advised, Find(Ask("run", $"{folder}/recommended.yaml").Text, "takes"), tolerance: 0.5);
-        Assert.Equal(advised, Find(Ask("compare", $"{folder}/recommended.yaml").Text, "against"), tolerance: 0.5);
+        Assert.Equal(advised, Find(Ask("compare", $"{folder}/recommended.yaml").Text, " Two-layer"), tolerance: 0.5);
         Assert.DoesNotContain("assumes up to 4 voters", Ask($"plan {Flags} --voters 4 --quick --verbose").Text);
     }
 
@@ -79,7 +79,7 @@ public class SameDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         var advised = Find(plan, "takes");
         Assert.Equal(advised, Find(Ask("run", file).Text, "two-layer robust takes"), tolerance: 0.5);
-        Assert.Equal(advised, Find(Ask("compare", file).Text, "against"), tolerance: 0.5);
+        Assert.Equal(advised, Find(Ask("compare", file).Text, " Two-layer robust"), tolerance: 0.5);
     }
 
     [Fact]
@@ -116,8 +116,7 @@ public class SameDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var panels = ResultFolderCheck.Rows($"{folder}/figures/overview.csv").ToLookup(row => row["panel"]);
         Assert.Equal(["a", "b", "c", "d"], panels.Select(panel => panel.Key));
         Assert.Equal(["8", "20"], panels["d"].Select(row => row["x"]).Distinct());
-        Assert.Matches("40 % attackers.* the accuracy of .*4 sites × 5 devices", text);
-        Assert.Matches("with 20 devices.* Per episode with", text);
+        Assert.Matches(@"if 40 % attack.* Accuracy 40 % 20 .* Time \(s\) 0 % 8 .* 4 sites × 2 to 5 devices", text);
         var page = File.ReadAllText($"{folder}/report.html");
         Assert.Contains("learn with 0 % attackers?", page);
         Assert.Contains("recognised if 40 % attack?", page);
@@ -130,7 +129,7 @@ public class SameDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             .Text;
 
         Assert.Matches(
-            "^FLchain learned nothing[^.]*\\. The global chain held[^.]*\\. An episode of two-layer tuned takes", text);
+            @"^FLchain learned nothing\. .* An episode of two-layer tuned takes [^!]*! [^!]*global chain held", text);
     }
 
     [Fact]

@@ -91,7 +91,7 @@ public class ServerAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         const string Standby = "--set network.servers-fail=false";
         var compare = $"compare --sites 4 --devices 12 {Timed} --designs central,flchain --crashed 1";
 
-        Assert.Contains($"add {Standby}.", Ask(compare).Text);
+        Assert.Contains($"add {Standby}.", Ask(compare, "--verbose").Text);
         Assert.DoesNotContain("stopped", Ask($"{compare} {Standby}").Text);
     }
 

@@ -7,12 +7,11 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 public class ShortAnswerTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
     [Theory]
-    [InlineData("the fastest blockchain: .* per episode", "compare")]
+    [InlineData("^FLchain seems to be the fastest blockchain, ", "compare")]
     [InlineData("^a and b are equally fast to within 1 %", "compare", "--variant", "a:", "--variant", "b:")]
     [InlineData("^In two-layer, poisoning", "compare", "--incentive", "none,stackelberg")]
     [InlineData(@"^Two-layer reaches an accuracy of 0\.\d\d\. An episode takes [\d.]+ s", "run")]
-    [InlineData(@"^With 12 devices instead of 8, an episode .* [\d.]+ s",
-        "sweep", "--axis", "network.devices-per-mec=2,3")]
+    [InlineData("^An episode .* with 12 devices instead of 8", "sweep", "--axis", "network.devices-per-mec=2,3")]
     [InlineData(
         @"^No design holds against \d+ %", "stress", "--set", "stress.trials=3", "--set", "stress.replications=1")]
     [InlineData(

@@ -66,7 +66,7 @@ public sealed class TraceAnswerTests(TinyStudy scratch) : IClassFixture<TinyStud
         @"\(median\): .* But one run of .* takes [\d.]+ h",
         Ask(
             "compare --sites 2 --devices 4 --designs flchain,central --episodes 2 --replications 15 "
-                + "--set compare.target-accuracy=0.2",
+                + "--set compare.target-accuracy=0.2 --verbose",
             "id,time (h),bandwidth (Mbit/s)\na,0,0\na,10,10\na,120,10"));
 
     [Theory]

@@ -24,7 +24,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
 
     [Theory]
     [InlineData("What can others learn", "DP-SGD")]
-    [InlineData("What do several rounds", @"stays at about 0\.88.* shortens from 5\.8\d s to 2\.[34]\d s")]
+    [InlineData("What do several rounds", @"^An episode .* shortens .* 0\.88 5\.8\d .* 0\.88 2\.[34]\d ")]
     public void A_recipe_answers_its_question(string heading, string expected) => AssertAnswers(heading, expected);
 
     [Theory]
@@ -39,7 +39,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
     [InlineData("Which sites of my backhaul", @"Worst link to lose: .* site \d \(Graz\) catches up in")]
     [InlineData("How do I get curves", "Two-layer, FLchain and BlockFL .* non-IID data from")]
     [InlineData("Is federated learning worth it", "if each site learns alone, .* J more than the central server")]
-    [InlineData("What does each device", "compute faster earn more.* A budget of 1 hires .* enough budget hires")]
+    [InlineData("What does each device", "compute faster earn more.* A budget of 1 hires .* unlimited budget hires")]
     [InlineData("When do reputations", "shut out .* At a threshold of 0")]
     [InlineData("How do I keep free riders", "Paying only for fresh work")]
     [InlineData("How long is an episode with ResNet", @"times for a model of 44\.7 MB")]

@@ -20,7 +20,7 @@ internal static class ReplyRules
     /// <summary>Checks that a design without updates does not win, and that the times were measured.</summary>
     public static void CheckVerdict(CommandReply compare)
     {
-        var verdict = compare.Text[..compare.Text.IndexOf("Per episode with", StringComparison.Ordinal)];
+        var verdict = Regex.Replace(compare.Accepted.Out.Split("\n\n")[0], @"\s+", " ");
         var rows = compare.ReadRows("summary.csv").ToLookup(row => row["metric"]);
         foreach (var idle in rows["updates_aggregated"].GroupBy(row => row["scheme"])
             .Where(design => design.All(row => row["mean"] == "0")))
@@ -34,8 +34,10 @@ internal static class ReplyRules
             .GroupBy(row => (row["scheme"], row["study"]))
             .Select(tasks => tasks.Average(row => double.Parse(row["mean"]))).ToArray();
         Assert.All(
-            Regex.Matches(verdict, @"(?<!adds) ([0-9.]+) s\b").Select(time => double.Parse(time.Groups[1].Value)),
-            seconds => Assert.True(means.Any(mean => Math.Abs((seconds / mean) - 1) < 0.006), $"{compare}"));
+            Regex.Matches(string.Join(' ', ReadTable(compare).SelectMany(row => row)), @"\b([0-9.]+) s\b")
+                .Select(time => time.Groups[1].Value),
+            shown => Assert.True(
+                means.Any(mean => Math.Abs(mean - double.Parse(shown)) <= 0.51 * GetLastDigit(shown)), $"{compare}"));
         Assert.DoesNotMatch(@"<td>[1-9][0-9]*\.[0-9]{9}", File.ReadAllText(compare.GetPath("report.html")));
     }
 
@@ -67,6 +69,9 @@ internal static class ReplyRules
         .. reply.Accepted.Out.ReplaceLineEndings("\n").Split('\n').SkipWhile(line => !line.StartsWith('─')).Skip(1)
             .TakeWhile(line => line.Length > 0).Select(line => Regex.Split(line.Trim(), " {2,}")),
     ];
+
+    private static double GetLastDigit(string number) =>
+        Math.Pow(10, -number.Split('.').Skip(1).Sum(part => part.Length));
 
     private static string Unquote(string option)
     {

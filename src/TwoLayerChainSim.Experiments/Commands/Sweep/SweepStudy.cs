@@ -47,7 +47,8 @@ internal sealed class SweepStudy
         DrawnMetrics = AskedMetrics.Resolve(scenario);
         var controls = DrawnMetrics.Any(LearningScore.IsScore) ? control?.PlanRuns() : null;
         var repeats = DrawnMetrics.Contains(Metrics.Delay) ? inPublic?.PlanRuns() : null;
-        var ofAveraging = DrawnMetrics.Contains(Metrics.Delay) ? EdgeAveraging.CreateControls(grid) : [];
+        var hasCost = DrawnMetrics.Any(metric => MetricRanking.GetScale(metric).IsCost);
+        var ofAveraging = hasCost ? EdgeAveraging.CreateControls(grid) : [];
         Runs =
         [
             .. SkipNeedlessTraining(grid).PlanRuns(), .. controls ?? [], .. repeats ?? [],

@@ -104,7 +104,9 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
 
     /// <summary>The few lines of the short answer that say what was simulated.</summary>
     public string Setting => string.Join(' ', Findings.Where(finding => finding.Importance == Importance.Setup)
-        .OrderBy(finding => finding.Id != SetupId).Select(finding => finding.Brief).Except([string.Empty]));
+        .OrderBy(finding => finding.Id != SetupId)
+        .Select(finding => ShowsExplanation && finding.Brief.Length == 0 ? finding.Text : finding.Brief)
+        .Except([string.Empty]));
 
     /// <summary>The paragraphs that say what was simulated.</summary>
     public IReadOnlyList<string> Setup => [.. ListTexts(Importance.Setup)];

@@ -37,7 +37,7 @@ internal static class UnusedMechanisms
 
             // Beside other designs, a baseline lacks these on purpose, and the command may have added it itself.
             let isByDesign = hasAttackedScheme && affected.All(point => point.Scheme.IsBaseline)
-            select isByDesign ? new StudyFinding("baseline", Importance.Setup, finding.Text) : finding;
+            select isByDesign ? StudyFinding.FromSetting("baseline", finding.Text).First() : finding;
     }
 
     /// <summary>Warns of the inputs that act in the user's own deployment, but not in a further study.</summary>

@@ -208,8 +208,11 @@ internal static class SchemeScores
         var exceptions = unreached.Length > 0 ? $" Too few runs reach it with {string.Join(", ", unreached)}." : "";
         exceptions += DescribeLongestRun(scores);
         var best = scores.MaxBy(score => score.Times.Reached.Length)!;
+        var miss = scores.Length == 1
+            ? $"{best.Reached} runs reach {target}."
+            : $"No design reaches {target} in most runs; at best, {best.Reached} do.";
         return reached.Length == 0
-            ? $"No design reaches {target} in most runs; at best, {best.Reached} do."
+            ? miss
             : $"Time to {target} (median{scope}): {string.Join(", then ", reached)}.{exceptions}";
     }
 

@@ -6,7 +6,7 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The headline for a list of attackers: which designs keep the score that they have without any.</summary>
 internal static class AttackerVerdict
 {
-    /// <summary>Returns an empty text unless attackers are the only condition, and all designs work without.</summary>
+    /// <summary>Returns an empty text unless only the attackers vary, and the score shows their harm.</summary>
     /// <param name="name">The name of the score within a sentence.</param>
     public static string Describe(GridDecision scores, string name)
     {
@@ -20,8 +20,11 @@ internal static class AttackerVerdict
 
         var (clean, worst) = (points[0], points[^1]);
         string[] ids = [.. clean.Measure(metric).Select(design => design.Id).Except(clean.Baselines)];
-        if (ids.Length == 0 || ids.Any(id => clean.Find(id, metric)!.Status.HasFailed())
-            || points.Any(point => ids.Any(id => point.Find(id, metric) is null)))
+
+        // A score does not show a backdoor or a captured chain, so the sentence on such a failure opens instead.
+        bool IsShownByScore(PointResult point, string id) => point.Find(id, metric)?.Status is { } status
+            && (!status.HasFailed() || (status == DesignStatus.LearnedNothing && point != clean));
+        if (ids.Length == 0 || !points.All(point => ids.All(id => IsShownByScore(point, id))))
         {
             return string.Empty;
         }
@@ -43,6 +46,15 @@ internal static class AttackerVerdict
         string[] names = [.. holds[true].Select(id => scores.Name(worst, id)).Distinct()];
         var holders = names.Length > 2 && !holds.Contains(false) ? "All designs" : Phrases.JoinFirst(names);
         var claim = $"{holders} {(names.Length == 1 ? "keeps its" : "keep their")} {name} even if {share}.";
+
+        // Near the limit, another seed could put a design on its other side.
+        var largest = holds[true].Max(id => points.Max(point => MeasureLoss(point, id)));
+        if (largest > clean.Settings.Stress.MaxAccuracyLoss / 2)
+        {
+            claim = $"{holders} {(names.Length == 1 ? "loses" : "lose")} up to {RatioText.FormatPoints(largest)} of "
+                + $"{name} if {share}.";
+        }
+
         string[] others = [.. holds[false].Select(id => grid.NameDesign(worst.GetRun(id))).Distinct()];
         return others.Length == 0 ? claim : $"{claim} {Conjugate(others.Length, others[0], "The others", outcome)}";
     }
@@ -59,14 +71,7 @@ internal static class AttackerVerdict
             return ("only guesses", "only guess");
         }
 
-        if (losers.All(design => design.Status.HasFailed()))
-        {
-            return ("fails", "fail");
-        }
-
         var loss = RatioText.FormatPoints(losers.Max(design => measureLoss(design.Id)));
-        return losers.Any(design => design.Status.HasFailed())
-            ? ($"fails or loses up to {loss}", $"fail or lose up to {loss}")
-            : ($"loses {loss}", $"lose up to {loss}");
+        return ($"loses {loss}", $"lose up to {loss}");
     }
 }

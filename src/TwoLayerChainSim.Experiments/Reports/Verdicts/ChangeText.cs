@@ -26,7 +26,8 @@ internal static class ChangeText
         var others = decision.Grid.Conditions.Where(axis => axis != condition)
             .Select(axis => $" (with {axis.Describe(axis.GetValue(change.After))})");
         var step = $"with {DescribeStep(condition, change)}{string.Concat(others)}";
-        if (change.Standing == Standing.Same || change.Size == 0)
+        var isTiny = !change.IsConfirmed && change.Size <= (EqualRatio - 1) * Math.Abs(change.Start);
+        if (change.Standing == Standing.Same || isTiny)
         {
             return $"{subject} stays at about {words.Format(change.End)} {step}.";
         }

@@ -13,7 +13,7 @@ internal sealed class GridVerdict(GridDecision decision)
     private const int MaxListed = 3;
 
     /// <summary>The lead in points below which two unconfirmed scores are close.</summary>
-    private const double SimilarScores = 2;
+    public const double SimilarScores = 2;
 
     /// <summary>The share of an episode from which training explains why designs are about equally fast.</summary>
     private const double DominantTraining = 0.75;
@@ -128,9 +128,10 @@ internal sealed class GridVerdict(GridDecision decision)
         var claim = $"{NameWinner(first[^1])} {_words.Verb} {Best}{LimitToWorking(first)}{Locate(first)}";
         if (ranges.Length == 1)
         {
-            var isOnlyCause = first.All(ranked => AveragingWin.Find(decision, ranked) is not null);
-            var cause = isOnlyCause ? ", but only because its sites average their updates" : NameAveraging(first);
-            return $"{claim}{DescribeLead(first[0], first[0].RunnerUp!)}{cause}.";
+            var lead = DescribeLead(first[0], first[0].RunnerUp!);
+            return first.All(ranked => AveragingWin.Find(decision, ranked) is not null)
+                ? $"{claim}{lead}, but only because its sites average their updates."
+                : $"{claim}{NameAveraging(first)}{lead}.";
         }
 
         var others = ranges.Skip(1)
@@ -138,16 +139,7 @@ internal sealed class GridVerdict(GridDecision decision)
         return $"{claim}{NameAveraging(first)}{string.Concat(others)}.";
     }
 
-    /// <summary>Returns a remark if two-layer wins by our averaging, or may do so; otherwise empty.</summary>
-    private string NameAveraging(RankedPoint[] range)
-    {
-        if (range.Any(ranked => AveragingWin.Find(decision, ranked) is not null))
-        {
-            return " (by averaging at its sites)";
-        }
-
-        return range.Any(ranked => AveragingWin.IsUntested(decision, ranked)) ? " (with averaging at its sites)" : "";
-    }
+    private string NameAveraging(RankedPoint[] range) => AveragingText.Remark(decision, range);
 
     /// <summary>Returns a phrase such as ", 3 % ahead of FLchain"; empty for a list, whose leads differ.</summary>
     private string DescribeLead(RankedPoint ranked, DesignResult rival)
@@ -190,20 +182,22 @@ internal sealed class GridVerdict(GridDecision decision)
         var close = ListClose(last);
         bool HasSameIds(RankedPoint ranked) => ListClose(ranked).Select(design => design.Id).Order()
             .SequenceEqual(close.Select(design => design.Id).Order());
-        if (!points.All(HasSameIds))
-        {
-            return Begin($"no {Rival} {_words.Verb} clearly {_words.Best}{place}.");
-        }
-
-        if (close.Length > 1)
+        if (close.Length > 1 && points.All(HasSameIds))
         {
             var metric = decision.Metric == Metrics.Delay ? "" : $" in {PlainNames.NameMetric(decision.Metric)}";
             var cause = points.All(IsMostlyTraining) ? ": training takes most of an episode" : string.Empty;
             return $"{NameLeaders(points, close, isFirst)} are too close to rank{metric}{place}{cause}.";
         }
 
+        if (points.Any(ranked => ranked.Leaders[0].Id != close[0].Id))
+        {
+            return Begin($"no {Rival} {_words.Verb} clearly {_words.Best}{place}: ")
+                + $"{Phrases.DescribeDoubt(last.Ranking.Replications, "a winner")}.";
+        }
+
         var doubt = Phrases.DescribeDoubt(last.Ranking.Replications, "it");
-        return $"{decision.Name(last.Point, close[0].Id)} {_words.Verb} {Best}{place}{NameAveraging(points)}"
+        var verb = _words.Verb == "is" ? "seems to be" : "seems to have";
+        return $"{decision.Name(last.Point, close[0].Id)} {verb} {Best}{place}{NameAveraging(points)}"
             + $"{DescribeLead(last, last.Leaders[1])}, but {doubt}.";
     }
 

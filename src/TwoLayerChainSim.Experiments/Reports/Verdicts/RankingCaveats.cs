@@ -26,7 +26,6 @@ internal static class RankingCaveats
 
         return
         [
-            .. Caveat.From(CaveatKind.Reversal, DescribeAveraging(delays)),
             .. Find(CaveatKind.LessWork, DescribeLessWork).Take(1), // Its numbers differ at each point.
             .. Find(CaveatKind.UnequalTrust, DescribeUnequalTrust),
             .. Find(CaveatKind.UnequalChecks, (ranked, name) => DescribeUnequalServer(name, ranked.Point)),
@@ -85,31 +84,6 @@ internal static class RankingCaveats
             $"With real TCP, either {legend.Label(leaders[0].Id)} or {legend.Label(rival.Id)} may be faster"
                 + $"{(close.Length < all.Length ? some : "")}: our time between sites can be off by "
                 + $"{EstimateText.Percent(TransferError.Share)}.");
-    }
-
-    /// <summary>Gives the times that reverse two-layer's last lead by averaging; empty if it has none.</summary>
-    private static string DescribeAveraging(GridDecision delays)
-    {
-        if (delays.Points.Select(ranked => AveragingWin.Find(delays, ranked)).LastOrDefault(found => found is not null)
-            is not { Ranked.Point: var point } win)
-        {
-            return string.Empty;
-        }
-
-        static string Format(DesignResult design) => EstimateText.WithUnit(design.Mean, "s");
-        List<string> sentences = [];
-        if (win.Published is { } published)
-        {
-            sentences.Add($"As published, {delays.Name(point, published.Id)} takes {Format(published)} and loses.");
-        }
-
-        if (win.Averaged is { } averaged)
-        {
-            sentences.Add(
-                $"With two-layer's averaging, {delays.Name(point, averaged.Id)} takes {Format(averaged)} and wins.");
-        }
-
-        return GridWords.Place(string.Join(' ', sentences), delays.Grid.Locate(point));
     }
 
     private static string DescribeLessWork(RankedPoint ranked, Func<string, string> name)

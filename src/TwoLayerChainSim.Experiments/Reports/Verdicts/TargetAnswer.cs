@@ -47,10 +47,11 @@ internal sealed class TargetAnswer(ResultGrid grid, LearningScore score)
             return answer;
         }
 
-        string[] explanation = [.. times, answer.Verdict, .. answer.Explanation];
+        string[] firsts = [.. _results.Select(result => result.Target).Distinct().Select(DescribeFirst)];
+        string[] explanation = [.. firsts[1..], .. times, answer.Verdict, .. answer.Explanation];
         return answer with
         {
-            Verdict = DescribeFirst(),
+            Verdict = firsts[0],
             Explanation = [.. explanation.Where(text => text.Length > 0)],
             NamesFailures = false,
         };
@@ -151,9 +152,8 @@ internal sealed class TargetAnswer(ResultGrid grid, LearningScore score)
     private string Name(TargetResult result) => Delays.Name(result.Point, result.Point.GetId(result.Run));
 
     /// <summary>Names the fastest designs where the target is reached soonest.</summary>
-    private string DescribeFirst()
+    private string DescribeFirst(double target)
     {
-        var target = _results[0].Target;
         TargetResult[] all = [.. _results.Where(result => result.Target == target)];
         if (all.Where(result => result.IsReached).MinBy(result => result.Times.Median) is not { } best)
         {
@@ -168,6 +168,11 @@ internal sealed class TargetAnswer(ResultGrid grid, LearningScore score)
                 .OrderBy(result => result.Times.Median).Select(Name).Distinct(),
         ];
         var first = all.Length > 1 ? " soonest" : string.Empty;
+        if (EdgeAveraging.IsOurDefault(best.Run.Scenario))
+        {
+            first += AveragingText.Remark(Delays, Delays.Points.Where(ranked => ranked.Point == best.Point));
+        }
+
         var scope = best.HasSeveralTasks ? " for the slowest task" : string.Empty;
         return $"{Phrases.JoinFirst(names)} {(names.Length == 1 ? "reaches" : "reach")} {NameTarget(target)}{first}"
             + $"{grid.Locate(best.Point)}, after {EstimateText.WithUnit(best.Times.Median!.Value, "s")}{scope}.";

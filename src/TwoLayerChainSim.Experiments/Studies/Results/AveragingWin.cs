@@ -1,11 +1,10 @@
 using TwoLayerChainSim.Experiments.Measurements;
-using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
-/// <summary>A lead in delay that two-layer has only by its <see cref="EdgeAveraging"/>.</summary>
+/// <summary>A lead in time, traffic or energy that two-layer has only by its <see cref="EdgeAveraging"/>.</summary>
 /// <param name="Published">Two-layer as published if it then loses its lead; otherwise null.</param>
-/// <param name="Averaged">FLchain with the same averaging if it then wins; otherwise null.</param>
+/// <param name="Averaged">FLchain with the same averaging if it then catches up; otherwise null.</param>
 internal sealed record AveragingWin(RankedPoint Ranked, DesignResult? Published, DesignResult? Averaged)
 {
     /// <summary>Returns null unless two-layer leads, and one of the control runs changes that.</summary>
@@ -21,14 +20,17 @@ internal sealed record AveragingWin(RankedPoint Ranked, DesignResult? Published,
             from control in decision.Grid.AveragingControls
             where control.Designs[0].ControlSuffix == suffix
             where decision.Grid.Identify(control) == decision.Grid.Identify(point)
-            from design in control.Measure(Metrics.Delay)
+            from design in control.Measure(decision.Metric)
             where point.Has(design.Id) && !design.Status.HasFailed()
             where control.GetSettings(design.Id).World.DeviceCount == point.GetSettings(design.Id).World.DeviceCount
             select design).MinBy(design => design.Mean);
         var published = FindFastest(EdgeAveraging.PublishedSuffix);
         var averaged = FindFastest(EdgeAveraging.AveragedSuffix);
-        published = published is not null && MeasureRatio(published, rival) > 1 ? published : null;
-        averaged = averaged is not null && MeasureRatio(averaged, contenders[0]) < 1 ? averaged : null;
+
+        // A tie ends the lead too.
+        const double Margin = Ranking.DefaultMargin / 100;
+        published = published is not null && MeasureRatio(published, rival) > 1 - Margin ? published : null;
+        averaged = averaged is not null && MeasureRatio(averaged, contenders[0]) < 1 + Margin ? averaged : null;
         return published is null && averaged is null ? null : new(ranked, published, averaged);
     }
 
@@ -36,12 +38,12 @@ internal sealed record AveragingWin(RankedPoint Ranked, DesignResult? Published,
     public static bool IsUntested(GridDecision decision, RankedPoint ranked) =>
         decision.Grid.AveragingControls.Length == 0 && FindBeatenRival(decision, ranked) is not null;
 
-    /// <summary>Returns the best other design if two-layer has the shorter mean episode; otherwise null.</summary>
+    /// <summary>Returns the best other design if two-layer has the lower mean cost; otherwise null.</summary>
     private static DesignResult? FindBeatenRival(GridDecision decision, RankedPoint ranked)
     {
         var contenders = ranked.Ranking.Contenders;
         bool HasOurDefault(DesignResult design) => EdgeAveraging.IsOurDefault(ranked.Point.GetScenario(design.Id));
-        if (decision.Metric != Metrics.Delay || contenders.Length == 0 || !HasOurDefault(contenders[0]))
+        if (!MetricRanking.GetScale(decision.Metric).IsCost || contenders.Length == 0 || !HasOurDefault(contenders[0]))
         {
             return null;
         }

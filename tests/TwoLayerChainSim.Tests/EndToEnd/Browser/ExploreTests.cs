@@ -11,6 +11,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd.Browser;
 [Trait("Category", "EndToEnd")]
 public sealed class ExploreTests(Chromium chromium) : IClassFixture<Chromium>, IDisposable
 {
+    private const string Undecided = "class=\"verdict\">[^<]*(one replication cannot confirm|too close to rank)";
     /// <summary>A job of a minute or more.</summary>
     private const string Large = "sites=100&devices=20&network=public-5g";
 
@@ -224,7 +225,7 @@ public sealed class ExploreTests(Chromium chromium) : IClassFixture<Chromium>, I
         await using var first =
             server.ReadAsync(Large).Where(part => part.Id is "answer" or "shards").GetAsyncEnumerator();
         await first.MoveNextAsync();
-        Assert.Contains("cannot confirm the fastest", first.Current.Html);
+        Assert.Matches(Undecided, first.Current.Html);
 
         Assert.Contains("2 sites", await server.ReadFirstAsync("answer", "sites=2"));
         while (await first.MoveNextAsync())
@@ -246,7 +247,7 @@ public sealed class ExploreTests(Chromium chromium) : IClassFixture<Chromium>, I
         }
 
         // A job that had gone on would have cached all replications, and its first answer would name the winner.
-        Assert.Contains("cannot confirm the fastest", await server.ReadFirstAsync("answer", Large));
+        Assert.Matches(Undecided, await server.ReadFirstAsync("answer", Large));
     }
 
     [Fact]

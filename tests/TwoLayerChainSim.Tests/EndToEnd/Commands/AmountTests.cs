@@ -32,7 +32,7 @@ public class AmountTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("run --metric accuracy,forks",
         "^These runs did not measure accuracy. It needs .* Forks per episode: 0")]
     [InlineData("compare --designs central,two-layer,flchain --metric disk",
-        @"^Two-layer has the lowest storage .* MB, against .* FLchain. Per day .* The central server has no")]
+        @"^Two-layer has the lowest storage .* ahead of FLchain.* Per day .* The central server has no")]
     [InlineData("compare --designs central,flchain --metric ledger_bytes",
         "^The ledger growth per episode of FLchain .* The storage per episode .* counts digests")]
     [InlineData("compare --metric disk,traffic,energy", "Per day .* Per participating .* omits idle servers")]

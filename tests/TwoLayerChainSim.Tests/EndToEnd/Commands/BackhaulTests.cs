@@ -177,7 +177,7 @@ public class BackhaulTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         Assert.Equal(isClose, answer.Contains("too close to rank"));
         Assert.Equal(isClose, answer.Contains("With real TCP, either"));
-        Assert.Equal(!isClose, answer.Contains("The blockchain adds"));
+        Assert.Equal(!isClose, answer.StartsWith("FLchain takes "));
     }
 
     [Fact]

@@ -73,7 +73,7 @@ public class RejectionCaveatTests(TinyStudy study) : IClassFixture<TinyStudy>
         var text = Execute(
             $"compare {Sized} --designs two-layer,central --set privacy.noise=dp-sgd --set privacy.epsilon=4");
 
-        Assert.Contains("Added: two-layer's update check", text);
+        Assert.Contains("the central server checks updates", text);
         Assert.DoesNotMatch($"{Cause}|no update|learned nothing|stopped", text);
     }
 

@@ -275,7 +275,7 @@ public class UntrainedAgreementTests(TinyStudy scratch, ITestOutputHelper output
             + "--environment rural-lte --model-size 1MB --backhaul 1Mbit/s --replications 2 "
             + "--set compare.delay-devices=[8]");
 
-        Assert.Matches(@"^Two-layer excluded \d\d % of the honest devices", reply.Text);
+        Assert.Matches(@"^Two-layer excluded many honest devices.* ! Two-layer excluded \d\d % of", reply.Text);
         Assert.DoesNotContain("does not count", reply.Text);
     }
 

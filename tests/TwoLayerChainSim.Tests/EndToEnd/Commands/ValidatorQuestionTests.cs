@@ -62,7 +62,7 @@ public class ValidatorQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy
         Assert.Equal(["Delay (s)", "Backbone traffic (MB)"], table[0].Keys.TakeLast(2));
 
         // 4 × 11 means and 8 models of 6.65 MB, against 12 × 11 means.
-        Assert.Matches("^With 4 validators, FLchain robust .* 346 MB .* tolerates 1 .* With 12 .* 879 MB", text);
+        Assert.Matches("^With 12 validators instead of 4, .* more .* 2.5 times .* 1 \\S+ 346 .* 3 \\S+ 879 ", text);
         Assert.Equal(4, ResultFolderCheck.Rows(Path.Combine(folder, "figures", "traffic-by-tolerance.csv")).Count);
     }
 

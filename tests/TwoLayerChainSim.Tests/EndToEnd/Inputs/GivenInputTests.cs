@@ -102,7 +102,7 @@ public class GivenInputTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         var reply = Ask($"compare {Table} --designs central --episodes 2 --replications 1 --set privacy.noise=dp-sgd");
 
-        Assert.Matches("learns alone without noise, and [0-9.]+ pooled with noise", reply.Text);
+        Assert.Matches("learns alone without noise. Pooled data give [0-9.]+ with noise", reply.Text);
         Assert.Contains("(dp-sgd) never acted in Sites alone: a site shares nothing, so it needs none.", reply.Text);
         Assert.True(reply.Measure("epsilon", ("scheme", "pooled")) > 0);
         Assert.DoesNotContain("warning", reply.Result.Error);
@@ -120,9 +120,9 @@ public class GivenInputTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData("compare --designs central,flchain", "^Time to an accuracy of 0.5 .* the central .*same accuracy")]
+    [InlineData("compare --designs central,flchain", "^The central server reaches an accuracy of 0.5 .*same accuracy")]
     [InlineData("run --designs central", "Time to an accuracy of 0.5 \\(median\\): the central server [0-9.]+ s")]
-    [InlineData("run --set learning.local-epochs=1 --non-iid --attackers 100%", "0.5 in most runs; at best, 0 of 2 do")]
+    [InlineData("run --set learning.local-epochs=1 --non-iid --attackers 100%", "0 of 2 runs reach an accuracy of 0.5")]
     [InlineData("run --tasks 2", "Time to an accuracy of 0.5 \\(median of the slowest task\\): two-layer")]
     public void The_time_to_a_given_target_is_in_the_answer(string command, string sentence) =>
         Assert.Matches(sentence, Ask($"{command} {Trained} --set compare.target-accuracy=50%").Text);

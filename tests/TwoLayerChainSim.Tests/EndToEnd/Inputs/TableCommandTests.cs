@@ -15,7 +15,7 @@ public sealed class TableCommandTests : IDisposable
     private int _results;
 
     [Theory]
-    [InlineData($"run {Brief} --verbose")]
+    [InlineData($"run {Brief}")]
     [InlineData($"compare --designs central,flchain --set learning.mode=timing-only {Brief}")]
     [InlineData($"sweep --axis attackers=0,20% {Brief}")]
     [InlineData("plan --sites 4 --devices 8 --deadline 1s --quick")]
@@ -24,7 +24,7 @@ public sealed class TableCommandTests : IDisposable
     {
         var file = Write("x,y", row => $"{row % 31}.5,{(row % 5 < 2 ? "MEC node" : "cell")}");
 
-        var reply = Ask($"{command} --data {file} --label y");
+        var reply = Ask($"{command} --data {file} --label y --verbose");
 
         Assert.Contains("Classes: 'cell' 60 %, 'MEC node' 40 %.", reply.Text);
     }

@@ -29,7 +29,8 @@ public class OwnDataTests(TinyStudy study) : IClassFixture<TinyStudy>
 
         var answer = Ask(
             "compare", "--data", study.PathOf("opposite.csv"), "--label", "fault", "--site-column", "plant",
-            "--devices", "4", "--designs", "central", "--episodes", "8", "--output", study.PathOf("opposite"));
+            "--devices", "4", "--designs", "central", "--episodes", "8", "--verbose",
+            "--output", study.PathOf("opposite"));
 
         Assert.Contains("each site is tested only on its own data, learning alone is better", answer);
         Assert.Matches("Sites alone .* Pooled data .* 800 rows train, and 200 test", answer);
@@ -42,7 +43,8 @@ public class OwnDataTests(TinyStudy study) : IClassFixture<TinyStudy>
     {
         var answer = Ask(
             "compare", "--data", Sensors, "--label", "fault", "--device-column", "machine", "--site-column", "plant",
-            "--designs", "central", "--episodes", "8", "--replications", "1", "--output", study.PathOf("once"));
+            "--designs", "central", "--episodes", "8", "--replications", "1", "--verbose",
+            "--output", study.PathOf("once"));
 
         Assert.Matches("may be better.* use --replications 4", answer);
         var page = Regex.Replace(File.ReadAllText(study.PathOf("once/report.html")), @"(<[^>]*>|\s)+", " ");

@@ -42,12 +42,14 @@ public class FailureCauseTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData(
         "run --sites 8 --shards 2 --crashed 2",
         "Two-layer stopped in 1 of 2 shards (shard 0): 2 of a shard's 4 sites are down")]
-    [InlineData(
-        "compare --designs two-layer,flchain --crashed 1,2",
-        "With 2 crashed sites, two-layer and FLchain stopped: 2 of the global chain's 4 sites are down, and it "
-            + "tolerates 1. With 1 crashed site, the global chain held")]
     public void The_answer_opens_with_the_sites_that_were_faulty(string command, string opening) =>
         Assert.StartsWith(opening, Ask($"{command} {Timed}"));
+
+    [Fact]
+    public void Causes_that_do_not_fit_the_headline_are_the_first_warning() => Assert.Matches(
+        "^With 2 crashed sites, two-layer and FLchain stopped. [^!]*! [^!]*: 2 of the global chain's 4 sites are down, "
+            + "and it tolerates 1. With 1 crashed site, the global chain held",
+        Ask($"compare --designs two-layer,flchain --crashed 1,2 {Timed}"));
 
     [Fact]
     public void A_malfunctioning_site_is_not_blamed_for_a_capture_by_devices() => Assert.StartsWith(

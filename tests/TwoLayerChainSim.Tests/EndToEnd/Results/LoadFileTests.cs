@@ -19,7 +19,7 @@ public class LoadFileTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Fact]
     public void The_links_of_a_line_carry_the_bytes_that_are_counted_by_hand()
     {
-        var (result, folder) = Execute($"run --designs central {Timed} --replications 1");
+        var (result, folder) = Execute($"run --designs central {Timed} --replications 1 --verbose");
 
         // The server is in Graz. Each other site sends it 4 updates, and gets the model back.
         var (model, update) = (1e6, 1e6 + 64);

@@ -68,7 +68,7 @@ public sealed class SiteDistanceTests : IDisposable
         var plan = OperatorQuestion.Expand(ScenarioReader.ReadText("name: plan", "plan", question)).Scenario!;
 
         static string Describe(ResolvedScenario one) =>
-            SetupText.Describe([new ObservedPoint("x", Study.FromScenario(one).PlanRuns()[0], [])]).Brief;
+            SetupText.Describe([new ObservedPoint("x", Study.FromScenario(one).PlanRuns()[0], [])]).Text;
         var setup = Describe(scenario);
         var assumptions = Describe(plan);
 

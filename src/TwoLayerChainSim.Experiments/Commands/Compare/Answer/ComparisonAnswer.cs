@@ -31,9 +31,14 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
         var tables = new ComparisonTable(results, own, chosen);
         var (table, brief) = BuildTables(tables, own.Point, chosen);
         var attacked = chosen.Length == 0 ? DescribeAttackers() : string.Empty;
-        var answer = GridAnswer.Compose(
-            table,
-            [attacked, .. DescribeChosen(chosen), DescribeRecall(), .. DescribeDesigns(delays, chosen.Length == 0)]);
+        var opensWithDelay = chosen.Length > 0 && AskedMetrics.Resolve(results.Plan.Scenario)[0] == Metrics.Delay;
+        string[] sentences =
+        [
+            attacked, .. opensWithDelay ? DescribeDelays(delays, isFirst: true) : [], .. DescribeChosen(chosen),
+            DescribeRecall(), .. DescribeDesigns(delays, isFirst: chosen.Length == 0),
+        ];
+        var answer = GridAnswer.Compose(table, sentences);
+        var opening = chosen.Length == 0 || opensWithDelay ? delays : new GridDecision(grid, chosen[0]);
         return answer with
         {
             BriefTable = brief,
@@ -44,6 +49,7 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
             Findings =
             [
                 .. DescribeListedSizes(),
+                .. AveragingText.ListCaveats(opening, delays),
                 .. RankingCaveats.List(delays),
                 .. BaselineAnswer.Create(results)?.ListReversal() ?? [],
                 .. Caveat.From(CaveatKind.IncentiveBaseline, DescribeMissingBaseline()),
@@ -85,15 +91,24 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
         return (full, brief.BuildForList(metric, name) ?? ofAllLists);
     }
 
-    /// <summary>Returns the score that an attack on the model lowers.</summary>
-    private (Metric Metric, string Name) ChooseScore() => TargetedRecall.Find(_grids.Main.Points) is { } recall
-        ? (recall.Metric, recall.Name)
-        : (results.Score.Metric, results.Score.Name);
+    /// <summary>Returns the metric that shows the harm of the attack.</summary>
+    private (Metric Metric, string Name) ChooseScore()
+    {
+        if (_grids.Main.Points.Any(point => point.Measure(Metrics.BackdoorSuccess).Length > 0))
+        {
+            return (Metrics.BackdoorSuccess, PlainNames.NameMetric(Metrics.BackdoorSuccess));
+        }
+
+        return TargetedRecall.Find(_grids.Main.Points) is { } recall
+            ? (recall.Metric, recall.Name)
+            : (results.Score.Metric, results.Score.Name);
+    }
 
     private string DescribeAttackers()
     {
         var (metric, name) = ChooseScore();
-        return results.Shares.Length > 0 ? AttackerVerdict.Describe(new(_grids.Main, metric), name) : string.Empty;
+        var isLost = results.Shares.Length > 0 && metric != Metrics.BackdoorSuccess;
+        return isLost ? AttackerVerdict.Describe(new(_grids.Main, metric), name) : string.Empty;
     }
 
     /// <summary>Gives the recall under a targeted attack in the own deployment; otherwise empty.</summary>
@@ -177,7 +192,9 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
         }
 
         // A design that learns better than the others matters more than one that is faster.
-        var hasBestLearner = scores.Points.Any(point => point.Outcome == RankOutcome.Winner);
+        var hasBestLearner = scores.Points.Any(point => point.Outcome == RankOutcome.Winner
+            || (point.Outcome == RankOutcome.Unconfirmed
+                && point.Ranking.ComputeLead(point.Leaders[0].Id) >= GridVerdict.SimilarScores));
         string[] opening = hasBestLearner ? [.. learning.Take(1), .. times] : [.. times, .. learning.Take(1)];
         return [alone, string.Join(' ', opening).Trim(), costs, .. learning.Skip(1), check];
     }

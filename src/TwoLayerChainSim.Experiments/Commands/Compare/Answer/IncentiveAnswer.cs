@@ -58,11 +58,17 @@ internal sealed class IncentiveAnswer(IncentiveDecision decision, Legend legend)
         MetricChange Compare(IncentiveOption option, Metric metric) =>
             new(metric, option.Design, before, Collect(option, study));
 
+        var changes =
+            from option in decision.Options.Eligible
+            where option.Design == paid.Design && IncentiveCatalog.Pays(option.Incentive)
+            group Name(option) by CompareTimes(Compare(option, Metrics.Delay)) into same
+            select $"{same.Key} with {Phrases.Join(same)}";
+        var verdict = $"Against {NameInSentence(baseline)}, an episode of {design} takes {Phrases.Join(changes)}.";
         var delay = Compare(paid, Metrics.Delay);
-        var verdict = $"With {Name(paid)} instead of {NameInSentence(baseline)}, an episode of {design} "
-            + $"{ChangeText.DescribeValues(delay)}.{ChangeText.DescribeStages(delay)}";
         List<string> sentences =
         [
+            $"With {Name(paid)} instead of {NameInSentence(baseline)}, an episode of {design} "
+                + $"{ChangeText.DescribeValues(delay)}.{ChangeText.DescribeStages(delay)}",
             $"The publisher pays {PaymentCaveats.FormatTokens(paid.FindMean(Metrics.Payment)!.Value)} tokens per "
                 + $"episode, which is {EstimateText.Percent(paid.FindMean(DeviceMetrics.PaymentRatio)!.Value)} of the "
                 + "cost of honest work.",
@@ -82,7 +88,19 @@ internal sealed class IncentiveAnswer(IncentiveDecision decision, Legend legend)
         var rows = decision.Options.All.OrderBy(option => option.Design != paid.Design);
         string NameRow(IncentiveOption option) =>
             option.Design == paid.Design ? Name(option) : $"{Name(option)} ({legend.Label(option.Design)})";
-        return new(verdict, BuildTable($"Mean episode of {design}", rows, NameRow)) { Explanation = sentences };
+        var others = rows.Any(option => option.Design != paid.Design) ? " and the others" : string.Empty;
+        return new(verdict, BuildTable($"Mean episode of {design}{others}", rows, NameRow)) { Explanation = sentences };
+    }
+
+    private static string CompareTimes(MetricChange delay)
+    {
+        if (delay.Standing == Standing.Same || delay.Size == 0)
+        {
+            return "as long";
+        }
+
+        var doubt = delay.IsConfirmed ? string.Empty : "probably ";
+        return doubt + RatioText.Compare(delay.End / delay.Start, ("as long", "longer", "less time"));
     }
 
     private PointResult Collect(IncentiveOption option, StudyResult study)
@@ -132,7 +150,10 @@ internal sealed class IncentiveAnswer(IncentiveDecision decision, Legend legend)
                     .Select(column => new Column<IncentiveOption>(column.Heading, one => Format(one, column.Metric))),
                 new("Left out", option => $"{option.FindMean(Metrics.Abstaining) + option.FindMean(Metrics.Late):0.0}"),
             ],
-            rows);
+            rows) with
+        {
+            ListsAskedValues = true,
+        };
     }
 
     /// <summary>Compares, within each design, every other working incentive with the first.</summary>

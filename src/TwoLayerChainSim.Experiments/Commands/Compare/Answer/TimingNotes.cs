@@ -26,11 +26,12 @@ internal sealed class TimingNotes(ComparisonResult results, PointResult verdict)
                 && !verdict.Has(design) && !result.Points.Any(point => IsFarBehind(design, point))
             group matters by (Limit: limit, Label: results.Legend.Label(design)))
             .ToLookup(design => design.Contains(true), design => design.Key);
-        string[] setup = [DescribeEpisodes(), DescribeUntrained(), DescribeShards(), .. Describe(omitted[false])];
+        string[] setup = [DescribeEpisodes(), DescribeUntrained(), .. Describe(omitted[false])];
         return
         [
             .. Caveat.From(CaveatKind.TooCostly, Describe(omitted[true])),
             .. StudyFinding.From("timing", Importance.Setup, string.Join(' ', setup.Where(text => text.Length > 0))),
+            .. StudyFinding.FromSetting("timing", DescribeShards()),
         ];
     }
 

@@ -96,6 +96,12 @@ internal sealed class PlanSetup(PlanStudy study, PlanResult result)
 
         if (study.AcceptedRisk is { } accepted)
         {
+            var compromised = Scenario.Settings.Plan.ByzantineMecNodes;
+            if (compromised > 0 && Scenario.Settings.World.Attacks.MaliciousMecNodes == 0)
+            {
+                brief.Add($"Risks are for {Phrases.Count([compromised], "compromised site")}.");
+            }
+
             Add($"Accepted risk: {PlanWords.FormatLimit(accepted)}.", isInBrief: _state.HasRiskyCandidate);
         }
 

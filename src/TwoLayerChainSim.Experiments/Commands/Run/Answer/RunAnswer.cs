@@ -88,7 +88,7 @@ internal sealed class RunAnswer(
         ];
         RunTopic[] learning =
         [
-            new(DescribeAccuracy()) { IsAsked = Devices.AreAttackersAsked && !Devices.IsPaid },
+            new(DescribeAccuracy()) { IsAsked = targets.Any() || (Devices.AreAttackersAsked && !Devices.IsPaid) },
             new(DescribeRecall()),
             new(success is null || isBackdoored ? string.Empty : $"The attackers' label is given to {marked}."),
             .. Devices.ListAttackers(),

@@ -22,9 +22,10 @@ internal sealed class LoadGridAnswer(
         var answer = new StudyAnswer(verdict, ValueTable.Build("transactions", title, headings, cells))
         {
             BriefTable = ValueTable.BuildBrief(title: string.Empty, headings, cells),
-            Explanation = [.. DescribeBottlenecks(), .. DescribeEpisodes()],
+            Explanation = [.. DescribeEpisodes()],
             Findings =
             [
+                .. Caveat.From(CaveatKind.OverloadedChain, DescribeBottlenecks()),
                 .. Caveat.From(CaveatKind.Unsettled, DescribeUncertainty()),
                 .. TransactionText.ListAssumptions(grid.Points.Select(point => point.Scenario)),
             ],

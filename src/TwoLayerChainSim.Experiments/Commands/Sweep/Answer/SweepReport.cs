@@ -92,6 +92,7 @@ internal sealed class SweepReport(SweptGrid swept, ResultGrid grid, MetricTable 
         var scores = decisions.Where(decision => LearningScore.IsScore(decision.Metric)).Take(1);
         return (answer with { FigureId = Swept.GetFigureId(metrics[0], swept.Keys[0]) })
             .With(GridAnswer.ListAmounts(grid, amounts))
+            .With(AveragingText.ListCaveats(decisions))
             .With(decisions.Where(decision => decision.Metric == Metrics.Delay).SelectMany(RankingCaveats.List))
             .With(scores.SelectMany(ListUnsettled));
     }

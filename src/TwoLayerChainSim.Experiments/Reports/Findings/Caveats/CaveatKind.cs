@@ -55,9 +55,6 @@ internal enum CaveatKind
     OtherBuild,
     TraceEnds,
 
-    // A design that is not the published one.
-    Unpublished,
-
     // The conditions under which a design would not have failed.
     ChosenPlaces,
     RuinedMean,
@@ -82,7 +79,8 @@ internal enum CaveatKind
     // A cost beyond its limit.
     Overspending,
 
-    // Unequal terms.
+    // A design that is not the published one, and unequal terms.
+    Unpublished,
     UnequalTrust,
     LessWork,
     TooCostly,

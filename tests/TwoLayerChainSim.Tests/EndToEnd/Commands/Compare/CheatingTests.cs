@@ -41,7 +41,7 @@ public class CheatingTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Fact]
     public void Without_a_check_the_answer_credits_no_protection() => Assert.Contains(
         "No update is checked, and the incentive does not stop poisoners",
-        Execute($"compare {Small} --designs flchain --as-published --incentive none,stackelberg").Text);
+        Execute($"compare {Small} --designs flchain --as-published --incentive none,stackelberg --verbose").Text);
 
     [Fact]
     public void Different_currencies_share_no_axis()

@@ -35,8 +35,8 @@ public class CityTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         var verdict = answer.GetProperty("verdict").GetString();
         Assert.Matches(
-            @"^Among blockchains that record every update, FLchain is the fastest with 1 site\. Two-layer is the "
-            + @"fastest with 6 to 8 sites\..* because each site sends one certified mean",
+            @"^Among blockchains that record every update, FLchain is the fastest with 1 site, and two-layer "
+            + @"with 6 to 8 sites.* because each site sends one certified mean",
             verdict);
     }
 
@@ -133,7 +133,7 @@ public class CityTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         var (answer, folder) = Compare(options);
 
-        Assert.DoesNotContain("sites", answer.GetProperty("verdict").GetString(), StringComparison.Ordinal);
+        Assert.DoesNotMatch(@"\d sites", answer.GetProperty("verdict").GetString());
         Assert.Contains("  city-sites: []\n", File.ReadAllText(Path.Combine(folder, "config.yaml")));
     }
 

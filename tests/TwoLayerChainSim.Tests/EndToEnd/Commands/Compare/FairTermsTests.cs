@@ -19,8 +19,8 @@ public class FairTermsTests(TinyStudy study) : IClassFixture<TinyStudy>
         var text = Ask($"{Timed} --sites 10 --devices 30 --model-size 1MB --designs flchain-robust,central-robust");
 
         Assert.Matches(
-            @"^FLchain robust takes [\d.]+ s per episode, and a server with the same protections [\d.]+ s\. "
-                + @"The blockchain (adds [\d.]+ s, and )?sends 9\d MB between sites instead of 18 MB\.",
+            @"^FLchain robust [^.]* a server with the same protections, and sends 5\.\d times as much between sites\."
+                + @".* FLchain robust .* 9\d MB .* Central robust .* 18 MB",
             text);
         Assert.DoesNotContain("Not like for like", text);
     }
@@ -88,8 +88,7 @@ public class FairTermsTests(TinyStudy study) : IClassFixture<TinyStudy>
         var text = Ask("compare --replications 6 --episodes 1 --set learning.mode=timing-only --sites 4 --devices 16 "
             + $"--designs central,{options}");
 
-        Assert.Matches(
-            $@"and the central server [\d.]+ s\. The blockchain adds [\d.]+ s, and sends \S+ .B {place} ", text);
+        Assert.Matches($@"(longer than|as long as) the central server, and sends \S+ times as much {place}\.", text);
     }
 
     [Theory]

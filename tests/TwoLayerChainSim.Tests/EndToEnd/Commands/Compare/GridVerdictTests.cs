@@ -69,7 +69,7 @@ public class GridVerdictTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         {
             var text = Ask($"sweep --designs flchain --devices 40 --axis {axis} --seed {seed} {Timed}").Text;
 
-            Assert.Matches($"^With .* lengthens from .* The stage '{stage}' adds", text);
+            Assert.Matches($"^An episode .* lengthens .* '{stage}'.* lengthens from .* The stage '{stage}' adds", text);
         }
     }
 
@@ -120,7 +120,8 @@ public class GridVerdictTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     [Fact]
     public void A_winner_at_all_sizes_is_named_once() => Assert.Single(Regex.Matches(
-        Ask($"compare --devices 20,40 --designs two-layer,flchain,central {Timed}").Text,
+        CommandReply.Ask($"compare --devices 20,40 --designs two-layer,flchain,central {Timed}", scratch.NewFolder())
+            .Text,
         "FLchain is the fastest"));
 
     [Fact]
@@ -164,7 +165,7 @@ public class GridVerdictTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         var reply = Ask($"sweep {Timed} --axis {axis.Value.Replace(' ', '~')}");
 
-        Assert.Matches("^With slow devices .* lengthens", reply.Text);
+        Assert.Matches("^An episode of two-layer lengthens .* with slow devices", reply.Text);
     }
 
     [Fact]
@@ -202,8 +203,8 @@ public class GridVerdictTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var own = Ask($"compare --variant A:scheme=flchain --variant Two-layer~Plus:scheme=two-layer {Timed}").Text;
         var builtIn = Ask($"compare --designs two-layer,central {Timed}").Text;
 
-        Assert.Contains("for Two-layer Plus", own);
-        Assert.Matches("^Two-layer takes .* and the central server", builtIn);
+        Assert.Contains("of Two-layer Plus", own);
+        Assert.Matches("^Two-layer takes .* than the central server", builtIn);
     }
 
     private CommandReply Ask(string command) => CommandReply.AskVerbose(command, scratch.NewFolder());

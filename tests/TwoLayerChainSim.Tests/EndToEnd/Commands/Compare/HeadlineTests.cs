@@ -22,7 +22,7 @@ public class HeadlineTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Matches("^Two-layer is the fastest, .* only because its sites average", ReadHeadline(reply));
         Assert.Equal(ReadDelay(published, "two-layer"), ReadDelay(reply, "two-layer-as-published"), 1e-9);
         Assert.Equal(ReadDelay(averaged, "flchain-edge"), ReadDelay(reply, "flchain-with-averaging"), 1e-9);
-        Assert.Contains($"! As published, two-layer takes {ReadDelay(published, "two-layer"):0.0} s", reply.Text);
+        Assert.Contains($"{ReadDelay(published, "two-layer"):0.0} s for two-layer as published", reply.Text);
     }
 
     [Fact]
@@ -31,7 +31,7 @@ public class HeadlineTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var reply = Ask($"compare --sites 4 --devices 40 --model-size 1MB {Timed} --designs two-layer,blockfl");
 
         Assert.True(ReadDelay(reply, "two-layer-as-published") < ReadDelay(reply, "blockfl-pow"));
-        Assert.Matches("^Two-layer is the fastest[^()]*$", ReadHeadline(reply));
+        Assert.Matches("^Two-layer is the fastest, ", ReadHeadline(reply));
         Assert.DoesNotContain("averag", ReadHeadline(reply));
     }
 
@@ -44,6 +44,45 @@ public class HeadlineTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var options = Regex.Replace(SlowLinks, $@"{list.Split(' ')[0]} \S+", list);
 
         Assert.Contains(words, ReadHeadline(Ask($"{command} {options} --designs two-layer,flchain")));
+    }
+
+    [Theory]
+    [InlineData("--metric traffic --set learning.mode=timing-only", "^Two-layer has the lowest traffic.* average")]
+    [InlineData("--metric delay,traffic --set learning.mode=timing-only", "^Two-layer is the fastest.* averag")]
+    [InlineData("--target-accuracy 0.5", @"^Two-layer reaches .* soonest \(by averaging")]
+    public void Other_leads_by_averaging_say_so(string options, string headline)
+    {
+        var reply = Ask($"compare --devices 16 --episodes 2 --backhaul 2Mbit/s --designs two-layer,flchain {options}");
+
+        Assert.Matches(headline, ReadHeadline(reply));
+        Assert.Contains("! On equal terms, two-layer loses its lead", reply.Text);
+    }
+
+    [Theory]
+    [InlineData("compare")]
+    [InlineData("sweep")]
+    public void A_backdoor_is_no_loss_of_accuracy(string command)
+    {
+        var reply = Ask($"{command} --devices 16 --episodes 3 --replications 1 --designs two-layer,flchain "
+            + "--attackers 0,50% --attack backdoor");
+
+        Assert.Contains("backdoor", ReadHeadline(reply));
+        Assert.DoesNotContain("keep", ReadHeadline(reply));
+    }
+
+    [Fact]
+    public void A_loss_near_the_limit_is_given() => Assert.Matches(
+        "^Two-layer loses up to 5 points of accuracy if 50 % attack. FLchain then loses 7 points",
+        ReadHeadline(Ask("compare --sites 4 --devices 16 --episodes 3 --replications 2 --attackers 0,50% "
+            + "--attack label-flip --non-iid --designs two-layer,flchain")));
+
+    [Fact]
+    public void Every_listed_incentive_is_in_the_headline_and_every_design_in_the_table()
+    {
+        var reply = Ask($"compare --devices 16 {Timed} --incentive none,stackelberg,contract");
+
+        Assert.Matches("(?=.*Stackelberg)(?=.*Contract)", ReadHeadline(reply));
+        Assert.Equal(reply.ReadRows("table.csv").Count, ReplyRules.ReadTable(reply).Length);
     }
 
     [Theory]
@@ -70,7 +109,7 @@ public class HeadlineTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData("0,60% --as-published", "^Two-layer keeps its accuracy even if 60 % attack. FLchain then ")]
+    [InlineData("0,60% --as-published", "^Two-layer loses up to 3 points of accuracy if 60 % attack. FLchain then ")]
     [InlineData("0,10%", "^Two-layer and FLchain keep their accuracy even if 10 % attack.$")]
     [InlineData("0,60% --set compare.defence=none", "^No design keeps its accuracy if 60 % attack. They then ")]
     public void A_list_of_attackers_names_the_designs_that_keep_their_accuracy(string options, string headline) =>

@@ -52,7 +52,7 @@ public class OptionListTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         const string Common = $"compare --designs two-layer,flchain --devices 20 {Trained}";
         string[] shares = ["0", "0.1", "0.2", "0.3", "0.4", "0.5"];
 
-        var reply = Ask($"{Common} --attackers {string.Join(',', shares)}");
+        var reply = Ask($"{Common} --attackers {string.Join(',', shares)} --verbose");
         var own = Ask($"{Common} --attackers 0.4 --set compare.defence=own");
 
         string Format(string design, string share) =>
@@ -74,7 +74,7 @@ public class OptionListTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         var reply = Ask($"sweep --designs two-layer,flchain --devices 12 --attackers 0,25% {Trained}");
 
-        Assert.Matches("^[^.]* the highest accuracy", reply.Text);
+        Assert.Matches("^Two-layer loses up to . points of accuracy if 25 % attack", reply.Text);
         Assert.Equal(["Accuracy", "25 %"], ReadTable(reply)[1][..2]);
     }
 
@@ -111,7 +111,7 @@ public class OptionListTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         const string Common = $"compare --variant A:~sites=4 --variant B:~sites=8 {Timed}";
 
-        var reply = Ask($"{Common} --devices 16,32,48");
+        var reply = Ask($"{Common} --devices 16,32,48 --verbose");
         var again = CommandReply.Ask("compare", scratch.NewFolder(), reply.GetPath("config.yaml"));
         var single = Ask($"{Common} --devices 48").Measure("delay", ("scheme", "b"), ("study", "deployment"));
 
@@ -121,7 +121,7 @@ public class OptionListTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Contains("Per episode with 4 to 8 sites", reply.Text);
         Assert.Equal(["16", "32", "48"], times.Select(row => row[1]));
         Assert.Equal(1, double.Parse(times[2][3]) / single, tolerance: 0.005);
-        Assert.Contains($"B {times[2][3]} s", reply.Text.Replace("B takes", "B"));
+        Assert.Equal(times[2][3], ReadTable(again).Single(row => row[0] == "B")[3]);
         Assert.Equal(["16", "32", "48"], ReadCurve("delay-by-devices", "devices"));
         Assert.Equal(["4", "8", "12"], ReadCurve("fig5b", "devices_per_mec"));
         Assert.Equal(ResultFolderCheck.Hashes(reply.Folder), ResultFolderCheck.Hashes(again.Folder));
@@ -130,7 +130,7 @@ public class OptionListTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Fact]
     public void A_verdict_names_the_devices_of_all_its_designs()
     {
-        var reply = Ask($"compare --variant A:~sites=4 --variant B:~sites=5 --devices 16,32 {Timed}");
+        var reply = Ask($"compare --variant A:~sites=4 --variant B:~sites=5 --devices 16,32 {Timed} --verbose");
 
         Assert.Contains("With 32 to 35 devices instead of 16 to 20", reply.Text);
     }
@@ -175,7 +175,7 @@ public class OptionListTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     [Fact]
     public void A_failure_names_the_attackers_as_the_table_does() => Assert.StartsWith(
-        "With 100 % attackers, FLchain learned nothing",
+        "FLchain does not keep its accuracy if 100 % attack. It then only guesses.",
         Ask($"compare --attackers 0,100% --designs flchain --devices 12 {Trained}").Text);
 
     [Fact]

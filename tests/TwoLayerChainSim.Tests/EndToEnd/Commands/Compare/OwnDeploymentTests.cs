@@ -31,7 +31,7 @@ public class OwnDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var stated = Regex.Match(answer, @"^An episode of two-layer takes ([\d.]+) s\.").Groups[1].Value;
         Assert.InRange(Parse(stated) / Parse(expected), 0.995, 1.005);
         Assert.Contains("Per episode with 4 sites × 3 devices", answer);
-        Assert.Contains("Further studies - Which design is faster with other sizes", answer);
+        Assert.Contains("Which design is faster with other sizes", answer);
     }
 
     [Fact]
@@ -54,14 +54,14 @@ public class OwnDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Contains("1 malfunctioning site", Execute("compare", [Timed, .. OneDesign]).Text);
 
     [Fact]
-    public void The_cause_of_the_exit_code_is_the_first_caveat_and_caveats_name_the_variants()
+    public void The_causes_of_a_stop_and_its_exit_code_come_first_and_caveats_name_the_variants()
     {
         var (result, text, _) = Execute(
             "compare", "gmuc.shards=2", "compare.delay-replications=0",
             "compare.variants={Alpha: {}, Beta: {two-layer.quality-check: none}}");
 
         Assert.Equal(3, result.ExitCode);
-        Assert.Matches("^[^!]*! A global chain of Alpha[^!]*stopped making progress[^!]*! To tolerate", text);
+        Assert.Matches("^[^!]*! Alpha and Beta stopped[^!]*! A global chain of Alpha[^!]*stopped making", text);
         Assert.Contains("Alpha, but not those of Beta", text);
     }
 
@@ -81,7 +81,7 @@ public class OwnDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var again = scratch.NewFolder();
         InProcessCli.RunAsTyped("compare", Path.Combine(folder, "config.yaml"), "--output", again);
 
-        Assert.Matches("Further studies .*- Slow links: .*[Ee]nergy", text);
+        Assert.Matches("Slow links: .*[Ee]nergy", text);
         Assert.Equal(
             File.ReadAllText(Path.Combine(sweep, "figures", "energy-by-rate.csv")),
             File.ReadAllText(Path.Combine(folder, "figures", "study-slow-links.csv")));

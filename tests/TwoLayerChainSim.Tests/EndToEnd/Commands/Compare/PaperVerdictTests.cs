@@ -9,18 +9,18 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 public class PaperVerdictTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 {
     [Theory]
-    [InlineData("--seed 1", "confirm the fastest .* Only two-layer checks", "not those of Fig. 5b")]
-    [InlineData("--set compare.defence=same", "! Times without attackers omit training", "two-layer checks")]
-    [InlineData("--set two-layer.quality-check=none", "! Times without attackers omit training", "two-layer checks")]
-    [InlineData("--set compare.answer=auto", "Times without attackers omit training", "Per episode with")]
-    [InlineData("--set compare.answer=deployment", "Per episode with", "Times without attackers omit training")]
-    [InlineData("--attackers 0", "Times by devices per site omit training", "Times without attackers")]
+    [InlineData("--seed 1", "^Under attack.* only two-layer checks.* radio limits", "not those of Fig. 5b")]
+    [InlineData("--set compare.defence=same", "! [^!]*radio limits, vote processing", "two-layer checks")]
+    [InlineData("--set two-layer.quality-check=none", "! [^!]*radio limits, vote processing", "two-layer checks")]
+    [InlineData("--set compare.answer=auto", "with no attack and only the paper's delays", "Traffic")]
+    [InlineData("--set compare.answer=deployment", "Design Episode Accuracy", "only the paper's delays")]
+    [InlineData("--attackers 0", "^Without attackers.* episode with [^;]*malfunctioning site;", "Under attack")]
     [InlineData("--set delays=all", "not those of Fig. 5b", "devices per site")]
     [InlineData("--set flchain.transfer=block", "not those of Fig. 5b", "devices per site")]
     [InlineData("--as-published --attackers 20%", "devices per site", "not those of Fig. 5b")]
     [InlineData("--designs two-layer,flchain", "not those of Fig. 5b", "devices per site")]
-    [InlineData("--attackers 0,20%", "Only two-layer has an update check.* Accuracy 20 %", "devices per site")]
-    [InlineData("--attackers 0,20% --set compare.defence=same", "not those of Fig. 5b", "has an update check")]
+    [InlineData("--attackers 0,20%", "20 % attack.* Accuracy by attackers.* Not like for like", "devices per site")]
+    [InlineData("--attackers 0,20% --set compare.defence=same", "not those of Fig. 5b", "Not like for like")]
     public void It_says_only_what_was_simulated(string options, string expected, string unexpected)
     {
         var result = Compare(ReadSmallPaper().Replace("mec: 50", "mec: 2"), options);
@@ -35,9 +35,9 @@ public class PaperVerdictTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var renamed = ReadSmallPaper().Replace("all delays:", "real times:")
             .Replace("FLchain's model sent once:", "all delays:");
 
-        var answer = Regex.Replace(Compare(renamed, "--replications 4").Out, @"\s+", " ");
+        var answer = Regex.Replace(Compare(renamed, "--replications 4 --verbose").Out, @"\s+", " ");
 
-        Assert.Matches("as the paper does. At 50 devices per site, FLchain is faster with all delays included", answer);
+        Assert.Matches("! With radio limits, .* all other delays, FLchain beats two-layer at 50 devices", answer);
         Assert.DoesNotContain("with real times", answer);
     }
 

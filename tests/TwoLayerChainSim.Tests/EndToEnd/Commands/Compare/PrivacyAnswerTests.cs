@@ -13,7 +13,7 @@ public class PrivacyAnswerTests(TinyStudy study) : IClassFixture<TinyStudy>
 
     [Fact]
     public void Compare_says_how_many_parties_see_an_update() => Assert.Matches(
-        @"Receivers[^─]* ─+ .*Edge averaging [^A-Z]+ s .*? 1 .*Two-layer .* 5 .*Receivers are the other",
+        @"Receivers[^─]* ─+ .*Edge averaging [^A-Z]+ s .*? 1 .*Two-layer .* 5 .*Receivers per update: the other",
         Execute("compare --designs two-layer,flchain-edge --set learning.mode=timing-only", exitCode: 0));
 
     [Theory]
@@ -114,7 +114,7 @@ public class PrivacyAnswerTests(TinyStudy study) : IClassFixture<TinyStudy>
             exitCode: 0));
 
     [Theory]
-    [InlineData("learning.dirichlet-alpha=0.2", @"remedy is Masked groups.* DP-SGD bounds .*\(epsilon 2\).* guessed ─")]
+    [InlineData("learning.dirichlet-alpha=0.2", @"remedy is Masked groups.* DP-SGD bounds .*\(epsilon 2\).* guessed")]
     [InlineData("privacy.epsilon=0.01", "^(?!.*DP-SGD bounds).*learn.* nothing")]
     [InlineData("learning.partition=iid", "^(?!.*remedy).*this probe has nothing to find")]
     public void The_verdict_on_leakage_follows_the_runs(string setting, string pattern)
@@ -136,7 +136,7 @@ public class PrivacyAnswerTests(TinyStudy study) : IClassFixture<TinyStudy>
 
     private string Execute(string command, int exitCode, string size = Small)
     {
-        var result = InProcessCli.RunAsTyped(
+        var result = InProcessCli.RunReal(
             [.. $"{command} {size}".Split(' '), "--progress", "off", "--output", study.NewFolder()]);
         Assert.True(exitCode == result.ExitCode, result.Error);
         return Regex.Replace(result.Out + result.Error, @"\s+", " ");

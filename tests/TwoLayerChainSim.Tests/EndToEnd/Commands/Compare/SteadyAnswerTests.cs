@@ -14,7 +14,7 @@ public class SteadyAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         var text = Ask($"why {Load} --set consensus.leader=turns {Down("1", "start:~6s")}").Text;
 
-        var (mean, took) = (Read(text, "takes # s,"), Read(text, "warm-up, took # s"));
+        var (mean, took) = (Read(text, "takes # s on average"), Read(text, "warm-up, took # s"));
         Assert.InRange(took, mean, 2 * mean);
         var intact = Ask($"run {Load} --set consensus.leader=turns").Measure("delay");
         Assert.Equal(took - intact, Read(text, "# s less without the fault"), 0.2);
@@ -275,11 +275,12 @@ public class SteadyAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Fact]
     public void The_row_without_a_load_also_follows_a_temporary_fault()
     {
-        const string Question = "compare --sites 4 --devices 4 --transactions 50 --consensus ibft --episodes 6";
+        const string Question =
+            "compare --sites 4 --devices 4 --transactions 50 --consensus ibft --episodes 6 --verbose";
 
         var (intact, faulty) = (Ask(Question), Ask($"{Question} {Down("1", "from-episode:~2,to-episode:~60")}"));
 
-        Assert.Equal(Read(intact.Text, "and # s alone"), Read(faulty.Text, "and # s alone"), tolerance: 0.03);
+        Assert.Equal(Read(intact.Text, "and # s without"), Read(faulty.Text, "and # s without"), tolerance: 0.03);
     }
 
     [Fact]
@@ -300,7 +301,7 @@ public class SteadyAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         const string Question = "compare --sites 4 --devices 4 --environment cross-silo --transactions 20 "
             + "--set faults=[{kind:~delay-spike,fraction:~1,layer:~global,delay:~10ms,start:~1s,stop:~#s}]";
 
-        double Measure(string stop) => Read(Ask(Question.Replace("#", stop)).Text, "and # s alone");
+        double Measure(string stop) => Read(Ask($"{Question.Replace("#", stop)} --verbose").Text, "and # s without");
 
         Assert.Equal(Measure("2"), Measure("119"), tolerance: 0.005);
     }
@@ -318,9 +319,10 @@ public class SteadyAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         var question = $"compare --sites {sites} --devices {sites} --crashed 1 --consensus ibft --transactions 50";
 
-        var (usual, longer) = (Ask(question).Text, Ask($"{question} --episodes 100").Text);
+        var (usual, longer) =
+            (Ask($"{question} --verbose").Text, Ask($"{question} --verbose --episodes 100").Text);
 
-        Assert.Equal(1, Read(usual, "and # s alone") / Read(longer, "and # s alone"), tolerance: 0.08);
+        Assert.Equal(1, Read(usual, "and # s without") / Read(longer, "and # s without"), tolerance: 0.08);
     }
 
     [Theory]

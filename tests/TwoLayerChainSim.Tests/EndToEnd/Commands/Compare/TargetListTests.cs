@@ -31,13 +31,13 @@ public class TargetListTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         var reply = Ask($"{command} --{name} {list} {common}");
 
-        Assert.StartsWith("Time to an accuracy of 0.4", reply.Text);
+        Assert.Matches(@"^Two-layer[^.]* reach(es)? an accuracy of 0\.4", reply.Text);
         Assert.DoesNotMatch("no effect|leaves out", reply.Accepted.Error);
         foreach (var value in list.Split(','))
         {
             var single = Ask($"run --{name} {value} {common}");
             Assert.Equal(0, single.Measure("time_to_accuracy_censored"));
-            Assert.Contains($" {Format(single.Measure("time_to_accuracy"))} s", reply.Text.Split(". ")[0]);
+            Assert.Contains($" {Format(single.Measure("time_to_accuracy"))} ", reply.Text);
         }
     }
 
@@ -104,7 +104,7 @@ public class TargetListTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var reply = CommandReply.AskVerbose($"{command} --devices 8,16 {Common}", scratch.NewFolder(), data);
 
         var single = CommandReply.AskVerbose($"run --devices 16 {Common}", scratch.NewFolder(), data);
-        Assert.Contains("Time to a balanced accuracy of 0.6", reply.Text);
+        Assert.Contains("reaches a balanced accuracy of 0.6", reply.Text);
         Assert.Equal(Format(single.Measure("time_to_balanced_accuracy")), ListTargetCells(reply)[^1]);
     }
 

@@ -27,14 +27,13 @@ public class TradeOffTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var answer = Ask("episodes=1", "replications=1", "compare.city-devices=4");
 
         var blocks = answer.Split("\n\n").Select(block => block.ReplaceLineEndings(" ")).ToArray();
-        Assert.Equal(3, blocks.Length);
-        Assert.Matches(@"^Does the paper hold\? .* paper's numbers are not shown.* ! The accuracies", blocks[0]);
-        Assert.Matches(@"^What does a blockchain cost\? \(6 sites × 4 devices.* Robust designs check", blocks[1]);
+        Assert.Equal(5, blocks.Length);
+        Assert.Matches(@"^Does the paper hold\? .* Our runs .* its claims", blocks[0]);
+        Assert.Matches(@"^What does a blockchain cost\? \(6 sites × 4 devices.* sends [\d.]+ times as much", blocks[1]);
         Assert.Matches(
             @"^What does it buy\? \(7 sites .* The robust blockchains keep an accuracy of 0\.[67]\d.* ruined \(0\.1",
             blocks[2]);
-        Assert.Matches(@"^With 6 validators, sites exchange \d.*B instead of [\d.]+ .B\.", blocks[1].Split(" s. ")[1]);
-        Assert.Matches(@"B\. The chain sends \d.*B by radio instead of [\d.]+ .B\.", blocks[1]);
+        Assert.StartsWith("! The accuracies rest on our setup", blocks[3], StringComparison.Ordinal);
         Assert.InRange(answer.Count('\n'), 20, 30);
         Assert.Contains("\n Central robust ", answer);
         Assert.DoesNotContain("Central server", answer);

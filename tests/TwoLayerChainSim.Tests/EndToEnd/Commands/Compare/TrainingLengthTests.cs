@@ -108,14 +108,14 @@ public class TrainingLengthTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("run --designs central", "The accuracy still rises")]
     [InlineData(
         $"compare {Untimed} --variant Slow:learning.learning-rate=0.03 --variant Fast:learning.learning-rate=0.3",
-        "The accuracy still rises with Slow, and its gap to Fast still closes")]
+        "The accuracy still rises with Slow, which is catching up with Fast")]
     [InlineData(
         $"sweep --designs central --axis {Rates}",
-        "The accuracy still rises with learning rate 0.03, and its gap to learning rate 0.3 still closes")]
+        "The accuracy still rises with learning rate 0.03, which is catching up with learning rate 0.3")]
     [InlineData(
         $"map --x backbone.rate=1Gbit/s --y environment=campus --between {Rates} --by accuracy",
-        "At some points, the accuracy still rises with learning-rate 0.03, and its gap to learning-rate 0.3 still "
-            + "closes")]
+        "At some points, the accuracy still rises with learning-rate 0.03, which is catching up with "
+            + "learning-rate 0.3")]
     public void Each_command_names_training_that_has_not_finished(string command, string caveat) =>
         Assert.Contains($"{caveat}; try --episodes 36.", ListCaveats($"{command} {Digits} --episodes 12"));
 

@@ -48,8 +48,7 @@ public class VariantTests(TinyStudy study) : IClassFixture<TinyStudy>
 
         Assert.Contains("\nPlain,", Text(folder, "figures/delay-by-scheme.csv"), StringComparison.Ordinal);
         Assert.Contains("y error plus expr", Text(folder, "figures/delay-by-scheme.tex"), StringComparison.Ordinal);
-        Assert.Matches(
-            "Plain[^<]* [0-9.]+ s for Slow", Text(folder, "report.html"));
+        Assert.Matches("Plain[^<]* as fast as Slow", Text(folder, "report.html"));
     }
 
     [Theory]

@@ -246,7 +246,7 @@ public class DeviceAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData("by budget", "^A budget of .* hires .* enough budget hires")]
+    [InlineData("by budget", "^A budget of .* hires .* an unlimited budget hires")]
     [InlineData("with and without reputations", @"share of attackers .* 0\+0 [^a-z]* 0 0 .*At a threshold of 0")]
     public void The_offered_command_answers_the_next_question(string purpose, string expected)
     {
@@ -262,7 +262,7 @@ public class DeviceAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             "run --devices 12 --incentive combined --attackers 25% --episodes 2 --replications 1 --metric traffic",
             "--data", scratch.MakeImages());
 
-        Assert.Contains("enough budget hires", Follow(run, "by budget").Text);
+        Assert.Contains("an unlimited budget hires", Follow(run, "by budget").Text);
     }
 
     [Theory]

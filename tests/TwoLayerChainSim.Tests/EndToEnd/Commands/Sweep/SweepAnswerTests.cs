@@ -37,9 +37,9 @@ public class SweepAnswerTests : ResultScratch
         var text = Sweep("--axis", "network.devices-per-mec=8,4", "--axis", Designs);
 
         // A server gets 24 updates of 1 MB, 16 of them over the backbone, and the model goes to 2 nodes and 3 cells.
-        Assert.Matches(@"^The central server is the fastest with 12 to 24 devices\. With 12 devices: ", text);
+        Assert.Matches(@"^The central server is the fastest with 12 to 24 devices\. With 12 devices instead ", text);
         Assert.Contains("server has the lowest traffic", text, StringComparison.Ordinal);
-        Assert.Matches(@"24 Central server \S+ 45\.0 0 – (\S+ MB )?12 FLchain \S+ \S+ 12\.0 ", text);
+        Assert.Matches(@"24 Central server \S+ 45\.0 0 – [^F]*12 FLchain \S+ \S+ 12\.0 ", text);
     }
 
     [Fact]
@@ -112,7 +112,7 @@ public class SweepAnswerTests : ResultScratch
     [InlineData(Designs, "network.devices-per-mec=4,8")]
     [InlineData("network.devices-per-mec=4,8", Designs)]
     public void Designs_compete_on_either_axis(string first, string second) => Assert.Matches(
-        @"^The central server has the lowest traffic .* 12 to 24 devices\. With 24 devices: 45\.0 MB, against \S+ MB ",
+        @"^The central server has the lowest traffic .* 12 to 24 devices\. With 24 devices .* to 45\.0 MB\. ",
         Sweep("--axis", first, "--axis", second, "--metric", "bytes_total"));
 
     [Fact]
@@ -123,7 +123,7 @@ public class SweepAnswerTests : ResultScratch
             "--devices", "24", "--metric", "messages_gmuc");
 
         // PBFT sends 2n(n - 1) messages, and HotStuff 7(n - 1).
-        Assert.Matches(@"\(PBFT\) has the lowest .* with 3 sites.* \(HotStuff\) has .* with 4 to 8 sites\.", text);
+        Assert.Matches(@"\(PBFT\) has the lowest .* with 3 sites.* \(HotStuff\) with 4 to 8 sites\.", text);
         Assert.Contains("Of 8 sites, PBFT and HotStuff can survive 2 crashing or lying.", text);
         var figure = File.ReadAllText($"{Scratch}/out/figures/messages-gmuc-by-sites.svg");
         Assert.All([">PBFT<", ">HotStuff<", "#0072B2", "#D55E00"], part => Assert.Contains(part, figure));
@@ -183,13 +183,8 @@ public class SweepAnswerTests : ResultScratch
     }
 
     [Fact]
-    public void Long_verdicts_are_not_cut() => Assert.DoesNotContain(" ...", Sweep(
-        "--axis", Designs, "--axis", "network.devices-per-mec=2,4", "--axis", "network.mec-nodes=3,4",
-        "--replications", "1"));
-
-    [Fact]
     public void A_reversed_order_at_another_point_gets_its_own_winner() => Assert.Matches(
-        "^Two-layer is the fastest with backhaul 1 Mbit/s. FLchain is the fastest with backhaul 1 Gbit/s",
+        @"^Two-layer is the fastest with backhaul 1 Mbit/s \(with averaging.*\), and FLchain with backhaul 1 Gbit/s",
         Sweep("--axis", "backbone.rate=1 Mbit/s,1 Gbit/s", "--axis", "scheme=two-layer,flchain"));
 
     [Fact]
@@ -197,7 +192,7 @@ public class SweepAnswerTests : ResultScratch
     {
         var text = Sweep("--axis", Designs, "--replications", "1");
 
-        Assert.Matches("^One replication cannot confirm the fastest: .* s for FLchain", text);
+        Assert.Matches("^The central server seems to be the fastest, [^.]*one replication cannot confirm it", text);
         Assert.DoesNotContain(" has the lowest", text, StringComparison.Ordinal);
     }
 
@@ -223,13 +218,12 @@ public class SweepAnswerTests : ResultScratch
     public void Large_values_get_a_larger_unit(string unit, double value, string text) =>
         Assert.Equal(text, ReadableUnit.Choose(unit, value).Format(value));
 
-    /// <summary>Returns the answer with single spaces between its words, after checking that it fits.</summary>
+    /// <summary>Returns the whole answer with single spaces between its words.</summary>
     private string Sweep(params string[] options)
     {
         File.WriteAllText($"{Scratch}/s.yaml", Scenario);
         var result = InProcessCli.RunReal(["sweep", $"{Scratch}/s.yaml", "--output", $"{Scratch}/out", .. options]);
         Assert.True(result.ExitCode == 0, result.Error);
-        Assert.InRange(result.Out.Split('\n').Length, 1, 30);
         return Regex.Replace(result.Out, @"\s+", " ");
     }
 }

@@ -18,7 +18,7 @@ public class TourTests(TourTests.Tour tour, TinyStudy scratch, Chromium chromium
     private static readonly string Readme = File.ReadAllText(Path.Combine(SourceTree.Root, "README.md"));
 
     [Fact]
-    public void It_gives_four_answers_on_one_screen() => AssertVerdicts(tour.Result);
+    public void It_gives_four_answers_that_each_fit_a_screen() => AssertVerdicts(tour.Result);
 
     [Theory]
     [Trait("Category", "LongFindings")]
@@ -257,16 +257,16 @@ public class TourTests(TourTests.Tour tour, TinyStudy scratch, Chromium chromium
         var lines = result.Out.TrimEnd().Split('\n').SkipLast(1).ToArray();
 
         Assert.True(result.ExitCode == 0, result.Error);
-        Assert.InRange(1 + lines.Sum(line => Math.Max(1, (line.Length + 79) / 80)), 30, 45);
-        Assert.DoesNotContain(lines, line => (line.Length > 80 && line[0] != '$') || line.EndsWith(" ..."));
+        Assert.DoesNotContain(lines, line => line.Length > 80 && line[0] != '$');
+        Assert.All(
+            Regex.Split(result.Out, @"\n\n(?=\d\. |Report: )")[1..5],
+            block => Assert.InRange(block.Split('\n').Length, 8, 20));
         Assert.Matches(
-            @"accuracy of 0\.8\d on generated digits, against 0\.7\d .* take [34]\.\d s, against 1\.\d s .* "
-            + "two-layer (is the fastest blockchain )?with 50 "
-            + @"(to 100 [^!]*|[^!]* no winner with 100 devices per site)\. For real digits[^!]* ! .* "
-            + @"FLchain is faster .* all delays .* Use 3 shards.* too risky\. If sites average[^!]* 1\d s\. "
-            + "! .* ruin .* flip labels .* learned nothing.* "
-            + @"Two-layer has the highest .* 0\.8.* Only two-layer has.* Leave out .* run stress\. ! .* "
-            + "100 % of the admitted devices train.* less energy .* An attacker earns",
+            @"Under attack, two-layer learns best, but FLchain is faster\. .* Two-layer 0\.8\d [34]\.\d\d s .*"
+            + @"FLchain 0\.7\d 1\.\d\d s .* only two-layer checks .* With radio limits, .* FLchain beats two-layer .* "
+            + @"Use 3 shards\. More are faster, .* <- use .* Averaging .* 1\d s\. ! .* poison .* "
+            + "Two-layer (keeps its|loses up to . points of) accuracy (even )?if 60 % attack. The others then only "
+            + @"guess.* Not like for like.* Devices that compute faster earn more\. All attackers are shut out",
             Flatten(result.Out));
     }
 

@@ -86,7 +86,7 @@ public class ProbabilitySearchTests
         var decision = SuiteDecision.Create(suite, [.. points], _ => DesignStatus.Worked);
         var answer = new SuiteReport(suite, decision, Legend.OfSchemes, LearningScore.Plain).Build().Answer;
 
-        Assert.EndsWith(" at 20 % attackers (Voters, placed).", answer.Verdict, StringComparison.Ordinal);
+        Assert.EndsWith(" at 20 % attackers (Voters, placed: inaccurate).", answer.Verdict, StringComparison.Ordinal);
         Assert.Contains("FLchain,40,60 / 20,", answer.Table!.ToCsv(), StringComparison.Ordinal);
     }
 

@@ -17,6 +17,8 @@ internal sealed class BriefComparison(ComparisonResult results, Metric[] chosen)
 
     private LearningScore Score => results.Score;
 
+    private int AskedCount => Math.Max(chosen.Length, AskedMetrics.Resolve(results.Plan.Scenario).Length);
+
     /// <summary>Creates the column of a metric's means; none if no design has one.</summary>
     public static Column<string>[] CreateColumn(string heading, PointResult? point, Metric metric)
     {
@@ -42,6 +44,7 @@ internal sealed class BriefComparison(ComparisonResult results, Metric[] chosen)
         [
             .. ListTargetColumns(point, rows),
             .. chosen.SelectMany(metric => CreateColumn(Swept.Title(metric), point, metric)),
+            .. CreateColumn(Swept.Title(Metrics.BackdoorSuccess), point, Metrics.BackdoorSuccess),
             .. recall is null ? [] : CreateColumn(Phrases.Capitalise(recall.Name), point, recall.Metric),
             .. recall is null ? [] : CreateColumn("Without check", _unchecked.FirstOrDefault(), recall.Metric),
         ];
@@ -68,7 +71,7 @@ internal sealed class BriefComparison(ComparisonResult results, Metric[] chosen)
     public ResultTable? BuildForList(Metric metric, string name)
     {
         var grid = results.Grids.Main;
-        if (grid.Conditions is not [var condition] || chosen.Length > 1)
+        if (grid.Conditions is not [var condition] || (chosen.Length > 0 && AskedCount > 1))
         {
             return null;
         }

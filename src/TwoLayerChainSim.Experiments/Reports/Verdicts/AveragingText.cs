@@ -1,0 +1,50 @@
+using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Studies;
+
+namespace TwoLayerChainSim.Experiments.Reports;
+
+/// <summary>The words for an <see cref="AveragingWin"/>.</summary>
+internal static class AveragingText
+{
+    /// <summary>Returns a remark if two-layer leads by our averaging at some points, or may; else empty.</summary>
+    public static string Remark(GridDecision decision, params IEnumerable<RankedPoint> points)
+    {
+        if (points.Any(ranked => AveragingWin.Find(decision, ranked) is not null))
+        {
+            return " (by averaging at its sites)";
+        }
+
+        return points.Any(ranked => AveragingWin.IsUntested(decision, ranked)) ? " (with averaging at its sites)" : "";
+    }
+
+    /// <summary>Gives the means that end two-layer's lead, for the first metric in which it has such a lead.</summary>
+    public static IEnumerable<StudyFinding> ListCaveats(params IEnumerable<GridDecision> decisions)
+    {
+        var texts =
+            from decision in decisions
+            from win in decision.Points.Reverse().Select(ranked => AveragingWin.Find(decision, ranked))
+            where win is not null
+            select Describe(decision, win);
+        return Caveat.From(CaveatKind.Reversal, texts.Take(1));
+    }
+
+    private static string Describe(GridDecision decision, AveragingWin win)
+    {
+        var (point, words) = (win.Ranked.Point, MetricWords.Choose(decision.Metric));
+        string Format(DesignResult design) =>
+            (design.Values.Count < win.Ranked.Ranking.Replications ? "about " : "") + words.Format(design.Mean);
+        List<string> clauses = [];
+        if (win.Published is { } published)
+        {
+            clauses.Add($"{Format(published)} for {decision.Name(point, published.Id)} as published");
+        }
+
+        if (win.Averaged is { } averaged)
+        {
+            clauses.Add($"{Format(averaged)} for {decision.Name(point, averaged.Id)} with the same averaging");
+        }
+
+        var place = decision.Grid.Locate(point);
+        return $"On equal terms{place}, two-layer loses its lead: {words.Subject} {words.Is} {Phrases.Join(clauses)}.";
+    }
+}
