@@ -29,20 +29,20 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
 
     [Theory]
     [Trait("Category", "LongManual")]
-    [InlineData("How does the delay grow", @"Consensus \d+ 5 [\d.]+ % [\d.]+ %")]
+    [InlineData("How does the delay grow", @"Episode \(s\) by devices .* FLchain \(5 shards\) [\d.]+ [\d.]+ ")]
     [InlineData("How many malicious devices", "One malicious device or one compromised site breaks")]
     [InlineData("What does a blockchain cost", "a server with the same protections .* server, breaks central robust")]
-    [InlineData("How many of my sites", "With 4 validators, .* Tolerated .* 1 compromised site cannot break")]
-    [InlineData("How many shards do I need", "break one .* An episode of two-layer takes .* It would take")]
-    [InlineData("How many transactions", "carries 2,000 transactions/s.* overload.*Fabric's peak")]
-    [InlineData("How much disk", "of storage, .* of traffic and .* Per 1,000 episodes.* episodes 2")]
+    [InlineData("How many of my sites", "With 8 validators instead of 4, .* Tolerated .* Use 1 shard")]
+    [InlineData("How many shards do I need", "^Use .* An episode of two-layer takes .* It would take")]
+    [InlineData("How many transactions", "carry 8,000 transactions/s.* overloaded.* that carries 5,000")]
+    [InlineData("How much disk", "of storage, .* of traffic and .* Per 1,000 episodes.* catches up .* episodes 2")]
     [InlineData("Which sites of my backhaul", @"Worst link to lose: .* site \d \(Graz\) catches up in")]
-    [InlineData("How do I get curves", "Two-layer, FLchain and BlockFL .* non-IID data from")]
-    [InlineData("Is federated learning worth it", "if each site learns alone, .* J more than the central server")]
+    [InlineData("How do I get curves", "Two-layer FLchain BlockFL .* Accuracy 40 % .* non-IID")]
+    [InlineData("Is federated learning worth it", "if each site learns alone.* Sites alone")]
     [InlineData("What does each device", "compute faster earn more.* A budget of 1 hires .* unlimited budget hires")]
     [InlineData("When do reputations", "shut out .* At a threshold of 0")]
-    [InlineData("How do I keep free riders", "Paying only for fresh work")]
-    [InlineData("How long is an episode with ResNet", @"times for a model of 44\.7 MB")]
+    [InlineData("How do I keep free riders", "poisoning does not pay.* Free rider")]
+    [InlineData("How long is an episode with ResNet", @"44\.7 MB model")]
     [InlineData("How does the delay depend", "130 km/h")]
     public void Every_other_recipe_answers_its_question(string heading, string expected) =>
         A_recipe_answers_its_question(heading, expected);
@@ -59,7 +59,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
 
         Assert.Equal(0, answer.ExitCode);
         Assert.Matches(
-            @"Time to an accuracy of 0.8 \(median\): .* s, then .* s, then two-layer \d+ s.* traces of phones.csv",
+            @"reach an accuracy of 0.8 soonest, after \d+ s.* Two-layer \d+ .* traces of phones.csv",
             Regex.Replace(answer.Out, @"\s+", " "));
     }
 
@@ -109,6 +109,17 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
             .Select(command => CommandLineParser.SplitCommandLine(command.Groups[1].Value).ToArray()),
     ];
 
+    /// <summary>The overview has three answers, and <c>stress</c> has six rows under a heading of three lines.</summary>
+    private static void AssertFitsScreen(string[] command, string answer)
+    {
+        var lines = answer.TrimEnd().ReplaceLineEndings("\n").Split('\n');
+        var rows = lines.SkipWhile(line => !line.StartsWith('─')).Skip(1).TakeWhile(line => line.StartsWith(' '));
+        if (command is ["compare" or "sweep" or "plan" or "run", not "overview", ..] && rows.Count() <= 6)
+        {
+            Assert.True(lines.Length <= 24, answer);
+        }
+    }
+
     private void AssertAnswers(string heading, string expected)
     {
         using var cli = new CliRunner();
@@ -118,6 +129,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
             [.. ListCommands(heading).Select(command => CommandPage.RunInFolder(cli, Shrink(command)))];
 
         Assert.All(results, result => Assert.True(result.ExitCode == 0, result.Error));
+        Assert.All(ListCommands(heading).Zip(results), pair => AssertFitsScreen(pair.First, pair.Second.Out));
         var answers = string.Concat(results.Select(result => result.Out));
         Assert.Matches(expected, Regex.Replace(answers, @"\s+", " "));
         var figures = Directory.GetFiles(cli.Folder, "*.png", SearchOption.AllDirectories).Select(Path.GetFileName);

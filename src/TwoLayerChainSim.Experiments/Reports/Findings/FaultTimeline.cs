@@ -122,7 +122,7 @@ internal static class FaultTimeline
         }
 
         return (table, stalled.Length == 0
-            ? $"No episode stalls under {acting}.{DescribeLongest(phases)}"
+            ? $"No episode stalls under {acting}{DescribeSlowdown(phases)}.{DescribeLongest(phases)}"
             : $"{subject} stalls in {episodes} {Phrases.JoinFirst(stalled.Select(FormatNumbers))}{runs}{recovery}.");
     }
 
@@ -140,6 +140,14 @@ internal static class FaultTimeline
             group outcome by outcome.Number into runs
             select new EpisodeOutcome(runs.Key, runs.Average(run => run.Seconds), runs.Any(run => run.HasStalled));
         return reported.Concat(added);
+    }
+
+    /// <summary>Returns a clause if the episodes with faults take much longer than those without.</summary>
+    private static string DescribeSlowdown(List<List<Episode>> phases)
+    {
+        var seconds = phases.SelectMany(phase => phase).ToLookup(one => one.Faults.Length > 0, one => one.Seconds);
+        var ratio = seconds.Count == 2 ? seconds[true].Average() / seconds[false].Average() : 1;
+        return ratio >= RatioText.MinFactor ? $", but episodes take {RatioText.FormatFactor(ratio)} as long" : "";
     }
 
     /// <summary>Returns a further sentence if the mean of a phase hides a much longer episode.</summary>

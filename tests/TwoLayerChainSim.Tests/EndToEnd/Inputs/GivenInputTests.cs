@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
@@ -42,6 +43,19 @@ public class GivenInputTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         Assert.Matches(@"No episode stalls under the faults\..* 1 none .* 2 to 3 outage .* 4 none ", text);
         Assert.DoesNotContain("never acted", text);
+    }
+
+    /// <summary>The devices of the site that is down move to a neighbour, which then copies far more updates.</summary>
+    [Fact]
+    public void The_headline_says_that_an_outage_slows_the_episodes_down()
+    {
+        var reply = Ask("run --sites 10 --devices 200 --model-size 5MB --episodes 3 --replications 1 "
+            + $"--set learning.mode=timing-only {Inject("mec-down, nodes: [3], from-episode: 2")}");
+
+        var factor = Regex.Match(reply.Text, @"^No episode stalls .*, but episodes take ([\d.]+) times as long\.");
+        double[] times = [.. ReplyRules.ReadTable(reply).Take(2).Select(row => double.Parse(row[2].Split(' ')[0]))];
+        Assert.True(factor.Success, reply.Text);
+        Assert.Equal(times[1] / times[0], double.Parse(factor.Groups[1].Value), tolerance: 0.06);
     }
 
     /// <summary>With churn, devices attach anew before the download, which begins after about 90 s.</summary>

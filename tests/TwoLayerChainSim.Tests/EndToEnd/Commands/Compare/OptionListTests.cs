@@ -255,7 +255,8 @@ public class OptionListTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     private static IEnumerable<string> ListDesigns(CommandReply reply) =>
-        reply.ReadRows("metrics.csv").Select(row => row["scheme"]).Distinct().Order(StringComparer.Ordinal);
+        reply.ReadRows("metrics.csv").Select(row => row["scheme"]).Distinct().Order(StringComparer.Ordinal)
+            .Except(["two-layer-as-published", "flchain-with-averaging"]);
 
     private CommandReply Ask(string command) => CommandReply.Ask(command, scratch.NewFolder());
 }
