@@ -109,7 +109,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
             .Select(command => CommandLineParser.SplitCommandLine(command.Groups[1].Value).ToArray()),
     ];
 
-    /// <summary>The overview has three answers, and <c>stress</c> has six rows under a heading of three lines.</summary>
+    /// <summary>The overview has three answers, and the table of <c>stress</c> has a tall heading and a note.</summary>
     private static void AssertFitsScreen(string[] command, string answer)
     {
         var lines = answer.TrimEnd().ReplaceLineEndings("\n").Split('\n');
