@@ -183,11 +183,17 @@ internal sealed class StudyReport(
             .Where(point => point.Status == DesignStatus.Stopped && point.FindCause() != FailureCause.None)
             .Select(point => point.Run.Key.Point).ToHashSet();
 
+        var controls = _runs.Where(run => run.ControlSuffix.Length > 0).Select(run => run.Key).ToHashSet();
+        var shown = new LedgerVerdicts([.. _ended.Where(result => !controls.Contains(result.Run))], expected: null)
+        {
+            NameDesign = experiment.Legend.Name,
+        };
+
         // A stop in a few runs does not change the status of a design, but distorts its means.
         var isHidden = verdict.IsAsExpected is null && experiment is { ReportsFailures: false, IsSearch: false }
-            && Ledgers.Rows.Any(row => row.Verdict.Kind == VerdictKind.Diverged
+            && shown.Rows.Any(row => row.Verdict.Kind == VerdictKind.Diverged
                 || (row.Verdict.Kind == VerdictKind.NoProgress && !explained.Contains(row.Run.Point)));
-        var caveat = isHidden ? $"{Ledgers.DescribeWorst()}." : string.Empty;
+        var caveat = isHidden ? $"{shown.DescribeWorst()}." : string.Empty;
         if (verdict.IsAsExpected == false)
         {
             caveat = $"{Ledgers.DescribeWorst() ?? verdict.Evidence}. The scenario does not expect that (exit code 3).";

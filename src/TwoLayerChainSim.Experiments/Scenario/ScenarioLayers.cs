@@ -71,11 +71,7 @@ internal sealed class ScenarioLayers(KeyBinder binder, DiagnosticList diagnostic
     public void Withdraw(string key)
     {
         var replaced = Draft[key].Source.Replaced!;
-
-        // A config.yaml also has lines for the defaults that depended on the value.
-        var dependent = DependentDefaults.Keys.Where(other => DependentDefaults.Keys.Contains(key)
-            && Draft[other].Source is { Layer: ValueLayer.Stored, SetBy: Setter.Default });
-        dependent.Append(key).ToList().ForEach(Unset);
+        Unset(key);
         Set([replaced]);
     }
 

@@ -99,7 +99,15 @@ internal static class ScenarioReader
         if ((stored is not null || ChosenKeys.HasMarks(text)) && !diagnostics.HasErrors)
         {
             var lines = new ScenarioLayers(binder, diagnostics, former).Draft;
-            binder.BindSources(ChosenKeys.Restore(text, lines));
+            var getSource = ChosenKeys.Restore(text, lines);
+            binder.BindSources(getSource);
+
+            // As lines, these defaults would not follow an option such as --environment.
+            var open = DependentDefaults.Keys.Where(key => getSource(key).SetBy == Setter.Default);
+            foreach (var key in former.StoredDefaultsCountAsChosen ? [] : open)
+            {
+                binder.Unbind(key);
+            }
         }
 
         binder.Layer = ValueLayer.Option;

@@ -31,17 +31,17 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Trait("Category", "LongManual")]
     [InlineData("How does the delay grow", @"Episode \(s\) by devices .* FLchain \(5 shards\) [\d.]+ [\d.]+ ")]
     [InlineData("How many malicious devices", "One malicious device or one compromised site breaks")]
-    [InlineData("What does a blockchain cost", "a server with the same protections .* server, breaks central robust")]
+    [InlineData("What does a blockchain cost", "a server with the same protections.* server, breaks central robust")]
     [InlineData("How many of my sites", "With 8 validators instead of 4, .* Tolerated .* Use 1 shard")]
     [InlineData("How many shards do I need", "^Use .* An episode of two-layer takes .* It would take")]
     [InlineData("How many transactions", "carry 8,000 transactions/s.* overloaded.* that carries 5,000")]
     [InlineData("How much disk", "of storage, .* of traffic and .* Per 1,000 episodes.* catches up .* episodes 2")]
     [InlineData("Which sites of my backhaul", @"Worst link to lose: .* site \d \(Graz\) catches up in")]
     [InlineData("How do I get curves", "Two-layer FLchain BlockFL .* Accuracy 40 % .* non-IID")]
-    [InlineData("Is federated learning worth it", "if each site learns alone.* Sites alone")]
+    [InlineData("Is federated learning worth it", "Balanced accuracy .* Sites alone .* Pooled data")]
     [InlineData("What does each device", "compute faster earn more.* A budget of 1 hires .* unlimited budget hires")]
-    [InlineData("When do reputations", "shut out .* At a threshold of 0")]
-    [InlineData("How do I keep free riders", "poisoning does not pay.* Free rider")]
+    [InlineData("When do reputations", "shut out .* with reputation threshold 0 instead")]
+    [InlineData("How do I keep free riders", "^In two-layer, poisoning .* Poisoner Free rider")]
     [InlineData("How long is an episode with ResNet", @"44\.7 MB model")]
     [InlineData("How does the delay depend", "130 km/h")]
     public void Every_other_recipe_answers_its_question(string heading, string expected) =>
@@ -65,9 +65,9 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
 
     [PythonTheory]
     [Trait("Category", "LongManual")]
-    [InlineData("Does my rule for the devices", "Mine .* Stackelberg game in energy .* time per episode")]
+    [InlineData("Does my rule for the devices", "Mine .* Stackelberg game .* Episode Energy")]
     [InlineData("How many devices does my own attack", "Your attack .* FLchain with my rule")]
-    [InlineData("Is my reputation formula", "Mine .*Built-in.* Report: .* Mine")]
+    [InlineData("Is my reputation formula", "Mine .*Built-in.* Report: .* Your reward")]
     public void A_recipe_with_own_rules_answers_its_question(string heading, string expected) =>
         AssertAnswers(heading, expected);
 

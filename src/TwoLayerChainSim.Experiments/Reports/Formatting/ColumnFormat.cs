@@ -25,7 +25,8 @@ internal readonly record struct ColumnFormat(ReadableUnit Unit, int Decimals)
     public static ColumnFormat Choose(Metric metric, IEnumerable<double> values, ReadableUnit unit)
     {
         double[] sizes = [.. values.Select(value => Math.Abs(value) / unit.Size).Where(size => size > 0).Order()];
-        if (LearningScore.IsScore(metric) || (metric.IsShare && sizes.All(size => size >= 0.1)))
+        var isScore = LearningScore.IsScore(metric) || metric.Name.StartsWith("recall_", StringComparison.Ordinal);
+        if (isScore || (metric.IsShare && sizes.All(size => size >= 0.1)))
         {
             // Scores count as equal to within one point.
             return new(unit, Decimals: 2);

@@ -12,6 +12,22 @@ internal sealed record TargetedRecall(Metric Metric, string Class)
 {
     public string Name => $"recall of {Class}";
 
+    /// <summary>Gives the range of the recall over the designs under such an attack; empty for none.</summary>
+    public static string Describe(params IEnumerable<PointResult> points)
+    {
+        PointResult[] attacked = [.. points.Where(point => Find(point) is not null)];
+        if (Find(attacked) is not { } recall)
+        {
+            return string.Empty;
+        }
+
+        var means =
+            from point in attacked
+            from design in point.Measure(recall.Metric).ExceptBy(point.Baselines, design => design.Id)
+            select design.Mean;
+        return $"Under the targeted attack, the {recall.Name} is {Phrases.FormatRange(means, format: "0.00")}.";
+    }
+
     /// <summary>Returns that of the first design with such an attack; null for none.</summary>
     public static TargetedRecall? Find(params IEnumerable<PointResult> points) => points
         .SelectMany(point => point.Designs.Where(run => run.ReportsScores))

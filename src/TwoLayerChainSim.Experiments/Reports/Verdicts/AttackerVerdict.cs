@@ -34,25 +34,27 @@ internal static class AttackerVerdict
         bool Keeps(PointResult point, string id) => !point.Find(id, metric)!.Status.HasFailed()
             && MeasureLoss(point, id) <= point.Settings.Stress.MaxAccuracyLoss;
         var holds = ids.ToLookup(id => points.All(point => Keeps(point, id)));
-        var share = $"{100 * GetShare(worst):0.##} % attack";
+        var condition = worst.Settings.World.Attacks.MaliciousMecNodes > clean.Settings.World.Attacks.MaliciousMecNodes
+            ? grid.Locate(worst).TrimStart()
+            : $"if {100 * GetShare(worst):0.##} % attack";
         DesignResult[] losers = [.. holds[false].Select(id => worst.Find(id, metric)!)];
         var outcome = DescribeLoss(losers, id => MeasureLoss(worst, id));
         if (!holds.Contains(true))
         {
             var subject = ids.Length == 1 ? $"{scores.Name(worst, ids[0])} does not keep" : "No design keeps";
-            return $"{subject} its {name} if {share}. {Conjugate(ids.Length, "It", "They", outcome)}";
+            return $"{subject} its {name} {condition}. {Conjugate(ids.Length, "It", "They", outcome)}";
         }
 
         string[] names = [.. holds[true].Select(id => scores.Name(worst, id)).Distinct()];
         var holders = names.Length > 2 && !holds.Contains(false) ? "All designs" : Phrases.JoinFirst(names);
-        var claim = $"{holders} {(names.Length == 1 ? "keeps its" : "keep their")} {name} even if {share}.";
+        var claim = $"{holders} {(names.Length == 1 ? "keeps its" : "keep their")} {name} even {condition}.";
 
         // Near the limit, another seed could put a design on its other side.
         var largest = holds[true].Max(id => points.Max(point => MeasureLoss(point, id)));
         if (largest > clean.Settings.Stress.MaxAccuracyLoss / 2)
         {
             claim = $"{holders} {(names.Length == 1 ? "loses" : "lose")} up to {RatioText.FormatPoints(largest)} of "
-                + $"{name} if {share}.";
+                + $"{name} {condition}.";
         }
 
         string[] others = [.. holds[false].Select(id => grid.NameDesign(worst.GetRun(id))).Distinct()];

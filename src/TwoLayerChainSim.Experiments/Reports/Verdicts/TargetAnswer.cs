@@ -151,31 +151,70 @@ internal sealed class TargetAnswer(ResultGrid grid, LearningScore score)
 
     private string Name(TargetResult result) => Delays.Name(result.Point, result.Point.GetId(result.Run));
 
-    /// <summary>Names the fastest designs where the target is reached soonest.</summary>
+    /// <summary>Names the fastest designs of each condition or, for one design, the fastest condition.</summary>
     private string DescribeFirst(double target)
     {
         TargetResult[] all = [.. _results.Where(result => result.Target == target)];
-        if (all.Where(result => result.IsReached).MinBy(result => result.Times.Median) is not { } best)
+        var reached = all.Where(result => result.IsReached).ToLookup(result => result.Point);
+        if (reached.Count == 0)
         {
             var designs = all.Any(result => result.Times.Median is not null) ? "working design" : "design";
             return $"No {designs} reaches {NameTarget(target)} in most runs.";
         }
 
-        var limit = best.Times.Median * (1 + (Ranking.DefaultMargin / 100));
-        string[] names =
-        [
-            .. all.Where(result => result.Point == best.Point && result.IsReached && result.Times.Median <= limit)
-                .OrderBy(result => result.Times.Median).Select(Name).Distinct(),
-        ];
-        var first = all.Length > 1 ? " soonest" : string.Empty;
-        if (EdgeAveraging.IsOurDefault(best.Run.Scenario))
+        var hasRivals = all.DistinctBy(result => result.Point).Count() < all.Length;
+        var leaders = reached.Select(ListFastest).ToArray();
+        var ranges = GroupByWinner(hasRivals ? leaders : [leaders.MinBy(fastest => fastest[0].Times.Median)!]);
+        var (first, names) = (ranges[0], ListNames(ranges[0]));
+        var claim = $"{Phrases.JoinFirst(names)} {(names.Length == 1 ? "reaches" : "reach")} {NameTarget(target)}"
+            + (all.Length > 1 ? " soonest" : string.Empty) + Qualify(first);
+        if (ranges.Count > 1)
         {
-            first += AveragingText.Remark(Delays, Delays.Points.Where(ranked => ranked.Point == best.Point));
+            claim += string.Concat(
+                ranges.Skip(1).Select(range => $", and {Phrases.JoinFirst(ListNames(range))}{Qualify(range)}"));
+        }
+        else if (first.DistinctBy(result => result.Point).Count() == 1)
+        {
+            var scope = first[0].HasSeveralTasks ? " for the slowest task" : string.Empty;
+            claim += $", after {EstimateText.WithUnit(first[0].Times.Median!.Value, "s")}{scope}";
         }
 
-        var scope = best.HasSeveralTasks ? " for the slowest task" : string.Empty;
-        return $"{Phrases.JoinFirst(names)} {(names.Length == 1 ? "reaches" : "reach")} {NameTarget(target)}{first}"
-            + $"{grid.Locate(best.Point)}, after {EstimateText.WithUnit(best.Times.Median!.Value, "s")}{scope}.";
+        PointResult[] missed = [.. all.Select(result => result.Point).Distinct().Where(one => !reached.Contains(one))];
+        return missed.Length == 0 ? $"{claim}." : $"{claim}. Too few runs reach it{grid.Locate(missed)}.";
+    }
+
+    /// <summary>Lists the soonest result of a point, and those that tie with it.</summary>
+    private static TargetResult[] ListFastest(IEnumerable<TargetResult> results)
+    {
+        var limit = results.Min(result => result.Times.Median) * (1 + (Ranking.DefaultMargin / 100));
+        return [.. results.Where(result => result.Times.Median <= limit).OrderBy(result => result.Times.Median)];
+    }
+
+    /// <summary>Joins the points that share a leader, and keeps the leaders of all points of a group.</summary>
+    private List<TargetResult[]> GroupByWinner(TargetResult[][] leaders)
+    {
+        List<TargetResult[]> ranges = [];
+        for (var open = leaders.SelectMany(point => point).ToList(); open.Count > 0;)
+        {
+            var wins = open.ToLookup(Name, result => result.Point);
+            var points = wins.MaxBy(design => design.Distinct().Count())!.ToHashSet();
+            ranges.Add([.. open.Where(one => points.Contains(one.Point) && points.IsSubsetOf(wins[Name(one)]))]);
+            open.RemoveAll(result => points.Contains(result.Point));
+        }
+
+        return ranges;
+    }
+
+    private string[] ListNames(TargetResult[] range) => [.. range.Select(Name).Distinct()];
+
+    /// <summary>Says where some designs lead, and whether our averaging is the cause.</summary>
+    private string Qualify(TargetResult[] range)
+    {
+        var points = range.Select(result => result.Point).ToHashSet();
+        var averaging = EdgeAveraging.IsOurDefault(range[0].Run.Scenario)
+            ? AveragingText.Remark(Delays, Delays.Points.Where(ranked => points.Contains(ranked.Point)))
+            : string.Empty;
+        return averaging + grid.Locate(points);
     }
 
     private string DescribePoint(IGrouping<PointResult, TargetResult> results)

@@ -15,7 +15,7 @@ public sealed class ExplorePresetTests : IDisposable
     private readonly CliRunner _cli = new();
 
     [Theory]
-    [InlineData("The paper", "^Two-layer is the fastest: .* Two-layer has the highest accuracy")]
+    [InlineData("The paper", "^Two-layer has the highest accuracy.* Two-layer is the fastest")]
     [Trait("Category", "LongManual")]
     public async Task A_preset_shows_its_finding_without_a_further_click(string name, string verdict)
     {
@@ -30,8 +30,8 @@ public sealed class ExplorePresetTests : IDisposable
     [Theory]
     [Trait("Category", "LongFindings")]
     [InlineData("Two-layer wins", "^Two-layer is the fastest blockchain")]
-    [InlineData("Two-layer loses", "^FLchain is the fastest blockchain: .* for two-layer")]
-    [InlineData("One compromised site", @"^Two-layer and FLchain learned nothing.* same accuracy: 0\.8")]
+    [InlineData("Two-layer loses", "^FLchain is the fastest blockchain, .* two-layer")]
+    [InlineData("One compromised site", @"^Two-layer and FLchain learned nothing.* robust[^0-9]*[0-9.]+ s\s*0\.8")]
     public Task Every_other_preset_shows_its_finding(string name, string verdict) =>
         A_preset_shows_its_finding_without_a_further_click(name, verdict);
 

@@ -38,7 +38,7 @@ public sealed class ExploreTests(Chromium chromium) : IClassFixture<Chromium>, I
         var (printed, folder) = Run(command);
         Assert.Contains(Flatten(await ReadAsync("#answer .verdict")), printed);
         var row = Flatten(await ReadAsync("#answer tr:nth-child(3)"));
-        Assert.Contains(row, printed);
+        Assert.True(printed.Contains(row), $"{row} is not in: {printed}");
         var steps = (await ReadAsync("#shards code")).Split(" && ");
         _cli.Run(steps[0].Split(' ')[1..]);
         Assert.Contains(Flatten(await ReadAsync("#shards .verdict")), Run(steps[1]).Printed);
@@ -358,7 +358,7 @@ public sealed class ExploreTests(Chromium chromium) : IClassFixture<Chromium>, I
     private (string Printed, string Folder) Run(string command)
     {
         var folder = Path.Combine(_cli.Folder, Path.GetRandomFileName());
-        using var process = _cli.Start([.. command.Split(' ')[1..], "--output", folder]);
+        using var process = _cli.StartProgram("dotnet", [_cli.Program, .. command.Split(' ')[1..], "--output", folder]);
         return (Flatten(CliRunner.Finish(process, TimeSpan.FromMinutes(5)).Out), folder);
     }
 }

@@ -45,6 +45,20 @@ public class SavedQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Theory]
+    [InlineData("--environment public-lte")]
+    [InlineData("--environment feng2022")]
+    [InlineData("--model-size 100kB")]
+    [InlineData("--incentive joint")]
+    public void The_stored_defaults_of_a_run_follow_a_further_option(string option)
+    {
+        const string Options = "--devices 8 --episodes 1 --replications 1 --set learning.mode=timing-only";
+
+        var file = Ask($"run {Options}").GetPath("config.yaml");
+
+        Assert.Empty(Ask($"run {option}", file).Keys.ListDifferences(Ask($"run {Options} {option}").Keys));
+    }
+
+    [Theory]
     [InlineData("--compromised 1", "--compromised 0")]
     [InlineData("--compromised 2", "--compromised 1")]
     [InlineData("--attackers 25% --set attacks.label-attack=random --compromised 1", "--compromised 0")]

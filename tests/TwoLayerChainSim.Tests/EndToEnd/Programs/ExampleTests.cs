@@ -115,7 +115,7 @@ public sealed class ExampleTests : IDisposable
     [PythonTheory]
     [Trait("Category", "LongManual")]
     [InlineData("my-rules", "^.*Mine .*Built-in")]
-    [InlineData("my-controller", @"^No design reaches an accuracy of 0\.8.*\nBandit .*All devices")]
+    [InlineData("my-controller", @"^No design reaches an accuracy of 0\.8.* Bandit .*All devices")]
     public void New_writes_an_example_of_rules_that_runs_in_an_empty_folder(string example, string verdict)
     {
         _cli.Environment["TWOLAYERCHAIN_PYTHON"] = Python.WithNumpy!;

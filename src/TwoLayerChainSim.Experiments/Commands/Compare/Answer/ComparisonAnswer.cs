@@ -16,6 +16,8 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
 {
     private readonly ComparisonGrids _grids = results.Grids;
 
+    private bool ListsAttackers => results.Shares.Length > 0;
+
     /// <summary>Builds the verdict and its table; null if no run gave a result.</summary>
     /// <param name="tolerance">The sentences on how many validators tolerate malicious ones.</param>
     public StudyAnswer? Build(IEnumerable<string> tolerance, string? figureId)
@@ -29,16 +31,26 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
         var delays = _grids.HasLists ? new GridDecision(grid, Metrics.Delay) : _grids.Delays!;
         var chosen = AskedMetrics.ListOpening(results.Plan.Scenario, results.Studies[0].Table);
         var tables = new ComparisonTable(results, own, chosen);
-        var (table, brief) = BuildTables(tables, own.Point, chosen);
-        var attacked = chosen.Length == 0 ? DescribeAttackers() : string.Empty;
-        var opensWithDelay = chosen.Length > 0 && AskedMetrics.Resolve(results.Plan.Scenario)[0] == Metrics.Delay;
+        var asked = AskedMetrics.List(results.Plan.Scenario, results.Studies[0].Table);
+        var (table, brief) = BuildTables(tables, own.Point, chosen, asked);
+        var attacked = asked.Length == 0 ? DescribeAttackers() : string.Empty;
+        var opensWithDelay = asked.FirstOrDefault() == Metrics.Delay && (chosen.Length > 0 || ListsAttackers);
+        PointResult[] trained = ListsAttackers || results.Trained is null ? grid.Points : [results.Trained];
         string[] sentences =
         [
             attacked, .. opensWithDelay ? DescribeDelays(delays, isFirst: true) : [], .. DescribeChosen(chosen),
-            DescribeRecall(), .. DescribeDesigns(delays, isFirst: chosen.Length == 0),
+            TargetedRecall.Describe(trained), .. DescribeDesigns(delays, isFirst: chosen.Length == 0),
         ];
         var answer = GridAnswer.Compose(table, sentences);
         var opening = chosen.Length == 0 || opensWithDelay ? delays : new GridDecision(grid, chosen[0]);
+        var averaging = AveragingText.ListCaveats(opening, delays);
+
+        // A lead in time reverses nothing in an answer that shows only scores.
+        if (ListsAttackers && asked.Length == 0 && grid.Conditions.Length == 1)
+        {
+            averaging = Caveat.From(CaveatKind.Assumption, averaging.Select(caveat => caveat.Text));
+        }
+
         return answer with
         {
             BriefTable = brief,
@@ -49,7 +61,7 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
             Findings =
             [
                 .. DescribeListedSizes(),
-                .. AveragingText.ListCaveats(opening, delays),
+                .. averaging,
                 .. RankingCaveats.List(delays),
                 .. BaselineAnswer.Create(results)?.ListReversal() ?? [],
                 .. Caveat.From(CaveatKind.IncentiveBaseline, DescribeMissingBaseline()),
@@ -69,7 +81,8 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
         return $"{verdict.Describe()} {verdict.DescribeCause()}".TrimEnd();
     }
 
-    private (ResultTable Full, ResultTable? Brief) BuildTables(ComparisonTable tables, PointResult own, Metric[] chosen)
+    private (ResultTable Full, ResultTable? Brief) BuildTables(
+        ComparisonTable tables, PointResult own, Metric[] chosen, Metric[] asked)
     {
         var brief = new BriefComparison(results, chosen);
         if (!_grids.HasLists)
@@ -82,7 +95,7 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
         {
             (metric, name) = (chosen[0], PlainNames.NameMetric(chosen[0]));
         }
-        else if (results.Shares.Length > 0)
+        else if (ListsAttackers && asked.Length == 0)
         {
             (metric, name) = ChooseScore();
         }
@@ -107,21 +120,8 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
     private string DescribeAttackers()
     {
         var (metric, name) = ChooseScore();
-        var isLost = results.Shares.Length > 0 && metric != Metrics.BackdoorSuccess;
+        var isLost = ListsAttackers && metric != Metrics.BackdoorSuccess;
         return isLost ? AttackerVerdict.Describe(new(_grids.Main, metric), name) : string.Empty;
-    }
-
-    /// <summary>Gives the recall under a targeted attack in the own deployment; otherwise empty.</summary>
-    private string DescribeRecall()
-    {
-        if (results is not { Trained: { } point, Shares.Length: 0 } || TargetedRecall.Find(point) is not { } recall)
-        {
-            return string.Empty;
-        }
-
-        var designs = point.Measure(recall.Metric).ExceptBy(point.Baselines, design => design.Id);
-        var range = Phrases.FormatRange(designs.Select(design => design.Mean), format: "0.00");
-        return $"Under this attack, the {recall.Name} is {range}.";
     }
 
     /// <summary>Describes all listed sizes, of which the general setup would name only the own one.</summary>
@@ -171,7 +171,7 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
         var scores = new GridDecision(trained, results.Score.Metric);
         var repeated = _grids.ListPoints(StudyKind.WithoutAddedCheck);
         var check = GridAnswer.DescribeAddedCheck(trained, repeated, results.Score);
-        if (results.Shares.Length > 0)
+        if (ListsAttackers)
         {
             var placed = GridWords.Place(alone, _grids.LocateOwn());
             return [.. DescribeScores(scores), placed, check, .. DescribeDelays(delays, isFirst: false), costs];

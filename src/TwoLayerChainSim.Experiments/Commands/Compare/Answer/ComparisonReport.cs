@@ -144,7 +144,19 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
         }
 
         var own = new TargetAnswer(results.Grids.Create([results.Trained]), results.Score);
-        return own.Open(opening, times).With(ListUntrainedSizes(results.Trained));
+        var opened = own.Open(opening, times);
+
+        // The time to a target is only one of the measures by which own rules are judged.
+        if (own.HasTimes && results.Trained.Designs.Any(run => run.Scenario.Settings.HasOwnRules))
+        {
+            opened = opened with
+            {
+                Verdict = $"{opened.Verdict} {opening.Verdict}",
+                Explanation = [.. opened.Explanation.Except([opening.Verdict])],
+            };
+        }
+
+        return opened.With(ListUntrainedSizes(results.Trained));
     }
 
     /// <summary>Without <c>compare.designs</c>, the sizes are those of the paper's curve of delay.</summary>

@@ -87,7 +87,7 @@ internal sealed class DeadlineVerdict(PlanStudy study, DeadlineResult result, Pl
         return Outcome switch
         {
             DeadlineOutcome.Met when chosen.SoleDesign is not null => $"{success}.",
-            DeadlineOutcome.Met => $"Use {option}: {DescribeRank()} {targets}.",
+            DeadlineOutcome.Met => $"Use {option}: {DescribeRank()} {targets}.{DescribeUntriedRates()}",
             DeadlineOutcome.LikelyMet => $"{success}{Likely}.",
             DeadlineOutcome.MetSoFar => $"{success}{SoFar}.",
             _ when _state.Candidates.Any(row => row.HasOpenDoubt) =>
@@ -103,10 +103,15 @@ internal sealed class DeadlineVerdict(PlanStudy study, DeadlineResult result, Pl
         var soFar = _state.Open.Length > 0 || _state.UntriedSites is not null ? " so far" : string.Empty;
         var hasDoubt = _state.Candidates.Any(row => row.Verdict == PlanVerdict.Refused && row.HasOpenDoubt);
         var clearly = hasDoubt || SiteAnswer.ListCloseCalls(_state, chosen).Length > 0 ? " clearly" : string.Empty;
-        return study.SeeksSites
-            ? $"the fewest sites{soFar} that{clearly} meet"
-            : $"the cheapest option{soFar} that{clearly} meets";
+        var best = IsAboutBackhaul(chosen) ? "the lowest rate tried" : "the cheapest option";
+        return study.SeeksSites ? $"the fewest sites{soFar} that{clearly} meet" : $"{best}{soFar} that{clearly} meets";
     }
+
+    /// <summary>The steps between rates are wide, so a rate between two of them may suffice.</summary>
+    private string DescribeUntriedRates() =>
+        IsAboutBackhaul(chosen) && _state.Candidates.TakeWhile(row => row != chosen).LastOrDefault() is { } lower
+            ? $" The next lower one was {lower.Choices[0].Value}."
+            : string.Empty;
 
     private string DescribeMiss(string deadline)
     {

@@ -84,8 +84,8 @@ internal abstract class PlanAnswer(PlanStudy study, PlanResult result)
     /// <param name="drawCandidates">Draws the candidates' metrics against the varied keys.</param>
     protected abstract ReportContent Build(Func<ImmutableArray<Figure>> drawCandidates);
 
-    private static bool HasTrouble(PlanCandidate candidate) =>
-        candidate.Samples.Any(run => run.Status.HasFailed() || run.Status == DesignStatus.ExcludesHonest);
+    private static bool HasTrouble(PlanCandidate candidate) => candidate.Samples.Any(
+        run => run.Status.HasFailed() || run.Status == DesignStatus.ExcludesHonest || run.IsModelRuined);
 
     private ImmutableArray<Figure> DrawCandidates(MetricTable table)
     {

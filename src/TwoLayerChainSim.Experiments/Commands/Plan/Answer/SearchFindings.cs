@@ -66,11 +66,7 @@ internal sealed class SearchFindings(PlanStudy study, PlanResult result)
             .Where(candidate => candidate.HasFailed || (!_state.IsInterrupted && doubtful.Contains(candidate)))
             .Take(MaxSentences)
             .Select(candidate => DescribeOpen(candidate, Names(candidate), study.Targets));
-
-        // A refusal needs its cause, which the table may not show.
-        var causes = result is TargetResult { State.Best: null } ? 1 : 0;
-        findings.AddRange(Caveat.From(CaveatKind.FailedDesign, DescribeRefused().Take(causes)));
-        findings.AddRange(StudyFinding.From("refused-candidate", Importance.Detail, DescribeRefused().Skip(causes)));
+        findings.AddRange(StudyFinding.From("refused-candidate", Importance.Detail, DescribeRefused()));
         findings.AddRange(Caveat.From(CaveatKind.OpenCandidate, explained));
         return [.. findings, .. _common.ListKnown()];
     }

@@ -81,10 +81,22 @@ internal sealed class SweepReport(SweptGrid swept, ResultGrid grid, MetricTable 
             .. rates,
         ];
         var (full, brief) = BuildTables(metrics);
+        var (opening, name, harm) = (decisions[0], table.Score.Name, string.Empty);
+        if (metrics.Any(LearningScore.IsScore) && TargetedRecall.Find(grid.Points) is { } recall)
+        {
+            brief = BuildTables([.. metrics.Prepend(recall.Metric).Distinct()], recall).Brief;
+            (opening, name, harm) = (new(grid, recall.Metric), recall.Name, TargetedRecall.Describe(grid.Points));
+            if (!LearningScore.IsScore(metrics[0]))
+            {
+                harm = $"{sentences[0]} {harm}";
+                sentences = sentences[1..];
+            }
+        }
+
         var attacked = LearningScore.IsScore(metrics[0]) && grid.Conditions.Length == 1
-            ? AttackerVerdict.Describe(decisions[0], table.Score.Name)
+            ? AttackerVerdict.Describe(opening, name)
             : string.Empty;
-        var answer = GridAnswer.Compose(full, [attacked, SummariseOtherMetric(decisions), .. sentences]) with
+        var answer = GridAnswer.Compose(full, [attacked, harm, SummariseOtherMetric(decisions), .. sentences]) with
         {
             BriefTable = brief,
             NamesFailures = attacked.Length > 0,
@@ -135,7 +147,8 @@ internal sealed class SweepReport(SweptGrid swept, ResultGrid grid, MetricTable 
         return UnsettledText.List(unsettled, Name, place, AdviseEpisodes);
     }
 
-    private (ResultTable Full, ResultTable Brief) BuildTables(Metric[] metrics)
+    /// <param name="recall">The metric that shows what the update check does, if the score does not.</param>
+    private (ResultTable Full, ResultTable Brief) BuildTables(Metric[] metrics, TargetedRecall? recall = null)
     {
         var column = ChooseColumnAxis(metrics.Length);
         var hasSeveralResults = metrics.Length + Unchecked.Points.Length > 1 || Targets is { HasTimes: true };
@@ -158,14 +171,16 @@ internal sealed class SweepReport(SweptGrid swept, ResultGrid grid, MetricTable 
             AddTargets(cells);
         }
 
-        var score = metrics.FirstOrDefault(LearningScore.IsScore, table.Score.Metric);
+        var score = recall?.Metric ?? metrics.FirstOrDefault(LearningScore.IsScore, table.Score.Metric);
+        var title = recall is null ? Swept.Title(score) : Phrases.Capitalise(recall.Name);
         var hasIntervals = metrics.Length <= MaxMetricsWithIntervals;
         foreach (var metric in metrics)
         {
-            cells.AddMeans(PlainNames.NameMetric(metric), metric, grid, hasIntervals, swept.Planned);
+            var name = metric == recall?.Metric ? recall.Name : PlainNames.NameMetric(metric);
+            cells.AddMeans(name, metric, grid, hasIntervals, swept.Planned);
             if (metric == score)
             {
-                cells.AddMeans(AddedCheckText.NameScore(Swept.Title(score)), score, Unchecked, hasIntervals);
+                cells.AddMeans(AddedCheckText.NameScore(title), score, Unchecked, hasIntervals);
             }
 
             if (Asked.Length > 0)
@@ -179,8 +194,10 @@ internal sealed class SweepReport(SweptGrid swept, ResultGrid grid, MetricTable 
             AddTargets(cells);
         }
 
-        var csvWords = swept.Labels.ListCsvWords(column).Append(AddedCheckText.GetCsvWord(Swept.Title(score)));
-        var briefTitle = metrics.Length == 1 && column is not null ? NameOnly(metrics[0]) : string.Empty;
+        var csvWords = swept.Labels.ListCsvWords(column).Append(AddedCheckText.GetCsvWord(title));
+        var briefTitle = metrics.Length == 1 && column is not null && Targets is not { HasTimes: true }
+            ? NameOnly(metrics[0])
+            : string.Empty;
         return (cells.Build("sweep", DescribeNumbers(metrics), csvWords), cells.BuildBrief(briefTitle));
     }
 

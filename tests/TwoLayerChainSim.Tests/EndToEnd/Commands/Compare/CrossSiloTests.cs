@@ -60,8 +60,8 @@ public partial class CrossSiloTests(TinyStudy scratch) : IClassFixture<TinyStudy
         // The chain sends 8 × 7 copies of 4 bytes per parameter between sites, and a server 2 × 7.
         var gigabytesPerCopy = 4 * 25_557_032L / 1e9;
         var traffic = FormattableString.Invariant(
-            $"{56 * gigabytesPerCopy:0.0} GB between sites instead of {14 * gigabytesPerCopy:0.0} GB");
-        Assert.Contains(traffic, answer, StringComparison.Ordinal);
+            $@"chain .* {56 * gigabytesPerCopy:0.0} GB\s+Central server .* {14 * gigabytesPerCopy:0.0} GB");
+        Assert.Matches(traffic, answer);
     }
 
     [Theory]

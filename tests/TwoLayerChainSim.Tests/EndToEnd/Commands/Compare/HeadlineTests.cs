@@ -138,6 +138,47 @@ public class HeadlineTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Theory]
+    [InlineData("sweep", "--attackers 0,50%")]
+    [InlineData("compare", "--attackers 25%,50%")]
+    [InlineData("compare", "--attackers 50% --backhaul 100Mbit/s,1Gbit/s")]
+    public void A_list_shows_the_recall_too(string command, string list)
+    {
+        var reply = Ask($"{command} --devices 16 --episodes 3 --replications 1 --designs two-layer,flchain {list} "
+            + "--attack targeted");
+
+        var lowest = reply.ReadRows("summary.csv")
+            .Where(row => row["metric"] == "recall_1" && row["scheme"] == "flchain" && row["episode"] is "3")
+            .Min(row => double.Parse(row["mean"]));
+        Assert.Contains("recall of class 1", ReadHeadline(reply));
+        Assert.Contains($"{lowest:0.00}", ReplyRules.ReadTable(reply).SelectMany(row => row));
+    }
+
+    [Theory]
+    [InlineData("compare", "--attackers 0,50% --as-published", "FLchain .* 0 % attackers, and two-layer with 50 %")]
+    [InlineData("sweep", "--backhaul 2Mbit/s,1Gbit/s", "Two-layer .* 2 Mbit/s, and FLchain with backhaul 1 Gbit/s")]
+    public void A_target_has_a_winner_in_each_condition(string command, string list, string headline) => Assert.Matches(
+        $"^{headline}",
+        ReadHeadline(Ask($"{command} --devices 16 --designs two-layer,flchain --target-accuracy 80% {list}")));
+
+    [Fact]
+    public void A_list_of_attackers_shows_the_delay_if_that_is_asked()
+    {
+        var reply = Ask($"compare {Trained} --designs two-layer,flchain --attackers 0,50% --metric delay");
+
+        Assert.Contains("fastest", ReadHeadline(reply));
+        Assert.Contains("Episode (s) by attackers", reply.Text);
+    }
+
+    [Fact]
+    public void A_list_of_compromised_sites_is_not_told_as_attackers() => Assert.Matches(
+        @"^FLchain robust .* with 1 compromised site\.",
+        ReadHeadline(Ask($"compare {Trained} --designs flchain-robust,flchain --compromised 0,1")));
+
+    [Fact]
+    public void The_runs_in_a_public_network_count_as_no_further_designs() =>
+        Assert.DoesNotContain("4 designs", Ask($"compare --devices 8 --crashed 0,2 {Timed} --verbose").Text);
+
+    [Theory]
     [InlineData("contract,stackelberg --attackers 10%")]
     [InlineData("none,contract")]
     public void Every_design_of_a_comparison_of_incentives_has_a_row(string incentives)

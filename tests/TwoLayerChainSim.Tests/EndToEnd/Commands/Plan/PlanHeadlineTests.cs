@@ -42,6 +42,18 @@ public class PlanHeadlineTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Matches(pattern, string.Join(' ', ReadHeadline(reply)));
     }
 
+    [Fact]
+    public void The_least_backhaul_names_the_rate_below_it()
+    {
+        var reply = Ask("--sites 8 --devices 40 --model-size 2MB --backhaul least --deadline 60s");
+
+        Assert.Matches("^Use .* 5 Mbit/s .* lowest rate tried .* next lower one was 2 Mbit/s", reply.Text);
+    }
+
+    [Fact]
+    public void A_search_for_sites_says_that_it_rounds_the_devices_up() => Assert.Contains(
+        "! 15 devices are rounded up to 21", Ask("--devices 15 --deadline 20s --compromised 2 --quick").Text);
+
     [Theory]
     [InlineData($"{SlowChain} --compromised 2")]
     [InlineData("--sites 4 --deadline 0.5s --quick")]

@@ -40,6 +40,7 @@ internal sealed class BriefComparison(ComparisonResult results, Metric[] chosen)
     public ResultTable Build(PointResult point, IEnumerable<string> rows)
     {
         var recall = TargetedRecall.Find(point);
+        var hasOwnRules = point.Designs.Any(run => run.Scenario.Settings.HasOwnRules);
         Column<string>[] asked =
         [
             .. ListTargetColumns(point, rows),
@@ -53,6 +54,7 @@ internal sealed class BriefComparison(ComparisonResult results, Metric[] chosen)
             new("Design", id => results.Legend.Label(id)),
             .. asked,
             .. CreateColumn("Episode", point, Metrics.Delay),
+            .. hasOwnRules ? CreateColumn("Energy", point, Metrics.Energy) : [],
             .. CreateColumn(Score.Heading, point, Score.Metric),
             .. CreateColumn("Without check", _unchecked.FirstOrDefault(), Score.Metric),
             .. CreateStatusColumn(point, rows),
@@ -67,16 +69,16 @@ internal sealed class BriefComparison(ComparisonResult results, Metric[] chosen)
         return table with { OptionalColumns = optional.Length, ListsAskedValues = true };
     }
 
-    /// <summary>Shows the first metric along one list; null for two lists, which need the full table.</summary>
+    /// <summary>Shows the first metric along one list; null if more lists or results need the full table.</summary>
     public ResultTable? BuildForList(Metric metric, string name)
     {
         var grid = results.Grids.Main;
-        if (grid.Conditions is not [var condition] || (chosen.Length > 0 && AskedCount > 1))
+        var targets = new TargetAnswer(grid, Score);
+        if (grid.Conditions is not [var condition] || (chosen.Length > 0 && (AskedCount > 1 || targets.HasTimes)))
         {
             return null;
         }
 
-        var targets = new TargetAnswer(grid, Score);
         var heading = GridTable.ChooseUnit(metric, grid).FormatHeading(name);
         GridAxis[] rows = [new("design", NameRow, label => label)];
         var hasSeveralTargets = targets.HasTimes && results.Settings.TargetAccuracy.Length > 1;
