@@ -138,8 +138,8 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
             figure => Assert.Contains(figure.Groups[1].Value, figures));
     }
 
-    /// <summary>A question with a load is short already, and fewer sites could not carry it.</summary>
-    private string[] Shrink(string[] command) => command.Contains("--transactions") ? command :
+    /// <summary>A question with a load or a table is short already, and other sizes would change it.</summary>
+    private string[] Shrink(string[] command) => command.Intersect(["--transactions", "--label"]).Any() ? command :
     [
         .. command.Zip(command.Prepend(""), (word, option) => word == "mnist" ? study.MakeImages()
             : option == "--devices" && word.Contains(',') ? "8,16"

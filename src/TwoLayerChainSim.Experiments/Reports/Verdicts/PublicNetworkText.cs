@@ -36,7 +36,7 @@ internal static class PublicNetworkText
     }
 
     private static CaveatKind GetKind(Effect effect) =>
-        effect == Effect.Reversal ? CaveatKind.Reversal : CaveatKind.PublicNetwork;
+        effect == Effect.Reversal ? CaveatKind.NetworkReversal : CaveatKind.PublicNetwork;
 
     private static (Effect Effect, string Text) Describe(GridDecision delays, PointResult point, Ranking ranking)
     {
@@ -46,6 +46,12 @@ internal static class PublicNetworkText
         var means = shown.Select(design => $"{delays.Name(point, design.Id)} {ValueCell.FormatResult(design, "s")}");
         string Compose(string outcome) =>
             $"In {PublicNetwork.Words}, {outcome}{delays.Grid.Locate(point)}: {string.Join(", ", means)}.";
+
+        // A headline also names a leader that few replications cannot confirm.
+        if (baseline.Leader is { } leader && ranking.Leader is { } other && leader != other)
+        {
+            return (Effect.Reversal, Compose("the answer changes"));
+        }
 
         if (HasOtherOutcome(ranking, baseline))
         {

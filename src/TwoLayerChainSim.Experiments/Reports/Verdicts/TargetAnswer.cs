@@ -164,6 +164,15 @@ internal sealed class TargetAnswer(ResultGrid grid, LearningScore score)
 
         var hasRivals = all.DistinctBy(result => result.Point).Count() < all.Length;
         var leaders = reached.Select(ListFastest).ToArray();
+        var misses = DescribeMisses([.. all.Where(result => !reached.Contains(result.Point))]);
+        if (!hasRivals && all.DistinctBy(result => result.Load).Count() > 1)
+        {
+            // The lowest load is always the soonest, and is often our own baseline.
+            var loaded = leaders.Select(fastest => fastest[0]).MinBy(result => (-result.Load, result.Times.Median))!;
+            return $"{Name(loaded)}'s time to {NameTarget(target)} is {FormatMedian(loaded)}"
+                + $"{grid.Locate(loaded.Point)}.{misses}";
+        }
+
         var ranges = GroupByWinner(hasRivals ? leaders : [leaders.MinBy(fastest => fastest[0].Times.Median)!]);
         var (first, names) = (ranges[0], ListNames(ranges[0]));
         var claim = $"{Phrases.JoinFirst(names)} {(names.Length == 1 ? "reaches" : "reach")} {NameTarget(target)}"
@@ -175,13 +184,21 @@ internal sealed class TargetAnswer(ResultGrid grid, LearningScore score)
         }
         else if (first.DistinctBy(result => result.Point).Count() == 1)
         {
-            var scope = first[0].HasSeveralTasks ? " for the slowest task" : string.Empty;
-            claim += $", after {EstimateText.WithUnit(first[0].Times.Median!.Value, "s")}{scope}";
+            claim += $", after {FormatMedian(first[0])}";
         }
 
-        PointResult[] missed = [.. all.Select(result => result.Point).Distinct().Where(one => !reached.Contains(one))];
-        return missed.Length == 0 ? $"{claim}." : $"{claim}. Too few runs reach it{grid.Locate(missed)}.";
+        return $"{claim}.{misses}";
     }
+
+    /// <param name="missed">The results of the points at which no design reaches the target.</param>
+    private string DescribeMisses(TargetResult[] missed)
+    {
+        var outcome = missed.All(result => result.HasFailed) ? "The runs fail" : "Too few runs reach it";
+        return missed.Length == 0 ? "" : $" {outcome}{grid.Locate(missed.Select(result => result.Point).Distinct())}.";
+    }
+
+    private static string FormatMedian(TargetResult result) => EstimateText.WithUnit(result.Times.Median!.Value, "s")
+        + (result.HasSeveralTasks ? " for the slowest task" : string.Empty);
 
     /// <summary>Lists the soonest result of a point, and those that tie with it.</summary>
     private static TargetResult[] ListFastest(IEnumerable<TargetResult> results)
@@ -243,6 +260,8 @@ internal sealed class TargetAnswer(ResultGrid grid, LearningScore score)
         /// <remarks>Under overload, a time says only how long the queue was.</remarks>
         public bool HasFailed => Point.Find(Point.GetId(Run), Metrics.Delay)!.Status.HasFailed()
             || Point.FindMean(Point.GetId(Run), LoadMetrics.TransactionsOverloaded) > 0;
+
+        public double Load => Run.Scenario.Settings.World.Transactions.Total;
 
         public bool IsReached => Times.Median is not null && !HasFailed;
 

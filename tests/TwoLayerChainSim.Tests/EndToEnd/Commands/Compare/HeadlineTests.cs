@@ -160,6 +160,27 @@ public class HeadlineTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         $"^{headline}",
         ReadHeadline(Ask($"{command} --devices 16 --designs two-layer,flchain --target-accuracy 80% {list}")));
 
+    [Theory]
+    [InlineData("500")]
+    [InlineData("100,500")]
+    public void A_target_under_loads_is_timed_at_the_highest(string loads)
+    {
+        var reply = Ask($"compare --devices 8 --transactions {loads} --target-accuracy 50% --episodes 3 "
+            + "--set learning.mode=real --set learning.model=softmax");
+
+        var time = ReplyRules.ReadTable(reply).Last()[^1];
+        Assert.Contains($"time to an accuracy of 0.5 is {time} s with 500 transactions", ReadHeadline(reply));
+    }
+
+    [Fact]
+    public void A_reversal_by_the_network_is_shown_beside_one_by_averaging()
+    {
+        var reply = Ask($"compare --sites 8 --devices 160 --backhaul 100Mbit/s --designs two-layer,flchain {Timed}");
+
+        Assert.Contains("! On equal terms, two-layer loses its lead", reply.Text);
+        Assert.Contains("! In public-5g (no multicast or D2D), the answer changes", reply.Text);
+    }
+
     [Fact]
     public void A_list_of_attackers_shows_the_delay_if_that_is_asked()
     {
