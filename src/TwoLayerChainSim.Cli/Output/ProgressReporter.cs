@@ -32,6 +32,7 @@ internal sealed class ProgressReporter : IProgress<ExperimentProgress>, IDisposa
     /// </summary>
     private long? _workStart;
     private bool _isDisposed;
+    private bool _showsHint;
 
     /// <param name="mode"><c>auto</c>, <c>live</c>, <c>plain</c> or <c>off</c>.</param>
     /// <param name="columns">
@@ -62,7 +63,7 @@ internal sealed class ProgressReporter : IProgress<ExperimentProgress>, IDisposa
     private bool AllowsInterjections { get; init; } = true;
 
     /// <summary>The terminal if the answer follows on the same screen; otherwise null.</summary>
-    private Terminal? Screen { get; init; }
+    public Terminal? Screen { get; init; }
 
     /// <summary>Creates a reporter that writes to standard error, in the mode of <c>--progress</c>.</summary>
     /// <remarks>With <c>--quiet</c>, the mode <c>auto</c> means <c>off</c>.</remarks>
@@ -100,9 +101,12 @@ internal sealed class ProgressReporter : IProgress<ExperimentProgress>, IDisposa
     public void Interject(IEnumerable<string> sentences, ResultTable? table)
     {
         var emphasis = sentences.Contains(StagedStudy.Continuation) ? Emphasis.Headline : Emphasis.None;
+
+        // As a line of its own, the hint would remain between the headline and the table.
+        var movesHint = emphasis == Emphasis.Headline && _getTerminalWidth is not null;
         List<Paragraph> paragraphs =
         [
-            .. sentences.Select(
+            .. sentences.Where(sentence => !movesHint || sentence != StagedStudy.Continuation).Select(
                 sentence => Paragraph.Wrap(sentence, sentence == StagedStudy.Continuation ? Emphasis.None : emphasis)),
             .. table is null ? [] : new[] { ShortAnswer.FormatTable(table) },
         ];
@@ -115,6 +119,7 @@ internal sealed class ProgressReporter : IProgress<ExperimentProgress>, IDisposa
         {
             paragraphs.ForEach(paragraph => paragraph.WriteTo(_writer, Screen is { HasStyles: true }));
             _writer.WriteLine();
+            _showsHint |= movesHint;
             if (emphasis == Emphasis.Headline)
             {
                 Screen?.ShownEarly.UnionWith(paragraphs.Select(paragraph => paragraph.Text));
@@ -194,7 +199,8 @@ internal sealed class ProgressReporter : IProgress<ExperimentProgress>, IDisposa
     /// </summary>
     private string FormatProgressLine()
     {
-        var (done, total, activity) = _latest;
+        var (done, total, _) = _latest;
+        var activity = _showsHint ? "Ctrl-C ends the study with a report" : _latest.Activity;
         var elapsed = FormatDuration(_clock.GetElapsedTime(_start));
         if (total <= 0)
         {

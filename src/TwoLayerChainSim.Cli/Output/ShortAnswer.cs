@@ -13,8 +13,13 @@ internal static class ShortAnswer
     private const int MaxAskedRows = 20;
 
     /// <param name="report">The path of report.html; null if the command writes none.</param>
-    public static void WriteShortAnswer(this Terminal terminal, StudyAnswer answer, string? report = null) =>
+    public static void WriteShortAnswer(this Terminal terminal, StudyAnswer answer, string? report = null)
+    {
+        // An explanation follows all blocks that were shown early, so it needs its question again.
+        var explained = answer.Blocks.Where(block => block.ShowsExplanation);
+        terminal.ShownEarly.ExceptWith(explained.Select(block => Paragraph.Wrap(block.Question).Text));
         terminal.WriteParagraphs(LayOut(answer, report));
+    }
 
     /// <summary>Lays out the answer. Paths and commands are never wrapped, so that they can be copied.</summary>
     public static List<Paragraph> LayOut(StudyAnswer answer, string? report)

@@ -40,15 +40,16 @@ internal sealed record Terminal(TextWriter Out, TextWriter Error)
     public void WriteParagraphs(IEnumerable<Paragraph> paragraphs)
     {
         var isAfterBlank = false;
-        foreach (var paragraph in paragraphs.Where(part => part.Lines.Length > 0 && !ShownEarly.Remove(part.Text)))
+        foreach (var paragraph in paragraphs.Where(part => part.Lines.Length > 0))
         {
-            var isBlank = paragraph == Paragraph.Blank;
-            if (!(isAfterBlank && isBlank))
+            var (isBlank, isShown) = (paragraph == Paragraph.Blank, ShownEarly.Remove(paragraph.Text));
+            if (!isShown && !(isAfterBlank && isBlank))
             {
                 paragraph.WriteTo(Out, HasStyles);
             }
 
-            isAfterBlank = isBlank;
+            // A blank line follows whatever was shown early.
+            isAfterBlank = isBlank || isShown;
         }
     }
 

@@ -24,7 +24,7 @@ internal sealed class TourScreen(Terminal terminal, bool isVerbose)
     public void WriteEarlyVerdict(string headline)
     {
         var paragraph = Paragraph.Wrap(headline, Emphasis.Headline);
-        terminal.WriteParagraphs([paragraph]);
+        terminal.WriteParagraphs(isVerbose ? [paragraph] : [paragraph, Paragraph.Blank]);
         terminal.ShownEarly.Add(paragraph.Text);
     }
 

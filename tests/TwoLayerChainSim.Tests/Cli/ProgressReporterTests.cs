@@ -1,4 +1,6 @@
 using TwoLayerChainSim.Cli.Output;
+using TwoLayerChainSim.Experiments;
+using TwoLayerChainSim.Experiments.Reports;
 
 namespace TwoLayerChainSim.Tests.Cli;
 
@@ -54,6 +56,39 @@ public class ProgressReporterTests
 
         Assert.Equal(
             [59, 40], text.ToString().Split('\r', StringSplitOptions.RemoveEmptyEntries).Select(line => line.Length));
+    }
+
+    [Fact]
+    public void A_terminal_shows_an_early_headline_once_and_its_hint_in_the_progress_line()
+    {
+        var (clock, text) = (new ManualClock(), new StringWriter { NewLine = "\n" });
+        var terminal = new Terminal(text, text);
+        var reporter = new ProgressReporter("auto", text, () => 80, clock) { Screen = terminal };
+
+        reporter.Interject(["FLchain wins.", StagedStudy.Continuation], table: null);
+        clock.Advance(TimeSpan.FromSeconds(1));
+        reporter.Dispose();
+        terminal.WriteParagraphs([Paragraph.Wrap("FLchain wins."), Paragraph.Blank, Paragraph.Wrap("The setting.")]);
+
+        var remaining = text.ToString().Split('\n').Select(line => line.Split('\r')[^1]);
+        Assert.Equal(["FLchain wins.", "", "The setting.", ""], remaining);
+        Assert.Contains("\r0:01 Ctrl-C ends the study with a report", text.ToString());
+    }
+
+    [Fact]
+    public void An_explanation_after_early_blocks_repeats_its_question()
+    {
+        var text = new StringWriter { NewLine = "\n" };
+        var terminal = new Terminal(text, text) { ShownEarly = { "Does it hold?", "Yes.", "And the cost?", "Low." } };
+        StudyAnswer[] blocks =
+        [
+            new("Yes.") { Question = "Does it hold?", Explanation = ["It is close."], ShowsExplanation = true },
+            new("Low.") { Question = "And the cost?" },
+        ];
+
+        terminal.WriteShortAnswer(StudyAnswer.FromBlocks(blocks));
+
+        Assert.StartsWith("Does it hold?\nIt is close.\n\n--verbose", text.ToString());
     }
 
     [Fact]
