@@ -28,7 +28,7 @@ public class WaitLimitTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         Assert.Equal(0, reply.Result.ExitCode);
         Assert.Contains("doubling over up to 2 failures in a row", reply.Text);
-        Assert.Matches(@"The longest takes 1[01]\.\d s", reply.Text);
+        Assert.Matches(@"The longest takes 1[01]\.\d s", Ask("--crashed 2 --verbose").Text);
     }
 
     private CommandReply Ask(string options) => CommandReply.Ask(

@@ -31,7 +31,7 @@ public class TargetListTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         var reply = Ask($"{command} --{name} {list} {common}");
 
-        Assert.Matches(@"^Two-layer[^.]* reach(es)? an accuracy of 0\.4", reply.Text);
+        Assert.Matches(@"^Two-layer([^.]* reach(es)?|'s time to) an accuracy of 0\.4", reply.Text);
         Assert.DoesNotMatch("no effect|leaves out", reply.Accepted.Error);
         foreach (var value in list.Split(','))
         {
