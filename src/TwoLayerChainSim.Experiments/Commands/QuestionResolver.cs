@@ -142,7 +142,11 @@ internal sealed class QuestionResolver
         {
             LoadAssumptions.TrainForStress(_layers);
         }
-        else if (!_terms.Plans)
+        else if (_terms.Plans)
+        {
+            PlanAssumptions.WithdrawStored(_layers);
+        }
+        else
         {
             LoadAssumptions.AssumeShortStudy(_layers, _question, isComparison: _terms.Lists == ListUse.Comparison);
         }

@@ -30,9 +30,16 @@ internal static class PublicNetwork
 
     public static bool IsNotable(double ratio) => ratio is > NotableRatio or < 1 / NotableRatio;
 
-    /// <summary>Adds the network if the template chose the environment. As a what-if, it is stored.</summary>
+    /// <summary>Adds the network if the template chose the environment.</summary>
+    /// <remarks>As a what-if, it is stored. An option that chooses the environment removes it again.</remarks>
     public static ResolvedScenario AddWhatIf(ResolvedScenario question)
     {
+        if (question[Key].IsOverride && question[WhatIfKey].Layer == ValueLayer.Stored
+            && question.Settings.Compare.WhatIf is [var only] && only.Name == Name)
+        {
+            return question.Changed(new ScenarioOverride(WhatIfKey, "{}"));
+        }
+
         var designs = question.Settings.Compare.Variants.Select(question.WithVariant).DefaultIfEmpty(question);
         var isFormerGrid = question.Former.ListsSkipPublicNetwork && !question.Settings.Compare.Axes.IsEmpty;
         var applies = !question.IsWritten(WhatIfKey) && !isFormerGrid

@@ -67,13 +67,16 @@ internal static class LoadAssumptions
         var (draft, isTyped) = (layers.Draft, question.Transactions > 0);
         bool IsAsked(string key) => draft[key].IsGiven && (isTyped || draft[key].IsOverride)
             && draft[key].Value is not ({ Yaml: "[]" } or { Text: "none" });
-        var learns = LearningKeys.Any(IsAsked) || (draft.Trains && IsAsked(ModeKey));
+        var hasTarget = IsAsked(CompareSettings.TargetsKey) && (draft.Trains || !IsAsked(ModeKey));
+        var learns = hasTarget || LearningKeys.Any(IsAsked) || (draft.Trains && IsAsked(ModeKey));
         var hasFaults = IsAsked(Flag.Crashed.Key) || question.Has(Flag.Crashed)
             || question.Varied.Contains(Flag.Crashed);
         bool Applies(string key) => key switch
         {
             CompareSettings.DesignsKey => isComparison || draft.Settings.Compare.HasDesigns,
-            ScenarioSettings.ReplicationsKey => isComparison || !isTyped,
+
+            // The time to a target moves in whole episodes, so one run can be far off.
+            ScenarioSettings.ReplicationsKey => (isComparison || !isTyped) && !hasTarget,
             ModeKey => !learns,
             "episodes" => !learns && !hasFaults,
             _ => !LearningKeys.Concat(ModelKeys).Any(IsAsked),

@@ -89,6 +89,8 @@ public class SavedQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("compare", $"{Brief} --transactions 500 --designs two-layer", "--transactions 0")]
     [InlineData("compare", $"{Brief} --sites 8 --shards 1,2", "--variant X:consensus=raft")]
     [InlineData("compare", $"{Crash} --sites 12 --designs two-layer", "--validators 4")]
+    [InlineData("compare", "--devices 8 --transactions 5", "--target-accuracy 50%")]
+    [InlineData("compare", $"{Brief} --designs two-layer,flchain", "--environment public-lte")]
     [InlineData("run", "--devices 8 --replications 1 --transactions 5", "--transactions 0")]
     [InlineData("run", "--devices 8 --replications 1 --transactions 5", "--set learning.mode=real")]
     public void An_option_on_a_saved_question_gives_the_typed_table(string command, string earlier, string later)
@@ -99,6 +101,20 @@ public class SavedQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         string[] files = [Save(earlier), Ask($"{command} {earlier}").GetPath("config.yaml")];
 
         Assert.All(files, file => Assert.Equal(expected, Summarise(Ask($"{command} {later}", file))));
+    }
+
+    [Theory]
+    [InlineData("", "--environment metro-5g")]
+    [InlineData("", "--environment public-lte")]
+    [InlineData("", "--attackers 25%")]
+    [InlineData("--environment public-lte", "--as-published")]
+    public void An_option_on_a_stored_plan_renews_its_assumptions(string earlier, string later)
+    {
+        var plan = $"plan --sites 4 --devices 24 {earlier}".TrimEnd();
+
+        var again = Ask($"plan {later}", Ask(plan).GetPath("config.yaml"));
+
+        Assert.Equal(Summarise(Ask($"{plan} {later}")), Summarise(again));
     }
 
     [Theory]

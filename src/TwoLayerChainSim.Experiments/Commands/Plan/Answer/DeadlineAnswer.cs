@@ -69,7 +69,7 @@ internal sealed class DeadlineAnswer : PlanAnswer
             BriefTable = BuildBriefTable(options),
             Explanation = [.. Explain()],
             FigureId = DeadlineFigure.Id,
-            Findings = [.. ListFindings()],
+            Findings = [.. ListFindings(), .. Caveat.From(CaveatKind.FixedShards, _verdict.DescribeUntriedShards())],
         };
         List<Figure> figures = [.. drawCandidates()];
         if (options.Length > 0)

@@ -24,8 +24,14 @@ internal sealed class DeadlineVerdict(PlanStudy study, DeadlineResult result, Pl
     private bool IsDesignVaried => PlanStudy.IsVaried(study.Scenario, DesignNames.Key);
 
     /// <summary>The design and its configuration, such as "two-layer with 2 shards".</summary>
-    private string Option =>
-        IsDesignVaried || chosen.SoleDesign is not null ? Names(chosen) : $"{_design.Name} with {Names(chosen)}";
+    private string Option => IsDesignVaried || chosen.SoleDesign is not null
+        ? Names(chosen)
+        : $"{_design.Name} with {(HasFixedShards ? $"{Shards} and " : string.Empty)}{Names(chosen)}";
+
+    /// <summary>True if the advised rate holds only for the shards that the search did not vary.</summary>
+    private bool HasFixedShards => IsAboutBackhaul(chosen) && _design.HasShards;
+
+    private string Shards => Phrases.Count([study.ScenarioOf(chosen).Settings.World.Shards], "shard");
 
     private bool HasOtherTargets => study.Targets.Length > 1;
 
@@ -36,6 +42,19 @@ internal sealed class DeadlineVerdict(PlanStudy study, DeadlineResult result, Pl
         DescribeOutcome(Option, model: string.Empty),
         DescribeOutcome("the option of the table", model: string.Empty));
 
+    /// <summary>Names the option that also searches the shards; empty if they are chosen, or cannot be more.</summary>
+    public string DescribeUntriedShards()
+    {
+        var most = ShardAxis.CountMost(study.Scenario, study.Scenario.Settings.World.MecNodes);
+        if (!HasFixedShards || most < 2 || study.Scenario.IsChosen(Flag.Shards.Key))
+        {
+            return string.Empty;
+        }
+
+        var counts = string.Join(',', new[] { 1, 2, Math.Min(most, 4), Math.Min(most, 8) }.Distinct());
+        return $"More shards can relieve the links. To search both, add {Flag.Shards.Option} {counts}.";
+    }
+
     /// <summary>Says whether the other chain alone meets a missed deadline; empty if it was not tried.</summary>
     public string DescribeOtherChain()
     {
@@ -45,8 +64,7 @@ internal sealed class DeadlineVerdict(PlanStudy study, DeadlineResult result, Pl
             return string.Empty;
         }
 
-        var shards = Phrases.Count([study.ScenarioOf(chosen).Settings.World.Shards], "shard");
-        var name = Phrases.Capitalise(other.Name) + (other.HasShards ? $" with {shards}" : string.Empty);
+        var name = Phrases.Capitalise(other.Name) + (other.HasShards ? $" with {Shards}" : string.Empty);
         var seconds = study.Deadline.Measure(remedy.Samples);
         var duringOutage = study.Scenario.Settings.Plan.Outages > 0 ? " even with the outage" : string.Empty;
         var success = $"meets it{duringOutage}, in {Number(seconds)} s";

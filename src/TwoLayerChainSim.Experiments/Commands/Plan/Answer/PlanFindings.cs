@@ -145,7 +145,8 @@ internal sealed class PlanFindings(PlanStudy study, PlanResult result)
                 : $"the advice stays, and an episode takes {delay}";
         }
 
-        var choice = effect.Choice is null ? "no option is fast enough" : $"use {Names(effect.Choice)}";
+        var miss = study.SeeksCapacity ? "this many devices miss the deadline" : "no option is fast enough";
+        var choice = effect.Choice is null ? miss : $"use {Names(effect.Choice)}";
         var outcome = double.IsFinite(effect.Seconds) ? $"take {delay}" : "be overloaded";
         return $"{choice}: {Names(present)} would {outcome}";
     }

@@ -62,6 +62,24 @@ internal static class PlanAssumptions
         }
     }
 
+    /// <summary>Withdraws those of a config.yaml, because other options or edits change their conditions.</summary>
+    public static void WithdrawStored(ScenarioLayers layers)
+    {
+        var draft = layers.Draft;
+        if (draft.Settings.Plan.Devices == 0 || draft.Former.IsResumed || draft.Former.StoredDefaultsCountAsChosen)
+        {
+            return;
+        }
+
+        foreach (var key in All.Select(one => one.Key).Distinct())
+        {
+            if (draft[key].Source is { Layer: ValueLayer.Stored, SetBy: Setter.Assumption, Flag: null })
+            {
+                layers.Unset(key);
+            }
+        }
+    }
+
     /// <summary>Gives a server the sites of <c>run</c>, and any other design the regions that suit shards.</summary>
     public static void AssumeSites(Question question, ScenarioLayers layers)
     {

@@ -33,6 +33,7 @@ internal enum CaveatKind
     NetworkReversal,
     CapturedBlocks,
     FewSites,
+    FixedShards,
 
     // A verdict that longer or further runs could change, and the limits of a guarantee.
     Unsettled,

@@ -165,11 +165,11 @@ public class HeadlineTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("100,500")]
     public void A_target_under_loads_is_timed_at_the_highest(string loads)
     {
-        var reply = Ask($"compare --devices 8 --transactions {loads} --target-accuracy 50% --episodes 3 "
-            + "--set learning.mode=real --set learning.model=softmax");
+        var reply = Ask($"compare --devices 8 --transactions {loads} --target-accuracy 50% --episodes 3");
 
         var time = ReplyRules.ReadTable(reply).Last()[^1];
         Assert.Contains($"time to an accuracy of 0.5 is {time} s with 500 transactions", ReadHeadline(reply));
+        Assert.Contains("4 runs of 3 episodes", reply.Text);
     }
 
     [Fact]

@@ -128,7 +128,7 @@ public class TargetListTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData("compare --transactions 100 --devices 8")]
+    [InlineData("compare --transactions 100 --devices 8 --set learning.mode=timing-only")]
     [InlineData("compare --devices 8,16 --set learning.mode=timing-only")]
     [InlineData("sweep --devices 8,16 --set learning.mode=timing-only")]
     public void Without_training_the_answer_says_what_to_add(string command) =>

@@ -47,8 +47,13 @@ public class PlanHeadlineTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         var reply = Ask("--sites 8 --devices 40 --model-size 2MB --backhaul least --deadline 60s");
 
-        Assert.Matches("^Use .* 5 Mbit/s .* lowest rate tried .* next lower one was 2 Mbit/s", reply.Text);
+        Assert.Matches("^Use .* 1 shard and 5 Mbit/s .* lowest rate tried .* lower one was 2 Mbit/s", reply.Text);
+        Assert.Contains("! More shards can relieve the links. To search both, add --shards 1,2.", reply.Text);
     }
+
+    [Fact]
+    public void A_search_for_devices_does_not_say_that_no_option_suits_a_public_network() => Assert.Contains(
+        "or D2D), this many devices miss the deadline", Ask("--sites 4 --model-size 2MB --deadline 10s --quick").Text);
 
     [Fact]
     public void A_search_for_sites_says_that_it_rounds_the_devices_up() => Assert.Contains(
