@@ -8,14 +8,14 @@ internal sealed record AccuracyClaim(string Words, Func<CommandReply, bool> IsRe
 {
     private const string AllRows = "Tested on all sites' data, ";
     private const string OwnRows = "each site is tested only on its own data, ";
-    private const string Winner = "(?:is|are) the most accurate: ([0-9.]+), against ([0-9.]+)";
+    private const string Winner = @"has the highest (?:balanced )?accuracy( among blockchains)?, [\d.]+ points? ahead";
 
     /// <summary>The lead up to which answers call two designs equal.</summary>
     private const double Margin = 0.01;
 
     public static IEnumerable<AccuracyClaim> List(CommandReply reply)
     {
-        var score = reply.Text.Contains("balanced accuracy after episode") ? "balanced_accuracy" : "accuracy";
+        var score = reply.Text.Contains("Balanced accuracy") ? "balanced_accuracy" : "accuracy";
         return
         [
             .. ListOnFederating(reply, "Federating", "Learning", score),
@@ -56,9 +56,10 @@ internal sealed record AccuracyClaim(string Words, Func<CommandReply, bool> IsRe
     {
         if (Regex.Match(reply.Text, Winner) is { Success: true } win)
         {
-            string FindDesign(int group) => ReadFinals(reply, metric)
-                .MinBy(design => Math.Abs(design.Value - double.Parse(win.Groups[group].Value))).Key;
-            var (best, behind) = (FindDesign(1), FindDesign(2));
+            var others = win.Groups[1].Success ? "^(local|pooled|vanilla|central)" : "^(local|pooled)";
+            var ranked = ReadFinals(reply, metric).Where(design => !Regex.IsMatch(design.Key, $"{others}|-unchecked$"))
+                .OrderByDescending(design => design.Value).ToArray();
+            var (best, behind) = (ranked[0].Key, ranked[1].Key);
             double MeasureLead(CommandReply one) => ReadFinals(one, metric)[best] - ReadFinals(one, metric)[behind];
             yield return CreateWin($"{best} beats {behind}", reply, MeasureLead);
         }

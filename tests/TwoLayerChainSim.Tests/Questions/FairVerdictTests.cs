@@ -12,7 +12,7 @@ public class FairVerdictTests(TinyStudy scratch, ITestOutputHelper output) : ICl
 {
     private const string LengthWarning = "! [^!]*try --episodes";
 
-    /// <summary>The line "Added:" names the check in every answer, so only a caveat counts.</summary>
+    /// <summary>Every answer names the added check, so only a warning about its effect counts.</summary>
     private const string CheckWarning = "! The update check";
 
     private static readonly RandomQuestion Common = new(

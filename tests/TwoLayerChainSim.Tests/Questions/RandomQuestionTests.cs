@@ -184,7 +184,7 @@ public class RandomQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         var why = Ask($"why {question} --format json");
 
-        AssertSame(Run(question.Timed), why, "delay", (double)JsonNode.Parse(why.Accepted.Out)!["mean_delay_s"]!);
+        AssertSameDelay(question, Run, why, (double)JsonNode.Parse(why.Accepted.Out)!["mean_delay_s"]!);
     }
 
     private void CheckPlans(RandomQuestion question, string file)
@@ -193,8 +193,8 @@ public class RandomQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var shards = $"--shards {question.Find("--shards") ?? "1"}";
         var sharded = question.With(shards);
 
-        var ofFile = Ask($"plan --quick {shards}", file);
-        var ofFlags = Ask($"plan --quick {sharded.Without("--replications")}");
+        var ofFile = Ask($"plan --quick --verbose {shards}", file);
+        var ofFlags = Ask($"plan --quick --verbose {sharded.Without("--replications")}");
 
         CheckPlan(sharded.Timed, ofFile);
 
@@ -283,7 +283,7 @@ public class RandomQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var map = Ask(
             $"map {common} --x {question.FormatAssignment("--sites")} --y {question.FormatAssignment("--episodes")}");
 
-        AssertSameResults(Run(question.Timed), map, ("scheme", question.Design));
+        AssertSameDelay(question, Run, map, map.Measure("delay", ("scheme", question.Design)));
         AssertRepeats(map);
     }
 

@@ -23,6 +23,15 @@ internal static class ReplyComparison
         }
     }
 
+    /// <summary>A command that needs only times still trains where the update check can change them.</summary>
+    public static void AssertSameDelay(
+        RandomQuestion question, Func<RandomQuestion, CommandReply> run, CommandReply other, double delay)
+    {
+        var untrained = run(question.Timed);
+        var isUntrained = Math.Abs(untrained.Measure("delay") - delay) <= 1e-6 * delay;
+        AssertSame(isUntrained ? untrained : run(question), other, "delay", delay);
+    }
+
     public static void AssertSame(CommandReply run, CommandReply other, string metric, double value)
     {
         var expected = run.Measure(metric);

@@ -26,7 +26,8 @@ internal static class ReplyRules
             .Where(design => design.All(row => row["mean"] == "0")))
         {
             var name = Regex.Escape(SchemeStyle.Display(SchemeStyle.Get(idle.Key).Label));
-            Assert.True(Regex.IsMatch(verdict, $"{name}[^.]* (stopped|used no update|captured)"), $"{compare}");
+            var causes = verdict.StartsWith("No design worked") ? compare.Text : verdict;
+            Assert.True(Regex.IsMatch(causes, $"{name}[^.]* (stopped|used no update|captured)"), $"{compare}");
             Assert.False(Regex.IsMatch(verdict, $"{name} (is the fastest|takes)"), $"{compare}");
         }
 

@@ -285,14 +285,14 @@ public class BudgetTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Trait("Category", "LongFindings")]
     public void In_the_scenario_honest_devices_work_at_unequal_speeds_and_earn_the_most(int seed)
     {
-        var reply = Ask($"run incentives --seed {seed}");
+        var reply = Ask($"run incentives --seed {seed} --verbose");
 
         var groups = reply.ReadRows("devices.csv").ToLookup(row => row["malicious"] == "1");
         double Average(bool isMalicious, string column) =>
             groups[isMalicious].Average(row => double.Parse(row[column]));
         var speeds = groups[false].Where(row => row["update"] == "used")
             .Select(row => double.Parse(row["frequency_hz"]));
-        Assert.Contains("100 % of the admitted devices train", reply.Text);
+        Assert.Matches(@"The budget hires (29|3\d)(\.\d)? devices", reply.Text);
         Assert.True(speeds.Max() > 2 * speeds.Min());
         Assert.True(Average(true, "payment") < Average(false, "payment") && Average(false, "utility") > 0);
         var stated = Regex.Match(reply.Text, @"An attacker earns ([\d.]+) tokens").Groups[1].Value;

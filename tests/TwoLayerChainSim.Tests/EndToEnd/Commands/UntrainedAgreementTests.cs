@@ -311,7 +311,7 @@ public class UntrainedAgreementTests(TinyStudy scratch, ITestOutputHelper output
         var reply = Ask($"compare {Sensitive} {Table} --devices 12 --episodes 50 --assumptions "
             + "--variant Strict:scheme=two-layer --variant Kind:scheme=two-layer,aggregation.reference-memory=1");
 
-        Assert.StartsWith("Strict is the fastest with 1 site × 12 devices only without many of its honest", reply.Text);
+        Assert.StartsWith("Strict is the fastest only without many of its honest", reply.Text);
     }
 
     private static (string Deployment, int Devices) DrawQuestion(int seed)

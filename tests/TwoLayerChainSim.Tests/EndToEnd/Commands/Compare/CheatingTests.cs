@@ -15,11 +15,11 @@ public class CheatingTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Trait("Category", "LongFindings")]
     public void The_check_stops_poisoners_and_only_pay_for_fresh_work_stops_free_riders(int seed)
     {
-        var (text, folder) =
-            Execute($"compare --designs two-layer --incentive none,stackelberg,contract --attackers 20% --seed {seed}");
+        var (text, folder) = Execute(
+            $"compare --designs two-layer --incentive none,stackelberg,contract --attackers 20% --seed {seed} "
+                + "--verbose");
 
-        Assert.StartsWith("In two-layer, poisoning (flipped labels) does not pay with Stackelberg and Contract.", text);
-        Assert.Matches(@"Free riding \([a-z ]+\) pays with Stackelberg and Contract\.", text);
+        Assert.StartsWith("In two-layer, poisoning does not pay. Free riding pays.", text);
         Assert.Contains("The update check stops poisoners, not the incentive", text);
         Assert.Matches(@"fresh-work\) leaves a free rider a profit of −0\.0\d with Stackelberg and −0\.\d+ with", text);
         Assert.Contains("the leader pays the lowest price that is accepted", text);

@@ -25,7 +25,7 @@ public class ThroughputByShardsTests(TinyStudy scratch) : IClassFixture<TinyStud
     [Trait("Category", "LongFindings")]
     public void The_rates_and_latencies_match_a_queue_simulation(int seed)
     {
-        var reply = Ask($"compare --sites 32 --shards 1,2,4,8 --transactions 2000,8000 --seed {seed}");
+        var reply = Ask($"compare --sites 32 --shards 1,2,4,8 --transactions 2000,8000 --seed {seed} --verbose");
 
         foreach (var (shards, offered, committed, latency) in WorkedValues)
         {

@@ -74,17 +74,16 @@ public class TrainingLengthTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Trait("Category", "LongFindings")]
     public void The_example_settles_by_default_and_warns_after_8_episodes()
     {
-        const string Command = $"compare --designs central {Untimed}";
+        const string Command = $"compare --designs central {Untimed} --verbose";
 
         var (settled, brief) = (Ask(Command, Example), Ask($"{Command} --episodes 8", Example));
 
         Assert.Matches(@"federating is better: a balanced accuracy of 0\.9[45]", settled.Text);
-        Assert.Matches(@"0\.9[0-3]\d pooled \(0\.94\d earlier in its run\)", settled.Text);
+        Assert.Matches(@"Pooled data give 0\.9[0-3]\d \(0\.94\d earlier in its run\)", settled.Text);
         Assert.DoesNotMatch("alone (wins|leads)|--episodes", settled.Text);
         Assert.Contains(
-            "! The accuracy on a site's own data still rises with the central server, and its gap to Sites alone still "
-                + "closes; "
-                + "try --episodes 30.",
+            "! The accuracy on a site's own data still rises with the central server, which is catching up with "
+                + "Sites alone; try --episodes 30.",
             brief.Text);
         Assert.DoesNotContain("earlier in its run", brief.Text);
     }

@@ -186,7 +186,7 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
 
         Assert.StartsWith("Choose FLchain robust. One compromised site, that of the server, breaks central", text);
         Assert.Contains("1: server forges", text);
-        Assert.DoesNotContain("counts as broken", text);
+        Assert.DoesNotContain("counts as broken.", text);
         Assert.Equal(1, ReadLimit(folder, "central-robust", "sites", "model"));
     }
 

@@ -32,7 +32,7 @@ public sealed class SiteRuleTests : IDisposable
         var arguments = $"run --designs {design} --attackers 3";
 
         _study.Run("built-in", null, arguments);
-        var text = _study.Run("own", Median, $"{arguments} --set aggregation.program-rule={place}");
+        var text = _study.Run("own", Median, $"{arguments} --set aggregation.program-rule={place} --verbose");
 
         _study.AssertSameLoss("built-in", "own", tolerance: 1e-3);
         Assert.Equal(_study.Read("built-in", "delay"), _study.Read("own", "delay"));
@@ -49,7 +49,7 @@ public sealed class SiteRuleTests : IDisposable
     [Trait("Category", "LongPrograms")]
     public void Other_designs_keep_one_call_unless_the_key_asks_for_the_sites(string design, string calls)
     {
-        var text = _study.Run("own", Median, $"run {design}");
+        var text = _study.Run("own", Median, $"run {design} --verbose");
 
         Assert.Equal(calls.Split('|'), ListCalls());
         Assert.Contains(": your rule ", text);
