@@ -193,8 +193,8 @@ public class RandomQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var shards = $"--shards {question.Find("--shards") ?? "1"}";
         var sharded = question.With(shards);
 
-        var ofFile = Ask($"plan --quick --verbose {shards}", file);
-        var ofFlags = Ask($"plan --quick --verbose {sharded.Without("--replications")}");
+        var ofFile = Ask($"plan --quick {shards}", file);
+        var ofFlags = Ask($"plan --quick {sharded.Without("--replications")}");
 
         CheckPlan(sharded.Timed, ofFile);
 
@@ -231,7 +231,8 @@ public class RandomQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
             // Plan leaves out the warm-up of concurrent tasks, as this metric does.
             var metric = counterpart.Find("--tasks") is null ? "delay" : "load_delay";
-            if (Regex.Match(plan.Text, @"Timed: the last (\d+) of (\d+) episodes") is { Success: true } timed)
+            var page = File.ReadAllText(plan.GetPath("report.html"));
+            if (Regex.Match(page, @"Timed: the last (\d+) of (\d+) episodes") is { Success: true } timed)
             {
                 var episodes = $"--episodes {timed.Groups[2]}";
                 Assert.All(

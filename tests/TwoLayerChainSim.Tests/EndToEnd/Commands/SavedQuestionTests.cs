@@ -108,6 +108,8 @@ public class SavedQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("", "--environment public-lte")]
     [InlineData("", "--attackers 25%")]
     [InlineData("--environment public-lte", "--as-published")]
+    [InlineData("--as-published", "--environment public-lte")]
+    [InlineData("--tasks 2 --as-published", "--seed 1")]
     public void An_option_on_a_stored_plan_renews_its_assumptions(string earlier, string later)
     {
         var plan = $"plan --sites 4 --devices 24 {earlier}".TrimEnd();

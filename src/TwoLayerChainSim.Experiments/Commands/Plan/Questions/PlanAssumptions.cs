@@ -12,6 +12,7 @@ internal static class PlanAssumptions
     public const string Origin = "assumed by plan";
 
     private const string SitesKey = "backbone.sites";
+    private const string AssumedVoters = "4";
 
     /// <summary>The size of the model if the user chooses none: 100 kB.</summary>
     private const int Parameters = 25_000;
@@ -27,7 +28,7 @@ internal static class PlanAssumptions
     private static readonly AssumedValue[] All =
     [
         new(Flag.Parameters.Key, $"{Parameters}", "a small model", LacksModel),
-        new(Flag.Voters.Key, "4", "up to 4 voters"),
+        new(Flag.Voters.Key, AssumedVoters, $"up to {AssumedVoters} voters"),
         new(Flag.Environment.Key, EnvironmentCatalog.Metro.Name, EnvironmentCatalog.Metro.Name),
         new(Flag.Attackers.Key, "0", "no attackers"),
         new(ScenarioSettings.MalfunctionsKey, "0", "no malfunctions"),
@@ -73,7 +74,8 @@ internal static class PlanAssumptions
 
         foreach (var key in All.Select(one => one.Key).Distinct())
         {
-            if (draft[key].Source is { Layer: ValueLayer.Stored, SetBy: Setter.Assumption, Flag: null })
+            var isAsPublished = key == Flag.Voters.Key && draft[key].Value.Yaml != AssumedVoters;
+            if (!isAsPublished && draft[key] is { Layer: ValueLayer.Stored, SetBy: Setter.Assumption, ImpliedBy: null })
             {
                 layers.Unset(key);
             }
