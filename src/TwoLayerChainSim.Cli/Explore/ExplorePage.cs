@@ -57,11 +57,13 @@ internal static class ExplorePage
     {
         var html = new Html();
         var furtherCaveats = AnswerSection.AddOpening(html, answer, figure: null);
-        foreach (var caveat in furtherCaveats)
+        ReportPage.AddFolded(html, "More warnings", hasContent: furtherCaveats.Length > 0, () =>
         {
-            html.Add($"<ul class=\"caveats\"><li>{caveat.Text}</li></ul>");
-        }
-
+            foreach (var caveat in furtherCaveats)
+            {
+                html.Add($"<ul class=\"caveats\"><li>{caveat.Text}</li></ul>");
+            }
+        });
         return html.ToString();
     }
 

@@ -6,6 +6,21 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The words for an <see cref="AveragingWin"/>.</summary>
 internal static class AveragingText
 {
+    public const string Cause = "only because its sites average their updates.";
+
+    /// <summary>Shortens the verdict on time of the best learner, so that the headline has room for both.</summary>
+    public static IEnumerable<string> ShortenAfter(GridDecision scores, GridDecision delays, IEnumerable<string> times)
+    {
+        if (scores.Points is not [var learned] || delays.Points is not [{ RunnerUp: { } rival } timed]
+            || learned.Leaders[0].Id != timed.Leaders[0].Id)
+        {
+            return times;
+        }
+
+        var brief = $"It beats {delays.Name(timed.Point, rival.Id)} in time {Cause}";
+        return times.Select(sentence => sentence.EndsWith(Cause, StringComparison.Ordinal) ? brief : sentence);
+    }
+
     /// <summary>Returns a remark if two-layer leads by our averaging at some points, or may; else empty.</summary>
     public static string Remark(GridDecision decision, params IEnumerable<RankedPoint> points)
     {

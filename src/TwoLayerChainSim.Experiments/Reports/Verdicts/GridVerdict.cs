@@ -130,7 +130,7 @@ internal sealed class GridVerdict(GridDecision decision)
         {
             var lead = DescribeLead(first[0], first[0].RunnerUp!);
             return first.All(ranked => AveragingWin.Find(decision, ranked) is not null)
-                ? $"{claim}{lead}, but only because its sites average their updates."
+                ? $"{claim}{lead}, but {AveragingText.Cause}"
                 : $"{claim}{NameAveraging(first)}{lead}.";
         }
 

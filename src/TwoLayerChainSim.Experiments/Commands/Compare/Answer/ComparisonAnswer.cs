@@ -195,7 +195,9 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
         var hasBestLearner = scores.Points.Any(point => point.Outcome == RankOutcome.Winner
             || (point.Outcome == RankOutcome.Unconfirmed
                 && point.Ranking.ComputeLead(point.Leaders[0].Id) >= GridVerdict.SimilarScores));
-        string[] opening = hasBestLearner ? [.. learning.Take(1), .. times] : [.. times, .. learning.Take(1)];
+        string[] opening = hasBestLearner
+            ? [.. learning.Take(1), .. AveragingText.ShortenAfter(scores, delays, times)]
+            : [.. times, .. learning.Take(1)];
         return [alone, string.Join(' ', opening).Trim(), costs, .. learning.Skip(1), check];
     }
 

@@ -26,6 +26,12 @@ public class HeadlineTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
+    public void The_best_learner_also_names_its_win_by_averaging() => Assert.Matches(
+        "^Two-layer has the highest accuracy.* It beats FLchain in time only because its sites average",
+        ReadHeadline(Ask("compare --sites 8 --devices 24 --environment public-5g --model-size 1MB --backhaul 20Mbit/s "
+            + "--attackers 30% --designs two-layer,flchain,central --set compare.defence=own --episodes 4")));
+
+    [Fact]
     public void A_win_that_survives_both_controls_does_not_name_averaging()
     {
         var reply = Ask($"compare --sites 4 --devices 40 --model-size 1MB {Timed} --designs two-layer,blockfl");
