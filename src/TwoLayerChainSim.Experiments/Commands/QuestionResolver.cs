@@ -156,9 +156,7 @@ internal sealed class QuestionResolver
             GridComparison.AssumeOneDesign(_layers);
         }
 
-        var given = Draft;
-        ApplyDesigns();
-        WarnOfReplacedKeys(given);
+        new DesignFlags(_question, _terms, _layers, _flags).Apply();
         _flags.ApplyTable(_terms.Plans);
         ExpandNetworksOfVariants();
         if (_terms.Plans)
@@ -253,109 +251,6 @@ internal sealed class QuestionResolver
         var variants = listed.Value.Variants.Select(variant => FlagAxes.KeepTotals(variant, _question, Draft));
         _layers.Set([listed with { Value = Variant.ToValue([.. variants]) }]);
     }
-
-    private void ApplyDesigns()
-    {
-        if (!_question.Variants.IsEmpty)
-        {
-            ApplyVariants();
-        }
-
-        if (_question.Designs is [_, ..] designs)
-        {
-            var keys = ListKeysOfDesigns();
-            if (keys.FirstOrDefault(_question.Sets) is { } twice)
-            {
-                throw new InputException($"{Flag.Designs.Option} and {twice} both say what to compare; keep one");
-            }
-
-            _layers.Set(Flag.Designs.Set(FormatDesigns(keys[0], designs)) with { Key = keys[0] });
-            _flags.RequireValidValues();
-
-            // The other keys get the parsed list, so that a wrong name is reported once.
-            var parsed = Draft[keys[0]];
-            var hasValidName = parsed.Value.Yaml != "[]";
-            _layers.Set(hasValidName ? keys.Skip(1).Select(key => parsed with { Key = ScenarioKeys.Get(key) }) : []);
-            WarnOfDroppedVariants();
-            _flags.Imply(Flag.Designs.Option, (Variant.Key, "{}"));
-        }
-    }
-
-    private void ApplyVariants()
-    {
-        var designs = _question.NamedDesigns;
-        if (designs.Length > 0 && _terms.DesignsKey == StressSettings.SchemesKey)
-        {
-            // The attack suite would otherwise add its own designs.
-            _flags.Imply(Flag.Designs.Option, (StressSettings.SchemesKey, "[]"));
-        }
-
-        VariantReader.Replace(_layers, _question.AllVariants);
-        var (scheme, variants) = (Draft.Settings.Scheme, Draft.Settings.Compare.Variants);
-        if (_terms.DesignsKey == DesignNames.Key && !variants.IsEmpty)
-        {
-            _layers.Set(variants[^1].Changes.Select(change => change with { Layer = ValueLayer.Option }));
-            _layers.Unset(Variant.Key);
-        }
-        else if (designs.Length > 0 && !designs.Contains(scheme) && !Draft.IsChosen(DesignNames.Key))
-        {
-            foreach (var variant in variants.Where(variant => !variant.Sets(DesignNames.Key)))
-            {
-                _flags.Warn(Flag.Designs, $"the variant '{variant.Name}' names no scheme, so it changes {scheme}; "
-                    + $"to change another design, add scheme={designs[0]} to it");
-            }
-        }
-    }
-
-    /// <summary>Warns of each key of the command line that the only design of a command has replaced.</summary>
-    private void WarnOfReplacedKeys(ResolvedScenario given)
-    {
-        var warnings =
-            from value in given.Values
-            let key = value.Key.Path
-            where _terms.DesignsKey == DesignNames.Key && _question.Sets(key)
-            where value.Key.Kind != KeyKind.Variants && Draft[key].Value.Yaml != value.Value.Yaml
-            let problem = $"has no effect, because {Draft[key].Origin} sets {Draft[key].Value.Yaml}; to change a key "
-                + "of a design, name the design with --set scheme=NAME"
-            select new ScenarioDiagnostic(Severity.Warning, value.Origin, key, problem);
-        warnings.ToList().ForEach(_layers.Diagnostics.Add);
-    }
-
-    /// <summary>Warns if a file's variants are settings to try in one design, which designs do not replace.</summary>
-    private void WarnOfDroppedVariants()
-    {
-        var variants = Draft.Settings.Compare.Variants;
-        var comparesVariants = _terms.DesignsKey != DesignNames.Key && !_question.Sets(Variant.Key);
-        if (comparesVariants && !variants.IsEmpty && !variants.Any(variant => variant.Sets(DesignNames.Key)))
-        {
-            _flags.Warn(Flag.Designs, $"it replaces the scenario's variants, such as '{variants[^1].Name}'; to try "
-                + $"those in another design, write --set scheme={_question.Designs[0]} instead");
-        }
-    }
-
-    /// <summary>Lists the keys that <c>--designs</c> sets.</summary>
-    private string[] ListKeysOfDesigns()
-    {
-        string[] ofFigures = ["compare.accuracy-schemes", "compare.delay-schemes"];
-        var hasDesigns = Draft.Settings.Compare.HasDesigns;
-        var findsLimits = hasDesigns && !Draft.Former.StressRunsOnlyTrials;
-        return _terms.DesignsKey switch
-        {
-            CompareSettings.DesignsKey when hasDesigns => [Flag.Designs.Key, .. ofFigures.Where(Draft.IsWritten)],
-            CompareSettings.DesignsKey => ofFigures,
-            StressSettings.SchemesKey when findsLimits && !_question.Sets(Flag.Designs.Key) =>
-                [StressSettings.SchemesKey, Flag.Designs.Key],
-            var key => [key],
-        };
-    }
-
-    /// <summary>Formats the designs as the value of a key, which takes a name, a list or an axis.</summary>
-    private static string FormatDesigns(string key, string[] designs) => key switch
-    {
-        DesignNames.Key => designs[0],
-        _ when ScenarioKeys.Get(key).IsList => $"[{string.Join(',', designs)}]",
-        _ => $"{DesignNames.Key}={string.Join(',', designs)}",
-    };
 
     /// <summary>Keeps a file's section <c>compare</c> from replacing what the flags say.</summary>
     private void AdaptComparison()
