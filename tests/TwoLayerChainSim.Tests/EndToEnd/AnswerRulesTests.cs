@@ -224,7 +224,7 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
         var peaceful = Ask("plan", Question);
         var attacked = Ask("plan --verbose", Question, "attacks.malicious-mec-nodes=1");
 
-        Assert.StartsWith("Use two-layer with 100 Mbit/s between sites:", peaceful, StringComparison.Ordinal);
+        Assert.StartsWith("Use two-layer with 1 shard and 100 Mbit/s between sites:", peaceful);
         Assert.DoesNotMatch("100000000|Assumed:.*bit/s|risk|break", peaceful);
         Assert.Contains("cannot break a shard; that takes 2", attacked, StringComparison.Ordinal);
     }

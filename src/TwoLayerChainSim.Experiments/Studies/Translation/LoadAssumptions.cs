@@ -67,7 +67,7 @@ internal static class LoadAssumptions
         var (draft, isTyped) = (layers.Draft, question.Transactions > 0);
         bool IsAsked(string key) => draft[key].IsGiven && (isTyped || draft[key].IsOverride)
             && draft[key].Value is not ({ Yaml: "[]" } or { Text: "none" });
-        var hasTarget = IsAsked(CompareSettings.TargetsKey) && (draft.Trains || !IsAsked(ModeKey));
+        var hasTarget = isComparison && IsAsked(CompareSettings.TargetsKey) && (draft.Trains || !IsAsked(ModeKey));
         var learns = hasTarget || LearningKeys.Any(IsAsked) || (draft.Trains && IsAsked(ModeKey));
         var hasFaults = IsAsked(Flag.Crashed.Key) || question.Has(Flag.Crashed)
             || question.Varied.Contains(Flag.Crashed);
