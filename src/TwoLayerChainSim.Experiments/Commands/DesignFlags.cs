@@ -39,7 +39,7 @@ internal sealed class DesignFlags(Question question, CommandTerms terms, Scenari
             var hasValidName = parsed.Value.Yaml != "[]";
             layers.Set(hasValidName ? keys.Skip(1).Select(key => parsed with { Key = ScenarioKeys.Get(key) }) : []);
             WarnOfDroppedVariants();
-            flags.Imply(Flag.Designs.Option, (Variant.Key, "{}"));
+            flags.SetKeys(Flag.Designs.Option, (Variant.Key, "{}"));
         }
     }
 
@@ -49,7 +49,7 @@ internal sealed class DesignFlags(Question question, CommandTerms terms, Scenari
         if (designs.Length > 0 && terms.DesignsKey == StressSettings.SchemesKey)
         {
             // The attack suite would otherwise add its own designs.
-            flags.Imply(Flag.Designs.Option, (StressSettings.SchemesKey, "[]"));
+            flags.SetKeys(Flag.Designs.Option, (StressSettings.SchemesKey, "[]"));
         }
 
         VariantReader.Replace(layers, question.AllVariants);

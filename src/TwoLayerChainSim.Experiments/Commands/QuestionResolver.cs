@@ -174,7 +174,7 @@ internal sealed class QuestionResolver
         if (_terms.ReplicationsKey is { } key && !Draft.Former.StressIgnoresReplications
             && Draft[ScenarioSettings.ReplicationsKey].Source.Flag == Flag.Replications)
         {
-            _flags.Imply(Flag.Replications.Option, (key, $"{Draft.Settings.Replications}"));
+            _flags.SetKeys(Flag.Replications.Option, (key, $"{Draft.Settings.Replications}"));
         }
 
         if (_terms.SettlesBaselines)
@@ -258,12 +258,12 @@ internal sealed class QuestionResolver
         var (world, compare) = (Draft.Settings.World, Draft.Settings.Compare);
         if (_question.Has(Flag.Environment) && Draft.Settings.Environment == ComparisonTerms.PaperEnvironment)
         {
-            _flags.Imply(Flag.Environment.Option, ("compare.edge", ComparisonTerms.PaperEnvironment));
+            _flags.SetKeys(Flag.Environment.Option, ("compare.edge", ComparisonTerms.PaperEnvironment));
         }
 
         if (_question.Has(Flag.Episodes) && !compare.HasDesigns && !Draft.Trains)
         {
-            _flags.Imply(Flag.Episodes.Option, ("compare.delay-episodes", $"{Draft.Settings.Episodes}"));
+            _flags.SetKeys(Flag.Episodes.Option, ("compare.delay-episodes", $"{Draft.Settings.Episodes}"));
         }
 
         if (_question.Attackers.Length == 1)
@@ -273,7 +273,7 @@ internal sealed class QuestionResolver
 
         if (_question.Attackers is [{ IsShare: false, Value: > 0 } count, ..] && _question.Devices.Length > 1)
         {
-            _flags.Imply(Flag.Attackers.Option, (CompareSettings.DelayAttackersKey, $"{count.Value:0}"));
+            _flags.SetKeys(Flag.Attackers.Option, (CompareSettings.DelayAttackersKey, $"{count.Value:0}"));
         }
         else if (_question.Has(Flag.Attackers))
         {
@@ -291,7 +291,7 @@ internal sealed class QuestionResolver
         {
             _flags.Warn(Flag.Devices, $"{world.DeviceCount} devices are too many to train, so only delays are "
                 + "simulated; to train, lower learning.samples-per-device");
-            _flags.Imply(Flag.Devices.Option, (TrainingNeed.ModeKey, "timing-only"));
+            _flags.SetKeys(Flag.Devices.Option, (TrainingNeed.ModeKey, "timing-only"));
         }
     }
 }

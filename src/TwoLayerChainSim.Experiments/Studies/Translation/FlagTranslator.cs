@@ -40,7 +40,7 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
 
         if (question.Has(Flag.Tasks))
         {
-            Imply(Flag.Tasks.Option, hadTasks ? [] : [.. AreaShards, (TaskCellsKey, "0")]);
+            SetKeys(Flag.Tasks.Option, hadTasks ? [] : [.. AreaShards, (TaskCellsKey, "0")]);
         }
 
         if (shards is not null)
@@ -63,7 +63,7 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
     {
         if (question.File is null && !layers.Draft.Former.LeadersTakeTurns)
         {
-            Imply(ValueOrigin.BuiltInQuestion, (ChainOptions.LeaderKey, "auto"));
+            SetKeys(ValueOrigin.BuiltInQuestion, (ChainOptions.LeaderKey, "auto"));
         }
     }
 
@@ -78,7 +78,7 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
                 // A calibrated scenario has the load of its measurements, and may have a task on only one site.
                 Warn(Flag.Transactions, $"it replaces {RateKey}, and the tasks use all sites");
                 Reset(RateKey);
-                Imply(Flag.Transactions.Option, (TaskCellsKey, "0"));
+                SetKeys(Flag.Transactions.Option, (TaskCellsKey, "0"));
             }
 
             ShardByArea(Flag.Transactions.Option);
@@ -150,7 +150,7 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
         // A file that has both the columns and a size means that size, even if a rerun names the folder again.
         var isTyped = layers.Draft[table.HasFileSites ? DataFiles.LabelKey : column].IsOverride;
         bool IsOpen(string key) => isTyped || !layers.Draft.IsWritten(key);
-        void Derive(string key, int value) => Imply(column, IsOpen(key) ? [(key, $"{value}")] : []);
+        void Derive(string key, int value) => SetKeys(column, IsOpen(key) ? [(key, $"{value}")] : []);
 
         var sites = Math.Min(World.MecNodes, table.DeviceCount);
         if (plans && !layers.Draft.IsWritten(Flag.Sites.Key))
@@ -180,7 +180,7 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
         var sizes = question.TaskSizes;
         if (sizes.Distinct().Count() > 1)
         {
-            Imply(SizeFlag.Option, (Flag.TaskSizesKey, $"[{string.Join(", ", sizes)}]"));
+            SetKeys(SizeFlag.Option, (Flag.TaskSizesKey, $"[{string.Join(", ", sizes)}]"));
         }
         else if (sizes is not [] && !World.Load.Parameters.IsEmpty)
         {
@@ -213,7 +213,8 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
     public void ShardByArea(string origin)
     {
         Array.ForEach(OtherLayoutKeys, Reset);
-        Imply(origin, World.Load.Tasks > 0 ? AreaShards : [.. AreaShards, (Flag.Tasks.Key, "1"), (TaskCellsKey, "0")]);
+        var hasTasks = World.Load.Tasks > 0;
+        SetKeys(origin, hasTasks ? AreaShards : [.. AreaShards, (Flag.Tasks.Key, "1"), (TaskCellsKey, "0")]);
     }
 
     /// <summary>Spreads the sites over a network file, which may be disconnected or lack coordinates.</summary>
@@ -269,8 +270,8 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
         return perCell;
     }
 
-    /// <summary>Sets the keys that a flag brings with any value.</summary>
-    public void Imply(string origin, params (string Key, string Value)[] values) => layers.Set(
+    /// <summary>Sets the keys that a flag brings with any value. They are never withdrawn.</summary>
+    public void SetKeys(string origin, params (string Key, string Value)[] values) => layers.Set(
         values.Where(one => !isKept(one.Key)).Select(one => new ScenarioOverride(one.Key, one.Value, origin)));
 
     /// <summary>Sets the keys that a flag brings only with its present value.</summary>
@@ -330,7 +331,7 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
         const string Key = TwoLayerOptions.CrossChainKey;
         if (layers.Draft.HasDefault(Key) && !layers.Draft.Former.AsPublishedSendsMeans)
         {
-            Imply(Flag.AsPublished.Option, (Key, "published"));
+            SetKeys(Flag.AsPublished.Option, (Key, "published"));
         }
     }
 }

@@ -49,12 +49,8 @@ internal static class TrainedSizes
     private static Study? Train(ResolvedScenario scenario, Axis designs, Axis size)
     {
         ScenarioOverride[] resize = [new(size.Key, size.Values[0], size.Source)];
-        var resized = scenario.With(resize).Scenario;
-        if (TrainingNeed.MayTrain(scenario) && scenario.With([TrainingNeed.Off, .. resize]).Scenario is { } timed)
-        {
-            resized = TrainingNeed.Train(timed);
-        }
-
+        var untrained = TrainingNeed.MayTrain(scenario) ? scenario.With([TrainingNeed.Off, .. resize]).Scenario : null;
+        var resized = untrained is null ? scenario.With(resize).Scenario : TrainingNeed.Train(untrained);
         if (resized is null)
         {
             return null;
