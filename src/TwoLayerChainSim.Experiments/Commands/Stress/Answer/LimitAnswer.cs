@@ -12,7 +12,7 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
     private readonly LimitPlan _plan = decision.Plan;
     private readonly StressSettings _stress = decision.Plan.Settings;
 
-    private bool HasModels => _plan.Questions.Any(question => question.IsOfModel);
+    private bool HasModels => _plan.HasModels;
 
     private bool HasRivals => decision.Designs.Eligible.Length > 1;
 
@@ -119,8 +119,12 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
     private string Name(IEnumerable<DesignLimits> designs) =>
         Phrases.JoinFirst(designs.Select(design => legend.Label(design.Id)));
 
-    private string Recommend(DesignLimits choice) =>
-        HasModels ? $"Choose {Name([choice])}." : $"{Name([choice])} has the safest ledger.";
+    private string Recommend(DesignLimits choice) => decision.Safest switch
+    {
+        _ when HasModels => $"Choose {Name([choice])}.",
+        [_] => $"{Name([choice])} has the safest ledger.",
+        var equals => $"{Name(equals)} have the safest ledgers.",
+    };
 
     private string DescribeHold(DesignLimits design) =>
         $"{(HasModels ? "" : "The ledger of ")}{Name([design])} holds against "
@@ -165,7 +169,8 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
             yield return $"{outcome} {given}.";
         }
 
-        if (decision.Choice is { } choice && HasRivals)
+        // All surviving ledgers have taken the same attackers, so none is the safest.
+        if (decision.Choice is { } choice && HasRivals && HasModels)
         {
             yield return Recommend(choice);
         }

@@ -177,7 +177,7 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
 
     private ResultTable BuildBrief(string attackers, List<Column<DesignLimits>> columns, IEnumerable<string> notes)
     {
-        var isModelSmall = decision.Plan.IsModelSmall && decision.Plan.Questions.Any(question => question.IsOfModel);
+        var isModelSmall = decision.Plan.IsModelSmall && decision.Plan.HasModels;
         var title = $"Fewest {attackers} that broke most runs{(isModelSmall ? ", tried on a small model" : "")}";
         var table = ResultTable.Of<DesignLimits>(
             "answer", title, [new("Design", design => legend.Label(design.Id)), .. columns],

@@ -79,8 +79,7 @@ internal sealed class LimitDecision
             .Where(design => !design.Limits.Any(limit => limit.IsUnknown))
             .ToLookup(design => design.Limits.All(limit => limit.Count is null || (plan.IsSearch && limit.Count > 1)));
         Fallen = [.. survives[false]];
-        Survivors = [.. survives[true].OrderByDescending(design =>
-            (design.Find(ofSites: true)?.Held, design.Find(ofSites: false)?.Held, -design.DelaySeconds))];
+        Survivors = [.. survives[true].OrderByDescending(design => (CountHeld(design), -design.DelaySeconds))];
     }
 
     public LimitPlan Plan { get; }
@@ -97,6 +96,9 @@ internal sealed class LimitDecision
     public DesignLimits[] Fallen { get; }
 
     public DesignLimits? Choice => Survivors.FirstOrDefault();
+
+    /// <summary>The survivors that take as many attackers as the choice.</summary>
+    public DesignLimits[] Safest => [.. Survivors.Where(design => CountHeld(design) == CountHeld(Choice!))];
 
     /// <summary>The design that shows the price of the choice: its plain form, or else the fastest.</summary>
     public DesignLimits? Rival => Designs.Eligible.Where(design => design != Choice)
@@ -135,4 +137,9 @@ internal sealed class LimitDecision
         let bound = fewer is null ? null : LimitPlan.FindBound(fewer)
         where bound > question.Bound
         select (shards, bound.Value);
+
+    /// <remarks>Devices without a vote cannot break a ledger, however many they are. They can break a model.</remarks>
+    private (int? Sites, int Devices) CountHeld(DesignLimits design) => (
+        design.Find(ofSites: true)?.Held,
+        design.Find(ofSites: false)?.Held ?? (Plan.HasModels ? 0 : int.MaxValue));
 }

@@ -79,6 +79,8 @@ internal sealed class LimitPlan
 
     public ImmutableArray<LimitQuestion> Questions { get; }
 
+    public bool HasModels => Questions.Any(question => question.IsOfModel);
+
     public IEnumerable<PlannedRun> ListBaselines(string design) =>
         Baselines.Where(run => run.Key.Scheme == DesignNames.LimitPrefix + design);
 
