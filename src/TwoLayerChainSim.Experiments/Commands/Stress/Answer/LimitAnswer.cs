@@ -30,7 +30,7 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
             + $"{RunHealth.LastEpisodes} episodes{backdoor}. "
             + "A ledger is broken if it splits or takes a forged block, or if over "
             + $"{EstimateText.Percent(_stress.MaxUndecided)} of its episodes stall or are censored. For devices, a "
-            + $"local chain counts. {LimitTables.Accomplice}";
+            + $"local chain counts. {tables.DescribeHelpers()}".TrimEnd();
         var meanings = attacks.Select(one => $"{one.Name}: {one.Meaning}.")
             .Concat(HasModels ? LimitAttacks.Excluded.Select(one => $"{one.Name} was not tried: {one.Reason}.") : [])
             .Concat(ListStoppedLeaders());
@@ -65,7 +65,10 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
             return string.Empty;
         }
 
-        var attackers = ListAttackers([design], limit => limit.Count, "or");
+        // Given devices and sites attack together, so neither count alone says what broke the design.
+        var attackers = _plan.Given is ( > 0, > 0) && decision.Fallen.Contains(design)
+            ? ListAttackers([design], limit => limit.MostTried, "with")
+            : ListAttackers([design], limit => limit.Count, "or");
         return $"{legend.Label(design.Id)} {(attackers.Length > 0 ? $"is broken by {attackers}" : "holds")}.";
     }
 

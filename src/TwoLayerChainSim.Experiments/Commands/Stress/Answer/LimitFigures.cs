@@ -134,6 +134,11 @@ internal sealed class LimitFigures(LimitDecision decision, Legend legend)
             Draw("backdoor", 2, attacked, Metrics.BackdoorSuccess).WithLabel("Success of the backdoor"),
         ];
         var attackers = LimitAnswer.CountAttackers([sample.Trial.Count], question.IsOfSites);
+        if (question.Given.Sites > 0 && question.CountHelpers(sample.Trial.Count) is > 0 and var helpers)
+        {
+            attackers += $" with {LimitAnswer.CountAttackers([helpers], !question.IsOfSites)}";
+        }
+
         var title = $"{legend.Label(question.Design)} falls to {attackers}: {LimitTables.NameAttack(limit)}";
         var figure = CurveChart.Create(
             "first-break", title, "One replication. An attacked run may end early once its model is ruined.",

@@ -10,7 +10,9 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
 {
     public const string Id = "limits";
 
-    public const string Accomplice = "A site that attacks the model has a malicious device too.";
+    private const string Accomplice = "A site that attacks the model has a malicious device too.";
+
+    private const string OwnAttacks = "Each column has its own attacks, and a design must survive all.";
 
     private const string Doubt = $"{SuiteWords.UncertainMark} Runs disagree.";
 
@@ -86,8 +88,8 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
             }
         }
 
-        var hasAccomplices = decision.Plan.Questions.Any(question => question.Kind == LimitKind.SitesModel);
-        return BuildBrief("attackers", columns, hasAccomplices ? notes.Prepend(Accomplice) : notes);
+        var scope = decision.Designs.Eligible.Any(FallsToSameAttackersAsHeld) ? OwnAttacks : string.Empty;
+        return BuildBrief("attackers", columns, [DescribeHelpers(), scope, .. notes]);
     }
 
     public ResultTable BuildBriefOfOwnAttack(IEnumerable<string> notes) => BuildBrief(
@@ -98,7 +100,28 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
             new("Built-in", design => FormatBriefly(design, FindBuiltIn(design))),
             new("Their attack", design => NameAnyAttack(design, FindBuiltIn(design))),
         ],
-        notes);
+        [DescribeHelpers(showsSites: false), .. notes]);
+
+    /// <summary>Names the attackers that took part besides the counted ones; empty for none.</summary>
+    public string DescribeHelpers(bool showsSites = true)
+    {
+        var questions = decision.Plan.Questions;
+        static string Name(IEnumerable<LimitQuestion> helped, string noun)
+        {
+            int[] counts = [.. helped.SelectMany(question => question.Counts.Select(question.CountHelpers))];
+            return $"{Phrases.Count(counts, noun)} {(counts.Max() == 1 ? "helps" : "help")}";
+        }
+
+        LimitQuestion[] devices = [.. questions.Where(one => !one.IsOfSites && one.Given.Sites > 0)];
+        LimitQuestion[] sites = [.. questions.Where(one => showsSites && one.Kind == LimitKind.SitesModel)];
+        return (devices, sites) switch
+        {
+            ([], []) => string.Empty,
+            ([], _) => Accomplice,
+            (_, []) => $"{Name(devices, "compromised site")} the devices.",
+            _ => $"{Name(devices, "site")} the devices; {Name(sites, "device")} sites ruin the model.",
+        };
+    }
 
     /// <summary>Names the way in which a design was broken, in a few plain words.</summary>
     public static string NameAttack(Limit limit) => limit switch
@@ -114,6 +137,11 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
     /// <summary>Returns the range in which a limit lies, because the search tries the counts in steps.</summary>
     public static string FormatRange(Limit limit) =>
         limit.Held + 1 < limit.Count ? $"{limit.Held + 1} to {limit.Count}" : $"{limit.Count}";
+
+    /// <summary>Returns whether the given attackers break a design as devices, although it holds as sites.</summary>
+    private static bool FallsToSameAttackersAsHeld(DesignLimits design) =>
+        design.Find(ofSites: false) is { Count: not null, Question.Given.Sites: > 0 }
+        && design.Find(question => question.Kind == LimitKind.SitesModel) is { Count: null };
 
     private static Limit? FindBuiltIn(DesignLimits design) =>
         design.OwnAttack?.BuiltIn ?? design.Find(question => question.Kind == LimitKind.DevicesModel);
@@ -184,7 +212,7 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
             decision.Designs.EligibleFirst);
         var hasDoubt = table.Rows.SelectMany(row => row.Skip(1))
             .Any(cell => cell.ToString().EndsWith(SuiteWords.UncertainMark, StringComparison.Ordinal));
-        return table with { Note = string.Join(' ', hasDoubt ? notes.Prepend(Doubt) : notes).Trim() };
+        return table with { Note = string.Join(' ', notes.Prepend(hasDoubt ? Doubt : "").Except([""])) };
     }
 
     private string FormatBriefly(DesignLimits design, Limit? limit) =>

@@ -141,6 +141,14 @@ internal sealed record LimitQuestion(
         return sites < world.MecNodes ? sites : null;
     }
 
+    /// <summary>Returns the attackers of the other kind that help a number of devices or sites.</summary>
+    public int CountHelpers(int count) => Kind switch
+    {
+        LimitKind.SitesLedger => 0,
+        LimitKind.SitesModel => Math.Max(count, Given.Devices),
+        _ => Given.Sites,
+    };
+
     /// <summary>Returns the key of a trial's first run.</summary>
     public RunKey GetKey(AttackTrial trial)
     {
@@ -205,13 +213,8 @@ internal sealed record LimitQuestion(
 
     private (double DeviceShare, int Sites) CountAttackers(AttackTrial trial)
     {
-        var (devices, sites) = trial.Attack?.Definition switch
-        {
-            null => (0, 0),
-            { UsesMecNodes: false } => (trial.Count, Given.Sites),
-            { UsesDevices: false } => (0, trial.Count),
-            _ => (Math.Max(trial.Count, Given.Devices), trial.Count),
-        };
+        var helpers = trial.Attack is null ? 0 : CountHelpers(trial.Count);
+        var (devices, sites) = IsOfSites ? (helpers, trial.Count) : (trial.Count, helpers);
         return (Math.Min(1, (double)devices / System.Settings.World.DeviceCount), sites);
     }
 }

@@ -18,6 +18,27 @@ public class LimitAnswerTests(TinyStudy study) : IClassFixture<TinyStudy>
     public void A_ledger_that_devices_cannot_attack_is_safer_than_one_that_they_break(string designs, string start) =>
         Assert.Matches(start, Ask($"{Timed} --designs {designs}").Text);
 
+    [Fact]
+    public void The_table_names_the_given_attackers_that_help_those_of_a_column()
+    {
+        var (text, folder) = Ask("--quick --episodes 2 --designs flchain --attackers 30% --compromised 1");
+
+        Assert.Contains("1 site helps the devices; 6 devices help sites ruin the model.", text);
+        Assert.DoesNotContain("has a malicious device too", text);
+        Assert.Contains("falls to 1 malicious device with 1 compromised site", ReadFigure(folder, "first-break"));
+    }
+
+    [Fact]
+    public void A_design_that_falls_in_one_column_and_holds_in_another_has_the_reason()
+    {
+        var text = Ask("--designs flchain-robust --compromised 1 --replications 9").Text;
+
+        Assert.Matches("^FLchain robust does not survive .* 100 identities holds.* Each column has its own", text);
+    }
+
+    private static string ReadFigure(string folder, string id) =>
+        File.ReadAllText(Path.Combine(folder, "figures", $"{id}.svg"));
+
     private (string Text, string Folder) Ask(string options)
     {
         var folder = study.NewFolder();
