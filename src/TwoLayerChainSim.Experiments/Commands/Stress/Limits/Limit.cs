@@ -50,6 +50,9 @@ internal sealed record Limit(LimitQuestion Question, TrialSample[] Samples)
 {
     public TrialSample? Break { get; } = Samples.FirstOrDefault(sample => sample.BreaksMostRuns);
 
+    /// <summary>The trials of the other limits for which this one stands, because it is the lowest.</summary>
+    public TrialSample[] Covered { get; init; } = [];
+
     /// <summary>The number of attackers; null if none that was tried breaks the design.</summary>
     public int? Count => Break is { Typical.IsBrokenUnattacked: true }
         ? 0
@@ -79,7 +82,7 @@ internal sealed record Limit(LimitQuestion Question, TrialSample[] Samples)
 
     /// <summary>The trial that came closest to a lower limit, or else the break if some of its runs held.</summary>
     /// <value>Null if the runs up to the limit agree.</value>
-    public TrialSample? Dispute => Samples
+    public TrialSample? Dispute => Samples.Concat(Covered)
         .Where(sample => sample.IsDisputed && (sample == Break || sample.Trial.Count <= Held))
         .MaxBy(sample => (sample != Break, (double)sample.Broken.Length / sample.Runs.Length, sample.Runs.Length));
 

@@ -25,8 +25,13 @@ internal sealed record DesignLimits(
     public OwnAttackLimits? OwnAttack { get; init; }
 
     /// <summary>Returns the lowest of the limits of some kinds; null if none was asked.</summary>
-    public Limit? Find(Func<LimitQuestion, bool> isWanted) => Limits.Where(limit => isWanted(limit.Question))
-        .MinBy(limit => limit.IsUnknown ? -1 : limit.Count ?? int.MaxValue);
+    /// <remarks>It is in doubt if fewer attackers broke some runs of any of these kinds.</remarks>
+    public Limit? Find(Func<LimitQuestion, bool> isWanted) =>
+        Limits.Where(limit => isWanted(limit.Question))
+            .OrderBy(limit => limit.IsUnknown ? -1 : limit.Count ?? int.MaxValue)
+            .ToArray() is [var lowest, .. var others]
+            ? lowest with { Covered = [.. others.SelectMany(limit => limit.Samples)] }
+            : null;
 
     public Limit? Find(bool ofSites) => Find(question => question.IsOfSites == ofSites);
 

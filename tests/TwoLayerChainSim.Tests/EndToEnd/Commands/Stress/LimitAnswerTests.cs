@@ -36,6 +36,18 @@ public class LimitAnswerTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.Matches("^FLchain robust does not survive .* 100 identities holds.* Each column has its own", text);
     }
 
+    [Fact]
+    public void A_model_that_holds_does_not_hide_the_broken_runs_of_a_local_chain()
+    {
+        var (text, folder) = Ask("--designs two-layer-robust --attackers 1");
+
+        Assert.Equal(
+            [("model", "", "0"), ("ledger", "", "1")],
+            ResultFolderCheck.Rows(Path.Combine(folder, "limits.csv"))
+                .Select(row => (row["target"], row["breaks_at"], row["uncertain"])));
+        Assert.Matches(@"^Two-layer robust survives 1 malicious device in most runs\. .* holds\? ", text);
+    }
+
     private static string ReadFigure(string folder, string id) =>
         File.ReadAllText(Path.Combine(folder, "figures", $"{id}.svg"));
 
