@@ -106,6 +106,12 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
             ? " in most runs"
             : string.Empty;
 
+    /// <summary>Gives the length of the runs if only the longer ones showed some breaks; otherwise empty.</summary>
+    private static string DescribeLength(IEnumerable<Limit> breaks) =>
+        breaks.Select(limit => limit.LongEpisodes).ToArray() is [_, ..] lengths && !lengths.Contains(null)
+            ? $" in runs of {Phrases.Count(lengths.OfType<int>(), "episode")}"
+            : string.Empty;
+
     private StudyAnswer BuildBuiltInVerdict()
     {
         var tables = new LimitTables(decision, legend);
@@ -135,7 +141,10 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
 
     private IEnumerable<string> ListSearchVerdicts()
     {
-        var (choice, fallen) = (decision.Choice, decision.Fallen.GroupBy(NameBreakers).ToArray());
+        var choice = decision.Choice;
+        var fallen = decision.Fallen.GroupBy(design =>
+            (Breakers: NameBreakers(design), Length: DescribeLength(design.Limits.Where(limit => limit.Count <= 1))))
+            .ToArray();
         if (choice is not null && HasRivals)
         {
             yield return Recommend(choice);
@@ -148,7 +157,7 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
 
         foreach (var designs in fallen)
         {
-            yield return $"{designs.Key} breaks {Name(designs)}.";
+            yield return $"{designs.Key.Breakers} breaks {Name(designs)}{designs.Key.Length}.";
         }
 
         if (choice is not null)
@@ -169,7 +178,8 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
         else if (fallen.Length > 0)
         {
             var outcome = fallen.Length == 1 ? $"{Name(fallen)} does not survive" : "No design survives";
-            yield return $"{outcome} {given}.";
+            var breaks = fallen.SelectMany(design => design.Limits).Where(limit => limit.Count is not null);
+            yield return $"{outcome} {given}{DescribeLength(breaks)}.";
         }
 
         // All surviving ledgers have taken the same attackers, so none is the safest.
@@ -206,6 +216,14 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
             var losses = losers.Select(design => $"{design.LossToOneSite:0.00} in {legend.Label(design.Id)}");
             yield return $"The {_plan.Score.Name} lost to 1 compromised site is {Phrases.Join(losses)}; "
                 + $"over {_stress.MaxAccuracyLoss} counts as broken.";
+        }
+
+        foreach (var limit in decision.Breaks.Where(one => one is { Question.IsAside: false, LongEpisodes: not null }))
+        {
+            var question = limit.Question;
+            yield return $"With {CountAttackers([limit.Count!.Value], question.IsOfSites)}, the "
+                + $"{(question.IsOfModel ? "model" : "ledger")} of {legend.Label(question.Design)} broke only"
+                + $"{DescribeLength([limit])}.";
         }
 
         // The table shows only the lower of the devices' two limits.
@@ -257,7 +275,7 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
 
         var designs = Phrases.JoinFirst(slowed.Select(limit => legend.Label(limit.Question.Design)), limit: 2);
         var attacks = Phrases.JoinFirst(slowed.Select(LimitTables.NameAttack), limit: 2);
-        var episodes = AttackTrial.LongFactor * slowed[0].Question.System.Settings.Episodes;
+        var episodes = slowed[0].Question.LongEpisodes;
         return $"Under {attacks}, {designs} only learned more slowly. Other attacks by as many devices may do "
             + $"lasting harm; to test that, add --episodes {episodes}.";
     }

@@ -16,6 +16,8 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
 
     private const string Doubt = $"{SuiteWords.UncertainMark} Runs disagree.";
 
+    private const string LongMark = "*";
+
     private static readonly (string Name, Func<LimitQuestion, bool> IsShown)[] Columns =
     [
         ("Malicious devices", question => !question.IsOfSites),
@@ -165,6 +167,8 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
 
     private static string GetMark(Limit limit) => limit.IsUncertain ? SuiteWords.UncertainMark : "";
 
+    private static string FormatBreak(Limit limit) => FormatRange(limit) + GetMark(limit);
+
     /// <summary>Gives the share of broken runs where they disagree; empty if they agree.</summary>
     private static string DescribeDispute(Limit limit)
     {
@@ -201,7 +205,7 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
     }
 
     private string Format(DesignLimits design, Limit? limit) =>
-        Format(design, limit, one => $"{FormatRange(one)}{GetMark(one)}: {NameAttack(one)}");
+        Format(design, limit, one => $"{FormatBreak(one)}: {NameAttack(one)}");
 
     private ResultTable BuildBrief(string attackers, List<Column<DesignLimits>> columns, IEnumerable<string> notes)
     {
@@ -210,18 +214,26 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
         var table = ResultTable.Of<DesignLimits>(
             "answer", title, [new("Design", design => legend.Label(design.Id)), .. columns],
             decision.Designs.EligibleFirst);
-        var hasDoubt = table.Rows.SelectMany(row => row.Skip(1))
-            .Any(cell => cell.ToString().EndsWith(SuiteWords.UncertainMark, StringComparison.Ordinal));
-        return table with { Note = string.Join(' ', notes.Prepend(hasDoubt ? Doubt : "").Except([""])) };
+        var cells = string.Concat(table.Rows.SelectMany(row => row.Skip(1)));
+        var lengths = decision.Designs.Eligible.Select(design => design.Limits[0].Question.LongEpisodes);
+        string[] sentences =
+        [
+            cells.Contains(SuiteWords.UncertainMark, StringComparison.Ordinal) ? Doubt : "",
+            cells.Contains(LongMark, StringComparison.Ordinal)
+                ? $"{LongMark} Only in runs of {Phrases.Count(lengths, "episode")}."
+                : "",
+            .. notes,
+        ];
+        return table with { Note = string.Join(' ', sentences.Except([""])) };
     }
 
     private string FormatBriefly(DesignLimits design, Limit? limit) =>
-        FormatCount(design, limit, broken => $"{FormatRange(broken)}{GetMark(broken)}");
+        FormatCount(design, limit, broken => FormatBreak(broken) + (broken.LongEpisodes is null ? "" : LongMark));
 
     private string FormatOwn(DesignLimits design)
     {
         var limit = design.OwnAttack?.Own;
-        var count = FormatBriefly(design, limit);
+        var count = FormatCount(design, limit, FormatBreak);
         return FormatLoss(design) is { } loss ? $"{count}: loses {loss}{DescribeDispute(limit!)}" : count;
     }
 

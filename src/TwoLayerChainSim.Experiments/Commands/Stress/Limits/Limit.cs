@@ -60,6 +60,11 @@ internal sealed record Limit(LimitQuestion Question, TrialSample[] Samples)
 
     public bool IsShownByAttack => Break is not null && Count > 0;
 
+    /// <summary>The episodes of the longer runs if only they broke the design with so few; otherwise null.</summary>
+    public int? LongEpisodes => Break is { Trial: { IsLong: true } trial } && trial.Count == Count
+        ? Question.LongEpisodes
+        : null;
+
     /// <summary>True if the attack that broke the model only delayed its learning, in most broken runs.</summary>
     /// <remarks>Other attacks by as many attackers may do lasting harm.</remarks>
     public bool IsOnlySlower =>

@@ -29,6 +29,7 @@ internal sealed record DesignLimits(
     public Limit? Find(Func<LimitQuestion, bool> isWanted) =>
         Limits.Where(limit => isWanted(limit.Question))
             .OrderBy(limit => limit.IsUnknown ? -1 : limit.Count ?? int.MaxValue)
+            .ThenBy(limit => limit.LongEpisodes is not null)
             .ToArray() is [var lowest, .. var others]
             ? lowest with { Covered = [.. others.SelectMany(limit => limit.Samples)] }
             : null;

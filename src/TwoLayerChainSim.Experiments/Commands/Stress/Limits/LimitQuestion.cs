@@ -76,6 +76,8 @@ internal sealed record LimitQuestion(
     /// <summary>True if longer runs confirm the limit.</summary>
     public bool Confirms => System.Settings.Stress.Confirm;
 
+    public int LongEpisodes => AttackTrial.LongFactor * System.Settings.Episodes;
+
     public bool IsOfModel => Kind is LimitKind.DevicesModel or LimitKind.SitesModel;
 
     public bool IsOfServer => System.Settings.Scheme == VanillaFl.Plain.Name;
@@ -171,7 +173,7 @@ internal sealed record LimitQuestion(
     public PlannedRun Plan(AttackTrial trial)
     {
         var (share, sites) = CountAttackers(trial);
-        var episodes = System.Settings.Episodes * (trial.IsLong ? AttackTrial.LongFactor : 1);
+        var episodes = trial.IsLong ? LongEpisodes : System.Settings.Episodes;
         var placement = Chosen.KeepsPlacement ? System[AttackSuite.PlacementKey].Value.Yaml : "random";
         string[] size = [];
         if (CountSimulatedSites(trial) is { } fewer)

@@ -48,6 +48,15 @@ public class LimitAnswerTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.Matches(@"^Two-layer robust survives 1 malicious device in most runs\. .* holds\? ", text);
     }
 
+    [Fact]
+    public void A_break_that_only_the_longer_runs_show_has_their_episodes()
+    {
+        var text = Ask("--designs flchain-robust --episodes 40 --compromised 1 --attackers 0").Text;
+
+        Assert.StartsWith("FLchain robust does not survive 1 compromised site in runs of 200 episodes.", text);
+        Assert.Matches(@"FLchain robust 1\* holds \* Only in runs of 200 episodes\.", text);
+    }
+
     private static string ReadFigure(string folder, string id) =>
         File.ReadAllText(Path.Combine(folder, "figures", $"{id}.svg"));
 
