@@ -36,12 +36,13 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
             .Concat(ListStoppedLeaders());
         var definitions = new StudyAnswer(meaning, tables.Exact) { Question = "What counts as broken?" }
             .With(StudyFinding.From("attacks", Importance.Detail, meanings));
+        var listed = new Contest<DesignLimits>([.. decision.Designs.All, .. decision.Unreached]);
         var answer = BuildBuiltInVerdict() with
         {
             Points = trained.IsEmpty ? timed : trained,
             Findings =
             [
-                .. UnattackedText.List(decision.Designs, design => design.Id, legend),
+                .. UnattackedText.List(listed, design => design.Id, legend),
                 .. Caveat.From(CaveatKind.Unsettled, DescribeSlowerLearning()),
                 .. Caveat.From(CaveatKind.Unconfirmed, DescribeSingleRuns(attacks.Length)),
                 .. ReferenceDataCaveat.List(trained),
@@ -169,6 +170,7 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
     private IEnumerable<string> ListGivenVerdicts()
     {
         var (survivors, fallen) = (decision.Survivors, decision.Fallen);
+        DesignLimits[] unreached = [.. decision.Unreached.Where(design => design.Status.IsEligible())];
         var given = ListAttackers([.. survivors, .. fallen], limit => limit.MostTried, "with");
         if (survivors.Length > 0)
         {
@@ -177,9 +179,19 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
         }
         else if (fallen.Length > 0)
         {
-            var outcome = fallen.Length == 1 ? $"{Name(fallen)} does not survive" : "No design survives";
+            var outcome = fallen switch
+            {
+                [_] => $"{Name(fallen)} does not survive",
+                _ when unreached is [] => "No design survives",
+                _ => $"{Name(fallen)} do not survive",
+            };
             var breaks = fallen.SelectMany(design => design.Limits).Where(limit => limit.Count is not null);
             yield return $"{outcome} {given}{DescribeLength(breaks)}.";
+        }
+
+        if (unreached is not [])
+        {
+            yield return $"Devices have no vote to abuse in {Name(unreached)}.";
         }
 
         // All surviving ledgers have taken the same attackers, so none is the safest.

@@ -29,10 +29,10 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
         "answer", "Fewest attackers that broke most runs, tried in steps (? = runs disagreed)",
         [
             new("Design", design => legend.Label(design.Id)),
-            .. Columns.Where(column => decision.Plan.Questions.Any(column.IsShown))
+            .. ShownColumns
                 .Select(column => new Column<DesignLimits>(column.Name, row => Format(row, row.Find(column.IsShown)))),
         ],
-        decision.Designs.EligibleFirst);
+        Rows);
 
     public ResultTable OfOwnAttack => ResultTable.Of<DesignLimits>(
         "answer",
@@ -42,7 +42,7 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
             new("Your attack", design => FormatOwn(design)),
             new("Built-in attacks", design => Format(design, FindBuiltIn(design))),
         ],
-        decision.Designs.EligibleFirst);
+        Rows);
 
     public ResultTable Exact => ResultTable.Of(
         Id, "The fewest attackers that break each design",
@@ -77,11 +77,16 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
         KeyColumns = 3,
     };
 
+    private IEnumerable<DesignLimits> Rows => decision.Designs.EligibleFirst.Concat(decision.Unreached);
+
+    private IEnumerable<(string Name, Func<LimitQuestion, bool> IsShown)> ShownColumns => Columns.Where(
+        (column, index) => decision.Plan.Questions.Any(column.IsShown) || (index == 0 && decision.Unreached is not []));
+
     /// <summary>Builds the table of the short answer, which names only the attack of the devices.</summary>
     public ResultTable BuildBrief(IEnumerable<string> notes)
     {
         List<Column<DesignLimits>> columns = [];
-        foreach (var (heading, isShown) in Columns.Where(column => decision.Plan.Questions.Any(column.IsShown)))
+        foreach (var (heading, isShown) in ShownColumns)
         {
             columns.Add(new(heading, design => FormatBriefly(design, design.Find(isShown))));
             if (heading == Columns[0].Name)
@@ -91,7 +96,7 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
         }
 
         var scope = decision.Designs.Eligible.Any(FallsToSameAttackersAsHeld) ? OwnAttacks : string.Empty;
-        return BuildBrief("attackers", columns, [DescribeHelpers(), scope, .. notes]);
+        return BuildBrief("attackers", columns, [DescribeHelpers(), scope, DescribeMissingVotes(), .. notes]);
     }
 
     public ResultTable BuildBriefOfOwnAttack(IEnumerable<string> notes) => BuildBrief(
@@ -192,6 +197,13 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
         _ => "forged",
     };
 
+    /// <summary>Explains the empty cells in the devices' column, if it has others too.</summary>
+    private string DescribeMissingVotes() =>
+        decision.Designs.All.Any(design => design.Find(ofSites: false) is not null)
+        && Rows.Any(design => design.Status.IsEligible() && design.Find(ofSites: false) is null)
+            ? $"{CurveTable.Missing} Devices do not vote there, so they cannot attack a ledger."
+            : string.Empty;
+
     private DesignLimits GetDesign(Limit limit) => decision.Rows.First(row => row.Id == limit.Question.Design);
 
     private OwnAttackLimits? FindParts(Limit limit) =>
@@ -212,8 +224,7 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
         var isModelSmall = decision.Plan.IsModelSmall && decision.Plan.HasModels;
         var title = $"Fewest {attackers} that broke most runs{(isModelSmall ? ", tried on a small model" : "")}";
         var table = ResultTable.Of<DesignLimits>(
-            "answer", title, [new("Design", design => legend.Label(design.Id)), .. columns],
-            decision.Designs.EligibleFirst);
+            "answer", title, [new("Design", design => legend.Label(design.Id)), .. columns], Rows);
         var cells = string.Concat(table.Rows.SelectMany(row => row.Skip(1)));
         var lengths = decision.Designs.Eligible.Select(design => design.Limits[0].Question.LongEpisodes);
         string[] sentences =
@@ -224,7 +235,7 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
                 : "",
             .. notes,
         ];
-        return table with { Note = string.Join(' ', sentences.Except([""])) };
+        return table with { Note = string.Join(' ', sentences.Except([""])), ListsAskedValues = true };
     }
 
     private string FormatBriefly(DesignLimits design, Limit? limit) =>

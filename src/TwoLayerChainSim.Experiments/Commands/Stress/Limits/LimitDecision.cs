@@ -75,6 +75,12 @@ internal sealed class LimitDecision
                },
         ];
         Designs = new(Rows.Where(design => !design.Limits[0].Question.IsAside));
+        Unreached =
+        [
+            .. from question in plan.Unasked
+               let status = StressStatus.Judge(question.PlanBaseline(), DesignStatus.Worked)
+               select new DesignLimits(question.Design, status, Limits: [], Accuracy: null, DelaySeconds: null),
+        ];
         Breaks = [.. new Contest<DesignLimits>(Rows).Eligible.SelectMany(design => design.Limits)
             .Where(limit => limit.IsShownByAttack)];
         OwnBreaks = [.. Designs.Eligible.Select(design => design.OwnAttack?.Own).OfType<Limit>()
@@ -95,6 +101,9 @@ internal sealed class LimitDecision
 
     /// <summary>The designs of the answer.</summary>
     public Contest<DesignLimits> Designs { get; }
+
+    /// <summary>The designs without runs: only devices attack, and these neither train nor vote there.</summary>
+    public DesignLimits[] Unreached { get; }
 
     /// <summary>The survivors: those that take the most sites first, then the most devices, then the fastest.</summary>
     public DesignLimits[] Survivors { get; }

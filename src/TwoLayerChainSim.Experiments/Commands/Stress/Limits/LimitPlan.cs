@@ -52,6 +52,7 @@ internal sealed class LimitPlan
         Baselines =
             [.. all.Where(one => one.IsOfSites).Select(one => one.PlanBaseline() with { IsAside = one.IsAside })];
         LimitQuestion[] asked = [.. all.Where(question => question.Counts is not [])];
+        Unasked = [.. all.ExceptBy(asked.Select(one => one.Design), one => one.Design).Where(one => !one.IsAside)];
         Questions = [.. scenario.Former.StressSharesNoRuns ? asked : SharedRuns.AddGuides(asked)];
     }
 
@@ -78,6 +79,9 @@ internal sealed class LimitPlan
     public bool IsSearch => Given == (0, 0);
 
     public ImmutableArray<LimitQuestion> Questions { get; }
+
+    /// <summary>One question without counts for each design that the given attackers cannot reach.</summary>
+    public ImmutableArray<LimitQuestion> Unasked { get; }
 
     public bool HasModels => Questions.Any(question => question.IsOfModel);
 

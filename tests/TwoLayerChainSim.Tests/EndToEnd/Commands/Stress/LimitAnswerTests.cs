@@ -57,6 +57,29 @@ public class LimitAnswerTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.Matches(@"FLchain robust 1\* holds \* Only in runs of 200 episodes\.", text);
     }
 
+    [Theory]
+    [InlineData("flchain", 1, "^Devices have no vote to abuse in FLchain")]
+    [InlineData("flchain,two-layer", 1, "^Two-layer survives 1 malicious device. Devices have no vote")]
+    [InlineData("flchain,two-layer,blockfl-bft", 8, "^Two-layer and BlockFL .BFT. do not survive 8")]
+    public void A_design_that_the_given_devices_cannot_attack_has_a_row(string designs, int devices, string start)
+    {
+        var text = Ask($"{Timed} --designs {designs} --attackers {devices}").Text;
+
+        Assert.Matches(start, text);
+        Assert.Contains("FLchain – –", text);
+    }
+
+    [Fact]
+    public void Each_of_many_listed_designs_has_a_row()
+    {
+        var text = Ask(
+            $"{Timed} --quick --designs two-layer,two-layer-capped,flchain,flchain-edge,blockfl,blockfl-bft,central,"
+            + "two-layer-hardened,two-layer-tuned,flchain-tuned,flchain-hardened,two-layer-robust,flchain-robust,"
+            + "central-robust").Text;
+
+        Assert.Contains("FLchain robust – – 2 Central robust – – 1", text);
+    }
+
     private static string ReadFigure(string folder, string id) =>
         File.ReadAllText(Path.Combine(folder, "figures", $"{id}.svg"));
 
