@@ -76,32 +76,35 @@ internal sealed class RunAnswer(
         var isBackdoored = success - clean > point.Settings.Stress.MaxBackdoorSuccess;
         var marked = $"{EstimateText.Percent(success ?? 0)} of the marked images";
         var targets = SchemeScores.DescribeAsked(point.Run.Scenario, SchemeScores.Compute(table, legend));
+        var isTimeAsked = AskedMetrics.List(point.Run.Scenario, table).Contains(Metrics.Delay);
         RunTopic[] asked =
         [
             new(isBackdoored ? $"The backdoor succeeds on {marked}." : string.Empty),
             .. targets.Select(text => new RunTopic(text)),
+            new(isTimeAsked ? DescribeEpisode(namesDesign: true) : string.Empty),
             .. ListMetrics(),
             new(DescribeLoad()),
             _timeline is var (episodes, stalls) ? new(stalls, episodes with { Title = "" }) : new(string.Empty),
             .. _outages.ListResults().Select(text => new RunTopic(text)),
             .. Devices.ListPay(),
         ];
+        var accuracy = _asked.Contains(table.Score.Metric) ? string.Empty : DescribeAccuracy();
         RunTopic[] learning =
         [
-            new(DescribeAccuracy()) { IsAsked = targets.Any() || (Devices.AreAttackersAsked && !Devices.IsPaid) },
+            new(accuracy) { IsAsked = targets.Any() || (Devices.AreAttackersAsked && !Devices.IsPaid) },
             new(DescribeRecall()),
             new(success is null || isBackdoored ? string.Empty : $"The attackers' label is given to {marked}."),
             .. Devices.ListAttackers(),
             new(LateAttackText.Describe([point], results, table.Score)),
         ];
-        var followsName = learning[0].Text.StartsWith(_label, StringComparison.Ordinal);
-        var time = Stages.Describe(followsName ? "An episode" : $"An episode of {_label}");
-        var episode = new RunTopic(point.Status == DesignStatus.Stopped ? string.Empty : time, Stages.BuildBriefTable())
-        {
-            IsAsked = false,
-        };
-        return [.. asked, .. learning, episode];
+        var followsName = accuracy.StartsWith(_label, StringComparison.Ordinal);
+        var time = isTimeAsked ? string.Empty : DescribeEpisode(namesDesign: !followsName);
+        return [.. asked, .. learning, new(time, Stages.BuildBriefTable()) { IsAsked = false }];
     }
+
+    private string DescribeEpisode(bool namesDesign) => point.Status == DesignStatus.Stopped
+        ? string.Empty
+        : Stages.Describe(namesDesign ? $"An episode of {_label}" : "An episode");
 
     /// <summary>Names the design and its incentive for the setting; empty if the headline says it all.</summary>
     private string NameDesign(string headline)

@@ -47,6 +47,25 @@ public class RunHeadlineTests(TinyStudy study) : IClassFixture<TinyStudy>
             word => Assert.Contains(word, text));
     }
 
+    [Theory]
+    [InlineData("--metric delay,energy")]
+    [InlineData("--metric delay --attackers 25%")]
+    [InlineData("--metric delay --incentive stackelberg")]
+    public void An_asked_delay_is_in_the_headline_beside_any_other_result(string options)
+    {
+        var (headline, _, read) = Ask($"{Trained} {options}");
+
+        Assert.Contains($"An episode of two-layer takes {EstimateText.Seconds(read("delay").Average())}", headline);
+    }
+
+    [Fact]
+    public void An_asked_accuracy_is_given_once()
+    {
+        var (headline, _, read) = Ask($"{Trained} --metric accuracy");
+
+        Assert.StartsWith($"Final accuracy: {read("accuracy")[^1]:0.000}. An episode of two-layer takes", headline);
+    }
+
     /// <summary>Also checks the size of the headline. The function reads a metric's value in each episode.</summary>
     private (string Headline, string Text, Func<string, double[]> Read) Ask(string options)
     {
