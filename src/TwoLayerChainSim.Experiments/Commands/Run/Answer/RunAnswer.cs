@@ -79,6 +79,7 @@ internal sealed class RunAnswer(
         var isTimeAsked = AskedMetrics.List(point.Run.Scenario, table).Contains(Metrics.Delay);
         RunTopic[] asked =
         [
+            new(DescribeDivergence()),
             new(isBackdoored ? $"The backdoor succeeds on {marked}." : string.Empty),
             .. targets.Select(text => new RunTopic(text)),
             new(isTimeAsked ? DescribeEpisode(namesDesign: true) : string.Empty),
@@ -100,6 +101,23 @@ internal sealed class RunAnswer(
         var followsName = accuracy.StartsWith(_label, StringComparison.Ordinal);
         var time = isTimeAsked ? string.Empty : DescribeEpisode(namesDesign: !followsName);
         return [.. asked, .. learning, new(time, Stages.BuildBriefTable()) { IsAsked = false }];
+    }
+
+    /// <summary>Says in how many runs a chain diverged; empty if none did.</summary>
+    /// <remarks>A design's status ignores local chains and a minority of runs, and episodes go on regardless.</remarks>
+    private string DescribeDivergence()
+    {
+        var finished = results.Where(result => result.IsFinished).ToArray();
+        var diverged = finished.Select(run => run.Ledgers.Where(one => one.Kind == VerdictKind.Diverged).ToArray())
+            .Where(ledgers => ledgers.Length > 0).ToArray();
+        if (diverged.Length == 0)
+        {
+            return string.Empty;
+        }
+
+        var chain = diverged.All(ledgers => ledgers.All(LedgerVerdicts.IsLocal)) ? "A local chain" : "A chain";
+        var runs = finished.Length == 1 ? string.Empty : $" in {diverged.Length} of {finished.Length} runs";
+        return $"{chain} of {_label} diverged{runs}.";
     }
 
     private string DescribeEpisode(bool namesDesign) => point.Status == DesignStatus.Stopped

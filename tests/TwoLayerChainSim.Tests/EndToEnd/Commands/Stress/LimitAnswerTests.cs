@@ -80,6 +80,18 @@ public class LimitAnswerTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.Contains("FLchain robust – – 2 Central robust – – 1", text);
     }
 
+    [Fact]
+    public void The_run_of_a_split_chain_opens_with_the_split()
+    {
+        var attack = Path.Combine(Ask($"{Timed} --designs two-layer").Folder, "attacks/two-layer-devices-ledger.yaml");
+
+        var replay = InProcessCli.RunAsTyped("run", attack, "--output", study.NewFolder());
+
+        Assert.Equal(3, replay.ExitCode);
+        var runs = Regex.Match(Regex.Replace(replay.Out, @"\s+", " "), @"! A local chain of two-layer diverged[^:]*");
+        Assert.StartsWith($"{runs.Value[2..]}.", replay.Out);
+    }
+
     private static string ReadFigure(string folder, string id) =>
         File.ReadAllText(Path.Combine(folder, "figures", $"{id}.svg"));
 
