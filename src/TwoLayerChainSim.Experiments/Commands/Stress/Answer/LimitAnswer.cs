@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Commands.Run.Answer;
 using TwoLayerChainSim.Experiments.Commands.Stress.Limits;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
@@ -338,6 +339,13 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
         if (!legend.HasVariants && decision.Designs.All.Any(one => BuiltInVariants.Hardened.Contains(one.Id)))
         {
             yield return new("variant", Importance.Setup, BuiltInVariants.HardenedText);
+        }
+
+        string[] incentives = [.. trained.Concat(timed).Select(PayText.NameIncentive).OfType<string>().Distinct()];
+        if (incentives is not [])
+        {
+            var text = $"Pay follows {Phrases.Join(incentives, "or")}.";
+            yield return new("incentive", Importance.Setup, text) { Brief = text };
         }
 
         if (trained is [var first, ..])

@@ -11,7 +11,9 @@ internal static class UnattackedText
         where T : IOption
     {
         var unattacked = designs.All.Where(design => design.Status == DesignStatus.Unattacked);
-        string[] names = [.. unattacked.Select(getId).Select(legend.Label)];
+
+        // The limits and the trials list the designs in different orders, but must give the same sentence.
+        string[] names = [.. unattacked.Select(getId).Order(StringComparer.Ordinal).Select(legend.Label)];
         if (names.Length == 0)
         {
             return [];

@@ -92,6 +92,18 @@ public class LimitAnswerTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.StartsWith($"{runs.Value[2..]}.", replay.Out);
     }
 
+    [Fact]
+    public void The_designs_that_ignore_attackers_have_one_warning()
+    {
+        var text = Ask("--quick --episodes 2 --designs flchain-robust,local,vanilla-ideal,blade-fl").Text;
+
+        Assert.Equal(1, Regex.Count(text, "ignore attackers"));
+    }
+
+    [Fact]
+    public void The_setting_names_the_incentive() => Assert.Contains(
+        "Pay follows the Stackelberg game.", Ask($"{Timed} --quick --designs two-layer --incentive stackelberg").Text);
+
     private static string ReadFigure(string folder, string id) =>
         File.ReadAllText(Path.Combine(folder, "figures", $"{id}.svg"));
 
