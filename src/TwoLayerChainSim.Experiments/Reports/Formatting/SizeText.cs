@@ -19,7 +19,7 @@ internal static class SizeText
         var devices = Count(worlds.Select(world => world.DevicesPerMec), "device");
         var allDevices = Count(worlds.Select(world => world.DeviceCount), "device");
         var tasks = Count(worlds.Select(world => world.Tasks), "task");
-        var inShards = DescribeShards(worlds);
+        var inShards = DescribeShards(scenarios);
         var inTasks = worlds.Any(world => world.Tasks > 1) ? $" in {tasks}" : inShards;
         if (worlds.Any(world => world.TableDevices?.Distinct().Count() > 1))
         {
@@ -47,14 +47,15 @@ internal static class SizeText
         return $"{usedCells} of {nodes} × {devices}{inTasks}";
     }
 
-    private static string DescribeShards(WorldOptions[] worlds)
+    private static string DescribeShards(ResolvedScenario[] scenarios)
     {
-        if (!worlds.Any(world => world.Shards > 1 && world.Gmuc.Chains == ChainMembers.Area))
+        var all = scenarios.Select(scenario => scenario.Settings).ToArray();
+        if (!all.Any(one => one is { HasAreaShards: true, World: { Shards: > 1, Gmuc.Chains: ChainMembers.Area } }))
         {
             return string.Empty;
         }
 
-        return $" in {Count(worlds.Select(world => world.Shards), "shard")}";
+        return $" in {Count(all.Select(one => one.World.Shards), "shard")}";
     }
 
     private static string DescribeListedCells(ResolvedScenario[] scenarios)

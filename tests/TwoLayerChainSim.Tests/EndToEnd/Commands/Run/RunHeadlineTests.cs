@@ -66,6 +66,12 @@ public class RunHeadlineTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.StartsWith($"Final accuracy: {read("accuracy")[^1]:0.000}. An episode of two-layer takes", headline);
     }
 
+    [Theory]
+    [InlineData("two-layer", true)]
+    [InlineData("central", false)]
+    public void The_setting_has_shards_only_for_a_design_with_shards(string design, bool hasShards) =>
+        Assert.Equal(hasShards, Ask($"{Timed} --designs {design} --shards 2").Text.Contains("in 2 shards"));
+
     /// <summary>Also checks the size of the headline. The function reads a metric's value in each episode.</summary>
     private (string Headline, string Text, Func<string, double[]> Read) Ask(string options)
     {
