@@ -85,7 +85,7 @@ internal sealed class RunAnswer(
             new(isTimeAsked ? DescribeEpisode(namesDesign: true) : string.Empty),
             .. ListMetrics(),
             new(DescribeLoad()),
-            _timeline is var (episodes, stalls) ? new(stalls, episodes with { Title = "" }) : new(string.Empty),
+            _timeline is var (episodes, stalls) ? new(stalls, Shorten(episodes)) : new(string.Empty),
             .. _outages.ListResults().Select(text => new RunTopic(text)),
             .. Devices.ListPay(),
         ];
@@ -102,6 +102,15 @@ internal sealed class RunAnswer(
         var time = isTimeAsked ? string.Empty : DescribeEpisode(namesDesign: !followsName);
         return [.. asked, .. learning, new(time, Stages.BuildBriefTable()) { IsAsked = false }];
     }
+
+    /// <summary>Prepares the table of the episodes for the short answer, whose setting may count fewer.</summary>
+    private ResultTable Shorten(ResultTable episodes) => episodes with
+    {
+        Title = string.Empty,
+        Note = point.Counts.Any(run => run.AddedEpisodes is [_, ..])
+            ? $"Runs go on after episode {point.Settings.Episodes} to measure the load."
+            : string.Empty,
+    };
 
     /// <summary>Says in how many runs a chain diverged; empty if none did.</summary>
     /// <remarks>A design's status ignores local chains and a minority of runs, and episodes go on regardless.</remarks>

@@ -72,6 +72,11 @@ public class RunHeadlineTests(TinyStudy study) : IClassFixture<TinyStudy>
     public void The_setting_has_shards_only_for_a_design_with_shards(string design, bool hasShards) =>
         Assert.Equal(hasShards, Ask($"{Timed} --designs {design} --shards 2").Text.Contains("in 2 shards"));
 
+    [Fact]
+    public void A_table_with_more_episodes_than_the_setting_says_why() => Assert.Matches(
+        @"2 to (?!3 )\d+ outage .* Runs go on after episode 3 to measure the load\.",
+        Ask("--transactions 1000 --crashed 1 --as-published").Text);
+
     /// <summary>Also checks the size of the headline. The function reads a metric's value in each episode.</summary>
     private (string Headline, string Text, Func<string, double[]> Read) Ask(string options)
     {
