@@ -2,6 +2,7 @@ using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Environments;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.Schemes;
@@ -46,6 +47,19 @@ internal static class SetupText
     {
         var size = SizeText.Describe([.. points.Select(point => point.Run.Scenario)]);
         return $"{size}, {string.Join(", ", AttackerClauses.List(points).DefaultIfEmpty(NoAttackers))}";
+    }
+
+    /// <summary>Names the built-in incentive that makes offers; null for any other.</summary>
+    public static string? NameIncentive(ObservedPoint point)
+    {
+        var incentive = point.Settings.Incentive;
+        return (IncentiveCatalog.HasGame(incentive), IncentiveCatalog.HasContract(incentive)) switch
+        {
+            (true, true) => "the Stackelberg game and the reputation contract",
+            (true, false) => "the Stackelberg game",
+            (false, true) => "the reputation contract",
+            _ => null,
+        };
     }
 
     private static IEnumerable<string> ListClauses(ImmutableArray<ObservedPoint> points)

@@ -1,5 +1,4 @@
 using TwoLayerChainSim.Experiments.Reports;
-using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Commands.Run.Answer;
@@ -7,19 +6,6 @@ namespace TwoLayerChainSim.Experiments.Commands.Run.Answer;
 /// <summary>The words for a <see cref="PayDecision"/>: prices, frequencies, pay and the bill.</summary>
 internal sealed class PayText(PayDecision decision, ObservedPoint point)
 {
-    /// <summary>Names the built-in incentive that makes offers; null for any other.</summary>
-    public static string? NameIncentive(ObservedPoint point)
-    {
-        var incentive = point.Settings.Incentive;
-        return (IncentiveCatalog.HasGame(incentive), IncentiveCatalog.HasContract(incentive)) switch
-        {
-            (true, true) => "the Stackelberg game and the reputation contract",
-            (true, false) => "the Stackelberg game",
-            (false, true) => "the reputation contract",
-            _ => null,
-        };
-    }
-
     public string DescribeBill()
     {
         var publisher = point.Settings.World.Tasks > 1 ? "A task's publisher" : "The publisher";
@@ -37,7 +23,8 @@ internal sealed class PayText(PayDecision decision, ObservedPoint point)
 
         var price = decision.Price is { } prices ? $" for {Format(prices)} tokens a minute" : "";
         var pay = decision.Pay is { } tokens ? $"and earn {Format(tokens)} tokens per used update" : "but earn nothing";
-        return $"Under {NameIncentive(point) ?? "the incentive"}, devices train at {Format(hz, unit: 1e9)} GHz{price}, "
+        var incentive = SetupText.NameIncentive(point) ?? "the incentive";
+        return $"Under {incentive}, devices train at {Format(hz, unit: 1e9)} GHz{price}, "
             + $"{pay}. {DescribeBill()}{DescribeDesignBill()}";
     }
 

@@ -136,7 +136,7 @@ internal sealed class RunAnswer(
     /// <summary>Names the design and its incentive for the setting; empty if the headline says it all.</summary>
     private string NameDesign(string headline)
     {
-        if (PayText.NameIncentive(point) is { } incentive)
+        if (SetupText.NameIncentive(point) is { } incentive)
         {
             return $"{_label} pays by {incentive}.";
         }

@@ -1,4 +1,3 @@
-using TwoLayerChainSim.Experiments.Commands.Run.Answer;
 using TwoLayerChainSim.Experiments.Commands.Stress.Limits;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
@@ -37,13 +36,12 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
             .Concat(ListStoppedLeaders());
         var definitions = new StudyAnswer(meaning, tables.Exact) { Question = "What counts as broken?" }
             .With(StudyFinding.From("attacks", Importance.Detail, meanings));
-        var listed = new Contest<DesignLimits>([.. decision.Designs.All, .. decision.Unreached]);
         var answer = BuildBuiltInVerdict() with
         {
             Points = trained.IsEmpty ? timed : trained,
             Findings =
             [
-                .. UnattackedText.List(listed, design => design.Id, legend),
+                .. UnattackedText.List(decision.Designs.All.Concat(decision.Unreached), design => design.Id, legend),
                 .. Caveat.From(CaveatKind.Unsettled, DescribeSlowerLearning()),
                 .. Caveat.From(CaveatKind.Unconfirmed, DescribeSingleRuns(attacks.Length)),
                 .. ReferenceDataCaveat.List(trained),
@@ -341,7 +339,7 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
             yield return new("variant", Importance.Setup, BuiltInVariants.HardenedText);
         }
 
-        string[] incentives = [.. trained.Concat(timed).Select(PayText.NameIncentive).OfType<string>().Distinct()];
+        string[] incentives = [.. trained.Concat(timed).Select(SetupText.NameIncentive).OfType<string>().Distinct()];
         if (incentives is not [])
         {
             var text = $"Pay follows {Phrases.Join(incentives, "or")}.";

@@ -40,7 +40,7 @@ internal static class StressAnswer
         var legend = results.Legend;
         var accuracies = results.CommonAccuracies.SelectMany(rows => rows).OrderBy(row => legend.Rank(row.Scheme));
         var decision = new ToleranceDecision([.. accuracies], runs, maxLoss);
-        StudyFinding[] unattacked = [.. UnattackedText.List(decision.Designs, design => design.Design, legend)];
+        StudyFinding[] unattacked = [.. UnattackedText.List(decision.Designs.All, design => design.Design, legend)];
         var ofShard = shards.MaxBy(shard => shard.Probability.Mean) is { } worst ? DescribeShard(worst) : string.Empty;
         var answer = new StudyAnswer(ofShard, BuildShardTable(shards)).With(unattacked);
         if (decision.Percentages.Length > 1)

@@ -42,7 +42,7 @@ internal sealed class SuiteReport(SuitePlan suite, SuiteDecision decision, Legen
         var doubt = suite.EstimatesProbabilities ? DescribeUncertainty() : DescribeAgreement();
         StudyFinding[] findings =
         [
-            .. UnattackedText.List(decision.Designs, design => design.Id, legend),
+            .. UnattackedText.List(decision.Designs.All, design => design.Id, legend),
             .. unbeaten,
             .. Caveat.From(CaveatKind.UnequalBaselines, DescribeUnequalBaselines()),
             .. Caveat.From(CaveatKind.NoLearning, DescribeWeakBaselines()),

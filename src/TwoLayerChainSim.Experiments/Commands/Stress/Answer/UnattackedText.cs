@@ -7,10 +7,10 @@ namespace TwoLayerChainSim.Experiments.Commands.Stress.Answer;
 /// <summary>The caveat of every answer of <c>stress</c> on the designs that attackers never reach.</summary>
 internal static class UnattackedText
 {
-    public static IEnumerable<StudyFinding> List<T>(Contest<T> designs, Func<T, string> getId, Legend legend)
+    public static IEnumerable<StudyFinding> List<T>(IEnumerable<T> designs, Func<T, string> getId, Legend legend)
         where T : IOption
     {
-        var unattacked = designs.All.Where(design => design.Status == DesignStatus.Unattacked);
+        var unattacked = designs.Where(design => design.Status == DesignStatus.Unattacked);
 
         // The limits and the trials list the designs in different orders, but must give the same sentence.
         string[] names = [.. unattacked.Select(getId).Order(StringComparer.Ordinal).Select(legend.Label)];

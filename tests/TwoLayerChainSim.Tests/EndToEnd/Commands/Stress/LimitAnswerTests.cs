@@ -51,10 +51,10 @@ public class LimitAnswerTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Fact]
     public void A_break_that_only_the_longer_runs_show_has_their_episodes()
     {
-        var text = Ask("--designs flchain-robust --episodes 40 --compromised 1 --attackers 0").Text;
+        var text = Ask("--designs flchain-robust --episodes 40").Text;
 
-        Assert.StartsWith("FLchain robust does not survive 1 compromised site in runs of 200 episodes.", text);
-        Assert.Matches(@"FLchain robust 1\* holds \* Only in runs of 200 episodes\.", text);
+        Assert.StartsWith("One compromised site breaks FLchain robust in runs of 200 episodes.", text);
+        Assert.Matches(@" 1\* 2 \* Only in runs of 200 episodes\.", text);
     }
 
     [Theory]
