@@ -47,6 +47,11 @@ internal sealed class QuestionResolver
         var draft = OpenWithoutFlags(question, text);
         question = SavedOptions.Restore(question, draft, isComparison: terms.Lists == ListUse.Comparison);
         var lists = FindListsForAxes(question, terms, draft.Settings);
+        if (lists is not null && terms.Lists == ListUse.Comparison)
+        {
+            lists = FindListsForAxes(SavedOptions.RestoreLists(question, draft), terms, draft.Settings);
+        }
+
         question = lists?.RemoveLists() ?? question;
         question = terms.Plans ? PlanFlags.MoveToKeys(question) : question;
         var isBare = question.File is null && !hasFlags;

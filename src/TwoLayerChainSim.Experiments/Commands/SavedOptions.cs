@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Commands.Sweep;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 
@@ -12,6 +13,23 @@ internal static class SavedOptions
     {
         question = isComparison ? RestoreShards(RestoreDevices(question, file), file) : question;
         return RestoreCrash(question, file);
+    }
+
+    /// <summary>Adds the saved lists of devices and attackers, whose own studies a grid of other lists lacks.</summary>
+    public static Question RestoreLists(Question question, ResolvedScenario file)
+    {
+        (Flag Flag, string Key)[] lists =
+            [(Flag.Devices, CompareSettings.SizesKey), (Flag.Attackers, CompareSettings.SharesKey)];
+        bool IsOpen(Flag flag) => !question.Has(flag) && !question.Sets(flag.Key);
+        var restored =
+            from list in lists
+            join axis in SavedLists.Read(file) on list.Flag.Name equals axis.Key
+            where file[list.Key].ImpliedBy == list.Flag && IsOpen(list.Flag) && !question.Sets(list.Key)
+            let values = new ScenarioOverride(axis.Key, string.Join(',', axis.Values))
+            from option in axis.Fixed.Select(ScenarioOverride.Parse).Append(values)
+            where IsOpen(Flag.Find(option.Key)!)
+            select option;
+        return question.WithFlags(restored);
     }
 
     /// <summary>Restores the total of devices of an axis that the options replace.</summary>

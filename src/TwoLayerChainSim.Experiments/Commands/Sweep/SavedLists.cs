@@ -35,7 +35,7 @@ internal static class SavedLists
         ];
     }
 
-    private static ImmutableArray<Axis> Read(ResolvedScenario scenario)
+    public static ImmutableArray<Axis> Read(ResolvedScenario scenario)
     {
         var (world, compare) = (scenario.Settings.World, scenario.Settings.Compare);
         if (!compare.HasDesigns)

@@ -84,6 +84,8 @@ public class SavedQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("compare", $"{Brief} --sites 8 --shards 1,2 --designs two-layer", "--designs flchain")]
     [InlineData("compare", $"{Brief} --sites 8 --shards 1,2 --variant A:voters=1 --variant B:voters=2", "--shards 2")]
     [InlineData("compare", $"{Brief} --devices 16,32 --designs two-layer,flchain", "--devices 24")]
+    [InlineData("compare", $"{Brief} --devices 16,32 --designs two-layer", "--backhaul 10Mbit/s,1Gbit/s")]
+    [InlineData("compare", $"{Brief} --devices 16 --attackers 0,25% --designs two-layer", "--consensus pbft,raft")]
     [InlineData("compare", "--devices 8 --transactions 5", "--transactions 20")]
     [InlineData("compare", "--devices 8 --transactions 5", "--crashed 1")]
     [InlineData("compare", $"{Brief} --transactions 500 --designs two-layer", "--transactions 0")]
@@ -117,6 +119,16 @@ public class SavedQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var again = Ask($"plan {later}", Ask(plan).GetPath("config.yaml"));
 
         Assert.Equal(Summarise(Ask($"{plan} {later}")), Summarise(again));
+    }
+
+    [Theory]
+    [InlineData("--devices 48", "--sites 16")]
+    [InlineData("--deadline 3s --model-size 1MB --quick", "--sites 8")]
+    public void Other_sites_on_a_stored_plan_renew_the_assumed_shards_and_devices(string options, string sites)
+    {
+        var again = Ask($"plan {sites}", Ask($"plan --sites 4 {options}").GetPath("config.yaml"));
+
+        Assert.Equal(Summarise(Ask($"plan {sites} {options}")), Summarise(again));
     }
 
     [Theory]

@@ -283,7 +283,7 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
 
         var hasOwnCells = World.Load.Tasks > 1 && Draft.IsWritten(FlagTranslator.TaskCellsKey);
         Derive("plan.sites", FlagTranslator.TaskCellsKey, hasOwnCells ? World.Load.TaskCells : World.MecNodes);
-        if (Plan.Devices == 0)
+        if (Plan.Devices == 0 || PlanAssumptions.HasStoredDevices(Draft))
         {
             AssumeDevices();
         }

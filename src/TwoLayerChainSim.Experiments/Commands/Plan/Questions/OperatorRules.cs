@@ -96,7 +96,7 @@ internal static class OperatorRules
     {
         var devices = scenario.Settings.Plan.Devices;
         var listed = scenario.Settings.World.DeviceList?.Devices.Length;
-        if (devices == 0 || listed == devices)
+        if (devices == 0 || listed == devices || PlanAssumptions.HasStoredDevices(scenario))
         {
             return null;
         }

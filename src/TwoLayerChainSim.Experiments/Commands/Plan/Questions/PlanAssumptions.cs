@@ -67,12 +67,14 @@ internal static class PlanAssumptions
     public static void WithdrawStored(ScenarioLayers layers)
     {
         var draft = layers.Draft;
-        if (draft.Settings.Plan.Devices == 0 || draft.Former.IsResumed || draft.Former.StoredDefaultsCountAsChosen)
+        if (!RenewsStored(draft))
         {
             return;
         }
 
-        foreach (var key in All.Select(one => one.Key).Distinct())
+        // A search for sites is recognised by its axis, and renews that itself.
+        string[] shardAxis = IsAssumed(draft, Flag.Sites.Key) ? [] : ["plan.vary"];
+        foreach (var key in All.Select(one => one.Key).Union(shardAxis))
         {
             var isAsPublished = key == Flag.Voters.Key && draft[key].Value.Yaml != AssumedVoters;
             if (!isAsPublished && draft[key] is { Layer: ValueLayer.Stored, SetBy: Setter.Assumption, ImpliedBy: null })
@@ -81,6 +83,11 @@ internal static class PlanAssumptions
             }
         }
     }
+
+    /// <summary>Returns whether the total of devices was assumed for the sites of an earlier question.</summary>
+    public static bool HasStoredDevices(ResolvedScenario draft) =>
+        RenewsStored(draft) && draft.Settings.World.DeviceFile is null
+        && draft["plan.devices"] is { Layer: ValueLayer.Stored, SetBy: Setter.Assumption };
 
     /// <summary>Gives a server the sites of <c>run</c>, and any other design the regions that suit shards.</summary>
     public static void AssumeSites(Question question, ScenarioLayers layers)
@@ -154,6 +161,9 @@ internal static class PlanAssumptions
     public static bool SeeksSites(ResolvedScenario scenario) =>
         scenario.Settings.Plan is { Sites: 0, Devices: > 0 } && PlanStudy.IsVaried(scenario, Flag.Sites.Key)
         && IsAssumed(scenario, "plan.vary");
+
+    private static bool RenewsStored(ResolvedScenario draft) =>
+        draft.Settings.Plan.Devices > 0 && draft.Former is { IsResumed: false, StoredDefaultsCountAsChosen: false };
 
     private static AssumedValue AssumeSettling(string episodes, Predicate<ResolvedScenario> when) =>
         new(Flag.Episodes.Key, episodes, "settled queues", when) { Settles = true };
