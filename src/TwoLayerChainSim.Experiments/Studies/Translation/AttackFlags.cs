@@ -104,6 +104,11 @@ internal sealed class AttackFlags(Question question, ScenarioLayers layers, Flag
     {
         var share = Math.Min(1, (double)sites / Math.Max(1, World.DeviceCount));
         var hasEnough = layers.Draft.IsChosen(Flag.Attackers.Key) && World.Attacks.MaliciousFraction >= share;
+        if (!hasEnough && question.Has(Flag.Attackers))
+        {
+            flags.Warn(Flag.Attackers, "raised to one malicious device for each compromised site");
+        }
+
         layers.Imply(Flag.Compromised, hasEnough ? [] : [(Flag.Attackers.Key, NumberText.FormatShortest(share))]);
     }
 }

@@ -75,7 +75,16 @@ public class RunHeadlineTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Fact]
     public void A_table_with_more_episodes_than_the_setting_says_why() => Assert.Matches(
         @"2 to (?!3 )\d+ outage .* Runs go on after episode 3 to measure the load\.",
-        Ask("--transactions 1000 --crashed 1 --as-published").Text);
+        CommandReply.Ask($"{Small} --transactions 1000 --crashed 1 --as-published", study.NewFolder()).Text);
+
+    [Theory]
+    [InlineData(0, true)]
+    [InlineData(1, true)]
+    [InlineData(2, false)]
+    public void Attackers_that_compromised_sites_raise_are_named(int attackers, bool isRaised) => Assert.Equal(
+        isRaised,
+        CommandReply.Ask($"{Small} {Timed} --compromised 2 --attackers {attackers}", study.NewFolder())
+            .Result.Error.Contains("--attackers: raised to one malicious device"));
 
     /// <summary>Also checks the size of the headline. The function reads a metric's value in each episode.</summary>
     private (string Headline, string Text, Func<string, double[]> Read) Ask(string options)
