@@ -85,7 +85,7 @@ internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scena
             : study.DrawnMetrics;
         var asksForBudgets = axes.Contains(Flag.Budget.Key) && Scenario.Settings.Sweep.Metrics.IsEmpty;
         var content = !asksForBudgets && LoadGrid.Find(study, swept, grid, table) is { } loads
-            ? new LoadGridAnswer(loads, labels, results.Observe(runs, Legend), targets).Build()
+            ? new LoadGridAnswer(loads, grid, labels, results.Observe(runs, Legend), targets).Build()
             : report.Build(metrics, metric => AskedMetrics.GetReported(metric, table));
         if (asksForBudgets)
         {

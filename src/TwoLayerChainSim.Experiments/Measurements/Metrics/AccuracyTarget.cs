@@ -96,6 +96,9 @@ internal sealed record TargetTimes(ImmutableArray<double> Reached, ImmutableArra
 {
     public int Runs => Reached.Length + CensoredDurations.Length;
 
+    /// <summary>The time of each replication; for an unsuccessful one, its duration.</summary>
+    private Dictionary<int, double> ByReplication { get; init; } = [];
+
     /// <summary>
     /// The median time, with unsuccessful runs counted as the longest; null if the median falls on such a run.
     /// </summary>
@@ -117,6 +120,7 @@ internal sealed record TargetTimes(ImmutableArray<double> Reached, ImmutableArra
     {
         var reached = new List<double>();
         var censoredDurations = new List<double>();
+        var byReplication = new Dictionary<int, double>();
         foreach (var run in rows.GroupBy(row => row.Run, row => row.Measurement))
         {
             var isCensored = run.Any(measurement => measurement.Metric == target.Censored && measurement.Value == 1);
@@ -125,9 +129,23 @@ internal sealed record TargetTimes(ImmutableArray<double> Reached, ImmutableArra
             {
                 var times = isCensored ? censoredDurations : reached;
                 times.Add(time.Value);
+                byReplication[run.Key.Replication] = time.Value;
             }
         }
 
-        return new TargetTimes([.. reached.Order()], [.. censoredDurations]);
+        return new TargetTimes([.. reached.Order()], [.. censoredDurations]) { ByReplication = byReplication };
+    }
+
+    /// <summary>Returns whether these times are significantly lower than those of each rival.</summary>
+    /// <remarks>A run that missed the target gives only a lower bound, which can prove no lead of its own.</remarks>
+    public bool IsSoonerThan(IEnumerable<TargetTimes> rivals)
+    {
+        DesignResult[] designs =
+        [
+            .. from times in rivals.Prepend(this).Index()
+               select new DesignResult($"{times.Index}", times.Item.ByReplication, DesignStatus.Worked),
+        ];
+        var ranking = new Ranking(designs, RankingScale.Delay) { TestsDifference = true };
+        return designs.Skip(1).All(rival => CensoredDurations.IsEmpty && ranking.IsBetter(designs[0].Id, rival.Id));
     }
 }

@@ -121,7 +121,9 @@ internal sealed class TargetAnswer(ResultGrid grid, LearningScore score)
         List<string> sentences = [];
         if (_results.Any(result => result.Times.Median is null))
         {
-            sentences.Add("A time after > means that too few runs reached the target by then; raise --episodes.");
+            var mayReach = _results.Any(result => result is { Times.Median: null, HasFailed: false });
+            var advice = mayReach ? "; raise --episodes" : string.Empty;
+            sentences.Add($"A time after > means that too few runs reached the target by then{advice}.");
         }
 
         if (_results.Any(result => result.IsPartlyReached))
@@ -175,7 +177,11 @@ internal sealed class TargetAnswer(ResultGrid grid, LearningScore score)
 
         var ranges = GroupByWinner(hasRivals ? leaders : [leaders.MinBy(fastest => fastest[0].Times.Median)!]);
         var (first, names) = (ranges[0], ListNames(ranges[0]));
-        var claim = $"{Phrases.JoinFirst(names)} {(names.Length == 1 ? "reaches" : "reach")} {NameTarget(target)}"
+        var isConfirmed = hasRivals
+            ? leaders.All(fastest => IsLeadConfirmed(fastest, all.Where(other => other.Point == fastest[0].Point)))
+            : IsLeadConfirmed(first, all);
+        var (singular, plural) = isConfirmed ? ("reaches", "reach") : ("seems to reach", "seem to reach");
+        var claim = $"{Phrases.JoinFirst(names)} {(names.Length == 1 ? singular : plural)} {NameTarget(target)}"
             + (all.Length > 1 ? " soonest" : string.Empty) + Qualify(first);
         if (ranges.Count > 1)
         {
@@ -187,8 +193,12 @@ internal sealed class TargetAnswer(ResultGrid grid, LearningScore score)
             claim += $", after {FormatMedian(first[0])}";
         }
 
-        return $"{claim}.{misses}";
+        return $"{claim}{(isConfirmed ? "" : ", but the runs do not confirm that")}.{misses}";
     }
+
+    /// <summary>Returns whether the soonest result beats each working one that does not tie with it.</summary>
+    private static bool IsLeadConfirmed(TargetResult[] fastest, IEnumerable<TargetResult> results) =>
+        fastest[0].Times.IsSoonerThan(results.Except(fastest).Where(one => !one.HasFailed).Select(one => one.Times));
 
     /// <param name="missed">The results of the points at which no design reaches the target.</param>
     private string DescribeMisses(TargetResult[] missed)

@@ -1,15 +1,18 @@
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Commands.Sweep.Answer;
 
 /// <summary>The verdict and the table of a <see cref="LoadGrid"/>.</summary>
 internal sealed class LoadGridAnswer(
-    LoadGrid grid, SweepLabels labels, ImmutableArray<ObservedPoint> observed, TargetAnswer targets)
+    LoadGrid grid, ResultGrid results, SweepLabels labels, ImmutableArray<ObservedPoint> observed, TargetAnswer targets)
 {
     /// <summary>The most series that get a sentence. The table has all.</summary>
     private const int MaxSentences = 3;
+
+    private readonly GridDecision _latencies = new(results, LoadMetrics.ConfirmationLatency);
 
     public ReportContent Build()
     {
@@ -26,6 +29,7 @@ internal sealed class LoadGridAnswer(
             Findings =
             [
                 .. Caveat.From(CaveatKind.OverloadedChain, DescribeBottlenecks()),
+                .. AveragingText.ListCaveats(_latencies, new GridDecision(results, Metrics.Delay)),
                 .. Caveat.From(CaveatKind.Unsettled, DescribeUncertainty()),
                 .. TransactionText.ListAssumptions(grid.Points.Select(point => point.Scenario)),
             ],
@@ -71,8 +75,15 @@ internal sealed class LoadGridAnswer(
         var latency = TransactionText.FormatSeconds(fewest.Collect(LoadMetrics.ConfirmationLatency)!.Mean);
         var carries = fewest.Shards == 1 ? "carries" : "carry";
         var fewer = overloaded is null ? "" : ", and fewer are overloaded";
-        return $"{place}{CountShards(fewest)} {carries} {load} at a latency of {latency}{fewer}.";
+        return $"{place}{CountShards(fewest)} {carries} {load} at a latency of {latency}{NameAveraging(fewest)}"
+            + $"{fewer}.";
     }
+
+    private string NameAveraging(LoadPoint point) => AveragingText.Remark(
+        _latencies,
+        from ranked in _latencies.Points
+        where ranked.Point.GetRun(ranked.Ranking.Designs[0].Id).Key.Point == point.Key.Point
+        select ranked);
 
     /// <summary>Names the limits of the overloaded points. If they differ, each comes with its last point.</summary>
     private IEnumerable<string> DescribeBottlenecks()

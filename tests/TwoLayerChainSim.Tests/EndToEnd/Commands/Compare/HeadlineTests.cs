@@ -64,6 +64,21 @@ public class HeadlineTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Contains("! On equal terms, two-layer loses its lead", reply.Text);
     }
 
+    [Fact]
+    public void A_lower_latency_by_averaging_says_so()
+    {
+        var reply = Ask("compare --devices 48 --transactions 100 --backhaul 5Mbit/s --designs two-layer,flchain");
+
+        Assert.Contains("by averaging", ReadHeadline(reply));
+        Assert.Contains("! On equal terms with 100 transactions per second, two-layer loses its lead", reply.Text);
+    }
+
+    [Fact]
+    public void A_lead_to_a_target_that_the_runs_do_not_confirm_says_so() => Assert.Matches(
+        "seems to reach .* soonest.*, but the runs do not confirm that",
+        ReadHeadline(Ask("compare --devices 16 --non-iid --attackers 25% --target-accuracy 80% "
+            + "--designs two-layer,flchain --seed 6")));
+
     [Theory]
     [InlineData("compare")]
     [InlineData("sweep")]

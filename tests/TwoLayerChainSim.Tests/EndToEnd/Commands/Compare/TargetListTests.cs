@@ -104,7 +104,7 @@ public class TargetListTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var reply = CommandReply.AskVerbose($"{command} --devices 8,16 {Common}", scratch.NewFolder(), data);
 
         var single = CommandReply.AskVerbose($"run --devices 16 {Common}", scratch.NewFolder(), data);
-        Assert.Contains("reaches a balanced accuracy of 0.6", reply.Text);
+        Assert.Contains("seems to reach a balanced accuracy of 0.6", reply.Text);
         Assert.Equal(Format(single.Measure("time_to_balanced_accuracy")), ListTargetCells(reply)[^1]);
     }
 
