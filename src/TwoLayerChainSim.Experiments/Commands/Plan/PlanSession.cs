@@ -218,8 +218,12 @@ internal sealed class PlanSession
         var bottleneck = _study.HasTotalLoad ? null : Bottleneck.Find(_study, result, variations);
         var failures = FailureAnalysis.Find(_study, result, variations);
 
-        // This run comes last, so that it takes none from the advice.
-        result = result with { SecondsWithEnvironmentModel = analysis.TimeEnvironmentModel(result) };
+        // These runs come last, so that they take none from the advice.
+        result = result with
+        {
+            SecondsWithEnvironmentModel = analysis.TimeEnvironmentModel(result),
+            SecondsAsPublished = analysis.TimeAsPublished(result),
+        };
         var state = result.State with
         {
             Runs = _budget.Used,

@@ -125,6 +125,20 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
         return run is null || run.Delays.IsEmpty || run.Status.HasFailed() ? null : run.MeanSeconds;
     }
 
+    /// <summary>Times the advice for a deadline without our averaging at the sites.</summary>
+    /// <returns>Null if there is no such advice or averaging, or if the runs would take too long.</returns>
+    public double? TimeAsPublished(PlanResult result)
+    {
+        if (result is not { State.Best: not null, Judged: { } judged }
+            || !EdgeAveraging.IsOurDefault(study.ScenarioOf(judged))
+            || EstimateWork(judged, PlanVariation.SendUpdates) > MaxSideRunSeconds)
+        {
+            return null;
+        }
+
+        return Deadline.Measure(judged.Samples) * runs.MeasureRatio(judged, PlanVariation.SendUpdates, judged);
+    }
+
     private ShardResult AnalyseShards(ShardResult result)
     {
         if (result.State.Best is not { } best || study.HasTotalLoad)

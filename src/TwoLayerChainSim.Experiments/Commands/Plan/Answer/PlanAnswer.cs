@@ -118,6 +118,7 @@ internal abstract class PlanAnswer(PlanStudy study, PlanResult result)
         var gravest = Caveat.From(
             CaveatKind.Reversal, Workforce, BottleneckText.DescribeAveraging(Study, result.Bottleneck));
         answer = answer with { Findings = [.. gravest, .. answer.Findings] };
+        answer = answer.With(Setup.DescribeNeedForAveraging());
         answer = answer.With(Caveat.From(CaveatKind.FewSites, Findings.DescribeFewSites()));
         answer = answer.With(Caveat.From(CaveatKind.TransferError, TransferMargin.Describe(Study, result)));
         answer = answer.With(load.ListFindings());

@@ -42,6 +42,18 @@ internal sealed class PlanSetup(PlanStudy study, PlanResult result)
         return [new Caveat(isLate ? CaveatKind.Reversal : CaveatKind.Assumption, text)];
     }
 
+    /// <summary>Warns if the advice meets its deadline only with our averaging at the sites.</summary>
+    public IEnumerable<StudyFinding> DescribeNeedForAveraging()
+    {
+        if (result.SecondsAsPublished is not { } seconds || seconds <= Scenario.Settings.Plan.Deadline.TotalSeconds)
+        {
+            return [];
+        }
+
+        return Caveat.From(CaveatKind.NeedsAveraging, "The advice needs sites that average their updates, unlike in "
+            + $"the paper. With every update sent, {DescribeDelay(seconds)}.");
+    }
+
     /// <summary>Lists what is known before any run: the left-out candidates, and the study's remarks.</summary>
     public IEnumerable<string> ListKnown()
     {
@@ -153,6 +165,11 @@ internal sealed class PlanSetup(PlanStudy study, PlanResult result)
             return $"an episode can take far longer{hint}";
         }
 
+        return DescribeDelay(seconds);
+    }
+
+    private string DescribeDelay(double seconds)
+    {
         if (!study.HasTargets)
         {
             return $"an episode takes {EstimateText.WithUnit(seconds, "s")}";

@@ -25,6 +25,9 @@ internal abstract record PlanResult(PlanState State)
     /// <summary>The mean delay of the advice with the environment's model; null if that was not timed.</summary>
     public double? SecondsWithEnvironmentModel { get; init; }
 
+    /// <summary>The delay that the deadline limits, without our averaging at the sites; null if not timed.</summary>
+    public double? SecondsAsPublished { get; init; }
+
     /// <summary>Creates the result of the question that a study asks, before any further analysis.</summary>
     /// <remarks>
     /// Only a search that succeeds makes a <see cref="CapacityResult"/>. Until then, and if no devices fit, the

@@ -7,7 +7,8 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>The statements on what a command added to the user's scenario or to the published designs.</summary>
 internal static class AdditionText
 {
-    public static IEnumerable<StudyFinding> List(ImmutableArray<ObservedPoint> points)
+    /// <param name="known">The answer's own findings, which are not repeated.</param>
+    public static IEnumerable<StudyFinding> List(ImmutableArray<ObservedPoint> points, IEnumerable<StudyFinding> known)
     {
         ObservedPoint[] ListSetBy(string setting, string key) =>
             [.. points.Where(point => point.Run.Scenario[key].Origin == new ValueOrigin(setting))];
@@ -28,9 +29,11 @@ internal static class AdditionText
             .Select(count => $"The data suffice for only {count} samples per device.");
         ObservedPoint[] filtered =
             [.. ListSetBy("compare.defence", "aggregation.check").Where(SetupText.HasCommonCheck)];
+        var hasMeans = points.Any(point => EdgeAveraging.IsOurDefault(point.Run.Scenario))
+            && !known.Any(finding => finding is Caveat { Kind: CaveatKind.NeedsAveraging });
         return
         [
-            .. Caveat.From(CaveatKind.Unpublished, DescribeUnpublished(points, filtered)),
+            .. Caveat.From(CaveatKind.Unpublished, DescribeUnpublished(points, filtered, hasMeans)),
             .. StudyFinding.From("added", Importance.Setup, added),
             .. StudyFinding.FromSetting("added", string.Concat(samples)),
         ];
@@ -38,10 +41,10 @@ internal static class AdditionText
 
     /// <summary>Says what <c>--as-published</c> would switch off; empty for nothing.</summary>
     /// <param name="filtered">The points with an added update check.</param>
-    private static string DescribeUnpublished(ImmutableArray<ObservedPoint> points, ObservedPoint[] filtered)
+    private static string DescribeUnpublished(
+        ImmutableArray<ObservedPoint> points, ObservedPoint[] filtered, bool hasMeans)
     {
         const string Off = "Add --as-published to turn";
-        var hasMeans = points.Any(point => EdgeAveraging.IsOurDefault(point.Run.Scenario));
         if (filtered.Length == 0)
         {
             return hasMeans ? $"Unlike in the paper, two-layer's sites average their updates. {Off} that off." : "";

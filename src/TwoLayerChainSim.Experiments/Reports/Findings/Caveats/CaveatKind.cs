@@ -30,6 +30,7 @@ internal enum CaveatKind
     // Conditions that reverse the verdict, and then a chain that attackers took over.
     OtherWinner,
     Reversal,
+    NeedsAveraging,
     NetworkReversal,
     CapturedBlocks,
     FewSites,

@@ -45,10 +45,30 @@ public class PlanHeadlineTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Fact]
     public void The_least_backhaul_names_the_rate_below_it()
     {
-        var reply = Ask("--sites 8 --devices 40 --model-size 2MB --backhaul least --deadline 60s");
+        var reply = Ask("--sites 8 --devices 40 --model-size 2MB --backhaul least --deadline 60s "
+            + "--set two-layer.cross-chain=aggregate");
 
         Assert.Matches("^Use .* 1 shard and 5 Mbit/s .* lowest rate tried .* lower one was 2 Mbit/s", reply.Text);
         Assert.Contains("! More shards can relieve the links. To search both, add --shards 1,2.", reply.Text);
+    }
+
+    [Theory]
+    [InlineData("10s", true)]
+    [InlineData("60s", false)]
+    public void Advice_that_misses_its_deadline_as_published_has_the_time_of_a_full_run(string deadline, bool isLate)
+    {
+        var reply = Ask($"--sites 4 --devices 40 --model-size 1MB --backhaul 20Mbit/s --deadline {deadline}");
+        var published = CommandReply.Ask(
+            "run --set two-layer.cross-chain=published", scratch.NewFolder(), reply.GetPath("recommended.yaml"));
+
+        var warning = Regex.Match(reply.Text, @"! The advice needs sites that average .*? about ([\d.]+) s");
+        var seconds = published.ReadRows("metrics.csv").Where(row => row["metric"] == "delay")
+            .Select(row => double.Parse(row["value"])).ToArray();
+        Assert.Equal((isLate, isLate), (seconds.Average() > double.Parse(deadline[..^1]), warning.Success));
+        if (isLate)
+        {
+            Assert.InRange(double.Parse(warning.Groups[1].Value), seconds.Average(), 1.1 * seconds.Max());
+        }
     }
 
     [Fact]
