@@ -104,7 +104,7 @@ internal sealed class AttackFlags(Question question, ScenarioLayers layers, Flag
     {
         var share = Math.Min(1, (double)sites / Math.Max(1, World.DeviceCount));
         var hasEnough = layers.Draft.IsChosen(Flag.Attackers.Key) && World.Attacks.MaliciousFraction >= share;
-        if (!hasEnough && question.Has(Flag.Attackers))
+        if (!hasEnough && question.Attackers is [_])
         {
             flags.Warn(Flag.Attackers, "raised to one malicious device for each compromised site");
         }

@@ -84,7 +84,7 @@ public class RunHeadlineTests(TinyStudy study) : IClassFixture<TinyStudy>
     public void Attackers_that_compromised_sites_raise_are_named(int attackers, bool isRaised) => Assert.Equal(
         isRaised,
         CommandReply.Ask($"{Small} {Timed} --compromised 2 --attackers {attackers}", study.NewFolder())
-            .Result.Error.Contains("--attackers: raised to one malicious device"));
+            .Result.Error.Contains("--attackers: warning: raised to one malicious device"));
 
     /// <summary>Also checks the size of the headline. The function reads a metric's value in each episode.</summary>
     private (string Headline, string Text, Func<string, double[]> Read) Ask(string options)
