@@ -222,7 +222,7 @@ internal sealed class PlanSession
         result = result with
         {
             SecondsWithEnvironmentModel = analysis.TimeEnvironmentModel(result),
-            SecondsAsPublished = analysis.TimeAsPublished(result),
+            MissAsPublished = analysis.FindMissAsPublished(result),
         };
         var state = result.State with
         {

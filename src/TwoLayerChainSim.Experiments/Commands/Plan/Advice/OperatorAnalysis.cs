@@ -125,18 +125,28 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
         return run is null || run.Delays.IsEmpty || run.Status.HasFailed() ? null : run.MeanSeconds;
     }
 
-    /// <summary>Times the advice for a deadline without our averaging at the sites.</summary>
-    /// <returns>Null if there is no such advice or averaging, or if the runs would take too long.</returns>
-    public double? TimeAsPublished(PlanResult result)
+    /// <summary>Finds the deadline that the advice misses most without our averaging at the sites.</summary>
+    /// <returns>Null if it misses none or has no such averaging, or if the runs would take too long.</returns>
+    public MissedDeadline? FindMissAsPublished(PlanResult result)
     {
-        if (result is not { State.Best: not null, Judged: { } judged }
-            || !EdgeAveraging.IsOurDefault(study.ScenarioOf(judged))
-            || EstimateWork(judged, PlanVariation.SendUpdates) > MaxSideRunSeconds)
+        var variation = PlanVariation.SendUpdates;
+        if (!study.IsOperatorQuestion || !study.HasTargets || result.State.Best is null
+            || (result.Judged ?? result.Chosen) is not { } advice
+            || !EdgeAveraging.IsOurDefault(study.ScenarioOf(advice))
+            || EstimateWork(advice, variation) > MaxSideRunSeconds
+            || runs.SimulatePairs(advice, variation, advice) is not var (changed, baseline))
         {
             return null;
         }
 
-        return Deadline.Measure(judged.Samples) * runs.MeasureRatio(judged, PlanVariation.SendUpdates, judged);
+        // The ratio of the mean episodes would not do, because unequal tasks slow down unequally.
+        var misses =
+            from target in study.Targets
+            where target.Name.EndsWith(OperatorQuestion.DeadlineQuantity, StringComparison.Ordinal)
+            let seconds = target.Measure(advice.Samples) * target.Measure(changed) / target.Measure(baseline)
+            where seconds > target.LimitSeconds
+            select new MissedDeadline(target, seconds);
+        return misses.MaxBy(miss => miss.Seconds / miss.Deadline.LimitSeconds);
     }
 
     private ShardResult AnalyseShards(ShardResult result)

@@ -4,6 +4,7 @@ using TwoLayerChainSim.Experiments.Commands.Plan.Search;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Experiments.Scenario.Reading;
 
 namespace TwoLayerChainSim.Experiments.Commands.Plan.Answer;
 
@@ -45,13 +46,17 @@ internal sealed class PlanSetup(PlanStudy study, PlanResult result)
     /// <summary>Warns if the advice meets its deadline only with our averaging at the sites.</summary>
     public IEnumerable<StudyFinding> DescribeNeedForAveraging()
     {
-        if (result.SecondsAsPublished is not { } seconds || seconds <= Scenario.Settings.Plan.Deadline.TotalSeconds)
+        if (result.MissAsPublished is not { } miss)
         {
             return [];
         }
 
+        var model = miss.Deadline.Task is { } task
+            && Scenario.Settings.World.Load.FindParameters(task) is { } parameters
+            ? $" for the model of {ScenarioWork.FormatModelSize(parameters)}"
+            : string.Empty;
         return Caveat.From(CaveatKind.NeedsAveraging, "The advice needs sites that average their updates, unlike in "
-            + $"the paper. With every update sent, {DescribeDelay(seconds)}.");
+            + $"the paper. With every update sent, {DescribeDelay(miss.Seconds)}{model}.");
     }
 
     /// <summary>Lists what is known before any run: the left-out candidates, and the study's remarks.</summary>

@@ -15,7 +15,7 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
 
     private const string TargetsKey = "plan.targets";
     private const string VaryKey = "plan.vary";
-    private const string DeadlineQuantity = "delay p95";
+    public const string DeadlineQuantity = "delay p95";
 
     private readonly FlagTranslator _flags = new(question, layers, question.Sets);
 

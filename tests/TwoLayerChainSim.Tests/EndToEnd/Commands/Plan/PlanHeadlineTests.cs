@@ -67,9 +67,17 @@ public class PlanHeadlineTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Equal((isLate, isLate), (seconds.Average() > double.Parse(deadline[..^1]), warning.Success));
         if (isLate)
         {
-            Assert.InRange(double.Parse(warning.Groups[1].Value), seconds.Average(), 1.1 * seconds.Max());
+            // The warning has whole seconds.
+            Assert.Equal(seconds.Max(), double.Parse(warning.Groups[1].Value), tolerance: 1);
         }
     }
+
+    [Theory]
+    [InlineData("40s", "5 MB")]
+    [InlineData("40s,60s", "1 MB")]
+    public void Unequal_tasks_name_the_model_that_needs_averaging(string deadlines, string model) => Assert.Matches(
+        $@"! The advice needs sites that average .* about \d+ s for the model of {model}\.",
+        Ask($"--sites 8 --devices 80 --tasks 2 --model-size 1MB,5MB --backhaul 20Mbit/s --deadline {deadlines}").Text);
 
     [Fact]
     public void A_search_for_devices_does_not_say_that_no_option_suits_a_public_network() => Assert.Contains(
