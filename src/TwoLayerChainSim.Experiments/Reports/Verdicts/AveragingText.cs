@@ -49,7 +49,7 @@ internal static class AveragingText
         string Format(DesignResult design) =>
             (design.Values.Count < win.Ranked.Ranking.Replications ? "about " : "") + words.Format(design.Mean);
         List<string> clauses = [];
-        if (win.Published is { } published)
+        if (win is { Published: { } published, IsPublishedOverloaded: false })
         {
             clauses.Add($"{Format(published)} for {decision.Name(point, published.Id)} as published");
         }
@@ -59,7 +59,12 @@ internal static class AveragingText
             clauses.Add($"{Format(averaged)} for {decision.Name(point, averaged.Id)} with the same averaging");
         }
 
+        string[] facts =
+        [
+            win.IsPublishedOverloaded ? "as published, it is overloaded" : string.Empty,
+            clauses.Count > 0 ? $"{words.Subject} {words.Is} {Phrases.Join(clauses)}" : string.Empty,
+        ];
         var place = decision.Grid.Locate(point);
-        return $"On equal terms{place}, two-layer loses its lead: {words.Subject} {words.Is} {Phrases.Join(clauses)}.";
+        return $"On equal terms{place}, two-layer loses its lead: {string.Join(", and ", facts.Except([""]))}.";
     }
 }

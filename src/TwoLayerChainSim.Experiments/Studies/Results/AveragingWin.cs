@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
@@ -7,6 +8,9 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// <param name="Averaged">FLchain with the same averaging if it then catches up; otherwise null.</param>
 internal sealed record AveragingWin(RankedPoint Ranked, DesignResult? Published, DesignResult? Averaged)
 {
+    /// <summary>True if two-layer as published cannot carry the load, so that it has no meaningful time.</summary>
+    public bool IsPublishedOverloaded { get; private init; }
+
     /// <summary>Returns null unless two-layer leads, and one of the control runs changes that.</summary>
     public static AveragingWin? Find(GridDecision decision, RankedPoint ranked)
     {
@@ -16,22 +20,26 @@ internal sealed record AveragingWin(RankedPoint Ranked, DesignResult? Published,
         }
 
         var (point, contenders) = (ranked.Point, ranked.Ranking.Contenders);
-        DesignResult? FindFastest(string suffix) => (
+        (DesignResult? Design, bool IsOverloaded) FindFastest(string suffix) => (
             from control in decision.Grid.AveragingControls
             where control.Designs[0].ControlSuffix == suffix
             where decision.Grid.Identify(control) == decision.Grid.Identify(point)
             from design in control.Measure(decision.Metric)
             where point.Has(design.Id) && !design.Status.HasFailed()
             where control.GetSettings(design.Id).World.DeviceCount == point.GetSettings(design.Id).World.DeviceCount
-            select design).MinBy(design => design.Mean);
-        var published = FindFastest(EdgeAveraging.PublishedSuffix);
-        var averaged = FindFastest(EdgeAveraging.AveragedSuffix);
+            let isOverloaded = IsOverloaded(control, design)
+            orderby isOverloaded, design.Mean
+            select (design, isOverloaded)).FirstOrDefault();
+        var (published, isPublishedOverloaded) = FindFastest(EdgeAveraging.PublishedSuffix);
+        var averaged = FindFastest(EdgeAveraging.AveragedSuffix) is (var carrying, false) ? carrying : null;
 
         // A tie ends the lead too.
         const double Margin = Ranking.DefaultMargin / 100;
-        published = published is not null && MeasureRatio(published, rival) > 1 - Margin ? published : null;
+        var losesLead = published is not null && (isPublishedOverloaded || MeasureRatio(published, rival) > 1 - Margin);
         averaged = averaged is not null && MeasureRatio(averaged, contenders[0]) < 1 + Margin ? averaged : null;
-        return published is null && averaged is null ? null : new(ranked, published, averaged);
+        return losesLead || averaged is not null
+            ? new(ranked, losesLead ? published : null, averaged) { IsPublishedOverloaded = isPublishedOverloaded }
+            : null;
     }
 
     /// <summary>Returns whether two-layer leads with that averaging in a study that has no controls.</summary>
@@ -50,8 +58,12 @@ internal sealed record AveragingWin(RankedPoint Ranked, DesignResult? Published,
 
         var rival = Array.Find(contenders, design => !HasOurDefault(design));
         var leads = rival is not null && ranked.Ranking.ComputeLead(contenders[0].Id, rival.Id) > Ranking.DefaultMargin;
-        return leads ? rival : null;
+        return leads && !IsOverloaded(ranked.Point, contenders[0]) ? rival : null;
     }
+
+    /// <remarks>Under overload, a time says only how long the queue was.</remarks>
+    private static bool IsOverloaded(PointResult point, DesignResult design) =>
+        point.FindMean(design.Id, LoadMetrics.TransactionsOverloaded) > 0;
 
     /// <summary>Compares the replications that both have, because a control may have fewer.</summary>
     private static double MeasureRatio(DesignResult control, DesignResult other)

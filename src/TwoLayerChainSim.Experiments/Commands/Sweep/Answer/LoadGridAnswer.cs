@@ -48,14 +48,25 @@ internal sealed class LoadGridAnswer(
         return $"{string.Join(" to ", ends.Select(mean => EstimateText.Significant(mean, digits: 2)).Distinct())} s";
     }
 
-    /// <summary>Chooses the highest loads that are carried, and the lowest that is not.</summary>
+    /// <summary>Orders the series of one load by their fewest shards and latency, or by what they commit.</summary>
+    private static LoadPoint[][] Rank(IEnumerable<LoadPoint[]> series) =>
+    [
+        .. from points in series
+           let fewest = Array.Find(points, point => point.CarriesLoad)
+           let committed = points.Where(point => point.IsOverloaded).Select(GetCommitted).DefaultIfEmpty().Max()
+           orderby fewest?.Shards ?? int.MaxValue, fewest?.Collect(LoadMetrics.ConfirmationLatency)!.Mean ?? -committed
+           select points,
+    ];
+
+    /// <summary>Chooses the best series at the highest carried load and at the next, and then the worst.</summary>
     private IEnumerable<LoadPoint[]> ChooseSeries()
     {
-        LoadPoint[][] series = [.. grid.Series.Where(points => points.Any(point => point.HasWorked))];
-        var lastCarried = Array.FindLastIndex(series, points => points.Any(point => point.CarriesLoad));
-        return grid.OtherAxes.Length > 0
-            ? series.Take(Math.Max(MaxSentences, lastCarried + 2)).TakeLast(MaxSentences)
-            : series.Take(lastCarried + 2).TakeLast(lastCarried + 1 == series.Length ? 1 : 2);
+        var loads = grid.Series.Where(points => points.Any(point => point.HasWorked))
+            .GroupBy(points => points[0].Offered, (_, series) => Rank(series)).ToArray();
+        var lastCarried = Array.FindLastIndex(loads, series => series[0].Any(point => point.CarriesLoad));
+        var shown = loads.Take(lastCarried + 2).Skip(lastCarried).ToArray();
+        var others = shown.Take(1).SelectMany(series => series.Skip(1).Reverse());
+        return shown.Select(series => series[0]).Concat(others).Take(MaxSentences);
     }
 
     private string DescribeSeries(LoadPoint[] series)

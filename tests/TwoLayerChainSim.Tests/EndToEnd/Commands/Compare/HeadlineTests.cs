@@ -73,6 +73,25 @@ public class HeadlineTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Contains("! On equal terms with 100 transactions per second, two-layer loses its lead", reply.Text);
     }
 
+    [Theory]
+    [InlineData("two-layer,flchain")]
+    [InlineData("flchain,two-layer")]
+    public void A_list_of_loads_opens_with_the_best_design_at_the_highest_carried_load(string designs) =>
+        Assert.StartsWith(
+            "With two-layer, 1 shard carries 550 transactions/s",
+            Ask($"compare --sites 8 --devices 32 --backhaul 20Mbit/s --transactions 100,550 --designs {designs}").Text);
+
+    [Fact]
+    public void An_overloaded_design_has_no_lead_to_lose() => Assert.DoesNotContain(
+        "On equal terms with 1000",
+        Ask("compare --sites 8 --devices 32 --backhaul 20Mbit/s --transactions 1000 --designs two-layer,flchain").Text);
+
+    [Fact]
+    public void An_overloaded_control_has_no_time() => Assert.Contains(
+        "two-layer loses its lead: as published, it is overloaded.",
+        Ask("compare --sites 8 --devices 32 --backhaul 20Mbit/s --transactions 622 --designs flchain,two-layer "
+            + "--set learning.parameters=100000").Text);
+
     [Fact]
     public void A_lead_to_a_target_that_the_runs_do_not_confirm_says_so() => Assert.Matches(
         "seems to reach .* soonest.*, but the runs do not confirm that",
