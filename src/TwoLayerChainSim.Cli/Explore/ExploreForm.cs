@@ -123,7 +123,7 @@ internal sealed class ExploreForm
 
         return check.Value == "own"
             ? question.With(Flag.AsPublished, "true")
-            : question.With(check).With(new(TwoLayerOptions.CrossChainKey, "published"));
+            : question.With(check).With(EdgeAveraging.Off);
     }
 
     private Question Ask(Dictionary<string, string> values, bool trains)

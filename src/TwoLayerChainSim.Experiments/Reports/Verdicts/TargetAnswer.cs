@@ -267,9 +267,8 @@ internal sealed class TargetAnswer(ResultGrid grid, LearningScore score)
     private sealed record TargetResult(
         PointResult Point, PlannedRun Run, double Target, TargetTimes Times, bool HasSeveralTasks)
     {
-        /// <remarks>Under overload, a time says only how long the queue was.</remarks>
         public bool HasFailed => Point.Find(Point.GetId(Run), Metrics.Delay)!.Status.HasFailed()
-            || Point.FindMean(Point.GetId(Run), LoadMetrics.TransactionsOverloaded) > 0;
+            || Point.IsOverloaded(Point.GetId(Run));
 
         public double Load => Run.Scenario.Settings.World.Transactions.Total;
 

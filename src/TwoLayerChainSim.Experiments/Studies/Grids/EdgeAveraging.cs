@@ -19,6 +19,9 @@ internal static class EdgeAveraging
     /// <summary>The most replications of a control with several points, which only shows the order of means.</summary>
     private const int GridReplications = 2;
 
+    /// <summary>The change with which two-layer sends every update, as in its paper.</summary>
+    public static ScenarioOverride Off { get; } = new(TwoLayerOptions.CrossChainKey, "published");
+
     /// <summary>Times two-layer as published and FLchain with averaging; nothing unless two-layer has rivals.</summary>
     public static IEnumerable<Study> CreateControls(Study compared)
     {
@@ -47,7 +50,7 @@ internal static class EdgeAveraging
             && settings.Scheme == FlChainScheme.Entry.Name && run.Scenario.Uses(AtEdgeKey));
         return
         [
-            .. Repeat(timed, hasOurDefault[true], PublishedSuffix, new(TwoLayerOptions.CrossChainKey, "published")),
+            .. Repeat(timed, hasOurDefault[true], PublishedSuffix, Off),
             .. Repeat(timed, flChains, AveragedSuffix, new(AtEdgeKey, "true")),
         ];
     }

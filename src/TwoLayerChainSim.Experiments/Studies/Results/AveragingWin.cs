@@ -1,5 +1,4 @@
 using TwoLayerChainSim.Experiments.Measurements;
-using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
@@ -27,7 +26,7 @@ internal sealed record AveragingWin(RankedPoint Ranked, DesignResult? Published,
             from design in control.Measure(decision.Metric)
             where point.Has(design.Id) && !design.Status.HasFailed()
             where control.GetSettings(design.Id).World.DeviceCount == point.GetSettings(design.Id).World.DeviceCount
-            let isOverloaded = IsOverloaded(control, design)
+            let isOverloaded = control.IsOverloaded(design.Id)
             orderby isOverloaded, design.Mean
             select (design, isOverloaded)).FirstOrDefault();
         var (published, isPublishedOverloaded) = FindFastest(EdgeAveraging.PublishedSuffix);
@@ -58,12 +57,8 @@ internal sealed record AveragingWin(RankedPoint Ranked, DesignResult? Published,
 
         var rival = Array.Find(contenders, design => !HasOurDefault(design));
         var leads = rival is not null && ranked.Ranking.ComputeLead(contenders[0].Id, rival.Id) > Ranking.DefaultMargin;
-        return leads && !IsOverloaded(ranked.Point, contenders[0]) ? rival : null;
+        return leads && !ranked.Point.IsOverloaded(contenders[0].Id) ? rival : null;
     }
-
-    /// <remarks>Under overload, a time says only how long the queue was.</remarks>
-    private static bool IsOverloaded(PointResult point, DesignResult design) =>
-        point.FindMean(design.Id, LoadMetrics.TransactionsOverloaded) > 0;
 
     /// <summary>Compares the replications that both have, because a control may have fewer.</summary>
     private static double MeasureRatio(DesignResult control, DesignResult other)

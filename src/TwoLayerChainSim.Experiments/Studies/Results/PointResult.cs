@@ -64,6 +64,9 @@ internal sealed class PointResult
 
     public double? FindMean(string design, Metric metric) => Find(design, metric)?.Mean;
 
+    /// <remarks>Under overload, a time says only how long the queue was.</remarks>
+    public bool IsOverloaded(string design) => FindMean(design, LoadMetrics.TransactionsOverloaded) > 0;
+
     /// <summary>Returns false for the storage of a design without a ledger.</summary>
     public bool CanHave(string design, Metric metric) =>
         !AskedMetrics.NeedsLedger(metric) || FindMean(design, Metrics.LedgerBytes) > 0;

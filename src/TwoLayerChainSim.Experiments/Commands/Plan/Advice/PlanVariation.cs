@@ -93,8 +93,7 @@ internal sealed record PlanVariation(string Name, string Words, params Immutable
 
     public static PlanVariation AllVoting { get; } = new("all-voters", "all devices voting", Flag.Voters.Set("all"));
 
-    public static PlanVariation SendUpdates { get; } =
-        new("as-published", "every update sent", [new(TwoLayerOptions.CrossChainKey, "published")]);
+    public static PlanVariation SendUpdates { get; } = new("as-published", "every update sent", EdgeAveraging.Off);
 
     public static PlanVariation Restore(EnvironmentModel model) =>
         new("environment-model", $"the model of {model.Environment}", model.Changes);

@@ -109,9 +109,8 @@ public class LimitAnswerTests(TinyStudy study) : IClassFixture<TinyStudy>
 
     private (string Text, string Folder) Ask(string options)
     {
-        var folder = study.NewFolder();
-        var result = InProcessCli.RunAsTyped([.. $"{Small} {options}".Split(' '), "--output", folder]);
-        Assert.True(result.ExitCode == 0, result.Error);
-        return (Regex.Replace(result.Out, @"\s+", " "), folder);
+        var reply = CommandReply.Ask($"{Small} {options}", study.NewFolder());
+        Assert.True(reply.Result.ExitCode == 0, $"{reply}");
+        return (reply.Text, reply.Folder);
     }
 }
