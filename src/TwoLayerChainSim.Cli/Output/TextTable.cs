@@ -208,7 +208,7 @@ internal static class TextTable
         /// <summary>Returns whether a cell has no value or starts with a number, as in "3.1 ± 0.2" or "> 3".</summary>
         private static bool IsNumber(string cell)
         {
-            var firstWord = cell.TrimStart('>', ' ').Split(' ', '*', Phrases.BoundSpace)[0];
+            var firstWord = cell.TrimStart('>', '≥', '≤', ' ').Split(' ', '*', Phrases.BoundSpace)[0];
 
             // The typographic minus sign (U+2212) must become a hyphen to be parsed.
             return cell is "" or CurveTable.Missing

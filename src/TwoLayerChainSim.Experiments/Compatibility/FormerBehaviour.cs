@@ -155,6 +155,12 @@ internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision
     /// <summary>A load adds only three numbers of shards, and the fewest sites are sought only in steps.</summary>
     public bool PlanSkipsShards => ResumedRevision < 10;
 
+    /// <summary>More shards or sites are no remedy for a deadline that only the outages miss.</summary>
+    public bool PlanKeepsLayout => ResumedRevision < 10;
+
+    /// <summary>Poisoners without an update check still cast false votes, which give them away.</summary>
+    public bool UncheckedPoisonersVoteFalsely => ResumedRevision < 10;
+
     public bool CompareSkipsAveragingControls => ResumedRevision < 10;
 
     /// <summary>Under a load, a small model replaces that of the environment, also for a deadline.</summary>

@@ -44,11 +44,24 @@ internal sealed class LeverSearch(
     /// </summary>
     private static readonly (int ExtraSteps, double Error)[] Attempts = [(0, 0.04), (2, 0.008), (4, 0.002)];
 
+    /// <summary>The runs after which <see cref="FindInTurn"/> gives up, so that some remain for other levers.</summary>
+    private const int MaxRunsInTurn = 300;
+
     /// <summary>
     /// True if a device's outage can make a rare run arbitrarily slow. A 95th percentile tolerates such a run, but
     /// screening with it would reject every step.
     /// </summary>
     public bool SkipsOutliers { get; init; }
+
+    /// <summary>
+    /// True if the baseline has many runs with sites down. The spread of the slowest is then no noise, and the very
+    /// slowest lie beyond the 95th percentile.
+    /// </summary>
+    public bool HasManyOutages { get; init; }
+
+    private static double TotalError => Attempts.Sum(attempt => attempt.Error);
+
+    private int FirstNewReplication => baseline.Max(run => run.Replication) + 1;
 
     private int[] SlowestReplications => field ??= ChooseScreeningReplications();
 
@@ -124,13 +137,47 @@ internal sealed class LeverSearch(
         return result;
     }
 
+    /// <summary>Finds the first sufficient step of a lever whose later steps can be slower; null for none.</summary>
+    /// <param name="confirms">False to end with the first estimate.</param>
+    public LeverResult? FindInTurn(PlanLever lever, bool confirms)
+    {
+        var spent = 0;
+        for (var index = 0; index < lever.Steps.Length && spent < MaxRunsInTurn; index++)
+        {
+            var first = RunUntilSecondMiss(lever.Steps[index]);
+            if (first.Length < PlanSensitivity.OutageRuns || first.Count(IsLate) > 1)
+            {
+                spent += first.Length;
+                continue;
+            }
+
+            var (isMet, samples) = confirms ? Test(lever.Steps[index], TotalError, TolerantStake) : (null, first);
+            if (isMet == true)
+            {
+                return CreateResult(lever, index, isMet: true, samples);
+            }
+
+            // The estimate decides a close call, as it does if the user asks for that step with the sites down.
+            var isCloseCall = samples.Length == MaxConfirmationRuns
+                && targets.All(target => samples.Average(target.Score) >= target.Least);
+            if (isMet is null || isCloseCall)
+            {
+                return new LeverResult(lever, index, LeverStatus.Estimated, isCloseCall ? samples : first);
+            }
+
+            spent += samples.Length;
+        }
+
+        return null;
+    }
+
     /// <summary>Finds the mildest step that passes the test, starting from an estimate.</summary>
     /// <returns>The estimate itself if the runs ended before they could judge it.</returns>
     public LeverResult ConfirmMildest(LeverResult estimate)
     {
         var (lever, first) = (estimate.Lever, estimate.StepIndex);
         LeverResult? Judge(int index) =>
-            Test(lever.Steps[index], Attempts.Sum(one => one.Error), TolerantStake) is ({ } isMet, var samples)
+            Test(lever.Steps[index], TotalError, TolerantStake) is ({ } isMet, var samples)
                 ? CreateResult(lever, index, isMet, samples)
                 : null;
         bool Passes(int index) => Judge(index)?.Status == LeverStatus.Confirmed;
@@ -160,8 +207,7 @@ internal sealed class LeverSearch(
     {
         var evidence = targets.Select(_ => 1.0).ToArray();
         var samples = new List<PlanSample>();
-        var firstNewReplication = baseline.Max(run => run.Replication) + 1;
-        foreach (var run in runs(step, firstNewReplication))
+        foreach (var run in runs(step, FirstNewReplication))
         {
             samples.Add(run);
             foreach (var (index, target) in targets.Index())
@@ -205,7 +251,8 @@ internal sealed class LeverSearch(
         PlanSample[] slowestFirst = [.. baseline.OrderByDescending(ComputeShare)];
         bool IsOutlier(PlanSample run) =>
             SkipsOutliers && ComputeShare(run) > OutlierFactor * ComputeShare(slowestFirst[slowestFirst.Length / 20]);
-        return [.. slowestFirst.SkipWhile(IsOutlier).Take(ScreeningRuns).Select(run => run.Replication)];
+        var usual = slowestFirst.Skip(HasManyOutages ? slowestFirst.Length / 40 : 0).SkipWhile(IsOutlier);
+        return [.. usual.Take(ScreeningRuns).Select(run => run.Replication)];
     }
 
     private IEnumerable<PlanSample> Screen(PlanVariation step) =>
@@ -214,6 +261,24 @@ internal sealed class LeverSearch(
     private double ComputeShare(PlanSample run) => PlanTarget.ComputeShareOfLimit(targets, run);
 
     private bool IsInTime(PlanSample run) => Margin * ComputeShare(run) <= 1 && !run.IsOverloaded;
+
+    private bool IsLate(PlanSample run) => run.IsOverloaded || targets.Any(target => target.Score(run) < target.Least);
+
+    /// <summary>Makes the first runs of a step's test. The slowest replications of another layout say little.</summary>
+    private ImmutableArray<PlanSample> RunUntilSecondMiss(PlanVariation step)
+    {
+        List<PlanSample> samples = [];
+        foreach (var run in runs(step, FirstNewReplication).Take(PlanSensitivity.OutageRuns))
+        {
+            samples.Add(run);
+            if (samples.Count(IsLate) > 1)
+            {
+                break;
+            }
+        }
+
+        return [.. samples];
+    }
 
     /// <summary>Returns whether all screening runs of a step stay below the deadline by both margins.</summary>
     private bool HasRoom(PlanVariation step)
@@ -226,7 +291,7 @@ internal sealed class LeverSearch(
 
         var mean = shares.Average();
         var sumOfSquares = shares.Sum(share => (share - mean) * (share - mean));
-        var deviation = Math.Sqrt(sumOfSquares / Math.Max(1, shares.Length - 1));
+        var deviation = HasManyOutages ? 0 : Math.Sqrt(sumOfSquares / Math.Max(1, shares.Length - 1));
         return (Margin * shares.Max()) + (SpreadMargin * deviation) <= 1;
     }
 

@@ -193,7 +193,7 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
             study.SeeksSites ? [.. result.State.Candidates.Where(row => row.Verdict != PlanVerdict.LeftOut)] : ran;
         var assumptions = CreateSensitivity(chosen, isRough: chosen.Trial?.RestsOnMargin == true)
             .Assumptions(rivals, judged);
-        var advice = Advise(chosen, CreateAdvisor(judged), outage);
+        var advice = Advise(result.State, chosen, CreateAdvisor(judged), outage);
         return result with
         {
             Judged = judged,
@@ -314,7 +314,7 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
         return candidates.FirstOrDefault(candidate => MeasureDelay(candidate) <= similarSeconds, fastest);
     }
 
-    private PlanAdvice Advise(PlanCandidate chosen, PlanAdvisor advisor, OutageEffect? outage)
+    private PlanAdvice Advise(PlanState state, PlanCandidate chosen, PlanAdvisor advisor, OutageEffect? outage)
     {
         // No remedy brings a server back.
         var settings = study.ScenarioOf(chosen).Settings;
@@ -325,7 +325,7 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
 
         if (outage is { MissesDeadline: true })
         {
-            return advisor.FindRemedies(outage.Samples);
+            return advisor.FindRemedies(outage.Samples, LayoutLever.Create(study, state, chosen));
         }
 
         if (chosen.Verdict == PlanVerdict.Answer)

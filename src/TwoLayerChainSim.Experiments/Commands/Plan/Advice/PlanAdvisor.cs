@@ -26,12 +26,15 @@ internal sealed record PlanAdvice
     public double? AchievableSeconds { get; init; }
 
     /// <summary>The confirmed remedies or, if the plan stopped before it confirmed any, the estimated ones.</summary>
+    /// <remarks>A larger layout comes first even as an estimate, because the question is about it.</remarks>
     public ImmutableArray<LeverResult> Recommended
     {
         get
         {
-            var confirmed = Remedies.RemoveAll(remedy => remedy.Status != LeverStatus.Confirmed);
-            return confirmed.IsEmpty ? Remedies.RemoveAll(remedy => !remedy.IsAdvisable) : confirmed;
+            var isLayout = Remedies.Where(remedy => remedy.IsAdvisable)
+                .ToLookup(remedy => remedy.Lever.Name == LayoutLever.Name);
+            var confirmed = isLayout[false].Where(remedy => remedy.Status == LeverStatus.Confirmed);
+            return [.. isLayout[true], .. confirmed.Any() ? confirmed : isLayout[false]];
         }
     }
 
@@ -110,10 +113,13 @@ internal sealed class PlanAdvisor(
 
     /// <summary>Estimates the effect of every lever, and confirms the first few that meet the deadline.</summary>
     /// <param name="baseline">Runs without any change, with the question's sites down.</param>
-    public PlanAdvice FindRemedies(IReadOnlyCollection<PlanSample> baseline)
+    /// <param name="layouts">The larger layouts, which are tried first; null for none.</param>
+    public PlanAdvice FindRemedies(IReadOnlyCollection<PlanSample> baseline, PlanLever? layouts = null)
     {
         var search = CreateSearch(baseline);
-        var results = new List<LeverResult>();
+        List<LeverResult> results = layouts is not null && search.FindInTurn(layouts, _confirms) is { } layout
+            ? [layout]
+            : [];
         var sought = _confirms ? LeverStatus.Confirmed : LeverStatus.Estimated;
         int CountFound() => results.Count(result => result.Status == sought);
 

@@ -36,7 +36,7 @@ internal sealed class PlanSensitivity(
     ResolvedScenario scenario, PlanTarget deadline, PlanCandidate chosen, VariationRuns runs)
 {
     /// <summary>A quick plan needs as many, because only a few random outages hit a leader.</summary>
-    private const int OutageRuns = 40;
+    public const int OutageRuns = 40;
 
     /// <summary>The runs after which the estimate decides a close call.</summary>
     private const int MaxOutageRuns = 200;

@@ -58,6 +58,8 @@ internal sealed class DeadlineAnswer : PlanAnswer
 
     private PlanTarget Deadline => Study.Deadline;
 
+    private bool IsLateInOutage => _result.Outage is { MissesDeadline: true };
+
     private string Title => $"Episodes with {Names(_chosen)}"
         + (NameOutage(Study) is { } outage ? $"; each change is tested with {outage}" : string.Empty);
 
@@ -80,7 +82,8 @@ internal sealed class DeadlineAnswer : PlanAnswer
         var content = new ReportContent(figures, answer) { Tables = Tables.With(_result.Assumptions, _result.Advice) };
         if (Study.SeeksSites)
         {
-            return new SiteAnswer(Study, State, _chosen).Extend(content);
+            return new SiteAnswer(Study, State, _chosen) { IsDeadlineMet = State.Best is not null && !IsLateInOutage }
+                .Extend(content);
         }
 
         if (_result.Shards is null)
@@ -89,7 +92,8 @@ internal sealed class DeadlineAnswer : PlanAnswer
         }
 
         // table.csv has the options only if there are remedies.
-        var shards = new ShardTables(Study, _result.Shards, State.Answer);
+        var advised = IsLateInOutage ? LayoutLever.FindAdvised(State, _result.Advice) : State.Answer;
+        var shards = new ShardTables(Study, _result.Shards, advised);
         if (_result.Advice.Recommended.Length == 0 || Study.HasShardList)
         {
             answer = answer with { Table = shards.Rounded, FigureId = shards.Draw()?.Id ?? DeadlineFigure.Id };

@@ -87,7 +87,7 @@ internal sealed class LayoutAnswer : PlanAnswer
             new("Layout", row => NameRow(row)),
             .. _survey.Sizes.Select(
                 tasks => new Column<PlanCandidate>(Label(tasks), row => FormatDelay(row, tasks, Seconds))),
-            new("Sites", row => row.Safety?.Capture.NodesToBreakOne),
+            new("Sites", row => row.Safety?.SitesToBreakOne),
         ];
         if (Study.HasAttackers)
         {

@@ -47,12 +47,16 @@ internal abstract class PlanAnswer(PlanStudy study, PlanResult result)
 
     /// <summary>The words before the verdict if it answers another question than was asked.</summary>
     protected virtual string Scope => Study.SeeksCapacity && State.Runs > 0
-        ? $"No number of devices was found to fit, so this is for only {Study.Scenario.Settings.Plan.Devices:N0}. "
+        ? $"No number of devices {Shortfall}, so this is for only {Study.Scenario.Settings.Plan.Devices:N0}. "
         : string.Empty;
 
     /// <summary>The caveat that fewer devices work than the answer counts; empty if about all do.</summary>
     protected string Workforce => WorkforceText.Describe(
         (result.Chosen ?? State.Candidates.LastOrDefault(row => row.Samples.Count > 0))?.Samples ?? []);
+
+    /// <summary>The reason why no capacity was found. The fewest devices may still just meet the deadline.</summary>
+    private string Shortfall =>
+        State.Best is not null && Study.Scenario.Settings.Plan.Outages == 0 ? "fits safely" : "was found to fit";
 
     public static PlanAnswer Create(PlanStudy study, PlanResult result) => result switch
     {

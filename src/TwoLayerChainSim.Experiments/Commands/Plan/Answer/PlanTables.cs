@@ -37,7 +37,7 @@ internal sealed class PlanTables(PlanStudy study, PlanState state)
     private Column<PlanCandidate>[] RiskColumns => !study.HasAttackers ? [] :
     [
         new("risk", candidate => candidate.Safety is { } safety ? FormatRisk(safety.Risk) : ""),
-        new("sites to break one", candidate => candidate.Safety?.Capture.NodesToBreakOne),
+        new("sites to break one", candidate => candidate.Safety?.SitesToBreakOne),
     ];
 
     /// <summary>The table of candidates. Without targets, a survey's table is displayed in its place.</summary>

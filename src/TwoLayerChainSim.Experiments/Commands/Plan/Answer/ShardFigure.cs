@@ -73,7 +73,7 @@ internal static class ShardFigure
 
     private static Figure DrawSitesToBreak(PlanCandidate[] rows) => CreatePanel(
         "(b) Sites that an attacker needs to break a shard", new FigureAxis("sites_to_break_one", "Sites", Unit: "1"),
-        CreateCurve("sites-to-break-one", rows, safety => safety.Capture.NodesToBreakOne)
+        CreateCurve("sites-to-break-one", rows, safety => safety.SitesToBreakOne)
             .WithLabel("Sites to break one"));
 
     private static Curve CreateCurve(string name, PlanCandidate[] rows, Func<ChainSafety, double> measure) =>

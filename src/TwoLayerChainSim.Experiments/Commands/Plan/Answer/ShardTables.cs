@@ -26,7 +26,7 @@ internal sealed class ShardTables(PlanStudy study, SurveyDecision survey, PlanCa
         new("capture_risk_kind", "string", "exact, or upper-bound if too many chains overlap.",
             row => row.Safety is null ? null : row.Safety.Risk.IsUpperBound ? "upper-bound" : "exact"),
         new("sites_to_break_one", "integer", "The fewest chosen sites that break a chain.",
-            row => row.Safety?.Capture.NodesToBreakOne),
+            row => row.Safety?.SitesToBreakOne),
     ];
 
     private static Column<PlanCandidate>[] ExactLoadColumns { get; } =
@@ -107,7 +107,7 @@ internal sealed class ShardTables(PlanStudy study, SurveyDecision survey, PlanCa
                     .. showsLearning ? speed : [],
                     .. study.HasTotalLoad ? load.Take(survey.Runs > 0 ? load.Length : 1) : [],
                     .. study.HasAttackers ? risk : [],
-                    new("Sites to break one", row => row.Safety?.Capture.NodesToBreakOne),
+                    new("Sites to break one", row => row.Safety?.SitesToBreakOne),
                     new("Advice", row => Advise(row)),
                     .. showsLearning ? updates : [], // New columns of table.csv go last.
                 ],
@@ -126,7 +126,7 @@ internal sealed class ShardTables(PlanStudy study, SurveyDecision survey, PlanCa
             List<Column<PlanCandidate>> columns = [new("Shards", row => row.Shards)];
             if (study.HasTotalLoad)
             {
-                columns.Add(new("Transactions/s at most", row => $"{FindBound(row):N0}"));
+                columns.Add(new("Transactions/s", row => DescribeRate(row)));
             }
 
             if (delays.Count > 0)
@@ -153,7 +153,7 @@ internal sealed class ShardTables(PlanStudy study, SurveyDecision survey, PlanCa
     {
         if (!study.HasAttackers)
         {
-            return new($"Sites that break a {noun}", row => row.Safety?.Capture.NodesToBreakOne);
+            return new($"Sites that break a {noun}", row => row.Safety?.SitesToBreakOne);
         }
 
         return new($"Risk that a {noun} breaks", row => row.Safety switch
@@ -187,6 +187,24 @@ internal sealed class ShardTables(PlanStudy study, SurveyDecision survey, PlanCa
 
     private static double? FindBound(PlanCandidate row) =>
         row.Load is { Bound: < double.PositiveInfinity } load ? load.Bound : null;
+
+    /// <summary>Gives the measured rate. The bound ignores the links, so only a row without runs has it.</summary>
+    private static string? DescribeRate(PlanCandidate row)
+    {
+        var overload = row.Samples.Select(run => run.Transactions).Prepend(row.Load?.Overload)
+            .Select(OverloadRate.Find).OfType<OverloadRate>().FirstOrDefault();
+        if (overload is not null)
+        {
+            return $"{overload.PerSecond:N0}";
+        }
+
+        if (row.Samples.Any(run => run.Transactions is not null && !run.HasStopped))
+        {
+            return $"≥ {row.Load!.Offered:N0}";
+        }
+
+        return FindBound(row) is { } bound ? $"≤ {bound:N0}" : null;
+    }
 
     private static double? FindLatency(PlanCandidate row) =>
         row.IsOverloaded ? null : row.Samples.Average(run => run.Transactions?.LatencySeconds);

@@ -23,6 +23,9 @@ internal sealed class SiteAnswer(PlanStudy study, PlanState state, PlanCandidate
             .Select(same => same.MinBy(row => (row.Key != chosen.Key, study.Deadline.Measure(row.Samples)))!),
     ];
 
+    /// <summary>True if the chosen candidate meets the deadline, also with the question's sites down.</summary>
+    public required bool IsDeadlineMet { get; init; }
+
     private IEnumerable<PlanCandidate> ShownRows => _rows.Where(row => row.Sites <= chosen.Sites).TakeLast(MaxRows);
 
     /// <summary>Lists the smaller numbers of sites that were neither confirmed nor refuted.</summary>
@@ -40,7 +43,7 @@ internal sealed class SiteAnswer(PlanStudy study, PlanState state, PlanCandidate
             .With(Caveat.From(CaveatKind.ReplacedValue, DescribeRounding()));
 
         // After a missed deadline, the table of remedies says more.
-        if (_rows.Length > 1 && state.Best is not null)
+        if (_rows.Length > 1 && IsDeadlineMet)
         {
             answer = answer with { Table = BuildTable(), BriefTable = BuildBriefTable() };
         }
@@ -141,7 +144,7 @@ internal sealed class SiteAnswer(PlanStudy study, PlanState state, PlanCandidate
             CurveChart.Curve("p95", color: 0, CurveLine.Solid, points).WithLabel("95th percentile")) with
         {
             Targets = [study.Deadline.LimitSeconds],
-            Mark = state.Best is null ? null : new FigureMark(chosen.Sites, $"use {PlanWords.Names(chosen)}"),
+            Mark = IsDeadlineMet ? new FigureMark(chosen.Sites, $"use {PlanWords.Names(chosen)}") : null,
             HasSummaryTable = false,
         };
     }

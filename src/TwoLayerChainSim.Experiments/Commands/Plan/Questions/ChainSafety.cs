@@ -35,7 +35,9 @@ internal sealed class ChainSafety
         var drawn = sharesTolerance ? Math.Min(nodes - Compromised, settings.Plan.Outages + failed.Drawn) : 0;
         Down = named.Length + drawn;
         Capture = new CaptureRisk(nodes, committees);
-        Risk = Capture.RemoveFailed(named).Compute(Math.Min(nodes - named.Length, Compromised + drawn));
+        var remaining = Capture.RemoveFailed(named);
+        SitesToBreakOne = Math.Max(0, remaining.NodesToBreakOne);
+        Risk = remaining.Compute(Math.Min(nodes - named.Length, Compromised + drawn));
     }
 
     /// <summary>The number of sites of each chain.</summary>
@@ -64,6 +66,9 @@ internal sealed class ChainSafety
     public bool HasNamedFailures => Down > 0 && _failed.Named.Length > 0;
 
     public CaptureRisk Capture { get; }
+
+    /// <summary>The fewest chosen sites that break a chain, besides those that a fault names.</summary>
+    public int SitesToBreakOne { get; }
 
     /// <summary>The risk that the compromised and the failed nodes break some chain.</summary>
     /// <remarks>They are placed at random, except for the sites that a fault names.</remarks>

@@ -49,11 +49,13 @@ internal static class OperatorRules
             yield return ("plan.devices", ofDevices);
         }
 
-        if (sites > 0 && 3 * plan.Outages >= sites)
+        if (sites > 0 && plan.Outages > 0 && sites < ShardAxis.CountFewestMembers(scenario))
         {
+            var survived = Enumerable.Range(0, sites)
+                .LastOrDefault(down => ShardAxis.CountFewestMembers(scenario, down) <= sites);
             var limit = sites < PlanSettings.MinSites
                 ? $"fewer than {PlanSettings.MinSites} sites tolerate no faulty one; leave --outages out"
-                : $"a chain of {sites} sites survives at most {(sites - 1) / 3} outages";
+                : $"a chain of {sites} sites survives at most {survived} outages";
             yield return ("plan.outages", $"found {plan.Outages}; {limit}");
         }
 

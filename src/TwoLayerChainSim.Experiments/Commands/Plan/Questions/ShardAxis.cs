@@ -46,9 +46,18 @@ internal static class ShardAxis
     public static int CountMost(ResolvedScenario draft, int sites) =>
         new PlanDesign(draft).HasShards ? Math.Clamp(sites / CountFewestMembers(draft), 1, MaxShards) : 1;
 
-    /// <summary>Returns the fewest sites of a shard, which needs 3f + 1 to survive the outage of f of them.</summary>
+    /// <summary>Returns the fewest sites of a shard that survives the question's outages.</summary>
     public static int CountFewestMembers(ResolvedScenario draft) =>
-        Math.Max(PlanSettings.MinSites, (3 * draft.Settings.Plan.Outages) + 1);
+        CountFewestMembers(draft, draft.Settings.Plan.Outages);
+
+    /// <summary>Returns the fewest sites of a chain that tolerates f faulty ones: 3f + 1, or 2f + 1 for Raft.</summary>
+    public static int CountFewestMembers(ResolvedScenario draft, int faulty)
+    {
+        var byzantine = (3 * faulty) + 1;
+        var protocol = draft.Former.PlanSkipsShards ? null : draft.SiteProtocol;
+        var fewest = Enumerable.Range(1, byzantine).FirstOrDefault(n => protocol?.Faults(n) >= faulty, byzantine);
+        return Math.Max(PlanSettings.MinSites, fewest);
+    }
 
     /// <summary>Lists the first few numbers of shards whose bound exceeds a total load; none without one.</summary>
     /// <param name="efficiency">The share of its bound that a shard reaches.</param>

@@ -78,9 +78,7 @@ internal sealed class SiteAxis(Question question, ResolvedScenario draft)
         var down = draft.Settings.Plan.Outages + CountSites(Flag.Crashed, question.Crashed);
         var declared = CompromisedSites.AreDeclared(draft.Settings) ? CompromisedSites.Count(draft.Settings) : 0;
         var faulty = down + Math.Max(declared, CountSites(Flag.Compromised, question.Compromised));
-        var forFaults = draft.ConsensusKey is null
-            ? faulty + 1
-            : Math.Max(PlanSettings.MinSites, (3 * faulty) + 1);
+        var forFaults = draft.ConsensusKey is null ? faulty + 1 : ShardAxis.CountFewestMembers(draft, faulty);
         return Math.Max(forFaults, Divide(_devices, CapacitySearch.MaxDevicesPerSite));
     }
 

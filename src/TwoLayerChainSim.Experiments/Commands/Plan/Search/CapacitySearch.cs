@@ -34,6 +34,11 @@ internal sealed class CapacitySearch(PlanStudy study, VariationRuns runs, int? m
     private readonly PlanLever _lever = new LeverCatalog(study.Scenario)
         .CreateDevices(maxPerCell ?? (MaxDevicesPerSite / study.Scenario.Settings.World.Tasks), above: 0);
 
+    private bool HasOutages => study.Scenario is { Settings.Plan.Outages: > 0, Former.PlanEstimatesOutages: false };
+
+    /// <summary>The runs of a size. Only a few outages hit a leader, and those decide the 95th percentile.</summary>
+    private int FirstRuns => HasOutages ? PlanSensitivity.OutageRuns : LeverSearch.ScreeningRuns;
+
     private int Last => _lever.Steps.Length - 1;
 
     /// <summary>Chooses the cheapest candidate that serves the most devices, and estimates their number.</summary>
@@ -122,7 +127,7 @@ internal sealed class CapacitySearch(PlanStudy study, VariationRuns runs, int? m
 
     /// <summary>Returns all runs with a number of devices, after making the first few.</summary>
     private ImmutableArray<PlanSample> Collect(PlanCandidate candidate, PlanVariation size) =>
-        runs.Collect(candidate, size.AddOutage(study.ScenarioOf(candidate)), LeverSearch.ScreeningRuns);
+        runs.Collect(candidate, size.AddOutage(study.ScenarioOf(candidate)), FirstRuns);
 
     /// <summary>Skips numbers that are late because too few devices share a fixed amount of data.</summary>
     private int FindStart(PlanCandidate candidate)
@@ -149,7 +154,10 @@ internal sealed class CapacitySearch(PlanStudy study, VariationRuns runs, int? m
 
     private LeverSearch CreateSearch(PlanCandidate candidate, PlanVariation baseline) => new(
         study.Targets, Collect(candidate, baseline),
-        (size, first) => runs.Enumerate(candidate, size.AddOutage(study.ScenarioOf(candidate)), first));
+        (size, first) => runs.Enumerate(candidate, size.AddOutage(study.ScenarioOf(candidate)), first))
+    {
+        HasManyOutages = HasOutages,
+    };
 
     /// <summary>Returns the share of the deadline that one run takes; infinite if it is missing or stopped.</summary>
     private double MeasureShare(PlanCandidate candidate, int step) =>

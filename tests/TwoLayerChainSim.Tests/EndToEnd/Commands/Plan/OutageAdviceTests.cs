@@ -60,5 +60,39 @@ public class OutageAdviceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Matches(@"^With 1 site down, episodes miss .* as planned, 1 site down 4\.", reply.Text);
     }
 
+    [Theory]
+    [InlineData(
+        "--sites 16 --devices 32 --deadline 20s --backhaul 20Mbit/s --shards 1,2,3,4", @"meet it: [234] shards\..*<-")]
+    [InlineData("--devices 60 --deadline 14s", @"1 site down \S+ s \d+ % \d+ \d+ sites \(estimated\)")]
+    public void More_shards_or_sites_are_the_first_remedy_for_an_outage(string question, string remedy)
+    {
+        var reply = Ask($"plan {question} --model-size 2MB --outages 1 --quick");
+
+        Assert.Matches($"^With 1 site down, episodes miss .* {remedy}", reply.Text);
+        Assert.DoesNotMatch(@" 1 17 s 6 <-", reply.Text);
+    }
+
+    [Fact]
+    public void Every_size_has_enough_runs_for_the_outages_of_leaders()
+    {
+        var rows = Ask("plan --sites 16 --deadline 20s --model-size 2MB --backhaul 20Mbit/s --outages 1 --quick "
+            + "--seed 3").ReadRows("capacity.csv");
+
+        Assert.All(rows, row => Assert.InRange(int.Parse(row["runs"]), 40, 200));
+    }
+
+    [Fact]
+    public void Crashed_sites_use_up_the_tolerance_in_the_table() => Assert.Equal(
+        "4",
+        Ask("plan --sites 16 --devices 16 --shards 1 --crashed 2 --quick")
+            .ReadRows("shards.csv")[0]["sites_to_break_one"]);
+
+    [Theory]
+    [InlineData("--devices 40 --deadline 30s --crashed 2", "^Two-layer with 5 sites ")]
+    [InlineData("--sites 5 --devices 40 --deadline 30s --outages 2", "^Two-layer with 1 shard meets")]
+    [InlineData("--sites 12 --devices 12 --outages 2 --transactions 3500", "^Use 2 shards")]
+    public void Raft_needs_only_a_majority_of_the_sites(string question, string expected) =>
+        Assert.Matches(expected, Ask($"plan {question} --consensus raft --quick").Text);
+
     private CommandReply Ask(string command) => CommandReply.Ask(command, scratch.NewFolder());
 }
