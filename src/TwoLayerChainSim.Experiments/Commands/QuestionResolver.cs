@@ -47,7 +47,7 @@ internal sealed class QuestionResolver
         var draft = OpenWithoutFlags(question, text);
         question = SavedOptions.Restore(question, draft, isComparison: terms.Lists == ListUse.Comparison);
         var lists = FindListsForAxes(question, terms, draft.Settings);
-        if (lists is not null && terms.Lists == ListUse.Comparison)
+        if (terms.Lists == ListUse.Comparison && (lists is not null || draft.Settings.Compare.Incentives.Length > 1))
         {
             lists = FindListsForAxes(SavedOptions.RestoreLists(question, draft), terms, draft.Settings);
         }
@@ -131,7 +131,8 @@ internal sealed class QuestionResolver
 
         var single = new OptionLists(question, hasSeveralTasks: true).RemoveLists();
         var lists = new OptionLists(question, hasSeveralTasks: (single.Tasks ?? given.World.Load.Tasks) > 1);
-        return terms.Lists == ListUse.Axes || lists.NeedsGrid || !given.Compare.Axes.IsEmpty ? lists : null;
+        var needsGrid = lists.NeedsGrid(given.Compare.Incentives.Length > 1) || !given.Compare.Axes.IsEmpty;
+        return terms.Lists == ListUse.Axes || needsGrid ? lists : null;
     }
 
     private void Derive()

@@ -223,6 +223,12 @@ internal static class ModelRevision
         new(10, "the first episodes and the remedies of plan with attackers",
             "plan.targets!=none and attacks.malicious-fraction!=0 and load.tasks!=0"),
         new(10, "the draws of outages in plan", "plan.outages!=0"),
+        new(10, "the sites that break a shard", "plan.vary!=none and faults!=none"),
+        new(10, "the wait of miners", "scheme=blockfl-pow and environment!=feng2022 and blockfl.wait!=1"),
+        new(10, "the answer on cheating", "compare.incentives!=none and attacks.malicious-fraction!=0")
+        {
+            NeedsSeveralPoints = true,
+        },
         new(10, "the attack keys and the ledger attacks of stress", Stress),
         new(10, "the elections of blocks in flight",
             "consensus.leader=elected and load.tasks!=0 or faults!=none"),

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using TwoLayerChainSim.Tests.Cli;
 using TwoLayerChainSim.Tests.Support;
 
@@ -27,6 +28,27 @@ public class WhyTests(TinyStudy study) : IClassFixture<TinyStudy>
         var savings = Numbers("savings", "saved_s");
         Assert.NotEmpty(savings);
         Assert.Equal(savings.OrderDescending(), savings);
+    }
+
+    [Theory]
+    [InlineData("", @"took 0\.[345]\d+ s")]
+    [InlineData(" --set blockfl.wait=1s", @"longest step \(0\.\d+ s\): the miners waited before mining")]
+    public void Miners_idle_only_if_the_user_says_so_and_are_then_not_said_to_mine(string wait, string expected)
+    {
+        var command = "why --sites 4 --devices 20 --model-size 100kB --environment campus --designs blockfl-pow "
+            + $"--episode 1{wait}";
+
+        Assert.Matches(expected, Regex.Replace(InProcessCli.RunAsTyped(command.Split(' ')).Out, @"\s+", " "));
+    }
+
+    [Theory]
+    [InlineData("--crashed 1 --beside central", @"Central server stopped without the fault crashed !")]
+    [InlineData("--crashed 2", @"1\. Episode \d of two-layer ended without a model [^!]*crashed \S+ s \S+ s !")]
+    public void A_stopped_design_has_no_time_and_only_the_removal_of_its_fault_helps(string options, string expected)
+    {
+        var answer = InProcessCli.RunAsTyped($"why --sites 4 --devices 16 --model-size 1MB {options}".Split(' ')).Out;
+
+        Assert.Matches(expected, Regex.Replace(answer, @"\s+", " "));
     }
 
     [Fact]

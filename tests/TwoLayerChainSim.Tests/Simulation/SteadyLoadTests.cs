@@ -293,6 +293,18 @@ public class SteadyLoadTests
         Assert.InRange(run.Load!.TimedEpisodes.Max(episode => episode.Delay.Total.TotalSeconds), 3.5, 5);
     }
 
+    /// <summary>The leader's link carries the blocks of about 625 transactions per second.</summary>
+    [Theory]
+    [Trait("Category", "LongRandom")]
+    [InlineData(600, false)]
+    [InlineData(622, true)]
+    [InlineData(628, true)]
+    [InlineData(634, true)]
+    public void A_load_that_fills_the_link_is_an_overload_however_slowly_its_backlog_grows(double load, bool isOver) =>
+        Assert.Equal(
+            isOver,
+            Measure("network.mec-nodes=8 backbone.rate=20Mbit/s learning.parameters=400000", load).IsOverloaded);
+
     private static string DrawQuestion(int seed)
     {
         var random = new Random(seed);

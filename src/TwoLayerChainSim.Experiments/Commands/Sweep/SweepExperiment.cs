@@ -68,6 +68,8 @@ internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scena
         };
         var variesAttack = study.Axes.SelectMany(axis => axis.Keys)
             .Any(key => Flag.GetKey(key).StartsWith("attacks.", StringComparison.Ordinal));
+        var asksForAttack = variesAttack || (axes is [DesignNames.Key] && Scenario.IsChosen(Flag.Attackers.Key)
+            && Scenario.Settings.World.Attacks.MaliciousFraction > 0);
         var targets = new TargetAnswer(grid, table.Score);
         var report = new SweepReport(swept, grid, table, curves)
         {
@@ -75,7 +77,7 @@ internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scena
             Unchecked = Fill(AddedCheck.Suffix),
             Validators = Validators,
             Asked = Scenario.Settings.Sweep.Metrics.IsEmpty ? [] : [.. study.DrawnMetrics],
-            OpensWithScore = variesAttack && Scenario.Settings.Sweep.Metrics.IsEmpty,
+            OpensWithScore = asksForAttack && Scenario.Settings.Sweep.Metrics.IsEmpty,
         };
         var designs = Runs.Select(run => run.Scenario).Distinct().Select(DesignNames.Identify).Distinct().ToArray();
         var design = designs is [var only] && !axes.Contains(DesignNames.Key) ? $"Design: {Legend.Label(only)}." : "";

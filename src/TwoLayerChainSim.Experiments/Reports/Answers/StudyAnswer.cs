@@ -245,6 +245,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
             .. TraceText.List(points),
             .. Findings.Any(finding => finding.Id == TransactionText.Id) ? [] : TransactionText.List(points),
             .. AdditionText.List(points, Findings),
+            .. SetupText.ListIncentive(points, Findings),
             .. StudyFinding.FromSetting("faults", FaultTimeline.Describe(points)),
             .. Findings.Any(one => one.Id == ValidatorText.Id) ? [] : ValidatorText.List(points),
             .. StudyFinding.From("attacks", Importance.Detail, AttackText.Describe(points)),

@@ -29,10 +29,11 @@ internal static class ExplanationAnswer
             ? $"task {task} ({ScenarioWork.FormatModelSize(load.FindParameters(task)!.Value)}) in {first.Scheme}"
             : first.Scheme;
         var choice = first.IsAfterWarmUp ? "the first run's longest after its warm-up" : "the first run's longest";
-        var verdict = first.Mean is { Mean: { } mean, Count: var runs }
+        var outcome = HasStopped(first) ? "ended without a model after" : "took";
+        var verdict = first.Mean is { Mean: { } mean, Count: var runs } && !HasStopped(first)
             ? $"An episode of {subject} takes {Seconds(mean)} on average ({Phrases.Count([runs], "run")}). "
                 + $"Episode {first.Episode.Episode}, {choice}, took {Seconds(GetDelay(first))}."
-            : $"Episode {first.Episode.Episode} of {subject} took {Seconds(GetDelay(first))}.";
+            : $"Episode {first.Episode.Episode} of {subject} {outcome} {Seconds(GetDelay(first))}.";
         if (first.Wait is { } wait)
         {
             var waiter = load.HasUnequalTasks ? "It" : $"Its task, number {task},";
@@ -52,7 +53,7 @@ internal static class ExplanationAnswer
             verdict += $" The stage '{DelayStage.ToVoters.Label}' took {Seconds(copying)}.";
         }
 
-        if (FindLargestSaving(first) is { } saving)
+        if (FindLargestSaving(first) is { } saving && !HasStopped(first))
         {
             verdict += $" It would take {Seconds(saving.Time.TotalSeconds)} less {saving.Condition}.";
         }
@@ -79,14 +80,20 @@ internal static class ExplanationAnswer
     private static ObservedPoint Observe(Explanation explanation, ResolvedScenario scenario)
     {
         var run = new Study(scenario, Axes: [], Replications: 1).PlanRuns()[0];
-        var status = PointStatuses.Combine(explanation.Runs.Select(result => PointStatuses.Judge(result)));
         var counts = explanation.Runs.Select(result => result.Activity).OfType<RunActivity>();
         return new ObservedPoint(explanation.Scheme, run with { TrainsOnlyForTimes = scenario.Trains }, [.. counts])
         {
-            Status = status,
+            Status = Judge(explanation),
             ExcludedHonest = explanation.Runs.Average(PointStatuses.MeasureExcludedHonest) ?? 0,
         };
     }
+
+    private static DesignStatus Judge(Explanation explanation) =>
+        PointStatuses.Combine(explanation.Runs.Select(result => PointStatuses.Judge(result)));
+
+    /// <summary>Returns whether the episode belongs to a standstill, so that its time is no result.</summary>
+    private static bool HasStopped(Explanation explanation) =>
+        explanation.Episode.Counts.Aggregated == 0 && Judge(explanation) == DesignStatus.Stopped;
 
     private static ResultTable BuildSavingTable(Explanation explanation) => ResultTable.Of(
         "answer",
@@ -103,22 +110,26 @@ internal static class ExplanationAnswer
         "The same episode in each design",
         [
             new("Design", explanation => explanation.Scheme),
-            new("Episode", explanation => Seconds(GetDelay(explanation))),
+            new("Episode", explanation =>
+                HasStopped(explanation) ? DesignStatus.Stopped.ToWords() : Seconds(GetDelay(explanation))),
             new("Best change", explanation => FindLargestSaving(explanation)?.Condition ?? "none found"),
-            new("Saving", explanation =>
-                FindLargestSaving(explanation) is { } saving ? Seconds(saving.Time.TotalSeconds) : string.Empty),
+            new("Saving", explanation => FindLargestSaving(explanation) is { } saving && !HasStopped(explanation)
+                ? Seconds(saving.Time.TotalSeconds)
+                : string.Empty),
         ],
         explanations);
 
     /// <summary>
     /// Returns the changes that noticeably shorten or lengthen an episode. They keep the order of
-    /// <c>Explanation.Savings</c>, in which the largest saving comes first.
+    /// <c>Explanation.Savings</c>, in which the largest saving comes first. No faster resource ends a standstill.
     /// </summary>
     private static IEnumerable<Saving> ListNotableSavings(Explanation explanation) => explanation.Savings
-        .Where(saving => Math.Abs(saving.Time.TotalSeconds) > MinSavingShare * GetDelay(explanation));
+        .Where(saving => HasStopped(explanation)
+            ? saving.Resource == default
+            : Math.Abs(saving.Time.TotalSeconds) > MinSavingShare * GetDelay(explanation));
 
-    private static Saving? FindLargestSaving(Explanation explanation) =>
-        ListNotableSavings(explanation).FirstOrDefault(saving => saving.Time > SimDuration.Zero);
+    private static Saving? FindLargestSaving(Explanation explanation) => ListNotableSavings(explanation)
+        .FirstOrDefault(saving => saving.Time > SimDuration.Zero || HasStopped(explanation));
 
     private static double GetDelay(Explanation explanation) => explanation.Episode.Delay.Total.TotalSeconds;
 }

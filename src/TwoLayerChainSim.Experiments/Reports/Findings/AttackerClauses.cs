@@ -59,7 +59,7 @@ internal static class AttackerClauses
             var isOwn = points.All(point => !point.HasUpdateAttack || point.Attacks.AsksProgram);
             clause += $"{(isOwn ? " (your attack)" : "")} that know {string.Join(" or ", scopes)}";
         }
-        else if (FindCommon(names) is { } name)
+        else if (FindCommon(names) is { } name && !points.Any(point => point.HasLabelAttack && !point.HasUpdateAttack))
         {
             clause += $" ({name})";
         }

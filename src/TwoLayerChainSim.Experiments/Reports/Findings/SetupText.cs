@@ -49,6 +49,15 @@ internal static class SetupText
         return $"{size}, {string.Join(", ", AttackerClauses.List(points).DefaultIfEmpty(NoAttackers))}";
     }
 
+    /// <summary>Names the incentive that all points share, unless a finding has done so.</summary>
+    public static IEnumerable<StudyFinding> ListIncentive(
+        IEnumerable<ObservedPoint> points, IEnumerable<StudyFinding> said)
+    {
+        var name = FindCommon(points.Select(point => NameIncentive(point) ?? string.Empty));
+        var isUnsaid = name is { Length: > 0 } && !said.Any(one => one.Text.Contains(name, StringComparison.Ordinal));
+        return StudyFinding.FromSetting("incentive", isUnsaid ? $"Pay follows {name}." : string.Empty);
+    }
+
     /// <summary>Names the built-in incentive that makes offers; null for any other.</summary>
     public static string? NameIncentive(ObservedPoint point)
     {

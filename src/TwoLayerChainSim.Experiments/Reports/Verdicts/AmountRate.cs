@@ -17,6 +17,13 @@ internal sealed record AmountRate(Metric Metric, string Per)
 
     public string Heading => $"{Swept.Title(Metric)} per {Per}";
 
+    /// <summary>True if it is not a device's own amount, as traffic between sites and multicasts are not.</summary>
+    public bool IsShareOfTotal => Per == Device && Metric != Metrics.Energy && Metric != TrafficMetrics.Uplink;
+
+    private string Noun => Metric == Metrics.Energy
+        ? "its own energy"
+        : (IsShareOfTotal ? "its share of all " : string.Empty) + PlainNames.NameMetric(Metric);
+
     /// <summary>Returns null for a metric without such a form.</summary>
     public static AmountRate? Find(Metric metric)
     {
@@ -46,8 +53,7 @@ internal sealed record AmountRate(Metric Metric, string Per)
             from rate in rates
             let values = rate.ListValues(point, name, limit: rates.Length == 1 ? MaxListed : 1)
             where values.Length > 0
-            let noun = rate.Metric == Metrics.Energy ? "its own energy" : PlainNames.NameMetric(rate.Metric)
-            group $"{noun} is {values}" by rate.Per;
+            group $"{rate.Noun} is {values}" by rate.Per;
         var sentences = kinds.Select(clauses => clauses.Key == Day
             ? $"Per day of continuous episodes{place}, {Phrases.Join(clauses)}."
             : $"Per participating device and episode{place}, {Phrases.Join(clauses)}; {DescribeAbsent(point)}.");

@@ -8,6 +8,9 @@ internal static class AveragingText
 {
     public const string Cause = "only because its sites average their updates.";
 
+    /// <summary>The remark on a lead in a study that has no runs on equal terms.</summary>
+    public const string UntestedRemark = " (with averaging at its sites)";
+
     /// <summary>Shortens the verdict on time of the best learner, so that the headline has room for both.</summary>
     public static IEnumerable<string> ShortenAfter(GridDecision scores, GridDecision delays, IEnumerable<string> times)
     {
@@ -29,7 +32,7 @@ internal static class AveragingText
             return " (by averaging at its sites)";
         }
 
-        return points.Any(ranked => AveragingWin.IsUntested(decision, ranked)) ? " (with averaging at its sites)" : "";
+        return points.Any(ranked => AveragingWin.IsUntested(decision, ranked)) ? UntestedRemark : string.Empty;
     }
 
     /// <summary>Gives the means that end two-layer's lead, for the first metric in which it has such a lead.</summary>

@@ -1,3 +1,4 @@
+using MathNet.Numerics.Statistics;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
@@ -32,11 +33,11 @@ internal sealed class TargetAnswer(ResultGrid grid, LearningScore score)
 
     /// <summary>
     /// The median time to the target in seconds, as text. If most runs never reach the target, the text is "&gt;" and
-    /// the duration of the longest such run.
+    /// a lower bound on the median, for which such runs count with their duration.
     /// </summary>
     public static string FormatTime(TargetTimes times) => times.Median is { } median
         ? EstimateText.Significant(median, digits: 3)
-        : $"> {EstimateText.Significant(times.CensoredDurations.Max(), digits: 3)}";
+        : $"> {EstimateText.Significant(times.Reached.Concat(times.CensoredDurations).Median(), digits: 3)}";
 
     /// <summary>Opens an answer with the design that first reaches the lowest target.</summary>
     /// <param name="times">Sentences with every time, for an answer whose table lacks them.</param>

@@ -68,6 +68,7 @@ internal static class EnvironmentCatalog
             Unless = ["backbone.file"],
         },
         new("blockfl.mining-rate", "0 Hz", "[P] an operator tunes the difficulty to the blocks and the training time"),
+        new("blockfl.wait", "50 ms", "Kim 2020, Sec. IV; miners wait for the updates in any case"),
     ];
 
     private static readonly ImmutableArray<EnvironmentValue> LinksInCity =

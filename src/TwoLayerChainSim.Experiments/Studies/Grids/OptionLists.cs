@@ -28,8 +28,10 @@ internal sealed class OptionLists
     /// <summary>The flags with a list. The longest list is the first, and becomes the x axis.</summary>
     public Flag[] Flags { get; }
 
-    /// <summary>True if a comparison must run every combination of the values.</summary>
-    public bool NeedsGrid => Flags.Except(WithOwnStudies).Any();
+    /// <summary>Returns whether a comparison must run every combination of the values.</summary>
+    /// <param name="comparesIncentives">True if it has no curves by devices or attackers.</param>
+    public bool NeedsGrid(bool comparesIncentives) =>
+        Flags.Except(comparesIncentives ? [Flag.Shards] : WithOwnStudies).Any();
 
     /// <summary>Returns the question from which all points start. It has no list.</summary>
     /// <remarks>

@@ -6,11 +6,13 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// <summary>The metrics of traffic between and within the sites.</summary>
 internal static class TrafficMetrics
 {
+    public static Metric Uplink { get; } = MetricCatalog.Find("bytes_uplink");
+
     public static Metric Downlink { get; } = MetricCatalog.Find("bytes_downlink");
 
     public static Metric D2d { get; } = MetricCatalog.Find("bytes_d2d");
 
-    public static Metric[] WithinSites { get; } = [MetricCatalog.Find("bytes_uplink"), Downlink, D2d];
+    public static Metric[] WithinSites { get; } = [Uplink, Downlink, D2d];
 
     /// <summary>Returns the share of a run's bytes within sites that D2D carried; null without any.</summary>
     public static double? ComputeD2dShare(IEnumerable<Measurement> run)

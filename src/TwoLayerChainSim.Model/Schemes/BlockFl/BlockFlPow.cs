@@ -150,7 +150,12 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
             var endOfWait = _world.Simulator.Now + _options.Wait;
 
             collected = await BlockFlSharing.CollectAndExchange(_world, episode, uplinksAreIdle: true);
-            var miningStart = SimTime.Max(endOfWait, _world.Simulator.Now);
+            if (endOfWait > _world.Simulator.Now)
+            {
+                await _world.Simulator.Delay(endOfWait - _world.Simulator.Now, EpisodeCauses.WaitedToMine);
+            }
+
+            var miningStart = _world.Simulator.Now;
 
             // A real miner draws no power while it waits for late updates.
             energyCountedFrom = _world.Options.Devices.Power == PowerModel.Radiated ? endOfWait : miningStart;

@@ -28,6 +28,9 @@ internal static class EpisodeCauses
     internal static ImmutableArray<Cause> FixedWaits { get; } =
         [NobodyConnected, NobodyOnline, WaitedForTasks, WaitedForTransactions];
 
+    internal static Cause WaitedToMine { get; } =
+        new("the miners waited before mining", With: "the miners' wait (blockfl.wait)");
+
     public static Cause Interrupted { get; } = new("a transfer ran until an outage ended it");
 
     public static Cause Trained(int device) => new("device {0} trained", device, With: Processor);

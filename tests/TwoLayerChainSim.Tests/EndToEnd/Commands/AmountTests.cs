@@ -109,6 +109,15 @@ public class AmountTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Equal(1, 1e6 * CsvNumbers.TryParse(megabytes.Value)!.Value / expected, tolerance: 0.01);
     }
 
+    [Fact]
+    public void A_share_of_all_traffic_is_not_shown_as_the_traffic_of_a_device()
+    {
+        const string Command = "compare --designs two-layer,flchain --metric traffic";
+
+        Assert.DoesNotContain("per device", Ask(Command).Text);
+        Assert.Contains("its share of all traffic is", Ask($"{Command} --verbose").Text);
+    }
+
     private CommandReply AskWithTasks(string options) => CommandReply.AskVerbose(
         $"run --designs flchain --sites 4 --episodes 20 --replications 1 --set learning.mode=timing-only {options}",
         scratch.NewFolder(), "--verbose");

@@ -360,6 +360,11 @@ public class BudgetTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.True(types["1"].Max() < types["0"].Average());
     }
 
+    [Fact]
+    public void A_starved_contract_does_not_price_the_devices_that_have_no_record() => Assert.Contains(
+        "--budget enough gives the cost of all willing ones",
+        Ask($"run {Timed} --incentive contract --budget 3 --verbose").Text);
+
     private static double[] ReadPayments(CommandReply reply) =>
         [.. reply.ReadRows("devices.csv").Select(row => double.Parse(row["payment"]))];
 

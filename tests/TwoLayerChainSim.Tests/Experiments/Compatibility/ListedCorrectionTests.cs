@@ -31,6 +31,9 @@ public class ListedCorrectionTests
         ("replaced your", "attack keys"), ("missed splits", "ledger attacks"),
         ("could have fewer episodes", "curves and maps"), ("left out the first episodes", "first episodes"),
         ("judged its deadline", "deadline with sites down"), ("median of three episodes", "worst link"),
+        ("miners idled", "wait of miners"), ("just filled", "steady state"), ("gave themselves away", "on cheating"),
+        ("never advised more shards", "deadline with sites down"), ("use up its tolerance", "break a shard"),
+        ("counted as a break by", "ledger attacks"),
 
         ("kept queues", "the queues"), ("attackers on probation", "on probation"),
         ("Proposers took turns", "the proposers"), ("A malicious miner", "mined blocks"),

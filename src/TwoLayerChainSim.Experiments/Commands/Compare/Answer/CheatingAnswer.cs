@@ -43,14 +43,17 @@ internal sealed class CheatingAnswer
     {
         var design = SchemeStyle.Get(Paid[0].Point.GetSettings(Paid[0].Design).Scheme).Label;
         design = _options.DistinctBy(one => one.Design).Count() > 1 ? design : _results.Legend.Label(Paid[0].Design);
-        var verdict = $"In {design}, poisoning {DescribeOutcomes(option => option.Poisoned)}.";
+        List<string> outcomes = [$"poisoning {DescribeOutcomes(option => option.Poisoned)}."];
         var attacks = $"Poisoners use {Paid[0].Poisoned!.Attack}.";
         if (Paid.Select(option => option.BestRider).OfType<Takings>().ToArray() is [_, ..] riders)
         {
-            verdict += $" Free riding {DescribeOutcomes(option => option.BestRider)}.";
+            // The headline may have room for only one sentence, which must be about the user's attack.
+            var isAsked = Paid[0].AsAsked!.Settings.World.Attacks.RidesFree;
+            outcomes.Insert(isAsked ? 0 : 1, $"free riding {DescribeOutcomes(option => option.BestRider)}.");
             attacks += $" Free riders send {Phrases.Join(riders.Select(rider => rider.Attack).Distinct(), "or")}.";
         }
 
+        var verdict = $"In {design}, {outcomes[0]} {Phrases.Capitalise(string.Concat(outcomes.Skip(1)))}".TrimEnd();
         var underpaid = Phrases.Join(Paid.Where(option => option.Poisoned!.Kept.IsWorkUnderpaid).Select(Name));
 
         // Beside a user's reward, the short answer has no room for the protection of the other incentives.
@@ -129,8 +132,10 @@ internal sealed class CheatingAnswer
         var hasCheck = settings.Check != QualityCheck.None;
         return Phrases.Capitalise(scope + options.Key switch
         {
-            Protector.Check => "the update check stops poisoners, not the incentive: without the check, "
-                + $"{Describe(one => one.Unchecked)} and the {_results.Score.Name} is "
+            Protector.Detection => (hasCheck
+                    ? "the update check stops poisoners, not the incentive: without the check"
+                    : "their false votes give poisoners away, not the incentive: with honest votes")
+                + $", {Describe(one => one.Unchecked)} and the {_results.Score.Name} is "
                 + $"{Phrases.FormatRange(options.Select(one => one.Unchecked!.Accuracy), "0.00")} instead of "
                 + $"{Phrases.FormatRange(options.Select(one => one.Poisoned!.Accuracy), "0.00")}.",
             Protector.Incentive =>
@@ -180,7 +185,7 @@ internal sealed class CheatingAnswer
     {
         string Describe(CheatingOption option, Takings? takings, Func<Takings, string> format)
         {
-            var untried = option.AnyTakings is null ? "0" : CurveTable.Missing;
+            var untried = option.AsAsked is null ? "0" : CurveTable.Missing;
             return takings is null ? untried : format(takings);
         }
 
@@ -190,10 +195,10 @@ internal sealed class CheatingAnswer
             title,
             [
                 new("Incentive", option => Name(option)),
-                new("Honest", one => Describe(one, one.AnyTakings, own => describe(own.HonestPay, own.Kept.Honest))),
+                new("Honest", one => Describe(one, one.AsAsked, own => describe(own.HonestPay, own.Kept.Honest))),
                 new("Poisoner", option => Describe(option, option.Poisoned, DescribeAttacker)),
                 new("Free rider", option => Describe(option, option.BestRider, DescribeAttacker)),
-                new(bill, option => Describe(option, option.AnyTakings, own => Format(own.PublisherPay))),
+                new(bill, option => Describe(option, option.AsAsked, own => Format(own.PublisherPay))),
                 new("Episode", option => formatTime(option.Delay)),
             ],
             Rows) with
@@ -212,7 +217,7 @@ internal sealed class CheatingAnswer
                     (Name: $"free-rider-{rider.Attack}", Label: $"Free rider ({rider.Attack})",
                         Kept: rider.Kept.Attacker))
                 .Prepend((Name: "poisoner", Label: "Poisoner", Kept: poisoned.Kept.Attacker))
-                .Prepend((Name: "honest", Label: "Honest", Kept: poisoned.Kept.Honest))
+                .Prepend((Name: "honest", Label: "Honest", Kept: option.Item.AsAsked!.Kept.Honest))
             group (option.Index + 1.0, Estimate.OfMean(bar.Kept)) by (bar.Name, bar.Label);
         var figure = CurveChart.Create(
             FigureId, "What a device keeps",

@@ -26,7 +26,9 @@ internal enum CheatingOutcome
 internal enum Protector
 {
     None,
-    Check,
+
+    /// <summary>The update check or, without one, the false votes that give poisoners away.</summary>
+    Detection,
     Incentive,
 }
 
@@ -44,8 +46,8 @@ internal sealed record CheatingOption(string Design, PointResult Point)
 
     public Takings? BestRider => Ridden.MaxBy(rider => rider.Kept.Attacker.Average());
 
-    /// <summary>The takings that give the pay of honest devices; null if nobody is paid.</summary>
-    public Takings? AnyTakings => Poisoned ?? BestRider;
+    /// <summary>The takings under the scenario's own attack, which all designs face; null if nobody is paid.</summary>
+    public Takings? AsAsked => Takings.Measure(Point, Design) ?? Poisoned;
 
     public double Delay => Point.FindMean(Design, Metrics.Delay)!.Value;
 
@@ -125,7 +127,7 @@ internal static class CheatingDecision
             return Protector.None;
         }
 
-        return option.Unchecked!.PayShare >= ShutOutShare ? Protector.Check : Protector.Incentive;
+        return option.Unchecked!.PayShare >= ShutOutShare ? Protector.Detection : Protector.Incentive;
     }
 
     private static IEnumerable<Takings> Measure(IEnumerable<StudyResult> studies, string design, PointResult main) =>

@@ -16,7 +16,13 @@ internal sealed record Earnings(double[] Attacker, double[] Honest, double Hones
         get
         {
             var gain = Estimate.OfMean([.. Attacker.Zip(Honest, (own, honest) => own - Math.Max(0, honest))]);
-            return gain.High <= Margin * HonestCost ? false : gain.Low > 0 ? true : null;
+            var alwaysLoses = Attacker.Length > 1 && Attacker.All(utility => utility < -Margin * HonestCost);
+            if (alwaysLoses || gain.High <= Margin * HonestCost)
+            {
+                return false;
+            }
+
+            return gain.Low > 0 ? true : null;
         }
     }
 

@@ -48,9 +48,13 @@ internal static class CheatingStudies
             ? [(LabelAttack, LearningAttacks.FlippedLabels.Name), (UpdateAttack, LearningAttack.None.Name)]
             : [];
         yield return Repeat(StudyKind.Poisoners, poisoning is [] ? "" : "-poisoned", poisoning);
+
+        // False votes would give the poisoners away, and the incentive would get the credit.
+        (string, string)[] voting =
+            grid.Base.Former.UncheckedPoisonersVoteFalsely ? [] : [("attacks.malicious-votes", "false")];
         yield return Repeat(
             StudyKind.UncheckedPoisoners, "-unchecked",
-            [.. poisoning, ("aggregation.check", "none"), ("two-layer.quality-check", "none")]);
+            [.. poisoning, .. voting, ("aggregation.check", "none"), ("two-layer.quality-check", "none")]);
         var triesRemedy = !grid.Base.Former.CompareHasFirstCheatingStudies
             && first.Scenario.Settings.PayFor == PaidWork.UsedUpdates
             && subjects.All(run => run.Scenario.Settings.World.Privacy.Group == 0);

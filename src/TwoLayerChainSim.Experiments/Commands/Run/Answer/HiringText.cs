@@ -43,7 +43,14 @@ internal sealed class HiringText(PayDecision decision, ObservedPoint point)
 
         var samples = FormattableString.Invariant($" with {decision.HiredSamples:N0} samples per episode");
         var hired = CountHired() + (decision.Hired == 0 ? string.Empty : samples);
-        return $"{Budget} hires {hired}; about {FormatBudget(enough)} tokens hire all willing ones in any episode.";
+        var opening = $"{Budget} hires {hired}";
+        if (point.Settings.Budget < enough && IncentiveCatalog.HasContract(point.Settings.Incentive))
+        {
+            // The contract's price depends on a device's record, which only hired devices earn.
+            return $"{opening}; {Flag.Budget.Option} enough gives the cost of all willing ones.";
+        }
+
+        return $"{opening}; about {FormatBudget(enough)} tokens hire all willing ones in any episode.";
     }
 
     public string DescribeRefusals()

@@ -339,11 +339,9 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
             yield return new("variant", Importance.Setup, BuiltInVariants.HardenedText);
         }
 
-        string[] incentives = [.. trained.Concat(timed).Select(SetupText.NameIncentive).OfType<string>().Distinct()];
-        if (incentives is not [])
+        foreach (var incentive in SetupText.ListIncentive(trained.Concat(timed), said: []))
         {
-            var text = $"Pay follows {Phrases.Join(incentives, "or")}.";
-            yield return new("incentive", Importance.Setup, text) { Brief = text };
+            yield return incentive;
         }
 
         if (trained is [var first, ..])

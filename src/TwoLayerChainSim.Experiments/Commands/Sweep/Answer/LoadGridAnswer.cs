@@ -13,6 +13,7 @@ internal sealed class LoadGridAnswer(
     private const int MaxSentences = 3;
 
     private readonly GridDecision _latencies = new(results, LoadMetrics.ConfirmationLatency);
+    private readonly GridDecision _delays = new(results, Metrics.Delay);
 
     public ReportContent Build()
     {
@@ -29,7 +30,7 @@ internal sealed class LoadGridAnswer(
             Findings =
             [
                 .. Caveat.From(CaveatKind.OverloadedChain, DescribeBottlenecks()),
-                .. AveragingText.ListCaveats(_latencies, new GridDecision(results, Metrics.Delay)),
+                .. AveragingText.ListCaveats(_latencies, _delays),
                 .. Caveat.From(CaveatKind.Unsettled, DescribeUncertainty()),
                 .. TransactionText.ListAssumptions(grid.Points.Select(point => point.Scenario)),
             ],
@@ -90,11 +91,15 @@ internal sealed class LoadGridAnswer(
             + $"{fewer}.";
     }
 
-    private string NameAveraging(LoadPoint point) => AveragingText.Remark(
-        _latencies,
-        from ranked in _latencies.Points
-        where ranked.Point.GetRun(ranked.Ranking.Designs[0].Id).Key.Point == point.Key.Point
-        select ranked);
+    /// <remarks>An overloaded rival has no latency, so only the episodes show a lead over it.</remarks>
+    private string NameAveraging(LoadPoint point)
+    {
+        bool IsLedByPoint(RankedPoint ranked) =>
+            ranked.Point.GetRun(ranked.Ranking.Designs[0].Id).Key.Point == point.Key.Point;
+        return new[] { _latencies, _delays }
+            .Select(decision => AveragingText.Remark(decision, decision.Points.Where(IsLedByPoint)))
+            .FirstOrDefault(remark => remark.Length > 0, string.Empty);
+    }
 
     /// <summary>Names the limits of the overloaded points. If they differ, each comes with its last point.</summary>
     private IEnumerable<string> DescribeBottlenecks()

@@ -202,7 +202,7 @@ internal sealed class MapReport
 
         // For example: "Two-layer is fastest where devices is at least 10, by 0.5 to 2.0 s, because ...".
         var winner = GetStyle(won[0].Best.Name).Label;
-        return $"{winner} {_goal.WinnerPhrase} {region}, by {range}{unit}{DescribeReason(won)}.";
+        return $"{winner} {_goal.WinnerPhrase} {region}{NameAveraging(won)}, by {range}{unit}{DescribeReason(won)}.";
 
         MapAxis WithUnit(MapAxis axis, Axis source)
         {
@@ -212,6 +212,15 @@ internal sealed class MapReport
                 : Labels.FormatWord(source.Key, place));
             return axis with { Places = [.. places] };
         }
+    }
+
+    private string NameAveraging(Victory[] won)
+    {
+        bool Averages(Rival rival) =>
+            EdgeAveraging.IsOurDefault(_study.Runs.First(run => run.Key == rival.Runs[0].Key).Scenario);
+        var mayDecide = MetricRanking.GetScale(_goal.Metric).IsCost
+            && won.Any(victory => Averages(victory.Best) && !Averages(victory.Next));
+        return mayDecide ? AveragingText.UntestedRemark : string.Empty;
     }
 
     /// <summary>

@@ -12,6 +12,8 @@ internal sealed class MaliciousMecNodes(AttackOptions options, int mecNodes, Ran
 {
     private readonly bool[] _isMalicious = options.DrawMaliciousMecNodes(mecNodes, streams);
 
+    public bool Contains(int mec) => _isMalicious[mec];
+
     /// <summary>Counts the malicious nodes that are validators; null if all sites validate.</summary>
     public int? CountAmongFewValidators() =>
         options.Validators.IsEmpty ? null : options.Validators.Count(mec => _isMalicious[mec]);

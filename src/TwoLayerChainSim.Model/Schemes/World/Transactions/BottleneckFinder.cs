@@ -35,7 +35,7 @@ internal static class BottleneckFinder
         // Leaders in turn each use their own links, so no single link shows how long the chain waits for them.
         var members = chain.Nodes.Length;
         var senders = world.Backbone.Port == PortSharing.Shared ? Math.Min(window, members) : 1;
-        var sending = (period.End.SendingSeconds - period.Start.SendingSeconds) / period.Seconds;
+        var sending = period.SendingShare;
         var link = Math.Max(linkUtilisation, Math.Min(sending, members * linkUtilisation) / senders);
         var overhead = (period.End.OverheadSeconds - period.Start.OverheadSeconds) / period.Seconds;
         var hasMostlyHeaders = (double)period.Blocks * world.Chain.BlockHeaderBits

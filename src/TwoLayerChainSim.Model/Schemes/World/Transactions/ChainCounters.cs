@@ -38,6 +38,9 @@ internal sealed record ChainPeriod(ChainCounters Start, ChainCounters End)
 {
     private const double MinFullShare = 0.9;
 
+    /// <summary>The share of a link from which a backlog needs hundreds of episodes to settle, if it does.</summary>
+    private const double MaxLinkShare = 0.98;
+
     public TransactionCounts Entries => End.Entries.Subtract(Start.Entries);
 
     public long Blocks => End.Blocks - Start.Blocks;
@@ -55,6 +58,14 @@ internal sealed record ChainPeriod(ChainCounters Start, ChainCounters End)
 
     /// <summary>True if the queue hardly ever emptied, so that the blocks cannot grow any further.</summary>
     public bool IsSaturated => FullBlocks >= MinFullShare * Blocks;
+
+    /// <summary>The share of the time that the leaders' links have needed for the blocks.</summary>
+    public double SendingShare => (End.SendingSeconds - Start.SendingSeconds) / Seconds;
+
+    /// <summary>True if the backlog has grown, and the arrivals need nearly all the time of one link.</summary>
+    /// <remarks>A share above 1 shows leaders that send at the same time, each on its own link.</remarks>
+    public bool FillsLink => IsSaturated && Deficit > 0 && SendingShare <= 1
+        && SendingShare / (1 - Deficit) >= MaxLinkShare;
 
     public double DisturbedShare => (End.DisturbedSeconds - Start.DisturbedSeconds) / Seconds;
 

@@ -88,6 +88,10 @@ internal sealed class LoadPeriod(List<LoadCheckpoint> checkpoints, int first, in
     public bool IsCreeping => Episodes >= CreepEpisodes && IsAscending(ListLatencies(2 * Batches))
         && !AreClose(FirstHalf.LatencySeconds, SecondHalf.LatencySeconds, WideTolerance);
 
+    /// <summary>True if a backlog grows because the blocks alone would fill the links of their leaders.</summary>
+    /// <remarks>The episodes then lengthen without bound, so the growth itself soon looks like noise.</remarks>
+    public bool HasFullLink => Halves.Any(chain => chain.First.FillsLink && chain.Second.FillsLink);
+
     /// <summary>True if the backlogs of the shards may not have covered their range yet.</summary>
     /// <remarks>An episode waits only for its slowest shard, so the backlog of another is a slow random walk.</remarks>
     public bool MayDrift => Chains.Length > 1 && Episodes < CreepEpisodes && Seconds < RelaxationSeconds;

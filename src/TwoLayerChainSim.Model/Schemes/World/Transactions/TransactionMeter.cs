@@ -173,7 +173,7 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
 
     /// <remarks>A backlog that drifts can grow slowly for a long time, while that of another shard shrinks.</remarks>
     private bool IsGrowing(LoadPeriod period) => IsLong(period) && !period.MayDrift
-        ? period.IsGrowing(LoadPeriod.MinGrowth) || period.IsCreeping
+        ? period.IsGrowing(LoadPeriod.MinGrowth) || period.IsCreeping || period.HasFullLink
         : period.IsGrowing(ClearDeficit) && period.Seconds >= GrowthFactor * _lengthSeconds;
 
     private bool IsConclusive(LoadPeriod period)

@@ -93,6 +93,35 @@ public class CheatingTests(TinyStudy study) : IClassFixture<TinyStudy>
         "4 voters per site",
         Execute($"run {Small} --designs two-layer-tuned --voters 4 --set learning.mode=timing-only").Text);
 
+    [Fact]
+    public void All_rows_have_the_bill_of_the_attack_that_was_asked_for()
+    {
+        var text = Execute(
+            $"compare {Small} --attack free-rider --incentive stackelberg,contract --designs two-layer,flchain --quick")
+            .Text;
+
+        var bills = Regex.Matches(text, @"Stackelberg (?:\(FLchain\) )?\S+ \S+ \S+ (\d\.\d\d) ");
+        Assert.StartsWith("In two-layer, free riding", text);
+        Assert.Equal(double.Parse(bills[0].Groups[1].Value), double.Parse(bills[1].Groups[1].Value), 0.05);
+    }
+
+    [Fact]
+    public void The_incentive_gets_no_credit_for_exclusions_after_false_votes() => Assert.Matches(
+        @"The update check stops poisoners, not the incentive: without the check, a poisoner gets (9\d|1\d\d)",
+        Execute("compare --sites 4 --devices 20 --attackers 40% --incentive stackelberg,contract --designs two-layer "
+            + "--quick --seed 7 --verbose").Text);
+
+    [Theory]
+    [InlineData("--devices 8 --attackers 0,25%", "0 % stackelberg .* 25 % contract")]
+    [InlineData("--devices 8,16", "8 stackelberg .* 16 contract")]
+    public void A_list_beside_a_list_of_incentives_has_its_rows(string list, string rows) => Assert.Matches(
+        rows,
+        Execute($"compare {list} --incentive stackelberg,contract --designs two-layer --episodes 2 --quick").Text);
+
+    [Fact]
+    public void An_attack_that_loses_in_every_run_has_not_paid() =>
+        Assert.False(new Earnings([-0.4, -0.9], [0.8, 0.85], 1).HasAttackPaid);
+
     private static double Number(Dictionary<string, string> row, string column) =>
         double.Parse(row[column], System.Globalization.CultureInfo.InvariantCulture);
 

@@ -87,10 +87,24 @@ public class HeadlineTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Ask("compare --sites 8 --devices 32 --backhaul 20Mbit/s --transactions 1000 --designs two-layer,flchain").Text);
 
     [Fact]
-    public void An_overloaded_control_has_no_time() => Assert.Contains(
-        "two-layer loses its lead: as published, it is overloaded.",
+    public void An_overloaded_control_has_no_time() => Assert.Matches(
+        @"^With two-layer, [^!]*\(by averaging at its sites\).*two-layer loses its lead: as published, it is overl",
         Ask("compare --sites 8 --devices 32 --backhaul 20Mbit/s --transactions 622 --designs flchain,two-layer "
             + "--set learning.parameters=100000").Text);
+
+    [Fact]
+    public void A_map_says_that_its_winner_averages() => Assert.StartsWith(
+        "Two-layer is fastest everywhere (with averaging at its sites)",
+        Ask("map --sites 4 --devices 20 --x backhaul=10Mbit/s,20Mbit/s --y model-size=2MB,5MB --episodes 2").Text);
+
+    [Fact]
+    public void The_rates_of_a_plan_are_those_that_slow_links_allow() => Assert.Matches(
+        @" 1 29\d 6 overloaded 2 7\d\d 3 overloaded 3 ≥ 1,000 ",
+        Ask("plan --sites 16 --devices 16 --transactions 1000 --backhaul 20Mbit/s --quick").Text);
+
+    [Fact]
+    public void An_unreached_target_has_a_lower_bound_of_the_median() => Assert.Equal(
+        "> 3.00", TwoLayerChainSim.Experiments.Reports.TargetAnswer.FormatTime(new([1], [3, 9])));
 
     [Fact]
     public void A_lead_to_a_target_that_the_runs_do_not_confirm_says_so() => Assert.Matches(
@@ -271,6 +285,12 @@ public class HeadlineTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             table.Select(row => Regex.Replace(row[column].TrimStart("0123456789".ToCharArray()), @"\d", "0"))
                 .Distinct()));
     }
+
+    [Fact]
+    public void A_sweep_of_attacked_designs_opens_with_accuracy_and_names_its_incentive() => Assert.Matches(
+        @"^[^.]*accuracy.* Pay follows the Stackelberg game\.",
+        Ask("sweep --devices 16 --attackers 30% --designs two-layer,flchain --episodes 3 --replications 2 "
+            + "--incentive stackelberg").Text);
 
     private static string ReadHeadline(CommandReply reply) => reply.Accepted.Out.Split("\n\n")[0].Replace('\n', ' ');
 

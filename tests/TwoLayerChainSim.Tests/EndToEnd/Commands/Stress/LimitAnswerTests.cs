@@ -104,6 +104,10 @@ public class LimitAnswerTests(TinyStudy study) : IClassFixture<TinyStudy>
     public void The_setting_names_the_incentive() => Assert.Contains(
         "Pay follows the Stackelberg game.", Ask($"{Timed} --quick --designs two-layer --incentive stackelberg").Text);
 
+    [Fact]
+    public void The_own_chain_of_a_compromised_site_is_no_success_of_fake_voters() => Assert.DoesNotContain(
+        "fake voters", Ask("--compromised 1 --quick --designs two-layer-robust").Text);
+
     private static string ReadFigure(string folder, string id) =>
         File.ReadAllText(Path.Combine(folder, "figures", $"{id}.svg"));
 

@@ -59,7 +59,7 @@ internal sealed class BriefComparison(ComparisonResult results, Metric[] chosen)
             .. CreateColumn("Without check", _unchecked.FirstOrDefault(), Score.Metric),
             .. CreateStatusColumn(point, rows),
         ];
-        var rates = chosen.Select(AmountRate.Find).OfType<AmountRate>()
+        var rates = chosen.Select(AmountRate.Find).OfType<AmountRate>().Where(rate => !rate.IsShareOfTotal)
             .Select(rate => new Column<string>(rate.Heading, id => rate.Format(point, id) ?? CurveTable.Missing));
         var optional = asked.Length > 0
             ? [.. rates]
