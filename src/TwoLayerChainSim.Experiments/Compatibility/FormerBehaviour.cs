@@ -158,8 +158,11 @@ internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision
     /// <summary>More shards or sites are no remedy for a deadline that only the outages miss.</summary>
     public bool PlanKeepsLayout => ResumedRevision < 10;
 
-    /// <summary>Poisoners without an update check still cast false votes, which give them away.</summary>
-    public bool UncheckedPoisonersVoteFalsely => ResumedRevision < 10;
+    /// <summary>Poisoners in a comparison of incentives cast false votes, which give them away.</summary>
+    public bool PaidPoisonersVoteFalsely => ResumedRevision < 10;
+
+    /// <summary>With <c>--network</c>, the order of the sites' names places the server.</summary>
+    public bool ServerIsAtFirstSite => OldestRevision < 10;
 
     public bool CompareSkipsAveragingControls => ResumedRevision < 10;
 

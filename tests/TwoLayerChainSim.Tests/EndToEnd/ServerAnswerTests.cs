@@ -53,9 +53,9 @@ public class ServerAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData("--network~", "", "A")]
+    [InlineData("--network~", "", "B")]
     [InlineData("--network~", " --set backbone.server-site=D", "D")]
-    [InlineData("--set~backbone.file=", " --sites 6", "A")]
+    [InlineData("--set~backbone.file=", " --sites 6 --set backbone.server-site=best-connected", "B")]
     public void Run_and_plan_put_the_server_at_the_same_site(string network, string options, string site)
     {
         var file = $"{network}{Line}".Split('~');
@@ -67,6 +67,18 @@ public class ServerAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             Assert.Equal(site, reply.ReadRows("site-loads.csv").MaxBy(row => double.Parse(row["sent_bytes"]))!["name"]);
             Assert.Contains($"the server at {site} (backbone.server-site)", reply.Text);
         });
+    }
+
+    [Theory]
+    [InlineData("Alm")]
+    [InlineData("Zell")]
+    public void The_name_of_a_remote_site_does_not_move_the_server(string remote)
+    {
+        var file = scratch.PathOf($"{remote}.csv");
+        File.WriteAllText(
+            file, $"from,to,rate (Mbit/s)\nGraz,Wien,1000\nWien,Linz,1000\nLinz,Graz,1000\nLinz,{remote},2\n");
+
+        Assert.Contains("the server at Linz,", Ask($"run --devices 8 {Timed} --designs central --network", file).Text);
     }
 
     [Fact]

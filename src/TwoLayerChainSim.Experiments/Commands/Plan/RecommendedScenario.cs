@@ -62,7 +62,8 @@ internal static class RecommendedScenario
         }
 
         var recommended = planned.Changed(changes);
-        PortableScenario.WriteDeployment(folder, FileName, headline, recommended);
+        var layout = (result as DeadlineResult)?.Advice.Layout?.Step.Changes ?? [];
+        PortableScenario.WriteDeployment(folder, FileName, headline, recommended.Changed(layout));
         if (result.Bottleneck is { Links: not null, Upgrade: { } upgrade })
         {
             var upgradedHeadline = $"{headline}\n# The links that limit it have {upgrade.Words}.";

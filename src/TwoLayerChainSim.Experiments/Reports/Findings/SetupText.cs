@@ -84,7 +84,7 @@ internal static class SetupText
             DescribeTaskLength(points),
             DescribeMasking(points.RemoveAll(point => point.Settings.IsBaseline)),
             DescribeLinks(scenarios),
-            DescribeServer(scenarios),
+            DescribeServer(scenarios) is { } server ? $"{server} ({ServerSite.Key})" : null,
             LinkText.DescribeServices(points),
             SiteDistances.DescribeDelays(scenarios),
             FormatAbsence(points) is { } share ? $"{share} of the devices absent per episode (movement.churn)" : null,
@@ -108,6 +108,7 @@ internal static class SetupText
         [
             $"{SizeText.Describe(scenarios)}{absent} in {NameEnvironments(scenarios)}",
             namesLinks ? DescribeLinks(scenarios) : null,
+            DescribeServer(scenarios),
             scenarios.Any(scenario => scenario.FewerVoters is not null) ? DescribeVoters(points) : null,
             DescribeMovement(points),
             .. AttackerClauses.List(points, noun: "attackers"),
@@ -180,7 +181,7 @@ internal static class SetupText
             return null;
         }
 
-        return $"the {StatusText.NameServer(served[0].Settings)} at {sites} ({ServerSite.Key})";
+        return $"the {StatusText.NameServer(served[0].Settings)} at {sites}";
     }
 
     private static string? DescribeVoters(ImmutableArray<ObservedPoint> points)

@@ -59,7 +59,7 @@ internal sealed class NamedNodes(ResolvedScenario scenario, BackboneGraph graph,
             CheckLeader(leader);
         }
 
-        if (World.Sites.ServerSite.Length > 0)
+        if (World.Sites.ServerSite is not ("" or MecSites.BestConnected))
         {
             CheckServer(World.Sites.ServerSite);
         }

@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
+using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
@@ -225,6 +226,11 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
         if (World.BackboneFile is null || BackboneFile.FindSiteList(layers.Draft) is not null)
         {
             return;
+        }
+
+        if (!layers.Draft.Former.ServerIsAtFirstSite)
+        {
+            layers.Assume(origin, (ServerSite.Key, MecSites.BestConnected));
         }
 
         var isPositionOpen = !layers.Draft.IsWritten(Position);

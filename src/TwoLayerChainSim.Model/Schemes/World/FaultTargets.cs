@@ -65,7 +65,12 @@ internal static class FaultTargets
 
     /// <inheritdoc cref="FindServer(MecSites, Topology)"/>
     public static int FindServer(MecSites sites, BackboneGraph graph, ImmutableArray<int> hosts) =>
-        sites.ServerSite.Length == 0 ? 0 : FindSites(sites.ServerSite, graph, hosts).FirstOrDefault();
+        sites.ServerSite switch
+        {
+            "" => 0,
+            MecSites.BestConnected => SiteConnectivity.FindBest(graph, hosts),
+            var name => FindSites(name, graph, hosts).FirstOrDefault(),
+        };
 
     /// <summary>Returns the indices of the links that a fault <c>link-down</c> cuts.</summary>
     public static ImmutableArray<int> FindLinks(FaultSpec fault, Topology topology) =>

@@ -43,9 +43,12 @@ public sealed record MecSites(
 
     [Setting(
         "Name of the site of the central server or the contract's store, which is compromised and crashed first; empty "
-            + "for the first site", "[P]", Form = TextForm.Line,
+            + $"for the first site, or {BestConnected}", "[P]", Form = TextForm.Line,
         When = "scheme=vanilla-plain|vanilla-ideal|smart-contract or attacks.malicious-mec-nodes!=0 or faults!=none")]
     public string ServerSite { get; init; } = "";
+
+    /// <summary>The value of <see cref="ServerSite"/> that leaves the choice to the network's links.</summary>
+    internal const string BestConnected = "best-connected";
 
     // If true, each base station stands at the geographic position of its site, so that radio distances and link delays
     // come from one map. If false, or if devices follow a movement trace, the base stations form a hexagonal grid.

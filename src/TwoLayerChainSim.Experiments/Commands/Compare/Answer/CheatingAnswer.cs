@@ -44,7 +44,8 @@ internal sealed class CheatingAnswer
         var design = SchemeStyle.Get(Paid[0].Point.GetSettings(Paid[0].Design).Scheme).Label;
         design = _options.DistinctBy(one => one.Design).Count() > 1 ? design : _results.Legend.Label(Paid[0].Design);
         List<string> outcomes = [$"poisoning {DescribeOutcomes(option => option.Poisoned)}."];
-        var attacks = $"Poisoners use {Paid[0].Poisoned!.Attack}.";
+        var votes = Paid[0].Poisoned!.Settings.World.Attacks.MaliciousVotes ? string.Empty : ", and vote honestly";
+        var attacks = $"Poisoners use {Paid[0].Poisoned!.Attack}{votes}.";
         if (Paid.Select(option => option.BestRider).OfType<Takings>().ToArray() is [_, ..] riders)
         {
             // The headline may have room for only one sentence, which must be about the user's attack.
@@ -71,7 +72,11 @@ internal sealed class CheatingAnswer
             BriefTable = BuildBriefTable(),
             FigureId = FigureId,
             Explanation = [string.Join(' ', explanation.Where(sentence => sentence.Length > 0))],
-            Findings = [.. StudyFinding.From("protection", Importance.Detail, protections[false].Append(attacks))],
+            Findings =
+            [
+                .. StudyFinding.From("protection", Importance.Detail, protections[false]),
+                .. StudyFinding.FromSetting("cheaters", attacks),
+            ],
         });
     }
 
@@ -132,10 +137,8 @@ internal sealed class CheatingAnswer
         var hasCheck = settings.Check != QualityCheck.None;
         return Phrases.Capitalise(scope + options.Key switch
         {
-            Protector.Detection => (hasCheck
-                    ? "the update check stops poisoners, not the incentive: without the check"
-                    : "their false votes give poisoners away, not the incentive: with honest votes")
-                + $", {Describe(one => one.Unchecked)} and the {_results.Score.Name} is "
+            Protector.Check => "the update check stops poisoners, not the incentive: without the check, "
+                + $"{Describe(one => one.Unchecked)} and the {_results.Score.Name} is "
                 + $"{Phrases.FormatRange(options.Select(one => one.Unchecked!.Accuracy), "0.00")} instead of "
                 + $"{Phrases.FormatRange(options.Select(one => one.Poisoned!.Accuracy), "0.00")}.",
             Protector.Incentive =>

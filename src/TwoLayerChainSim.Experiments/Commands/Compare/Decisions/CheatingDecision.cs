@@ -26,9 +26,7 @@ internal enum CheatingOutcome
 internal enum Protector
 {
     None,
-
-    /// <summary>The update check or, without one, the false votes that give poisoners away.</summary>
-    Detection,
+    Check,
     Incentive,
 }
 
@@ -127,7 +125,7 @@ internal static class CheatingDecision
             return Protector.None;
         }
 
-        return option.Unchecked!.PayShare >= ShutOutShare ? Protector.Detection : Protector.Incentive;
+        return option.Unchecked!.PayShare >= ShutOutShare ? Protector.Check : Protector.Incentive;
     }
 
     private static IEnumerable<Takings> Measure(IEnumerable<StudyResult> studies, string design, PointResult main) =>

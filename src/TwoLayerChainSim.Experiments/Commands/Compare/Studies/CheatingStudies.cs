@@ -47,14 +47,16 @@ internal static class CheatingStudies
         (string, string)[] poisoning = own.RidesFree || !own.SpoilsUpdates
             ? [(LabelAttack, LearningAttacks.FlippedLabels.Name), (UpdateAttack, LearningAttack.None.Name)]
             : [];
-        yield return Repeat(StudyKind.Poisoners, poisoning is [] ? "" : "-poisoned", poisoning);
+        if (own.MaliciousVotes && !grid.Base.Former.PaidPoisonersVoteFalsely)
+        {
+            // False votes would give the poisoners away, and the check or the incentive would get the credit.
+            poisoning = [.. poisoning, ("attacks.malicious-votes", "false")];
+        }
 
-        // False votes would give the poisoners away, and the incentive would get the credit.
-        (string, string)[] voting =
-            grid.Base.Former.UncheckedPoisonersVoteFalsely ? [] : [("attacks.malicious-votes", "false")];
+        yield return Repeat(StudyKind.Poisoners, poisoning is [] ? "" : "-poisoned", poisoning);
         yield return Repeat(
             StudyKind.UncheckedPoisoners, "-unchecked",
-            [.. poisoning, .. voting, ("aggregation.check", "none"), ("two-layer.quality-check", "none")]);
+            [.. poisoning, ("aggregation.check", "none"), ("two-layer.quality-check", "none")]);
         var triesRemedy = !grid.Base.Former.CompareHasFirstCheatingStudies
             && first.Scenario.Settings.PayFor == PaidWork.UsedUpdates
             && subjects.All(run => run.Scenario.Settings.World.Privacy.Group == 0);

@@ -10,8 +10,8 @@ internal static class LayoutLever
 {
     public const string Name = "layout";
 
-    /// <summary>The least ratio of two numbers of sites. Closer ones would spend the runs on close calls.</summary>
-    private const double MinSiteFactor = 1.25;
+    /// <summary>The most devices per site, as a share of the last step's. Closer steps would be close calls.</summary>
+    private const double MaxLoadShare = 0.8;
 
     /// <summary>Creates the lever of the safe candidates that cost more than the answer, the cheapest first.</summary>
     public static PlanLever Create(PlanStudy study, PlanState state, PlanCandidate answer)
@@ -25,14 +25,15 @@ internal static class LayoutLever
         var larger = state.Candidates.SkipWhile(row => row.Key != answer.Key).Skip(1)
             .Where(row => row.Verdict is PlanVerdict.Open or PlanVerdict.Dearer)
             .Where(row => row.Work <= OperatorAnalysis.MaxSideRunSeconds);
+        var mayShardsHelp = !study.SeeksSites || ValidatorLever.DoLinksMatter(answer);
         List<PlanVariation> steps = [];
-        var sites = answer.Sites;
-        foreach (var row in larger)
+        var last = answer;
+        foreach (var row in larger.Where(row => mayShardsHelp || row.Shards == answer.Shards))
         {
-            if (row.Sites == sites || row.Sites >= MinSiteFactor * sites)
+            if (row.Sites == last.Sites || row.DevicesPerSite <= MaxLoadShare * last.DevicesPerSite)
             {
                 steps.Add(CreateStep(row, answer));
-                sites = row.Sites;
+                last = row;
             }
         }
 
@@ -40,11 +41,8 @@ internal static class LayoutLever
     }
 
     /// <summary>Returns the candidate that this remedy advises; null if it advises none.</summary>
-    public static PlanCandidate? FindAdvised(PlanState state, PlanAdvice advice)
-    {
-        var remedy = advice.Recommended.FirstOrDefault(one => one.Lever.Name == Name);
-        return state.Candidates.FirstOrDefault(row => Identify(row) == remedy?.Step.Name);
-    }
+    public static PlanCandidate? FindAdvised(PlanState state, PlanAdvice advice) =>
+        state.Candidates.FirstOrDefault(row => Identify(row) == advice.Layout?.Step.Name);
 
     private static string Identify(PlanCandidate row) => $"{Name}-{row.Sites}-{row.Shards}";
 

@@ -45,7 +45,7 @@ internal sealed class LeverSearch(
     private static readonly (int ExtraSteps, double Error)[] Attempts = [(0, 0.04), (2, 0.008), (4, 0.002)];
 
     /// <summary>The runs after which <see cref="FindInTurn"/> gives up, so that some remain for other levers.</summary>
-    private const int MaxRunsInTurn = 300;
+    private const int MaxRunsInTurn = 400;
 
     /// <summary>
     /// True if a device's outage can make a rare run arbitrarily slow. A 95th percentile tolerates such a run, but
@@ -144,25 +144,17 @@ internal sealed class LeverSearch(
         var spent = 0;
         for (var index = 0; index < lever.Steps.Length && spent < MaxRunsInTurn; index++)
         {
-            var first = RunUntilSecondMiss(lever.Steps[index]);
-            if (first.Length < PlanSensitivity.OutageRuns || first.Count(IsLate) > 1)
+            var step = lever.Steps[index];
+            if (confirms && Test(step, TotalError, TolerantStake) is (true, var tested))
             {
-                spent += first.Length;
-                continue;
-            }
-
-            var (isMet, samples) = confirms ? Test(lever.Steps[index], TotalError, TolerantStake) : (null, first);
-            if (isMet == true)
-            {
-                return CreateResult(lever, index, isMet: true, samples);
+                return CreateResult(lever, index, isMet: true, tested);
             }
 
             // The estimate decides a close call, as it does if the user asks for that step with the sites down.
-            var isCloseCall = samples.Length == MaxConfirmationRuns
-                && targets.All(target => samples.Average(target.Score) >= target.Least);
-            if (isMet is null || isCloseCall)
+            var samples = RunWhilePromising(step, confirms ? MaxConfirmationRuns : PlanSensitivity.OutageRuns);
+            if (samples.Length >= PlanSensitivity.OutageRuns && CountExcessMisses(samples) <= 0)
             {
-                return new LeverResult(lever, index, LeverStatus.Estimated, isCloseCall ? samples : first);
+                return new LeverResult(lever, index, LeverStatus.Estimated, samples);
             }
 
             spent += samples.Length;
@@ -262,16 +254,19 @@ internal sealed class LeverSearch(
 
     private bool IsInTime(PlanSample run) => Margin * ComputeShare(run) <= 1 && !run.IsOverloaded;
 
-    private bool IsLate(PlanSample run) => run.IsOverloaded || targets.Any(target => target.Score(run) < target.Least);
+    /// <summary>Counts the late runs beyond those that the targets allow.</summary>
+    private double CountExcessMisses(IReadOnlyCollection<PlanSample> samples) =>
+        targets.Max(target => samples.Sum(run => target.Least - (run.IsOverloaded ? 0 : target.Score(run))));
 
-    /// <summary>Makes the first runs of a step's test. The slowest replications of another layout say little.</summary>
-    private ImmutableArray<PlanSample> RunUntilSecondMiss(PlanVariation step)
+    /// <summary>Makes the runs of a step's test. The slowest replications of another layout say little.</summary>
+    private ImmutableArray<PlanSample> RunWhilePromising(PlanVariation step, int count)
     {
+        const double HopelessExcess = 2.5;
         List<PlanSample> samples = [];
-        foreach (var run in runs(step, FirstNewReplication).Take(PlanSensitivity.OutageRuns))
+        foreach (var run in runs(step, FirstNewReplication).Take(count))
         {
             samples.Add(run);
-            if (samples.Count(IsLate) > 1)
+            if (CountExcessMisses(samples) > HopelessExcess)
             {
                 break;
             }

@@ -31,12 +31,16 @@ internal sealed record PlanAdvice
     {
         get
         {
-            var isLayout = Remedies.Where(remedy => remedy.IsAdvisable)
-                .ToLookup(remedy => remedy.Lever.Name == LayoutLever.Name);
-            var confirmed = isLayout[false].Where(remedy => remedy.Status == LeverStatus.Confirmed);
-            return [.. isLayout[true], .. confirmed.Any() ? confirmed : isLayout[false]];
+            var others = Remedies.RemoveAll(remedy => !remedy.IsAdvisable || remedy == Layout);
+            var confirmed = others.RemoveAll(remedy => remedy.Status != LeverStatus.Confirmed);
+            var best = confirmed.IsEmpty ? others : confirmed;
+            return Layout is null ? best : best.Insert(0, Layout);
         }
     }
+
+    /// <summary>The remedy of more shards or sites; null if there is none.</summary>
+    public LeverResult? Layout =>
+        Remedies.FirstOrDefault(remedy => remedy is { Lever.Name: LayoutLever.Name, IsAdvisable: true });
 
     /// <summary>The levers that have room to grow.</summary>
     public ImmutableArray<LeverResult> FoundHeadroom =>

@@ -13,13 +13,15 @@ internal static class ValidatorLever
     /// <summary>The least share of an episode that must pass between the sites for the lever to be tried.</summary>
     private const double MinLinkShare = 0.1;
 
+    public static bool DoLinksMatter(PlanCandidate candidate) =>
+        LimitingResource.OfLinkRates(links: []).BoundSaving(candidate) >= MinLinkShare;
+
     /// <summary>Creates the lever of the smaller numbers that are safe, the largest first.</summary>
     public static PlanLever Create(PlanStudy study, PlanCandidate candidate)
     {
         var scenario = study.ScenarioOf(candidate);
         var applies = new PlanDesign(scenario).HasShards && !PlanStudy.IsVaried(scenario, Flag.Validators.Key)
-            && !scenario.Former.PlanKeepsValidators
-            && LimitingResource.OfLinkRates(links: []).BoundSaving(candidate) >= MinLinkShare;
+            && !scenario.Former.PlanKeepsValidators && DoLinksMatter(candidate);
         if (!applies || candidate.Safety is not { } safety)
         {
             return new PlanLever(Name, Steps: []);

@@ -122,6 +122,12 @@ public class CheatingTests(TinyStudy study) : IClassFixture<TinyStudy>
     public void An_attack_that_loses_in_every_run_has_not_paid() =>
         Assert.False(new Earnings([-0.4, -0.9], [0.8, 0.85], 1).HasAttackPaid);
 
+    [Fact]
+    public void The_check_gets_no_credit_for_an_attack_that_passes_it() => Assert.Matches(
+        "^In two-layer, poisoning (may )?pays? .* Neither the update check nor the incentive stops poisoners",
+        Execute("compare --sites 4 --devices 20 --attackers 30% --attack alie --incentive contract,joint "
+            + "--designs two-layer --quick --verbose").Text);
+
     private static double Number(Dictionary<string, string> row, string column) =>
         double.Parse(row[column], System.Globalization.CultureInfo.InvariantCulture);
 

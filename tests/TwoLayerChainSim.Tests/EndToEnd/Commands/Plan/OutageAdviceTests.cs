@@ -94,5 +94,16 @@ public class OutageAdviceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     public void Raft_needs_only_a_majority_of_the_sites(string question, string expected) =>
         Assert.Matches(expected, Ask($"plan {question} --consensus raft --quick").Text);
 
+    [Theory]
+    [Trait("Category", "LongSearch")]
+    [InlineData(1)]
+    [InlineData(2)]
+    public void More_sites_are_a_number_that_the_devices_fill_and_can_be_run(int seed)
+    {
+        var reply = Ask($"plan --devices 100 --deadline 10s --model-size 2MB --outages 1 --seed {seed}");
+
+        Assert.Matches("mec-nodes: (25|34|50)\\b", File.ReadAllText(reply.GetPath("recommended.yaml")));
+    }
+
     private CommandReply Ask(string command) => CommandReply.Ask(command, scratch.NewFolder());
 }
