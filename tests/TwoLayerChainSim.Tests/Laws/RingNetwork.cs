@@ -33,6 +33,9 @@ internal sealed record RingNetwork(NetworkLink[] Links, string NamePrefix = "sit
         var rows = Links.Select(
             link => $"{NamePrefix}{link.From:00},{NamePrefix}{link.To:00},{link.Rate},{link.Delay * 1000:0.###}");
         var file = InputTables.Write("from,to,rate (bit/s),delay (ms)", rows);
-        return question.Without("--backhaul").With($"--network {file}", "--set backbone.sites=first");
+
+        // Relations compare different links, which must not move the server.
+        return question.Without("--backhaul")
+            .With($"--network {file}", "--set backbone.sites=first", "--set backbone.server-site=");
     }
 }

@@ -68,6 +68,10 @@ internal sealed record Correction(string ChangelogWords, string Pattern)
             @"\S+ compare privacy .+: Means of (?!accuracy|loss|recall)\w+: \S+="),
         new("they must now hold either way",
             @"\S+ plan-file: Means of (delay_(download|lmuc|upload)|throughput_updates|updates_aggregated): "),
+        new("miners idled for up to 1 s",
+            @"\S+ .+: Means of (delay|energy|time_to|episodes_per|throughput)\w*: (\S+/)?blockfl-pow[\w-]*="),
+        new("the poisoners gave themselves away",
+            @"\S+ (compare-incentives|compare .+--incentive .+): Means of \w+: [\w-]+-unchecked="),
         new("included the episodes that ran on", @"\S+ .+ --tasks 2.*: Means of storage: \S+="),
     ];
 

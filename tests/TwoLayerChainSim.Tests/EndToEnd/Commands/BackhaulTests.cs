@@ -47,7 +47,7 @@ public class BackhaulTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         {
             var links = Write($"A,B,{megabits},1 A,C,100,1 B,C,{megabitsOfOtherLink},1");
 
-            var (_, folder) = Ask(Server, "--network", links);
+            var (_, folder) = Ask(Server, "--network", links, "--set", "backbone.server-site=A");
 
             Assert.Equal(1, ReadExchange(folder) / (Updates / Math.Clamp(megabits, 50, 100)), tolerance: 0.01);
         }

@@ -19,9 +19,10 @@ public class LoadFileTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Fact]
     public void The_links_of_a_line_carry_the_bytes_that_are_counted_by_hand()
     {
-        var (result, folder) = Execute($"run --designs central {Timed} --replications 1 --verbose");
+        var (result, folder) = Execute(
+            $"run --designs central {Timed} --replications 1 --verbose --set backbone.server-site=Graz");
 
-        // The server is in Graz. Each other site sends it 4 updates, and gets the model back.
+        // Each other site sends it 4 updates, and gets the model back.
         var (model, update) = (1e6, 1e6 + 64);
         var links = Read(folder, "link-loads.csv");
         Assert.Equal(["Linz '=Wels<b>", "Graz Linz"], ReadEnds(folder));

@@ -124,7 +124,7 @@ internal static class StatusText
         FailureCause.TooManyFaultySites => DescribeBrokenVotes(failed),
         FailureCause.CompromisedServer => "the server's site is compromised",
         FailureCause.CompromisedMiner => "a compromised site mined blocks without the honest updates",
-        FailureCause.NobodyHired when failed.All(point => point.Settings.Budget is not null) =>
+        FailureCause.NobodyHired when failed.All(point => point.Settings.Budget > 0) =>
             "the budget hired no device",
         FailureCause.NobodyHired => "every device declined the incentive or was turned away",
         FailureCause.LateDevices => DescribeLateDevices(failed),
