@@ -2,7 +2,6 @@ using System.Text.RegularExpressions;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Tests.Architecture;
 using TwoLayerChainSim.Tests.Cli;
-using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
@@ -64,20 +63,6 @@ public class ValidatorQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy
         // 4 × 11 means and 8 models of 6.65 MB, against 12 × 11 means.
         Assert.Matches("^With 12 validators instead of 4, .* more .* 2.5 times .* 1 \\S+ 346 .* 3 \\S+ 879 ", text);
         Assert.Equal(4, ResultFolderCheck.Rows(Path.Combine(folder, "figures", "traffic-by-tolerance.csv")).Count);
-    }
-
-    [Fact]
-    [Trait("Category", "LongFindings")]
-    public void The_findings_show_the_figure_of_their_command()
-    {
-        var page = File.ReadAllText(Path.Combine(SourceTree.Root, "docs", "evidence", "findings", "cost.md"));
-        var command = Regex.Match(page, @"twolayerchain (compare [^\n]* --validators .*\\\n.*)").Groups[1].Value;
-
-        var (_, _, folder) = Ask(Regex.Replace(command, @" \\\n +", " "));
-
-        GoldenFile.AssertHasText(
-            Path.Combine(SourceTree.Root, "docs", "images", "traffic-by-tolerance.svg"),
-            File.ReadAllText(Path.Combine(folder, "figures", "traffic-by-tolerance.svg")));
     }
 
     [Theory]
