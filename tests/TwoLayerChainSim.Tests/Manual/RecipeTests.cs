@@ -92,13 +92,14 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
     public void The_stress_test_of_the_README_has_the_breaks_that_it_tells()
     {
         using var cli = new CliRunner();
-        var shown = Regex.Match(Read("README.md"), @"\$ twolayerchain (stress .*)\n([^`]+)").Groups;
+        var section = Regex.Match(Read("README.md"), @"twolayerchain (stress [^#]*?) +#[^#]*");
+        var rows = Regex.Matches(section.Value, @"(?m)^\| (.+) \| (\d.*) \| (\d+) \|$").Select(row => row.Groups);
 
-        var answer = CommandPage.RunInFolder(cli, shown[1].Value.Split(' ')).Out;
+        var answer = CommandPage.RunInFolder(cli, section.Groups[1].Value.Split(' ')).Out;
 
-        Assert.StartsWith(shown[2].Value.TrimEnd(), answer);
-        Assert.Matches(@"(?m)^ Two-layer +1 +overstated samples +1 ", answer);
-        Assert.Matches(@"(?m)^ FLchain robust +\d\d", answer);
+        Assert.Equal(4, rows.Count());
+        Assert.All(rows, row => Assert.Matches($@"(?m)^ {row[1]}  +{row[2]}[?*]* +[a-z ]+{row[3]} ", answer));
+        Assert.Matches("(?s)Two-layer +1 +overstated samples.* Two-layer robust +\\S+ +double votes", answer);
     }
 
     private static string Read(string page) => File.ReadAllText(Path.Combine(SourceTree.Root, page));

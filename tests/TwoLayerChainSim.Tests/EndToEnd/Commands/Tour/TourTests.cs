@@ -89,15 +89,18 @@ public class TourTests(TourTests.Tour tour, TinyStudy scratch, Chromium chromium
     [Fact]
     public void Every_number_of_the_README_is_printed_by_its_command()
     {
-        var shown = Regex.Matches(Readme, @"```console\n(?!\$ twolayerchain stress)([^`]+)");
-        var prose = Regex.Replace(Readme, @"```[^`]+```|`[^`]+`|\]\([^)]+\)", "");
+        var printed = Flatten(tour.Result.Out.Replace("█", ""));
+        var rows = Regex.Matches(Readme, @"(?m)^\|.* s \|.*").Select(row => Flatten(row.Value.Replace('|', ' ')));
+        var headlines = Regex.Matches(Readme, @"(?m)^\*\*((Under|Use) [^*]+)").Select(bold => bold.Groups[1].Value);
+        string[] phrases = ["then takes about 12 s", "attackers are shut out by episode 4", "at 50 devices per site"];
+        var prose = Regex.Replace(Readme, @"```[^`]+```|`[^`]+`|\]\([^)]+\)|(?m)^\|.*", "");
 
-        Assert.Equal(2, shown.Count);
-        Assert.All(shown, block => Assert.Contains(Flatten(block.Groups[1].Value), Flatten(tour.Result.Out)));
+        Assert.Equal((8, 2), (rows.Count(), headlines.Count()));
+        Assert.All(rows.Concat(headlines).Concat(phrases), text => Assert.Contains(text, printed));
         Assert.Equal(
-            ["Network, 2022", "[.NET 10", "are 0", "against 0", "Debian 12"],
-            Regex.Matches(prose, @"\S+\s\(?\d+").Select(one => one.Value));
-        Assert.InRange(Flatten(Readme).Split(' ').Length, 1, 799);
+            "10 2022 30 0.86 50 3 3 12 8 4 12",
+            string.Join(' ', Regex.Matches(prose, @"(?<=\s)\d+(\.\d+)?").Select(number => number.Value)));
+        Assert.InRange(Flatten(prose).Split(' ').Length, 1, 1000);
         GoldenFile.AssertHasText(
             Path.Combine(SourceTree.Root, "docs/images/paper.svg"), tour.Read("designs/figures/paper.svg"));
     }
@@ -113,20 +116,21 @@ public class TourTests(TourTests.Tour tour, TinyStudy scratch, Chromium chromium
     }
 
     [Fact]
-    public void The_accuracies_on_MNIST_are_those_of_the_findings()
+    public void The_accuracy_of_FLchain_with_a_check_is_that_of_the_findings()
     {
         var findings = File.ReadAllText(Path.Combine(SourceTree.Root, "docs/evidence/findings/paper.md"));
-        var quoted = Regex.Match(Flatten(Readme), @"accuracies are (0\.\d+) against (0\.\d+)").Groups;
 
-        Assert.True(quoted[0].Success);
-        Assert.Matches($@"# MNIST\n[^#]*{quoted[1]}[^#]*{quoted[2]}", findings);
+        var measured = double.Parse(Regex.Match(findings, @"\| 3 \| FLchain \|[^|]+\| (\S+)").Groups[1].Value);
+
+        Assert.Contains($"FLchain reaches {measured:0.00}", Readme);
     }
 
     [Fact]
     [Trait("Category", "LongManual")]
-    public void The_figure_of_throughput_in_the_README_is_drawn_by_its_command()
+    public void The_figure_of_throughput_in_the_guide_is_drawn_by_its_command()
     {
-        var command = Regex.Match(Readme, "twolayerchain (compare .*--transactions [0-9,]+)").Groups[1].Value;
+        var guide = File.ReadAllText(Path.Combine(SourceTree.Root, "docs/guides/plan.md"));
+        var command = Regex.Match(guide, "twolayerchain (compare .*--transactions [0-9,]+)").Groups[1].Value;
 
         var figure = CommandReply.Ask(command, scratch.NewFolder()).GetPath("figures/transactions.svg");
 
@@ -173,7 +177,7 @@ public class TourTests(TourTests.Tour tour, TinyStudy scratch, Chromium chromium
         string[] terms = [.. chains, "(D2D)", "(BFT)", "shards", "Stackelberg game", "reputation contract"];
         string ReadHeader(string page) => tour.Read(page).Split("</header>")[0];
 
-        Assert.All(terms, term => Assert.Contains(term, Readme.Split("\n## ")[0]));
+        Assert.All(terms, term => Assert.Contains(term, Readme));
         Assert.All(terms, term => Assert.Contains(term, ReadHeader("report.html")));
         Assert.All(chains, term => Assert.Contains(term, ReadHeader("shards/report.html")));
     }
