@@ -32,7 +32,6 @@ compare:
       episodes: 3
       replications: 5
       network: {mec-nodes: 100, devices-per-mec: 20}
-      learning: {validation-samples: 300}   # the assumed rates of detection need as many
       attacks: {malfunctioning-mec-nodes: 0}
       compare: {defence: same}
     multicast:
@@ -40,7 +39,6 @@ compare:
       episodes: 3
       replications: 2
       network: {mec-nodes: 100, devices-per-mec: 20}
-      learning: {validation-samples: 300}
       attacks: {malfunctioning-mec-nodes: 0}
       compare: {defence: same}
     a compromised site:       # that of the server; it lets one phone of 49 send -500 times its update
