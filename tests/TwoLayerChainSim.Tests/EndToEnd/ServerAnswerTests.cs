@@ -55,6 +55,7 @@ public class ServerAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Theory]
     [InlineData("--network~", "", "B")]
     [InlineData("--network~", " --set backbone.server-site=D", "D")]
+    [InlineData("--set~backbone.file=", " --sites 6", "A")]
     [InlineData("--set~backbone.file=", " --sites 6 --set backbone.server-site=best-connected", "B")]
     public void Run_and_plan_put_the_server_at_the_same_site(string network, string options, string site)
     {

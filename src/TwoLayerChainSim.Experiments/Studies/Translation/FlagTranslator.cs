@@ -228,7 +228,9 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
             return;
         }
 
-        if (!layers.Draft.Former.ServerIsAtFirstSite)
+        // Only plan gets here without the flag, and its server must be where the other commands have it.
+        var hasFlag = origin == Flag.Network.Option || question.Has(Flag.Network);
+        if (hasFlag && !layers.Draft.Former.ServerIsAtFirstSite)
         {
             layers.Assume(origin, (ServerSite.Key, MecSites.BestConnected));
         }
