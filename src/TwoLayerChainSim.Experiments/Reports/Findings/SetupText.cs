@@ -55,8 +55,12 @@ internal static class SetupText
     {
         var name = FindCommon(points.Select(point => NameIncentive(point) ?? string.Empty));
         var isUnsaid = name is { Length: > 0 } && !said.Any(one => one.Text.Contains(name, StringComparison.Ordinal));
-        return StudyFinding.FromSetting("incentive", isUnsaid ? $"Pay follows {name}." : string.Empty);
+        return DescribePay(isUnsaid ? [name!] : []);
     }
+
+    /// <summary>Names the incentives of a study as alternatives; empty if there is none.</summary>
+    public static IEnumerable<StudyFinding> DescribePay(string[] incentives) => StudyFinding.FromSetting(
+        "incentive", incentives is [] ? string.Empty : $"Pay follows {Phrases.Join(incentives, "or")}.");
 
     /// <summary>Names the built-in incentive that makes offers; null for any other.</summary>
     public static string? NameIncentive(ObservedPoint point)

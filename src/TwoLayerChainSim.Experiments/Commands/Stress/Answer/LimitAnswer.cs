@@ -339,7 +339,8 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
             yield return new("variant", Importance.Setup, BuiltInVariants.HardenedText);
         }
 
-        foreach (var incentive in SetupText.ListIncentive(trained.Concat(timed), said: []))
+        string[] incentives = [.. trained.Concat(timed).Select(SetupText.NameIncentive).OfType<string>().Distinct()];
+        foreach (var incentive in SetupText.DescribePay(incentives))
         {
             yield return incentive;
         }
