@@ -97,6 +97,10 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
 
         var answer = CommandPage.RunInFolder(cli, section.Groups[1].Value.Split(' ')).Out;
 
+        Assert.StartsWith(
+            "Choose FLchain robust. One malicious device or one compromised site breaks two-layer, FLchain and "
+                + "BlockFL (PoW).",
+            Regex.Replace(answer, @"\s+", " "));
         Assert.Equal(4, rows.Count());
         Assert.All(rows, row => Assert.Matches($@"(?m)^ {row[1]}  +{row[2]}[?*]* +[a-z ]+{row[3]} ", answer));
         Assert.Matches("(?s)Two-layer +1 +overstated samples.* Two-layer robust +\\S+ +double votes", answer);

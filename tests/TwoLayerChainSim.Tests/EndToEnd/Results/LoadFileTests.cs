@@ -22,7 +22,7 @@ public class LoadFileTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var (result, folder) = Execute(
             $"run --designs central {Timed} --replications 1 --verbose --set backbone.server-site=Graz");
 
-        // Each other site sends it 4 updates, and gets the model back.
+        // The server is in Graz. Each other site sends it 4 updates, and gets the model back.
         var (model, update) = (1e6, 1e6 + 64);
         var links = Read(folder, "link-loads.csv");
         Assert.Equal(["Linz '=Wels<b>", "Graz Linz"], ReadEnds(folder));

@@ -88,7 +88,8 @@ public class HeadlineTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     [Fact]
     public void An_overloaded_control_has_no_time() => Assert.Matches(
-        @"^With two-layer, [^!]*\(by averaging at its sites\).*two-layer loses its lead: as published, it is overl",
+        @"^With two-layer, [^!]*\(by averaging at its sites\).*"
+            + @"two-layer loses its lead: as published, it is overloaded\.",
         Ask("compare --sites 8 --devices 32 --backhaul 20Mbit/s --transactions 622 --designs flchain,two-layer "
             + "--set learning.parameters=100000").Text);
 

@@ -101,6 +101,7 @@ public class TourTests(TourTests.Tour tour, TinyStudy scratch, Chromium chromium
             "10 2022 30 0.86 50 3 3 12 8 4 12",
             string.Join(' ', Regex.Matches(prose, @"(?<=\s)\d+(\.\d+)?").Select(number => number.Value)));
         Assert.InRange(Flatten(prose).Split(' ').Length, 1, 1000);
+        Assert.InRange(Flatten(Readme).Split(' ').Length, 1, 1050);
         GoldenFile.AssertHasText(
             Path.Combine(SourceTree.Root, "docs/images/paper.svg"), tour.Read("designs/figures/paper.svg"));
     }
