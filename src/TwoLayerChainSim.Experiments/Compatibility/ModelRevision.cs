@@ -225,6 +225,7 @@ internal static class ModelRevision
         new(10, "the draws of outages in plan", "plan.outages!=0"),
         new(10, "the sites that break a shard", "plan.vary!=none and faults!=none"),
         new(10, "the wait of miners", "scheme=blockfl-pow and environment!=feng2022 and blockfl.wait!=1"),
+        new(10, "the tuned mining rate", "scheme=blockfl-pow and blockfl.mining-rate=0"),
         new(10, "the answer on cheating", "incentive!=none and attacks.malicious-fraction!=0")
         {
             NeedsSeveralPoints = true,

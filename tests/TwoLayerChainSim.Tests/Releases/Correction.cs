@@ -70,6 +70,13 @@ internal sealed record Correction(string ChangelogWords, string Pattern)
             @"\S+ plan-file: Means of (delay_(download|lmuc|upload)|throughput_updates|updates_aggregated): "),
         new("miners idled for up to 1 s",
             @"\S+ .+: Means of (delay|energy|time_to|episodes_per|throughput)\w*: (\S+/)?blockfl-pow[\w-]*="),
+        new("Forks and traffic change with that rate",
+            @"\S+ .+: Means of (forks|bytes_uplink): (\S+/)?blockfl-pow[\w-]*="),
+        new("has the columns of restarts only if restarts take time",
+            @"\S+ compare feng2022 .+: Columns of figures/fig5b-edge-stages\.csv: \w+_time_s\w* has moved"),
+        new("own local chain counted as a break",
+            @"\S+ stress .*--compromised 1 .+: (Words of limits\.csv \w+: (sybil-voters-placed|forged) is missing"
+                + @"|.+: attacks/two-layer[\w-]*-devices-ledger\.yaml is missing|Means of \w+: limit-two-layer)"),
         new("the poisoners gave themselves away",
             @"\S+ (compare-incentives|compare .+--incentive .+): Means of \w+: [\w-]+-unchecked="),
         new("included the episodes that ran on", @"\S+ .+ --tasks 2.*: Means of storage: \S+="),

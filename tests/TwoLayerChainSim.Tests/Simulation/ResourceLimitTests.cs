@@ -244,6 +244,23 @@ public class ResourceLimitTests
     }
 
     [Fact]
+    public void A_tuned_mining_rate_allows_for_the_uploads_that_a_fork_repeats()
+    {
+        string[] slowUploads =
+        [
+            "environment=public-lte", "learning.parameters=400000", "learning.operations=1000", "episodes=300",
+            "network.mec-nodes=6", "gmuc.shard-mec-nodes=6", "network.devices-per-mec=2", "blockfl.download=model",
+        ];
+        double GetLostSeconds(params string[] rate) => SchemeRuns.Run("blockfl-pow", [.. slowUploads, .. rate]).Reports
+            .Average(report => (report.Delay.GlobalChain + report.Delay.Restarts).TotalSeconds);
+
+        double[] ratesHz = [0.2, 0.5, 1, 2, 5];
+        var leastSeconds = ratesHz.Min(rateHz => GetLostSeconds($"blockfl.mining-rate={rateHz} Hz"));
+
+        Assert.InRange(GetLostSeconds(), 0, 1.3 * leastSeconds);
+    }
+
+    [Fact]
     public void A_phone_draws_measured_power_for_computing_sending_receiving_and_idling()
     {
         string[] alone = [.. Large, "network.mec-nodes=1", "gmuc.shard-mec-nodes=1", "network.devices-per-mec=1"];

@@ -131,8 +131,12 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
     {
         LocalUpdate[] collected = [];
         var energyCountedFrom = SimTime.Zero;
-        var mining = new Mining(_world, DescribeMiners(episode, updateCount), Attacker);
-        var outcome = await mining.Run(PrepareAttempt, _options.AttemptsMax);
+        var start = _world.Simulator.Now;
+        var firstStarts = await PrepareAttempt(0);
+        var timeBeforeMining = _world.Simulator.Now - start;
+        var mining = new Mining(_world, DescribeMiners(episode, updateCount, timeBeforeMining), Attacker);
+        var outcome = await mining.Run(
+            attempt => attempt == 0 ? Task.FromResult(firstStarts) : PrepareAttempt(attempt), _options.AttemptsMax);
         CountMiningEnergy();
         var hasMiner = ListRunning(episode).Length > 0;
         return (hasMiner ? outcome : outcome with { Winner = null }, collected);
@@ -231,21 +235,17 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
 
     /// <summary>Returns the rate per miner that minimises the expected duration of an episode.</summary>
     /// <remarks>
-    /// With n miners of rate λ, an attempt takes T + 1/(nλ), where T is the time before mining. It is free of forks
-    /// with probability exp(-aλ), where a is the sum of the block's delays to the other miners. The expected duration
-    /// (T + 1/(nλ)) exp(aλ) has its minimum where n a T λ² + a λ = 1.
+    /// With n miners of rate λ, an attempt takes T + 1/(nλ), where T is the time for training, upload and exchange.
+    /// It is free of forks with probability exp(-aλ), where a is the sum of the block's delays to the other miners. The
+    /// expected duration (T + 1/(nλ)) exp(aλ) has its minimum where n a T λ² + a λ = 1.
     /// </remarks>
-    private double TuneRateHz(Episode episode, long blockBits)
+    private double TuneRateHz(Episode episode, long blockBits, double secondsBeforeMining)
     {
         const double maximumRateHz = 1000;
         var stream = _world.Streams.Stream("mining-rate", _task.Index, episode.Number);
         var miners = ListRunning(episode);
         var delaySumSeconds =
             miners.Skip(1).Sum(miner => SampleDelay(episode, miners[0], miner, blockBits, stream).TotalSeconds);
-        var secondsBeforeMining = episode.Work.Updates
-            .Select(update => episode.Participation.TrainingTime(update.Device).TotalSeconds)
-            .Append(_options.Wait.TotalSeconds)
-            .Max();
 
         // This form of the quadratic's positive root stays valid when T is 0.
         var discriminant = delaySumSeconds * (delaySumSeconds + (4 * miners.Length * secondsBeforeMining));
@@ -289,7 +289,7 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
     }
 
     /// <summary>Returns each miner's block rate and random stream, and the propagation delays among them.</summary>
-    private PowMiners DescribeMiners(Episode episode, int updateCount)
+    private PowMiners DescribeMiners(Episode episode, int updateCount, SimDuration timeBeforeMining)
     {
         ImmutableArray<RandomStream> CreateStreams(string name) =>
             [.. _task.Cells.Select(cell => _world.Streams.Stream(name, cell, episode.Number))];
@@ -300,7 +300,7 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
         // A configured rate of 0 selects the rate with the shortest expected episode.
         var rateHz = _options.MiningRateHz > 0
             ? Math.Max(_options.MiningRateHz, MinimumRateHz)
-            : TuneRateHz(episode, blockBits);
+            : TuneRateHz(episode, blockBits, timeBeforeMining.TotalSeconds);
 
         // Nobody waits for a miner that is down or goes down.
         SimDuration Propagate(int finder, int receiver)

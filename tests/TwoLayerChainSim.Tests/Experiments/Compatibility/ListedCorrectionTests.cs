@@ -33,7 +33,7 @@ public class ListedCorrectionTests
         ("judged its deadline", "deadline with sites down"), ("median of three episodes", "worst link"),
         ("miners idled", "wait of miners"), ("just filled", "steady state"), ("gave themselves away", "on cheating"),
         ("never advised more shards", "deadline with sites down"), ("use up its tolerance", "break a shard"),
-        ("counted as a break by", "ledger attacks"),
+        ("counted as a break by", "ledger attacks"), ("a fork repeats the uploads", "tuned mining rate"),
 
         ("kept queues", "the queues"), ("attackers on probation", "on probation"),
         ("Proposers took turns", "the proposers"), ("A malicious miner", "mined blocks"),
