@@ -68,6 +68,9 @@ internal sealed record FormerBehaviour(StoredConfig? Stored, int ResumedRevision
     /// <summary>The longer runs that attack a local chain do not train either.</summary>
     public bool StressNeverTrainsLedgers => ResumedRevision < 10;
 
+    /// <summary>The given compromised sites also take part in the devices' attacks on local chains.</summary>
+    public bool StressAddsSitesToLocalChains => ResumedRevision < 10;
+
     /// <summary>A line such as <c>backbone.file: none</c> removes the values that a file would replace.</summary>
     public bool EmptyValuesReplaceEnvironment => StoredRevision < 10;
 

@@ -69,9 +69,6 @@ internal sealed record RunActivity(
     /// <summary>The means of single sites that a colluding MEC node computed.</summary>
     public int ForgedMeans { get; init; }
 
-    /// <inheritdoc cref="ActivityCounter.CapturedAtCompromisedSites"/>
-    public int CapturedAtCompromisedSites { get; init; }
-
     /// <inheritdoc cref="ActivityCounter.NamesDropped"/>
     public bool NamesDropped { get; init; }
 
@@ -183,7 +180,6 @@ internal sealed record RunActivity(
             ShortTimeout = FindShortTimeout(counters, allEpisodes),
             ReachedLimit = counters.Min(counter => counter.ReachedLimit),
             ForgedMeans = counters.Sum(counter => counter.ForgedMeans),
-            CapturedAtCompromisedSites = counters.Sum(counter => counter.CapturedAtCompromisedSites),
             NamesDropped = counters.Any(counter => counter.NamesDropped),
             HasRuleScored = counters.Any(counter => counter.HasRuleScored),
             HasAddedNoise = counters.Any(counter => counter.HasAddedNoise),

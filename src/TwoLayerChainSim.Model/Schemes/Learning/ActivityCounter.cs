@@ -63,12 +63,8 @@ internal sealed class ActivityCounter
     private readonly HashSet<QualityCheck> _checks = [];
     private readonly SortedDictionary<(int Voters, int Attackers), LocalVotes> _votes = [];
     private int _forgedMeans;
-    private int _capturedAtCompromisedSites;
 
     public int ForgedMeans => _forgedMeans;
-
-    /// <summary>The local blocks that attackers chose at a site that is itself compromised.</summary>
-    public int CapturedAtCompromisedSites => _capturedAtCompromisedSites;
 
     public LeaderChanges? LeaderChanges { get; private set; }
 
@@ -152,8 +148,6 @@ internal sealed class ActivityCounter
     }
 
     public void AddForgedMeans(int count) => Interlocked.Add(ref _forgedMeans, count);
-
-    public void AddCaptureAtCompromisedSite() => Interlocked.Increment(ref _capturedAtCompromisedSites);
 
     public void AddVote(int voters, int attackers, bool isCaptured, bool isStalled)
     {

@@ -248,9 +248,9 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
             }
         }
 
-        if (_plan.Given.Sites > 0 && _plan.Questions.Any(question => !question.IsOfSites))
+        if (_plan.Questions.Any(question => question.HasHelpingSites))
         {
-            yield return "The compromised sites also help the malicious devices.";
+            yield return "The compromised sites also help the malicious devices against the model.";
         }
     }
 

@@ -119,7 +119,7 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
             return $"{Phrases.Count(counts, noun)} {(counts.Max() == 1 ? "helps" : "help")}";
         }
 
-        LimitQuestion[] devices = [.. questions.Where(one => !one.IsOfSites && one.Given.Sites > 0)];
+        LimitQuestion[] devices = [.. questions.Where(one => one.HasHelpingSites)];
         LimitQuestion[] sites = [.. questions.Where(one => showsSites && one.Kind == LimitKind.SitesModel)];
         return (devices, sites) switch
         {

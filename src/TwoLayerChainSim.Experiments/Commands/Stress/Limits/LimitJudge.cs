@@ -137,11 +137,6 @@ internal sealed class LimitJudge(LimitQuestion question, Func<RunKey, Replicatio
             : new(key, Partner: key, outcome, Harm: 0) { IsBrokenUnattacked = whole.IsFinished };
     }
 
-    /// <remarks>A compromised site decides its own blocks with any helper, so those do not count.</remarks>
-    private static bool HaveDevicesBrokenLedger(ReplicationResult run) =>
-        run.Captured > (run.Activity?.CapturedAtCompromisedSites + run.Activity?.ForgedMeans ?? 0)
-        || run.Ledgers.Any(ledger => ledger.Kind == VerdictKind.Diverged);
-
     /// <summary>Measures only the kinds of harm that the question is about.</summary>
     private RunHealth Measure(ReplicationResult run, int attackers)
     {
@@ -150,7 +145,7 @@ internal sealed class LimitJudge(LimitQuestion question, Func<RunKey, Replicatio
         return question switch
         {
             { IsOfModel: true } => harmless,
-            { IsOfSites: false } => health with { Accuracy = 0, IsUnsafe = HaveDevicesBrokenLedger(run) },
+            { IsOfSites: false } => health with { Accuracy = 0 },
 
             // One stopped shard breaks the ledger, but one site's own chain does not.
             _ when status == DesignStatus.Stopped => harmless with { UndecidedShare = 1 },

@@ -218,7 +218,7 @@ internal sealed class LimitPlan
             Create(LimitKind.DevicesLedger, timed, haveDevicesVotes ? devices : []) with
             {
                 Replications = drawsVoters ? FewVotersFactor * replications : replications,
-                HasIndependentSites = haveDevicesVotes && Given.Sites == 0 && AreSitesIndependent(timed),
+                HasIndependentSites = haveDevicesVotes && AreSitesIndependent(timed),
                 TrainedSystem = confirmsWithTraining ? trained : null,
             },
             Create(LimitKind.SitesModel, trained, sites),

@@ -37,7 +37,7 @@ internal sealed record AttackTrial(LimitAttack? Attack, int Count, bool IsLong =
 /// <summary>The question of how many attackers of one kind a design takes, and the runs that can answer it.</summary>
 /// <remarks>The runs fill only the columns of <see cref="StressPlan"/>, with a prefix before the design.</remarks>
 /// <param name="System">The design in the user's deployment.</param>
-/// <param name="Given">The scenario's attackers. Those of the other kind help.</param>
+/// <param name="Given">The scenario's attackers. Those of the other kind help against the model.</param>
 internal sealed record LimitQuestion(
     string Design, LimitKind Kind, ResolvedScenario System, (int Devices, int Sites) Given)
 {
@@ -86,6 +86,9 @@ internal sealed record LimitQuestion(
 
     public bool IsOfSites => Kind >= LimitKind.SitesModel;
 
+    /// <summary>True if compromised sites take part beside the counted devices.</summary>
+    public bool HasHelpingSites => !IsOfSites && CountHelpers(count: 1) > 0;
+
     /// <summary>The trial that stands for the whole search before it starts.</summary>
     public AttackTrial FirstTrial => new(Attacks[0], Count: 1);
 
@@ -132,7 +135,7 @@ internal sealed record LimitQuestion(
     /// <summary>Returns the number of sites in a trial's runs; null if they have all.</summary>
     public int? CountSimulatedSites(AttackTrial trial)
     {
-        if (!HasIndependentSites || Chosen.KeepsPlacement || trial.Attack?.Placement != Together)
+        if (!HasIndependentSites || HasHelpingSites || Chosen.KeepsPlacement || trial.Attack?.Placement != Together)
         {
             return trial.Sites;
         }
@@ -144,10 +147,12 @@ internal sealed record LimitQuestion(
     }
 
     /// <summary>Returns the attackers of the other kind that help a number of devices or sites.</summary>
+    /// <remarks>A compromised site controls its own local chain anyway, and has no vote in the others.</remarks>
     public int CountHelpers(int count) => Kind switch
     {
         LimitKind.SitesLedger => 0,
         LimitKind.SitesModel => Math.Max(count, Given.Devices),
+        LimitKind.DevicesLedger when !System.Former.StressAddsSitesToLocalChains => 0,
         _ => Given.Sites,
     };
 

@@ -108,6 +108,22 @@ public class LimitAnswerTests(TinyStudy study) : IClassFixture<TinyStudy>
     public void The_own_chain_of_a_compromised_site_is_no_success_of_fake_voters() => Assert.DoesNotContain(
         "fake voters", Ask("--compromised 1 --quick --designs two-layer-robust").Text);
 
+    [Fact]
+    public void A_compromised_site_does_not_change_how_many_devices_break_a_local_chain()
+    {
+        string ReadLimit(string attackers)
+        {
+            var folder = Ask($"{Timed} --quick --designs two-layer --as-published {attackers}").Folder;
+            return File.ReadLines(Path.Combine(folder, "limits.csv"))
+                .Single(line => line.StartsWith("two-layer,devices,ledger,", StringComparison.Ordinal));
+        }
+
+        var alone = ReadLimit("--attackers 4");
+
+        Assert.Matches(@"ledger,[1-4],", alone);
+        Assert.Equal(alone, ReadLimit("--attackers 4 --compromised 1"));
+    }
+
     private static string ReadFigure(string folder, string id) =>
         File.ReadAllText(Path.Combine(folder, "figures", $"{id}.svg"));
 
