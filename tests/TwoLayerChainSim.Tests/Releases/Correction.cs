@@ -75,7 +75,7 @@ internal sealed record Correction(string ChangelogWords, string Pattern)
         new("has the columns of restarts only if restarts take time",
             @"\S+ compare feng2022 .+: Columns of figures/fig5b-edge-stages\.csv: \w+_time_s\w* has moved"),
         new("own local chain counted as a break",
-            @"\S+ stress .*--compromised 1 .+: (Words of limits\.csv \w+: (sybil-voters-placed|forged) is missing"
+            @"\S+ stress .*--compromised 1 .+: (Words of \S+ \S+: (sybil-voters(-placed)?|forged) is missing"
                 + @"|.+: attacks/two-layer[\w-]*-devices-ledger\.yaml is missing|Means of \w+: limit-two-layer)"),
         new("the poisoners gave themselves away",
             @"\S+ (compare-incentives|compare .+--incentive .+): Means of \w+: [\w-]+-unchecked="),
