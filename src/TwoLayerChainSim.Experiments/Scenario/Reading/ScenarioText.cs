@@ -52,6 +52,12 @@ internal static class ScenarioText
     /// <param name="suggestion">The name to suggest if the file does not exist.</param>
     public static string? Load(string file, DiagnosticList diagnostics, string? suggestion = null)
     {
+        if (file.Length == 0)
+        {
+            diagnostics.Error(new("command line"), key: "", "an argument is empty; name a file, or leave it out");
+            return null;
+        }
+
         var origin = new ValueOrigin(file);
         try
         {

@@ -55,6 +55,7 @@ public class BadInputTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Theory]
     [InlineData("no such file", "compare", "nowhere.yaml")]
     [InlineData("is a folder, not a file", "compare", "/tmp")]
+    [InlineData("command line: an argument is empty", "compare", "")]
     [InlineData("--set: network.devices-per-mec: found '0'", "run", "--set", "network.devices-per-mec=0")]
     [InlineData("--set: learning.learning-rate: found '1e400'", "run", "--set", "learning.learning-rate=1e400")]
     [InlineData("--set: attacks.malicious-fraction: found '0,5'", "run", "--set", "attacks.malicious-fraction=0,5")]
