@@ -61,7 +61,7 @@ public class NetworkAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData("10.028", "cells at their sites")]
+    [InlineData("10.028", "cells at their positions")]
     [InlineData("300", "cells on a grid")]
     public void A_plan_says_where_a_trace_puts_the_cells(string end, string expected)
     {

@@ -53,10 +53,10 @@ public class ServerAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData("--network~", "", "B")]
+    [InlineData("--network~", "", "C")]
     [InlineData("--network~", " --set backbone.server-site=D", "D")]
     [InlineData("--set~backbone.file=", " --sites 6", "A")]
-    [InlineData("--set~backbone.file=", " --sites 6 --set backbone.server-site=best-connected", "B")]
+    [InlineData("--set~backbone.file=", " --sites 6 --set backbone.server-site=best-connected", "C")]
     public void Run_and_plan_put_the_server_at_the_same_site(string network, string options, string site)
     {
         var file = $"{network}{Line}".Split('~');
@@ -68,6 +68,24 @@ public class ServerAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             Assert.Equal(site, reply.ReadRows("site-loads.csv").MaxBy(row => double.Parse(row["sent_bytes"]))!["name"]);
             Assert.Contains($"the server at {site} (backbone.server-site)", reply.Text);
         });
+    }
+
+    [Fact]
+    public void One_fast_side_link_does_not_draw_the_server_from_the_hub()
+    {
+        var file = scratch.PathOf("star.csv");
+        var spokes = "ABCDEFGH".Select(leaf => $"Hub,{leaf},100");
+        File.WriteAllLines(file, ["from,to,rate (Mbit/s)", .. spokes, "A,B,1000"]);
+
+        Assert.Contains("the server at Hub,", Ask($"run --devices 9 {Timed} --designs central --network", file).Text);
+    }
+
+    [Fact]
+    public void No_single_site_is_named_for_the_servers_of_tasks_with_different_sites()
+    {
+        var command = $"run --devices 12 {Timed} --designs central --tasks 2 --set load.task-cells=3 --network";
+
+        Assert.DoesNotContain("the server at", Ask(command, Line).Text);
     }
 
     [Theory]

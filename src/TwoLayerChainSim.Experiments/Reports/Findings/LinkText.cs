@@ -19,7 +19,7 @@ internal static class LinkText
         return BackboneFile.CountUnratedLinks(scenario) is { } unrated
             ? DescribeNetwork(scenario, file!, unrated) + DescribeAssumedDelay(scenario)
                 + (changes > 0 ? $"; {Phrases.Count([changes], "change")} of links" : "")
-                + (RunFactory.LoadWorld(scenario).HasCellsAtSites ? "; cells at their sites" : "; cells on a grid")
+                + (RunFactory.LoadWorld(scenario).HasCellsAtSites ? "; cells at their positions" : "; cells on a grid")
             : $"{rate} per {(world.Backbone.Port == PortSharing.Pair ? "link" : "site")}"
                 + (file is null ? "" : $" of {file}");
     }

@@ -10,10 +10,11 @@ internal static class ServerSite
     public const string Key = "backbone.server-site";
 
     /// <summary>Returns the site's name; null if the sites have no names of the user, or are drawn.</summary>
+    /// <remarks>It is also null if tasks have different sites, because each then has its own server.</remarks>
     public static string? FindName(ResolvedScenario scenario)
     {
         var world = scenario.Settings.World;
-        if (!world.HasNetwork || world.Sites.Rule == SiteRule.Random)
+        if (!world.HasNetwork || world.Sites.Rule == SiteRule.Random || world.CellsPerTask < world.MecNodes)
         {
             return null;
         }

@@ -23,14 +23,20 @@ internal static class DetourGain
 
     private static readonly double[] Gains = [Any, 1.5, 2, 3, 5, 10];
 
+    /// <summary>Returns the gains that can give different routes in a graph.</summary>
+    public static double[] ListGains(BackboneGraph graph)
+    {
+        var hasCycle = graph.Links.Length >= graph.Nodes.Length;
+        return graph.RoutedBits > 0 && hasCycle ? Gains : [Any];
+    }
+
     /// <summary>Returns the smallest of the gains that load the busiest link least.</summary>
     /// <remarks>Any tolerance would make the time jump at the rate where it ends.</remarks>
     public static double Choose(BackboneGraph graph)
     {
-        var hasCycle = graph.Links.Length >= graph.Nodes.Length;
-        if (graph.RoutedBits == 0 || !hasCycle)
+        if (ListGains(graph) is [var only])
         {
-            return Any;
+            return only;
         }
 
         var loads = MeasureBusiestLinks(graph);

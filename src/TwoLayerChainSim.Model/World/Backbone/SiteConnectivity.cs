@@ -1,4 +1,6 @@
-using QuikGraph.Collections;
+using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 
 namespace TwoLayerChainSim.Model.World;
 
@@ -8,9 +10,12 @@ internal static class SiteConnectivity
     /// <summary>Relative differences below this are rounding errors, and so a tie.</summary>
     private const double Tolerance = 1e-9;
 
-    /// <summary>Returns the site with the widest paths to the others; of equal ones, that with most capacity.</summary>
+    /// <summary>The results of earlier searches. Runs have their own graphs, but share a file's links.</summary>
+    private static readonly ConditionalWeakTable<BackboneLink[], ConcurrentDictionary<string, int>> Chosen = [];
+
+    /// <summary>Returns the site whose exchange with all others loads the busiest link least.</summary>
     /// <param name="hosts">The backbone node of each site.</param>
-    /// <remarks>The choice ignores the routes, because those depend on the server's site.</remarks>
+    /// <remarks>Of equal sites, it takes the one with the fastest routes.</remarks>
     public static int FindBest(BackboneGraph graph, ImmutableArray<int> hosts)
     {
         if (graph.IsFullMesh || graph.IsMeshOfSites)
@@ -18,48 +23,44 @@ internal static class SiteConnectivity
             return 0;
         }
 
-        var secondsPerBit = SumSecondsPerBit(graph, hosts);
-        var capacities = new double[graph.Nodes.Length];
-        foreach (var link in graph.Links)
-        {
-            capacities[link.From] += link.LowerRate;
-            capacities[link.To] += link.LowerRate;
-        }
-
-        var limit = (1 + Tolerance) * secondsPerBit.Min();
-        return Enumerable.Range(0, hosts.Length).Where(site => secondsPerBit[site] <= limit)
-            .MaxBy(site => capacities[hosts[site]]);
+        var ofLinks = Chosen.GetOrCreateValue(ImmutableCollectionsMarshal.AsArray(graph.Links)!);
+        return ofLinks.GetOrAdd(
+            $"{graph.Routing} {graph.RoutedBits} {string.Join(',', hosts)}", _ => Search(graph, hosts));
     }
 
-    /// <summary>Returns each site's time to send a bit to all others in turn, over the widest paths.</summary>
-    /// <remarks>As in Kruskal's algorithm, the link that first joins two parts limits all paths between them.</remarks>
-    private static double[] SumSecondsPerBit(BackboneGraph graph, ImmutableArray<int> hosts)
+    private static int Search(BackboneGraph graph, ImmutableArray<int> hosts)
     {
-        var parts = new ForestDisjointSet<int>();
-        var sitesOfPart = new Dictionary<int, List<int>>();
-        for (var node = 0; node < graph.Nodes.Length; node++)
-        {
-            parts.MakeSet(node);
-            sitesOfPart[node] = [];
-        }
+        // The graph's own detours depend on the server's site, so each site gets those that suit it.
+        Exchange[] exchanges =
+        [
+            .. from server in hosts
+               let trees = graph.IntactRoutes.Search.BuildTrees(server, DetourGain.ListGains(graph))
+               select trees.Select(tree => Measure(graph, tree, hosts)).MinBy(one => one.BusiestSecondsPerBit),
+        ];
+        var limit = (1 + Tolerance) * exchanges.Min(exchange => exchange.BusiestSecondsPerBit);
+        return Enumerable.Range(0, hosts.Length).Where(site => exchanges[site].BusiestSecondsPerBit <= limit)
+            .MinBy(site => exchanges[site].TotalSeconds);
+    }
 
-        foreach (var (site, host) in hosts.Index())
+    private static Exchange Measure(BackboneGraph graph, RouteTree routesToServer, ImmutableArray<int> hosts)
+    {
+        var bundles = graph.IntactRoutes.Bundles;
+        var loads = new double[2 * graph.Links.Length];
+        var totalSeconds = 0.0;
+        foreach (var host in hosts)
         {
-            sitesOfPart[host].Add(site);
-        }
-
-        var sums = new double[hosts.Length];
-        foreach (var link in graph.Links.OrderByDescending(link => link.LowerRate))
-        {
-            var (one, other) = (sitesOfPart[parts.FindSet(link.From)], sitesOfPart[parts.FindSet(link.To)]);
-            if (parts.Union(link.From, link.To))
+            foreach (var hop in routesToServer.Walk(host))
             {
-                one.ForEach(site => sums[site] += other.Count / link.LowerRate);
-                other.ForEach(site => sums[site] += one.Count / link.LowerRate);
-                sitesOfPart[parts.FindSet(link.From)] = [.. one, .. other];
+                var secondsPerBit = (1 / bundles.GetRate(hop)) + (1 / bundles.GetRate(new(hop.Link, hop.To, hop.From)));
+                loads[hop.Direction] += secondsPerBit;
+                totalSeconds += (2 * graph.Links[hop.Link].MeanDelaySeconds) + (graph.RoutedBits * secondsPerBit);
             }
         }
 
-        return sums;
+        return new Exchange(loads.DefaultIfEmpty().Max(), totalSeconds);
     }
+
+    /// <summary>One model from each site to a server, and one back.</summary>
+    /// <param name="TotalSeconds">The sum of the transfers' times on idle links.</param>
+    private readonly record struct Exchange(double BusiestSecondsPerBit, double TotalSeconds);
 }
