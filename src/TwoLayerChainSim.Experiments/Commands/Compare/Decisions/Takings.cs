@@ -25,7 +25,8 @@ internal sealed record Takings(ScenarioSettings Settings, double[] HonestPay, do
             ?? ImmutableDictionary<int, double>.Empty;
         var (income, utility, ofAttackers) = (Read("income_honest"), Read("utility_honest"), Read("utility_malicious"));
         int[] runs = [.. utility.Keys.Intersect(ofAttackers.Keys).Where(run => income[run] > utility[run]).Order()];
-        if (runs.Length == 0)
+        var attackerIncome = Read("income_malicious");
+        if (runs.All(run => income[run] == 0 && attackerIncome[run] == 0))
         {
             return null;
         }
@@ -36,7 +37,7 @@ internal sealed record Takings(ScenarioSettings Settings, double[] HonestPay, do
         double[] Divide(IReadOnlyDictionary<int, double> tokens, int factor = 1) =>
             [.. runs.Select(run => factor * tokens[run] / (income[run] - utility[run]))];
         var kept = new Earnings(Divide(ofAttackers, identities), Divide(utility), HonestCost: 1);
-        return new Takings(settings, Divide(income), Divide(Read("income_malicious"), identities), kept)
+        return new Takings(settings, Divide(income), Divide(attackerIncome, identities), kept)
         {
             PublisherPay = point.FindMean(design, DeviceMetrics.PaymentRatio) ?? 0,
             Accuracy = point.FindMean(design, score.Metric) ?? 0,

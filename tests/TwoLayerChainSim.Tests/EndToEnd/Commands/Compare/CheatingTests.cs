@@ -128,6 +128,18 @@ public class CheatingTests(TinyStudy study) : IClassFixture<TinyStudy>
         Execute("compare --sites 4 --devices 20 --attackers 30% --attack alie --incentive contract,joint "
             + "--designs two-layer --quick --verbose").Text);
 
+    [Fact]
+    public void A_chain_that_pays_nobody_gives_no_verdict_on_cheating()
+    {
+        var reply = CommandReply.Ask(
+            $"compare {Small} --designs two-layer --incentive stackelberg,contract --compromised 1 --replications 2 "
+                + "--set learning.model=softmax --set learning.samples-per-device=16 --verbose",
+            study.NewFolder());
+
+        Assert.StartsWith("Two-layer stopped", reply.Text);
+        Assert.DoesNotMatch("does not pay|stops poisoners", reply.Text);
+    }
+
     private static double Number(Dictionary<string, string> row, string column) =>
         double.Parse(row[column], System.Globalization.CultureInfo.InvariantCulture);
 
