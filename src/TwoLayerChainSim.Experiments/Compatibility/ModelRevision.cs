@@ -226,6 +226,9 @@ internal static class ModelRevision
         new(10, "the sites that break a shard", "plan.vary!=none and faults!=none"),
         new(10, "the wait of miners", "scheme=blockfl-pow and environment!=feng2022 and blockfl.wait!=1"),
         new(10, "the tuned mining rate", "scheme=blockfl-pow and blockfl.mining-rate=0"),
+        new(10, "the cost of repeated training", "scheme=blockfl-pow and incentive!=none"),
+        new(10, "the places of devices beside compromised sites",
+            "attacks.placement=half-cells|fewest-per-cell|one-per-cell and attacks.malicious-mec-nodes!=0"),
         new(10, "the answer on cheating", "incentive!=none and attacks.malicious-fraction!=0")
         {
             NeedsSeveralPoints = true,

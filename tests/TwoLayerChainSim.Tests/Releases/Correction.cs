@@ -77,6 +77,8 @@ internal sealed record Correction(string ChangelogWords, string Pattern)
         new("own local chain counted as a break",
             @"\S+ stress .*--compromised 1 .+: (Words of \S+ \S+: (sybil-voters(-placed)?|forged) is missing"
                 + @"|.+: attacks/two-layer[\w-]*-devices-ledger\.yaml is missing|Means of \w+: limit-two-layer)"),
+        new("which changes their digests",
+            @"\S+ .*(blockfl|blade).*: Words of blocks\.csv (digest|previous): "),
         new("the poisoners gave themselves away",
             @"\S+ (compare-incentives|compare .+--incentive .+): Means of \w+: [\w-]+-unchecked="),
         new("included the episodes that ran on", @"\S+ .+ --tasks 2.*: Means of storage: \S+="),

@@ -110,14 +110,14 @@ public sealed class BladeFlScheme : IScheme, ITracksExposure
             [.. clients.Except(episode.Work.Refused).Where(client => episode.IsUp(_world.CellOf(client)))];
         Block? block = null;
         var blockBits = GetBlockBits(episode, clients.Length);
-        if (await Mine(episode, peers, miners, blockBits) is { } winner)
+        if (await Mine(episode, peers, miners, blockBits) is var (winner, found))
         {
             await VerifyBlock(episode, miners.Where(client => client != winner), pool.Count);
             episode.Rewards.AddRange(Pay(episode, selected, aggregate.Used, winner));
 
             episode.Own = new BladeFlReport(
                 DepositLeft: _contract.Deposit.InTokens, IsMinerMalicious: _world.IsMalicious[winner]);
-            block = ProposeBlock(episode, winner, pool, aggregate.Model);
+            block = ProposeBlock(episode, winner, found, pool, aggregate.Model);
         }
         else
         {
@@ -211,12 +211,13 @@ public sealed class BladeFlScheme : IScheme, ITracksExposure
         return _world.ForEach(verifiers, async client => await episode.Judge(client, operations));
     }
 
-    private Block ProposeBlock(Episode episode, int miner, IEnumerable<LocalUpdate> updates, GlobalModel model)
+    private Block ProposeBlock(
+        Episode episode, int miner, SimTime found, IEnumerable<LocalUpdate> updates, GlobalModel model)
     {
         var node = _world.NodeOfDevice(miner);
         var modelEntry = new Transaction(TransactionKind.Aggregate, node, episode.ModelBits, model.Digest);
-        return _chain.Propose(
-            node, _chain.CreateUpdateEntries(updates, episode), [modelEntry], _contract.TakeNewEntries());
+        return _chain.ProposeMined(
+            node, found, _chain.CreateUpdateEntries(updates, episode), [modelEntry], _contract.TakeNewEntries());
     }
 
     /// <summary>Lets the clients train and gossip. An update has arrived when every client has it.</summary>
@@ -249,8 +250,9 @@ public sealed class BladeFlScheme : IScheme, ITracksExposure
     }
 
     /// <summary>Runs proof of work. All miners start now; a fork repeats the race, not the training.</summary>
-    /// <returns>The client whose block wins, or null if there is no miner or the miners gave up.</returns>
-    private async Task<int?> Mine(Episode episode, PeerGraph peers, ImmutableArray<int> miners, long sizeBits)
+    /// <returns>The winning client and its time; null if there is no miner or the miners gave up.</returns>
+    private async Task<(int Client, SimTime Found)?> Mine(
+        Episode episode, PeerGraph peers, ImmutableArray<int> miners, long sizeBits)
     {
         if (miners.IsEmpty)
         {
@@ -267,7 +269,9 @@ public sealed class BladeFlScheme : IScheme, ITracksExposure
 
         episode.CountMining(miners, (_world.Simulator.Now - start).TotalSeconds);
         episode.Counts = episode.Counts with { Forks = outcome.Forks };
-        return outcome.Winner is { } winner && miners.Any(spreading.IsConnected) ? miners[winner] : null;
+        return outcome.Winner is { } winner && miners.Any(spreading.IsConnected)
+            ? (miners[winner], outcome.Found)
+            : null;
     }
 
     /// <summary>Returns each miner's block rate and random stream, and the propagation delays among them.</summary>

@@ -76,8 +76,9 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
         }
 
         var block = outcome.Winner is { } winner
-            ? _chain.Propose(
-                SimulatedWorld.NodeOfMec(_task.Cells[winner]), _chain.CreateUpdateEntries(collected, episode))
+            ? _chain.ProposeMined(
+                SimulatedWorld.NodeOfMec(_task.Cells[winner]), outcome.Found,
+                _chain.CreateUpdateEntries(collected, episode))
             : null;
 
         var blockBits = GetMinedBits(_world.Options, collected.Length, _task.Learning.ParameterCount);
@@ -244,8 +245,15 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
         const double maximumRateHz = 1000;
         var stream = _world.Streams.Stream("mining-rate", _task.Index, episode.Number);
         var miners = ListRunning(episode);
-        var delaySumSeconds =
-            miners.Skip(1).Sum(miner => SampleDelay(episode, miners[0], miner, blockBits, stream).TotalSeconds);
+
+        // Any miner may find the block. A random ring samples the pairs with each miner as finder and as receiver.
+        stream.Shuffle(miners.AsSpan());
+        var ring = miners.Zip(miners.Skip(1).Concat(miners.Take(1))).Where(pair => pair.First != pair.Second);
+        var meanDelaySeconds = ring
+            .Select(pair => SampleDelay(episode, pair.First, pair.Second, blockBits, stream).TotalSeconds)
+            .DefaultIfEmpty()
+            .Average();
+        var delaySumSeconds = miners.Skip(1).Count() * meanDelaySeconds;
 
         // This form of the quadratic's positive root stays valid when T is 0.
         var discriminant = delaySumSeconds * (delaySumSeconds + (4 * miners.Length * secondsBeforeMining));

@@ -34,10 +34,14 @@ internal class Chain(
     protected SimulatedWorld World => world;
 
     /// <summary>Builds a block on top of the last appended one, with the current time.</summary>
-    /// <param name="proposer">The node number of the miner, or of the expected leader of a committee.</param>
+    /// <param name="proposer">The node number of the proposer, such as the expected leader of a committee.</param>
     /// <param name="entries">Lists of entries, which the block holds one after the other.</param>
     public Block Propose(int proposer, params ImmutableArray<Transaction>[] entries) =>
         ProposeAfter(null, proposer, entries);
+
+    /// <summary>Builds a block on top of the last appended one, with the time at which a miner found it.</summary>
+    public Block ProposeMined(int miner, SimTime found, params ImmutableArray<Transaction>[] entries) =>
+        Block.Propose(name, _blocks.Head, miner, found, Concatenate(entries));
 
     /// <summary>Builds a block on top of a parent that may still be undecided.</summary>
     /// <param name="parent">The parent; null for the last appended block.</param>

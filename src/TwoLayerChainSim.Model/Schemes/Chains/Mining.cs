@@ -7,7 +7,8 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <param name="Forks">
 /// The number of attempts that forked. Under the longest-chain rule, the number of blocks off the winning chain.
 /// </param>
-internal sealed record MiningOutcome(int? Winner, int Forks);
+/// <param name="Found">The time at which the winner found its block, before that had spread.</param>
+internal sealed record MiningOutcome(int? Winner, int Forks, SimTime Found);
 
 /// <summary>
 /// Proof of work for one episode's block. Depending on the fork policy, a fork restarts the attempt, or miners continue
@@ -43,7 +44,7 @@ internal sealed class Mining(SimulatedWorld world, PowMiners miners, int? attack
         if (world.Options.Chain.ForkPolicy == ForkPolicy.Restart)
         {
             var round = await new PowRound(new PowRace(world.Simulator, miners)).Run(prepare, maxAttempts);
-            return new MiningOutcome(round.IsDecided ? round.Winner : null, round.Forks);
+            return new MiningOutcome(round.IsDecided ? round.Winner : null, round.Forks, round.Attempts[^1].Found);
         }
 
         var confirmations = world.Options.Chain.Confirmations;
@@ -56,6 +57,6 @@ internal sealed class Mining(SimulatedWorld world, PowMiners miners, int? attack
         chain.Submit(item: 0);
 
         var settled = await chain.Settle(startTimes, confirmations, maxAttempts);
-        return new MiningOutcome(settled?.Miner, chain.Count().Stale);
+        return new MiningOutcome(settled?.Miner, chain.Count().Stale, settled?.Found ?? world.Simulator.Now);
     }
 }

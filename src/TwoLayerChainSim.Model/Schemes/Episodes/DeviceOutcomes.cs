@@ -101,11 +101,12 @@ internal sealed class DeviceOutcomes(Episode episode)
     private double ComputeCost(DeviceJob job)
     {
         var device = job.Device;
-        var cycles = episode.Attacks.GetCopyWait(device) is null ? _participation.CyclesTrained(device) : 0;
+        var attempts = episode.Clock.Attempts;
+        var cycles = episode.Attacks.GetCopyWait(device) is null ? attempts * _participation.CyclesTrained(device) : 0;
         var hasFinished = !_participation.GivesUp(device);
-        if (_participation.FindTerms(device)!.Quote?.Costs is var (training, other))
+        if (_participation.FindTerms(device)!.Quote?.Costs is var (training, sending))
         {
-            return (cycles == 0 ? 0 : training * cycles / job.TrainingCycles) + (hasFinished ? other : 0);
+            return (cycles == 0 ? 0 : training * cycles / job.TrainingCycles) + (hasFinished ? attempts * sending : 0);
         }
 
         double Price(double work, double hz) =>

@@ -18,6 +18,23 @@ public class AttackerPlacementTests
                 .Select(cell => cell.Count(device => world.IsMalicious[device.Id])));
     }
 
+    [Theory]
+    [InlineData("half-cells", new[] { 0, 2, 0 })]
+    [InlineData("fewest-per-cell", new[] { 0, 1, 1 })]
+    [InlineData("one-per-cell", new[] { 0, 1, 1 })]
+    [InlineData("together", new[] { 2, 0, 0 })]
+    public void Only_devices_that_stay_together_begin_at_a_compromised_site(string placement, int[] expected)
+    {
+        var world = SchemeRuns.World(
+            $"attacks.placement={placement}", "attacks.malicious-fraction=0.17", "attacks.malicious-mec-nodes=1");
+
+        Assert.True(world.MaliciousMecNodes.Contains(0));
+        Assert.Equal(
+            expected,
+            world.Topology.Devices.GroupBy(device => device.Cell)
+                .Select(cell => cell.Count(device => world.IsMalicious[device.Id])));
+    }
+
     /// <summary>Of 10 devices, 3 have 9 identities against 7. A trimmed mean drops 3 of 12, but 4 of 14.</summary>
     [Theory]
     [InlineData("median", 3, new[] { 3, 3, 0 })]
