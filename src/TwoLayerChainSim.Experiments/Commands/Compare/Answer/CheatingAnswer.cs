@@ -58,7 +58,8 @@ internal sealed class CheatingAnswer
         var underpaid = Phrases.Join(Paid.Where(option => option.Poisoned!.Kept.IsWorkUnderpaid).Select(Name));
 
         // Beside a user's reward, the short answer has no room for the protection of the other incentives.
-        var protections = Paid.Where(option => option.Unchecked is not null).GroupBy(CheatingDecision.FindProtector)
+        var protections = Paid.Where(option => option is { Unchecked: not null, Poisoned.IsAnyonePaid: true })
+            .GroupBy(CheatingDecision.FindProtector)
             .ToLookup(same => same.First().HasOwnReward == Paid[0].HasOwnReward, DescribeProtection);
         string[] explanation =
         [
@@ -124,6 +125,7 @@ internal sealed class CheatingAnswer
         CheatingOutcome.MayPay => "may pay (too few replications)",
         CheatingOutcome.MakesProfit => $"pays {attack.Kept.Shortfall}",
         CheatingOutcome.IsStillPaid => "pays no better than honest work",
+        CheatingOutcome.Unknown => "cannot be judged (nobody was paid)",
         _ => "does not pay",
     };
 

@@ -20,6 +20,9 @@ internal enum CheatingOutcome
     IsStillPaid,
 
     DoesNotPay,
+
+    /// <summary>Nobody was paid, so the runs say nothing about the incentive.</summary>
+    Unknown,
 }
 
 /// <summary>The mechanism that keeps poisoners from being paid.</summary>
@@ -110,6 +113,7 @@ internal static class CheatingDecision
 
     public static CheatingOutcome Judge(Takings attack) => attack switch
     {
+        { IsAnyonePaid: false } => CheatingOutcome.Unknown,
         { Kept.HasAttackPaid: true } => CheatingOutcome.Pays,
         { Kept.HasAttackPaid: null } => CheatingOutcome.MayPay,
         { Kept.HasAttackerProfit: true } => CheatingOutcome.MakesProfit,

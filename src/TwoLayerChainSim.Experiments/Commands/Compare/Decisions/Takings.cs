@@ -14,6 +14,9 @@ internal sealed record Takings(ScenarioSettings Settings, double[] HonestPay, do
 
     public string Attack => AttackText.Name(Settings.World.Attacks);
 
+    /// <summary>False if no payment was made, as on a chain that has stopped.</summary>
+    public bool IsAnyonePaid => HonestPay.Sum() + AttackerPay.Sum() > 0;
+
     /// <summary>An attacker's pay as a share of an honest device's.</summary>
     public double PayShare => HonestPay.Sum() > 0 ? AttackerPay.Sum() / HonestPay.Sum() : AttackerPay.Sum() > 0 ? 1 : 0;
 
@@ -25,8 +28,7 @@ internal sealed record Takings(ScenarioSettings Settings, double[] HonestPay, do
             ?? ImmutableDictionary<int, double>.Empty;
         var (income, utility, ofAttackers) = (Read("income_honest"), Read("utility_honest"), Read("utility_malicious"));
         int[] runs = [.. utility.Keys.Intersect(ofAttackers.Keys).Where(run => income[run] > utility[run]).Order()];
-        var attackerIncome = Read("income_malicious");
-        if (runs.All(run => income[run] == 0 && attackerIncome[run] == 0))
+        if (runs.Length == 0)
         {
             return null;
         }
@@ -37,7 +39,7 @@ internal sealed record Takings(ScenarioSettings Settings, double[] HonestPay, do
         double[] Divide(IReadOnlyDictionary<int, double> tokens, int factor = 1) =>
             [.. runs.Select(run => factor * tokens[run] / (income[run] - utility[run]))];
         var kept = new Earnings(Divide(ofAttackers, identities), Divide(utility), HonestCost: 1);
-        return new Takings(settings, Divide(income), Divide(attackerIncome, identities), kept)
+        return new Takings(settings, Divide(income), Divide(Read("income_malicious"), identities), kept)
         {
             PublisherPay = point.FindMean(design, DeviceMetrics.PaymentRatio) ?? 0,
             Accuracy = point.FindMean(design, score.Metric) ?? 0,

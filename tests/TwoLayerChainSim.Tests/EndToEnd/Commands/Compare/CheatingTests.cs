@@ -137,6 +137,7 @@ public class CheatingTests(TinyStudy study) : IClassFixture<TinyStudy>
             study.NewFolder());
 
         Assert.StartsWith("Two-layer stopped", reply.Text);
+        Assert.Contains("poisoning cannot be judged (nobody was paid)", reply.Text);
         Assert.DoesNotMatch("does not pay|stops poisoners", reply.Text);
     }
 
