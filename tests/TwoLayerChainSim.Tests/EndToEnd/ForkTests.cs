@@ -1,5 +1,3 @@
-using TwoLayerChainSim.Tests.Cli;
-
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>The forks of BlockFL, and what they cost.</summary>
