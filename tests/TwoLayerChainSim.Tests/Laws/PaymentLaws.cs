@@ -29,11 +29,19 @@ internal static class PaymentLaws
         where Pays(run) && (device["update"] is not ("used" or "unused") || UpdateLaws.IsDistrusted(run, device))
         select new Instance(device, device.ReadNumber("payment") <= 0);
 
-    /// <summary>Payments are rounded to millionths of a token.</summary>
+    /// <summary>Payments cover one attempt, and are rounded to millionths of a token.</summary>
     private static IEnumerable<Instance> Pay_covers_the_cost_of_a_used_update(RunFiles run) =>
         from device in run.Devices
         where Pays(run) && device["update"] == "used"
-        select new Instance(device, device.ReadNumber("utility") >= -1e-6);
+        let payment = device.ReadNumber("payment")
+        let costPerAttempt = (payment - device.ReadNumber("utility")) / CountAttempts(run, device.Round)
+        select new Instance(device, payment - costPerAttempt >= -1e-6);
+
+    /// <summary>Only the forks of BlockFL repeat the devices' work.</summary>
+    private static double CountAttempts(RunFiles run, (int Task, int Episode) round) =>
+        run.Keys["scheme"] == "blockfl-pow" && run.Keys["consensus.fork-policy"] == "restart"
+            ? 1 + run.GetMetric(round, "forks")
+            : 1;
 
     private static IEnumerable<Instance> No_device_exceeds_its_speed(RunFiles run) =>
         from device in run.Devices

@@ -204,12 +204,15 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.Contains($" {sites}: false votes", text);
     }
 
+    /// <summary>Of 7 sites, one slows a median about as much as a break requires, so the seed would decide.</summary>
     [Theory]
-    [InlineData("1", "FLchain robust survives 1 malicious device with 1 compromised site.")]
-    [InlineData("5", "No design survives 5 malicious devices with 5 compromised sites.")]
-    public void Given_attackers_replace_the_search(string sites, string verdict)
+    [InlineData(15, "1", "FLchain robust survives 1 malicious device with 1 compromised site.")]
+    [InlineData(7, "5", "No design survives 5 malicious devices with 5 compromised sites.")]
+    public void Given_attackers_replace_the_search(int sites, string compromised, string verdict)
     {
-        var text = Stress([.. Trained, "--compromised", sites, "--set", "attacks.sybil-identities=1"]).Text;
+        var text = Stress(
+            "--sites", $"{sites}", "--devices", $"{3 * sites}", "--designs", "flchain,flchain-robust",
+            "--compromised", compromised, "--set", "attacks.sybil-identities=1").Text;
 
         Assert.StartsWith(verdict, text);
         Assert.Contains("sites also help the malicious devices", text);
