@@ -75,10 +75,9 @@ internal sealed record Correction(string ChangelogWords, string Pattern)
         new("has the columns of restarts only if restarts take time",
             @"\S+ compare feng2022 .+: Columns of figures/fig5b-edge-stages\.csv: \w+_time_s\w* has moved"),
         new("own local chain counted as a break",
-            @"\S+ stress .*--compromised 1 .+: (Words of \S+ \S+: (sybil-voters(-placed)?|forged) is missing"
-                + @"|.+: attacks/two-layer[\w-]*-devices-ledger\.yaml is missing|Means of \w+: limit-two-layer)"),
-        new("which changes their digests",
-            @"\S+ .*(blockfl|blade).*: Words of blocks\.csv (digest|previous): "),
+            @"\S+ stress .*--compromised 1 .+: (Means of \w+: limit-two-layer="
+                + @"|Words of (\S+ (attack|stress\.misbehaviours): sybil-voters(-placed)?|limits\.csv harm: forged) "
+                + "is missing)"),
         new("the poisoners gave themselves away",
             @"\S+ (compare-incentives|compare .+--incentive .+): Means of \w+: [\w-]+-unchecked="),
         new("included the episodes that ran on", @"\S+ .+ --tasks 2.*: Means of storage: \S+="),
