@@ -243,17 +243,18 @@ public sealed class BlockFlPow : IScheme, ITracksExposure
     private double TuneRateHz(Episode episode, long blockBits, double secondsBeforeMining)
     {
         const double maximumRateHz = 1000;
-        var stream = _world.Streams.Stream("mining-rate", _task.Index, episode.Number);
         var miners = ListRunning(episode);
+        if (miners.Length < 2)
+        {
+            return maximumRateHz;
+        }
 
         // Any miner may find the block. A random ring samples the pairs with each miner as finder and as receiver.
+        var stream = _world.Streams.Stream("mining-rate", _task.Index, episode.Number);
         stream.Shuffle(miners.AsSpan());
-        var ring = miners.Zip(miners.Skip(1).Concat(miners.Take(1))).Where(pair => pair.First != pair.Second);
-        var meanDelaySeconds = ring
-            .Select(pair => SampleDelay(episode, pair.First, pair.Second, blockBits, stream).TotalSeconds)
-            .DefaultIfEmpty()
-            .Average();
-        var delaySumSeconds = miners.Skip(1).Count() * meanDelaySeconds;
+        var meanDelaySeconds = miners.Zip(miners.Skip(1).Append(miners[0]))
+            .Average(pair => SampleDelay(episode, pair.First, pair.Second, blockBits, stream).TotalSeconds);
+        var delaySumSeconds = (miners.Length - 1) * meanDelaySeconds;
 
         // This form of the quadratic's positive root stays valid when T is 0.
         var discriminant = delaySumSeconds * (delaySumSeconds + (4 * miners.Length * secondsBeforeMining));

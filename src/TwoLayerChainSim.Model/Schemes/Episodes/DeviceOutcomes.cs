@@ -101,7 +101,9 @@ internal sealed class DeviceOutcomes(Episode episode)
     private double ComputeCost(DeviceJob job)
     {
         var device = job.Device;
-        var attempts = episode.Clock.Attempts;
+
+        // Some schemes let devices train without a collection.
+        var attempts = Math.Max(1, episode.Collections);
         var cycles = episode.Attacks.GetCopyWait(device) is null ? attempts * _participation.CyclesTrained(device) : 0;
         var hasFinished = !_participation.GivesUp(device);
         if (_participation.FindTerms(device)!.Quote?.Costs is var (training, sending))

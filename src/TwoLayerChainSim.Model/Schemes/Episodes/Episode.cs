@@ -155,6 +155,9 @@ public sealed class Episode
     /// <summary>The devices' contributions, for which an incentive may pay.</summary>
     public EpisodeWork Work { get; set; }
 
+    /// <summary>The number of times that devices trained and uploaded the latest updates in a collection.</summary>
+    internal int Collections { get; set; }
+
     /// <summary>The updates that MEC nodes computed in this episode, in schemes in which they train.</summary>
     public List<LocalUpdate> MecUpdates { get; } = [];
 
@@ -232,6 +235,7 @@ public sealed class Episode
             ? SentUpdates.Compress(World, Task, Number, sent)
             : SentUpdates.RoundForMasking(World, Task, Number, sent, Groups, Attacks.Strikes);
         Work = Work with { Updates = sent };
+        Collections = 0;
         return Work.Updates;
     }
 

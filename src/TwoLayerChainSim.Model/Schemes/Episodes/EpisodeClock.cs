@@ -28,9 +28,6 @@ public sealed class EpisodeClock(Simulator simulator)
     /// <summary>Null unless an episode under a load is being explained.</summary>
     internal StageCauses? Causes { get; init; }
 
-    /// <summary>The number of times that the stages began, and so that each device trained and uploaded.</summary>
-    internal int Attempts { get; private set; } = 1;
-
     /// <summary>Counts a wait before the episode's start as part of its training.</summary>
     internal void AddWaitSince(SimTime since) => _counted[(int)Stage.Train] += _start - since;
 
@@ -76,7 +73,6 @@ public sealed class EpisodeClock(Simulator simulator)
     {
         Array.Clear(_ends);
         _attemptStart = simulator.Now;
-        Attempts++;
     }
 
     /// <summary>Returns the latest time at which a device or node finished a stage; null if none did.</summary>

@@ -49,6 +49,7 @@ public sealed class UpdateCollection : IEventHandler
         _episode = episode;
         _server = server;
         _updates = [.. episode.Work.Updates];
+        episode.Collections++;
         var devicesByDestination = episode.Work.Updates
             .Select(update => update.Device)
             .GroupBy(device => server ?? FindCell(device));
