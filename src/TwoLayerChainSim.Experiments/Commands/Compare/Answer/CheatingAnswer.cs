@@ -58,7 +58,7 @@ internal sealed class CheatingAnswer
         var underpaid = Phrases.Join(Paid.Where(option => option.Poisoned!.Kept.IsWorkUnderpaid).Select(Name));
 
         // Beside a user's reward, the short answer has no room for the protection of the other incentives.
-        var protections = Paid.Where(option => option is { Unchecked: not null, Poisoned.IsAnyonePaid: true })
+        var protections = Paid.Where(option => option is { Unchecked: not null, Poisoned.Kept.IsAnyonePaid: true })
             .GroupBy(CheatingDecision.FindProtector)
             .ToLookup(same => same.First().HasOwnReward == Paid[0].HasOwnReward, DescribeProtection);
         string[] explanation =

@@ -109,7 +109,7 @@ internal sealed class DeviceReport(
         {
             yield return "Without training, every update counts as fresh work.";
         }
-        else if (totals is { IsWorkUnderpaid: true })
+        else if (totals is { IsWorkUnderpaid: true } or { IsAnyonePaid: false })
         {
             yield return "Honest updates can fail the test of fresh work, above all with noise or a small model.";
         }
@@ -164,6 +164,7 @@ internal sealed class DeviceReport(
     private IEnumerable<string> DescribeAttacking(Design[] designs) =>
         from design in designs
         where design.Has(Utility, Honest) && design.Has(Utility, Malicious) && design.Point.HasAttackingDevices
+        where design.IsAnyonePaid
         let totals = design.SumUtilities()
         let isFreeRiding = design.Point.Attacks.UpdateAttack.StartsWith("free-rider", StringComparison.Ordinal)
         let kind = isFreeRiding ? "free riding" : "attack"
@@ -184,6 +185,11 @@ internal sealed class DeviceReport(
         if (underpaid.Length > 0)
         {
             yield return $"The reward does not cover the cost of honest work{Locate(underpaid)}.";
+        }
+
+        if (Array.FindAll(designs, design => !design.IsAnyonePaid) is [_, ..] unpaid)
+        {
+            yield return $"Nobody was paid{Locate(unpaid)}.";
         }
     }
 
@@ -296,10 +302,15 @@ internal sealed class DeviceReport(
             ? $"reward of {Point.Label}"
             : SchemeStyle.Get(Point.Settings.Incentive).Label;
 
+        public bool IsAnyonePaid => List(Income, Honest).Concat(List(Income, Malicious)).Any(run => run[^1] > 0);
+
         public Earnings SumUtilities() => new(
             [.. List(Utility, Malicious).Select(run => Point.Attacks.SybilIdentities * run[^1])],
             [.. List(Utility, Honest).Select(run => run[^1])],
-            List(Income, Honest).Average(run => run[^1]) - List(Utility, Honest).Average(run => run[^1]));
+            List(Income, Honest).Average(run => run[^1]) - List(Utility, Honest).Average(run => run[^1]))
+        {
+            IsAnyonePaid = IsAnyonePaid,
+        };
 
         public bool Has(string quantity, string devices) => List(quantity, devices).Length > 0;
 

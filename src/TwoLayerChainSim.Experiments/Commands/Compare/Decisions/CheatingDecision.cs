@@ -113,7 +113,7 @@ internal static class CheatingDecision
 
     public static CheatingOutcome Judge(Takings attack) => attack switch
     {
-        { IsAnyonePaid: false } => CheatingOutcome.Unknown,
+        { Kept.IsAnyonePaid: false } => CheatingOutcome.Unknown,
         { Kept.HasAttackPaid: true } => CheatingOutcome.Pays,
         { Kept.HasAttackPaid: null } => CheatingOutcome.MayPay,
         { Kept.HasAttackerProfit: true } => CheatingOutcome.MakesProfit,

@@ -10,6 +10,9 @@ internal sealed record Earnings(double[] Attacker, double[] Honest, double Hones
     /// <summary>The share of the cost of honest work below which a gain or a loss is negligible.</summary>
     private const double Margin = 0.05;
 
+    /// <summary>False if no payment was made, as on a chain that has stopped.</summary>
+    public bool IsAnyonePaid { get; init; } = true;
+
     /// <summary>True if an attacker makes a profit, and more than an honest device; null if unconfirmed.</summary>
     public bool? HasAttackPaid
     {
@@ -34,6 +37,7 @@ internal sealed record Earnings(double[] Attacker, double[] Honest, double Hones
 
     public bool DoesWorkBreakEven => Math.Abs(Honest.Average()) <= Margin * HonestCost;
 
-    /// <summary>True if honest devices make a loss in every run.</summary>
-    public bool IsWorkUnderpaid => Honest.Length > 0 && Honest.All(utility => utility < -Margin * HonestCost);
+    /// <summary>True if payments were made, but honest devices make a loss in every run.</summary>
+    public bool IsWorkUnderpaid =>
+        IsAnyonePaid && Honest.Length > 0 && Honest.All(utility => utility < -Margin * HonestCost);
 }

@@ -14,9 +14,6 @@ internal sealed record Takings(ScenarioSettings Settings, double[] HonestPay, do
 
     public string Attack => AttackText.Name(Settings.World.Attacks);
 
-    /// <summary>False if no payment was made, as on a chain that has stopped.</summary>
-    public bool IsAnyonePaid => HonestPay.Sum() + AttackerPay.Sum() > 0;
-
     /// <summary>An attacker's pay as a share of an honest device's.</summary>
     public double PayShare => HonestPay.Sum() > 0 ? AttackerPay.Sum() / HonestPay.Sum() : AttackerPay.Sum() > 0 ? 1 : 0;
 
@@ -38,8 +35,12 @@ internal sealed record Takings(ScenarioSettings Settings, double[] HonestPay, do
         var identities = settings.World.Attacks.SybilIdentities;
         double[] Divide(IReadOnlyDictionary<int, double> tokens, int factor = 1) =>
             [.. runs.Select(run => factor * tokens[run] / (income[run] - utility[run]))];
-        var kept = new Earnings(Divide(ofAttackers, identities), Divide(utility), HonestCost: 1);
-        return new Takings(settings, Divide(income), Divide(Read("income_malicious"), identities), kept)
+        var (honestPay, attackerPay) = (Divide(income), Divide(Read("income_malicious"), identities));
+        var kept = new Earnings(Divide(ofAttackers, identities), Divide(utility), HonestCost: 1)
+        {
+            IsAnyonePaid = honestPay.Sum() + attackerPay.Sum() > 0,
+        };
+        return new Takings(settings, honestPay, attackerPay, kept)
         {
             PublisherPay = point.FindMean(design, DeviceMetrics.PaymentRatio) ?? 0,
             Accuracy = point.FindMean(design, score.Metric) ?? 0,

@@ -138,7 +138,19 @@ public class CheatingTests(TinyStudy study) : IClassFixture<TinyStudy>
 
         Assert.StartsWith("Two-layer stopped", reply.Text);
         Assert.Contains("poisoning cannot be judged (nobody was paid)", reply.Text);
-        Assert.DoesNotMatch("does not pay|stops poisoners", reply.Text);
+        Assert.DoesNotMatch("does not pay|stops poisoners|does not cover", reply.Text);
+    }
+
+    [Fact]
+    public void A_run_that_pays_nobody_judges_neither_the_attack_nor_the_reward()
+    {
+        var reply = CommandReply.Ask(
+            $"run {Small} --designs two-layer --incentive stackelberg --compromised 1 --replications 2 "
+                + "--set learning.model=softmax --set learning.samples-per-device=16 --verbose",
+            study.NewFolder());
+
+        Assert.Contains("Nobody was paid.", reply.Text);
+        Assert.DoesNotMatch("did not pay|does not cover", reply.Text);
     }
 
     private static double Number(Dictionary<string, string> row, string column) =>
