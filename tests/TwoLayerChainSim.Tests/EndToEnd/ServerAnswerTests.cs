@@ -81,6 +81,19 @@ public class ServerAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
+    public void Changed_links_do_not_move_the_server()
+    {
+        var file = scratch.PathOf("triangle.csv");
+        File.WriteAllText(file, "from,to,rate (Mbit/s)\nA,B,100\nA,C,100\nB,C,10\n");
+        const string Upgrade = "--set backbone.link-changes=[A-B=1Gbit/s,B-C=1Gbit/s]";
+
+        var reply = Ask($"run --devices 3 {Timed} --designs central {Upgrade} --network", file);
+
+        Assert.Contains("the server at A,", reply.Text);
+        Assert.Equal("A", reply.ReadRows("site-loads.csv").MaxBy(row => double.Parse(row["sent_bytes"]))!["name"]);
+    }
+
+    [Fact]
     public void No_single_site_is_named_for_the_servers_of_tasks_with_different_sites()
     {
         var command = $"run --devices 12 {Timed} --designs central --tasks 2 --set load.task-cells=3 --network";

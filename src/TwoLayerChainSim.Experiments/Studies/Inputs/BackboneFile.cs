@@ -62,6 +62,7 @@ internal static class BackboneFile
         {
             RoutedBits = graph.RoutedBits,
             RoutedTraffic = new RoutedTraffic([.. hosts], receivers),
+            Original = graph.Original,
         };
     }
 

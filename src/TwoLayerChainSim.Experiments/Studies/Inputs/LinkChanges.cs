@@ -57,11 +57,7 @@ internal static partial class LinkChanges
             }
         }
 
-        return new BackboneGraph(graph.Nodes, links.ToImmutable())
-        {
-            Routing = graph.Routing,
-            RoutedBits = graph.RoutedBits,
-        };
+        return graph.ChangeLinks(links.ToImmutable());
     }
 
     /// <returns>Null if the text is neither a valid rate nor a valid delay.</returns>

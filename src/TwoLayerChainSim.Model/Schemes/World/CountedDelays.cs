@@ -66,6 +66,6 @@ public static class StatedDelays
     {
         var links = graph.Links.Select(
             link => link with { RateBitsPerSecond = LinkBitsPerSecond, BackwardRateBitsPerSecond = null });
-        return new BackboneGraph(graph.Nodes, [.. links]) { Routing = graph.Routing, RoutedBits = graph.RoutedBits };
+        return graph.ChangeLinks([.. links]);
     }
 }

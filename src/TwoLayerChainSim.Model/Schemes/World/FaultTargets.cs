@@ -68,7 +68,9 @@ internal static class FaultTargets
         sites.ServerSite switch
         {
             "" => 0,
-            MecSites.BestConnected => SiteConnectivity.FindBest(graph, hosts),
+
+            // An upgrade of links must not owe its effect to a server that has moved.
+            MecSites.BestConnected => SiteConnectivity.FindBest(graph.Original, hosts),
             var name => FindSites(name, graph, hosts).FirstOrDefault(),
         };
 

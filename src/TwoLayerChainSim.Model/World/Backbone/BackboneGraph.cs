@@ -143,6 +143,9 @@ public sealed class BackboneGraph
     /// <summary>The traffic for which the <see cref="DetourGain"/> is chosen; null for all places to all.</summary>
     internal RoutedTraffic? RoutedTraffic { get; init; }
 
+    /// <summary>The network before a scenario changed the rates or delays of its links.</summary>
+    internal BackboneGraph Original { get => field ?? this; init; }
+
     /// <summary>The routes without cuts, which all runs share. Threads that race compute equal ones.</summary>
     internal BackboneRoutes IntactRoutes => field ??= new BackboneRoutes(this, Routing);
 
@@ -206,6 +209,10 @@ public sealed class BackboneGraph
                 .ThenBy(members => members[0]),
         ];
     }
+
+    /// <summary>Returns a copy whose links have other rates or delays.</summary>
+    internal BackboneGraph ChangeLinks(ImmutableArray<BackboneLink> links) =>
+        new(Nodes, links) { Routing = Routing, RoutedBits = RoutedBits, Original = Original };
 
     /// <summary>Returns the indices of all links between two groups of nodes, in ascending order.</summary>
     internal ImmutableArray<int> FindLinks(ImmutableArray<int> oneEnd, ImmutableArray<int> otherEnd) =>

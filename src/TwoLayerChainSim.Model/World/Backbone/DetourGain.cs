@@ -13,9 +13,6 @@ internal static class DetourGain
     /// <summary>The gain with which every message takes its fastest route.</summary>
     public const double Any = 1;
 
-    /// <summary>The relative difference up to which two loads differ only by rounding.</summary>
-    private const double RoundingError = 1e-9;
-
     /// <summary>The links that all searches may visit together. Large networks get a sample of destinations.</summary>
     private const int MaxVisitedLinks = 50_000;
 
@@ -39,34 +36,25 @@ internal static class DetourGain
             return only;
         }
 
-        var loads = MeasureBusiestLinks(graph);
-        return Gains[Array.FindIndex(loads, load => load <= (1 + RoundingError) * loads.Min())];
+        return Gains[RouteLoad.ListLightest(MeasureLoads(graph)).First()];
     }
 
-    /// <summary>Returns the seconds of the busiest link for each gain, if each update has one bit.</summary>
-    private static double[] MeasureBusiestLinks(BackboneGraph graph)
+    /// <summary>Returns the load of the updates for each gain.</summary>
+    private static RouteLoad[] MeasureLoads(BackboneGraph graph)
     {
         var routes = graph.IntactRoutes;
-        var secondsByGain = Array.ConvertAll(Gains, _ => new double[2 * graph.Links.Length]);
         var (senders, receivers) = graph.RoutedTraffic ?? new RoutedTraffic([.. graph.Places], [.. graph.Places]);
         var destinations = Math.Min(receivers.Length, Math.Max(MinDestinations, MaxVisitedLinks / graph.Links.Length));
-        for (var index = 0; index < destinations; index++)
-        {
-            var trees = routes.Search.BuildTrees(receivers[index * receivers.Length / destinations], Gains);
-            foreach (var (tree, seconds) in trees.Zip(secondsByGain))
-            {
-                Array.ForEach(senders, sender => AddLoad(tree.Walk(sender), seconds));
-            }
-        }
-
-        return Array.ConvertAll(secondsByGain, seconds => seconds.Max());
-
-        void AddLoad(RouteWalk route, double[] seconds)
-        {
-            foreach (var hop in route)
-            {
-                seconds[hop.Direction] += 1 / routes.Bundles.GetRate(hop);
-            }
-        }
+        RouteTree[][] treesByDestination =
+        [
+            .. Enumerable.Range(0, destinations)
+                .Select(index => routes.Search.BuildTrees(receivers[index * receivers.Length / destinations], Gains)),
+        ];
+        return
+        [
+            .. from gain in Enumerable.Range(0, Gains.Length)
+               let trees = treesByDestination.Select(byGain => byGain[gain])
+               select RouteLoad.Measure(graph, senders, trees, hop => 1 / routes.Bundles.GetRate(hop)),
+        ];
     }
 }

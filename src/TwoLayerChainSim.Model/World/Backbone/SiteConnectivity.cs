@@ -7,9 +7,6 @@ namespace TwoLayerChainSim.Model.World;
 /// <summary>The choice of the site at which an operator would place a server.</summary>
 internal static class SiteConnectivity
 {
-    /// <summary>Relative differences below this are rounding errors, and so a tie.</summary>
-    private const double Tolerance = 1e-9;
-
     /// <summary>The results of earlier searches. Runs have their own graphs, but share a file's links.</summary>
     private static readonly ConditionalWeakTable<BackboneLink[], ConcurrentDictionary<string, int>> Chosen = [];
 
@@ -30,37 +27,21 @@ internal static class SiteConnectivity
 
     private static int Search(BackboneGraph graph, ImmutableArray<int> hosts)
     {
+        var bundles = graph.IntactRoutes.Bundles;
+        double GetSecondsPerBit(Hop hop) =>
+            (1 / bundles.GetRate(hop)) + (1 / bundles.GetRate(new(hop.Link, hop.To, hop.From)));
+
         // The graph's own detours depend on the server's site, so each site gets those that suit it.
-        Exchange[] exchanges =
+        RouteLoad[] exchanges =
         [
             .. from server in hosts
                let trees = graph.IntactRoutes.Search.BuildTrees(server, DetourGain.ListGains(graph))
-               select trees.Select(tree => Measure(graph, tree, hosts)).MinBy(one => one.BusiestSecondsPerBit),
+               select trees.Select(tree => RouteLoad.Measure(graph, hosts, [tree], GetSecondsPerBit))
+                   .MinBy(load => load.BusiestSecondsPerBit),
         ];
-        var limit = (1 + Tolerance) * exchanges.Min(exchange => exchange.BusiestSecondsPerBit);
-        return Enumerable.Range(0, hosts.Length).Where(site => exchanges[site].BusiestSecondsPerBit <= limit)
-            .MinBy(site => exchanges[site].TotalSeconds);
+
+        // A model passes each link of its route twice.
+        return RouteLoad.ListLightest(exchanges).MinBy(
+            site => (2 * exchanges[site].TotalDelaySeconds) + (graph.RoutedBits * exchanges[site].TotalSecondsPerBit));
     }
-
-    private static Exchange Measure(BackboneGraph graph, RouteTree routesToServer, ImmutableArray<int> hosts)
-    {
-        var bundles = graph.IntactRoutes.Bundles;
-        var loads = new double[2 * graph.Links.Length];
-        var totalSeconds = 0.0;
-        foreach (var host in hosts)
-        {
-            foreach (var hop in routesToServer.Walk(host))
-            {
-                var secondsPerBit = (1 / bundles.GetRate(hop)) + (1 / bundles.GetRate(new(hop.Link, hop.To, hop.From)));
-                loads[hop.Direction] += secondsPerBit;
-                totalSeconds += (2 * graph.Links[hop.Link].MeanDelaySeconds) + (graph.RoutedBits * secondsPerBit);
-            }
-        }
-
-        return new Exchange(loads.DefaultIfEmpty().Max(), totalSeconds);
-    }
-
-    /// <summary>One model from each site to a server, and one back.</summary>
-    /// <param name="TotalSeconds">The sum of the transfers' times on idle links.</param>
-    private readonly record struct Exchange(double BusiestSecondsPerBit, double TotalSeconds);
 }
