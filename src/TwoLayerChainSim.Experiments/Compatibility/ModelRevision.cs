@@ -229,6 +229,8 @@ internal static class ModelRevision
         new(10, "the cost of repeated training", "scheme=blockfl-pow and incentive!=none"),
         new(10, "the places of devices beside compromised sites",
             "attacks.placement=half-cells|fewest-per-cell|one-per-cell and attacks.malicious-mec-nodes!=0"),
+        new(10, "the compromised sites in the server's shard",
+            "backbone.server-site!=none and attacks.placement!=random and attacks.malicious-mec-nodes!=0"),
         new(10, "the answer on cheating", "incentive!=none and attacks.malicious-fraction!=0")
         {
             NeedsSeveralPoints = true,

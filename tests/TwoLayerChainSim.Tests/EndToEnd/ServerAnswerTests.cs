@@ -53,10 +53,10 @@ public class ServerAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData("--network~", "", "C")]
-    [InlineData("--network~", " --set backbone.server-site=D", "D")]
+    [InlineData("--network~", "", "D")]
+    [InlineData("--network~", " --set backbone.server-site=C", "C")]
     [InlineData("--set~backbone.file=", " --sites 6", "A")]
-    [InlineData("--set~backbone.file=", " --sites 6 --set backbone.server-site=best-connected", "C")]
+    [InlineData("--set~backbone.file=", " --sites 6 --set backbone.server-site=best-connected", "D")]
     public void Run_and_plan_put_the_server_at_the_same_site(string network, string options, string site)
     {
         var file = $"{network}{Line}".Split('~');
@@ -78,6 +78,43 @@ public class ServerAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         File.WriteAllLines(file, ["from,to,rate (Mbit/s)", .. spokes, "A,B,1000"]);
 
         Assert.Contains("the server at Hub,", Ask($"run --devices 9 {Timed} --designs central --network", file).Text);
+    }
+
+    [Theory]
+    [InlineData(1000)]
+    [InlineData(1100)]
+    public void No_site_serves_a_small_model_faster_than_the_chosen_one(int rateAtLondon)
+    {
+        var file = scratch.PathOf($"world-{rateAtLondon}.csv");
+        (string, string, int)[] delays =
+        [
+            ("London", "Sydney", 135), ("London", "Paris", 4), ("London", "Virginia", 38), ("Paris", "Sydney", 138),
+            ("Paris", "Virginia", 40), ("Virginia", "Sydney", 100), ("London", "Bonn", 7), ("Paris", "Bonn", 5),
+            ("Bonn", "Virginia", 45), ("Bonn", "Sydney", 140),
+        ];
+        var links = delays.Select(
+            link => $"{link.Item1},{link.Item2},{(link.Item1 == "London" ? rateAtLondon : 1000)},{link.Item3}");
+        File.WriteAllLines(file, ["from,to,rate (Mbit/s),delay (ms)", .. links]);
+        double MeasureDelay(string site) =>
+            Ask($"run --devices 5 {Timed} --designs central --set backbone.server-site={site} --network", file)
+                .Measure("delay", ("episode", "1"));
+
+        string[] sites = ["London", "Paris", "Bonn", "Virginia", "Sydney"];
+        Assert.Equal(sites.Min(MeasureDelay), MeasureDelay("best-connected"));
+    }
+
+    [Theory]
+    [InlineData("--crashed 2", "mec3")]
+    [InlineData("--crashed 2", "mec7")]
+    [InlineData("--compromised 2", "mec3")]
+    [InlineData("--compromised 2 --set attacks.placement=spare-server", "mec5")]
+    public void The_site_of_the_server_does_not_split_faulty_sites_between_shards(string fault, string server)
+    {
+        var reply = Ask(
+            $"run --sites 8 --devices 16 --shards 2 {Timed} --designs two-layer {fault} "
+                + $"--set backbone.server-site={server}");
+
+        Assert.StartsWith("Two-layer stopped", reply.Text);
     }
 
     [Fact]

@@ -23,7 +23,7 @@ internal static class ServerSite
         return graph.Names[hosts[FaultTargets.FindServer(world.Sites, graph, hosts)]];
     }
 
-    /// <summary>Lists some sites in YAML: the server's, then any few validators, then the following sites.</summary>
+    /// <summary>Lists some sites in YAML: the server's, then any few validators, then others of its shard.</summary>
     public static string ListSitesFrom(ResolvedScenario scenario, int count)
     {
         var (settings, world) = (scenario.Settings, scenario.Settings.World);
@@ -36,7 +36,7 @@ internal static class ServerSite
 
         // All designs of a study lose the same sites, also those without validators.
         var validators = ShardLayout.OrderFewValidators(world with { Gmuc = settings.Schemes.TwoLayer.Gmuc }, server);
-        var following = Enumerable.Range(server, count).Select(site => site % world.MecNodes);
+        var following = ShardLayout.OrderSites(world, server).Take(count);
         var sites = validators.IsEmpty ? following : validators.Prepend(server).Union(following).Take(count);
         return $"[{string.Join(", ", sites.Order())}]";
     }

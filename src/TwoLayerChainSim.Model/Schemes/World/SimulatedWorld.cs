@@ -40,7 +40,7 @@ public sealed class SimulatedWorld
         ServerSite = FaultTargets.FindServer(options.Sites, topology);
         _attacks = options.Attacks with
         {
-            ServerSite = ServerSite,
+            SiteOrder = ShardLayout.OrderSites(options, ServerSite),
             Validators = ShardLayout.OrderFewValidators(options, ServerSite),
         };
         var isMalicious = _attacks.DrawMalicious(

@@ -36,7 +36,7 @@ internal static class DetourGain
             return only;
         }
 
-        return Gains[RouteLoad.ListLightest(MeasureLoads(graph)).First()];
+        return Gains[RouteLoad.ListLeast(MeasureLoads(graph), load => load.BusiestSecondsPerBit).First()];
     }
 
     /// <summary>Returns the load of the updates for each gain.</summary>

@@ -7,12 +7,15 @@ namespace TwoLayerChainSim.Model.World;
 /// <summary>The choice of the site at which an operator would place a server.</summary>
 internal static class SiteConnectivity
 {
+    /// <summary>The size of a model if the routes are chosen without one. It is near that of the default.</summary>
+    private const long AssumedModelBits = 50_000_000;
+
     /// <summary>The results of earlier searches. Runs have their own graphs, but share a file's links.</summary>
     private static readonly ConditionalWeakTable<BackboneLink[], ConcurrentDictionary<string, int>> Chosen = [];
 
-    /// <summary>Returns the site whose exchange with all others loads the busiest link least.</summary>
+    /// <summary>Returns the site whose exchange of models with all others has the shortest estimated time.</summary>
     /// <param name="hosts">The backbone node of each site.</param>
-    /// <remarks>Of equal sites, it takes the one with the fastest routes.</remarks>
+    /// <remarks>Of equal sites, it takes the one whose routes are fastest on average.</remarks>
     public static int FindBest(BackboneGraph graph, ImmutableArray<int> hosts)
     {
         if (graph.IsFullMesh || graph.IsMeshOfSites)
@@ -40,8 +43,18 @@ internal static class SiteConnectivity
                    .MinBy(load => load.BusiestSecondsPerBit),
         ];
 
+        var bits = graph.RoutedBits > 0 ? graph.RoutedBits : AssumedModelBits;
+
         // A model passes each link of its route twice.
-        return RouteLoad.ListLightest(exchanges).MinBy(
-            site => (2 * exchanges[site].TotalDelaySeconds) + (graph.RoutedBits * exchanges[site].TotalSecondsPerBit));
+        return RouteLoad.ListLeast(exchanges, load => EstimateSeconds(load, bits))
+            .MinBy(site => (2 * exchanges[site].TotalDelaySeconds) + (bits * exchanges[site].TotalSecondsPerBit));
+    }
+
+    /// <remarks>An episode waits for the busiest link, and for the farthest site with two slow starts of TCP.</remarks>
+    private static double EstimateSeconds(RouteLoad exchange, long bits)
+    {
+        var roundTrip = 2 * exchange.LongestDelaySeconds;
+        var slowStart = new CongestionWindow().AddMessage(bits, roundTrip, rate: 2 / exchange.BusiestSecondsPerBit);
+        return (bits * exchange.BusiestSecondsPerBit) + roundTrip + (2 * slowStart);
     }
 }

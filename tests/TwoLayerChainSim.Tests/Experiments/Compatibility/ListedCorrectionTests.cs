@@ -35,7 +35,7 @@ public class ListedCorrectionTests
         ("never advised more shards", "deadline with sites down"), ("use up its tolerance", "break a shard"),
         ("counted as a break by", "ledger attacks"), ("a fork repeats the uploads", "tuned mining rate"),
         ("trained again after a fork", "repeated training"), ("was compromised already", "beside compromised sites"),
-        ("at which they had spread", "mined blocks"),
+        ("at which they had spread", "mined blocks"), ("could fall into two shards", "in the server's shard"),
 
         ("kept queues", "the queues"), ("attackers on probation", "on probation"),
         ("Proposers took turns", "the proposers"), ("A malicious miner", "mined blocks"),

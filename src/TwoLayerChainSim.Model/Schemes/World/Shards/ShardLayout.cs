@@ -77,6 +77,16 @@ internal static class ShardLayout
         return [.. shards.DistinctBy(validators => string.Join(' ', validators))];
     }
 
+    /// <summary>Returns all sites by shard, beginning with a given site and the rest of its shard.</summary>
+    /// <remarks>It ignores the design, so that all designs of a study lose the same sites.</remarks>
+    public static ImmutableArray<int> OrderSites(WorldOptions world, int first)
+    {
+        int GetShard(int site) =>
+            world.Load.Tasks > 0 ? GetArea(site, world.Shards, world.MecNodes) : site / world.ShardSize;
+        var sites = Enumerable.Range(first, world.MecNodes).Select(site => site % world.MecNodes);
+        return [.. sites.GroupBy(GetShard).SelectMany(shard => shard)];
+    }
+
     /// <summary>Returns all validators by shard, from the shard of a site on; empty if all sites validate.</summary>
     public static ImmutableArray<int> OrderFewValidators(WorldOptions world, int site)
     {
