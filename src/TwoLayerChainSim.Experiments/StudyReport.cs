@@ -47,6 +47,7 @@ internal sealed class StudyReport(
         new(_ended, experiment.ExpectsVerdicts ? scenario.Settings.Verdicts : null)
         {
             NameDesign = experiment.Legend.Name,
+            DesignsById = _runs.Select(run => (run.Key.Scheme, run.Design)).DistinctBy(id => id.Scheme).ToDictionary(),
         };
 
     private Vocabulary Vocabulary => field ??= Vocabulary.Choose(

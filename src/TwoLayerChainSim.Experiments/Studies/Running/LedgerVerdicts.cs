@@ -17,6 +17,9 @@ internal sealed class LedgerVerdicts(IReadOnlyList<ReplicationResult> results, I
     /// <summary>Returns the name of a scheme or variant, given its id.</summary>
     public Func<string, string> NameDesign { get; init; } = id => id;
 
+    /// <summary>The designs of the ids that stand for a further study of a design.</summary>
+    public IReadOnlyDictionary<string, string> DesignsById { get; init; } = ImmutableDictionary<string, string>.Empty;
+
     /// <summary>
     /// The audit result (<see cref="ChainVerdict"/>) of each ledger, in no particular order. These are the rows of
     /// verdicts.csv.
@@ -55,10 +58,11 @@ internal sealed class LedgerVerdicts(IReadOnlyList<ReplicationResult> results, I
             return null;
         }
 
-        string[] designs = [.. worst.Select(row => row.Run.Scheme).Distinct()];
+        string[] ids = [.. worst.Select(row => row.Run.Scheme).Distinct()];
+        string[] designs = [.. ids.Select(id => DesignsById.GetValueOrDefault(id, id)).Distinct()];
         var names = designs.Length > 2 ? $"{designs.Length} designs" : string.Join(" and ", designs.Select(NameDesign));
         var failure = worst.Key.Kind == VerdictKind.Diverged ? "diverged" : "stopped making progress";
-        var all = results.Count(result => designs.Contains(result.Run.Scheme));
+        var all = results.Count(result => ids.Contains(result.Run.Scheme));
         var runs = all == 1 ? "" : $" in {worst.DistinctBy(row => row.Run).Count():N0} of {all:N0} runs";
         var reason = worst.First().Verdict.Reason;
         return $"A {(worst.Key.IsGlobal ? "global chain" : "local chain")} of {names} {failure}{runs}"

@@ -2,6 +2,7 @@ using TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Incentives.Stackelberg;
 using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.Schemes;
@@ -13,6 +14,9 @@ namespace TwoLayerChainSim.Experiments.Commands.Compare.Answer;
 internal sealed class CheatingAnswer
 {
     public const string Remedy = "--set pay-for=fresh-work";
+
+    public static readonly string SmallGroups =
+        $"The test passes all updates if it sees fewer than {FreshWork.MinUpdates}, as it can at a small site.";
 
     private const string FigureId = "cheating";
 
@@ -58,7 +62,7 @@ internal sealed class CheatingAnswer
         var underpaid = Phrases.Join(Paid.Where(option => option.Poisoned!.Kept.IsWorkUnderpaid).Select(Name));
 
         // Beside a user's reward, the short answer has no room for the protection of the other incentives.
-        var protections = Paid.Where(option => option is { Unchecked: not null, Poisoned.Kept.IsAnyonePaid: true })
+        var protections = Paid.Where(one => one is { Unchecked.Kept.Obstacle: null, Poisoned.Kept.Obstacle: null })
             .GroupBy(CheatingDecision.FindProtector)
             .ToLookup(same => same.First().HasOwnReward == Paid[0].HasOwnReward, DescribeProtection);
         string[] explanation =
@@ -84,12 +88,13 @@ internal sealed class CheatingAnswer
     /// <summary>Says what pay for fresh work does to the best free rider, and at worst to honest devices.</summary>
     private string DescribeRemedy()
     {
-        const string Limit = "Riders that adapt can pass.";
+        var arePassed = Paid.SelectMany(option => option.Tested).Any(rider => rider.Kept.HasAttackerProfit);
+        var limit = arePassed ? SmallGroups : "Riders that adapt can pass.";
         var options = Paid.Where(one => one is { BestRider.Kept.HasAttackerProfit: true, Tested: not [] }).ToArray();
         if (options.Length == 0)
         {
             var isOn = Paid.Any(option => option.Poisoned!.Settings.PaysForFreshWork);
-            return isOn ? $"The incentive pays only for fresh work. {Limit}" : "";
+            return isOn ? $"The incentive pays only for fresh work. {limit}" : "";
         }
 
         var profits = options.Select(option =>
@@ -98,7 +103,7 @@ internal sealed class CheatingAnswer
             .Max(pair => 1 - (pair.Second.HonestPay.Average() / pair.First.HonestPay.Average()));
         var honest = loss >= 0.005 ? $"lose up to {100 * loss:0} % of" : "keep";
         return $"Paying only for fresh work ({Remedy}) leaves a free rider a profit of {Phrases.Join(profits)}; "
-            + $"honest devices {honest} their pay. {Limit}";
+            + $"honest devices {honest} their pay. {limit}";
     }
 
     private string ExplainLowestPrice() => Paid.Any(option => option.Poisoned is
@@ -125,7 +130,7 @@ internal sealed class CheatingAnswer
         CheatingOutcome.MayPay => "may pay (too few replications)",
         CheatingOutcome.MakesProfit => $"pays {attack.Kept.Shortfall}",
         CheatingOutcome.IsStillPaid => "pays no better than honest work",
-        CheatingOutcome.Unknown => "cannot be judged (nobody was paid)",
+        CheatingOutcome.Unknown => $"cannot be judged ({attack.Kept.Obstacle})",
         _ => "does not pay",
     };
 
@@ -178,7 +183,8 @@ internal sealed class CheatingAnswer
 
     private ResultTable BuildBriefTable()
     {
-        var times = ColumnFormat.Choose(Metrics.Delay, Rows.Select(option => option.Delay));
+        var times = ColumnFormat.Choose(
+            Metrics.Delay, Rows.Where(option => option.HasEpisodes).Select(option => option.Delay.Mean));
         return BuildTable(
             "Profit of a device, and the publisher's bill, if honest work costs 1",
             (_, kept) => Format(kept.Average()), "Bill", times.Format);
@@ -204,7 +210,7 @@ internal sealed class CheatingAnswer
                 new("Poisoner", option => Describe(option, option.Poisoned, DescribeAttacker)),
                 new("Free rider", option => Describe(option, option.BestRider, DescribeAttacker)),
                 new(bill, option => Describe(option, option.AsAsked, own => Format(own.PublisherPay))),
-                new("Episode", option => formatTime(option.Delay)),
+                new("Episode", one => one.HasEpisodes ? formatTime(one.Delay.Mean) : one.Delay.Status.ToWords()),
             ],
             Rows) with
         {

@@ -109,9 +109,13 @@ internal sealed class DeviceReport(
         {
             yield return "Without training, every update counts as fresh work.";
         }
-        else if (totals is { IsWorkUnderpaid: true } or { IsAnyonePaid: false })
+        else if (totals is { IsWorkUnderpaid: true } || (!design.IsAnyonePaid && !point.HasStalled))
         {
             yield return "Honest updates can fail the test of fresh work, above all with noise or a small model.";
+        }
+        else if (point.Attacks.RidesFree && totals is { HasAttackerProfit: true })
+        {
+            yield return $"Free riders passed the test of fresh work. {CheatingAnswer.SmallGroups}";
         }
     }
 
@@ -164,7 +168,7 @@ internal sealed class DeviceReport(
     private IEnumerable<string> DescribeAttacking(Design[] designs) =>
         from design in designs
         where design.Has(Utility, Honest) && design.Has(Utility, Malicious) && design.Point.HasAttackingDevices
-        where design.IsAnyonePaid
+        where design.Obstacle is null
         let totals = design.SumUtilities()
         let isFreeRiding = design.Point.Attacks.UpdateAttack.StartsWith("free-rider", StringComparison.Ordinal)
         let kind = isFreeRiding ? "free riding" : "attack"
@@ -187,9 +191,9 @@ internal sealed class DeviceReport(
             yield return $"The reward does not cover the cost of honest work{Locate(underpaid)}.";
         }
 
-        if (Array.FindAll(designs, design => !design.IsAnyonePaid) is [_, ..] unpaid)
+        foreach (var same in designs.Where(design => design.Obstacle is not null).GroupBy(design => design.Obstacle))
         {
-            yield return $"Nobody was paid{Locate(unpaid)}.";
+            yield return $"The pay cannot be judged{Locate([.. same])}: {same.Key}.";
         }
     }
 
@@ -304,12 +308,14 @@ internal sealed class DeviceReport(
 
         public bool IsAnyonePaid => List(Income, Honest).Concat(List(Income, Malicious)).Any(run => run[^1] > 0);
 
+        public string? Obstacle => Earnings.FindObstacle(Point.Status, IsAnyonePaid);
+
         public Earnings SumUtilities() => new(
             [.. List(Utility, Malicious).Select(run => Point.Attacks.SybilIdentities * run[^1])],
             [.. List(Utility, Honest).Select(run => run[^1])],
             List(Income, Honest).Average(run => run[^1]) - List(Utility, Honest).Average(run => run[^1]))
         {
-            IsAnyonePaid = IsAnyonePaid,
+            Obstacle = Obstacle,
         };
 
         public bool Has(string quantity, string devices) => List(quantity, devices).Length > 0;

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
+using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Schemes;
@@ -21,7 +22,7 @@ internal enum CheatingOutcome
 
     DoesNotPay,
 
-    /// <summary>Nobody was paid, so the runs say nothing about the incentive.</summary>
+    /// <summary>The runs say nothing about the incentive, as when the chain has stopped.</summary>
     Unknown,
 }
 
@@ -50,7 +51,9 @@ internal sealed record CheatingOption(string Design, PointResult Point)
     /// <summary>The takings under the scenario's own attack, which all designs face; null if nobody is paid.</summary>
     public Takings? AsAsked => Takings.Measure(Point, Design) ?? Poisoned;
 
-    public double Delay => Point.FindMean(Design, Metrics.Delay)!.Value;
+    public DesignResult Delay => Point.Find(Design, Metrics.Delay)!;
+
+    public bool HasEpisodes => Delay.Status is not (DesignStatus.Stopped or DesignStatus.Idle);
 
     public bool HasIncentive => Point.Settings.Incentive != NoIncentive.Entry.Name;
 
@@ -113,7 +116,7 @@ internal static class CheatingDecision
 
     public static CheatingOutcome Judge(Takings attack) => attack switch
     {
-        { Kept.IsAnyonePaid: false } => CheatingOutcome.Unknown,
+        { Kept.Obstacle: not null } => CheatingOutcome.Unknown,
         { Kept.HasAttackPaid: true } => CheatingOutcome.Pays,
         { Kept.HasAttackPaid: null } => CheatingOutcome.MayPay,
         { Kept.HasAttackerProfit: true } => CheatingOutcome.MakesProfit,

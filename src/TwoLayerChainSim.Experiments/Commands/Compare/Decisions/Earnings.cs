@@ -10,8 +10,8 @@ internal sealed record Earnings(double[] Attacker, double[] Honest, double Hones
     /// <summary>The share of the cost of honest work below which a gain or a loss is negligible.</summary>
     private const double Margin = 0.05;
 
-    /// <summary>False if no payment was made, as on a chain that has stopped.</summary>
-    public bool IsAnyonePaid { get; init; } = true;
+    /// <summary>The reason why the utilities say nothing about the incentive; null if they do.</summary>
+    public string? Obstacle { get; init; }
 
     /// <summary>True if an attacker makes a profit, and more than an honest device; null if unconfirmed.</summary>
     public bool? HasAttackPaid
@@ -29,15 +29,25 @@ internal sealed record Earnings(double[] Attacker, double[] Honest, double Hones
         }
     }
 
-    public bool HasAttackerProfit => Attacker.Length > 0 && Attacker.Average() > Margin * HonestCost;
+    public bool HasAttackerProfit =>
+        Obstacle is null && Attacker.Length > 0 && Attacker.Average() > Margin * HonestCost;
 
     /// <summary>The words after "paid" for an attack that was not better than honest work.</summary>
     public string Shortfall =>
         (Honest.Average() - Attacker.Average() > Margin * HonestCost ? "less" : "no better") + " than honest work";
 
-    public bool DoesWorkBreakEven => Math.Abs(Honest.Average()) <= Margin * HonestCost;
+    public bool DoesWorkBreakEven => Obstacle is null && Math.Abs(Honest.Average()) <= Margin * HonestCost;
 
-    /// <summary>True if payments were made, but honest devices make a loss in every run.</summary>
+    /// <summary>True if the incentive leaves honest devices with a loss in every run.</summary>
     public bool IsWorkUnderpaid =>
-        IsAnyonePaid && Honest.Length > 0 && Honest.All(utility => utility < -Margin * HonestCost);
+        Obstacle is null && Honest.Length > 0 && Honest.All(utility => utility < -Margin * HonestCost);
+
+    /// <summary>Returns the <see cref="Obstacle"/> of a design. Without new blocks, no work is paid.</summary>
+    public static string? FindObstacle(DesignStatus status, bool isAnyonePaid) => status switch
+    {
+        _ when !isAnyonePaid => "nobody was paid",
+        DesignStatus.Stopped => "the design stopped",
+        DesignStatus.Idle => "most episodes used no update",
+        _ => null,
+    };
 }

@@ -38,7 +38,8 @@ internal sealed record Takings(ScenarioSettings Settings, double[] HonestPay, do
         var (honestPay, attackerPay) = (Divide(income), Divide(Read("income_malicious"), identities));
         var kept = new Earnings(Divide(ofAttackers, identities), Divide(utility), HonestCost: 1)
         {
-            IsAnyonePaid = honestPay.Sum() + attackerPay.Sum() > 0,
+            Obstacle = Earnings.FindObstacle(
+                point.Find(design, Metrics.Delay)!.Status, isAnyonePaid: honestPay.Sum() + attackerPay.Sum() > 0),
         };
         return new Takings(settings, honestPay, attackerPay, kept)
         {

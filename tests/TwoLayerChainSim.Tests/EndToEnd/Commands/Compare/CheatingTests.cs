@@ -141,6 +141,21 @@ public class CheatingTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.DoesNotMatch("does not pay|stops poisoners|does not cover", reply.Text);
     }
 
+    [Theory]
+    [InlineData("compare", "stackelberg,contract", "cannot be judged (the design stopped)")]
+    [InlineData("run", "joint", "The pay cannot be judged: the design stopped.")]
+    public void One_paid_episode_before_a_stop_gives_no_verdict(string command, string incentives, string expected)
+    {
+        var reply = CommandReply.Ask(
+            $"{command} {Small} --designs two-layer --incentive {incentives} --crashed 2 --replications 2 "
+                + "--set learning.model=softmax --set learning.samples-per-device=16 --verbose",
+            study.NewFolder());
+
+        Assert.Contains(expected, reply.Text);
+        Assert.Contains("A global chain of two-layer stopped", reply.Text);
+        Assert.DoesNotMatch("not pay|no better|stops poisoners|does not cover", reply.Text);
+    }
+
     [Fact]
     public void A_run_that_pays_nobody_judges_neither_the_attack_nor_the_reward()
     {
@@ -149,7 +164,7 @@ public class CheatingTests(TinyStudy study) : IClassFixture<TinyStudy>
                 + "--set learning.model=softmax --set learning.samples-per-device=16 --verbose",
             study.NewFolder());
 
-        Assert.Contains("Nobody was paid.", reply.Text);
+        Assert.Contains("The pay cannot be judged: nobody was paid.", reply.Text);
         Assert.DoesNotMatch("did not pay|does not cover", reply.Text);
     }
 
