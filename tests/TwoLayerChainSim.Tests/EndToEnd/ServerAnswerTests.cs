@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
@@ -115,6 +116,14 @@ public class ServerAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
                 + $"--set backbone.server-site={server}");
 
         Assert.StartsWith("Two-layer stopped", reply.Text);
+    }
+
+    [Fact]
+    public void A_crash_does_not_hide_the_error_of_more_shards_than_sites()
+    {
+        var result = InProcessCli.RunAsTyped("run --sites 2 --set gmuc.shards=4 --crashed 1 --dry-run".Split(' '));
+
+        Assert.Contains("gmuc.shards: found 4", result.Error);
     }
 
     [Fact]

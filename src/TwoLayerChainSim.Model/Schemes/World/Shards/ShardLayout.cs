@@ -81,8 +81,9 @@ internal static class ShardLayout
     /// <remarks>It ignores the design, so that all designs of a study lose the same sites.</remarks>
     public static ImmutableArray<int> OrderSites(WorldOptions world, int first)
     {
-        int GetShard(int site) =>
-            world.Load.Tasks > 0 ? GetArea(site, world.Shards, world.MecNodes) : site / world.ShardSize;
+        // Options ask for this order before a scenario with more shards than sites is refused.
+        var size = Math.Max(1, world.ShardSize);
+        int GetShard(int site) => world.Load.Tasks > 0 ? GetArea(site, world.Shards, world.MecNodes) : site / size;
         var sites = Enumerable.Range(first, world.MecNodes).Select(site => site % world.MecNodes);
         return [.. sites.GroupBy(GetShard).SelectMany(shard => shard)];
     }

@@ -142,30 +142,19 @@ public class CheatingTests(TinyStudy study) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData("compare", "stackelberg,contract", "cannot be judged (the design stopped)")]
-    [InlineData("run", "joint", "The pay cannot be judged: the design stopped.")]
-    public void One_paid_episode_before_a_stop_gives_no_verdict(string command, string incentives, string expected)
+    [InlineData("compare --incentive stackelberg,contract --crashed 2", "cannot be judged (the design stopped)")]
+    [InlineData("run --incentive joint --crashed 2", "The pay cannot be judged: the design stopped.")]
+    [InlineData("run --incentive stackelberg --compromised 1", "The pay cannot be judged: nobody was paid.")]
+    public void A_stopped_design_gives_no_verdict_on_the_attack_or_the_reward(string command, string expected)
     {
         var reply = CommandReply.Ask(
-            $"{command} {Small} --designs two-layer --incentive {incentives} --crashed 2 --replications 2 "
+            $"{command} {Small} --designs two-layer --replications 2 "
                 + "--set learning.model=softmax --set learning.samples-per-device=16 --verbose",
             study.NewFolder());
 
         Assert.Contains(expected, reply.Text);
         Assert.Contains("A global chain of two-layer stopped", reply.Text);
         Assert.DoesNotMatch("not pay|no better|stops poisoners|does not cover", reply.Text);
-    }
-
-    [Fact]
-    public void A_run_that_pays_nobody_judges_neither_the_attack_nor_the_reward()
-    {
-        var reply = CommandReply.Ask(
-            $"run {Small} --designs two-layer --incentive stackelberg --compromised 1 --replications 2 "
-                + "--set learning.model=softmax --set learning.samples-per-device=16 --verbose",
-            study.NewFolder());
-
-        Assert.Contains("The pay cannot be judged: nobody was paid.", reply.Text);
-        Assert.DoesNotMatch("did not pay|does not cover", reply.Text);
     }
 
     private static double Number(Dictionary<string, string> row, string column) =>
