@@ -142,6 +142,19 @@ public class CheatingTests(TinyStudy study) : IClassFixture<TinyStudy>
     }
 
     [Theory]
+    [InlineData(8, true)]
+    [InlineData(24, false)]
+    public void The_answer_says_if_sites_are_too_small_to_test_fresh_work(int devices, bool isTooSmall)
+    {
+        var reply = CommandReply.Ask(
+            $"run --designs two-layer --sites 4 --devices {devices} --episodes 3 --replications 2 --attackers 15% "
+                + "--attack free-rider-noise --incentive stackelberg --set pay-for=fresh-work --verbose",
+            study.NewFolder());
+
+        Assert.Equal(isTooSmall, reply.Text.Contains("passes all updates if it sees fewer than 3"));
+    }
+
+    [Theory]
     [InlineData("compare --incentive stackelberg,contract --crashed 2", "cannot be judged (the design stopped)")]
     [InlineData("run --incentive joint --crashed 2", "The pay cannot be judged: the design stopped.")]
     [InlineData("run --incentive stackelberg --compromised 1", "The pay cannot be judged: nobody was paid.")]
