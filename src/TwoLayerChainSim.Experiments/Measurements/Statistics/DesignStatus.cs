@@ -41,6 +41,10 @@ internal static class DesignStatusWords
     public static bool HasTrained(this DesignStatus status) =>
         status is DesignStatus.Worked or DesignStatus.ExcludesHonest;
 
+    /// <summary>Returns false if a design stopped or idled, so that its time is not that of an episode.</summary>
+    public static bool HasEpisodes(this DesignStatus status) =>
+        status is not (DesignStatus.Stopped or DesignStatus.Idle);
+
     public static bool IsEligible(this DesignStatus status) => !status.HasFailed() && status != DesignStatus.Unattacked;
 
     /// <summary>Returns the words for a table or a figure.</summary>

@@ -53,7 +53,7 @@ internal sealed record CheatingOption(string Design, PointResult Point)
 
     public DesignResult Delay => Point.Find(Design, Metrics.Delay)!;
 
-    public bool HasEpisodes => Delay.Status is not (DesignStatus.Stopped or DesignStatus.Idle);
+    public bool HasEpisodes => Delay.Status.HasEpisodes();
 
     public bool HasIncentive => Point.Settings.Incentive != NoIncentive.Entry.Name;
 

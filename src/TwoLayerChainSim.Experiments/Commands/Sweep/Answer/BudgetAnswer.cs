@@ -170,7 +170,7 @@ internal sealed class BudgetAnswer(
             from point in series.Index()
             let result = grid.Collect(point.Item, metric)
             where result is not null
-            where metric != Metrics.Delay || result.Status is not (DesignStatus.Stopped or DesignStatus.Idle)
+            where metric != Metrics.Delay || result.Status.HasEpisodes()
             select (point.Index + 1.0, Estimate.OfMean([.. result.Values.Values]).ClipToRange(metric));
         var label = swept.Labels.Describe(series[0], _otherAxes.Length > 0 ? _otherAxes : [Swept.Scheme]);
         return CurveChart.NumberedCurve(label, number, estimates);
