@@ -88,7 +88,8 @@ internal sealed class CheatingAnswer
     /// <summary>Says what pay for fresh work does to the best free rider, and at worst to honest devices.</summary>
     private string DescribeRemedy()
     {
-        var arePassed = Paid.SelectMany(option => option.Tested).Any(rider => rider.Kept.HasAttackerProfit);
+        var arePassed = Paid.SelectMany(option => option.Ridden.Concat(option.Tested))
+            .Any(rider => rider is { Settings.PaysForFreshWork: true, Kept.HasAttackerProfit: true });
         var limit = arePassed ? SmallGroups : "Riders that adapt can pass.";
         var options = Paid.Where(one => one is { BestRider.Kept.HasAttackerProfit: true, Tested: not [] }).ToArray();
         if (options.Length == 0)

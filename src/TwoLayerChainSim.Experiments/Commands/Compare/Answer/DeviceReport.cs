@@ -109,7 +109,7 @@ internal sealed class DeviceReport(
         {
             yield return "Without training, every update counts as fresh work.";
         }
-        else if (totals is { IsWorkUnderpaid: true } || (!design.IsAnyonePaid && !point.HasStalled))
+        else if (totals is { IsWorkUnderpaid: true } || (!design.IsAnyonePaid && point.Status.HasEpisodes()))
         {
             yield return "Honest updates can fail the test of fresh work, above all with noise or a small model.";
         }

@@ -155,6 +155,20 @@ public class CheatingTests(TinyStudy study) : IClassFixture<TinyStudy>
     }
 
     [Theory]
+    [InlineData("run --incentive contract --budget 1.2", "nobody was paid", "can fail the test")]
+    [InlineData("compare --incentive stackelberg,deadline", "fewer than 3", "Riders that adapt")]
+    public void The_answer_on_fresh_work_names_no_false_cause(string command, string cause, string falseCause)
+    {
+        var reply = CommandReply.Ask(
+            $"{command} --designs two-layer --sites 4 --devices 8 --episodes 3 --replications 2 --attackers 15% "
+                + "--set pay-for=fresh-work --verbose",
+            study.NewFolder());
+
+        Assert.Contains(cause, reply.Text);
+        Assert.DoesNotContain(falseCause, reply.Text);
+    }
+
+    [Theory]
     [InlineData("compare --incentive stackelberg,contract --crashed 2", "cannot be judged (the design stopped)")]
     [InlineData("run --incentive joint --crashed 2", "The pay cannot be judged: the design stopped.")]
     [InlineData("run --incentive stackelberg --compromised 1", "The pay cannot be judged: nobody was paid.")]
