@@ -29,8 +29,7 @@ internal sealed class StressExperiment : Experiment
     };
 
     /// <remarks>A search cannot write devices.csv.</remarks>
-    public static bool SearchesLimits(ResolvedScenario scenario) => !scenario.Former.StressRunsOnlyTrials
-        && scenario.Settings is
+    public static bool SearchesLimits(ResolvedScenario scenario) => scenario.Settings is
         { Stress.Suite: SuiteVersion.None, Compare.HasDesigns: true, DeviceTable: not DeviceTable.Always };
 
     public override StudyAnalysis Analyse(StudyResults results) =>

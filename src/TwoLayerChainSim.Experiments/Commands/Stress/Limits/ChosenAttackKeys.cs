@@ -23,14 +23,9 @@ internal sealed record ChosenAttackKeys(ResolvedScenario System, bool IsOfSites,
     {
         get
         {
-            if (!System.IsChosen(AttackSuite.PlacementKey) || System.Former.StressTriesFewerAttacks)
+            if (!System.IsChosen(AttackSuite.PlacementKey))
             {
                 return false;
-            }
-
-            if (System.Former.StressKeepsFewerKeys)
-            {
-                return !IsOfSites && !HasGivenSites;
             }
 
             // --compromised brings this placement.
@@ -100,7 +95,6 @@ internal sealed record ChosenAttackKeys(ResolvedScenario System, bool IsOfSites,
     {
         AttackSuite.IdentitiesKey => true,
         AttackSuite.PlacementKey => KeepsPlacement,
-        _ when System.Former.StressKeepsFewerKeys => false,
         AttackSuite.StrengthKey => IsStrengthMeantFor(attack),
         _ => true,
     };

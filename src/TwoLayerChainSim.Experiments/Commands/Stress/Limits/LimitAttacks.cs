@@ -88,7 +88,6 @@ internal static class LimitAttacks
     /// <remarks>Sites that are together can stall the shard that would carry their poison.</remarks>
     public static LimitAttack[] List(LimitKind kind, ResolvedScenario system) => kind switch
     {
-        LimitKind.DevicesModel when system.Former.StressTriesFewerAttacks => OfSuiteOnModel,
         LimitKind.DevicesModel =>
             AddPlacements([.. ListOwn(system), .. OfSuiteOnModel, .. ListBeyondSuite(system)], system),
         LimitKind.DevicesLedger => OnLocalLedger,
@@ -107,7 +106,7 @@ internal static class LimitAttacks
         var world = system.Settings.World;
         var hasRobustSites = world.CountToleratedInCell(world.DevicesPerMec + 1) > 0;
         var placed = (
-            from attack in hasRobustSites && !system.Former.StressSharesNoRuns ? attacks : []
+            from attack in hasRobustSites ? attacks : []
             where attack.Definition.Settings.Contains(AttackSuite.Sybils) && attack.Placement is null
             let unplaced = attack with { IsTriedAlone = false }
             let fewest = Place(unplaced, "fewest-per-cell", suffix: "fewest")
@@ -120,16 +119,11 @@ internal static class LimitAttacks
 
     private static LimitAttack[] ListOfSitesOnModel(ResolvedScenario system)
     {
-        var (settings, former) = (system.Settings, system.Former);
+        var settings = system.Settings;
 
         // Where the sites do not average, a colluding site passes the huge update on.
         var colluding = settings.AveragesAtSites ? BadSite with { Words = "reversed mean" } : BadSite;
-        LimitAttack[] lying = settings.AveragesAtSites && !former.StressTriesFewerAttacks ? [LyingSite] : [];
-        if (former.StressSharesNoRuns)
-        {
-            return [colluding, Spread(colluding), .. lying];
-        }
-
+        LimitAttack[] lying = settings.AveragesAtSites ? [LyingSite] : [];
         LimitAttack[] all = [colluding, .. lying, .. CanLeaderOmit(settings) ? new[] { OmittingLeader } : []];
         return [.. all.SelectMany(attack => new[] { attack, Spread(attack) })];
     }

@@ -63,11 +63,6 @@ internal sealed class LimitExperiment : Experiment
 
     public override bool Run(StudyRunner runner, Preparation prepared)
     {
-        if (Scenario.Former.StressAddsNoRuns)
-        {
-            return true;
-        }
-
         var part = runner.Part;
         var own = _plan.Questions.GroupBy(question => _plan.GetLeadingDesign(question.Design))
             .Where((_, index) => index % part.Count == part.Number - 1).SelectMany(design => design).ToArray();

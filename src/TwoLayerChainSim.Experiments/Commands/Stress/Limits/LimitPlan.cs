@@ -34,7 +34,7 @@ internal sealed class LimitPlan
         var world = scenario.Settings.World;
         var devices = Rounding.Nearest(world.Attacks.MaliciousFraction * world.DeviceCount);
         Given = (devices, world.Attacks.MaliciousMecNodes);
-        var keepsReplications = scenario.IsChosen("stress.replications") || scenario.Former.StressRepeatsAllRows;
+        var keepsReplications = scenario.IsChosen("stress.replications");
         AsideReplications = keepsReplications ? Settings.Replications : 1;
 
         var chosen = FindChosenDesigns(scenario);
@@ -47,13 +47,13 @@ internal sealed class LimitPlan
             .All(BackdoorSetup.IsPossible);
 
         // The robust designs replace the hardened ones in the answer, but released files have their rows.
-        var aside = chosen is null && !scenario.Former.StressAddsNoRuns ? BuiltInVariants.Hardened : [];
+        var aside = chosen is null ? BuiltInVariants.Hardened : [];
         LimitQuestion[] all = [.. rows.SelectMany(row => Ask(row, isAside: aside.Contains(row.Key.Scheme)))];
         Baselines =
             [.. all.Where(one => one.IsOfSites).Select(one => one.PlanBaseline() with { IsAside = one.IsAside })];
         LimitQuestion[] asked = [.. all.Where(question => question.Counts is not [])];
         Unasked = [.. all.ExceptBy(asked.Select(one => one.Design), one => one.Design).Where(one => !one.IsAside)];
-        Questions = [.. scenario.Former.StressSharesNoRuns ? asked : SharedRuns.AddGuides(asked)];
+        Questions = [.. SharedRuns.AddGuides(asked)];
     }
 
     private static string[] Blockchains =>
@@ -126,8 +126,7 @@ internal sealed class LimitPlan
 
     /// <summary>Returns whether all sites are alike, and nothing but the global chain connects them.</summary>
     private static bool AreSitesIndependent(ResolvedScenario timed) =>
-        !timed.Former.StressSharesNoRuns
-        && timed.Settings is { IsBuiltIn: true, HasUnequalData: false }
+        timed.Settings is { IsBuiltIn: true, HasUnequalData: false }
         && timed.Settings.World is
         {
             Shards: 1, Tasks: 1, Load.Tasks: 0, DeviceFile: null, BackboneFile: null, Devices.TraceFile: null,
@@ -154,12 +153,7 @@ internal sealed class LimitPlan
             return [.. Plain];
         }
 
-        return scenario.Former switch
-        {
-            { StressAddsNoRuns: true } => [.. Plain, .. BuiltInVariants.Hardened],
-            { StressOmitsServer: true } => [.. Blockchains],
-            _ => [.. Blockchains, BuiltInVariants.CentralRobustId],
-        };
+        return [.. Blockchains, BuiltInVariants.CentralRobustId];
     }
 
     /// <summary>Lengthens the runs of a design, so that the attack acts in all episodes that judge it.</summary>
@@ -167,7 +161,7 @@ internal sealed class LimitPlan
     {
         var (episodes, first) = (design.Settings.Episodes, design.Settings.World.Attacks.FirstEpisode);
         var needed = first - 1 + Math.Min(episodes, PointStatuses.JudgedEpisodes);
-        return needed > episodes && !design.Former.StressIgnoresLateAttacks
+        return needed > episodes
             ? design.Changed(new ScenarioOverride(Flag.Episodes.Key, $"{needed}", AttackSuite.Key))
             : design;
     }
@@ -209,8 +203,7 @@ internal sealed class LimitPlan
         var drawsVoters = replications > 1 && own.FewerVoters is not null;
 
         // Only an update check lets training change the votes, and a user's program may take hours to train.
-        var confirmsWithTraining = own.Trains && settings.Check != QualityCheck.None && !MayHaveOwnModel(own)
-            && !own.Former.StressNeverTrainsLedgers;
+        var confirmsWithTraining = own.Trains && settings.Check != QualityCheck.None && !MayHaveOwnModel(own);
         var ledgerOfSites = Create(LimitKind.SitesLedger, timed, sites);
         LimitQuestion[] questions =
         [

@@ -108,12 +108,8 @@ internal sealed record LimitQuestion(
     /// <summary>Returns the question without the attacks that the user's settings rule out or make equal.</summary>
     public LimitQuestion FitAttacksToChoices()
     {
-        var attacks = Attacks.Where(attack => !Chosen.RulesOut(attack));
-        if (!System.Former.StressTriesFewerAttacks)
-        {
-            attacks = attacks.DistinctBy(attack => string.Join(' ', ListSettings(attack.Definition)));
-        }
-
+        var attacks = Attacks.Where(attack => !Chosen.RulesOut(attack))
+            .DistinctBy(attack => string.Join(' ', ListSettings(attack.Definition)));
         return this with { Attacks = [.. attacks.Select(Chosen.AddToMeaning)] };
     }
 
@@ -152,7 +148,7 @@ internal sealed record LimitQuestion(
     {
         LimitKind.SitesLedger => 0,
         LimitKind.SitesModel => Math.Max(count, Given.Devices),
-        LimitKind.DevicesLedger when !System.Former.StressAddsSitesToLocalChains => 0,
+        LimitKind.DevicesLedger => 0,
         _ => Given.Sites,
     };
 

@@ -31,8 +31,6 @@ internal sealed class LimitSearch(LimitQuestion question, Func<RunKey, Replicati
 
     public bool HasEnded { get; private set; }
 
-    private int Width => question.System.Former.StressSharesNoRuns ? 1 : ParallelTrials;
-
     /// <summary>Estimates the runs of a search, from those of the default designs with 10 sites × 10 devices.</summary>
     public static int CountTypicalRuns(LimitQuestion question)
     {
@@ -74,7 +72,8 @@ internal sealed class LimitSearch(LimitQuestion question, Func<RunKey, Replicati
         }
 
         var limit = _judge.Conclude();
-        var runs = limit.IsUnknown ? [] : PlanFirstOpen([new(TryOnce(SelectForChart(limit), question.Counts), Width)]);
+        var step = new SearchStep(TryOnce(SelectForChart(limit), question.Counts), ParallelTrials);
+        var runs = limit.IsUnknown ? [] : PlanFirstOpen([step]);
         _hasChart = runs is [];
         return runs;
     }
@@ -111,7 +110,7 @@ internal sealed class LimitSearch(LimitQuestion question, Func<RunKey, Replicati
             new(unsettled.Select(Settle)),
             new(TryOnce(alone, held.Take(1))),
             new(TryOnce(climbing, limit.Break is null ? reached : held)),
-            new(ListUnrefuted(limit, promising, isLong: false), question.IsOfModel ? Width : 1),
+            new(ListUnrefuted(limit, promising, isLong: false), question.IsOfModel ? ParallelTrials : 1),
             new(ListUnrefuted(limit, SelectForConfirmation(limit), isLong: true)),
             new(TryOnce(SelectForChart(limit), reached)),
             new(TryOnce(question.Attacks[..1], question.CaptureCounts)),
@@ -140,8 +139,7 @@ internal sealed class LimitSearch(LimitQuestion question, Func<RunKey, Replicati
 
     /// <summary>Returns whether a model only just held, so that by chance fewer devices may break it.</summary>
     private bool IsNearBreak(TrialSample sample) =>
-        question is { Kind: LimitKind.DevicesModel, System.Former.StressTriesFewerAttacks: false }
-        && !sample.BreaksMostRuns && !sample.Runs.All(run => run.IsFarFromBreak);
+        question.Kind == LimitKind.DevicesModel && !sample.BreaksMostRuns && !sample.Runs.All(run => run.IsFarFromBreak);
 
     private IEnumerable<LimitAttack> SelectForConfirmation(Limit limit)
     {
