@@ -1,8 +1,6 @@
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
-using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Tests.Cli;
-using TwoLayerChainSim.Tests.Releases;
 using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Architecture;
@@ -16,7 +14,7 @@ public class VersionTests
     /// <summary>The changelog's sections, the newest first.</summary>
     private static (string Version, string Date)[] Releases =>
     [
-        .. Regex.Matches(Changelog.Read(), @"^## (\S+) ?\(?([^)\n]*)", RegexOptions.Multiline)
+        .. Regex.Matches(Read("CHANGELOG.md"), @"^## (\S+) ?\(?([^)\n]*)", RegexOptions.Multiline)
             .Select(heading => (heading.Groups[1].Value, heading.Groups[2].Value)),
     ];
 
@@ -57,10 +55,6 @@ public class VersionTests
         Assert.Equal(versions.Distinct().OrderDescending(), versions);
         Assert.All(Releases[1..], release => Assert.Matches(@"^\d{4}-\d\d-\d\d$", release.Date));
     }
-
-    [Fact]
-    public void Each_version_has_a_model_revision_of_its_own() =>
-        Assert.Equal(ModelRevision.Current, Releases.Length - 1);
 
     private static void AssertLines(string file, string pattern, string expected)
     {

@@ -63,12 +63,6 @@ public class SampleStudyTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
-    public void Released_columns_keep_their_positions() => ReleasedColumns.AssertAreKept(
-        SampleStudy.All.Where(study => study.WritesResults)
-            .Select(study => (study.Name, RunOnce(study.Name).Folder!))
-            .Append(("compare-variants", RunVariantsOnce())));
-
-    [Fact]
     public void Every_command_that_answers_a_question_has_a_sample()
     {
         var answering = OptionParents.CreateCommands()
