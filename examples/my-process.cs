@@ -1,4 +1,4 @@
-#:package TwoLayerChainSim@0.11.*
+#:package TwoLayerChainSim@0.12.*
 #:property PublishAot=false
 using SimSharp;
 using TwoLayerChainSim;

@@ -1,4 +1,4 @@
-#:package TwoLayerChainSim@0.11.*
+#:package TwoLayerChainSim@0.12.*
 #:property PublishAot=false
 using TwoLayerChainSim;
 using TwoLayerChainSim.Model.Schemes;

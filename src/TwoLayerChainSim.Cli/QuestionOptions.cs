@@ -24,7 +24,6 @@ internal static class QuestionOptions
         Keys = [.. SharedOptions.GetOverrides(parsed)],
         Variants = [.. parsed.GetValue(SharedOptions.Variant) ?? []],
         IsQuick = parsed.GetValue(SharedOptions.Quick),
-        Revision = FindResumedStudy(parsed)?.Revision ?? ModelRevision.Current,
     };
 
     private static string ReadText(Flag flag, string text)
@@ -58,9 +57,4 @@ internal static class QuestionOptions
 
         return option;
     }
-
-    private static StoredConfig? FindResumedStudy(ParseResult parsed) => parsed.GetValue(SharedOptions.Resume)
-        && EarlierStudy.Read(SharedOptions.GetSettings(parsed).Location.Output!, new DiskStore()) is { } earlier
-            ? StoredConfig.Find(earlier.Basis)
-            : null;
 }

@@ -17,11 +17,6 @@ internal static class ScenarioSource
         return result.Scenario;
     }
 
-    /// <summary>Warns if the model was corrected since a stored scenario was written.</summary>
-    /// <param name="points">The scenarios that the command simulates.</param>
-    public static void PrintCorrections(ResolvedScenario scenario, IEnumerable<ResolvedScenario> points) =>
-        PrintDiagnostics(ModelRevision.WarnOfCorrections(scenario, points));
-
     /// <summary>Writes the diagnostics to standard error, followed by the number of errors if there are any.</summary>
     public static void PrintDiagnostics(IReadOnlyCollection<ScenarioDiagnostic> diagnostics)
     {

@@ -26,7 +26,7 @@ internal sealed class StudyPipeline(TimeProvider clock) : IExperimentRunner
     {
         var preparing = new ExperimentProgress(Done: 0, Total: 0, "preparing the data");
         progress.Report(preparing);
-        using var programs = new LearningPrograms(cancellation, settings.Location)
+        using var programs = new LearningPrograms(cancellation)
         {
             Notify = notice => progress.Report(preparing with { Notice = notice }),
         };
@@ -38,13 +38,12 @@ internal sealed class StudyPipeline(TimeProvider clock) : IExperimentRunner
         }
 
         var recorded = StudyFacts.RecordInputs(runner.Introduce(experiment.Scenario), prepared.Runs, prepared.Data);
-        using var folder = runner.Folder = OpenFolder(experiment, recorded, prepared, runner, settings.Location);
+        using var folder = runner.Folder = OpenFolder(experiment, recorded, prepared, settings.Location);
         if (folder.Finished is { } manifest)
         {
             return DescribeFinishedFolder(folder.Path, manifest);
         }
 
-        prepared = prepared with { Runs = [.. prepared.Runs.ExceptBy(folder.OmittedRuns, run => run.Key)] };
         runner.RecordsDevices = experiment.WantsDevices && experiment.FindObstacleToDevices() is null;
         folder.EngineName = settings.Calendar().Name;
         var isComplete = Execute(experiment, prepared, runner, settings);
@@ -78,8 +77,7 @@ internal sealed class StudyPipeline(TimeProvider clock) : IExperimentRunner
     }
 
     private ResultFolder OpenFolder(
-        Experiment experiment, ResolvedScenario recorded, Preparation prepared, StudyRunner runner,
-        ResultLocation location)
+        Experiment experiment, ResolvedScenario recorded, Preparation prepared, ResultLocation location)
     {
         var (yaml, runIdPrefix) = experiment.Identify(recorded, prepared);
         RunKey[] keys = experiment.IsSearch
@@ -91,9 +89,7 @@ internal sealed class StudyPipeline(TimeProvider clock) : IExperimentRunner
             IsOpen = experiment.IsSearch,
             Configuration = runIdPrefix,
         };
-        return ResultFolder.Create(
-            location, plan, new DiskStore(), clock,
-            objection: experiment.IsSearch ? null : kept => ResumeCheck.FindObjection(kept, prepared.Runs, runner));
+        return ResultFolder.Create(location, plan, new DiskStore(), clock);
     }
 
     /// <returns>True if all runs ended, false for a partial answer, and null if the study has no answer.</returns>
@@ -120,9 +116,8 @@ internal sealed class StudyPipeline(TimeProvider clock) : IExperimentRunner
     /// <summary>Returns the outcome of <c>--resume</c> on a folder that an earlier command completed.</summary>
     private static ExperimentOutcome DescribeFinishedFolder(string path, Manifest manifest)
     {
-        var version = manifest.Version == ToolVersion.Text ? string.Empty : $", of version {manifest.Version}";
         var outcomes = manifest.CensoredRuns.Select(run => RunOutcome.Parse(run.Reason));
-        return CreateNotice(path, $"The results were complete already{version}; nothing was run.") with
+        return CreateNotice(path, "The results were complete already; nothing was run.") with
         {
             Failure = FailedRuns.Summarise(outcomes, manifest.PlannedRuns),
             IsAsExpected = manifest.Verdicts.All(verdict => verdict.IsAsExpected != false),

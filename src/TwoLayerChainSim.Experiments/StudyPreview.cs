@@ -15,7 +15,7 @@ internal static class StudyPreview
         Experiment experiment, ExperimentSettings settings, RunCache cache, IProgress<ExperimentProgress> progress,
         CancellationToken cancellation)
     {
-        using var programs = new LearningPrograms(cancellation, settings.Location);
+        using var programs = new LearningPrograms(cancellation);
         var runner = new StudyRunner(settings, programs, progress, cancellation) { Cache = cache };
         var prepared = experiment.Prepare(runner);
         var plan = new ResultPlan(experiment.Scenario.Name, string.Empty, experiment.SweptKeys, []) { IsOpen = true };

@@ -12,10 +12,6 @@ namespace TwoLayerChainSim.Experiments;
 internal sealed class StudyReport(
     Experiment experiment, ResolvedScenario scenario, Preparation prepared, ResultFolder folder, bool isInterrupted)
 {
-    private const string OtherBuildNote =
-        "The runs were made by another build, whose model may differ; config.yaml has their settings. "
-        + "No episode was simulated again to play or explain it.";
-
     private const string NoCountsNote =
         "An earlier release made the runs, so attacks and checks were not counted; the setup is that of the scenario.";
 
@@ -77,7 +73,7 @@ internal sealed class StudyReport(
     /// <summary>Writes the tables, figures and page, and returns the answer with which the page opens.</summary>
     public ExperimentOutcome Publish(int threads)
     {
-        var canReplay = !isInterrupted && !folder.HasRunsOfAnotherModel
+        var canReplay = !isInterrupted
             && _runs.DistinctBy(run => run.Scenario).All(run => !run.Scenario.Settings.HasOwnRules);
         var results = new StudyResults(folder, _runs, Ledgers, canReplay, threads);
         var analysis = experiment.Analyse(results);
@@ -221,7 +217,6 @@ internal sealed class StudyReport(
             .. ReplacedValues.ListOfDesigns(scenario, _runs, legend),
             .. Caveat.From(CaveatKind.ProgramWarning, LearningPrograms.ListWarnings(_runs)),
             .. Caveat.From(CaveatKind.LeakedState, FailedRuns.DescribeLeakedState(_ended)),
-            .. Caveat.From(CaveatKind.OtherBuild, folder.HasRunsOfAnotherModel ? OtherBuildNote : ""),
             .. Caveat.From(CaveatKind.Overload, FailedRuns.DescribeOverloads(atPoints, legend)),
             .. Caveat.From(CaveatKind.Diverged, FailedRuns.DescribeDivergence(atPoints, legend)),
             .. Caveat.From(CaveatKind.HeavyLoad, _loadWarnings),
@@ -248,15 +243,6 @@ internal sealed class StudyReport(
             yield return new Caveat(CaveatKind.Interrupted, experiment.IsSearch
                 ? $"Interrupted: finished runs are saved; {resume} continues."
                 : $"Interrupted: {finished} of {_runs.Count} runs finished and were kept; {resume} does the others.");
-        }
-
-        if (folder.OmittedRuns.Count > 0)
-        {
-            var omitted = folder.OmittedRuns[0];
-            var example = omitted.Swept.Select(swept => swept.ToString()).Prepend(omitted.Scheme);
-            var runs = Phrases.Count([folder.OmittedRuns.Count], "run");
-            yield return new Caveat(CaveatKind.LeftOut, $"The answer omits {runs} that the build of these parts did "
-                + $"not plan, such as {string.Join(", ", example)}. To get them, repeat the study.");
         }
 
         // A remark is about a single run, so it would mislead in a study with several points.

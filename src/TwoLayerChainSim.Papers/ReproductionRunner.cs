@@ -101,7 +101,6 @@ public sealed class ReproductionRunner(TimeProvider clock)
         var facts = new ExperimentFacts
         {
             Title = "Reproduction of published figures",
-            ToolVersion = ToolVersion.Text,
             Verdicts =
             [
                 .. from run in runs

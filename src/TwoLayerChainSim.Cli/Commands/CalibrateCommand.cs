@@ -50,8 +50,6 @@ internal sealed class CalibrateCommand(Terminal terminal, Interruption interrupt
         var options = new CalibrationOptions(
             parsed.GetValue(Fit) is { } keys ? CalibrationOptions.SplitKeys(keys) : stored.Keys,
             parsed.GetValue(Within) is { } percent ? ParseTolerance(percent) : stored.Tolerance);
-        var setups = measurements.Rows.DistinctBy(row => row.Setup).Select(row => scenario.With(row.Keys).Scenario);
-        ScenarioSource.PrintCorrections(scenario, setups.OfType<ResolvedScenario>());
         ProgramNotice.Write(scenario);
         ExperimentOutcome outcome;
         using (var progress = ProgressReporter.Create(terminal, parsed))

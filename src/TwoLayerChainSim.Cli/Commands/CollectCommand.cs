@@ -1,17 +1,19 @@
+using System.Collections.Immutable;
 using TwoLayerChainSim.Experiments.Commands;
+using TwoLayerChainSim.Experiments.Commands.Collect;
 
 namespace TwoLayerChainSim.Cli.Commands;
 
-/// <summary>The command <c>collect DIR...</c>, which merges the parts of a study into one result folder.</summary>
+/// <summary>The command <c>collect DIR...</c>, which turns the journals of a study into one result folder.</summary>
 /// <remarks>
-/// It merges the parts' journals and then repeats their command with <c>--resume</c> and their settings. That command
-/// finds every run finished, and only writes the tables and the report.
+/// For parts of this release, it merges the journals and repeats their command with <c>--resume</c> and their settings.
+/// That command finds every run finished, and only writes the tables and the report. Other journals give only tables.
 /// </remarks>
 internal sealed class CollectCommand(Terminal terminal) : ICliCommand
 {
     private readonly Argument<string[]> _folders = new("folders")
     {
-        Description = "The parts' folders, or their parent folder",
+        Description = "The parts' folders, their parent folder, or an unfinished study",
         Arity = ArgumentArity.OneOrMore,
     };
 
@@ -29,7 +31,7 @@ internal sealed class CollectCommand(Terminal terminal) : ICliCommand
     {
         var command = new CommandWithExample(
             "collect",
-            "Merges the parts of a study (--part) into one result folder",
+            "Merges the parts of a study (--part), or opens an unfinished study",
             "collect parts --output results",
             _folders,
             [_output, _data, SharedOptions.Format, SharedOptions.Verbose, SharedOptions.Progress]);
@@ -39,8 +41,58 @@ internal sealed class CollectCommand(Terminal terminal) : ICliCommand
 
     private async Task<int> CollectAsync(ParseResult parsed, CancellationToken cancellation)
     {
-        var parts = PartFolder.ReadStudy(parsed.GetRequiredValue(_folders));
-        var output = parsed.GetRequiredValue(_output);
+        var (folders, output) = (parsed.GetRequiredValue(_folders), parsed.GetRequiredValue(_output));
+        var parts = PartFolder.ReadStudy(folders);
+        if (Directory.Exists(output) && Directory.EnumerateFileSystemEntries(output).Any())
+        {
+            throw new InputException($"{output} is not empty; name another folder");
+        }
+
+        if (parts.IsEmpty)
+        {
+            return WriteTables(new([ReadUnfinished(folders)], gap: "it stopped before its end"), output, parsed);
+        }
+
+        var missing = PartFolder.DescribeMissing(parts);
+        if (!parts[0].Journal.IsOfThisRelease)
+        {
+            return WriteTables(new([.. parts.Select(part => (part.Folder, part.Journal))], missing), output, parsed);
+        }
+
+        return missing is null
+            ? await MergeAsync(parts, output, parsed, cancellation)
+            : throw new InputException($"{missing}; submit them again with --resume");
+    }
+
+    private static (string Folder, EarlierStudy Journal) ReadUnfinished(string[] folders)
+    {
+        var study = folders.Length == 1 ? EarlierStudy.Read(folders[0], new DiskStore()) : null;
+        if (study is null)
+        {
+            throw new InputException($"there is no part of a study in {string.Join(", ", folders)}; name the folders "
+                + $"of parts, or one folder with a readable {ReplicationJournal.FileName}");
+        }
+
+        return study.Finished is null
+            ? (folders[0], study)
+            : throw new InputException($"{folders[0]} has no journal to collect; its tables are written already");
+    }
+
+    private int WriteTables(JournalTables tables, string output, ParseResult parsed)
+    {
+        if (parsed.GetValue(_data) is not null)
+        {
+            Log.Warning("--data has no effect, because the tables come from the journal alone");
+        }
+
+        var outcome = tables.Write(output);
+        terminal.WriteOutcome(outcome, parsed);
+        return ExitCodes.FromOutcome(outcome, ifUnexpected: ExitCodes.NotAsExpected);
+    }
+
+    private async Task<int> MergeAsync(
+        ImmutableArray<PartFolder> parts, string output, ParseResult parsed, CancellationToken cancellation)
+    {
         var resume = ParseResumeCommand(parts[0], output, parsed);
         var dataFolder = DataOption.GetFolder(parsed.GetValue(_data));
         if (dataFolder is null)

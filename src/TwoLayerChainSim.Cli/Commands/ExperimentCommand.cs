@@ -15,7 +15,7 @@ internal abstract class ExperimentCommand(Terminal terminal, Interruption interr
 
     /// <summary>Publishes the merged parts of a study, with the scenario that they stored.</summary>
     public Task<int> CollectAsync(ResolvedScenario stored, Question question, ParseResult parsed) =>
-        RunAsync(new ScenarioReadResult(stored, []), question, parsed, hasMergedParts: true);
+        RunAsync(new ScenarioReadResult(stored, []), question, parsed);
 
     protected abstract Experiment CreateExperiment(ResolvedScenario scenario, Question question, ParseResult parsed);
 
@@ -32,13 +32,12 @@ internal abstract class ExperimentCommand(Terminal terminal, Interruption interr
         command.SetAction((parsed, _) =>
         {
             var question = QuestionOptions.Read(parsed.GetValue(file), parsed);
-            return RunAsync(QuestionResolver.Resolve(question, Terms), question, parsed, hasMergedParts: false);
+            return RunAsync(QuestionResolver.Resolve(question, Terms), question, parsed);
         });
         return command;
     }
 
-    private async Task<int> RunAsync(
-        ScenarioReadResult read, Question question, ParseResult parsed, bool hasMergedParts)
+    private async Task<int> RunAsync(ScenarioReadResult read, Question question, ParseResult parsed)
     {
         if (read.Scenario is not { } scenario)
         {
@@ -81,7 +80,6 @@ internal abstract class ExperimentCommand(Terminal terminal, Interruption interr
         using (var progress = ProgressReporter.Create(terminal, parsed))
         {
             var settings = SharedOptions.GetSettings(parsed, experiment.IsSearch ? null : experiment.Runs);
-            settings = settings with { Location = settings.Location with { HasMergedParts = hasMergedParts } };
             experiment.Show = progress.CanInterject ? progress.Interject : null;
             if (terminal.TakeEarlyVerdict is { } take)
             {

@@ -92,7 +92,6 @@ internal sealed class PlanCommand(Terminal terminal, Interruption interruption) 
         ScenarioSource.PrintDiagnostics([.. FaultWarnings.Collect(scenario, [scenario.Settings.Scheme])]);
         ResolvedScenario[] candidates = [.. PlanStudy.ListCandidates(scenario)];
         ScenarioSource.PrintDiagnostics([.. UpdateCountWarnings.Collect(candidates.Where(point => point.Trains))]);
-        ScenarioSource.PrintCorrections(scenario, candidates);
         var trained = candidates.Select(ExclusionTest.Train).OfType<ResolvedScenario>().Take(1);
         var ignored = new IgnoredKeys(
             scenario, [.. candidates, .. PlanVariation.ListWithOutage(candidates), .. trained]);

@@ -26,7 +26,6 @@ internal sealed class ShowConfigCommand(Terminal terminal) : ICliCommand
             return ExitCodes.BadInput;
         }
 
-        ScenarioSource.PrintCorrections(scenario, [scenario]);
         var table = ToTable(scenario);
         var document = new JsonObject
         {

@@ -73,7 +73,6 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
             GetSubjects(scenario, question, parsed),
             subject => subject with { Scenario = TrainingNeed.Decide(subject.Scenario) });
         ResolvedScenario[] points = [.. subjects.Select(subject => subject.Scenario)];
-        ScenarioSource.PrintCorrections(scenario, points);
         var ignored = new IgnoredKeys(scenario, points);
         ScenarioSource.PrintDiagnostics([.. ignored.ListUnread(), .. ignored.ListInactive()]);
         var playerPath = GetPlayerPath(parsed, subjects.Max(subject => EpisodePlayer.CountDevices(subject.Scenario)));

@@ -46,18 +46,6 @@ public class SettingAttribute(string meaning, string source, string minimum = ""
     public string Unset { get; init; } = "all";
 
     /// <summary>
-    /// For a setting added after the first release, the value that reproduces the earlier behaviour; otherwise null.
-    /// </summary>
-    public string? Before { get; init; }
-
-    /// <summary>
-    /// The revision of the simulation model that added the setting. Stored results of earlier revisions lack the
-    /// setting and get the value <see cref="Before"/>.
-    /// </summary>
-    /// <remarks>Revision 0 is the first release. The default, 1, is the first revision after it.</remarks>
-    public int SinceRevision { get; init; } = 1;
-
-    /// <summary>
     /// The condition under which the setting has an effect, such as <c>learning.partition=dirichlet and
     /// learning.mode=real</c>; empty for always.
     /// </summary>

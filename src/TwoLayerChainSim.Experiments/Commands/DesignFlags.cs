@@ -100,12 +100,11 @@ internal sealed class DesignFlags(Question question, CommandTerms terms, Scenari
     {
         string[] ofFigures = ["compare.accuracy-schemes", "compare.delay-schemes"];
         var hasDesigns = Draft.Settings.Compare.HasDesigns;
-        var findsLimits = hasDesigns && !Draft.Former.StressRunsOnlyTrials;
         return terms.DesignsKey switch
         {
             CompareSettings.DesignsKey when hasDesigns => [Flag.Designs.Key, .. ofFigures.Where(Draft.IsWritten)],
             CompareSettings.DesignsKey => ofFigures,
-            StressSettings.SchemesKey when findsLimits && !question.Sets(Flag.Designs.Key) =>
+            StressSettings.SchemesKey when hasDesigns && !question.Sets(Flag.Designs.Key) =>
                 [StressSettings.SchemesKey, Flag.Designs.Key],
             var key => [key],
         };

@@ -97,7 +97,7 @@ internal sealed class QuestionResolver
         var (name, folder) = question.File is { } file
             ? (file, ScenarioReader.GetFolder(file))
             : (ValueOrigin.BuiltInQuestion, ".");
-        return ScenarioReader.OpenText(text, name, folder, question.LiteralKeys, diagnostics, question.Revision);
+        return ScenarioReader.OpenText(text, name, folder, question.LiteralKeys, diagnostics);
     }
 
     /// <remarks>Errors are reported when the question itself is resolved.</remarks>
@@ -177,7 +177,7 @@ internal sealed class QuestionResolver
             AdaptComparison();
         }
 
-        if (_terms.ReplicationsKey is { } key && !Draft.Former.StressIgnoresReplications
+        if (_terms.ReplicationsKey is { } key
             && Draft[ScenarioSettings.ReplicationsKey].Source.Flag == Flag.Replications)
         {
             _flags.SetKeys(Flag.Replications.Option, (key, $"{Draft.Settings.Replications}"));
@@ -207,7 +207,7 @@ internal sealed class QuestionResolver
         var isGiven = _question.File is null
             ? _question.Has(Flag.Episodes) || _question.Sets(key)
             : Draft.IsWritten(key);
-        if (!isGiven && !Draft.Former.BaselinesKeepUsualLength && BaselineLength.Choose(Draft) is { } episodes)
+        if (!isGiven && BaselineLength.Choose(Draft) is { } episodes)
         {
             _layers.Set(new ScenarioOverride(key, $"{episodes}", "the baselines") { SetBy = Setter.Assumption });
         }
@@ -228,8 +228,7 @@ internal sealed class QuestionResolver
             AddOverride(Flag.AsPublished.Key, Flag.AsPublished.Option);
         }
 
-        if (_question.Sets(ScenarioSettings.ReplicationsKey) && (hasTradeOff || PaperStudies.IsOnlySubject(Draft))
-            && !Draft.Former.TradeOffIgnoresReplications)
+        if (_question.Sets(ScenarioSettings.ReplicationsKey) && (hasTradeOff || PaperStudies.IsOnlySubject(Draft)))
         {
             AddOverride(ScenarioSettings.ReplicationsKey, Flag.Replications.Option);
         }

@@ -54,7 +54,7 @@ internal static class ShardVariants
 
     private static bool TakesShards(Variant design, ResolvedScenario scenario)
     {
-        var layers = ScenarioLayers.CreateEmpty(scenario.Former);
+        var layers = ScenarioLayers.CreateEmpty(scenario.Stored);
         layers.Set(scenario.Values.Concat(design.Changes));
         return layers.Draft.Settings.HasAreaShards && !design.Sets(Flag.Shards.Key);
     }

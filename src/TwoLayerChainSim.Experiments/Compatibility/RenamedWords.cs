@@ -10,15 +10,6 @@ namespace TwoLayerChainSim.Experiments.Scenario;
 internal sealed record RenamedWord(string Old, string Name, string Adds = "");
 
 /// <summary>
-/// A value whose meaning has narrowed. In old files it is replaced by a value that keeps the former meaning.
-/// </summary>
-/// <param name="Key">The scenario key that has the value.</param>
-/// <param name="Old">The value as an earlier version wrote it.</param>
-/// <param name="Value">The value that has the same meaning today.</param>
-/// <param name="KeyAddedWithChange">A config.yaml without this key was written before the change.</param>
-internal sealed record RefinedValue(string Key, string Old, string Value, string KeyAddedWithChange);
-
-/// <summary>
 /// The renamed keys, choices, metrics and campaign record fields. Files, scripts and results with an old name keep
 /// working, with a warning that gives the new name. To rename a word, append a line to <see cref="All"/>:
 /// <code>
@@ -40,15 +31,6 @@ internal static class RenamedWords
         new("equivocate", "equivocating-leader"),
         new("recover", "crash"),
         new("pause", "crash", Adds: "pause: true"),
-    ];
-
-    /// <summary>The values that must be translated when an old result's config.yaml is read.</summary>
-    internal static ImmutableArray<RefinedValue> Refined { get; } =
-    [
-        // The verdict safe-and-live used to include runs in which a decision failed while malicious devices had a vote.
-        // Such runs now get the verdict outvoted. The unrelated key sweep.axes was added at the same time, and serves
-        // only to date the file.
-        new("expect.verdicts", "[safe-and-live]", "[safe-and-live, outvoted]", KeyAddedWithChange: "sweep.axes"),
     ];
 
     /// <summary>Returns the renaming of an outdated word; null if the word is current or never existed.</summary>

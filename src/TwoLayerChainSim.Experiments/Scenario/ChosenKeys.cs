@@ -10,10 +10,6 @@ internal static partial class ChosenKeys
     private const string Prefix = "# Chosen ";
     private const int KeysPerLine = 3;
 
-    /// <summary>The keys that --transactions assumed in release 0.10.0, whose marks name no option.</summary>
-    private static readonly string[] FormerLoadKeys =
-        ["consensus.entry-processing", "gmuc.batch-count", "gmuc.batch-time", "transactions.arrivals"];
-
     /// <summary>Writes the comments of a config.yaml, whose lines also have the defaults.</summary>
     public static string WriteComments(IEnumerable<ResolvedValue> values)
     {
@@ -45,7 +41,7 @@ internal static partial class ChosenKeys
     /// <summary>Returns the provenance of each key of a file.</summary>
     /// <remarks>
     /// In a config.yaml, a value that does not follow from the recorded keys is the user's too. Its line was edited, or
-    /// the file is from a release without the record.
+    /// the file lacks the record.
     /// </remarks>
     public static Func<string, Provenance> Restore(string text, ResolvedScenario lines)
     {
@@ -57,23 +53,17 @@ internal static partial class ChosenKeys
         }
 
         var chosen = Read(stored);
-        bool WasAssumed(string key) => stored.Comments.Contains($"# The {key} was assumed.");
         var needed = Reduce(
             [.. lines.Values.Where(value => value.IsWritten)],
-            isKept: key => chosen.Contains(key) || marks.Contains(key) || WasAssumed(key));
-        return key => ReadMark(marks[key], lines[key], ValueLayer.Stored) ?? key switch
-        {
-            _ when !WasAssumed(key) => new(ValueLayer.Stored, needed[key].SetBy),
-            _ when !FormerLoadKeys.Contains(key) => new(ValueLayer.Stored, Setter.Assumption),
-            _ => new(ValueLayer.Stored, Setter.Assumption, Flag.Transactions, ResolvedScenario.Default[key]),
-        };
+            isKept: key => chosen.Contains(key) || marks.Contains(key));
+        return key => ReadMark(marks[key], lines[key], ValueLayer.Stored) ?? new(ValueLayer.Stored, needed[key].SetBy);
     }
 
     /// <summary>Returns the scenario that sets only the kept keys, and those that its defaults would miss.</summary>
     /// <param name="values">Written values, which the result repeats.</param>
     public static ResolvedScenario Reduce(ResolvedValue[] values, Predicate<string> isKept)
     {
-        var layers = ScenarioLayers.CreateEmpty(FormerBehaviour.None);
+        var layers = ScenarioLayers.CreateEmpty();
         layers.Set(values.Where(value => isKept(value.Key.Path)));
         while (ListMissing(layers, values) is [var first, ..] missing)
         {
@@ -87,7 +77,7 @@ internal static partial class ChosenKeys
 
     private static ResolvedValue[] ListMissing(ScenarioLayers layers, ResolvedValue[] values)
     {
-        var draft = DependentDefaults.Apply(layers.Draft, FormerBehaviour.None);
+        var draft = DependentDefaults.Apply(layers.Draft);
         return Array.FindAll(
             values, one => !draft.IsWritten(one.Key.Path) && draft[one.Key.Path].Value.Yaml != one.Value.Yaml);
     }
@@ -105,7 +95,7 @@ internal static partial class ChosenKeys
         var replaced = ResolvedScenario.Default[line.Key.Path];
         if (mark["old"].Success)
         {
-            var parsed = ScenarioLayers.CreateEmpty(FormerBehaviour.None);
+            var parsed = ScenarioLayers.CreateEmpty();
             parsed.Set(new ScenarioOverride(line.Key.Path, mark["old"].Value));
             var source = new Provenance(mark["template"].Success ? ValueLayer.Template : layer);
             replaced = parsed.Draft[line.Key.Path] with { Origin = line.Origin, Source = source };

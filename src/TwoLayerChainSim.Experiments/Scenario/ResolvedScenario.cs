@@ -19,10 +19,10 @@ internal sealed class ResolvedScenario
     private readonly ProgramFacts? _program;
 
     internal ResolvedScenario(
-        ImmutableArray<ResolvedValue> values, ProgramFacts? program = null, FormerBehaviour? former = null)
+        ImmutableArray<ResolvedValue> values, ProgramFacts? program = null, StoredConfig? stored = null)
     {
         Values = values;
-        Former = former ?? FormerBehaviour.None;
+        Stored = stored;
         _program = program;
     }
 
@@ -33,12 +33,10 @@ internal sealed class ResolvedScenario
     public ImmutableArray<ResolvedValue> Values { get; }
 
     /// <summary>The config.yaml from which the scenario derives; null if a person wrote its file.</summary>
-    public StoredConfig? Stored => Former.Stored;
+    public StoredConfig? Stored { get; }
 
     /// <summary>True if <c>backbone.file</c> has links, so that messages may pass through other sites.</summary>
     public bool HasNetworkOfLinks => new KeyCondition(BackboneOptions.WhenFileHasLinks).HoldsIn(this);
-
-    public FormerBehaviour Former { get; }
 
     public ScenarioSettings Settings => field ??= ScenarioSettings.FromValues(Values, _program);
 
@@ -128,7 +126,7 @@ internal sealed class ResolvedScenario
         Action<ScenarioLayers>? derive = null)
     {
         // Treat the values as if the user had written them, and read the scenario again.
-        var layers = ScenarioLayers.CreateEmpty(Former);
+        var layers = ScenarioLayers.CreateEmpty(Stored);
         layers.Set(Values.Concat(changes));
         layers.Set(overrides);
         derive?.Invoke(layers);
@@ -138,7 +136,7 @@ internal sealed class ResolvedScenario
             return read;
         }
 
-        changed = new ResolvedScenario(changed.Values, _program, Former);
+        changed = new ResolvedScenario(changed.Values, _program, Stored);
         return _program is { HasOnlyRules: true } && _program.Command == changed.Settings.World.Learning.Program
             ? changed.ResolveAsWithoutProgram()
             : read with { Scenario = changed };
@@ -153,14 +151,14 @@ internal sealed class ResolvedScenario
         var index = ScenarioKeys.IndexOf("learning.program");
         var read = new ResolvedScenario(Values.SetItem(index, Default.Values[index])).With();
         return read.Scenario is { } builtIn
-            ? read with { Scenario = new(builtIn.Values.SetItem(index, Values[index]), _program, Former) }
+            ? read with { Scenario = new(builtIn.Values.SetItem(index, Values[index]), _program, Stored) }
             : read;
     }
 
     /// <summary>
     /// Returns a copy that includes the facts that the user's training program reported, such as its model size.
     /// </summary>
-    public ResolvedScenario WithProgramFacts(ProgramFacts program) => new(Values, program, Former);
+    public ResolvedScenario WithProgramFacts(ProgramFacts program) => new(Values, program, Stored);
 
     /// <summary>Returns the place of the first of some keys that the user wrote. A default has no place.</summary>
     public ValueOrigin FindOrigin(IEnumerable<string> keys) =>

@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Experiments.Scenario;
 
 /// <summary>The written values of a scenario, to which a question adds its own before they are validated.</summary>
 /// <remarks>A key that no layer sets has the value of the environment, or else its default.</remarks>
-internal sealed class ScenarioLayers(KeyBinder binder, DiagnosticList diagnostics, FormerBehaviour former)
+internal sealed class ScenarioLayers(KeyBinder binder, DiagnosticList diagnostics, StoredConfig? stored)
 {
     private ResolvedScenario? _draft;
     private bool _hasInvalidValues;
@@ -14,11 +14,11 @@ internal sealed class ScenarioLayers(KeyBinder binder, DiagnosticList diagnostic
     /// <summary>The values so far. The rules that relate several keys have not been checked.</summary>
     public ResolvedScenario Draft => _draft ??= Parse(new DiagnosticList());
 
-    public static ScenarioLayers CreateEmpty(FormerBehaviour former)
+    public static ScenarioLayers CreateEmpty(StoredConfig? stored = null)
     {
         var diagnostics = new DiagnosticList();
         var binder = new KeyBinder(ScenarioKeys.Table, diagnostics) { Layer = ValueLayer.Command };
-        return new(binder, diagnostics, former);
+        return new(binder, diagnostics, stored);
     }
 
     /// <summary>Reports the values that are wrong by themselves, from which nothing can be derived.</summary>
@@ -84,16 +84,16 @@ internal sealed class ScenarioLayers(KeyBinder binder, DiagnosticList diagnostic
 
     public ScenarioReadResult Validate()
     {
-        var read = ScenarioResolver.Resolve(binder.Written, diagnostics, former);
+        var read = ScenarioResolver.Resolve(binder.Written, diagnostics);
         return read.Scenario is { } scenario
-            ? read with { Scenario = new ResolvedScenario(scenario.Values, former: former) }
+            ? read with { Scenario = new ResolvedScenario(scenario.Values, stored: stored) }
             : read;
     }
 
     private ResolvedScenario Parse(DiagnosticList errors)
     {
         HashSet<string> invalidKeys = [];
-        var defaults = new ScenarioDefaults(ScenarioKeys.Table, binder.Written, former);
+        var defaults = new ScenarioDefaults(ScenarioKeys.Table, binder.Written);
         var values = ScenarioResolver.ParseValues(ScenarioKeys.All, binder.Written, errors, invalidKeys, defaults);
 
         // A list with a wrong item still has a value, so its key is not among the invalid ones.
@@ -105,6 +105,6 @@ internal sealed class ScenarioLayers(KeyBinder binder, DiagnosticList diagnostic
             binder.BindResolved([values[ScenarioKeys.IndexOf(DataFiles.PathKey)]]);
         }
 
-        return new(values, former: former);
+        return new(values, stored: stored);
     }
 }

@@ -63,14 +63,14 @@ internal static class ScenarioReader
     public static string GetFolder(string file) => Path.GetDirectoryName(Path.GetFullPath(file)) ?? ".";
 
     public static ScenarioLayers OpenText(
-        string text, string file, string folder, IEnumerable<ScenarioOverride> overrides, DiagnosticList diagnostics,
-        int resumedRevision = ModelRevision.Current)
+        string text, string file, string folder, IEnumerable<ScenarioOverride> overrides, DiagnosticList diagnostics)
     {
         var layer = file == ValueOrigin.BuiltInQuestion ? ValueLayer.Template : ValueLayer.File;
         var binder = new KeyBinder(ScenarioKeys.Table, diagnostics) { Layer = layer };
         var root = YamlTree.Parse(text, file, isFile: true, diagnostics);
         if (root is SectionNode section)
         {
+            (section, text) = Migration.Apply(section, text, file, diagnostics);
             binder.BindDocument(section, folder);
         }
         else if (!diagnostics.HasErrors)
@@ -82,29 +82,16 @@ internal static class ScenarioReader
                 allowed: "keys such as 'name: my-study' (an empty scenario is written {})");
         }
 
-        var stored = StoredConfig.Find(text, file, keys: binder.Written.Count(value => value is not null));
-        var former = new FormerBehaviour(stored, resumedRevision);
-        if (stored is not null)
-        {
-            binder.TranslateOldValues();
-        }
-
-        if (stored is not null && !former.HasNoEnvironments)
-        {
-            // Keys that were added after that revision get the values that reproduce its behaviour. For revision 0,
-            // ScenarioDefaults supplies these values in a later step.
-            binder.BindFormerValues(stored.Revision, file);
-        }
-
+        var stored = StoredConfig.Find(text, keys: binder.Written.Count(value => value is not null));
         if ((stored is not null || ChosenKeys.HasMarks(text)) && !diagnostics.HasErrors)
         {
-            var lines = new ScenarioLayers(binder, diagnostics, former).Draft;
+            var lines = new ScenarioLayers(binder, diagnostics, stored).Draft;
             var getSource = ChosenKeys.Restore(text, lines);
             binder.BindSources(getSource);
 
             // As lines, these defaults would not follow an option such as --environment.
             var open = DependentDefaults.Keys.Where(key => getSource(key).SetBy == Setter.Default);
-            foreach (var key in former.StoredDefaultsCountAsChosen ? [] : open)
+            foreach (var key in open)
             {
                 binder.Unbind(key);
             }
@@ -112,19 +99,7 @@ internal static class ScenarioReader
 
         binder.Layer = ValueLayer.Option;
         binder.BindOverrides(overrides);
-        foreach (var value in former.Values)
-        {
-            binder.BindFormerValue(value, file);
-        }
-
-        // Up to 0.10.0, stress saved its classes as positions without the key that says so.
-        if (text.Contains(StoredConfig.AttackSignature, StringComparison.Ordinal)
-            && text.Contains("label-attack: targeted", StringComparison.Ordinal))
-        {
-            binder.BindFormerValue(FormerValue.TargetsByPosition, file);
-        }
-
         binder.BindName(file);
-        return new ScenarioLayers(binder, diagnostics, former);
+        return new ScenarioLayers(binder, diagnostics, stored);
     }
 }

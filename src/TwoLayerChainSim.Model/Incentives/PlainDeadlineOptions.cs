@@ -8,6 +8,6 @@ public sealed record PlainDeadlineOptions
     [Setting(
         "Share of the candidates that can finish training by the deadline; with 1, a comparison of incentives does "
             + "not add this baseline",
-        "[P] stackelberg.pace admits as many of the default devices", 0.0001, 1, Before = "1", SinceRevision = 2)]
+        "[P] stackelberg.pace admits as many of the default devices", 0.0001, 1)]
     public double Share { get; init; } = 0.75;
 }

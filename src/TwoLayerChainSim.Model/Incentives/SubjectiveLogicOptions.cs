@@ -31,12 +31,12 @@ public sealed record SubjectiveLogicOptions
     public double Freshness { get; init; } = 0.8;
 
     [Setting("Maximum rise of a reputation per accepted update; a small value makes reputation slow to gain",
-        "[P] Kang 2019 has no limit", 0, 1, Before = "1", SinceRevision = 2)]
+        "[P] Kang 2019 has no limit", 0, 1)]
     public double MaxGain { get; init; } = 1;
 
     [Setting("Weight of a slot of rejected updates relative to one of accepted updates; above 1, reputation is quick "
         + "to lose",
-        "[P] Kang 2019 weighs slots equally", 1, 1000, Before = "1", SinceRevision = 2)]
+        "[P] Kang 2019 weighs slots equally", 1, 1000)]
     public double RejectionWeight { get; init; } = 1;
 
     [Setting("Lowest packet success probability; each device draws its own uniformly", Kang, 0, 1)]

@@ -167,13 +167,13 @@ public sealed record LearningOptions
     [Setting(
         "Model size used to time transfers and training, while learning.model stands in for accuracy; 0 uses "
             + "its own size",
-        "[P]", 0, 1e9, Before = "0")]
+        "[P]", 0, 1e9)]
     public int Parameters { get; init; }
 
     [Setting(
         "Multiply-adds to classify one sample; 0 uses those of learning.model, or one per parameter if "
             + "learning.parameters is set. docs/recipes.md has both keys for ResNet and other known models",
-        "[P]", 0, 1e15, Before = "0")]
+        "[P]", 0, 1e15)]
     public double Operations { get; init; }
 
     [Setting(

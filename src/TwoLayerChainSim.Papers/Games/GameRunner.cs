@@ -50,7 +50,6 @@ public sealed class GameRunner(TimeProvider clock)
         var facts = new ExperimentFacts
         {
             Title = game.Game.Description,
-            ToolVersion = ToolVersion.Text,
             Notes = [.. result.Findings],
         };
         folder.Finish(facts);

@@ -47,22 +47,19 @@ public class AsPublishedTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
-    public void The_studies_of_the_paper_send_updates_unless_an_older_release_stored_them()
+    public void The_studies_of_the_paper_send_updates_unless_the_user_chose_means()
     {
+        const string Command = "compare --set compare.paper-episodes=1 --set compare.delay-replications=0 "
+            + "--set compare.accuracy-schemes=[two-layer] --set compare.edge=metro-5g";
         double MeasureStated(CommandReply reply) => reply.ReadRows("metrics.csv")
             .Where(row => row["metric"] == "bytes_backbone" && row["study"] == "if-feng2022.fig5a")
             .Average(row => double.Parse(row["value"]));
-        var today = Ask(
-            "compare --set compare.paper-episodes=1 --set compare.delay-replications=0 "
-                + "--set compare.accuracy-schemes=[two-layer] --set compare.edge=metro-5g",
-            scratch.Scenario);
-        var stored = Path.Combine(scratch.NewFolder(), "config.yaml");
-        File.WriteAllText(stored, Regex.Replace(today.Config, @"# Model revision \d+", "# Model revision 7"));
 
-        var rerun = Ask("compare", stored);
+        var updates = Ask(Command, scratch.Scenario);
+        var means = Ask($"{Command} --set two-layer.cross-chain=aggregate", scratch.Scenario);
 
-        Assert.True(MeasureStated(today) > 1.5 * MeasureStated(rerun));
-        Assert.Equal(MeasureStated(rerun), MeasureStated(Ask("compare", rerun.GetPath("config.yaml"))));
+        Assert.True(MeasureStated(updates) > 1.5 * MeasureStated(means));
+        Assert.Equal(MeasureStated(means), MeasureStated(Ask("compare", means.GetPath("config.yaml"))));
     }
 
     private static double MeasureMegabytes(CommandReply reply) => reply.Measure("bytes_backbone") / 1e6;

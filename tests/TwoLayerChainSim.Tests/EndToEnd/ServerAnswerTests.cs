@@ -195,18 +195,16 @@ public class ServerAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
-    public void A_stored_study_keeps_its_server_running()
+    public void A_server_can_keep_running_while_its_site_is_down()
     {
-        var today = Ask($"run --sites 4 --devices 8 {Timed} --designs central --crashed 1");
-        var stored = Path.Combine(scratch.NewFolder(), "config.yaml");
-        var config = Regex.Replace(today.Config, @"# Model revision \d+", "# Model revision 7");
-        File.WriteAllText(stored, config.Replace("  servers-fail: true\n", ""));
+        var command = $"run --sites 4 --devices 8 {Timed} --designs central --crashed 1";
 
-        var rerun = Ask("run --verbose", stored);
+        var failing = Ask(command);
+        var running = Ask($"{command} --set network.servers-fail=false --verbose");
 
-        Assert.Equal(0, today.Measure("updates_aggregated", ("episode", "3")));
-        Assert.Equal(8, rerun.Measure("updates_aggregated", ("episode", "3")));
-        Assert.Contains("The server keeps running if its site is down.", rerun.Text);
+        Assert.Equal(0, failing.Measure("updates_aggregated", ("episode", "3")));
+        Assert.Equal(8, running.Measure("updates_aggregated", ("episode", "3")));
+        Assert.Contains("The server keeps running if its site is down.", running.Text);
     }
 
     private CommandReply Ask(string command, params string[] more) =>

@@ -76,10 +76,8 @@ internal sealed class PlanSession
     /// <summary>The result before any run.</summary>
     public PlanResult Beforehand => PlanResult.Create(_study, new PlanState(_candidates, Runs: 0));
 
-    private bool ScansSites => _study.SeeksSites && !_study.Scenario.Former.PlanSkipsShards;
-
     /// <summary>The most runs of the search. Its close calls must leave some for a <see cref="SiteScan"/>.</summary>
-    private int SearchRuns => _budget.Runs - _reserved - (ScansSites ? _budget.Runs / 4 : 0);
+    private int SearchRuns => _budget.Runs - _reserved - (_study.SeeksSites ? _budget.Runs / 4 : 0);
 
     /// <summary>Predicts the work on each candidate, from the scores of a few runs that are not kept.</summary>
     /// <param name="limit">The limit on the estimated time of those runs.</param>
@@ -190,7 +188,7 @@ internal sealed class PlanSession
         }
 
         var searched = Snapshot(runs, search);
-        if (ScansSites)
+        if (_study.SeeksSites)
         {
             searched = new SiteScan(_study, _budget, _reserved, ReportProgress).Complete(searched);
         }

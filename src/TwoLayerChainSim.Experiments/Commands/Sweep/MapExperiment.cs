@@ -6,13 +6,9 @@ using TwoLayerChainSim.Experiments.Studies;
 namespace TwoLayerChainSim.Experiments.Commands.Sweep;
 
 /// <summary>The command <c>map</c>: the best design at each combination of two keys' values.</summary>
-internal sealed class MapExperiment : Experiment
+internal sealed class MapExperiment(ResolvedScenario scenario) : Experiment(scenario)
 {
-    private readonly MapStudy _study;
-
-    /// <exception cref="InputException">An axis is missing or invalid.</exception>
-    public MapExperiment(ResolvedScenario scenario)
-        : base(DependentDefaults.RestoreInOldConfig(scenario)) => _study = new MapStudy(Scenario);
+    private readonly MapStudy _study = new(scenario);
 
     public override string Topic => "A map of winners";
 

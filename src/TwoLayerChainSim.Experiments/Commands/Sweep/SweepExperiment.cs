@@ -27,9 +27,6 @@ internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scena
         }
     }
 
-    public override (string Yaml, string RunIdPrefix) Identify(ResolvedScenario recorded, Preparation prepared) =>
-        (StudyFacts.FormatConfig(recorded, study.ConfigComments, prepared.Runs), recorded.Configuration);
-
     public override StudyAnalysis Analyse(StudyResults results) => new((table, rows) =>
         BuildContent(results, table, new LearningCurves(results.Runs, rows, table.Score)))
     {

@@ -11,22 +11,11 @@ internal sealed class SweepStudy
 {
     public const string AxesKey = "sweep.axes";
 
-    private const string AxisComment = "# Swept ";
-    private const string MetricComment = "# Drawn: ";
-
     /// <param name="given">The axes of <c>--axis</c>, the horizontal one first; empty for the scenario's.</param>
     /// <param name="metrics">The names given with <c>--metric</c>; empty for the scenario's.</param>
     /// <exception cref="InputException">An axis or a metric is invalid.</exception>
     public SweepStudy(ResolvedScenario scenario, ImmutableArray<Axis> given, string[] metrics)
     {
-        if (scenario.Former is { HasAxesInComments: true, Stored: { } stored })
-        {
-            given = given.IsEmpty ? ReadCommentedAxes(scenario, stored) : given;
-            var usesStored = metrics.Length == 0 && !scenario[AskedMetrics.Key].IsOverride;
-            metrics = usesStored ? [.. stored.FindComments(MetricComment).Take(1)] : metrics;
-            scenario = DependentDefaults.RestoreInOldConfig(scenario);
-        }
-
         var axes = given.IsEmpty ? Axis.FromSweep(scenario) : [.. given.Select(axis => axis.RequireVariable())];
         Axes = AddVariants(scenario, axes);
         Scenario = AskedMetrics.Store(StoreAxes(scenario, given), metrics);
@@ -35,7 +24,6 @@ internal sealed class SweepStudy
         // Scripts may read the accuracies of any other scenario, whatever metric it draws.
         var study = new Study(Scenario, Axes, scenario.Settings.Replications);
         Runs = (scenario.Settings.Compare.HasDesigns ? SkipNeedlessTraining(study) : study).PlanRuns();
-        ConfigComments = string.Concat(Axes.Select(axis => $"{AxisComment}{Describe(axis)}\n"));
     }
 
     /// <summary>Creates the sweep of a comparison, whose scenario already has the axes.</summary>
@@ -43,7 +31,7 @@ internal sealed class SweepStudy
     /// <param name="inPublic">The study of <see cref="PublicNetwork"/>; null for none.</param>
     public SweepStudy(ResolvedScenario scenario, Study grid, Study? control, Study? inPublic)
     {
-        (Scenario, Axes, IsComparison, ConfigComments) = (scenario, grid.Axes, true, string.Empty);
+        (Scenario, Axes, IsComparison) = (scenario, grid.Axes, true);
         DrawnMetrics = AskedMetrics.Resolve(scenario);
         var controls = DrawnMetrics.Any(LearningScore.IsScore) ? control?.PlanRuns() : null;
         var repeats = DrawnMetrics.Contains(Metrics.Delay) ? inPublic?.PlanRuns() : null;
@@ -67,9 +55,6 @@ internal sealed class SweepStudy
     public ImmutableArray<Metric> DrawnMetrics { get; }
 
     public ImmutableArray<PlannedRun> Runs { get; }
-
-    /// <summary>One comment per axis, by which <c>--resume</c> compares sweeps of different releases.</summary>
-    public string ConfigComments { get; }
 
     public static string FormatAxis(Axis axis) =>
         $"{axis.Key}={string.Join(',', ListPortableValues(axis))}{axis.Suffix}";
@@ -101,22 +86,6 @@ internal sealed class SweepStudy
         var texts = axes.Select(FormatAxis);
         return axes.IsEmpty ? scenario : scenario.Changed(ScenarioOverride.OfList(AxesKey, texts, "--axis"));
     }
-
-    /// <summary>Returns the axes that an old config.yaml got from <c>--axis</c>; empty if its key has them.</summary>
-    private static ImmutableArray<Axis> ReadCommentedAxes(ResolvedScenario scenario, StoredConfig stored)
-    {
-        var hasVariants = !scenario.Settings.Compare.Variants.IsEmpty;
-        ImmutableArray<Axis> axes =
-        [
-            .. stored.FindComments(AxisComment)
-                .Select(comment => Axis.Parse(string.Join('=', comment.Split(": ", 2)), new ValueOrigin(stored.File)))
-                .Where(axis => !(hasVariants && axis.Key == "scheme")),
-        ];
-        var areInKey = axes.Select(Describe).SequenceEqual(Axis.FromSweep(scenario).Select(Describe));
-        return !scenario[AxesKey].IsOverride && !areInKey ? axes : [];
-    }
-
-    private static string Describe(Axis axis) => $"{axis.Key}: {string.Join(", ", ListPortableValues(axis))}";
 
     /// <summary>Lists the values with file names in place of absolute paths, which differ between machines.</summary>
     private static IEnumerable<string> ListPortableValues(Axis axis) => axis.Values

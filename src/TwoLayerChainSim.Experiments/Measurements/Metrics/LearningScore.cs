@@ -29,8 +29,8 @@ internal sealed record LearningScore(Metric<EpisodeReport> Metric, string Headin
     public static LearningScore Choose(params IEnumerable<ResolvedScenario> points)
     {
         ResolvedScenario[] trained = [.. points.Distinct().Where(point => point.Trains)];
-        var isMeasured = trained.All(point => !point.Former.JudgesPlainAccuracy
-            && point.Settings.World.Learning.ProgramModel is null or { ScoresClasses: true });
+        var isMeasured = trained.All(
+            point => point.Settings.World.Learning.ProgramModel is null or { ScoresClasses: true });
         return isMeasured && trained.Any(point => point.Settings.World.Learning.Profile.HasUnequalClasses)
             ? Balanced
             : Plain;

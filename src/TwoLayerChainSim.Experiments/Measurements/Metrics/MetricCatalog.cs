@@ -59,12 +59,15 @@ internal static class MetricCatalog
     /// </remarks>
     /// <exception cref="FormatException">There is no such metric.</exception>
     public static Metric Find(string name) =>
+        TryFind(name) ?? throw new FormatException($"there is no metric '{name}'");
+
+    /// <summary>Returns null if there is no such metric.</summary>
+    public static Metric? TryFind(string name) =>
         ByName.GetValueOrDefault(GetCurrentName(name))
         ?? AccuracyTarget.FindByMetric(name)?.Metrics.First(metric => metric.Name == name)
         ?? LoadMetrics.DelayNamed(name)
         ?? ProgramMetrics.Find(name)
-        ?? SiteMetrics.Find(name)
-        ?? throw new FormatException($"there is no metric '{name}'");
+        ?? SiteMetrics.Find(name);
 }
 
 /// <summary>

@@ -18,6 +18,24 @@ internal sealed record EarlierStudy(string Basis, Manifest? Finished, ToolBuild?
     /// <summary>The finished runs in the journal. Each access reads the journal again.</summary>
     public IReadOnlyList<KeptRun> Kept => _kept();
 
+    /// <summary>True if this program simulates as the one that made the journal, and plans the same runs.</summary>
+    public bool IsOfThisRelease => Release == ToolVersion.Text && Build?.Model == ToolVersion.Build.Model;
+
+    /// <summary>The version of the simulator that made the runs.</summary>
+    public string Release => Migration.FindRelease(Basis) ?? ResultBasis.GetVersion(Basis);
+
+    /// <summary>Names the release, and also the build if the version is that of this program.</summary>
+    public string DescribeBuild() => Release == ToolVersion.Text && Build is { } build && build != ToolVersion.Build
+        ? $"another build of {Release} ({build.DescribeAgainst(ToolVersion.Build)})"
+        : $"release {Release}";
+
+    /// <summary>Counts the complete lines of a folder's journal that hold runs, damaged or not.</summary>
+    public static int CountLines(string folder, IResultStore store)
+    {
+        using var file = store.Open(Path.Combine(folder, ReplicationJournal.FileName));
+        return FileLines.Read(file).Skip(1).Count();
+    }
+
     /// <summary>Reads a folder; returns null if it has neither a readable journal nor a readable manifest.</summary>
     public static EarlierStudy? Read(string folder, IResultStore store)
     {
@@ -72,10 +90,8 @@ internal sealed record EarlierStudy(string Basis, Manifest? Finished, ToolBuild?
         });
     }
 
-    /// <summary>
-    /// Returns true if a folder that cannot be resumed holds results of an earlier version of this program.
-    /// </summary>
-    public static bool IsOfAnEarlierVersion(string folder, IResultStore store)
+    /// <summary>Returns true if a folder that cannot be read still has files of this program.</summary>
+    public static bool HasDamagedResults(string folder, IResultStore store)
     {
         // The texts are signatures that this program writes, or once wrote, near the beginning of each file.
         return HasSignature(store, Path.Combine(folder, Manifest.FileName), "\"TwoLayerChainSim\"")

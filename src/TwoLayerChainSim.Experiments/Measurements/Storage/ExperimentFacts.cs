@@ -1,5 +1,4 @@
-using System.Reflection;
-using TwoLayerChainSim.Model;
+using TwoLayerChainSim.Experiments.Scenario;
 
 namespace TwoLayerChainSim.Experiments.Measurements;
 
@@ -22,7 +21,7 @@ internal sealed record ExperimentFacts
     /// <summary>Title of the report, e.g. the first line of the scenario's description.</summary>
     public required string Title { get; init; }
 
-    public string ToolVersion { get; init; } = Measurements.ToolVersion.Text;
+    public string Version { get; init; } = ToolVersion.Text;
 
     /// <summary>Name of the data set, e.g. <c>generated digits</c>; empty when nothing is learned.</summary>
     public string DataSet { get; init; } = string.Empty;
@@ -50,39 +49,4 @@ internal sealed record ExperimentFacts
 
     /// <summary>Whether the user stopped the study. Finished runs are kept, and the others count as censored.</summary>
     public bool IsInterrupted { get; init; }
-}
-
-/// <summary>The tool's version as result folders record it.</summary>
-internal static class ToolVersion
-{
-    /// <summary>The two parts of the assembly's version "VERSION+COMMIT". The commit may be missing.</summary>
-    private static readonly string[] Parts = typeof(ToolVersion).Assembly
-        .GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion.Split('+');
-
-    public static string Text { get; } = Parts[0];
-
-    /// <summary>The build that is running.</summary>
-    public static ToolBuild Build { get; } = new(Parts.Length > 1 ? Parts[1] : string.Empty, ModelSources.Sha256);
-}
-
-/// <summary>
-/// The identity of the build that produced a result. Two builds with the same version number may simulate differently.
-/// </summary>
-/// <param name="Commit">The commit of the sources; empty if it was unknown at build time.</param>
-/// <param name="Model">
-/// The SHA-256 of the simulation model's source files. It also reveals changes that were not committed.
-/// </param>
-internal sealed record ToolBuild(string Commit, string Model)
-{
-    private const int ShownDigits = 7;
-
-    /// <summary>
-    /// Describes this build briefly. Adds the model hash if the commit does not distinguish it from
-    /// <paramref name="other"/>.
-    /// </summary>
-    public string DescribeAgainst(ToolBuild other)
-    {
-        var commit = Commit.Length == 0 ? "no commit" : $"commit {Commit[..Math.Min(ShownDigits, Commit.Length)]}";
-        return Commit == other.Commit || Commit.Length == 0 ? $"{commit}, model {Model[..ShownDigits]}" : commit;
-    }
 }

@@ -17,10 +17,12 @@ internal static class FolderCheck
     {
         var store = new DiskStore();
 
-        if (EarlierStudy.Read(folder, store)?.Finished is not { } manifest)
+        var study = EarlierStudy.Read(folder, store);
+        if (study?.Finished is not { } manifest)
         {
+            var advice = study is null ? "" : $"; 'twolayerchain collect {folder} --output DIR' opens its journal";
             throw new ResultFolderException(
-                $"{folder} has no finished results with a {Manifest.FileName}", isBadInput: true);
+                $"{folder} has no finished results with a {Manifest.FileName}{advice}", isBadInput: true);
         }
 
 

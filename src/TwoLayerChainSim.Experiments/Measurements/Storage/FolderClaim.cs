@@ -96,8 +96,8 @@ internal static class FolderClaim
 
         if (EarlierStudy.Read(path, store) is not { } earlier)
         {
-            var contents = EarlierStudy.IsOfAnEarlierVersion(path, store)
-                ? "a run that an earlier version began and that cannot be continued; --force moves the folder aside"
+            var contents = EarlierStudy.HasDamagedResults(path, store)
+                ? "results without a readable journal or manifest; --force moves the folder aside"
                 : "unrelated files; choose another";
             contents = EarlierStudy.IsTour(path, store) ? "a tour; --force moves the folder aside" : contents;
             throw new ResultFolderException($"the output folder {path} holds {contents}", isBadInput: true);
@@ -118,7 +118,7 @@ internal static class FolderClaim
     /// </summary>
     private static void RequireMovable(string path, IResultStore store)
     {
-        if (EarlierStudy.Read(path, store) is null && !EarlierStudy.IsOfAnEarlierVersion(path, store)
+        if (EarlierStudy.Read(path, store) is null && !EarlierStudy.HasDamagedResults(path, store)
             && !EarlierStudy.IsTour(path, store))
         {
             throw new ResultFolderException(

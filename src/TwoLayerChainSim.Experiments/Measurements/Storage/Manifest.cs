@@ -9,6 +9,7 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 internal sealed record Manifest
 {
     public const string FileName = "manifest.json";
+    public const string Interrupted = "interrupted";
 
     /// <summary>The version of this file's format.</summary>
     public int SchemaVersion { get; init; } = 1;
@@ -68,9 +69,9 @@ internal sealed record Manifest
             .ToArray();
         return new Manifest
         {
-            Version = facts.ToolVersion,
+            Version = facts.Version,
             Scenario = plan.Scenario,
-            Status = facts.IsInterrupted ? "interrupted" : "complete",
+            Status = facts.IsInterrupted ? Interrupted : "complete",
             SweptKeys = plan.SweptKeys,
             ConfigSha256 = plan.ConfigSha256,
             DataSet = facts.DataSet,

@@ -45,18 +45,16 @@ internal static class ReplicationJournal
     public static JournalHead? ReadHead(Stream journal) =>
         FileLines.Read(journal).Take(1).Select(first => TryDecode<JournalHead>(first.Line.Span)).FirstOrDefault();
 
-    /// <summary>Reads the runs lazily, up to the first invalid line.</summary>
+    /// <summary>Reads the runs lazily, without the damaged lines.</summary>
     public static IEnumerable<KeptRun> ReadRuns(Stream journal)
     {
         foreach (var (start, line) in FileLines.Read(journal).Skip(1))
         {
-            // A full disk or a power loss truncated the file here. The runs of any later lines are simulated again.
-            if (TryDecode<JournalLine>(line.Span) is not { } run)
+            // A full disk or a power loss can damage a line. Its run is simulated again.
+            if (TryDecode<JournalLine>(line.Span) is { } run)
             {
-                yield break;
+                yield return new KeptRun(ToResult(run), start, line.Length);
             }
-
-            yield return new KeptRun(ToResult(run), start, line.Length);
         }
     }
 
@@ -114,6 +112,9 @@ internal static class ReplicationJournal
         }
     }
 
+    private static Metric FindMetric(string name) => MetricCatalog.TryFind(name)
+        ?? new Metric(name, Unit: "", "A metric that only the program which made the runs knows.");
+
     private static ReplicationResult ToResult(JournalLine line)
     {
         // An earlier version may have written the line, so renamed keys and schemes get their current names.
@@ -130,9 +131,8 @@ internal static class ReplicationJournal
             ? ReplicationResult.Censored(run, outcome)
             : ReplicationResult.Finished(run,
                 [
-                    .. line.Values.Select(
-                        stored => new Measurement(
-                            MetricCatalog.Find(stored.Metric), stored.Value, stored.Episode, stored.Task)),
+                    .. line.Values.Select(stored =>
+                        new Measurement(FindMetric(stored.Metric), stored.Value, stored.Episode, stored.Task)),
                 ]);
         return result with
         {

@@ -1,6 +1,5 @@
 using System.Text;
 using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Scenario.Environments;
 
 namespace TwoLayerChainSim.Experiments.Measurements;
 
@@ -18,8 +17,6 @@ internal static class ResultBasis
 
     private const string Absent = "absent";
 
-    private const string OldMetricComment = "# Drawn";
-
     private const string PointsComment = "# Hash of the varied values ";
 
     private static readonly string[] SweepKeys = ["sweep.axes", "sweep.metrics"];
@@ -35,6 +32,15 @@ internal static class ResultBasis
 
     public static string GetConfigYaml(string basis) => basis.Split('\n', 3)[^1];
 
+    public static string GetVersion(string basis) => ReadEntries(basis).GetValueOrDefault(VersionKey, Absent);
+
+    /// <summary>Returns the swept keys, under their current names.</summary>
+    public static string[] GetSweptKeys(string basis) =>
+    [
+        .. ReadEntries(basis).GetValueOrDefault(SweptKeysKey, "").Trim('[', ']')
+            .Split(", ", StringSplitOptions.RemoveEmptyEntries).Select(ScenarioKeys.GetCurrentName),
+    ];
+
     /// <summary>Writes the comment of config.yaml that identifies the values which a study's points change.</summary>
     public static string WritePointsComment(ResolvedScenario scenario, IEnumerable<ResolvedScenario> points)
     {
@@ -49,33 +55,19 @@ internal static class ResultBasis
     }
 
     /// <summary>Describes each key that has another value now, such as "seed was 9, is 1".</summary>
-    /// <remarks>The version number is ignored. A separate check compares the builds of the simulator.</remarks>
     public static IReadOnlyList<string> DescribeDifferences(string earlierBasis, string basis)
     {
-        var isSameRevision = GetRevision(earlierBasis) == GetRevision(basis);
-        var earlier = ReadEntries(earlierBasis, marksDefaults: isSameRevision);
-        var current = ReadEntries(basis, marksDefaults: isSameRevision);
-
-        // Older revisions stored the options of a sweep only as comments. All revisions have the comments on the axes.
-        string[] ignored = isSameRevision ? [VersionKey] : [VersionKey, OldMetricComment, .. SweepKeys];
-        var differences = new List<string>();
-        foreach (var key in earlier.Keys.Union(current.Keys).Except(ignored))
-        {
-            var earlierValue = earlier.GetValueOrDefault(key) ?? GetFormerValue(key, earlier);
-            var value = current.GetValueOrDefault(key) ?? GetFormerValue(key, earlier);
-
-            // A key is new if the earlier basis lacks it. Two kinds of new key are not reported:
-            // - The lists of input files and overrides, because the study fills them in.
-            // - A key at its default. HasChangedDefaults tests whether that default changes the results.
-            var isFilledIn = key is InputFiles.Key or CompareSettings.OverridesKey;
-            var isNewKeyAtDefault = !earlier.ContainsKey(key) && (isFilledIn || value == GetDefault(key));
-            if (!isNewKeyAtDefault && !AreSameValue(key, earlierValue, value))
-            {
-                differences.Add($"{key} was {earlierValue}, is {value}");
-            }
-        }
-
-        return isSameRevision && differences is [] ? DescribeOtherChoices(earlierBasis, basis) : differences;
+        var earlier = ReadEntries(earlierBasis, marksDefaults: true);
+        var current = ReadEntries(basis, marksDefaults: true);
+        string[] differences =
+        [
+            .. from key in earlier.Keys.Union(current.Keys)
+               let earlierValue = earlier.GetValueOrDefault(key, Absent)
+               let value = current.GetValueOrDefault(key, Absent)
+               where earlierValue != value
+               select $"{key} was {earlierValue}, is {value}",
+        ];
+        return differences.Length > 0 ? differences : DescribeOtherChoices(earlierBasis, basis);
     }
 
     /// <summary>Describes the keys of equal value that only one of two studies may replace in its runs.</summary>
@@ -100,68 +92,23 @@ internal static class ResultBasis
     }
 
     /// <summary>
-    /// Returns true if a key is missing from the earlier basis and now differs from its former value. The former value
-    /// is the one with which the simulator ran before the key existed.
-    /// </summary>
-    public static bool HasChangedDefaults(string earlierBasis, string basis)
-    {
-        var earlier = ReadEntries(earlierBasis);
-        return ReadEntries(basis).Any(entry => !earlier.ContainsKey(entry.Key)
-            && ScenarioKeys.IsKey(entry.Key) && !RecordedKeys.Contains(entry.Key)
-            && entry.Value != GetFormerValue(entry.Key, earlier));
-    }
-
-    /// <summary>
-    /// Returns true if a stored config.yaml is of this revision and has exactly the settings of a scenario. The
+    /// Returns true if a stored config.yaml has exactly the settings of a scenario. The
     /// <see cref="RecordedKeys"/> are ignored, because a scenario that has not run yet lacks their values.
     /// </summary>
     public static bool HasSameSettings(string storedYaml, ResolvedScenario scenario)
     {
         var stored = ReadEntries(storedYaml);
-        return GetRevision(storedYaml) == ModelRevision.Current
-            && ReadEntries(scenario.ToYaml())
-                .All(entry => RecordedKeys.Contains(entry.Key) || stored.GetValueOrDefault(entry.Key) == entry.Value);
+        return ReadEntries(scenario.ToYaml())
+            .All(entry => RecordedKeys.Contains(entry.Key) || stored.GetValueOrDefault(entry.Key) == entry.Value);
     }
 
     /// <summary>Returns the stored axes and metrics of a sweep, which options may have added to its scenario.</summary>
     public static IEnumerable<ScenarioOverride> ListSweepKeys(string storedYaml) => ReadEntries(storedYaml)
-        .Where(entry => SweepKeys.Contains(entry.Key) && entry.Value != GetDefault(entry.Key))
+        .Where(entry => SweepKeys.Contains(entry.Key))
+        .Where(entry => entry.Value != ResolvedScenario.Default[entry.Key].Value.Yaml)
         .Select(entry => new ScenarioOverride(entry.Key, entry.Value));
 
-    private static int? GetRevision(string basis) => StoredConfig.Find(basis)?.Revision;
-
-    /// <summary>Returns the value with which a version without this key ran.</summary>
-    /// <remarks>Before they were keys, the choices that an environment presets followed from its name.</remarks>
-    private static string GetFormerValue(string key, Dictionary<string, string> earlier) =>
-        (ScenarioKeys.IsKey(key) ? ScenarioKeys.Get(key).Before : null)
-        ?? FormerValue.All.FirstOrDefault(former => former.Key == key && SetsRelatedKey(former, earlier))?.Value
-        ?? EnvironmentCatalog.Entries.FirstOrDefault(entry => entry.Name == earlier.GetValueOrDefault("environment"))
-            ?.Find(key)?.Value
-        ?? GetDefault(key);
-
-    private static bool SetsRelatedKey(FormerValue former, Dictionary<string, string> entries) =>
-        (entries.TryGetValue(former.RelatedKey, out var value) && value != GetDefault(former.RelatedKey))
-        || entries.Values.Any(former.IsRelatedSetIn);
-
-    private static string GetDefault(string key) =>
-        ScenarioKeys.IsKey(key) ? ResolvedScenario.Default[key].Value.Yaml : Absent;
-
-    private static bool AreSameValue(string key, string earlierValue, string value)
-    {
-        if (earlierValue == value)
-        {
-            return true;
-        }
-
-        // The first release stored the whole path of a file; later ones store its name.
-        var earlierPath = earlierValue.Trim('"');
-        return ScenarioKeys.IsKey(key) && ScenarioKeys.Get(key).Kind == KeyKind.File
-            && Path.IsPathRooted(earlierPath) && Path.GetFileName(earlierPath) == Path.GetFileName(value.Trim('"'));
-    }
-
-    /// <summary>
-    /// Reads the dotted keys and their values. Keys and choices that have been renamed get their current names.
-    /// </summary>
+    /// <summary>Reads the dotted keys and their values.</summary>
     /// <remarks>
     /// It needs only three forms of line: "section:", a list item "- ...", and "key: value", which is indented inside
     /// a section.
@@ -186,22 +133,11 @@ internal static class ResultBasis
                 var isInSection = name[0] == ' ';
                 var leaf = name.TrimStart(' ', '#');
                 var isDefault = name.TrimStart().StartsWith('#') && (isInSection || ScenarioKeys.IsKey(leaf));
-                var key = ScenarioKeys.GetCurrentName(isInSection ? $"{section}.{leaf}" : isDefault ? leaf : name);
-                value = key == SweptKeysKey ? RenameKeys(value) : ScenarioKeys.GetCurrentValue(key, value);
-                entries[key] = isDefault switch
-                {
-                    true when marksDefaults => $"{value} by default",
-
-                    // Earlier releases did not derive these values, although the user wrote the same keys.
-                    true when key is "compare.delay-devices" or "attacks.malfunctioning-mec-nodes" => GetDefault(key),
-                    _ => value,
-                };
+                var key = isInSection ? $"{section}.{leaf}" : isDefault ? leaf : name;
+                entries[key] = isDefault && marksDefaults ? $"{value} by default" : value;
             }
         }
 
         return entries;
     }
-
-    private static string RenameKeys(string list) =>
-        $"[{string.Join(", ", list.Trim('[', ']').Split(", ").Select(ScenarioKeys.GetCurrentName))}]";
 }

@@ -1,4 +1,5 @@
 using System.Text;
+using TwoLayerChainSim.Experiments.Scenario;
 
 namespace TwoLayerChainSim.Experiments.Measurements;
 
@@ -30,8 +31,6 @@ internal sealed class ResultFolder : IDisposable
     /// <summary>True if the folder has the default name, because the user gave no <c>--output</c>.</summary>
     private readonly bool _hasDefaultLayout;
 
-    /// <summary>The build that made the runs; null for the first release, which did not record it.</summary>
-    private ToolBuild? _build;
     private ResultFolderException? _journalFailure;
     private long _journalLength;
     private int _measurementCount;
@@ -49,17 +48,7 @@ internal sealed class ResultFolder : IDisposable
     public string Path { get; }
 
     /// <summary>The name, configuration and intended runs of the study.</summary>
-    /// <remarks>If another build made all runs of a resumed folder, the plan has that build's config.yaml.</remarks>
-    public ResultPlan Plan { get; private set; }
-
-    /// <summary>The runs that this build would add to the collected parts of another build.</summary>
-    public IReadOnlyList<RunKey> OmittedRuns { get; private set; } = [];
-
-    /// <summary>
-    /// True if all runs were made by a build whose simulation code may differ from this build's. Reports must then not
-    /// simulate a run again, for an animation or to explain a delay, because it could turn out differently.
-    /// </summary>
-    public bool HasRunsOfAnotherModel => _build?.Model != ToolVersion.Build.Model;
+    public ResultPlan Plan { get; }
 
     /// <summary>
     /// The maximum number of measurements to keep in memory; the default takes about 40 MB. Beyond it, the measurements
@@ -78,30 +67,24 @@ internal sealed class ResultFolder : IDisposable
 
     /// <summary>Creates and locks the folder, or resumes the work that an earlier command left in it.</summary>
     /// <param name="clock">The wall clock, for the name of the folder and timing.json only.</param>
-    /// <param name="objection">
-    /// Decides whether to continue a journal that does not say which build of the simulator wrote it. It gets the
-    /// journal's runs and returns the reason for refusing, or null to continue. By default, such a journal is refused.
-    /// </param>
     /// <exception cref="ResultFolderException">The folder is in use, not empty, or cannot be created.</exception>
     public static ResultFolder Create(
-        ResultLocation location, ResultPlan plan, IResultStore store, TimeProvider clock,
-        Func<IReadOnlyList<ReplicationResult>, string?>? objection = null)
-    {
-        var started = clock.GetUtcNow();
-        var path = FolderClaim.Choose(location, plan, started, store);
-        var folderLock = FolderClaim.Claim(path, location, store);
-        var folder = new ResultFolder(path, location, plan, store, clock, started, folderLock);
-        try
+        ResultLocation location, ResultPlan plan, IResultStore store, TimeProvider clock) =>
+        Open(location, plan, store, clock, folder => folder.Begin());
+
+    /// <summary>Creates a folder without a journal, for the tables of runs that other journals keep.</summary>
+    /// <inheritdoc cref="Create"/>
+    public static ResultFolder CreateForTables(
+        string output, ResultPlan plan, IEnumerable<ReplicationResult> results, TimeProvider clock) =>
+        Open(new ResultLocation { Output = output }, plan, new DiskStore(), clock, folder =>
         {
-            folder.Begin(location, objection ?? (_ => "their model is not known"));
-            return folder;
-        }
-        catch
-        {
-            folder.Dispose();
-            throw;
-        }
-    }
+            foreach (var result in results)
+            {
+                folder._results[result.Run] = result;
+            }
+
+            folder.Write(ConfigName, plan.ConfigYaml);
+        });
 
     /// <summary>Returns true if this or an earlier command has completed the run.</summary>
     public bool Holds(RunKey run) => Find(run) is not null;
@@ -119,13 +102,6 @@ internal sealed class ResultFolder : IDisposable
     /// <exception cref="ResultFolderException">The journal cannot be written.</exception>
     public void Append(ReplicationResult result)
     {
-        if (_build != ToolVersion.Build)
-        {
-            throw new ResultFolderException(
-                "another build made these parts, and this one needs runs that they lack; collect them with that build",
-                isBadInput: true);
-        }
-
         result = result.WithConfiguration(Plan.Configuration);
 
         // Validate the rows now, so that an invalid one does not fail the study after its last run.
@@ -242,7 +218,7 @@ internal sealed class ResultFolder : IDisposable
     /// <param name="facts">The contents of the manifest other than its files and runs.</param>
     internal void Finish(ExperimentFacts facts)
     {
-        if (facts.IsInterrupted)
+        if (facts.IsInterrupted && _journalLength > 0)
         {
             // The journal stays for --resume, so the manifest lists it too.
             var journalHash = Read(ReplicationJournal.FileName, FileHash.Compute);
@@ -287,21 +263,38 @@ internal sealed class ResultFolder : IDisposable
     private ReplicationResult OnDisk(ReplicationResult result, long start, int length) => result.OnDisk(() =>
         Read(ReplicationJournal.FileName, journal => ReplicationJournal.ReadRun(journal, start, length)));
 
-    private void Begin(ResultLocation location, Func<IReadOnlyList<ReplicationResult>, string?> objection)
+    private static ResultFolder Open(
+        ResultLocation location, ResultPlan plan, IResultStore store, TimeProvider clock, Action<ResultFolder> begin)
     {
-        var start = EarlierStudy.Read(Path, _store) is { } earlier
-            ? Resumption.Decide(earlier, Plan, Path, location.HasMergedParts, objection)
-            : new Resumption(Plan, Kept: [], ToolVersion.Build);
-        OmittedRuns = [.. Plan.Runs.Except(start.Plan.Runs)];
-        foreach (var run in OmittedRuns)
+        var started = clock.GetUtcNow();
+        var path = FolderClaim.Choose(location, plan, started, store);
+        var folderLock = FolderClaim.Claim(path, location, store);
+        var folder = new ResultFolder(path, location, plan, store, clock, started, folderLock);
+        try
         {
-            _results.Remove(run);
+            begin(folder);
+            return folder;
+        }
+        catch
+        {
+            folder.Dispose();
+            throw;
+        }
+    }
+
+    private void Begin()
+    {
+        var earlier = EarlierStudy.Read(Path, _store);
+        if (earlier is not null)
+        {
+            Resumption.Check(earlier, Plan, Path);
         }
 
-        (Plan, Finished, _build) = (start.Plan, start.Finished, start.Build);
+        // The commands reproduce and game keep no runs in the journal, so their folder is written again.
+        Finished = Plan.IsOpen || Plan.Runs.Count > 0 ? earlier?.Finished : null;
         if (Finished is null)
         {
-            RewriteJournal(start.Kept);
+            RewriteJournal(earlier?.Kept ?? []);
             WrapDiskErrors("write", Path, _provisional.AddFromManifest);
             Delete(Manifest.FileName);
             Write(ConfigName, Plan.ConfigYaml);
@@ -318,7 +311,7 @@ internal sealed class ResultFolder : IDisposable
         var copied = new List<KeptRun>();
         (_journalLength, _) = WriteAtomically(path, journal =>
         {
-            journal.Write(ReplicationJournal.EncodeHead(Plan.Basis, _build));
+            journal.Write(ReplicationJournal.EncodeHead(Plan.Basis, ToolVersion.Build));
             copied.AddRange(ReplicationJournal.Copy(kept, path, _store, journal));
         });
         foreach (var run in copied)

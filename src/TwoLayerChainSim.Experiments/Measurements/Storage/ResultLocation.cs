@@ -22,9 +22,6 @@ public sealed record ResultLocation
     /// <summary>Whether to resume an earlier study in <see cref="Output"/>, if there is one. Default false.</summary>
     public bool Resume { get; init; }
 
-    /// <summary>True if the journal in <see cref="Output"/> was merged from all parts of a study.</summary>
-    internal bool HasMergedParts { get; init; }
-
     /// <summary>
     /// Returns the default folder. An <paramref name="attempt"/> above 1 adds a suffix, for studies that start in the
     /// same second.

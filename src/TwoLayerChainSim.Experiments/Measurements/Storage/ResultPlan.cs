@@ -36,7 +36,7 @@ internal sealed record ResultPlan
 
     public string Scenario { get; }
 
-    public string ConfigYaml { get; init; }
+    public string ConfigYaml { get; }
 
     public string ConfigSha256 => FileHash.Compute(Encoding.UTF8.GetBytes(ConfigYaml));
 
@@ -48,7 +48,7 @@ internal sealed record ResultPlan
     public string Basis => ResultBasis.Create(ToolVersion.Text, SweptKeys, ConfigYaml);
 
     /// <summary>The runs that are known in advance; empty if <see cref="IsOpen"/>.</summary>
-    public IReadOnlyList<RunKey> Runs { get; init; }
+    public IReadOnlyList<RunKey> Runs { get; }
 
     /// <summary>The keys that an earlier release swept. They end the tables of runs as empty columns.</summary>
     public IReadOnlyList<string> FormerSweptKeys { get; init; } = [];

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
@@ -19,7 +20,8 @@ internal sealed class Publication
     /// <exception cref="ResultFolderException">A file cannot be written, here or in a later step.</exception>
     public Publication(ResultFolder folder, ExperimentFacts facts, RunMeans? means = null)
     {
-        (_folder, _facts, _tables) = (folder, facts, WriteRunTables(folder, facts, means));
+        (_folder, _facts) = (folder, facts);
+        _tables = WriteRunTables(folder, facts, (run, numbers) => means?.Add(run, numbers));
 
         // The content is built from the written files, so that it can be recomputed from them.
         Table = folder.Read("metrics.csv", MetricCsv.ReadLast);
@@ -33,6 +35,23 @@ internal sealed class Publication
     /// <summary>The words of the figures and the page.</summary>
     public Vocabulary Vocabulary { get; init; } = Vocabulary.Mobile;
 
+    /// <summary>Writes a folder that has the tables of its runs and their ledger, but no answer.</summary>
+    public static void WriteDataOnly(ResultFolder folder, ExperimentFacts facts, IEnumerable<ResultTable> details)
+    {
+        HashSet<Metric> metrics = [];
+        var tables = WriteRunTables(
+            folder, facts, (_, numbers) => metrics.UnionWith(numbers.Select(number => number.Metric)));
+        tables.AddRange(details.Select(table => table.WriteTo(folder, $"{table.Name}.csv")));
+        if (FindLedger(folder) is { Episodes: > 0 } ledger)
+        {
+            tables.AddRange(LedgerFiles.WriteTo(folder, ledger));
+        }
+
+        folder.Write(DataPackage.FileName, DataPackage.Write(folder.Plan.Scenario, tables, metrics));
+        RuleLogFile.WriteTo(folder);
+        folder.Finish(facts);
+    }
+
     /// <summary>Writes tables as CSV files.</summary>
     public void WriteTables(IEnumerable<ResultTable> tables) =>
         _tables.AddRange(tables.Select(table => table.WriteTo(_folder, $"{table.Name}.csv")));
@@ -40,8 +59,7 @@ internal sealed class Publication
     /// <summary>Writes the ledger if a run recorded one. Returns the content with its section and its note.</summary>
     public ReportContent WriteLedger(ReportContent content)
     {
-        var recorded = _folder.Results().FirstOrDefault(result => result.RecordedLedger is not null);
-        if (recorded?.RecordedLedger?.Value is not { } ledger)
+        if (FindLedger(_folder) is not { } ledger)
         {
             return content;
         }
@@ -98,6 +116,9 @@ internal sealed class Publication
         return content;
     }
 
+    private static RecordedLedger? FindLedger(ResultFolder folder) =>
+        folder.Results().FirstOrDefault(result => result.RecordedLedger is not null)?.RecordedLedger?.Value;
+
     /// <returns>The figures that could be written.</returns>
     private List<Figure> WriteFigures(IEnumerable<Figure> figures, OptionalSections optional)
     {
@@ -116,7 +137,8 @@ internal sealed class Publication
 
     /// <summary>Writes metrics.csv, summary.csv, verdicts.csv and any devices.csv.</summary>
     /// <remarks>The first two take one pass over the runs, with only one point of the study in memory.</remarks>
-    private static List<TableDescription> WriteRunTables(ResultFolder folder, ExperimentFacts facts, RunMeans? means)
+    private static List<TableDescription> WriteRunTables(
+        ResultFolder folder, ExperimentFacts facts, Action<ReplicationResult, IEnumerable<Measurement>> seen)
     {
         var sweptKeys = folder.Plan.SweptKeys;
         var columns = MetricCsv.Columns(sweptKeys).AppendEmpty(folder.Plan.FormerSweptKeys);
@@ -124,7 +146,7 @@ internal sealed class Publication
         var metricsFile = folder.Write("metrics.csv", stream =>
         {
             var rowCount = 0;
-            var rows = folder.Rows((run, numbers) => means?.Add(run, numbers));
+            var rows = folder.Rows(seen);
 
             var writtenRows = Csv.Tee(stream, columns, rows, count => rowCount = count);
             summary = TableDescription.Write(

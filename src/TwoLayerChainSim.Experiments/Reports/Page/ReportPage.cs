@@ -221,7 +221,7 @@ internal static class ReportPage
     {
         var seeds = string.Join(", ", table.Rows.Select(row => row.Run.Seed).Distinct().Order());
         html.Add($"<ul>");
-        html.Add($"<li>TwoLayerChainSim {facts.ToolVersion}, seed {seeds}</li>");
+        html.Add($"<li>TwoLayerChainSim {facts.Version}, seed {seeds}</li>");
         html.Add($"<li>Configuration SHA-256 <code>{plan.ConfigSha256}</code></li>");
         if (facts.DataSet.Length > 0)
         {

@@ -40,18 +40,6 @@ internal sealed record ScenarioKey
     /// <summary>Default, as it would be written in a scenario file.</summary>
     public required string Default { get; init; }
 
-    /// <summary>
-    /// The value with which the simulator behaves as it did before this key was added. It is null if the key has
-    /// existed since the first release.
-    /// </summary>
-    public string? Before { get; init; }
-
-    /// <summary>
-    /// The <see cref="ModelRevision"/> in which this key was added. A stored config.yaml of an older revision gets the
-    /// value <see cref="Before"/>.
-    /// </summary>
-    public int SinceRevision { get; init; }
-
     public required string Description { get; init; }
 
     /// <summary>

@@ -115,8 +115,6 @@ internal sealed partial record Setting(ScenarioKey Key, PropertyInfo Property, F
                 ? GetListKind(type, hasChoices: !choices.IsEmpty)
                 : GetScalarKind(type, setting, hasChoices: !choices.IsEmpty, hasUnit: dimension is not null),
             Default = FormatDefault(initial, dimension, setting),
-            Before = setting.Before,
-            SinceRevision = setting.SinceRevision,
             Description = setting.Meaning,
             Source = setting.Source,
             Dimension = dimension,

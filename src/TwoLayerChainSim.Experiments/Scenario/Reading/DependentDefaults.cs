@@ -56,15 +56,15 @@ internal sealed class DependentDefaults
     ];
 
     /// <summary>Returns the scenario with its conflicting defaults adjusted.</summary>
-    public static ResolvedScenario Apply(ResolvedScenario scenario, FormerBehaviour former)
+    public static ResolvedScenario Apply(ResolvedScenario scenario)
     {
-        if (scenario.HasNetworkOfLinks && !former.StoresAndForwards)
+        if (scenario.HasNetworkOfLinks)
         {
             scenario = AssumeRouters(scenario);
         }
 
         scenario = RestorePortOfEnvironment(scenario);
-        var changed = new DependentDefaults(scenario).FitAll(former);
+        var changed = new DependentDefaults(scenario).FitAll();
         return changed.Count == 0 ? scenario : new ResolvedScenario([.. scenario.Values.Select(Adjust)]);
 
         ResolvedValue Adjust(ResolvedValue value) => changed.TryGetValue(value.Key.Path, out var number)
@@ -72,41 +72,8 @@ internal sealed class DependentDefaults
             : value;
     }
 
-    /// <summary>
-    /// Unsets each dependent default that an old config.yaml wrote as a value, if that leaves all values the same.
-    /// </summary>
-    /// <remarks>As a value, a default would stay fixed when an axis changes the keys on which it depends.</remarks>
-    public static ResolvedScenario RestoreInOldConfig(ResolvedScenario scenario)
-    {
-        var hash = scenario.ConfigHash;
-        var hasChanged = scenario.Former.HasAxesInComments;
-        while (hasChanged)
-        {
-            // Unsetting one key can change the default of another, which may then be unset too.
-            hasChanged = false;
-            foreach (var index in Keys.Select(ScenarioKeys.IndexOf).Order())
-            {
-                if (scenario.Values[index].IsFromFile && Unset(scenario, index) is { } unset
-                    && unset.ConfigHash == hash)
-                {
-                    scenario = unset;
-                    hasChanged = true;
-                }
-            }
-        }
-
-        return scenario;
-    }
-
-    /// <summary>Resolves the scenario again without one key; null if it is invalid then.</summary>
-    private static ResolvedScenario? Unset(ResolvedScenario scenario, int keyIndex)
-    {
-        var values = scenario.Values.SetItem(keyIndex, scenario.Values[keyIndex] with { Source = Provenance.Default });
-        return new ResolvedScenario(values, former: scenario.Former).With().Scenario;
-    }
-
     /// <summary>Computes all adjustments and returns the new values by key.</summary>
-    private Dictionary<string, double> FitAll(FormerBehaviour former)
+    private Dictionary<string, double> FitAll()
     {
         var world = _scenario.Settings.World;
         FitLimits("devices.cpu-min", "devices.cpu-max");
@@ -117,13 +84,7 @@ internal sealed class DependentDefaults
         FitIncentives(world);
         FitPayments();
         FitTrainingSamples(world);
-        FitWaitLimits(world, former);
-        if (former.CatchesEveryAttack)
-        {
-            Set("attacks.detected", AttackOptions.UsualDetected);
-            Set("attacks.detected-first", AttackOptions.UsualDetectedFirst);
-        }
-
+        FitWaitLimits(world);
         if (!world.Load.Parameters.IsEmpty)
         {
             // Estimates and checks before a run are then made for the largest task.
@@ -152,15 +113,11 @@ internal sealed class DependentDefaults
         }
     }
 
-    private void FitWaitLimits(WorldOptions world, FormerBehaviour former)
+    private void FitWaitLimits(WorldOptions world)
     {
         // All faulty sites may lead in a row, and then ask for one more view, without stopping their committee.
-        var faultyLeaders = former.ViewLimitIgnoresFaults ? 0 : CountFaultyLeaders(world);
+        var faultyLeaders = CountFaultyLeaders(world);
         Set(ViewsMax, Math.Max(Number(ViewsMax), Math.Max(faultyLeaders, world.Attacks.MaliciousMecNodes) + 1));
-        if (former.HasFixedPatience)
-        {
-            Set("consensus.patience", ChainOptions.UsualPatience);
-        }
     }
 
     /// <summary>Returns an upper bound on the faulty leaders in a row of a chain of sites that has a quorum.</summary>

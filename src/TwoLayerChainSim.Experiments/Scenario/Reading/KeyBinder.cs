@@ -78,46 +78,6 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
         }
     }
 
-    /// <summary>
-    /// Binds the keys that a stored config.yaml lacks because they were added later. Each gets its <c>Before</c> value.
-    /// </summary>
-    /// <param name="revision">The revision of the simulation model that wrote the file.</param>
-    public void BindFormerValues(int revision, string file)
-    {
-        foreach (var (index, key) in table.Keys.Index())
-        {
-            if (key.Before is { } before && key.SinceRevision > revision && _written[index] is null)
-            {
-                _written[index] = CreateFormerValue(key.Path, before, file);
-            }
-        }
-    }
-
-    /// <summary>Binds a former value if its related key is set, and no other value is written.</summary>
-    public void BindFormerValue(FormerValue former, string file)
-    {
-        var (index, related) = (table.IndexOf(former.Key), table.IndexOf(former.RelatedKey));
-        var isRelatedSet = _written[related]?.Node switch
-        {
-            ListNode list => !list.Items.IsEmpty,
-            TextNode text => text.Value != table.Keys[related].Default,
-            _ => false,
-        };
-        if ((isRelatedSet || _written.Any(value => SetsRelated(value?.Node))) && _written[index] is null)
-        {
-            _written[index] = CreateFormerValue(former.Key, former.Value, file);
-        }
-
-        bool SetsRelated(ScenarioNode? node) => node switch
-        {
-            TextNode text => former.IsRelatedSetIn(text.Value),
-            ListNode list => list.Items.Any(SetsRelated),
-            SectionNode section =>
-                section.Entries.Any(entry => former.IsRelatedSetIn($"{entry.Key.Value}:") || SetsRelated(entry.Value)),
-            _ => false,
-        };
-    }
-
     /// <summary>Binds all keys of a YAML document.</summary>
     /// <param name="folder">The folder to which paths in the document are relative.</param>
     public void BindDocument(SectionNode root, string folder)
@@ -139,29 +99,6 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
             else
             {
                 Bind(key.Value, key, value, seen, folder);
-            }
-        }
-    }
-
-    /// <summary>Translates values of an old config.yaml whose meaning has changed since, with a warning.</summary>
-    public void TranslateOldValues()
-    {
-        foreach (var (key, oldValue, newValue, keyAddedWithChange) in RenamedWords.Refined)
-        {
-            var index = table.IndexOf(key);
-            if (index < 0 || _written[index] is not { Node: ListNode list } written)
-            {
-                continue;
-            }
-
-            var isOldFile = _written[table.IndexOf(keyAddedWithChange)] is null;
-            var text = $"[{string.Join(", ", list.Items.OfType<TextNode>().Select(item => item.Value))}]";
-            if (isOldFile && text == oldValue)
-            {
-                diagnostics.Add(
-                    new(Severity.Warning, written.Origin, key, $"{oldValue} of an earlier version is {newValue} now"));
-                _written[index] =
-                    written with { Node = YamlTree.ParseValue(newValue, written.Origin.Source, diagnostics, key)! };
             }
         }
     }
@@ -191,12 +128,6 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
             }
         }
     }
-
-    private WrittenValue CreateFormerValue(string key, string value, string file) =>
-        new(YamlTree.ParseValue(value, file, diagnostics, key)!, new ValueOrigin(file), Folder: null)
-        {
-            Source = new(ValueLayer.Stored),
-        };
 
     private void BindSection(string section, ScenarioNode node, Dictionary<string, ValueOrigin> seen, string folder)
     {
@@ -232,7 +163,11 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
         }
 
         var index = table.IndexOf(path);
-        if (index < 0)
+        if (index < 0 && RemovedWords.Find(path) is { } removed)
+        {
+            diagnostics.Error(key.Origin, path, removed.Problem);
+        }
+        else if (index < 0)
         {
             diagnostics.Error(key.Origin, TextNode.Printable(path), "unknown key", allowed: null, SuggestKey(path));
         }

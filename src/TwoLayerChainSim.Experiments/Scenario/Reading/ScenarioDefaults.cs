@@ -13,21 +13,14 @@ internal sealed class ScenarioDefaults
     private readonly KeyTable _table;
     private readonly IReadOnlyList<WrittenValue?> _written;
     private readonly EnvironmentEntry _environment;
-    private readonly bool _isOfFirstRelease;
-    private readonly bool _countsEmptyValues;
 
     /// <param name="written">The written value of each key, in table order; null for a key that is not set.</param>
-    public ScenarioDefaults(KeyTable table, IReadOnlyList<WrittenValue?> written, FormerBehaviour former)
+    public ScenarioDefaults(KeyTable table, IReadOnlyList<WrittenValue?> written)
     {
         _table = table;
         _written = written;
-        _countsEmptyValues = former.EmptyValuesReplaceEnvironment;
 
         var environmentName = GetWrittenText(EnvironmentKey);
-
-        // The keys that such a file lacks get the values that reproduce its results.
-        _isOfFirstRelease = environmentName is null && former.HasNoEnvironments;
-
         _environment = EnvironmentCatalog.Entries.FirstOrDefault(entry => entry.Name == environmentName)
             ?? EnvironmentCatalog.Feng2022;
     }
@@ -35,7 +28,7 @@ internal sealed class ScenarioDefaults
     /// <summary>Returns the environment's value for a key; null if it has none or the value does not apply.</summary>
     public EnvironmentValue? FindEnvironmentValue(ScenarioKey key)
     {
-        var value = _isOfFirstRelease ? null : _environment.Find(key.Path);
+        var value = _environment.Find(key.Path);
         return value is not null && !value.Unless.Any(IsReplaced) ? value : null;
     }
 
@@ -53,13 +46,12 @@ internal sealed class ScenarioDefaults
             return "none";
         }
 
-        var replacement = _isOfFirstRelease ? key.Before : FindEnvironmentValue(key)?.Value;
-        return replacement ?? key.Default;
+        return FindEnvironmentValue(key)?.Value ?? key.Default;
     }
 
     /// <summary>Returns whether a key is written with another value than "no file" or an empty list.</summary>
-    private bool IsReplaced(string key) => _written[_table.IndexOf(key)]?.Node is { } node
-        && (_countsEmptyValues || node is not (TextNode { Value: "none" or "[]" } or ListNode { Items.IsEmpty: true }));
+    private bool IsReplaced(string key) => _written[_table.IndexOf(key)]?.Node
+        is not (null or TextNode { Value: "none" or "[]" } or ListNode { Items.IsEmpty: true });
 
     /// <summary>
     /// Returns the text that the scenario gives for a key; null if the key is not set. The text is empty if the value

@@ -20,14 +20,13 @@ internal static class ScenarioResolver
     /// The value that the user wrote for each key, in the order of <see cref="ScenarioKeys.All"/>; null for a key that
     /// is not set.
     /// </param>
-    public static ScenarioReadResult Resolve(
-        IReadOnlyList<WrittenValue?> written, DiagnosticList diagnostics, FormerBehaviour former)
+    public static ScenarioReadResult Resolve(IReadOnlyList<WrittenValue?> written, DiagnosticList diagnostics)
     {
         var failed = new HashSet<string>();
-        var defaults = new ScenarioDefaults(ScenarioKeys.Table, written, former);
+        var defaults = new ScenarioDefaults(ScenarioKeys.Table, written);
         var values = ParseValues(ScenarioKeys.All, written, diagnostics, failed, defaults);
 
-        var scenario = DependentDefaults.Apply(new ResolvedScenario(values), former);
+        var scenario = DependentDefaults.Apply(new ResolvedScenario(values));
         new ScenarioRules(scenario, failed, diagnostics).Check();
         new NetworkRules(scenario, failed, diagnostics).Check();
         new NameRules(scenario, failed, diagnostics).Check();

@@ -173,6 +173,12 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
             return CreateWord(key.Path == DesignNames.Key ? DesignNames.GetScheme(design) : design);
         }
 
+        if (RemovedWords.Find(key.Path, node.Value) is { } removed)
+        {
+            diagnostics.Error(node.Origin, key.Path, removed.Problem, key.BrieflyAllowed);
+            return null;
+        }
+
         // Accept the former name of a choice, unless it implied a further field (Adds) that the user must now write.
         // For example, the former fault kind "pause" is now "crash" with the field "pause: true".
         var renamed = RenamedWords.Find(node.Value, key.IsChoice);

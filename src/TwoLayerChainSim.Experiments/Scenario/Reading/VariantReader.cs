@@ -30,7 +30,7 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
         var parser = new ValueParser(diagnostics) { TimeUnitSeconds = scenario["time-unit"].Value.Number };
         var reader = new VariantReader(diagnostics, parser, existing.Key)
         {
-            Overrides = scenario.Former.VariantsIgnoreOverrides ? [] : scenario.Settings.Compare.Overrides,
+            Overrides = scenario.Settings.Compare.Overrides,
         };
         if (scenario.Settings.Stress is { Suite: not SuiteVersion.None, Schemes.IsEmpty: false })
         {

@@ -13,27 +13,27 @@ internal sealed record PlanSettings
     [Setting(
         "Devices to plan for; plan then varies the shards and assumes what the scenario leaves open; 0 to ask "
             + "with plan.vary",
-        "[P]", 0, 10_000_000, Before = "0")]
+        "[P]", 0, 10_000_000)]
     public int Devices { get; init; }
 
     [Setting(
         "Edge sites that serve these devices; 0 for network.mec-nodes if written, else one per node of backbone.file",
-        "[P]", 0, 1000, Before = "0")]
+        "[P]", 0, 1000)]
     public int Sites { get; init; }
 
     [Setting("Time within which 95 % of their episodes must finish; 0 only compares numbers of shards", "[P]",
-        "0 s", "1000 h", Before = "0 s")]
+        "0 s", "1000 h")]
     public SimDuration Deadline { get; init; }
 
     [Setting("Sites that may be down at once: every shard must survive that, and the answer gives the delay then",
-        "[P]", 0, 1000, Before = "0")]
+        "[P]", 0, 1000)]
     public int Outages { get; init; }
 
     // The model's size is written in bytes and stored in bits. With 0, the size is that of the model that the user
     // chose with the key environment or in the section learning. If the user chose none, 100 kB is assumed.
     [Setting(
         "Size of their model; 0 for that of a written environment or section learning, else 100 kB", "[P]", "0 B",
-        "4 GB", Unit = "B", Before = "0 B")]
+        "4 GB", Unit = "B")]
     public long ModelSizeBits { get; init; }
 
     [Setting("Keys the planner may change, each as key=a,b,c; at equal cost the earlier value wins",
@@ -56,6 +56,6 @@ internal sealed record PlanSettings
 
     [Setting(
         "Whether the answer is confirmed with 95 % confidence; false (--quick) gives the likely one from a few runs",
-        "[P]", Before = "true", SinceRevision = 3)]
+        "[P]")]
     public bool Confirm { get; init; } = true;
 }

@@ -64,7 +64,7 @@ internal sealed record ScenarioSettings
     [EnvironmentSetting(
         "Preset of measured values for links, radio, processors and the model, which also switches from the papers' "
         + "protocols to those of a real implementation; a scenario can override each key",
-        "[P]", Before = "feng2022")]
+        "[P]")]
     public string Environment { get; init; } = EnvironmentCatalog.Feng2022.Name;
 
     [Setting("Length of the time unit t: the time one node takes to store a block",
@@ -91,8 +91,7 @@ internal sealed record ScenarioSettings
     // Null is enough budget.
     [Setting(
         "Tokens per episode and task for all payments of the incentive; 0 leaves each incentive its own budgets",
-        "[P]", 0, 1e9, Unset = "enough", When = "incentive=stackelberg|contract|combined|joint", Before = "0",
-        SinceRevision = 9)]
+        "[P]", 0, 1e9, Unset = "enough", When = "incentive=stackelberg|contract|combined|joint")]
     public double? Budget { get; init; } = 0;
 
     [Setting("Which devices a budget hires if it does not suffice for all", "[P]",
@@ -100,16 +99,15 @@ internal sealed record ScenarioSettings
     public Hiring Hiring { get; init; }
 
     [Setting("Which updates the incentive pays for; fresh-work is a remedy for free riders", "[P]",
-        When = "incentive=stackelberg|contract|combined|joint", Before = "used-updates", SinceRevision = 6)]
+        When = "incentive=stackelberg|contract|combined|joint")]
     public PaidWork PayFor { get; init; }
 
     [DeviceRulesSetting(
         "Rules for devices, such as selection and reward, that a C# program has added; Python uses learning.program",
-        "[P]", Before = DeviceRulesEntry.BuiltIn, SinceRevision = 4)]
+        "[P]")]
     public string DeviceRules { get; init; } = DeviceRulesEntry.BuiltIn;
 
-    [Setting("Which studies write devices.csv, if it has at most a million rows", "[P]", Before = "auto",
-        SinceRevision = 4)]
+    [Setting("Which studies write devices.csv, if it has at most a million rows", "[P]")]
     public DeviceTable DeviceTable { get; init; }
 
     // "Below" refers to the generated list of keys, in which the fields of a fault follow.
@@ -122,7 +120,7 @@ internal sealed record ScenarioSettings
     public ImmutableArray<string> InputFiles { get; init; } = [];
 
     [Setting("Other headings for the columns of traces, links, sites and devices, each as old=new or position=new",
-        "[P]", Form = TextForm.Heading, Before = "[]", SinceRevision = 8)]
+        "[P]", Form = TextForm.Heading)]
     public ImmutableArray<string> Columns { get; init; } = [];
 
     [Section]

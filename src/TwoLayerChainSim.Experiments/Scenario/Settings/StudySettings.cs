@@ -28,9 +28,6 @@ internal enum CompareDefence
 /// <summary>The subject of a comparison's verdict.</summary>
 internal enum CompareAnswer
 {
-    [Choice("Paper if the scenario has the exchange and the studies of the scenario paper; else deployment", "[P]")]
-    Auto,
-
     [Choice("The accuracies, and the entries of compare.studies with stated delays by devices", "Feng 2022, Fig. 5")]
     Paper,
 
@@ -61,7 +58,7 @@ internal sealed record CompareSettings
     [SchemeSetting(
         "Schemes of a plain comparison, which has one figure and times the scenario around its own size; [] draws the "
             + "figures of Feng et al.",
-        "[P]", Before = "[]", SinceRevision = 4)]
+        "[P]")]
     public ImmutableArray<string> Designs { get; init; } = [];
 
     [SchemeSetting("Schemes in the accuracy figure", "Feng 2022, Fig. 5a")]
@@ -80,12 +77,12 @@ internal sealed record CompareSettings
         "[P]")]
     public ImmutableArray<string> Incentives { get; init; } = ["none"];
 
-    [Setting("How the compared schemes check updates before using them", "[P]", Before = "own")]
+    [Setting("How the compared schemes check updates before using them", "[P]")]
     public CompareDefence Defence { get; init; } = CompareDefence.Same;
 
     [Setting(
         "Accuracies such as 80% for which each training run reports time_to_accuracy; if set, so does the answer",
-        "[P]", 0, 1, When = "learning.mode=real", Before = "[0.85]")]
+        "[P]", 0, 1, When = "learning.mode=real")]
     public ImmutableArray<double> TargetAccuracy { get; init; } = [0.85];
 
     [Setting("Size of the local (LMUC) committee in two-layer-capped", "[P]", 1, 10_000)]
@@ -102,15 +99,14 @@ internal sealed record CompareSettings
 
     [Setting(
         "Further episodes with which each of these runs begins; its means leave them out", "[P] reputations must form",
-        0, 10_000, Before = "0", SinceRevision = 3)]
+        0, 10_000)]
     public int WarmUp { get; init; }
 
     [Setting("Devices per MEC node on the x axis of the delay figure", "Feng 2022, Fig. 5b", 1, 10_000)]
     public ImmutableArray<int> DelayDevices { get; init; } = [2, 5, 10, 15, 20, 30, 40, 50];
 
     [Setting(
-        "Malicious devices at every size of compare.delay-devices; 0 keeps their share", "[P]", 0, 1_000_000,
-        Before = "0", SinceRevision = 10)]
+        "Malicious devices at every size of compare.delay-devices; 0 keeps their share", "[P]", 0, 1_000_000)]
     public int DelayAttackers { get; init; }
 
     // The delay figure can use another total of MEC nodes, while the task's shard keeps its size. With 0, the figure
@@ -122,11 +118,10 @@ internal sealed record CompareSettings
     [Setting(
         "Numbers of sites of a growing city, which gets the verdict unless the network has a size of its own; "
             + "flchain-edge runs beside flchain; [] for no city",
-        "[P]", 1, 1000, Before = "[]", SinceRevision = 3)]
+        "[P]", 1, 1000)]
     public ImmutableArray<int> CitySites { get; init; } = [];
 
-    [Setting("Devices at each site of that city", "[P]", 1, 10_000, When = "compare.city-sites!=none", Before = "20",
-        SinceRevision = 3)]
+    [Setting("Devices at each site of that city", "[P]", 1, 10_000, When = "compare.city-sites!=none")]
     public int CityDevices { get; init; } = 20;
 
     [Setting("Whether to add a delay figure that counts only the delays the paper states (delays: stated)",
@@ -134,66 +129,64 @@ internal sealed record CompareSettings
     public bool StatedDelays { get; init; }
 
     [Setting(
-        "Named curves that replace the lists of schemes in compare, sweep, stress, map and why", "[P]", Before = "{}")]
+        "Named curves that replace the lists of schemes in compare, sweep, stress, map and why", "[P]")]
     public ImmutableArray<Variant> Variants { get; init; } = [];
 
     // This key selects a measured edge environment, such as metro-5g. The "paper's conditions", here and below, are the
     // setup of Feng et al. 2022, which includes the environment feng2022.
     [EnvironmentSetting(
         "Environment that compare uses in place of feng2022; the figure of stated delays then keeps the "
-            + "paper's conditions", "[P]",
-        Before = "feng2022")]
+            + "paper's conditions", "[P]")]
     public string Edge { get; init; } = EnvironmentCatalog.Feng2022.Name;
 
     [Setting(
         "Split of the training data that compare uses in place of iid; the paper's conditions keep learning.partition",
-        "[P]", Before = "iid", SinceRevision = 2)]
+        "[P]")]
     public PartitionKind Partition { get; init; } = PartitionKind.Iid;
 
     [Setting(
         "Maximum episodes of an extra accuracy figure under the paper's conditions, in which each design has only its "
-            + "own defence; 0 for no such figure", "Feng 2022, Fig. 5a", 0, 10_000, Before = "0", SinceRevision = 2)]
+            + "own defence; 0 for no such figure", "Feng 2022, Fig. 5a", 0, 10_000)]
     public int PaperEpisodes { get; init; }
 
     [Setting(
-        "Named changes that compare tries one by one, to say which of them change the winner", "[P]", Before = "{}")]
+        "Named changes that compare tries one by one, to say which of them change the winner", "[P]")]
     public ImmutableArray<Variant> WhatIf { get; init; } = [];
 
     [Setting(
-        "Further studies by name. Each may have designs, an axis (key=a,b,c), a metric and keys to change", "[P]",
-        Before = "{}", SinceRevision = 4)]
+        "Further studies by name. Each may have designs, an axis (key=a,b,c), a metric and keys to change", "[P]")]
     public ImmutableArray<Variant> Studies { get; init; } = [];
 
     [Setting(
         "Named designs for one table, which gives the verdict; its columns are the entries of compare.studies that "
-        + "have no designs and no axis", "[P]", When = "compare.studies!=none", Before = "{}", SinceRevision = 4)]
+        + "have no designs and no axis", "[P]", When = "compare.studies!=none")]
     public ImmutableArray<Variant> TradeOff { get; init; } = [];
 
     [Setting(
         "Malicious members that a chain of MEC nodes should tolerate; compare says how many validators that takes, and "
             + "tries stress.misbehaviours on them; 0 does not ask",
-        "[P]", 0, 333, Before = "0", SinceRevision = 3)]
+        "[P]", 0, 333)]
     public int MaliciousValidators { get; init; }
 
     [Setting(
         "Shares of malicious devices, each with a panel of accuracy; [] for only attacks.malicious-fraction", "[P]",
-        0, 1, When = "learning.mode=real", Before = "[]", SinceRevision = 5)]
+        0, 1, When = "learning.mode=real")]
     public ImmutableArray<double> MaliciousFractions { get; init; } = [];
 
     [Setting(
         "Options or keys with several values, each as sites=4,8; every combination is compared, in place of the "
             + "other studies",
-        "[P]", Before = "[]", SinceRevision = 8)]
+        "[P]")]
     public ImmutableArray<string> Axes { get; init; } = [];
 
     [Setting(
         "Keys that keep the scenario's value in a named design such as two-layer-robust, and in the columns of "
             + "compare.trade-off; --voters and --replications add their keys",
-        "[P]", Before = "[]", SinceRevision = 6)]
+        "[P]")]
     public ImmutableArray<string> Overrides { get; init; } = [];
 
-    [Setting("What the verdict of compare is about", "[P]", Before = "auto", SinceRevision = 9)]
-    public CompareAnswer Answer { get; init; } = CompareAnswer.Auto;
+    [Setting("What the verdict of compare is about", "[P]")]
+    public CompareAnswer Answer { get; init; } = CompareAnswer.Deployment;
 
     public bool HasDesigns => !Designs.IsEmpty;
 
@@ -290,41 +283,39 @@ internal sealed record StressSettings
 
     [Setting(
         "Whether longer runs confirm the limits; false (--quick) makes few, and ends each curve at its break", "[P]",
-        When = "compare.designs!=none and stress.suite=none", Before = "true", SinceRevision = 8)]
+        When = "compare.designs!=none and stress.suite=none")]
     public bool Confirm { get; init; } = true;
 
     [Setting(
-        "Attack suite to run on stress.schemes and the variants, at the shares of stress.malicious-devices", "[P]",
-        Before = "none", SinceRevision = 2)]
+        "Attack suite to run on stress.schemes and the variants, at the shares of stress.malicious-devices", "[P]")]
     public SuiteVersion Suite { get; init; }
 
     [SuiteAttackSetting(
-        "Attacks of the suite to run", "[P]", When = InSuite, Before = AttackSuite.Version1Names, SinceRevision = 2)]
+        "Attacks of the suite to run", "[P]", When = InSuite)]
     public ImmutableArray<string> Attacks { get; init; } = [.. AttackSuite.Version1Names.Trim('[', ']').Split(", ")];
 
     [Setting(
-        "Splits of the training data on which the suite runs; they replace learning.partition", "[P]", When = InSuite,
-        Before = "[iid, dirichlet]", SinceRevision = 2)]
+        "Splits of the training data on which the suite runs; they replace learning.partition", "[P]", When = InSuite)]
     public ImmutableArray<PartitionKind> Partitions { get; init; } = [PartitionKind.Iid, PartitionKind.Dirichlet];
 
     [Setting(
         "A design is inaccurate if the worst of its last 5 episodes loses more accuracy than this to an attack", "[P]",
-        0, 1, When = $"{InSuite} or learning.mode=real", Before = "0.05", SinceRevision = 2)]
+        0, 1, When = $"{InSuite} or learning.mode=real")]
     public double MaxAccuracyLoss { get; init; } = 0.05;
 
     [Setting(
         "A design is backdoored if the backdoor adds more than this to backdoor_success in one of its last 5 episodes",
-        "[P]", 0, 1, When = InSearch, Before = "0.2", SinceRevision = 2)]
+        "[P]", 0, 1, When = InSearch)]
     public double MaxBackdoorSuccess { get; init; } = 0.2;
 
     [Setting(
         "A design is stalled if a larger share of its episodes adds no update to the model", "[P]", 0, 1,
-        When = InSearch, Before = "0.1", SinceRevision = 2)]
+        When = InSearch)]
     public double MaxUndecided { get; init; } = 0.1;
 
     [Setting(
         "A design is also stalled if an attack multiplies its mean delay by more than this", "[P]", 1, 1e6,
-        When = InSearch, Before = "3", SinceRevision = 2)]
+        When = InSearch)]
     public double MaxSlowdown { get; init; } = 3;
 }
 

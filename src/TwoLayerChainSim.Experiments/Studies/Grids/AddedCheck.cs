@@ -15,8 +15,7 @@ internal static class AddedCheck
     /// <param name="own">The scenario of that study before the check was added.</param>
     public static Study? CreateControl(Study compared, ResolvedScenario own)
     {
-        if (own.Settings is not { Compare: { HasDesigns: true, TradeOff.IsEmpty: true }, HasOwnCode: false }
-            || own.Former.CompareKeepsAddedCheck)
+        if (own.Settings is not { Compare: { HasDesigns: true, TradeOff.IsEmpty: true }, HasOwnCode: false })
         {
             return null;
         }

@@ -26,8 +26,7 @@ internal static class EdgeAveraging
     public static IEnumerable<Study> CreateControls(Study compared)
     {
         var scenario = compared.Base;
-        if (scenario.Settings is not { Compare: { HasDesigns: true, TradeOff.IsEmpty: true }, HasOwnCode: false }
-            || scenario.Former.CompareSkipsAveragingControls)
+        if (scenario.Settings is not { Compare: { HasDesigns: true, TradeOff.IsEmpty: true }, HasOwnCode: false })
         {
             return [];
         }

@@ -46,7 +46,7 @@ internal static class FlagAxes
             return variant;
         }
 
-        var layers = ScenarioLayers.CreateEmpty(scenario.Former);
+        var layers = ScenarioLayers.CreateEmpty(scenario.Stored);
         layers.Set(scenario.Values.Concat(variant.Changes));
         var translator = new FlagTranslator(question, layers, isKept: key => question.Sets(key) || variant.Sets(key));
         translator.AssumeNetwork(Flag.Network.Option);
@@ -84,8 +84,7 @@ internal static class FlagAxes
 
             // All points belong to one study.
             layers.Withdraw(flags, stays: key => key.Section == "compare" || LoadAssumptions.IsOfShortStudy(key));
-            bool IsKept(string key) => (given.IsChosen(key) && !flags.Contains(given[key].ImpliedBy))
-                || (key == TwoLayerOptions.CrossChainKey && scenario.Former.StudiesSendMeans);
+            bool IsKept(string key) => given.IsChosen(key) && !flags.Contains(given[key].ImpliedBy);
             new FlagTranslator(question, layers, IsKept).ApplyFlags();
         });
     }

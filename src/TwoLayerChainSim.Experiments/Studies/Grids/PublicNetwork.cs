@@ -41,8 +41,7 @@ internal static class PublicNetwork
         }
 
         var designs = question.Settings.Compare.Variants.Select(question.WithVariant).DefaultIfEmpty(question);
-        var isFormerGrid = question.Former.ListsSkipPublicNetwork && !question.Settings.Compare.Axes.IsEmpty;
-        var applies = !question.IsWritten(WhatIfKey) && !isFormerGrid
+        var applies = !question.IsWritten(WhatIfKey)
             && designs.All(design => design[Key].Layer == ValueLayer.Template && CanRepeat(design));
         var whatIf = $"{{{Name}: {{{Key}: {Name}, replications: {question.Settings.Replications}}}}}";
         return applies ? question.Changed(new ScenarioOverride(WhatIfKey, whatIf)) : question;
@@ -52,7 +51,7 @@ internal static class PublicNetwork
     public static Study? Repeat(Study study)
     {
         var change = study.Base.Settings.Compare.WhatIf.FirstOrDefault(whatIf => whatIf.Name == Name);
-        if (change is null || study.Base.Former.ListsSkipPublicNetwork)
+        if (change is null)
         {
             return null;
         }

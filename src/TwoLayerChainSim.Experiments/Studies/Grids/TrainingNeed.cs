@@ -64,8 +64,7 @@ internal static class TrainingNeed
     }
 
     /// <summary>Returns false if a rate of detection would no longer act, or training has an unknown cost.</summary>
-    public static bool MayTrain(ResolvedScenario scenario) =>
-        !scenario.Former.TimesWithoutTraining && !scenario.Settings.HasOwnCode
+    public static bool MayTrain(ResolvedScenario scenario) => !scenario.Settings.HasOwnCode
         && scenario.Settings.World.Attacks
             is not ({ Suspected: > 0 } or { HasFixedDetection: true, MaliciousFraction: > 0 });
 

@@ -18,16 +18,14 @@ internal sealed class LearningPrograms : IDisposable
     private readonly Dictionary<ResolvedScenario, ResolvedScenario> _introduced = [];
     private readonly HashSet<string> _reportedWarnings = [];
     private readonly OverwrittenFiles _overwritten = new();
-    private readonly ProgramRecord _hashes;
+    private readonly ProgramRecord _hashes = new();
     private readonly CancellationToken _cancellation;
     private readonly CancellationTokenRegistration _stopOnCancellation;
     private int _runs;
 
     /// <param name="cancellation">Kills all processes at once.</param>
-    /// <param name="location">The destination of the results; null if none are written.</param>
-    public LearningPrograms(CancellationToken cancellation, ResultLocation? location = null)
+    public LearningPrograms(CancellationToken cancellation)
     {
-        _hashes = new ProgramRecord(location);
         _cancellation = cancellation;
         _stopOnCancellation = cancellation.Register(StopAll);
     }

@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
@@ -31,25 +32,33 @@ internal sealed record PartFolder(string Folder, PartNote Note, EarlierStudy Jou
 
     /// <summary>Reads all parts of one study, in the order of their numbers.</summary>
     /// <param name="folders">Folders of parts, or folders that contain them.</param>
-    /// <exception cref="InputException">
-    /// The parts belong to different studies or builds, or runs are missing.
-    /// </exception>
+    /// <returns>An empty array if there is no part.</returns>
+    /// <exception cref="InputException">The parts belong to different studies or builds, or repeat.</exception>
     public static ImmutableArray<PartFolder> ReadStudy(IReadOnlyList<string> folders)
     {
         ImmutableArray<PartFolder> parts =
             [.. folders.SelectMany(FindParts).Select(Read).OrderBy(part => part.Note.Part)];
-        if (parts.IsEmpty)
-        {
-            throw new InputException($"there is no part of a study in {string.Join(", ", folders)}");
-        }
-
         foreach (var part in parts)
         {
             part.RequireSameStudy(parts[0]);
         }
 
-        RequireComplete(parts);
+        if (parts.GroupBy(part => part.Note.Part).FirstOrDefault(same => same.Count() > 1) is { } repeated)
+        {
+            var places = string.Join(", ", repeated.Select(part => part.Folder));
+            throw new InputException($"part {repeated.Key} is there twice: {places}");
+        }
+
         return parts;
+    }
+
+    /// <summary>Says which parts of a study are missing or not finished; null if there are none.</summary>
+    public static string? DescribeMissing(ImmutableArray<PartFolder> parts)
+    {
+        var count = parts[0].Note.Of;
+        var finished = parts.Where(part => part.Journal.Kept.Count >= part.Note.Runs).Select(part => part.Note.Part);
+        var missing = string.Join(",", Enumerable.Range(1, count).Except(finished));
+        return missing.Length > 0 ? $"of {count} parts these are missing or not finished: {missing}" : null;
     }
 
     /// <summary>
@@ -57,17 +66,11 @@ internal sealed record PartFolder(string Folder, PartNote Note, EarlierStudy Jou
     /// report without simulating anything.
     /// </summary>
     /// <param name="output">A new or empty folder.</param>
-    /// <exception cref="InputException">The folder is not empty.</exception>
     public static void MergeJournals(ImmutableArray<PartFolder> parts, string output)
     {
-        if (Directory.Exists(output) && Directory.EnumerateFileSystemEntries(output).Any())
-        {
-            throw new InputException($"{output} is not empty; name another folder");
-        }
-
         Directory.CreateDirectory(output);
         using var merged = new StoreStream(Store, Path.Combine(output, ReplicationJournal.FileName));
-        merged.Write(ReplicationJournal.EncodeHead(parts[0].Journal.Basis, parts[0].Journal.Build));
+        merged.Write(ReplicationJournal.EncodeHead(parts[0].Journal.Basis, ToolVersion.Build));
         foreach (var part in parts)
         {
             ReplicationJournal.Copy(
@@ -127,7 +130,6 @@ internal sealed record PartFolder(string Folder, PartNote Note, EarlierStudy Jou
             return;
         }
 
-        // The journals of older versions do not record their build.
         if (Journal.Build is not { } build || first.Journal.Build is not { } firstBuild)
         {
             throw new InputException(
@@ -137,24 +139,5 @@ internal sealed record PartFolder(string Folder, PartNote Note, EarlierStudy Jou
         throw new InputException(
             $"{Folder} was made by another build ({build.DescribeAgainst(firstBuild)}) than {first.Folder} "
             + $"({firstBuild.DescribeAgainst(build)}), and their numbers may differ");
-    }
-
-    private static void RequireComplete(ImmutableArray<PartFolder> parts)
-    {
-        if (parts.GroupBy(part => part.Note.Part).FirstOrDefault(same => same.Count() > 1) is { } repeated)
-        {
-            var folders = string.Join(", ", repeated.Select(part => part.Folder));
-            throw new InputException($"part {repeated.Key} is there twice: {folders}");
-        }
-
-        var count = parts[0].Note.Of;
-        var finished = parts.Where(part => part.Journal.Kept.Count >= part.Note.Runs).Select(part => part.Note.Part);
-        int[] missing = [.. Enumerable.Range(1, count).Except(finished)];
-        if (missing.Length > 0)
-        {
-            throw new InputException(
-                $"of {count} parts these are missing or not finished: {string.Join(",", missing)}; "
-                + "submit them again with --resume");
-        }
     }
 }

@@ -6,8 +6,7 @@ namespace TwoLayerChainSim.Experiments.Studies;
 
 /// <summary>
 /// Recovers the scenario with which the parts of a study ran, for the command <c>collect</c>, which merges them. The
-/// settings stored in the parts take precedence, because the original scenario file may be gone, may have been edited,
-/// or may get other defaults in this version.
+/// settings stored in the parts take precedence, because the original scenario file may be gone or edited.
 /// </summary>
 internal static class PartScenario
 {
@@ -28,8 +27,7 @@ internal static class PartScenario
         PartFolder part, ResolvedScenario? original, string? originalFile, IEnumerable<ScenarioOverride> options)
     {
         // Prefer the original scenario if it still has the stored settings. Unlike the stored YAML, it holds the paths
-        // of the input files and tells which keys the user left at their defaults. For a part of another release that
-        // does not help, because commands may treat those keys differently today.
+        // of the input files and tells which keys the user left at their defaults.
         var yaml = ResultBasis.GetConfigYaml(part.Journal.Basis);
         var withStoredAxes = original?.With(ResultBasis.ListSweepKeys(yaml)).Scenario;
         if (withStoredAxes is not null && ResultBasis.HasSameSettings(yaml, withStoredAxes))
@@ -49,10 +47,7 @@ internal static class PartScenario
             var read = ScenarioReader.ReadText(yaml, fileNameForErrors, folder, locations);
             if (read.Scenario is { } stored)
             {
-                // Nothing is simulated, so the corrections since the stored revision are of no concern.
-                var current = stored.Stored is { } config ? config with { Revision = ModelRevision.Current } : null;
-                var former = new FormerBehaviour(current, stored.Stored?.Revision ?? ModelRevision.Current);
-                return new ResolvedScenario(DependentDefaults.RestoreInOldConfig(stored).Values, former: former);
+                return stored;
             }
 
             errors = errors.IsEmpty ? read.Diagnostics : errors;

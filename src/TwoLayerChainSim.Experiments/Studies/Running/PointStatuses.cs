@@ -56,7 +56,6 @@ internal sealed class PointStatuses
             return DesignStatus.Stopped;
         }
 
-        // Both are null for earlier releases, which did not count the captures of single sites apart.
         var local = run.Activity?.Votes?.Sum(votes => votes.Captured);
         var global = run.Captured - local - run.Activity?.ForgedMeans;
         if (global > 0 || 2 * local > isLocal[true].Sum(ledger => ledger.Blocks)

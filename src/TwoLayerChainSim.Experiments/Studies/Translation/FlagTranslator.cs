@@ -62,7 +62,7 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
     /// <summary>Lets the protocol choose how leaders change. A file without that key keeps its results.</summary>
     public void AssumeLeaders()
     {
-        if (question.File is null && !layers.Draft.Former.LeadersTakeTurns)
+        if (question.File is null)
         {
             SetKeys(ValueOrigin.BuiltInQuestion, (ChainOptions.LeaderKey, "auto"));
         }
@@ -230,7 +230,7 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
 
         // Only plan gets here without the flag, and its server must be where the other commands have it.
         var hasFlag = origin == Flag.Network.Option || question.Has(Flag.Network);
-        if (hasFlag && !layers.Draft.Former.ServerIsAtFirstSite)
+        if (hasFlag)
         {
             layers.Assume(origin, (ServerSite.Key, MecSites.BestConnected));
         }
@@ -322,7 +322,7 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
     /// <remarks>The variants of a list would keep a file's layout, so one shard by area replaces that here.</remarks>
     private int? ChooseShards()
     {
-        if (question.ShardList.Length < 2 || layers.Draft.Former.ListedShardsKeepLayout)
+        if (question.ShardList.Length < 2)
         {
             return question.Shards;
         }
@@ -337,7 +337,7 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
     private void SendAsPublished()
     {
         const string Key = TwoLayerOptions.CrossChainKey;
-        if (layers.Draft.HasDefault(Key) && !layers.Draft.Former.AsPublishedSendsMeans)
+        if (layers.Draft.HasDefault(Key))
         {
             SetKeys(Flag.AsPublished.Option, (Key, "published"));
         }

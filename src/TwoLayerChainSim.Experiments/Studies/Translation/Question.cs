@@ -33,9 +33,6 @@ internal sealed partial record Question
 
     public bool IsQuick { get; init; }
 
-    /// <summary>The <see cref="ModelRevision"/> that began the study. A resumed one may be older.</summary>
-    public int Revision { get; init; } = ModelRevision.Current;
-
     /// <summary>All values that need no translation.</summary>
     public ScenarioOverride[] LiteralKeys =>
         [.. Keys, .. Flag.All.Where(flag => flag.IsLiteral && Has(flag)).Select(one => one.Set(Flags[one]))];

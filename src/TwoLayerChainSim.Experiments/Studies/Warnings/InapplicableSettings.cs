@@ -8,8 +8,8 @@ namespace TwoLayerChainSim.Experiments.Studies;
 internal static class InapplicableSettings
 {
     /// <summary>
-    /// Returns the scenario's diagnostics that concern these runs, and warnings about corrections of the model,
-    /// faults, too few updates and ineffective keys.
+    /// Returns the scenario's diagnostics that concern these runs, and warnings about faults, too few updates and
+    /// ineffective keys.
     /// </summary>
     public static IReadOnlyList<ScenarioDiagnostic> FindWarnings(
         ScenarioReadResult read, IReadOnlyCollection<PlannedRun> runs)
@@ -33,7 +33,6 @@ internal static class InapplicableSettings
         return
         [
             .. read.Diagnostics.Where(IsRelevant),
-            .. ModelRevision.WarnOfCorrections(read.Scenario!, points),
             .. FaultWarnings.Collect(read.Scenario!, schemes),
             .. UpdateCountWarnings.Collect(runs.Where(run => run.ReportsScores).Select(run => run.Scenario).Distinct()),
             .. ignored.ListUnread(),

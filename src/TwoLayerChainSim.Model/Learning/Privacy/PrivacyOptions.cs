@@ -69,7 +69,7 @@ public sealed record PrivacyOptions
     public double Epsilon { get; init; } = 60;
 
     [Setting("Different budgets, which devices 0, 1, ... take in turn; [] gives all privacy.epsilon",
-        "Ma 2022, Sec. III-C", 1e-3, 1e6, When = "privacy.noise=dp-sgd", Before = "[]", SinceRevision = 6,
+        "Ma 2022, Sec. III-C", 1e-3, 1e6, When = "privacy.noise=dp-sgd",
         AllowsAnyOrder = true)]
     public ImmutableArray<double> Budgets { get; init; } = [];
 
@@ -94,15 +94,15 @@ public sealed record PrivacyOptions
     public bool Decay { get; init; }
 
     [Setting("Devices per group of secure aggregation, which reveals only a group's mean; 0 for none, else at least 3",
-        "Bonawitz 2017", 0, 10_000, Before = "0", SinceRevision = 5)]
+        "Bonawitz 2017", 0, 10_000)]
     public int Group { get; init; }
 
     [Setting("Share of a group that must remain to unmask its sum, rounded up", "Bonawitz 2017: above one half", 0.501,
-        1, When = "privacy.group!=0", Before = "0.6666666666666666", SinceRevision = 5)]
+        1, When = "privacy.group!=0")]
     public double Threshold { get; init; } = 2.0 / 3;
 
     [Setting("Whether a receiver guesses each device's most common class from its updates; gives the metric label_leak",
-        "[P]", When = "learning.mode=real", Before = "false", SinceRevision = 6)]
+        "[P]", When = "learning.mode=real")]
     public bool Probe { get; init; }
 
     /// <summary>True if the finished update gets the noise, and not each step of the training.</summary>

@@ -42,8 +42,7 @@ public sealed record QualityOptions
     [Setting(
         "Weight of a device's earlier updates in the reference check; 1 keeps honest devices in when the model "
             + "converges, and 0 judges each update alone",
-        "[P]", 0, 1, When = "aggregation.check=reference or two-layer.quality-check=reference and privacy.group=0",
-        Before = "0", SinceRevision = 10)]
+        "[P]", 0, 1, When = "aggregation.check=reference or two-layer.quality-check=reference and privacy.group=0")]
     public double ReferenceMemory { get; init; }
 
     [Setting("Maximum norm of an accepted update, as a multiple of the reference's", "[P]", 0.01, 1000,

@@ -29,7 +29,7 @@ public sealed record BlockFlOptions
     public double AttackerShare { get; init; }
 
     [Setting("What the devices of blockfl-pow and blockfl-bft download", "Kim 2020",
-        When = "scheme=blockfl-pow|blockfl-bft", Before = "updates", SinceRevision = 3)]
+        When = "scheme=blockfl-pow|blockfl-bft")]
     public BlockFlDownload Download { get; init; }
 
     /// <summary>Maximum number of attempts before an episode is given up. Default 10,000.</summary>

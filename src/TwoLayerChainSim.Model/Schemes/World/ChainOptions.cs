@@ -71,20 +71,20 @@ public sealed record ChainOptions
     public double ProcessingUnits { get; init; } = 0.05;
 
     [Setting(
-        "A device's processing time per message, as a multiple of consensus.processing", "[P]", 0, 1000, Before = "1")]
+        "A device's processing time per message, as a multiple of consensus.processing", "[P]", 0, 1000)]
     public double DeviceProcessing { get; init; } = 1;
 
     [Setting(
-        "A MEC node's time to relay a message, as a multiple of consensus.processing", "[P]", 0, 1000, Before = "1")]
+        "A MEC node's time to relay a message, as a multiple of consensus.processing", "[P]", 0, 1000)]
     public double RelayProcessing { get; init; } = 1;
 
     [Setting("Time a member needs to check one entry of a block, or one transaction of a batch, before it votes",
-        "Thakkar 2018: 7.1 ms; asonnino/hotstuff: 9.8 us (fitted)", "0 t", "10000 t", Before = "0 t",
+        "Thakkar 2018: 7.1 ms; asonnino/hotstuff: 9.8 us (fitted)", "0 t", "10000 t",
         AlsoNeeds = "delays=all")]
     public double EntryProcessingUnits { get; init; }
 
     [Setting("Blocks or batches that a MEC node checks at the same time (consensus.entry-processing)",
-        "asonnino/narwhal: workers", 1, 1000, Before = "1", AlsoNeeds = "consensus.entry-processing!=0")]
+        "asonnino/narwhal: workers", 1, 1000, AlsoNeeds = "consensus.entry-processing!=0")]
     public int Workers { get; init; } = 1;
 
     [Setting("Time to store a block at one node", "Feng 2022, Simulation setting: definition of t", "0 t", "10000 t")]
@@ -113,12 +113,12 @@ public sealed record ChainOptions
             + "scheme=blockfl-pow|blade-fl|smart-contract or two-layer.lmuc-consensus=pow")]
     public int Confirmations { get; init; } = 1;
 
-    [Setting("How base stations relay a device's broadcast in blockfl-bft", "[P]", Before = "each")]
+    [Setting("How base stations relay a device's broadcast in blockfl-bft", "[P]")]
     public RelayedCopies Relay { get; init; } = RelayedCopies.Once;
 
     [Setting(
         "Whether a MEC node sends each update to all members on arrival, so that a block need only name it",
-        "Danezis 2022 (Narwhal), arXiv 2105.11827; the papers send after the collection", SinceRevision = 3)]
+        "Danezis 2022 (Narwhal), arXiv 2105.11827; the papers send after the collection")]
     public bool EarlyBroadcast { get; init; }
 
     // A skew of 0 gives all members equal stakes.
@@ -167,22 +167,20 @@ public sealed record ChainOptions
         "0.001 t", "1000000 t")]
     public double ViewTimeoutUnits { get; init; } = 35;
 
-    [Setting("How the leader timeout grows after failed views", "Castro & Liskov 1999, Sec. 4.5.2",
-        Before = "doubling")]
+    [Setting("How the leader timeout grows after failed views", "Castro & Liskov 1999, Sec. 4.5.2")]
     public ViewGrowth ViewGrowth { get; init; }
 
     // With the default and doubling timeouts, the first view and 8 more last 1 + 2 + ... + 256 = 511 times the first
     // timeout.
     [Setting(
         "Failed views after which a committee gives up for the episode; if unset, more than the faulty MEC nodes",
-        "[P] at most 511 first timers that double", 1, 10_000, Before = "8")]
+        "[P] at most 511 first timers that double", 1, 10_000)]
     public int ViewsMax { get; init; } = 8;
 
     [Setting(
         "A committee gives up for the episode after this multiple of its first timeout; 0 leaves only "
             + "consensus.views-max; auto is 2, but under faults a chain of sites waits while it has a quorum",
-        "[P] 2 is the shortest in which a second leader can propose", 0, 1e6, Name = "patience", Unset = "auto",
-        Before = "0")]
+        "[P] 2 is the shortest in which a second leader can propose", 0, 1e6, Name = "patience", Unset = "auto")]
     public double? FixedPatience { get; init; }
 
     /// <summary>The multiple of its first timeout after which a committee gives up. Setting it fixes it.</summary>

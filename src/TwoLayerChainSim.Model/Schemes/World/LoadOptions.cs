@@ -28,13 +28,12 @@ public sealed record LoadOptions
 
     [Setting(
         "Model size of each task, in place of learning.parameters; a shorter list repeats",
-        "Feng 2022: a task-specific chain has its own pace", 1, 1e9, AllowsAnyOrder = true, SinceRevision = 5)]
+        "Feng 2022: a task-specific chain has its own pace", 1, 1e9, AllowsAnyOrder = true)]
     public ImmutableArray<int> Parameters { get; internal init; } = [];
 
     [Setting(
         "Episodes after which a task ends and the same devices start one with a new model; 0 for a single task",
-        "Feng 2022, Step 2: devices are selected by the reputations on the global chain", 0, 100_000,
-        Before = "0", SinceRevision = 5)]
+        "Feng 2022, Step 2: devices are selected by the reputations on the global chain", 0, 100_000)]
     public int TaskEpisodes { get; internal init; }
 
     /// <summary>The largest model size divided by the smallest.</summary>

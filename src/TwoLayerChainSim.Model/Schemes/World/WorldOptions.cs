@@ -31,7 +31,7 @@ public sealed record WorldOptions
     [Setting(
         "CSV list of devices with latitude, longitude and optional speeds and rates; each joins its nearest "
             + "site of backbone.file",
-        "[P]", Form = TextForm.File, Before = "none", SinceRevision = 2)]
+        "[P]", Form = TextForm.File)]
     public string? DeviceFile { get; init; }
 
     /// <summary>
@@ -66,13 +66,13 @@ public sealed record WorldOptions
     [Setting(
         "Whether the work that the papers leave out takes time: signing, checking and aggregating updates, receiving "
             + "at a port, and sharing the D2D band",
-        "[P] the papers count none of it", SinceRevision = 3, Name = "overheads")]
+        "[P] the papers count none of it", Name = "overheads")]
     public bool CountsOverheads { get; init; }
 
     [Section("network")]
     [Setting(
         "Rate of each device's own full-duplex cable to its MEC node, which replaces radio and D2D; 0 bit/s is radio",
-        "[P] the papers' devices are phones", "0 bit/s", "10000 Gbit/s", SinceRevision = 3)]
+        "[P] the papers' devices are phones", "0 bit/s", "10000 Gbit/s")]
     public double WiredRateBitsPerSecond { get; internal init; }
 
     [Section("network")]
@@ -84,8 +84,7 @@ public sealed record WorldOptions
     [Setting(
         "Whether a central server, the contract's store and BlockFL's miners stop while their site is down; false "
             + "stands for a standby that takes over at once",
-        "[P] they run on the site's MEC node", When = "faults!=none or plan.outages!=0 or backbone.file!=none",
-        Before = "false", SinceRevision = 8)]
+        "[P] they run on the site's MEC node", When = "faults!=none or plan.outages!=0 or backbone.file!=none")]
     public bool ServersFail { get; init; } = true;
 
     /// <summary>Whether the first task's server is at a malicious MEC node; null without any, or if drawn.</summary>

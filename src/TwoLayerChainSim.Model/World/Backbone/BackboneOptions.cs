@@ -84,34 +84,31 @@ public sealed record BackboneOptions
     /// <summary>Rates and delays that replace those of some links of the network file.</summary>
     [Setting("Other rates or delays for links of backbone.file, such as Graz-Linz=10 Gbit/s or Graz-Linz=2 ms; "
         + "Graz>Linz=1 Gbit/s changes one direction, and Graz-Linz (no. 1)=1 Gbit/s one parallel link",
-        "[P]", When = "backbone.file!=none", Before = "[]", SinceRevision = 7)]
+        "[P]", When = "backbone.file!=none")]
     public ImmutableArray<string> LinkChanges { get; init; } = [];
 
     /// <summary>The way in which messages cross links.</summary>
-    [Setting("How messages cross links; flows by default if backbone.file has links", "[P]",
-        Before = "store-and-forward", SinceRevision = 8)]
+    [Setting("How messages cross links; flows by default if backbone.file has links", "[P]")]
     public TransferModel Transfer { get; init; }
 
     /// <summary>The share of a link's rate that flows can use.</summary>
     [Setting("Share of a link's rate that is left after headers, acknowledgements and losses",
-        "[P] fitted to Linux's TCP; headers alone leave 0.94", 0.01, 1, When = WhenTcpActs, Before = "0.9",
-        SinceRevision = 8)]
+        "[P] fitted to Linux's TCP; headers alone leave 0.94", 0.01, 1, When = WhenTcpActs)]
     public double UsableShare { get; init; } = 0.9;
 
     /// <summary>True if a flow starts slowly after a pause.</summary>
     [Setting("Whether TCP starts slowly after a pause, as CUBIC does; BBR mostly keeps its rate", "RFC 5681; RFC 6928",
-        When = WhenTcpActs, Before = "true", SinceRevision = 8)]
+        When = WhenTcpActs)]
     public bool SlowStart { get; init; } = true;
 
     /// <summary>The choice of routes in a network from a file.</summary>
     [Setting("Which route a message takes; fastest by default if backbone.file has links", "[P]",
-        When = WhenFileHasLinks, Before = "lowest-delay", SinceRevision = 8)]
+        When = WhenFileHasLinks)]
     public RouteChoice Routes { get; init; }
 
     /// <summary>The most data that one site sends to another per round trip; 0 for no limit.</summary>
     [Setting("Most data that one site sends to another per round trip; 0 B for no limit",
-        "[P] tuned or parallel connections; Linux allows one connection 4 MiB", "0 B", "100 GB", Unit = "B",
-        Before = "0 B", SinceRevision = 4)]
+        "[P] tuned or parallel connections; Linux allows one connection 4 MiB", "0 B", "100 GB", Unit = "B")]
     public long TcpWindowBits { get; init; }
 
     // MEC node 0 is at the first place, node 1 at the second, and so on, starting over at the end of the list.

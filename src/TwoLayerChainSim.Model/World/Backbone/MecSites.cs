@@ -55,14 +55,13 @@ public sealed record MecSites(
     [Setting(
         "Whether cells lie where backbone.file puts their sites; else, and with a trace that does not pass them, "
             + "they lie on a hexagonal grid",
-        "[P] one map for radio and links", When = "backbone.file!=none", Before = "false")]
+        "[P] one map for radio and links", When = "backbone.file!=none")]
     public bool CellsAtSites { get; init; } = true;
 
     // The range within which a device can use the base station of another site. It applies only if the base stations
     // stand at their sites. From anywhere in a cell, the station of an adjacent cell is within 3 cell radii.
     [Setting("How far a device reaches the base station of another site, in cell radii, where cells lie at their sites",
-        "[P] covers all of an adjacent cell", 1, 100, When = "backbone.file!=none and " + RadioOptions.WhenRadio,
-        Before = "3")]
+        "[P] covers all of an adjacent cell", 1, 100, When = "backbone.file!=none and " + RadioOptions.WhenRadio)]
     public double ReachRadii { get; init; } = 3;
 
     /// <summary>

@@ -68,7 +68,7 @@ public sealed record D2dOptions
         When = RadioOptions.WhenRadio)]
     public bool Enabled { get; init; } = true;
 
-    [Setting("Which link a device takes where it has both", "[P]", When = "d2d.enabled=true", SinceRevision = 3)]
+    [Setting("Which link a device takes where it has both", "[P]", When = "d2d.enabled=true")]
     public D2dUse LinkChoice { get; init; }
 
     [Setting("Range of a D2D link; devices further apart go through the base station", "[P]", "1 m", "10 km",
@@ -88,7 +88,7 @@ public sealed record D2dOptions
         When = "d2d.enabled=true")]
     public double ChannelBandwidthHz { get; init; } = 1e6;
 
-    [Setting("Which band D2D channels use", "Feng 2022, D2D resource scheduling", Before = "uplink",
+    [Setting("Which band D2D channels use", "Feng 2022, D2D resource scheduling",
         When = RadioOptions.WhenRadio, AlsoNeeds = "delays=all")]
     public D2dSpectrumUse Spectrum { get; init; }
 

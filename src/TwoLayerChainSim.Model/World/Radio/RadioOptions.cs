@@ -53,12 +53,12 @@ public sealed record RadioOptions
 
     /// <summary>The formula for the rate of cellular and D2D links.</summary>
     [Setting("Rate of a radio link; with practical, a bandwidth is spectrum x share of time x MIMO layers", Feng,
-        When = WhenAnyModelled, Before = "shannon", SinceRevision = 4)]
+        When = WhenAnyModelled)]
     public RateModel RateModel { get; init; }
 
     /// <summary>The share of time in which the neighbouring cells interfere.</summary>
     [Setting("Share of time in which the six nearest cells send on the same carrier", "[P] Feng 2022 mentions none",
-        0, 1, When = WhenModelled, Before = "0", SinceRevision = 4)]
+        0, 1, When = WhenModelled)]
     public double NeighbourLoad { get; init; }
 
     [Setting("Transmit power of a base station", Feng, "-50 dBm", "80 dBm", When = WhenModelled)]

@@ -151,23 +151,6 @@ public class BudgetTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData("budget: 0", "budget: 1", "cheapest-first")]
-    [InlineData("sweep:\n  axes: []", "sweep:\n  axes: [\"budget=1,2\"]", "cheapest-first")]
-    [InlineData("stackelberg:", "stackelberg:", "fill-budget")]
-    public void A_stored_study_with_a_budget_keeps_its_order(string line, string changed, string hiring)
-    {
-        var stored = File.ReadAllText(Path.Combine(
-            SourceTree.Root, "tests", "TwoLayerChainSim.Tests", "Data", "released", "revision-9", "config.yaml"));
-        var file = Path.Combine(Directory.CreateDirectory(scratch.NewFolder()).FullName, "config.yaml");
-        File.WriteAllText(
-            file, stored.Replace("incentive: none", "incentive: stackelberg").Replace($"\n{line}\n", $"\n{changed}\n"));
-
-        var reply = CommandReply.Ask(line.Contains("axes") ? "sweep" : "run", scratch.NewFolder(), file);
-
-        Assert.Contains($"\nhiring: {hiring}\n", reply.Config);
-    }
-
-    [Theory]
     [InlineData("--incentive stackelberg")]
     [InlineData($"--incentive joint {Unequal} --budget 3")]
     [InlineData("--incentive stackelberg --set stackelberg.deadline=150s")]

@@ -19,20 +19,10 @@ public class RenamedWordsTests(TinyStudy study) : IClassFixture<TinyStudy>
         var read = ScenarioReader.ReadFile(Path.Combine(Earlier, "config.yaml"));
 
         Assert.Equal(
-            ["two-layer.roni-tolerance", "two-layer.cosine-threshold", "expect.verdicts"],
+            ["two-layer.roni-tolerance", "two-layer.cosine-threshold"],
             read.Diagnostics.Where(item => item.Problem.EndsWith(" now", StringComparison.Ordinal))
                 .Select(item => item.Key));
         Assert.Equal(0.3, read.Scenario!["aggregation.roni-tolerance"].Value.Number);
-        Assert.Equal([VerdictKind.SafeAndLive, VerdictKind.Outvoted], read.Scenario.Settings.Verdicts.AsEnumerable());
-    }
-
-    [Fact]
-    public void Handwritten_verdicts_are_not_translated()
-    {
-        var read = ScenarioReader.ReadText("expect: {verdicts: [safe-and-live]}", "mine.yaml");
-
-        Assert.DoesNotContain(read.Diagnostics, item => item.Key == "expect.verdicts");
-        Assert.Equal([VerdictKind.SafeAndLive], read.Scenario!.Settings.Verdicts.AsEnumerable());
     }
 
     [Fact]

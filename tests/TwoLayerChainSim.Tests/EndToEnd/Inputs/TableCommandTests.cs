@@ -112,23 +112,6 @@ public sealed class TableCommandTests : IDisposable
         Assert.InRange(new FileInfo(reply.GetPath("model.npz")).Length, 1, 2_000_000);
     }
 
-    [Fact]
-    public void A_study_of_release_0_7_keeps_its_reading_in_every_later_rerun()
-    {
-        var file = Write("x,kind_id,y", row => $"{row % 31}.5,{row % 3},{row % 2}{(row < 100 ? "" : "a")}");
-        var first = Ask($"run {Brief} --data {file} --label y --set learning.table-rules=v1");
-        var released = _folder.Write(
-            "released.yaml", Regex.Replace(first.Config, @"# Model revision \d+", "# Model revision 6").Split('\n')
-                .Where(line => !line.Contains("table-rules")));
-
-        var second = Ask($"run --data {file} --verbose", released);
-        var third = Ask($"run --data {file} --verbose", second.GetPath("config.yaml"));
-
-        Assert.All([second, third], rerun => Assert.Contains("Left out: 'kind_id' (identifier).", rerun.Text));
-        Assert.Equal(first.Measure("loss"), third.Measure("loss"));
-        Assert.DoesNotContain("Left out", Ask($"run {Brief} --data {file} --label y --verbose").Text);
-    }
-
     public void Dispose() => _folder.Dispose();
 
     private string Write(string headings, Func<int, string> row) =>

@@ -54,7 +54,7 @@ public sealed class TargetedClassTests : IDisposable
     [Fact]
     public void A_study_of_release_0_10_keeps_its_positions_in_every_later_rerun()
     {
-        var released = Regex.Replace(Attack("from=1 to=3").Config, @"revision \d+", "revision 9");
+        var released = Regex.Replace(Attack("from=1 to=3").Config, "# Written by .*", "# Model revision 9.");
 
         var rerun = Repeat(released.Replace("  targets-by-position: false\n", ""));
 

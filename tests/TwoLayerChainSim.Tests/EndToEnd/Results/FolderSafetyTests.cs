@@ -54,7 +54,7 @@ public class FolderSafetyTests(TinyStudy study) : IClassFixture<TinyStudy>
 
         var refused = Run(folder, "--resume");
         Assert.Equal(2, refused.ExitCode);
-        Assert.Contains("a run that an earlier version began", refused.Error, StringComparison.Ordinal);
+        Assert.Contains("results without a readable journal", refused.Error, StringComparison.Ordinal);
         Assert.Contains("--force moves the folder aside", refused.Error, StringComparison.Ordinal);
 
         Assert.Equal(0, Run(folder, "--force").ExitCode);

@@ -1,6 +1,7 @@
 using System.Text;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Scenario;
 
 namespace TwoLayerChainSim.Tests.Experiments.Measurements;
 
@@ -12,10 +13,10 @@ public sealed class BuildTests : ResultScratch
     private string Output => Path.Combine(Scratch, "out");
 
     [Theory]
-    [InlineData(Commit, "", "another build (commit 63fe587)")]
+    [InlineData(Commit, "", "(commit 63fe587)")]
     [InlineData("", "0123456789", "no commit, model 0123456")]
     [InlineData(null, "0123456789", "model 0123456")]
-    public void Runs_of_another_build_are_not_continued_and_both_builds_are_named(
+    public void Runs_of_another_build_are_not_continued(
         string? commit, string model, string named)
     {
         Begin(runs: 5, head => head with
@@ -27,21 +28,10 @@ public sealed class BuildTests : ResultScratch
 
         Assert.True(refused.IsBadInput);
         Assert.Contains(named, refused.Message, StringComparison.Ordinal);
-        var own = ToolVersion.Build.DescribeAgainst(new(commit ?? ToolVersion.Build.Commit, model));
-        Assert.Contains("this is " + own, refused.Message, StringComparison.Ordinal);
-        Assert.Contains("--force moves it aside", refused.Message, StringComparison.Ordinal);
+        Assert.Contains($"twolayerchain collect {Output}", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("--force moves the folder aside", refused.Message, StringComparison.Ordinal);
         Publish(Exact(Output) with { Force = true });
         Assert.True(Directory.Exists(Output + ".bak-1"));
-    }
-
-    [Fact]
-    public void A_complete_journal_is_published_by_any_build()
-    {
-        Begin(SampleExperiment.Results().Count, head => head with { Build = new(Commit, "0123456789") });
-
-        using var folder = Create(Exact(Output) with { Resume = true });
-
-        Assert.All(SampleExperiment.Results(), result => Assert.True(folder.Holds(result.Run)));
     }
 
     [Fact]

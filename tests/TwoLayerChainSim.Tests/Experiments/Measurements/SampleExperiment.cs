@@ -23,7 +23,7 @@ internal static class SampleExperiment
     public static ExperimentFacts Facts { get; } = new()
     {
         Title = "Sample",
-        ToolVersion = "0.1.0",
+        Version = "0.1.0",
         DataSet = "generated digits",
         DataSetSha256 = new string('a', 64),
         Verdicts =

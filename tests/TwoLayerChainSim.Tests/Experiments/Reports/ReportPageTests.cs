@@ -64,7 +64,7 @@ public class ReportPageTests
         var facts = SampleExperiment.Facts with
         {
             Title = Harm,
-            ToolVersion = Harm,
+            Version = Harm,
             DataSet = Harm,
             DataSetSha256 = Harm,
             Verdicts = [new Verdict(Harm, Harm, null, Harm)],

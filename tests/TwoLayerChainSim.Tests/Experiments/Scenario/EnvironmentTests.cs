@@ -53,23 +53,6 @@ public class EnvironmentTests
         string environment, string yaml, string key, string value) =>
             Assert.Equal(value, Read($"environment: {environment}\n{yaml}")[key].Value.Yaml);
 
-    /// <summary>Delays of the first release, from its metrics.csv.</summary>
-    [Theory]
-    [InlineData("two-layer", 2.463643964, 2.5236979670000004, 2.7067184560000004)]
-    [InlineData("flchain", 1.8026312990000002, 1.859488237, 1.914651901)]
-    [InlineData("blockfl-bft", 2.527689737, 2.764538403, 2.8582168290000003)]
-    public void An_effective_scenario_of_the_first_release_gives_its_results(string scheme, params double[] delays)
-    {
-        var file = Path.Combine(AppContext.BaseDirectory, "Data", "config-of-first-release.yaml");
-        var scenario = ScenarioReader.ReadFile(file, new ScenarioOverride("scheme", scheme)).Scenario!;
-
-        var run = SchemeRuns.Execute(new RunFactory(scenario, null).Create(0));
-
-        // The cost of update checks was corrected since that release, which changes delays by less than 0.1 %.
-        Assert.All(run.Reports.Zip(delays), pair =>
-            Assert.Equal(pair.Second, pair.First.Delay.Total.TotalSeconds, pair.Second / 1000));
-    }
-
     [Fact]
     public void Devices_have_the_speeds_of_the_shares()
     {

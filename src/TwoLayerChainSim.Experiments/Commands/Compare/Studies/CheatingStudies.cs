@@ -47,7 +47,7 @@ internal static class CheatingStudies
         (string, string)[] poisoning = own.RidesFree || !own.SpoilsUpdates
             ? [(LabelAttack, LearningAttacks.FlippedLabels.Name), (UpdateAttack, LearningAttack.None.Name)]
             : [];
-        if (own.MaliciousVotes && !grid.Base.Former.PaidPoisonersVoteFalsely)
+        if (own.MaliciousVotes)
         {
             // False votes would give the poisoners away, and the check or the incentive would get the credit.
             poisoning = [.. poisoning, ("attacks.malicious-votes", "false")];
@@ -57,8 +57,7 @@ internal static class CheatingStudies
         yield return Repeat(
             StudyKind.UncheckedPoisoners, "-unchecked",
             [.. poisoning, ("aggregation.check", "none"), ("two-layer.quality-check", "none")]);
-        var triesRemedy = !grid.Base.Former.CompareHasFirstCheatingStudies
-            && first.Scenario.Settings.PayFor == PaidWork.UsedUpdates
+        var triesRemedy = first.Scenario.Settings.PayFor == PaidWork.UsedUpdates
             && subjects.All(run => run.Scenario.Settings.World.Privacy.Group == 0);
         foreach (var rider in new[] { FreeRiders.Noise.Name, FreeRiders.Delta.Name })
         {
@@ -77,8 +76,7 @@ internal static class CheatingStudies
     /// <param name="introduce">Returns the settings of a run with the rules of its program.</param>
     public static Comparison DropUnshown(Comparison comparison, Func<PlannedRun, ScenarioSettings> introduce)
     {
-        if (comparison.Scenario.Former.CompareHasFirstCheatingStudies
-            || comparison.Studies.All(study => study.Kind != StudyKind.Poisoners))
+        if (comparison.Studies.All(study => study.Kind != StudyKind.Poisoners))
         {
             return comparison;
         }

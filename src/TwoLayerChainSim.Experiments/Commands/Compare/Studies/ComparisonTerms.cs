@@ -65,20 +65,6 @@ internal static class ComparisonTerms
             derived[DelayReplicationsKey] = $"{Math.Min(replications, settings.Replications)}";
         }
 
-        if (scenario.Former.CompareDropsMalfunction && !scenario.Trains && settings.Compare.Incentives.Length < 2
-            && !scenario.IsWritten(ScenarioSettings.MalfunctionsKey))
-        {
-            // The config.yaml of a rerun is of this revision, so it needs the value as a line.
-            var setter = scenario.Former.IsResumed ? Setter.Derivation : Setter.User;
-            scenario = scenario.Changed([new(ScenarioSettings.MalfunctionsKey, "0", DerivedOrigin) { SetBy = setter }]);
-        }
-
-        if (scenario.Former.StudiesSendMeans && !scenario.IsChosen(CrossChainKey) && HasPaperStudies(scenario))
-        {
-            // As a chosen value, it also stays in the rerun of this rerun.
-            scenario = scenario.Changed(new ScenarioOverride(CrossChainKey, "aggregate", DerivedOrigin));
-        }
-
         return scenario.Changed(
             from entry in derived
             where IsOpen(scenario, entry.Key)
@@ -161,8 +147,7 @@ internal static class ComparisonTerms
     /// <remarks>The config.yaml of a grid or of another command has a line for each default of this section.</remarks>
     private static bool IsOpen(ResolvedScenario scenario, string key)
     {
-        var isStoredDefault = scenario[key].SetBy == Setter.Default && scenario.Settings.Compare.HasDesigns
-            && !scenario.Former.StoredDefaultsCountAsChosen;
+        var isStoredDefault = scenario[key].SetBy == Setter.Default && scenario.Settings.Compare.HasDesigns;
         return !scenario.IsWritten(key) || isStoredDefault || scenario[key].Source.Flag == Flag.Quick;
     }
 
@@ -170,9 +155,6 @@ internal static class ComparisonTerms
     private static bool LeavesCurvesOpen(ResolvedScenario scenario) => scenario.Trains
         && scenario.Settings.Compare is { HasEdge: false, StatedDelays: false, WarmUp: 0, CitySites.IsEmpty: true }
         && IsOpen(scenario, DelayEpisodesKey);
-
-    private static bool HasPaperStudies(ResolvedScenario scenario) => scenario.Settings.Compare
-        is { PaperEpisodes: > 0 } or { StatedDelays: true, HasEdge: true } or { TradeOff.IsEmpty: false };
 
     private static bool AddsBaselines(ScenarioSettings settings) =>
         settings is { World.Learning.Table: not null, HasOwnCode: false, Compare.Incentives.Length: < 2 };

@@ -14,17 +14,16 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
     /// <summary>Default maximum of replications for a what-if, enough to see whether the winner changes.</summary>
     private const int WhatIfReplications = 3;
 
-    private readonly bool _timesDeployment = !scenario.Former.CompareJudgesLargestSize;
     private readonly CompareSettings _compare = scenario.Settings.Compare;
     private readonly Axis _trained = Axis.FromDesigns(scenario, "compare.accuracy-schemes");
 
     /// <summary>True if the scenario has a city, and no size of its own.</summary>
-    /// <remarks>Released scenarios with a city write the default size, so only another size counts.</remarks>
+    /// <remarks>A scenario with a city may write the default size, so only another size counts.</remarks>
     public bool IsAboutCity => CityStudy.IsPlanned(scenario)
-        && (!_timesDeployment || (scenario.HasDefault("network.mec-nodes") && scenario.HasDefault(DevicesKey)));
+        && scenario.HasDefault("network.mec-nodes") && scenario.HasDefault(DevicesKey);
 
     /// <summary>True if the verdict on delay is about the deployment that trains.</summary>
-    private bool HasTrainedVerdict => scenario.Trains && _timesDeployment && !IsAboutCity;
+    private bool HasTrainedVerdict => scenario.Trains && !IsAboutCity;
 
     /// <summary>True if only training runs can time the deployment. A program reveals its data only later.</summary>
     private bool TimesByTraining => HasTrainedVerdict
@@ -112,13 +111,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
     {
         var grid = new Study(
             ApplyDefence(scenario), [_trained, IncentiveAxis.Create(scenario)], scenario.Settings.Replications);
-        List<NamedStudy> studies = [new(StudyKind.Incentives, Metrics.Payment, grid)];
-        if (!scenario.Former.CompareSkipsCheating)
-        {
-            studies.AddRange(CheatingStudies.Create(grid));
-        }
-
-        return studies;
+        return [new(StudyKind.Incentives, Metrics.Payment, grid), .. CheatingStudies.Create(grid)];
     }
 
     /// <summary>Lists the studies that keys of their own switch on; null stands for one that does not apply.</summary>
@@ -236,7 +229,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
     {
         const int Factor = 10, SufficientReplications = 40;
         var grid = SelectDelays(_compare.HasEdge ? ApplyPaperConditions(scenario) : Defended, "stated");
-        if (!_compare.TradeOff.IsEmpty && !scenario.Former.JudgesPaperByFewRuns)
+        if (!_compare.TradeOff.IsEmpty)
         {
             // These runs judge the paper's claim. They are cheap, and BlockFL varies by a quarter between them.
             var raised = Math.Min(Factor * grid.Replications, SufficientReplications);
@@ -251,7 +244,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
     {
         var grid = TimeDeployment(Defended, isBrief: false);
         var designs = grid.Axes[0];
-        if (scenario.Trains && _timesDeployment && (_compare.WhatIf.IsEmpty || TimesByTraining))
+        if (scenario.Trains && (_compare.WhatIf.IsEmpty || TimesByTraining))
         {
             var hasOwnList = scenario["compare.delay-schemes"].SetBy != Setter.Default;
             designs = designs.Only(hasOwnList ? designs.Values.Except(_trained.Values) : []);
@@ -267,10 +260,6 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
         var (designs, sizes) = (Axis.FromDesigns(own, "compare.delay-schemes"), delays.Axes[1]);
         var size = $"{own.Settings.World.DevicesPerMec}";
         Study SelectSize(string value) => delays with { Axes = delays.Axes.SetItem(1, sizes.Only([value])) };
-        if (!_timesDeployment)
-        {
-            return SelectSize(own[SizesKey].SetBy == Setter.Derivation ? size : sizes.Values[^1]);
-        }
 
         // Delays beside those of training runs need their length, and a fault may begin in any episode.
         var replications = Math.Min(delays.Replications, Math.Max(own.Settings.Replications, WhatIfReplications));

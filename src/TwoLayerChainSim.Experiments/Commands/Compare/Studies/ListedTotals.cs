@@ -13,7 +13,7 @@ internal static class ListedTotals
     public static IEnumerable<NamedStudy> Create(Study delays)
     {
         var (scenario, designs, sizes) = (delays.Base, delays.Axes[0], delays.Axes[1]);
-        if (!scenario.Settings.Compare.HasDesigns || scenario.Former.CompareSkipsListedTotals)
+        if (!scenario.Settings.Compare.HasDesigns)
         {
             yield break;
         }

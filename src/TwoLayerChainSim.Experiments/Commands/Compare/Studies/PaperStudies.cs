@@ -47,13 +47,9 @@ internal sealed class PaperStudies
     public NamedStudy[] Limits { get; }
 
     /// <summary>Returns whether Fig. 5 is all that a scenario compares, as in the scenario <c>paper</c>.</summary>
-    public static bool IsOnlySubject(ResolvedScenario scenario) => scenario.Settings.Compare.Answer switch
-    {
-        CompareAnswer.Paper => !scenario.Settings.Compare.Studies.IsEmpty
-            && !ReplacingKeys.Any(key => scenario[key].IsOverride),
-        CompareAnswer.Auto => FormerBehaviour.LooksLikePaper(scenario),
-        _ => false,
-    };
+    public static bool IsOnlySubject(ResolvedScenario scenario) =>
+        scenario.Settings.Compare is { Answer: CompareAnswer.Paper, Studies.IsEmpty: false }
+        && !ReplacingKeys.Any(key => scenario[key].IsOverride);
 
     /// <summary>Returns whether the command line lists attackers, or sets a condition that Fig. 5b fixes.</summary>
     public static bool IsContradictedByOptions(ResolvedScenario scenario)

@@ -17,7 +17,7 @@ internal static class LayoutLever
     public static PlanLever Create(PlanStudy study, PlanState state, PlanCandidate answer)
     {
         var variesLayout = study.SeeksSites || study.Axes is [{ Key: "gmuc.shards" }];
-        if (!variesLayout || study.Scenario.Former.PlanKeepsLayout)
+        if (!variesLayout)
         {
             return new PlanLever(Name, Steps: []);
         }

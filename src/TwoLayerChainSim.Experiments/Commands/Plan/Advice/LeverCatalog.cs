@@ -196,8 +196,7 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLi
         const string Name = "edge-averaging";
         var step = new PlanVariation(
             Name, "FLchain with one mean per site", [.. new PlanDesign(scenario).ListChangesToEdgeAveraging()]);
-        var applies = !step.Changes.IsEmpty && !PlanStudy.IsVaried(scenario, "scheme")
-            && !scenario.Former.PlanSkipsEdgeAveraging;
+        var applies = !step.Changes.IsEmpty && !PlanStudy.IsVaried(scenario, "scheme");
         return new PlanLever(Name, applies ? [step] : []) { AffectsLearning = false };
     }
 
@@ -207,7 +206,7 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLi
         var unratedLinks = BackboneFile.CountUnratedLinks(scenario);
         var hasOwnRates = unratedLinks is not null
             && (unratedLinks < BackboneFile.Load(scenario).Links.Length || !_world.Backbone.LinkChanges.IsEmpty);
-        if (hasOwnRates && !scenario.Former.PlanKeepsRatesOfFile)
+        if (hasOwnRates)
         {
             return CreateFasterLinks(usedLinks ?? []);
         }

@@ -108,8 +108,7 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
     public double? TimeEnvironmentModel(PlanResult result)
     {
         // Under a load, the work of a run grows with the length of its episodes.
-        if (study.Scenario.Former.PlanSkipsEnvironmentModel || study.HasTotalLoad
-            || (result.Judged ?? result.Chosen) is not { } chosen
+        if (study.HasTotalLoad || (result.Judged ?? result.Chosen) is not { } chosen
             || EnvironmentModel.FindReplaced(study.Scenario) is not { } model)
         {
             return null;
@@ -256,8 +255,7 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
     /// <returns>Null if all vote anyway, or if the runs would take too long.</returns>
     private double? TimeAllVoting(PlanCandidate best)
     {
-        if (study.Scenario.Former.PlanSkipsAllVoting || study.HasTotalLoad
-            || study.ScenarioOf(best).FewerVoters is null)
+        if (study.HasTotalLoad || study.ScenarioOf(best).FewerVoters is null)
         {
             return null;
         }

@@ -142,13 +142,12 @@ internal sealed class PlanSensitivity(
 
     private IEnumerable<PlanSample> RunUntilDecided(PlanVariation outage)
     {
-        var isTested = scenario.Settings is { Plan.Confirm: true, StopsWithServer: false }
-            && !scenario.Former.PlanEstimatesOutages;
+        var isTested = scenario.Settings is { Plan.Confirm: true, StopsWithServer: false };
         var trial = new Trial([new SequentialMeanTest(deadline.Least, deadline.Demand.Slack)], ErrorProbability);
 
         // Only in whole rounds does each site fail equally often. In a longer round, one site hardly matters.
         var round = OutageRounds.CountRuns(scenario);
-        round = round > OutageRuns || scenario.Former.PlanEstimatesOutages ? 1 : round;
+        round = round > OutageRuns ? 1 : round;
         var limit = round * Rounding.Up((double)(isTested ? MaxOutageRuns : OutageRuns) / round);
         foreach (var run in runs.Enumerate(chosen, outage).Take(limit))
         {

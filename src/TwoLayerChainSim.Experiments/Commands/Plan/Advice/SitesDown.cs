@@ -14,7 +14,7 @@ internal sealed record SitesDown(IReadOnlyCollection<PlanSample> Intact)
     public static PlanCandidate Apply(
         PlanCandidate candidate, ResolvedScenario scenario, ImmutableArray<PlanSample> samples)
     {
-        if (scenario.Settings.Plan.Outages == 0 || scenario.Former.PlanAdvisesWithSitesUp || samples.IsEmpty)
+        if (scenario.Settings.Plan.Outages == 0 || samples.IsEmpty)
         {
             return candidate;
         }

@@ -21,7 +21,7 @@ internal static class ValidatorLever
     {
         var scenario = study.ScenarioOf(candidate);
         var applies = new PlanDesign(scenario).HasShards && !PlanStudy.IsVaried(scenario, Flag.Validators.Key)
-            && !scenario.Former.PlanKeepsValidators && DoLinksMatter(candidate);
+            && DoLinksMatter(candidate);
         if (!applies || candidate.Safety is not { } safety)
         {
             return new PlanLever(Name, Steps: []);

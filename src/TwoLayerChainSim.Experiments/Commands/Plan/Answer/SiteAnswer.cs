@@ -74,17 +74,10 @@ internal sealed class SiteAnswer(PlanStudy study, PlanState state, PlanCandidate
             return $"The rest is for {PlanWords.Names(chosen)}, about the fastest that was tried.";
         }
 
-        if (state.Candidates.LastOrDefault(row => row.Sites < chosen.Sites) is { } fewer)
+        if (state.Candidates.Any(row => row.Sites < chosen.Sites))
         {
-            if (!study.Scenario.Former.PlanSkipsShards)
-            {
-                var close = ListCloseCalls(state, chosen);
-                return close.Length > 0 ? $"With {Phrases.Count(close, "site")}, it is too close to call." : "";
-            }
-
-            var tasks = study.Scenario.Settings.World.Tasks;
-            var hasGap = chosen.Sites - fewer.Sites > 1 && fewer.DevicesPerSite - chosen.DevicesPerSite > tasks;
-            return hasGap ? $"No number between {fewer.Sites} and {chosen.Sites} was tried." : string.Empty;
+            var close = ListCloseCalls(state, chosen);
+            return close.Length > 0 ? $"With {Phrases.Count(close, "site")}, it is too close to call." : "";
         }
 
         if (chosen.Sites == 1)

@@ -26,7 +26,7 @@ internal static class LongOperation
 
     /// <summary>Returns whether runs time only the episodes after the onset of lasting faults.</summary>
     public static bool IsLengthened(ResolvedScenario scenario) =>
-        OperatorQuestion.IsAsked(scenario) && !scenario.Trains && !scenario.Former.PlanTimesOnlyStart
+        OperatorQuestion.IsAsked(scenario) && !scenario.Trains
         && scenario.Settings.World.Load.TaskEpisodes == 0 && scenario.ConsensusKey is not null
         && ListLastingFaults(scenario).Any();
 
@@ -66,11 +66,6 @@ internal static class LongOperation
     /// <param name="hasTargets">True if many runs test a target, so that each can start at another moment.</param>
     public static SchemeRun CreateRun(RunFactory factory, int replication, bool hasTargets)
     {
-        if (factory.Scenario.Former.PlanTimesOnlyStart)
-        {
-            return factory.Create(replication);
-        }
-
         // The first replication stays as other commands run it, so that worst-link.yaml repeats its delay.
         var scenario = factory.Scenario;
         var hasRandomStart = hasTargets && replication > 0 && DependsOnStart(factory);

@@ -172,9 +172,8 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
         layers.Assume(Origin, ("learning.mode", "timing-only"), ("plan.runs", runs));
         if (Plan.Vary.IsEmpty)
         {
-            var setter = Draft.Former.PlanRecordsAxisAsChosen ? Setter.User : Setter.Assumption;
             var axis = ShardAxis.WriteDefault(Draft, sites);
-            layers.Set(ScenarioOverride.OfList(VaryKey, [axis], Origin) with { SetBy = setter });
+            layers.Set(ScenarioOverride.OfList(VaryKey, [axis], Origin) with { SetBy = Setter.Assumption });
         }
 
         string[] ofTasks = [.. AssignDeadlines()];
@@ -203,7 +202,7 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
             layers.Set(ScenarioOverride.OfList(VaryKey, [axis.Write()], "plan") with { SetBy = Setter.Assumption });
 
             // A stored question tells by this assumption that the user has listed no shards, so that any may be tried.
-            if (!question.Has(Flag.Shards) && !Draft.Former.PlanSkipsShards)
+            if (!question.Has(Flag.Shards))
             {
                 layers.Assume(PlanAssumptions.Origin, (Flag.Shards.Key, "1"));
             }
@@ -311,9 +310,7 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
 
     /// <summary>Counts the simulated devices, which rounding can make more than <c>plan.devices</c>.</summary>
     private int CountDevices() =>
-        World.DeviceFile is not null || Draft.Former.PlanSharesUnroundedDevices || PlanAssumptions.SeeksSites(Draft)
-            ? Plan.Devices
-            : World.DeviceCount;
+        World.DeviceFile is not null || PlanAssumptions.SeeksSites(Draft) ? Plan.Devices : World.DeviceCount;
 
     /// <summary>Sets a value with the origin of its source, so that an error points to what the user wrote.</summary>
     private void Derive(string source, string key, object value) => layers.Set(new ScenarioOverride(
@@ -338,8 +335,7 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
         layers.Set(new(CompromisedSites.Key, $"{count}", option), ScenarioOverride.OfList(TargetsKey, targets, option));
 
         // The attacking sites of a file count as compromised, so they cannot be more than the flag says.
-        if (World.Attacks.MaliciousMecNodes > count && !Draft[Flag.Compromised.Key].IsOverride
-            && !Draft.Former.PlanKeepsAttackingSitesOfFile)
+        if (World.Attacks.MaliciousMecNodes > count && !Draft[Flag.Compromised.Key].IsOverride)
         {
             layers.Set(Flag.Compromised.Set(count));
         }

@@ -19,7 +19,7 @@ internal static class OutageRounds
     public static WorldOptions ChooseSites(WorldOptions world, ResolvedScenario scenario, int replication)
     {
         var (faults, count) = (world.Faults.Faults, scenario.Settings.Plan.Outages);
-        if (count == 0 || count > world.MecNodes || scenario.Former.PlanEstimatesOutages || faults.IsEmpty
+        if (count == 0 || count > world.MecNodes || faults.IsEmpty
             || faults[^1].Kind != MecOutage.Entry || faults[^1].Select.Count != count)
         {
             return world;

@@ -50,7 +50,7 @@ internal static class PlanAssumptions
 
         // Concurrent tasks delay each other, so they need a warm-up.
         AssumeSettling("5", draft => draft.Settings.World.Load.Tasks > 1),
-        new(Flag.Episodes.Key, "8", "8 episodes", one => HasUntypicalStart(one) && !one.Former.PlanTimesOneEpisode),
+        new(Flag.Episodes.Key, "8", "8 episodes", HasUntypicalStart),
         new(Flag.Episodes.Key, "1", "1 episode"),
     ];
 
@@ -67,7 +67,7 @@ internal static class PlanAssumptions
     public static void WithdrawStored(ScenarioLayers layers)
     {
         var draft = layers.Draft;
-        if (!RenewsStored(draft))
+        if (draft.Settings.Plan.Devices == 0)
         {
             return;
         }
@@ -86,14 +86,14 @@ internal static class PlanAssumptions
 
     /// <summary>Returns whether the total of devices was assumed for the sites of an earlier question.</summary>
     public static bool HasStoredDevices(ResolvedScenario draft) =>
-        RenewsStored(draft) && draft.Settings.World.DeviceFile is null
+        draft.Settings.Plan.Devices > 0 && draft.Settings.World.DeviceFile is null
         && draft["plan.devices"] is { Layer: ValueLayer.Stored, SetBy: Setter.Assumption };
 
     /// <summary>Gives a server the sites of <c>run</c>, and any other design the regions that suit shards.</summary>
     public static void AssumeSites(Question question, ScenarioLayers layers)
     {
         var draft = layers.Draft;
-        if (!draft.Settings.HasServer || draft.Former.PlanRenumbersServer)
+        if (!draft.Settings.HasServer)
         {
             AssumeRegions(layers);
         }
@@ -109,7 +109,7 @@ internal static class PlanAssumptions
     private static void AssumeRegions(ScenarioLayers layers)
     {
         var draft = layers.Draft;
-        var keepsNumbers = draft.Stored is not null || draft.Former.IsResumed
+        var keepsNumbers = draft.Stored is not null
             || draft.Settings.Faults.Any(
                 fault => !fault.Spec.Select.Nodes.IsEmpty || fault.Spec.Between.Any(NodeNames.IsNumber));
         if (draft[SitesKey].SetBy == Setter.Assumption && !keepsNumbers && BackboneFile.LacksPositions(draft))
@@ -127,7 +127,7 @@ internal static class PlanAssumptions
         var start = scenario.Name == "plan" ? ScenarioTemplate.Write("plan") : "{}";
         var ofRun = ScenarioReader.OpenText(start, "plan", ".", [], new DiagnosticList());
         ofRun.Set(scenario.Values.ExceptBy(assumed.Select(one => one.Key), value => value.Key.Path));
-        var draft = DependentDefaults.Apply(ofRun.Draft, ofRun.Draft.Former);
+        var draft = DependentDefaults.Apply(ofRun.Draft);
         var limitsVoters = SeeksCapacity(scenario) || scenario.FewerVoters is not null;
         return
             from one in assumed
@@ -141,16 +141,13 @@ internal static class PlanAssumptions
     public static bool HasAssumedModel(ResolvedScenario scenario) =>
         scenario.Settings is { Plan: { ModelSizeBits: 0, Devices: > 0 }, World.Learning.Parameters: Parameters };
 
-    public static bool HasChosenAxes(ResolvedScenario scenario) => scenario.Former.PlanRecordsAxisAsChosen
-        ? scenario["plan.vary"].Source.Flag == Flag.Shards
-        : !IsAssumed(scenario, "plan.vary");
+    public static bool HasChosenAxes(ResolvedScenario scenario) => !IsAssumed(scenario, "plan.vary");
 
     public static bool HasChosenEnvironment(ResolvedScenario scenario) => !IsAssumed(scenario, Flag.Environment.Key);
 
     /// <summary>Returns whether runs last until the queues of concurrent tasks are steady.</summary>
     public static bool Settles(ResolvedScenario scenario) => scenario.Settings.World.Load.Tasks > 1
-        && IsAssumed(scenario, Flag.Episodes.Key) && !scenario.Former.PlanSkipsSettling
-        && !LongOperation.IsLengthened(scenario);
+        && IsAssumed(scenario, Flag.Episodes.Key) && !LongOperation.IsLengthened(scenario);
 
     /// <summary>Returns whether the user left the number of devices open, so that the plan seeks the most.</summary>
     public static bool SeeksCapacity(ResolvedScenario scenario) =>
@@ -162,9 +159,6 @@ internal static class PlanAssumptions
         scenario.Settings.Plan is { Sites: 0, Devices: > 0 } && PlanStudy.IsVaried(scenario, Flag.Sites.Key)
         && IsAssumed(scenario, "plan.vary");
 
-    private static bool RenewsStored(ResolvedScenario draft) =>
-        draft.Settings.Plan.Devices > 0 && draft.Former is { IsResumed: false, StoredDefaultsCountAsChosen: false };
-
     private static AssumedValue AssumeSettling(string episodes, Predicate<ResolvedScenario> when) =>
         new(Flag.Episodes.Key, episodes, "settled queues", when) { Settles = true };
 
@@ -175,7 +169,7 @@ internal static class PlanAssumptions
 
     /// <remarks>Under a load, a large model takes many transactions to simulate. Only a deadline needs it.</remarks>
     private static bool KeepsModelOfEnvironment(ResolvedScenario draft) => draft.Settings.World.Transactions.Total == 0
-        || (draft.Settings.Plan.Deadline > SimDuration.Zero && !draft.Former.PlanShrinksModelUnderLoad);
+        || draft.Settings.Plan.Deadline > SimDuration.Zero;
 
     private static bool HasRouters(ResolvedScenario draft) =>
         draft.Settings.World.BackboneFile is not null && BackboneFile.FindSiteList(draft) is null;

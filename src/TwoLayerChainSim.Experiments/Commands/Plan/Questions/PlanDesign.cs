@@ -44,7 +44,7 @@ internal sealed class PlanDesign(ResolvedScenario scenario)
     {
         const string Key = "aggregation.check";
         var isNeeded = scenario.Settings.World.Attacks.MaliciousFraction > 0 && ChecksUpdates && !scenario.IsChosen(Key)
-            && !scenario.Former.PlanDropsCheck && FindOtherChain() is { ChecksUpdates: false };
+            && FindOtherChain() is { ChecksUpdates: false };
         return isNeeded ? [new(Key, KeyChoice.Word($"{scenario.Settings.Check}"))] : [];
     }
 

@@ -273,8 +273,8 @@ internal sealed class PlanStudy
     ];
 
     /// <summary>Returns whether attackers work in the first episodes, to which a deadline applies as well.</summary>
-    private static bool HasAttackersToExclude(ResolvedScenario point) => !point.Former.PlanSkipsFirstAttacks
-        && point.Settings is { World.Attacks.MaliciousFraction: > 0, Check: not QualityCheck.None };
+    private static bool HasAttackersToExclude(ResolvedScenario point) =>
+        point.Settings is { World.Attacks.MaliciousFraction: > 0, Check: not QualityCheck.None };
 
     private static ImmutableArray<Axis> ParseWrittenAxes(ResolvedScenario scenario) =>
         [.. scenario.Settings.Plan.Vary.Select(axis => Axis.Parse(axis, scenario["plan.vary"].Origin, "plan.vary"))];

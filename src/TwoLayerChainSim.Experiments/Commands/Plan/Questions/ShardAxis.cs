@@ -20,7 +20,7 @@ internal static class ShardAxis
     {
         var maxShards = CountMost(draft, sites);
         var counts = ShardCounts.Union(ListForLoad(draft));
-        if (!draft.Former.PlanSkipsShards && ListForLoad(draft).FirstOrDefault() is > 0 and var fewest)
+        if (ListForLoad(draft).FirstOrDefault() is > 0 and var fewest)
         {
             // Links may limit a load far below its bound, so any larger number may be the first to carry it.
             counts = counts.Union(Enumerable.Range(1, MaxWithoutGaps).Append(maxShards).Where(count => count > fewest));
@@ -31,11 +31,6 @@ internal static class ShardAxis
             || !new PlanDesign(draft).SharesChains)
         {
             return $"gmuc.shards={string.Join(',', counts)}";
-        }
-
-        if (draft.Former.PlanTriesFewLayouts)
-        {
-            counts = counts.Take(2).Union(counts.TakeLast(1));
         }
 
         var byArea = counts.Select(count => $"{count}+area");
@@ -54,7 +49,7 @@ internal static class ShardAxis
     public static int CountFewestMembers(ResolvedScenario draft, int faulty)
     {
         var byzantine = (3 * faulty) + 1;
-        var protocol = draft.Former.PlanSkipsShards ? null : draft.SiteProtocol;
+        var protocol = draft.SiteProtocol;
         var fewest = Enumerable.Range(1, byzantine).FirstOrDefault(n => protocol?.Faults(n) >= faulty, byzantine);
         return Math.Max(PlanSettings.MinSites, fewest);
     }

@@ -89,7 +89,7 @@ internal sealed class SiteAxis(Question question, ResolvedScenario draft)
         var round = LeverCatalog.ListWholeNumbers(start: fewest, end: MostSites).Select(sites => (int)sites);
         var reduced = round.Append(MostSites)
             .Select(sites => Divide(_devices, _tasks * Divide(_devices, _tasks * sites)));
-        var smallestShard = draft.Former.PlanSkipsShards ? PlanSettings.MinSites : ShardAxis.CountFewestMembers(draft);
+        var smallestShard = ShardAxis.CountFewestMembers(draft);
         var forShards = ListAllShards().Select(shards => shards * smallestShard);
         return reduced.Append(fewest).Union(forShards).Where(sites => sites >= fewest && sites <= MostSites).Order();
     }

@@ -34,7 +34,7 @@ internal sealed class CapacitySearch(PlanStudy study, VariationRuns runs, int? m
     private readonly PlanLever _lever = new LeverCatalog(study.Scenario)
         .CreateDevices(maxPerCell ?? (MaxDevicesPerSite / study.Scenario.Settings.World.Tasks), above: 0);
 
-    private bool HasOutages => study.Scenario is { Settings.Plan.Outages: > 0, Former.PlanEstimatesOutages: false };
+    private bool HasOutages => study.Scenario.Settings.Plan.Outages > 0;
 
     /// <summary>The runs of a size. Only a few outages hit a leader, and those decide the 95th percentile.</summary>
     private int FirstRuns => HasOutages ? PlanSensitivity.OutageRuns : LeverSearch.ScreeningRuns;

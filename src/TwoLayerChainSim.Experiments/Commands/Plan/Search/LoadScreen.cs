@@ -15,7 +15,7 @@ internal static class LoadScreen
     /// <summary>Measures the capacity of the cheapest candidates, and leaves out those that have too little.</summary>
     public static ImmutableArray<PlanCandidate> Apply(PlanStudy study, ImmutableArray<PlanCandidate> candidates)
     {
-        if (!study.IsOperatorQuestion || study.Runner.IsDryRun || study.Scenario.Former.PlanTimesOnlyStart)
+        if (!study.IsOperatorQuestion || study.Runner.IsDryRun)
         {
             return candidates;
         }
@@ -48,8 +48,8 @@ internal static class LoadScreen
 
     /// <summary>Returns whether the capacity is measured during the question's outages.</summary>
     /// <remarks>With targets, the plan reports the outages after its search instead.</remarks>
-    public static bool IncludesOutages(PlanStudy study) => !study.Scenario.Former.PlanTimesOnlyStart
-        && study is { HasTotalLoad: true, HasTargets: false, Scenario.Settings.Plan.Outages: > 0 };
+    public static bool IncludesOutages(PlanStudy study) =>
+        study is { HasTotalLoad: true, HasTargets: false, Scenario.Settings.Plan.Outages: > 0 };
 
     private static VariationRuns CreateRuns(PlanStudy study, ImmutableArray<PlanCandidate> candidates)
     {

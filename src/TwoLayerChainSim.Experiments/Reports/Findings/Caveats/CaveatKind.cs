@@ -55,7 +55,6 @@ internal enum CaveatKind
     ReplacedValue,
     UnreportedMetric,
     Diverged,
-    OtherBuild,
     TraceEnds,
 
     // The conditions under which a design would not have failed.

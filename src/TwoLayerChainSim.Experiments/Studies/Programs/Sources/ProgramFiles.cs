@@ -5,7 +5,7 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
 /// <summary>The files that make up a user's learning program, found without starting it.</summary>
 /// <remarks>Results record the hash of these files, so that a later change to the program is noticed.</remarks>
-/// <param name="Named">The files that the command names. Earlier releases hashed only these.</param>
+/// <param name="Named">The files that the command names.</param>
 /// <param name="Imported">The user's Python modules that the program imports, directly or indirectly.</param>
 internal sealed record ProgramFiles(ImmutableArray<string> Named, ImmutableArray<string> Imported)
 {
@@ -22,11 +22,8 @@ internal sealed record ProgramFiles(ImmutableArray<string> Named, ImmutableArray
     /// <summary>Computes the SHA-256 of the content of all files. Their location does not affect it.</summary>
     public string ComputeHash() => ComputeHash(Named.Concat(Imported));
 
-    /// <summary>Computes the SHA-256 that earlier releases recorded, which omits imported modules.</summary>
-    public string ComputeLegacyHash() => ComputeHash(Named);
-
-    /// <summary>Returns whether this or an earlier release would record the given hash for these files.</summary>
-    public bool HasHash(string hash) => hash == ComputeHash() || hash == ComputeLegacyHash();
+    /// <summary>Returns whether a stored hash is that of these files. It may cover only the named ones.</summary>
+    public bool HasHash(string hash) => hash == ComputeHash() || hash == ComputeHash(Named);
 
     private static string ComputeHash(IEnumerable<string> files)
     {

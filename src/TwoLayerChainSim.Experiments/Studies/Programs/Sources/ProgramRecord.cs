@@ -1,4 +1,3 @@
-using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Scenario.Reading;
 using TwoLayerChainSim.Model.Learning;
@@ -13,8 +12,7 @@ namespace TwoLayerChainSim.Experiments.Studies.Programs;
 /// axis may set another program. That program's hash is recorded in the list <c>input-files</c>. In this class, an
 /// <em>item</em> is such an entry of the list. It reads <c>HASH COMMAND (program)</c>.
 /// </remarks>
-/// <param name="location">The destination of the results; null if none are written.</param>
-internal sealed class ProgramRecord(ResultLocation? location)
+internal sealed class ProgramRecord
 {
     /// <summary>The scenario key of the program's command.</summary>
     public const string ProgramKey = "learning.program";
@@ -25,11 +23,6 @@ internal sealed class ProgramRecord(ResultLocation? location)
 
     /// <summary>An item keeps at most this many characters from the end of the command.</summary>
     private const int MaximumCommandLength = 120;
-
-    /// <summary>
-    /// With <c>--resume</c>, the text of the configuration stored in the result folder; otherwise null.
-    /// </summary>
-    private readonly Lazy<string?> _resumedConfiguration = new(() => ReadResumedConfiguration(location));
 
     /// <summary>Each program is located and hashed once, however many runs use it.</summary>
     private readonly Dictionary<(ProgramCommand, string? Directory, string? Hash), VerifiedProgram> _verified = [];
@@ -67,12 +60,7 @@ internal sealed class ProgramRecord(ResultLocation? location)
         }
 
         var overrides = new List<ScenarioOverride> { new(HashKey, program.Hash) };
-
-        // Earlier releases wrote no items for programs. Resuming must not change the stored configuration, so a
-        // resumed study gets such items only if it already has some.
-        var resumed = _resumedConfiguration.Value;
-        var recordsItems = resumed is null || resumed.Contains(ItemSuffix, StringComparison.Ordinal);
-        if (recordsItems && scenario.IsVaried(ProgramKey))
+        if (scenario.IsVaried(ProgramKey))
         {
             var item = $"{program.Hash} {GetItemName(program.Command)}";
             overrides.Add(InputFileRecord.CreateOverride(scenario.Settings.InputFiles.Union([item])));
@@ -85,7 +73,7 @@ internal sealed class ProgramRecord(ResultLocation? location)
         return recorded.Scenario ?? throw new InputException(recorded.Diagnostics);
     }
 
-    private VerifiedProgram Verify(ResolvedScenario scenario)
+    private static VerifiedProgram Verify(ResolvedScenario scenario)
     {
         var command = ProgramLocator.Locate(scenario);
         try
@@ -96,12 +84,7 @@ internal sealed class ProgramRecord(ResultLocation? location)
                 throw CreateMismatchError(scenario, command, files);
             }
 
-            // Earlier releases hashed only the files that the command names, without imported modules. A study that was
-            // started with such a hash keeps it.
-            var legacyHash = files.ComputeLegacyHash();
-            var resumesLegacyResults =
-                _resumedConfiguration.Value?.Contains(legacyHash, StringComparison.Ordinal) ?? false;
-            return new VerifiedProgram(command, resumesLegacyResults ? legacyHash : files.ComputeHash());
+            return new VerifiedProgram(command, files.ComputeHash());
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
@@ -149,21 +132,6 @@ internal sealed class ProgramRecord(ResultLocation? location)
     {
         var text = command.ToString();
         return text[Math.Max(0, text.Length - MaximumCommandLength)..] + ItemSuffix;
-    }
-
-    private static string? ReadResumedConfiguration(ResultLocation? location)
-    {
-        try
-        {
-            return location is { Resume: true, Output: { } folder }
-                ? EarlierStudy.Read(folder, new DiskStore())?.Basis
-                : null;
-        }
-        catch (Exception exception) when (FolderClaim.IsDiskError(exception))
-        {
-            // Opening the result folder reports the failure.
-            return null;
-        }
     }
 
     /// <summary>A command with the folder that holds its files, and the hash to record for it.</summary>

@@ -23,15 +23,13 @@ public sealed record DeviceOptions
 
     [Setting(
         "CSV table of each device's measured uplink, downlink, processor speed and online times, constant or over time",
-        "[P]", Form = TextForm.File, Before = "none", SinceRevision = 7)]
+        "[P]", Form = TextForm.File)]
     public string? TraceFile { get; internal init; }
 
-    [Setting("Factor on the devices' measured uplink rates", "[P] as measured", 0.001, 1000, When = WhenMeasured,
-        Before = "1", SinceRevision = 7)]
+    [Setting("Factor on the devices' measured uplink rates", "[P] as measured", 0.001, 1000, When = WhenMeasured)]
     public double UplinkFactor { get; internal init; } = 1;
 
-    [Setting("Factor on the devices' measured downlink rates", "[P] as measured", 0.001, 1000, When = WhenMeasured,
-        Before = "1", SinceRevision = 7)]
+    [Setting("Factor on the devices' measured downlink rates", "[P] as measured", 0.001, 1000, When = WhenMeasured)]
     public double DownlinkFactor { get; internal init; } = 1;
 
     [Setting("Slowest device processor; speeds are drawn uniformly", "Kim 2020, Sec. IV (1 GHz)", "1 kHz", "1000 GHz",
@@ -44,7 +42,7 @@ public sealed record DeviceOptions
     // The shares are relative weights. In the example, a device gets 0.63 GHz with a probability of 53 %.
     [SpeedShareSetting(
         "Processor speeds and their shares, such as [0.63 GHz=53, 1.76 GHz=47]; [] draws speeds uniformly", "[P]",
-        Form = TextForm.Line, Before = "[]", When = WhenDrawn)]
+        Form = TextForm.Line, When = WhenDrawn)]
     public ImmutableArray<string> CpuShares
     {
         get;
@@ -61,7 +59,7 @@ public sealed record DeviceOptions
 
     [Setting(
         "Relative spread around each speed in devices.cpu-shares; 0.2 is uniform within 20 %", "[P]", 0, 0.9,
-        Before = "0", When = WhenDrawn, AlsoNeeds = "devices.cpu-shares!=none")]
+        When = WhenDrawn, AlsoNeeds = "devices.cpu-shares!=none")]
     public double CpuSpread { get; init; }
 
     /// <summary>The fastest processor that a device can have, in Hz.</summary>
@@ -73,8 +71,7 @@ public sealed record DeviceOptions
     [Setting(
         "Processor speed at which consensus.processing and mining rates hold; it turns them into cycles for "
             + "incentives and "
-            + "energy. 0 Hz takes the mean of the devices", "[P] middle of 1 to 3 GHz", "0 Hz", "1000 GHz",
-                Before = "0 Hz")]
+            + "energy. 0 Hz takes the mean of the devices", "[P] middle of 1 to 3 GHz", "0 Hz", "1000 GHz")]
     public double ConsensusCpuHz { get; init; } = 2e9;
 
     /// <summary>
@@ -96,7 +93,7 @@ public sealed record DeviceOptions
     [Setting(
         "Rate at which devices and MEC nodes hash updates; 0 bit/s derives it from their processor speeds",
         "[P] an accelerator hashes no faster than its host", "0 bit/s", "10000 Gbit/s",
-        When = "network.overheads=true", SinceRevision = 3)]
+        When = "network.overheads=true")]
     public double HashRateBitsPerSecond { get; init; }
 
     [Setting(
@@ -106,7 +103,7 @@ public sealed record DeviceOptions
         0, 1)]
     public double EnergyCoefficient { get; init; } = 1e-28;
 
-    [Setting("Which power counts towards the energy of a device", "[P]", SinceRevision = 3)]
+    [Setting("Which power counts towards the energy of a device", "[P]")]
     public PowerModel Power { get; init; }
 
     /// <summary>Maps a random number to a device's processor frequency in Hz.</summary>

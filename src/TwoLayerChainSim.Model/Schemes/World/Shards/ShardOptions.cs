@@ -58,7 +58,7 @@ public sealed record ShardOptions
 
     // Null lets every site validate.
     [Setting("Sites of each shard that vote and keep its ledger; the others get the certified model from them",
-        "[P] consortium chains have a few validators", 1, 1000, Before = "all", SinceRevision = 8)]
+        "[P] consortium chains have a few validators", 1, 1000)]
     public int? Validators { get; init; }
 
     [Setting("How shards and tasks relate", "Feng 2022, task sharding", When = "gmuc.shards!=1")]
@@ -80,18 +80,17 @@ public sealed record ShardOptions
     public long BlockLimitBits { get; init; } = 16_000_000;
 
     [Setting("Blocks that a chain of MEC nodes decides concurrently; auto uses what its protocol is built for",
-        "Castro & Liskov 1999, Sec. 4.2: watermarks; Hyperledger Fabric, MaxInflightBlocks", 1, 1000, Unset = "auto",
-        Before = "1")]
+        "Castro & Liskov 1999, Sec. 4.2: watermarks; Hyperledger Fabric, MaxInflightBlocks", 1, 1000, Unset = "auto")]
     public int? Window { get; init; }
 
     [Setting("How long a block that has room waits for more tasks or transactions",
-        "Hyperledger Fabric, BatchTimeout", "0 s", "1 h", When = "load.tasks!=0", Before = "0 s")]
+        "Hyperledger Fabric, BatchTimeout", "0 s", "1 h", When = "load.tasks!=0")]
     public SimDuration BatchTime { get; init; }
 
     // A block is full at this number of requests. A request is a task's entry or one background transaction, which
     // comes from a user outside the learning tasks.
     [Setting("Number of tasks and single transactions at which a block is full; 0 for no limit",
-        "Hyperledger Fabric, MaxMessageCount", 0, 1_000_000, When = "load.tasks!=0", Before = "0", SinceRevision = 2)]
+        "Hyperledger Fabric, MaxMessageCount", 0, 1_000_000, When = "load.tasks!=0")]
     public int BatchCount { get; init; }
 
     /// <summary>The limit that <see cref="BatchCount"/> sets; the largest integer if it sets none.</summary>
@@ -103,8 +102,7 @@ public sealed record ShardOptions
         "Whether a task's MEC nodes in a shard share the sending of its model to other shards; else the first "
             + "sends every copy",
         "[P] all hold the certified model",
-        When = "load.tasks!=0 or gmuc.strategy=cooperation and gmuc.chains=area or gmuc.strategy=cooperation",
-        Before = "false")]
+        When = "load.tasks!=0 or gmuc.strategy=cooperation and gmuc.chains=area or gmuc.strategy=cooperation")]
     public bool SharedSending { get; init; }
 
     [Setting(

@@ -39,16 +39,15 @@ public sealed record TransactionOptions
     public double Rate { get; init; }
 
     [Setting("Background transactions per second that all shards share equally, in place of transactions.rate",
-        "[P] none", 0, 10_000_000, Before = "0", SinceRevision = 9)]
+        "[P] none", 0, 10_000_000)]
     public double Total { get; init; }
 
     [Setting("Share of transactions.total that a second shard must also commit; auto is 1 - 1/shards",
-        "BlockEmulator: accounts placed by address", 0, 1, Unset = "auto", When = "transactions.total!=0",
-        Before = "auto", SinceRevision = 9)]
+        "BlockEmulator: accounts placed by address", 0, 1, Unset = "auto", When = "transactions.total!=0")]
     public double? CrossShard { get; init; }
 
     [Setting("How background transactions reach a chain; single ones have the metric transaction_latency", "[P]",
-        When = $"{WhenOffered} and load.tasks!=0", Before = "batches", SinceRevision = 2)]
+        When = $"{WhenOffered} and load.tasks!=0")]
     public TransactionArrivals Arrivals { get; init; }
 
     [Setting("Size of a background transaction", Source, "1 bit", "1 GB", Unit = "B", When = WhenOffered)]

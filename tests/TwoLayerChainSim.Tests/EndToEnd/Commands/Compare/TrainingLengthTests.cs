@@ -47,7 +47,7 @@ public class TrainingLengthTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
-    public void Only_a_new_comparison_lengthens_a_file_without_episodes()
+    public void Only_a_comparison_lengthens_a_file_without_episodes()
     {
         var question = new Question { File = Example };
         static int Count(Question asked, CommandTerms terms) =>
@@ -55,7 +55,6 @@ public class TrainingLengthTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         Assert.Equal(100, Count(question, CommandTerms.Compare));
         Assert.Equal(100, Count(question with { IsQuick = true }, CommandTerms.Compare));
-        Assert.Equal(30, Count(question with { Revision = 6 }, CommandTerms.Compare));
         Assert.Equal(30, Count(question, CommandTerms.Run));
     }
 

@@ -72,27 +72,6 @@ public class AssumedModelTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.DoesNotContain("environment's model", restored);
     }
 
-    [Fact]
-    public void A_plan_that_release_0_10_began_needs_no_further_run()
-    {
-        var (former, current) = (Plan(revision: 9), Plan(ModelRevision.Current));
-
-        Assert.Null(former.SecondsWithEnvironmentModel);
-        Assert.NotNull(current.SecondsWithEnvironmentModel);
-        Assert.Equal(former.State.Runs + 1, current.State.Runs);
-    }
-
-    private static PlanResult Plan(int revision)
-    {
-        var question = new Question { Revision = revision }.With(Flag.Sites, "4").With(Flag.Devices, "8");
-        var scenario = QuestionResolver.Resolve(question, CommandTerms.Plan).Scenario!;
-        using var folder = ResultFolder.Create(
-            new() { Output = "results" }, new("q", "", ["gmuc.shards", PlanVariation.Column], []) { IsOpen = true },
-            new Experiments.Measurements.MemoryStore(), TimeProvider.System);
-        var plan = new PlanStudy(scenario, new StudyRunner { Folder = folder });
-        return new PlanSession(plan, TimeProvider.System).Run(onRun: (_, _) => { });
-    }
-
     private static double ReadNumber(string answer, string pattern)
     {
         Assert.Matches(pattern, answer);

@@ -187,7 +187,7 @@ public class SweepTests(TinyStudy study) : IClassFixture<TinyStudy>
             "complete already", InProcessCli.RunReal([.. again, "gmuc.shards=1"]).Out, StringComparison.Ordinal);
         var other = InProcessCli.RunReal([.. again, "gmuc.shards=1,2"]);
         Assert.Equal(2, other.ExitCode);
-        Assert.Contains("# Swept gmuc.shards was 1, is 1, 2", other.Error, StringComparison.Ordinal);
+        Assert.Contains("sweep.axes was [\"gmuc.shards=1\"], is [\"gmuc.shards=1,2\"]", other.Error);
     }
 
     /// <summary>The numbers of a folder without what names the run.</summary>

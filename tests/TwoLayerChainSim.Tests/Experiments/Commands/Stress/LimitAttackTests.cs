@@ -139,23 +139,14 @@ public class LimitAttackTests
         Assert.All(ListAttacks(question), attack => Assert.Equal(AttackerPlacement.Together, attack.Placement));
     }
 
-    [Fact]
-    public void A_search_that_an_earlier_release_began_keeps_its_attacks()
-    {
-        var attacks = ListAttacks(Plan(["attacks.overstated-samples=1"], revision: 9));
-
-        Assert.Contains(attacks, attack => attack.OverstatedSamples == 10);
-    }
-
     [Theory]
-    [InlineData(true, ModelRevision.Current)]
-    [InlineData(false, ModelRevision.Current, "two-layer.quality-check=none")]
-    [InlineData(false, ModelRevision.Current, "learning.mode=timing-only")]
-    [InlineData(false, 9)]
+    [InlineData(true)]
+    [InlineData(false, "two-layer.quality-check=none")]
+    [InlineData(false, "learning.mode=timing-only")]
     public void Longer_runs_on_a_local_chain_train_if_a_check_can_exclude_honest_voters(
-        bool trains, int revision, params string[] settings)
+        bool trains, params string[] settings)
     {
-        var question = Plan(settings, design: "two-layer", revision: revision).Questions
+        var question = Plan(settings, design: "two-layer").Questions
             .Single(question => question.Kind == LimitKind.DevicesLedger);
         var confirmation = question.FirstTrial with { IsLong = true };
 
@@ -200,12 +191,9 @@ public class LimitAttackTests
         Assert.Equal((3, isConfirmed, disputed), (limit.Count, limit.IsConfirmed, limit.Dispute?.Trial.Count));
     }
 
-    private static LimitPlan Plan(
-        string[] settings, string design = "flchain-robust", string? compromised = null,
-        int revision = ModelRevision.Current)
+    private static LimitPlan Plan(string[] settings, string design = "flchain-robust", string? compromised = null)
     {
-        var sized = new Question { Revision = revision }
-            .With(Flag.Designs, design).With(Flag.Sites, "4").With(Flag.Devices, "12");
+        var sized = new Question().With(Flag.Designs, design).With(Flag.Sites, "4").With(Flag.Devices, "12");
         var question = settings.Select(ScenarioOverride.Parse).Aggregate(
             compromised is null ? sized : sized.With(Flag.Compromised, compromised),
             (asked, setting) => asked.With(setting));
