@@ -21,7 +21,7 @@ learning:
   learning-rate: 0.3
 
 stress:
-  suite: v2                   # attack-suite-v1.yaml has version 1
+  suite: v2
   malicious-devices: [3, 7, 10, 20, 30, 40, 50, 60]    # 1, 2, 3, 6, ... of the 30 devices
   schemes: [two-layer, flchain, blockfl-bft, smart-contract, vanilla-plain]
 

@@ -22,20 +22,34 @@ internal sealed class DoctorCommand(Terminal terminal) : ICliCommand
             "doctor", "Checks this machine, or the files and the ledger of a result folder", example: "doctor", folder,
             options: []);
         command.SetAction(parsed => parsed.GetValue(folder) is { } results
-            ? ListResultFolders(results).Max(CheckResultFolder)
+            ? CheckResults(results)
             : CheckMachine());
         return command;
     }
 
-    private static IEnumerable<string> ListResultFolders(string folder) => EarlierStudy.IsTour(folder, new DiskStore())
-        ? from step in TourStep.All.Append(TourStep.Unshown)
-          where IsPartOfTour(step, folder)
-          select Path.Combine(folder, step.Folder)
-        : [folder];
+    private int CheckResults(string folder)
+    {
+        var store = new DiskStore();
+        if (!EarlierStudy.IsTour(folder, store))
+        {
+            return CheckResultFolder(folder);
+        }
 
-    /// <summary>Tours of earlier releases lack the last question.</summary>
-    private static bool IsPartOfTour(TourStep step, string folder) =>
-        step != TourStep.All[^1] || EarlierStudy.TourLists(folder, step.Command, new DiskStore());
+        var listed = TourStep.All.Where(step => EarlierStudy.TourLists(folder, step.Command, store))
+            .Select(step => Path.Combine(folder, step.Folder));
+        var present = store.ListEntries(folder).Select(name => Path.Combine(folder, name))
+            .Where(path => File.Exists(Path.Combine(path, Manifest.FileName)));
+        string[] studies = [.. listed.Union(present)];
+        var exitCode = studies.Select(CheckResultFolder).DefaultIfEmpty(ExitCodes.Done).Max();
+
+        var commands = File.ReadLines(Path.Combine(folder, EarlierStudy.TourFileName))
+            .Count(line => line.Length > 0 && !line.StartsWith('#'));
+        return studies.Length >= commands
+            ? exitCode
+            : throw new InputException(
+                $"{folder} has finished results for only {studies.Length} of the {commands} commands in "
+                + EarlierStudy.TourFileName);
+    }
 
     private int CheckResultFolder(string folder)
     {

@@ -41,12 +41,7 @@ internal sealed class TourCommand(Terminal terminal, Interruption interruption, 
         var exitCode = ExitCodes.Done;
         foreach (var step in steps)
         {
-            var isShown = step.Question.Length > 0;
-            if (isShown)
-            {
-                screen.WriteQuestion(step);
-            }
-
+            screen.WriteQuestion(step);
             (exitCode, var outcome) = await RunStepAsync(step, folder.FullPath, parsed, screen);
             if (exitCode != ExitCodes.Done || outcome is null)
             {
@@ -54,12 +49,9 @@ internal sealed class TourCommand(Terminal terminal, Interruption interruption, 
                 break;
             }
 
-            if (isShown)
-            {
-                blocks.Add(new TourBlock(step, outcome));
-                folder.Write(ReportPage.FileName, TourPage.Write(blocks));
-                screen.WriteAnswer(blocks[^1]);
-            }
+            blocks.Add(new TourBlock(step, outcome));
+            folder.Write(ReportPage.FileName, TourPage.Write(blocks));
+            screen.WriteAnswer(blocks[^1]);
         }
 
         folder.Finish();
@@ -78,7 +70,7 @@ internal sealed class TourCommand(Terminal terminal, Interruption interruption, 
         ];
 
         var (data, seed) = (Repeat(DataOptions), Repeat(_seed));
-        return [.. TourStep.All.Append(TourStep.Unshown).Select(step => step.AddData(data).AddOptions(seed))];
+        return [.. TourStep.All.Select(step => step.AddData(data).AddOptions(seed))];
     }
 
     private void WriteSummary(string folder, List<TourBlock> blocks, string format)

@@ -12,8 +12,8 @@ internal static class QuickLimits
 
     private static readonly (string Key, int Maximum)[] Maxima =
     [
-        (ScenarioSettings.ReplicationsKey, 2), ("compare.delay-replications", 5), ("stress.trials", 50),
-        ("stress.replications", 1),
+        (ScenarioSettings.ReplicationsKey, 2), ("compare.delay-replications", 5),
+        (StressSettings.TrialsKey, 50), ("stress.replications", 1),
     ];
 
     /// <summary>Lowers the values above their limits, unless the command line has set them.</summary>
@@ -25,6 +25,7 @@ internal static class QuickLimits
         var city = new ScenarioOverride(CityStudy.SitesKey, $"[{string.Join(", ", kept)}]", "--quick");
         var searchesLimits = terms == CommandTerms.Stress && StressExperiment.SearchesLimits(draft);
         var limits = Maxima.Where(limit => draft[limit.Key].Value.Number > limit.Maximum)
+            .Where(limit => !searchesLimits || limit.Key != StressSettings.TrialsKey)
             .Select(limit => new ScenarioOverride(limit.Key, $"{limit.Maximum}", "--quick"))
             .Concat(kept.IsEmpty || kept.Length == sites.Length ? [] : [city])
             .Concat(searchesLimits ? [new("stress.confirm", "false", "--quick")] : []);

@@ -15,12 +15,10 @@ internal static class BuiltInVariants
 
     private const string FlChainRobustId = "flchain-robust";
     private const string HardenedId = "two-layer-hardened";
-    private const string FormerId = $"{HardenedId}-v1";
 
     private static readonly Lazy<ImmutableArray<Variant>> Variants = new(() =>
     [
         .. Read("attack-suite"),
-        Read("attack-suite-v1").Single() with { Id = FormerId, Name = "Two-layer hardened v1" },
         .. Read("bad-sites").Where(variant => variant.Sets("aggregation.rule")),
         .. Parse("""
             compare.variants:
@@ -60,21 +58,11 @@ internal static class BuiltInVariants
     public static string GetPlainForm(string scheme) =>
         scheme == FlChainScheme.EdgeAveraging.Name ? FlChainScheme.Entry.Name : scheme;
 
-    /// <summary>Says which design a hardened variant is, because the name has meant two; empty for others.</summary>
-    public static string Describe(Variant variant)
-    {
-        // The settings decide, because a stored scenario may have the former design under today's name.
-        var builtIn = variant.Id is HardenedId or FormerId
-            ? All.FirstOrDefault(other => other.Settings == variant.Settings)
-            : null;
-        return builtIn?.Id switch
-        {
-            HardenedId => $"{variant.Name} takes a median at each site and one over the sites; "
-                + $"the design of release 0.3.0 is {FormerId}.",
-            FormerId => $"{variant.Name} uses a trimmed mean, stricter reputation and probation.",
-            _ => string.Empty,
-        };
-    }
+    /// <summary>Says what the built-in hardened two-layer does; empty for other variants.</summary>
+    public static string Describe(Variant variant) =>
+        variant.Id == HardenedId && All.Any(builtIn => builtIn.Id == HardenedId && builtIn.Settings == variant.Settings)
+            ? $"{variant.Name} takes a median at each site and one over the sites."
+            : string.Empty;
 
     private static ImmutableArray<Variant> Read(string name) =>
         Parse(new ShippedScenario($"topologies/{name}.yaml").Text, name);

@@ -67,7 +67,7 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
     [Theory]
     [InlineData(Compare)]
     [InlineData("stress")]
-    [InlineData("stress --set stress.suite=v1 --set stress.attacks=[sybils] --set stress.partitions=[iid]")]
+    [InlineData("stress --set stress.suite=v2 --set stress.attacks=[sybils] --set stress.partitions=[iid]")]
     public void An_added_filter_is_named_with_the_setting_that_removes_it(string command)
     {
         Assert.Matches(

@@ -7,7 +7,6 @@ public class BuiltInVariantTests
 {
     [Theory]
     [InlineData("two-layer-hardened", "hardened takes a median at each site", "trimmed")]
-    [InlineData("two-layer-hardened-v1", "hardened v1 uses a trimmed mean", "median at each site")]
     [InlineData("Two-layer hardened: scheme=flchain", "two-layer hardened", "median at each site")]
     public void The_answer_says_what_a_hardened_variant_stands_for(string variant, string said, string unsaid)
     {

@@ -37,10 +37,10 @@ public class IdleDesignTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         ["plan of a deadline"] = (
             $"{Plan} --deadline 1h", "FLchain misses", "meets your|the advice stays|the deadline is met|, use 1 shard"),
         ["limits"] = (
-            $"{Stress} {FewTrials} --set stress.malicious-devices=[0] --attackers 6",
+            $"{Stress} --attackers 6",
             "Lazy used no update", "Choose Lazy|Lazy survives"),
         ["suite"] = (
-            $"{Stress} --set stress.suite=v1 --set stress.schemes=[] --set stress.attacks=[sybils] "
+            $"{Stress} --set stress.suite=v2 --set stress.schemes=[] --set stress.attacks=[sybils] "
                 + "--set stress.partitions=[iid] --set stress.malicious-devices=[0,50]",
             @"^Busy .*breaks at .* Lazy fails even without attackers \(no updates\)", "Lazy (lasts|breaks|withstands)"),
         ["trials"] = (

@@ -32,7 +32,7 @@ public class QuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData($"sweep --axis compression.bits=8,32 --designs FLchain,central {Timed}", "The central server")]
     [InlineData($"compare --variant two-layer-tuned --variant blockfl-pow {Timed}", "BlockFL (PoW)")]
     [InlineData($"run --set attacks.malicious-mec-nodes=1 --set attacks.mec-attack=lie {Timed}", "(lying)")]
-    [InlineData($"stress --set stress.trials=1 {Timed}", "Fewest attackers that broke most runs")]
+    [InlineData($"stress {Timed}", "Fewest attackers that broke most runs")]
     [InlineData("why --environment campus --episodes 1", "campus with 4 sites × 3 devices")]
     [InlineData("plan --deadline 1h --quick --environment campus --shards 1 --attackers 25%", "campus")]
     public void Each_command_takes_the_options(string command, string expected) =>

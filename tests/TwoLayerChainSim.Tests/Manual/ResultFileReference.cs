@@ -47,7 +47,7 @@ internal static class ResultFileReference
         ("attacks/", "a scenario for each break in `limits.csv`, with which `run` repeats it"),
         ("limits.csv", "of a plain stress test: the fewest devices and sites that break each design"),
         ("breaking-points.csv", "of the attack suite: the share of attackers that breaks each design"),
-        ("break-probabilities.csv", "of version 2 of the attack suite: how many runs broke at each share"),
+        ("break-probabilities.csv", "of the attack suite: how many runs broke at each share"),
         ("without-attack.csv", "of the attack suite: each design's accuracy and delay without attackers"),
         ("plan.csv", "each candidate configuration, and whether it meets the targets"),
         ("capacity.csv", "the delay for several numbers of devices, if `plan` seeks the most"),

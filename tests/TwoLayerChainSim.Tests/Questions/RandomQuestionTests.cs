@@ -263,8 +263,7 @@ public class RandomQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var unattacked = question.Without("--attackers", "--compromised");
         var design = ("scheme", $"limit-{question.Design}");
 
-        var stress = Ask($"stress {attacked} --set stress.trials=1 --set stress.malicious-devices=[0] "
-            + "--set stress.byzantine-mec-nodes=[0]");
+        var stress = Ask($"stress {attacked}");
 
         // The stored check is that of the runs beside the consensus trials. The limits use each design's own.
         AssertSameKeys(RunWithoutDesign(attacked), stress, except: CheckKey);

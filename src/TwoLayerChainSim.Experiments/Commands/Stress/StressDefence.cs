@@ -15,10 +15,7 @@ internal static class StressDefence
         change => change is { Key.Path: CommonCheck or TwoLayerCheck, Value.Text: "none" });
 
     /// <summary>Applies <c>compare.defence</c> to the checks that the user has not set.</summary>
-    /// <remarks>
-    /// The config.yaml of a result folder sets every key, so this method never changes its checks. Results of earlier
-    /// releases, in which the designs had different checks, can therefore still be repeated.
-    /// </remarks>
+    /// <remarks>The config.yaml of a result folder sets every key, so its checks stay.</remarks>
     public static ResolvedScenario Apply(ResolvedScenario scenario)
     {
         ResolvedScenario SetIfDefault(string key, string check) => !scenario.IsWritten(key)

@@ -46,12 +46,6 @@ internal sealed record TourStep(string Folder, string Question, ImmutableArray<s
         },
     ];
 
-    /// <summary>The study of the folder pay, which scripts may read. It follows the others, and has no block.</summary>
-    public static TourStep Unshown { get; } = new(
-        "pay", question: string.Empty,
-        "run --incentive combined --attackers 20% --as-published --set learning.partition=quantity-skew "
-            + "--set stackelberg.pace=0.8GHz");
-
     /// <summary>True if the headline is known long before the rest.</summary>
     public bool HasEarlyVerdict { get; private init; }
 

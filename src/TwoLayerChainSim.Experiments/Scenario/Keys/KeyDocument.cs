@@ -41,8 +41,7 @@ internal static class KeyDocument
         [leakage.yaml](leakage.yaml), what updates give away;
         [smart-contract.yaml](smart-contract.yaml), a contract with IPFS;
         [faults-example.yaml](faults-example.yaml), faults in phases;
-        [attack-suite.yaml](attack-suite.yaml), [attack-suite-v1.yaml](attack-suite-v1.yaml) and
-        [stress-gmuc.yaml](stress-gmuc.yaml), for the command stress;
+        [attack-suite.yaml](attack-suite.yaml) and [stress-gmuc.yaml](stress-gmuc.yaml), for the command stress;
         games/, for the command game: [docs/games.md](../docs/games.md).
 
         Write a fault as `- {kind: crash, on: mec-nodes, count: 1, from-episode: 2, to-episode: 3}`; see [its fields](#faults).

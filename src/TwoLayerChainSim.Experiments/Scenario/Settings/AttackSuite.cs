@@ -6,17 +6,14 @@ internal enum SuiteVersion
     [Choice("No suite: consensus trials, and accuracy under the scenario's own attack", "[P]")]
     None,
 
-    [Choice("Version 1: the smallest share of attackers that breaks any replication; they also attack the vote", "[P]")]
-    V1,
-
     [Choice(
         "Version 2: the share that breaks more than half of the runs, for poisoning and for the chain; it has its own "
-            + "defaults of stress.attacks, stress.malicious-devices and stress.replications",
+            + "defaults of stress.malicious-devices and stress.replications",
         "[P]")]
     V2,
 }
 
-/// <summary>The two questions that version 2 of the suite answers separately.</summary>
+/// <summary>The two questions that the suite answers separately.</summary>
 internal enum SuiteQuestion
 {
     /// <summary>Which share of devices poisons the model while voting honestly?</summary>
@@ -33,7 +30,7 @@ internal enum SuiteQuestion
 /// <param name="Settings">The keys that define the attack, each as <c>key=value</c>.</param>
 internal sealed record SuiteAttack(string Name, string Label, string Meaning, params ImmutableArray<string> Settings)
 {
-    /// <summary>The question that the attack answers in version 2. Default: poisoning.</summary>
+    /// <summary>The question that the attack answers. Default: poisoning.</summary>
     public SuiteQuestion Question { get; init; }
 
     /// <summary>An item that the attack adds to the key <c>faults</c>, in YAML; null for none.</summary>
@@ -75,19 +72,15 @@ internal sealed record SuiteAttack(string Name, string Label, string Meaning, pa
     ];
 }
 
-/// <summary>The attacks of the suite. Each version runs some of them by default, and any on request.</summary>
+/// <summary>The attacks of the suite. It runs some of them by default, and any on request.</summary>
 /// <remarks>
-/// Published breaking points refer to these definitions. To change an attack or a version's defaults, add a
+/// Published breaking points refer to these definitions. To change an attack or the defaults, add a
 /// <see cref="SuiteVersion"/>.
 /// </remarks>
 internal static class AttackSuite
 {
     /// <summary>The key that selects the suite. Messages name it as the origin of the attacks' settings.</summary>
     public const string Key = "stress.suite";
-
-    /// <summary>The attacks of version 1 as a YAML list. They are the default of <c>stress.attacks</c>.</summary>
-    public const string Version1Names = "[label-flip, backdoor, replacement, alie, ipm-weak, ipm-strong, min-max, "
-        + "within-bounds, on-off, whitewashing, sybils, arrive-first, mec-nodes, collusion]";
 
     public const string PlantBackdoor = "attacks.label-attack=backdoor";
     public const string IdentitiesKey = "attacks.sybil-identities";
@@ -190,13 +183,9 @@ internal static class AttackSuite
             KeepLabels, $"{UpdateKey}=program"),
     ];
 
-    /// <summary>The values that version 2 gives to the keys that the user has not set.</summary>
-    public static ImmutableArray<ScenarioOverride> Version2Defaults { get; } =
+    /// <summary>The values that the suite gives to the keys of the trials, unless the user has set them.</summary>
+    public static ImmutableArray<ScenarioOverride> Defaults { get; } =
     [
-        new("stress.attacks",
-            "[alie, bounded-backdoor, bounded-backdoor-placed, overstated, sybil-backdoor, fang, voters, "
-                + "voters-placed, sybil-voters, equivocation, equivocation-placed, mec-nodes, mec-nodes-placed]",
-            Key),
         new("stress.malicious-devices", "[3, 7, 10, 20, 30, 40, 50, 60]", Key),
         new("stress.replications", "16", Key),
     ];

@@ -241,9 +241,17 @@ internal sealed record MapSettings
 internal sealed record StressSettings
 {
     public const string SchemesKey = "stress.schemes";
+    public const string TrialsKey = "stress.trials";
 
     private const string InSuite = "stress.suite!=none";
     private const string InSearch = $"{InSuite} or compare.designs!=none";
+
+    /// <summary>The keys of the consensus trials, which the search for limits does not read.</summary>
+    public static ImmutableArray<string> KeysOfTrials { get; } =
+    [
+        TrialsKey, "stress.misbehaviours", "stress.byzantine-mec-nodes", "stress.malicious-devices", "stress.targets",
+        "stress.taken",
+    ];
 
     [Setting("Numbers of Byzantine MEC nodes to try; those above network.mec-nodes are skipped", "[P]", 0, 1000)]
     public ImmutableArray<int> ByzantineMecNodes { get; init; } = [0, 1, 2, 3, 4, 5];
@@ -292,7 +300,11 @@ internal sealed record StressSettings
 
     [SuiteAttackSetting(
         "Attacks of the suite to run", "[P]", When = InSuite)]
-    public ImmutableArray<string> Attacks { get; init; } = [.. AttackSuite.Version1Names.Trim('[', ']').Split(", ")];
+    public ImmutableArray<string> Attacks { get; init; } =
+    [
+        "alie", "bounded-backdoor", "bounded-backdoor-placed", "overstated", "sybil-backdoor", "fang", "voters",
+        "voters-placed", "sybil-voters", "equivocation", "equivocation-placed", "mec-nodes", "mec-nodes-placed",
+    ];
 
     [Setting(
         "Splits of the training data on which the suite runs; they replace learning.partition", "[P]", When = InSuite)]

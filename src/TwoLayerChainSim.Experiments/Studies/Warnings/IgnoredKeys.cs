@@ -75,7 +75,7 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
     /// <summary>Warns of each key that none of its schemes reads, or whose value the study cannot use.</summary>
     public IEnumerable<ScenarioDiagnostic> ListUnread() =>
         ListForeign().Concat(ListUnusable()).Concat(ListReplacedByAxis()).Concat(ListReplacedBySearch())
-            .Concat(ListRefusedTraining())
+            .Concat(ListKeysOfTrials()).Concat(ListRefusedTraining())
             .Where(warning => !IsBuiltIn(warning.Origin))
             .Concat(new IgnoredFlags(scenario, [.. points.Except(TrialPoints)]).List());
 
@@ -124,6 +124,14 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
         where scenario[key].Source.Flag != Flag.Compromised
         select CreateWarning(
             scenario, key, "has no effect on the limits, because stress tries its own attacks; for one, use compare");
+
+    private IEnumerable<ScenarioDiagnostic> ListKeysOfTrials()
+    {
+        const string Problem = "has no effect on the search for limits; for the consensus trials, add "
+            + $"--set \"{CompareSettings.DesignsKey}=[]\"";
+        return StressSettings.KeysOfTrials.Where(key => SearchesAttacks && scenario[key].IsNewlyChosen)
+            .Select(key => CreateWarning(scenario, key, Problem));
+    }
 
     /// <summary>Returns whether the later runs of a search meet a key's condition, or replace the key.</summary>
     private bool IsLeftToSearch(string key)

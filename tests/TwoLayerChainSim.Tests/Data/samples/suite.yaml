@@ -9,7 +9,7 @@ learning:
   validation-samples: 30
   learning-rate: 0.3
 stress:
-  suite: v1
+  suite: v2
   schemes: [two-layer, vanilla-plain]
   attacks: [ipm-strong, sybils]
   partitions: [iid]

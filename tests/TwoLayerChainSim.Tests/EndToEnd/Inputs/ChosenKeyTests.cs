@@ -11,14 +11,13 @@ public class ChosenKeyTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     private const string Trained =
         "--sites 4 --devices 8 --episodes 2 --replications 1 --designs flchain --set learning.test-samples=200";
 
-    private const string Stress = $"stress {Trained} --attackers 1 --set stress.trials=1 "
-        + "--set stress.byzantine-mec-nodes=[0] --set stress.malicious-devices=[0]";
+    private const string Stress = $"stress {Trained} --attackers 1";
 
     [Theory]
     [InlineData("compare --set compare.delay-devices=[8] --environment campus")]
     [InlineData("sweep --axis sites=4")]
     [InlineData("map --x sites=4,5 --y backhaul=1Gbit/s,2Gbit/s")]
-    [InlineData("stress --compromised 1 --set stress.trials=1 --set stress.malicious-devices=[0]")]
+    [InlineData("stress --compromised 1")]
     public void The_voters_of_a_tuned_design_are_stored(string command)
     {
         var question = $"{command} --devices 32 --designs two-layer-tuned,flchain {Timed}";

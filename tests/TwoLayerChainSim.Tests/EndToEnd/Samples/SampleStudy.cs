@@ -29,11 +29,9 @@ internal sealed record SampleStudy(string Name, string[] Command, params string[
         new("stress", ["stress"], Trained),
         new("stress-limits", ["stress"], [
             "--sites", "4", "--devices", "8", "--designs", "flchain", "--episodes", "2", "--replications", "1",
-            "--set", "stress.trials=1", "--set", "stress.malicious-devices=[0]", "--set", "learning.test-samples=100",
-            "--set", "learning.train-samples=4000"]),
-        new("stress-suite", ["stress"], "samples/suite.yaml"),
+            "--set", "learning.test-samples=100", "--set", "learning.train-samples=4000"]),
         new("stress-suite-v2", ["stress"],
-            "samples/suite.yaml", "--set", "stress.suite=v2", "--set", "stress.trials=12", "--set",
+            "samples/suite.yaml", "--set", "stress.trials=12", "--set",
             "stress.attacks=[overstated, voters, voters-placed, mec-nodes]"),
 
         // Both axes move defaults, which the config.yaml must therefore not fix.

@@ -21,7 +21,7 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
     public ReportContent Build(ImmutableArray<ObservedPoint> trained, ImmutableArray<ObservedPoint> timed)
     {
         var tables = new LimitTables(decision, legend);
-        var attacks = decision.Rows.SelectMany(design => design.Limits).SelectMany(limit => limit.Samples)
+        var attacks = decision.Designs.All.SelectMany(design => design.Limits).SelectMany(limit => limit.Samples)
             .Select(sample => sample.Attack.Definition).DistinctBy(attack => attack.Name).ToArray();
         var backdoor = attacks.Any(attack => attack.PlantsBackdoor)
             ? $", or if a backdoor then succeeds over {_stress.MaxBackdoorSuccess} more often than in a clean model"
@@ -229,7 +229,7 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
                 + $"over {_stress.MaxAccuracyLoss} counts as broken.";
         }
 
-        foreach (var limit in decision.Breaks.Where(one => one is { Question.IsAside: false, LongEpisodes: not null }))
+        foreach (var limit in decision.Breaks.Where(one => one.LongEpisodes is not null))
         {
             var question = limit.Question;
             yield return $"With {CountAttackers([limit.Count!.Value], question.IsOfSites)}, the "
@@ -260,7 +260,7 @@ internal sealed class LimitAnswer(LimitDecision decision, Legend legend)
         string[] designs =
         [
             .. from question in _plan.Questions
-               where question is { Kind: LimitKind.SitesModel, IsAside: false, IsCensored: false, Bound: > 1 }
+               where question is { Kind: LimitKind.SitesModel, IsCensored: false, Bound: > 1 }
                where !LimitAttacks.CanLeaderOmit(question.System.Settings)
                select legend.Label(question.Design),
         ];

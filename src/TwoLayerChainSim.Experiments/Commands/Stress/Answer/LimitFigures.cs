@@ -23,14 +23,14 @@ internal sealed class LimitFigures(LimitDecision decision, Legend legend)
 
     private readonly Limit[] _models =
     [
-        .. decision.Rows.Where(design => design.Status != DesignStatus.Unattacked).SelectMany(design => design.Limits)
+        .. decision.Designs.All.Where(design => design.Status != DesignStatus.Unattacked)
+            .SelectMany(design => design.Limits)
             .Where(limit => limit.Question.IsOfModel && HasHarms(limit)),
     ];
 
     public ReportContent Build(ResultFolder folder)
     {
-        var shown = DrawHarm([.. _models.Where(limit => !limit.Question.IsAside)]);
-        Figure[] harm = DrawHarm(_models) is { } all ? [shown?.WithTableOf(all) ?? all] : [];
+        Figure[] harm = DrawHarm(_models) is { } figure ? [figure] : [];
         Limit[] ofUser =
             [.. decision.Designs.Eligible.Select(one => one.OwnAttack?.Own).OfType<Limit>().Where(HasHarms)];
         Figure[] own = ofUser.Length == 0

@@ -72,7 +72,7 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
             new("disputed_runs", "integer", "all runs of that attack with those attackers",
                 one => one.Dispute?.Runs.Length),
         ],
-        decision.Rows.SelectMany(design => design.Limits)) with
+        decision.Designs.All.SelectMany(design => design.Limits)) with
     {
         KeyColumns = 3,
     };
@@ -204,7 +204,7 @@ internal sealed class LimitTables(LimitDecision decision, Legend legend)
             ? $"{CurveTable.Missing} Devices do not vote there, so they cannot attack a ledger."
             : string.Empty;
 
-    private DesignLimits GetDesign(Limit limit) => decision.Rows.First(row => row.Id == limit.Question.Design);
+    private DesignLimits GetDesign(Limit limit) => decision.Designs.All.First(row => row.Id == limit.Question.Design);
 
     private OwnAttackLimits? FindParts(Limit limit) =>
         limit.Question.Kind == LimitKind.DevicesModel ? GetDesign(limit).OwnAttack : null;

@@ -12,7 +12,7 @@ internal static class ProbabilityFigures
     private static readonly FigureAxis Probability =
         new("break_probability", "Probability of breaking", "1") { Lowest = 0, Highest = 1, Includes = [0, 1] };
 
-    /// <summary>Builds one figure for each section of the chart that has a result; none for version 1.</summary>
+    /// <summary>Builds one figure for each section of the chart that has a result.</summary>
     public static IEnumerable<Figure> Build(SuitePlan suite, BreakingPoint[] points, Legend legend) =>
         from section in SuiteSection.List(suite)
         let sampled = points.Where(point => section.Contains(point) && !point.Samples.IsEmpty).ToArray()

@@ -15,7 +15,7 @@ internal sealed class SuiteReport(SuitePlan suite, SuiteDecision decision, Legen
     /// <summary>The maximum number of sentences about weakest points. The table has all designs.</summary>
     private const int MaxSentences = 4;
 
-    /// <summary>The number of shares for which a caveat lists the attacks that break every design.</summary>
+    /// <summary>The number of shares for which the answer lists the attacks that break every design.</summary>
     private const int MaxUnbeatenShares = 2;
 
     /// <summary>The maximum number of designs that a sentence of the verdict names.</summary>
@@ -31,23 +31,17 @@ internal sealed class SuiteReport(SuitePlan suite, SuiteDecision decision, Legen
     public ReportContent Build()
     {
         var breakingPoints = SuiteTables.BuildBreakingPoints(suite, decision);
-        ResultTable[] probabilities = suite.EstimatesProbabilities ? [SuiteTables.BuildProbabilities(decision)] : [];
+        var probabilities = SuiteTables.BuildProbabilities(decision);
         var tables = new SuiteSummary(suite, decision, _baselines, legend, score);
         var summary = tables.Build(mean => EstimateText.Significant(mean, digits: 2));
-
-        // The table of version 2 already shows which attackers break every design.
-        var unbeaten = suite.EstimatesProbabilities
-            ? StudyFinding.From("unbeaten-attacks", Importance.Detail, DescribeUnbeatenAttacks())
-            : Caveat.From(CaveatKind.UnbeatenAttacks, DescribeUnbeatenAttacks());
-        var doubt = suite.EstimatesProbabilities ? DescribeUncertainty() : DescribeAgreement();
         StudyFinding[] findings =
         [
             .. UnattackedText.List(decision.Designs.All, design => design.Id, legend),
-            .. unbeaten,
+            .. StudyFinding.From("unbeaten-attacks", Importance.Detail, DescribeUnbeatenAttacks()),
             .. Caveat.From(CaveatKind.UnequalBaselines, DescribeUnequalBaselines()),
             .. Caveat.From(CaveatKind.NoLearning, DescribeWeakBaselines()),
             .. Caveat.From(CaveatKind.UntouchedChains, DescribeUntouchedChains()),
-            .. Caveat.From(CaveatKind.FewReplications, doubt),
+            .. Caveat.From(CaveatKind.FewReplications, DescribeUncertainty()),
             .. StudyFinding.FromSetting("suite", DescribeSuite()),
             .. StudyFinding.From("breaking-points", Importance.Detail, Attacked.Select(ListBreakingPoints)),
         ];
@@ -60,7 +54,7 @@ internal sealed class SuiteReport(SuitePlan suite, SuiteDecision decision, Legen
         return new ReportContent([chart, .. ProbabilityFigures.Build(suite, decision.AttackedPoints, legend)], answer)
         {
             Tables = new OutcomeTables(
-                Exact: [breakingPoints, SuiteTables.BuildBaselines(_baselines), .. probabilities], Rounded: [summary]),
+                Exact: [breakingPoints, SuiteTables.BuildBaselines(_baselines), probabilities], Rounded: [summary]),
         };
     }
 
@@ -93,19 +87,17 @@ internal sealed class SuiteReport(SuitePlan suite, SuiteDecision decision, Legen
     }
 
     /// <summary>
-    /// Chooses among a design's equally weak points. Version 2 takes the one that most designs share, so that they fit
+    /// Chooses among a design's equally weak points. It takes the one that most designs share, so that they fit
     /// into one clause, and then one that needs no choice of places.
     /// </summary>
     private BreakingPoint? ChooseWeakestPoint(string design)
     {
         int CountDesigns(BreakingPoint point) => suite.Designs.Count(other => FindWeakest(other).Ties.Any(
             tie => (tie.Case.Attack, tie.Result.Outcome) == (point.Case.Attack, point.Result.Outcome)));
-        return suite.EstimatesProbabilities
-            ? FindWeakest(design).Ties.OrderByDescending(CountDesigns)
-                .ThenBy(point => point.Case.Attack.IsPlaced)
-                .ThenBy(point => suite.Attacks.IndexOf(point.Case.Attack))
-                .FirstOrDefault()
-            : FindWeakest(design).Point;
+        return FindWeakest(design).Ties.OrderByDescending(CountDesigns)
+            .ThenBy(point => point.Case.Attack.IsPlaced)
+            .ThenBy(point => suite.Attacks.IndexOf(point.Case.Attack))
+            .FirstOrDefault();
     }
 
     /// <summary>Returns the predicate of a sentence, with its verb in the plural.</summary>
@@ -117,8 +109,7 @@ internal sealed class SuiteReport(SuitePlan suite, SuiteDecision decision, Legen
         }
 
         var design = option.Id;
-        var isUncertain = suite.EstimatesProbabilities && FindWeakest(design).IsUncertain;
-        var doubt = isUncertain ? ", but that is uncertain" : string.Empty;
+        var doubt = FindWeakest(design).IsUncertain ? ", but that is uncertain" : string.Empty;
         if (ChooseWeakestPoint(design) is not { Result: var worst } weakest)
         {
             return suite.Attacks.All(attack => Withstands(design, attack))
@@ -177,7 +168,7 @@ internal sealed class SuiteReport(SuitePlan suite, SuiteDecision decision, Legen
             + $"{legend.Label(worst.Design)} is {gap:0.00} below the best on {worst.Partition} data.");
     }
 
-    /// <summary>Names the designs that seem safe in version 2, because no run broke their chain.</summary>
+    /// <summary>Names the designs that seem safe because no run broke their chain.</summary>
     private string DescribeUntouchedChains()
     {
         string[] untouched =
@@ -197,14 +188,6 @@ internal sealed class SuiteReport(SuitePlan suite, SuiteDecision decision, Legen
     private string DescribeSuite()
     {
         var version = KeyChoice.Word(suite.Settings.Suite.ToString());
-        if (!suite.EstimatesProbabilities)
-        {
-            var percentages = suite.Settings.MaliciousDevices.Where(percent => percent > 0);
-            var attacks = Math.Max(suite.Attacks.Length, new StressSettings().Attacks.Length);
-            return $"Suite {version}, {suite.Attacks.Length} of {attacks} attacks, "
-                + $"at {string.Join(", ", percentages)} %.";
-        }
-
         var counts = suite.Attacks.CountBy(attack => attack.Question).Select(
             question => question.Key == SuiteQuestion.Poisoning
                 ? Phrases.Count([question.Value], "poisoning attack")
@@ -240,28 +223,12 @@ internal sealed class SuiteReport(SuitePlan suite, SuiteDecision decision, Legen
             : string.Empty;
     }
 
-    private string DescribeAgreement()
-    {
-        var replications = suite.Settings.Replications;
-        if (replications == 1)
-        {
-            return "One replication: another seed can move a breaking point by several steps (stress.replications).";
-        }
-
-        var points = decision.AttackedPoints;
-        var disputed = points.Count(point => point.IsUncertain);
-        return disputed == 0
-            ? string.Empty
-            : $"The {replications} replications disagree on {disputed} of {points.Length} breaking points; "
-                + "the smallest share is reported.";
-    }
-
     /// <summary>Lists each attack with the smallest share at which it breaks a design on any data.</summary>
     private string ListBreakingPoints(string design)
     {
         var breaks =
             from point in FindWeakest(design).Breaks.DistinctBy(point => point.Case.Attack)
-            let mark = suite.EstimatesProbabilities && point.IsUncertain ? SuiteWords.UncertainMark : string.Empty
+            let mark = point.IsUncertain ? SuiteWords.UncertainMark : string.Empty
             let outcome = SuiteWords.GetName(point.Result.Outcome)
             select $"{point.Case.Attack.Label} {point.Result.Percent} %{mark} ({outcome})";
         var withstood = suite.Attacks.Where(attack => Withstands(design, attack)).Select(attack => attack.Label);

@@ -8,15 +8,9 @@ namespace TwoLayerChainSim.Experiments.Commands.Stress.Answer;
 /// <param name="Id">The end of the file name of the section's figure.</param>
 internal sealed record SuiteSection(string Id, string Heading, string Partition, ImmutableArray<SuiteAttack> Attacks)
 {
-    /// <summary>Lists one section per partition. Version 2 adds one for the chain, which has no data.</summary>
+    /// <summary>Lists one section per partition, and one for the chain, which has no data.</summary>
     public static ImmutableArray<SuiteSection> List(SuitePlan suite)
     {
-        static string Describe(string partition) => partition == "iid" ? "IID data" : $"Non-IID: {partition}";
-        if (!suite.EstimatesProbabilities)
-        {
-            return [.. suite.Partitions.Select(word => new SuiteSection(word, Describe(word), word, suite.Attacks))];
-        }
-
         var attacks = suite.Attacks.ToLookup(attack => attack.Question);
         SuiteSection[] sections =
         [

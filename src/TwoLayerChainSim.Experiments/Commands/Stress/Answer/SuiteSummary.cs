@@ -15,9 +15,6 @@ internal sealed class SuiteSummary(
     /// <param name="format">Formats the accuracy and the delay.</param>
     public ResultTable Build(Func<double, string> format)
     {
-        var (title, columns) = suite.EstimatesProbabilities
-            ? ("Breaking points in % (random / placed), and results without attack", ListColumnsByAttacker())
-            : ($"Worst and median attack; {score.Name} and delay without attack", ListColumnsOfVersion1());
         string FormatMean(string design, Func<DesignBaseline, double?> getValue, string unit = "") =>
             baselines.Where(baseline => baseline.Design == design).Average(getValue) is { } mean
                 ? format(mean) + unit
@@ -26,10 +23,10 @@ internal sealed class SuiteSummary(
             [new(score.Heading, design => FormatMean(design, baseline => baseline.Accuracy))];
         return ResultTable.Of(
             "answer",
-            title,
+            "Breaking points in % (random / placed), and results without attack",
             [
                 new("Design", design => legend.Label(design)),
-                .. columns,
+                .. ListColumnsByAttacker(),
                 .. suite.Series.Any(series => series.Baseline.ReportsScores) ? accuracy : [],
                 new("Delay", design => FormatMean(design, baseline => baseline.DelaySeconds, unit: " s")),
             ],
@@ -57,31 +54,9 @@ internal sealed class SuiteSummary(
                 : $"{FormatWeakest(random)} / {FormatWeakest(all)}";
         }));
 
-    private IEnumerable<Column<string>> ListColumnsOfVersion1()
-    {
-        BreakingPoint? FindWeakest(string design) => new WeakestPoint(GetPoints(design)).Point;
-        return
-        [
-            CreateColumn("Attack", design => FindWeakest(design)?.Case.Attack.Label ?? NoBreak),
-            CreateColumn("At", design => FindWeakest(design) is { } point ? $"{point.Result.Percent} %" : NoBreak),
-            CreateColumn("Median", FormatMedianBreak),
-        ];
-    }
-
     private Column<string> CreateColumn(string heading, Func<string, string> format) =>
         new(heading, design => decision.IsAttacked(design) ? format(design) : DesignStatus.Unattacked.ToWords());
 
     private IEnumerable<BreakingPoint> GetPoints(string design) =>
         decision.Points.Where(point => point.Case.Design == design);
-
-    /// <summary>
-    /// Formats the median over the attacks of a design's breaking share; of two middle values, the lower.
-    /// </summary>
-    private string FormatMedianBreak(string design)
-    {
-        var breaks = GetPoints(design).GroupBy(point => point.Case.Attack)
-            .Select(ofAttack => new WeakestPoint(ofAttack).Point?.Result.Percent)
-            .OrderBy(share => share ?? int.MaxValue);
-        return breaks.ElementAt((suite.Attacks.Length - 1) / 2) is { } median ? $"{median} %" : NoBreak;
-    }
 }

@@ -12,19 +12,15 @@ internal static class SuiteTables
     public static ResultTable BuildBreakingPoints(SuitePlan suite, SuiteDecision decision)
     {
         const string InThatRun = "in a run that broke, or else in a run with the most attackers";
-        var (broken, where) = suite.EstimatesProbabilities
-            ? ("most runs", "at that share, or else at the largest")
-            : ("a replication", "at any share");
+        const string AtThatShare = "at that share, or else at the largest";
         bool IsAttacked(BreakingPoint point) => decision.IsAttacked(point.Case.Design);
         ImmutableArray<Column<BreakingPoint>> results =
         [
             new("holds_up_to_percent", "integer", "largest share up to which the design held",
                 point => (double?)point.HeldPercent),
-            new("replications", "integer", $"replications that ran {where}", point => point.Replications.Length),
-            new("replications_broken", "integer", $"replications that broke {where}",
+            new("replications", "integer", $"replications that ran {AtThatShare}", point => point.Replications.Length),
+            new("replications_broken", "integer", $"replications that broke {AtThatShare}",
                 point => point.Replications.Count(result => result.IsBroken)),
-            new("replications_agree", "string", "true if all broke at the same share, or none broke",
-                point => point.IsUnanimous ? "true" : "false"),
             new("by_replication", "string", "the outcome of each replication and its share in percent",
                 point => string.Join("; ", point.Replications.Select(DescribeReplication))),
             new("accuracy_loss", "number", $"loss of the worst accuracy in the last episodes, {InThatRun}",
@@ -38,7 +34,7 @@ internal static class SuiteTables
             new("slowdown", "number", $"mean delay divided by that without attack, {InThatRun}",
                 point => point.Result.Health?.DelaySeconds / point.Result.Baseline?.DelaySeconds),
         ];
-        ImmutableArray<Column<BreakingPoint>> ofVersion2 =
+        ImmutableArray<Column<BreakingPoint>> ofAttack =
         [
             new("question", "string",
                 "poisoning, or chain; a chain result has no data, and is listed for every partition",
@@ -54,7 +50,7 @@ internal static class SuiteTables
             new("scheme", "string", "the scheme or variant", point => point.Case.Design),
             new("partition", "string", "the division of the data among devices", point => point.Case.Partition),
             new("attack", "string", "the attack", point => point.Case.Attack.Name),
-            new("breaks_at_percent", "integer", $"smallest share of attackers that broke {broken}; empty if none",
+            new("breaks_at_percent", "integer", "smallest share of attackers that broke most runs; empty if none",
                 point => IsAttacked(point) && point.Result.IsBroken ? point.Result.Percent : ResultCell.Missing),
             new("outcome", "string",
                 "holds, inaccurate, backdoored, stalled, unsafe, unknown if a run failed, or "
@@ -62,14 +58,14 @@ internal static class SuiteTables
                 point => IsAttacked(point) ? SuiteWords.GetName(point.Result.Outcome) : UnattackedOutcome),
             .. FillOnly(IsAttacked, results),
             new("suite", "string", "the version of the suite", _ => KeyChoice.Word(suite.Settings.Suite.ToString())),
-            .. suite.EstimatesProbabilities ? ofVersion2 : [],
+            .. ofAttack,
         ];
         var table = ResultTable.Of(
             SuiteChart.Id, "The smallest share of attackers that breaks each design", columns, decision.Points);
         return table with { KeyColumns = 3 }; // The first three columns identify a row.
     }
 
-    /// <summary>Builds break-probabilities.csv, with a row for each share that version 2 has tried.</summary>
+    /// <summary>Builds break-probabilities.csv, with a row for each share that the search has tried.</summary>
     public static ResultTable BuildProbabilities(SuiteDecision decision)
     {
         ImmutableArray<Column<(SuiteCase Case, int Percent, Proportion Breaks)>> results =

@@ -6,7 +6,7 @@ namespace TwoLayerChainSim.Experiments.Commands.Stress.Answer;
 /// <summary>The wording that the chart, the tables and the answer of the attack suite share.</summary>
 internal static class SuiteWords
 {
-    /// <summary>The mark of a breaking point that the runs of version 2 do not establish.</summary>
+    /// <summary>The mark of a breaking point that the runs do not establish.</summary>
     public const string UncertainMark = "?";
 
     public static string GetName(AttackOutcome outcome) => outcome.ToString().ToLowerInvariant();

@@ -42,5 +42,5 @@ internal sealed class EarlyLimits(
         }
     }
 
-    private LimitDecision Decide() => new(plan, folder, new PointStatuses(runs, folder.Results()), hasAsideRows: false);
+    private LimitDecision Decide() => new(plan, folder, new PointStatuses(runs, folder.Results()));
 }

@@ -49,8 +49,7 @@ internal sealed record DesignLimits(
 /// <summary>The limits of all designs of a plain <c>stress</c>, and the design to choose.</summary>
 internal sealed class LimitDecision
 {
-    /// <param name="hasAsideRows">False if the designs that only the files have were not searched to the end.</param>
-    public LimitDecision(LimitPlan plan, ResultFolder folder, PointStatuses statuses, bool hasAsideRows = true)
+    public LimitDecision(LimitPlan plan, ResultFolder folder, PointStatuses statuses)
     {
         var results = folder.Results().ToLookup(result => result.Run.Point);
         double? Measure(IEnumerable<PlannedRun> points, Metric metric) => points
@@ -60,10 +59,9 @@ internal sealed class LimitDecision
         OwnAttackLimits? Compare(LimitQuestion question) =>
             question.Parts is [var own, var builtIn] ? new(Conclude(own), Conclude(builtIn)) : null;
         Plan = plan;
-        Rows =
+        DesignLimits[] designs =
         [
             .. from question in plan.Questions
-               where hasAsideRows || !question.IsAside
                group Conclude(question) by question.Design into design
                let baselines = plan.ListBaselines(design.Key)
                select new DesignLimits(
@@ -74,15 +72,14 @@ internal sealed class LimitDecision
                    OwnAttack = design.Select(one => Compare(one.Question)).OfType<OwnAttackLimits>().SingleOrDefault(),
                },
         ];
-        Designs = new(Rows.Where(design => !design.Limits[0].Question.IsAside));
+        Designs = new(designs);
         Unreached =
         [
             .. from question in plan.Unasked
                let status = StressStatus.Judge(question.PlanBaseline(), DesignStatus.Worked)
                select new DesignLimits(question.Design, status, Limits: [], Accuracy: null, DelaySeconds: null),
         ];
-        Breaks = [.. new Contest<DesignLimits>(Rows).Eligible.SelectMany(design => design.Limits)
-            .Where(limit => limit.IsShownByAttack)];
+        Breaks = [.. Designs.Eligible.SelectMany(design => design.Limits).Where(limit => limit.IsShownByAttack)];
         OwnBreaks = [.. Designs.Eligible.Select(design => design.OwnAttack?.Own).OfType<Limit>()
             .Where(limit => limit.IsShownByAttack)];
 
@@ -96,10 +93,6 @@ internal sealed class LimitDecision
 
     public LimitPlan Plan { get; }
 
-    /// <summary>The designs of the result files.</summary>
-    public DesignLimits[] Rows { get; }
-
-    /// <summary>The designs of the answer.</summary>
     public Contest<DesignLimits> Designs { get; }
 
     /// <summary>The designs without runs: only devices attack, and these neither train nor vote there.</summary>
@@ -128,8 +121,8 @@ internal sealed class LimitDecision
     /// <summary>The break that the answer shows; null if no design falls.</summary>
     /// <remarks>It is the user's attack on the strongest design that it breaks, or else the first design's.</remarks>
     public Limit? ShownBreak => OwnBreaks.MaxBy(limit => limit.Count)
-        ?? Breaks.Where(limit => !limit.Question.IsAside).GroupBy(limit => limit.Question.Design)
-            .FirstOrDefault()?.MinBy(limit => (limit.Count, !limit.Question.IsOfModel));
+        ?? Breaks.GroupBy(limit => limit.Question.Design).FirstOrDefault()
+            ?.MinBy(limit => (limit.Count, !limit.Question.IsOfModel));
 
     /// <summary>Lists the robust designs whose model one site breaks, if a blockchain is among them.</summary>
     /// <remarks>A median may only just miss the threshold, while a server loses everything.</remarks>

@@ -1,5 +1,4 @@
 using TwoLayerChainSim.Experiments.Commands.Stress.Answer;
-using TwoLayerChainSim.Experiments.Commands.Stress.Trials;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
@@ -8,28 +7,18 @@ using TwoLayerChainSim.Experiments.Studies;
 
 namespace TwoLayerChainSim.Experiments.Commands.Stress.Limits;
 
-/// <summary>The command <c>stress</c> for a plain scenario: the limits of each design, beside the trials.</summary>
+/// <summary>The command <c>stress</c> for a plain scenario: the limits of each design.</summary>
 internal sealed class LimitExperiment : Experiment
 {
-    private static readonly string[] TrialKeys =
-    [
-        "stress.trials", TrialPoint.MisbehavioursKey, StressPlan.ByzantineMecNodes, StressPlan.MaliciousDevices,
-        StressPlan.Targets, StressPlan.Taken,
-    ];
-
-    private readonly ResolvedScenario _withOwnDefences;
     private LimitPlan _plan;
-    private IReadOnlyList<PlannedRun> _trials;
-
-    /// <summary>True while the verdict is known, but runs that only the files use are missing.</summary>
-    private bool _lacksFurtherRuns;
 
     public LimitExperiment(ResolvedScenario scenario)
-        : base(StressDefence.Apply(scenario))
+        : this(new LimitPlan(scenario, introduce: design => design))
     {
-        _withOwnDefences = scenario;
-        (_plan, _trials) = Plan(introduce: design => design);
     }
+
+    private LimitExperiment(LimitPlan plan)
+        : base(plan.Scenario) => _plan = plan;
 
     public override string Topic => "A stress test";
 
@@ -38,20 +27,20 @@ internal sealed class LimitExperiment : Experiment
     public override bool ReportsFailures => true;
 
     public override IReadOnlyList<PlannedRun> Runs =>
-        [.. _trials, .. _plan.Baselines, .. _plan.Questions.Select(one => one.Plan(one.FirstTrial))];
+        [.. _plan.Baselines, .. _plan.Questions.Select(one => one.Plan(one.FirstTrial))];
 
     public override ResultTable DryRunTable => ListWork(Runs, titlePrefix: "Roughly ", CountTypicalRuns, GetWorkFactor);
 
-    /// <remarks>The column <c>scheme</c> also has the committees of the trials and the searches for limits.</remarks>
     public override IReadOnlyDictionary<string, string> DryRunWords => Runs.Select(run => run.Key.Scheme).Distinct()
-        .Select(id => (id, SchemeStyle.Display(NameWork(id)))).Append((Swept.Scheme, "Runs of")).ToDictionary();
+        .Select(id => (id, SchemeStyle.Display($"{Legend.Label(id)}: search for limits")))
+        .Append((Swept.Scheme, "Runs of")).ToDictionary();
 
     public override Preparation Prepare(StudyRunner runner)
     {
         if (!_plan.IsModelSmall && Scenario.Trains)
         {
             // Only a started program tells whether it has a model, a rule or an attack.
-            (_plan, _trials) = Plan(runner.Introduce);
+            _plan = new LimitPlan(Scenario, runner.Introduce);
         }
 
         return base.Prepare(runner);
@@ -66,30 +55,25 @@ internal sealed class LimitExperiment : Experiment
         var part = runner.Part;
         var own = _plan.Questions.GroupBy(question => _plan.GetLeadingDesign(question.Design))
             .Where((_, index) => index % part.Count == part.Number - 1).SelectMany(design => design).ToArray();
-        var searches = own.SelectMany(question => question.Parts)
-            .ToLookup(one => one.IsAside, one => new LimitSearch(one, runner.Folder.Find));
-        var baselines = (
-            from question in own.DistinctBy(one => one.Design)
-            from run in _plan.ListBaselines(question.Design)
-            let replications = run.ReportsScores || run.IsAside ? question.Replications : Scenario.Settings.Replications
-            from replication in Enumerable.Range(0, replications)
-            select run.WithReplication(replication)).ToLookup(run => run.IsAside);
+        LimitSearch[] searches =
+            [.. own.SelectMany(question => question.Parts).Select(one => new LimitSearch(one, runner.Folder.Find))];
+        PlannedRun[] baselines =
+        [
+            .. from question in own.DistinctBy(one => one.Design)
+               from run in _plan.ListBaselines(question.Design)
+               let replications = run.ReportsScores ? question.Replications : Scenario.Settings.Replications
+               from replication in Enumerable.Range(0, replications)
+               select run.WithReplication(replication),
+        ];
 
         // A design that takes a mean falls after a few runs, and so can be shown early.
         IEnumerable<PlannedRun>[] deciding =
         [
-            baselines[false],
-            searches[false].Where(search => search.Question.TakesMean).SelectMany(search => search.PlanRound()),
-            searches[false].SelectMany(search => search.PlanRound()),
+            baselines,
+            searches.Where(search => search.Question.TakesMean).SelectMany(search => search.PlanRound()),
+            searches.SelectMany(search => search.PlanRound()),
         ];
-        IEnumerable<PlannedRun>[] further =
-        [
-            baselines[true],
-            searches[true].SelectMany(search => search.PlanRound()),
-            searches.SelectMany(group => group).SelectMany(search => search.PlanChart()),
-            part.Count == 1 ? _trials : part.SelectRuns(_trials),
-        ];
-        ImmutableArray<PlannedRun> PlanRound(IEnumerable<PlannedRun>[] stages) =>
+        ImmutableArray<PlannedRun> PlanRound(params IEnumerable<PlannedRun>[] stages) =>
             stages.Select(stage => stage.Where(run => !runner.Folder.Holds(run.Key)).ToImmutableArray())
                 .FirstOrDefault(missing => !missing.IsEmpty, []);
 
@@ -97,6 +81,7 @@ internal sealed class LimitExperiment : Experiment
             ? null
             : new EarlyLimits(_plan, runner.Folder, prepared.Runs, Legend, Show);
         var expected = Runs.Sum(run => CountTypicalRuns(run) * GetWorkFactor(run) * run.Work) / part.Count;
+        var lacksOnlyChart = false;
         try
         {
             runner.RunSearch(Scenario, isStored: null, planRound: done =>
@@ -104,24 +89,24 @@ internal sealed class LimitExperiment : Experiment
                 var runs = PlanRound(deciding);
                 if (runs.IsEmpty)
                 {
-                    runs = PlanRound(further);
-                    _lacksFurtherRuns = !runs.IsEmpty;
+                    runs = PlanRound(searches.SelectMany(search => search.PlanChart()));
+                    lacksOnlyChart = !runs.IsEmpty;
                 }
 
-                if (_lacksFurtherRuns)
+                if (lacksOnlyChart)
                 {
                     early?.ShowVerdictOnce();
                 }
                 else if (!runs.IsEmpty)
                 {
-                    early?.ShowEndedDesigns(searches[false]);
+                    early?.ShowEndedDesigns(searches);
                 }
 
                 return new(runs, Math.Max(0, expected - done - runs.Sum(run => run.Work)));
             });
             return true;
         }
-        catch (OperationCanceledException) when (_lacksFurtherRuns && runner.Cancellation.IsCancellationRequested)
+        catch (OperationCanceledException) when (lacksOnlyChart && runner.Cancellation.IsCancellationRequested)
         {
             return false;
         }
@@ -129,31 +114,19 @@ internal sealed class LimitExperiment : Experiment
 
     public override StudyAnalysis Analyse(StudyResults results)
     {
-        var decision = new LimitDecision(_plan, results.Folder, results.Statuses, hasAsideRows: !_lacksFurtherRuns);
+        var decision = new LimitDecision(_plan, results.Folder, results.Statuses);
         foreach (var limit in decision.Breaks.Concat(decision.OwnBreaks))
         {
             AttackScenario.Write(results.Folder, limit);
         }
 
-        var shown = _plan.Baselines.Where(run => !run.IsAside).Select(run => run.Key);
-        var baselines = results.Runs.IntersectBy(shown, run => run.Key).ToArray();
-        return new StudyAnalysis((_, summary) =>
+        var baselines = results.Runs.IntersectBy(_plan.Baselines.Select(run => run.Key), run => run.Key).ToArray();
+        return new StudyAnalysis((_, _) =>
         {
             var limits = new LimitAnswer(decision, Legend).Build(
                 trained: results.Observe(baselines.Where(run => run.ReportsScores), Legend),
                 timed: results.Observe(baselines.Where(run => !run.ReportsScores), Legend));
-            var content = ReportContent.Join(limits, new LimitFigures(decision, Legend).Build(results.Folder));
-            if (_trials.Count == 0 || _lacksFurtherRuns)
-            {
-                return content;
-            }
-
-            var searched = _plan.Baselines.Select(run => run.Key.Scheme).ToHashSet();
-            var trials = StressAnswer.BuildReport(
-                [.. summary.Where(row => !searched.Contains(row.Scheme))], _trials, Legend, Scenario.Settings);
-            var note = ReportContent.FromDetails(
-                "stress", "The further figures try one attack and single committees, under compare.defence.");
-            return ReportContent.Join(content, note, trials);
+            return ReportContent.Join(limits, new LimitFigures(decision, Legend).Build(results.Folder));
         })
         {
             CoversBackdoors = true,
@@ -169,29 +142,4 @@ internal sealed class LimitExperiment : Experiment
         FindQuestion(run) is { } question ? LimitSearch.CountTypicalRuns(question) : 1;
 
     private double GetWorkFactor(PlannedRun run) => FindQuestion(run) is null ? 1 : LimitSearch.TypicalWorkFactor;
-
-    private (LimitPlan, IReadOnlyList<PlannedRun>) Plan(Func<ResolvedScenario, ResolvedScenario> introduce)
-    {
-        var plan = new LimitPlan(_withOwnDefences, introduce);
-
-        // The answer does not use the trials. Scripts expect their rows, but none is older than a program's attack.
-        var hasProgramAttack =
-            plan.Questions.Any(one => one.System.Settings.World.Learning.ProgramFacts is { Attacks: true });
-        if (hasProgramAttack && !TrialKeys.Any(Scenario.IsChosen))
-        {
-            return (plan, []);
-        }
-
-        var trials = new StressPlan(Scenario).Runs.Where(run => run.Key.Replication < plan.AsideReplications);
-        return (plan, [.. plan.IsModelSmall ? SmallModel.Apply(trials, introduce) : trials]);
-    }
-
-    private string NameWork(string id) => id switch
-    {
-        TrialCommittees.Shard => "Votes in one shard",
-        TrialCommittees.Gmuc => "Votes among all sites",
-        TrialCommittees.Episode => "Votes of a whole episode",
-        _ when DesignNames.RemoveLimitPrefix(id) != id => $"{Legend.Label(id)}: search for limits",
-        _ => Legend.Label(id),
-    };
 }

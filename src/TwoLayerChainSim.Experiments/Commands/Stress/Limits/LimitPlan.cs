@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
+using TwoLayerChainSim.Experiments.Commands.Stress.Trials;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
@@ -30,15 +31,12 @@ internal sealed class LimitPlan
     {
         _introduce = introduce;
         scenario = scenario.Settings.Compare.Defence == CompareDefence.None ? StressDefence.Apply(scenario) : scenario;
-        Settings = scenario.Settings.Stress;
+        Scenario = StressPlan.RequireDesigns(scenario);
         var world = scenario.Settings.World;
         var devices = Rounding.Nearest(world.Attacks.MaliciousFraction * world.DeviceCount);
         Given = (devices, world.Attacks.MaliciousMecNodes);
-        var keepsReplications = scenario.IsChosen("stress.replications");
-        AsideReplications = keepsReplications ? Settings.Replications : 1;
 
-        var chosen = FindChosenDesigns(scenario);
-        var designs = chosen ?? new Axis(DesignNames.Key, ListDefaultDesigns(scenario));
+        var designs = FindChosenDesigns(scenario) ?? new Axis(DesignNames.Key, ListDefaultDesigns(scenario));
         var rows = new Study(scenario, [designs], Replications: 1).PlanRuns();
         Score = LearningScore.Choose(rows.Select(row => introduce(row.Scenario)));
         IsModelSmall = rows.All(row => SmallModel.CanReplace(row.Scenario) && !MayHaveOwnModel(row.Scenario));
@@ -46,29 +44,22 @@ internal sealed class LimitPlan
             .DistinctBy(design => (DataSource.GetIdentity(design), design.Settings.World.Learning.Program))
             .All(BackdoorSetup.IsPossible);
 
-        // The robust designs replace the hardened ones in the answer, but released files have their rows.
-        var aside = chosen is null ? BuiltInVariants.Hardened : [];
-        LimitQuestion[] all = [.. rows.SelectMany(row => Ask(row, isAside: aside.Contains(row.Key.Scheme)))];
-        Baselines =
-            [.. all.Where(one => one.IsOfSites).Select(one => one.PlanBaseline() with { IsAside = one.IsAside })];
+        LimitQuestion[] all = [.. rows.SelectMany(Ask)];
+        Baselines = [.. all.Where(question => question.IsOfSites).Select(question => question.PlanBaseline())];
         LimitQuestion[] asked = [.. all.Where(question => question.Counts is not [])];
-        Unasked = [.. all.ExceptBy(asked.Select(one => one.Design), one => one.Design).Where(one => !one.IsAside)];
+        Unasked = [.. all.ExceptBy(asked.Select(one => one.Design), one => one.Design)];
         Questions = [.. SharedRuns.AddGuides(asked)];
     }
 
-    private static string[] Blockchains =>
-        [.. Plain, .. BuiltInVariants.Hardened, .. BuiltInVariants.RobustChains];
+    public ResolvedScenario Scenario { get; }
 
-    public StressSettings Settings { get; }
+    public StressSettings Settings => Scenario.Settings.Stress;
 
     public LearningScore Score { get; }
 
     public bool IsModelSmall { get; }
 
     public bool TriesBackdoors { get; }
-
-    /// <summary>The replications of the rows that the answer does not use.</summary>
-    public int AsideReplications { get; }
 
     /// <summary>The first run of each design without attackers, with and without training.</summary>
     public ImmutableArray<PlannedRun> Baselines { get; }
@@ -147,13 +138,13 @@ internal sealed class LimitPlan
             return world.HasOwnGlobalRule ? [.. robust] : [.. Plain, .. robust];
         }
 
-        // A rule from an earlier release may fail on the results of sites, so robust designs get it only on request.
+        // A rule for the updates of devices may fail on the results of sites, so robust designs get it only on request.
         if (world is { HasOwnGlobalRule: true, Aggregation.ProgramRule: ProgramRulePlace.Auto })
         {
             return [.. Plain];
         }
 
-        return [.. Blockchains, BuiltInVariants.CentralRobustId];
+        return [.. Plain, .. robust];
     }
 
     /// <summary>Lengthens the runs of a design, so that the attack acts in all episodes that judge it.</summary>
@@ -170,7 +161,7 @@ internal sealed class LimitPlan
         is { Program.IsNone: false, ProgramFacts: not { HasOnlyRules: true } };
 
     /// <summary>Lists the questions about one design. One about attackers that are not given has no counts.</summary>
-    private IEnumerable<LimitQuestion> Ask(PlannedRun row, bool isAside)
+    private IEnumerable<LimitQuestion> Ask(PlannedRun row)
     {
         var (own, settings) = (CoverLateAttack(row.Scenario), row.Scenario.Settings);
         var trained = IsModelSmall ? SmallModel.Apply(_introduce(own)) : _introduce(own);
@@ -187,14 +178,13 @@ internal sealed class LimitPlan
         var steps = ListSteps(settings.World.MecNodes).Union(aroundBound).Union(aroundQuorum);
         var sites = SelectCounts(steps.Where(count => count <= settings.World.MecNodes), Given.Sites);
 
-        var replications = isAside ? AsideReplications : Settings.Replications;
+        var replications = Settings.Replications;
         LimitQuestion Create(LimitKind kind, ResolvedScenario system, int[] counts) =>
             new LimitQuestion(row.Key.Scheme, kind, system, Given)
             {
                 Attacks = [.. LimitAttacks.List(kind, system)
                     .Where(one => TriesBackdoors || !one.Definition.PlantsBackdoor)],
                 Counts = counts,
-                IsAside = isAside,
                 Replications = replications,
             }.FitAttacksToChoices();
 

@@ -35,7 +35,7 @@ internal sealed record AttackTrial(LimitAttack? Attack, int Count, bool IsLong =
 }
 
 /// <summary>The question of how many attackers of one kind a design takes, and the runs that can answer it.</summary>
-/// <remarks>The runs fill only the columns of <see cref="StressPlan"/>, with a prefix before the design.</remarks>
+/// <remarks>The runs have the columns of <see cref="StressPlan"/>, and a prefix before the design.</remarks>
 /// <param name="System">The design in the user's deployment.</param>
 /// <param name="Given">The scenario's attackers. Those of the other kind help against the model.</param>
 internal sealed record LimitQuestion(
@@ -56,9 +56,6 @@ internal sealed record LimitQuestion(
 
     /// <summary>True for a ledger whose miners cannot forge updates, but leave them out of their own blocks.</summary>
     public bool IsCensored { get; init; }
-
-    /// <summary>True for a design that only the files have, and whose limit is not confirmed.</summary>
-    public bool IsAside { get; init; }
 
     /// <summary>The number of runs of which most must break.</summary>
     public int Replications { get; init; }
@@ -100,7 +97,7 @@ internal sealed record LimitQuestion(
     public LimitQuestion BuiltInPart => this with { Attacks = [.. Attacks.Where(attack => !attack.IsOwn)] };
 
     /// <summary>The questions that get a search each. Their runs together answer this one.</summary>
-    public LimitQuestion[] Parts => OwnPart is { } own && !IsAside ? [own, BuiltInPart] : [this];
+    public LimitQuestion[] Parts => OwnPart is { } own ? [own, BuiltInPart] : [this];
 
     /// <summary>The user's values that replace those of the attacks.</summary>
     public ChosenAttackKeys Chosen => new(System, IsOfSites, HasGivenSites: Given.Sites > 0);
@@ -146,9 +143,8 @@ internal sealed record LimitQuestion(
     /// <remarks>A compromised site controls its own local chain anyway, and has no vote in the others.</remarks>
     public int CountHelpers(int count) => Kind switch
     {
-        LimitKind.SitesLedger => 0,
+        LimitKind.SitesLedger or LimitKind.DevicesLedger => 0,
         LimitKind.SitesModel => Math.Max(count, Given.Devices),
-        LimitKind.DevicesLedger => 0,
         _ => Given.Sites,
     };
 
@@ -156,9 +152,7 @@ internal sealed record LimitQuestion(
     public RunKey GetKey(AttackTrial trial)
     {
         var (share, sites) = CountAttackers(trial);
-
-        // The partners on fewer sites keep their released name if they train. The others need two names.
-        var trains = System.Trains || (trial.AddsTraining && trial.Sites is null);
+        var trains = System.Trains || trial.AddsTraining;
         var name = trial.Attack?.Name ?? SuitePlan.NoAttack + (trains ? "" : "-without-training");
         name += trial.Sites is { } fewer ? $"-{fewer}-sites" : "";
         SweptValue[] swept =

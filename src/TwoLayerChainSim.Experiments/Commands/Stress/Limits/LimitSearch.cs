@@ -152,7 +152,7 @@ internal sealed class LimitSearch(LimitQuestion question, Func<RunKey, Replicati
             .SelectMany(kind => kind.Take(question.Confirms ? ConfirmedAttacks : 1));
 
         // Devices may need many episodes to do their harm, so even a quick search gives them some.
-        var isSkipped = question.IsAside || question.IsCensored || (question.IsOfSites && !question.Confirms);
+        var isSkipped = question.IsCensored || (question.IsOfSites && !question.Confirms);
         return isSkipped || hasFallen ? [] : mostHarmful;
     }
 

@@ -34,15 +34,6 @@ internal static class SmallModel
             Assume("learning.operations", NumberText.FormatShortest(operations)));
     }
 
-    /// <summary>Applies the model to the runs that train.</summary>
-    public static IEnumerable<PlannedRun> Apply(
-        IEnumerable<PlannedRun> runs, Func<ResolvedScenario, ResolvedScenario> introduce) =>
-        from run in runs
-        group run by run.Scenario into point
-        let small = point.First().ReportsScores ? Apply(introduce(point.Key)) : null
-        from run in point
-        select small is null ? run : run with { Scenario = small, Size = WorkEstimate.EstimateRun(small) };
-
     private static double CountSamples(LearningOptions learning) =>
         (double)learning.SamplesPerDevice * learning.Training.LocalEpochs;
 

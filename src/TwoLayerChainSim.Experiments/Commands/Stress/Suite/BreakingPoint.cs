@@ -10,16 +10,10 @@ internal sealed record BreakingPoint(SeriesResult Result, ImmutableArray<SeriesR
 {
     public SuiteCase Case => Result.Series.Case;
 
-    /// <summary>True if the replications with a known outcome agree on whether and at which share they broke.</summary>
-    public bool IsUnanimous => Replications
-        .Where(result => result.Outcome != AttackOutcome.Unknown)
-        .DistinctBy(result => (result.IsBroken, result.Percent))
-        .Count() <= 1;
-
     /// <summary>True if the runs do not establish the reported share.</summary>
     public bool IsUncertain { get; init; }
 
-    /// <summary>The runs at each share that version 2 has tried, the smallest share first.</summary>
+    /// <summary>The runs at each share that the search has tried, the smallest share first.</summary>
     public ImmutableArray<ShareSample> Samples { get; init; } = [];
 }
 

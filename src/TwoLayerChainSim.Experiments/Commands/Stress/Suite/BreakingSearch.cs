@@ -24,42 +24,15 @@ internal sealed record SeriesResult(AttackSeries Series, AttackOutcome Outcome, 
     public bool IsBroken => Outcome is not (AttackOutcome.Holds or AttackOutcome.Unknown);
 }
 
-/// <summary>The search of version 1, in which the replication that breaks first decides.</summary>
-/// <remarks>
-/// It tries the shares in increasing order and stops at the first break. A bisection would need fewer runs, but more
-/// attackers do not always do more harm, so it could miss the smallest share.
-/// </remarks>
+/// <summary>The judge of one replication, which follows its shares of attackers up to the first break.</summary>
 /// <param name="findResult">Returns the result of a run; null if the run has not been executed.</param>
 /// <param name="measure">Replaces <see cref="RunHealth.Measure"/>, to look for only some kinds of harm.</param>
 internal sealed class BreakingSearch(
     StressSettings thresholds, Func<RunKey, ReplicationResult?> findResult,
     Func<ReplicationResult, RunHealth>? measure = null)
-    : ISuiteSearch
 {
     /// <summary>A cache, because a result may have to read its measurements from the disk.</summary>
     private readonly Dictionary<RunKey, RunHealth> _healthByRun = [];
-
-    /// <inheritdoc/>
-    /// <remarks>A series ends when its design breaks, so half of its remaining steps are assumed to run.</remarks>
-    public SearchRound PlanRound(AttackSeries series) => Evaluate(series) is { NextRun: { } run } state
-        ? new([run], series.Steps.Where(step => step.Percent > state.Percent).Sum(step => step.Run.Work) / 2)
-        : SearchRound.None;
-
-    /// <inheritdoc/>
-    public BreakingPoint Conclude(IEnumerable<AttackSeries> series)
-    {
-        ImmutableArray<SeriesResult> results = [.. series.Select(Evaluate)];
-
-        // The smallest share counts, then the most severe outcome. If none broke, an unknown outcome precedes holding.
-        var worst = results.OrderByDescending(result => result.IsBroken)
-            .ThenBy(result => result.Percent)
-            .ThenByDescending(result => result.Outcome)
-            .First();
-
-        // Null sorts first, so no share held if any replication did not even hold without attackers.
-        var point = new BreakingPoint(worst, results, results.Select(result => result.HeldPercent).Order().First());
-        return point with { IsUncertain = !point.IsUnanimous };
-    }
 
     /// <summary>Follows a series as far as its runs have been executed.</summary>
     public SeriesResult Evaluate(AttackSeries series)

@@ -2,15 +2,16 @@ using TwoLayerChainSim.Experiments.Studies;
 
 namespace TwoLayerChainSim.Experiments.Commands.Stress.Suite;
 
-/// <summary>The search of version 2, for the smallest share of attackers that breaks most runs.</summary>
+/// <summary>The search for the smallest share of attackers that breaks most runs.</summary>
 /// <remarks>
 /// It scans the shares upwards with few runs each, until most runs of a share break. It then doubles the runs of that
 /// share and of the one below, until both intervals exclude one half or the runs reach their limit. If the new runs
-/// move the breaking point, the search moves with it.
+/// move the breaking point, the search moves with it. It derives the next runs from the stored results alone, so it can
+/// be resumed and split over machines.
 /// </remarks>
 /// <param name="scan">The judge of single runs.</param>
 /// <param name="getLimit">Returns the largest number of replications of a planned run.</param>
-internal sealed class ProbabilitySearch(BreakingSearch scan, Func<PlannedRun, int> getLimit) : ISuiteSearch
+internal sealed class ProbabilitySearch(BreakingSearch scan, Func<PlannedRun, int> getLimit)
 {
     /// <summary>The scan gives each share this part of the limit: 1 of 16 runs, or 8 of 400.</summary>
     private const int ScanDivisor = 50;
@@ -21,7 +22,7 @@ internal sealed class ProbabilitySearch(BreakingSearch scan, Func<PlannedRun, in
     /// </summary>
     private const int FirstTestDivisor = 8;
 
-    /// <inheritdoc/>
+    /// <summary>Returns the runs that a series needs next; none if its search has ended.</summary>
     public SearchRound PlanRound(AttackSeries series)
     {
         var (samples, unknown) = Replay(series);
@@ -37,10 +38,9 @@ internal sealed class ProbabilitySearch(BreakingSearch scan, Func<PlannedRun, in
         return new([.. unknown.SelectMany(result => result.Series.Runs)], laterRuns * series.Baseline.Work);
     }
 
-    /// <inheritdoc/>
-    public BreakingPoint Conclude(IEnumerable<AttackSeries> series)
+    public BreakingPoint Conclude(AttackSeries series)
     {
-        var (samples, unknown) = Replay(series.Single());
+        var (samples, unknown) = Replay(series);
         var breaking = FindBreakingIndex(samples);
         var heldPercent = breaking == 0 ? 0 : samples[breaking - 1].Percent;
         if (unknown is [var failed, ..])

@@ -54,7 +54,7 @@ internal sealed class SuiteExperiment(SuitePlan suite) : Experiment(suite.Scenar
     public override StudyAnalysis Analyse(StudyResults results)
     {
         var search = suite.CreateSearch(results.Folder.Find);
-        var points = suite.Series.GroupBy(series => series.Case).Select(search.Conclude);
+        var points = suite.Series.Select(search.Conclude);
         var decision = SuiteDecision.Create(suite, [.. points], run => results.Statuses[run]);
         return new StudyAnalysis((table, _) => new SuiteReport(suite, decision, Legend, table.Score).Build())
         {
@@ -68,7 +68,7 @@ internal sealed class SuiteExperiment(SuitePlan suite) : Experiment(suite.Scenar
 
     /// <summary>Returns the next round of each series whose search has not ended.</summary>
     private static (AttackSeries Series, SearchRound Round)[] PlanRounds(
-        ISuiteSearch search, IEnumerable<AttackSeries> series) =>
+        ProbabilitySearch search, IEnumerable<AttackSeries> series) =>
         [.. series.Select(one => (Series: one, Round: search.PlanRound(one))).Where(one => !one.Round.Runs.IsEmpty)];
 
     private static bool IsStored(Metric metric) =>

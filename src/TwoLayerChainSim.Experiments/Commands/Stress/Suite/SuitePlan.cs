@@ -7,8 +7,8 @@ using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Commands.Stress.Suite;
 
-/// <summary>The runs that the attack suite may need. An <see cref="ISuiteSearch"/> chooses among them.</summary>
-/// <remarks>Version 2 plans only the first replication, and its search adds the others.</remarks>
+/// <summary>The runs that the attack suite may need. A <see cref="ProbabilitySearch"/> chooses among them.</summary>
+/// <remarks>It plans only the first replication, and the search adds the others.</remarks>
 internal sealed class SuitePlan
 {
     /// <summary>The result column for the name of the attack.</summary>
@@ -20,7 +20,7 @@ internal sealed class SuitePlan
     /// <summary>The value of <see cref="AttackColumn"/> in the runs without attackers.</summary>
     public const string NoAttack = "none";
 
-    /// <summary>The limit of <c>stress.trials</c> in version 2, which stores each trial as a run.</summary>
+    /// <summary>The limit of <c>stress.trials</c>, because each trial is stored as a run.</summary>
     private const int MaxTrials = 10_000;
 
     private const string FaultsKey = "faults";
@@ -48,15 +48,12 @@ internal sealed class SuitePlan
         _designs = [.. axes.SelectMany(axis => axis.Values, (axis, design) => axis.Only([design]))];
 
         var chosen = scenario.Settings.Stress.Attacks;
-        Attacks = [.. AttackSuite.Attacks.Where(attack => chosen.Contains(attack.Name)).Select(AdaptToVersion)];
+        Attacks = [.. AttackSuite.Attacks.Where(attack => chosen.Contains(attack.Name)).Select(SkipTrainingForChain)];
         Series = [.. Attacks.GroupBy(attack => attack.Precondition).SelectMany(PlanSeries)];
     }
 
-    /// <summary>The scenario with the defaults of the suite's version.</summary>
+    /// <summary>The scenario with the defaults of the suite.</summary>
     public ResolvedScenario Scenario { get; }
-
-    /// <summary>True for version 2, which estimates the probability of breaking for two separate questions.</summary>
-    public bool EstimatesProbabilities => Settings.Suite != SuiteVersion.V1;
 
     /// <summary>The ids of the schemes and variants.</summary>
     public ImmutableArray<string> Designs => [.. _designs.Select(design => design.Values[0])];
@@ -75,15 +72,11 @@ internal sealed class SuitePlan
         [.. series.SelectMany(one => one.Runs).DistinctBy(run => run.Key)];
 
     /// <summary>Returns the largest number of replications that the search may give to a planned run.</summary>
-    public int GetRunLimit(PlannedRun run) =>
-        !EstimatesProbabilities ? 1 : run.ReportsScores ? Settings.Replications : Settings.Trials;
+    public int GetRunLimit(PlannedRun run) => run.ReportsScores ? Settings.Replications : Settings.Trials;
 
     /// <param name="findResult">Returns the result of a run; null if the run has not been executed.</param>
-    public ISuiteSearch CreateSearch(Func<RunKey, ReplicationResult?> findResult)
-    {
-        var scan = new BreakingSearch(Settings, findResult);
-        return EstimatesProbabilities ? new ProbabilitySearch(scan, GetRunLimit) : scan;
-    }
+    public ProbabilitySearch CreateSearch(Func<RunKey, ReplicationResult?> findResult) =>
+        new(new BreakingSearch(Settings, findResult), GetRunLimit);
 
     /// <summary>Selects the series of one machine. Series that share a baseline stay on the same machine.</summary>
     public ImmutableArray<AttackSeries> SelectPart(StudyPart part) =>
@@ -94,10 +87,8 @@ internal sealed class SuitePlan
     ];
 
     private static ResolvedScenario ApplyDefaults(ResolvedScenario scenario) =>
-        scenario.Settings.Stress.Suite == SuiteVersion.V2
-            ? AttackSuite.Version2Defaults.Where(change => !scenario.IsWritten(change.Key))
-                .Aggregate(scenario, (changed, change) => changed.Changed(change))
-            : scenario;
+        AttackSuite.Defaults.Where(change => !scenario.IsWritten(change.Key))
+            .Aggregate(scenario, (changed, change) => changed.Changed(change));
 
     private static void Validate(ResolvedScenario scenario)
     {
@@ -111,9 +102,9 @@ internal sealed class SuitePlan
         var stress = scenario.Settings.Stress;
         var chainAttacks = AttackSuite.Attacks.Where(attack => attack.Question == SuiteQuestion.Chain);
         var asksOnlyForChain = !stress.Attacks.Except(chainAttacks.Select(attack => attack.Name)).Any();
-        if (!scenario.Trains && !(stress.Suite == SuiteVersion.V2 && asksOnlyForChain))
+        if (!scenario.Trains && !asksOnlyForChain)
         {
-            const string Allowed = "real; or in suite v2 only attacks on the chain: stress.attacks=[voters, mec-nodes]";
+            const string Allowed = "real; or only attacks on the chain: stress.attacks=[voters, mec-nodes]";
             throw CreateError("learning.mode", "measures accuracy", Allowed);
         }
 
@@ -122,9 +113,9 @@ internal sealed class SuitePlan
             throw CreateError("stress.malicious-devices", "needs attackers", allowed: "a percentage above 0");
         }
 
-        if (stress is { Suite: SuiteVersion.V2, Trials: > MaxTrials })
+        if (stress.Trials > MaxTrials)
         {
-            throw CreateError("stress.trials", "stores each trial as a run", allowed: $"1 to {MaxTrials}");
+            throw CreateError(StressSettings.TrialsKey, "stores each trial as a run", allowed: $"1 to {MaxTrials}");
         }
 
         var partition = scenario.Settings.World.Learning.Partition;
@@ -135,10 +126,8 @@ internal sealed class SuitePlan
         }
     }
 
-    private SuiteAttack AdaptToVersion(SuiteAttack attack) =>
-        EstimatesProbabilities && attack.Question == SuiteQuestion.Chain
-            ? attack with { Precondition = WithoutTraining }
-            : attack;
+    private static SuiteAttack SkipTrainingForChain(SuiteAttack attack) =>
+        attack.Question == SuiteQuestion.Chain ? attack with { Precondition = WithoutTraining } : attack;
 
     /// <summary>Plans the series of attacks that have the same precondition and therefore share baselines.</summary>
     private IEnumerable<AttackSeries> PlanSeries(IGrouping<ScenarioOverride?, SuiteAttack> attacks)
@@ -152,12 +141,9 @@ internal sealed class SuitePlan
             system = system.Changed(precondition);
         }
 
-        // Version 2 keeps its questions apart: attackers of the chain obstruct the vote, and poisoners do not.
-        if (EstimatesProbabilities)
-        {
-            var obstructs = system.Trains ? "false" : "true";
-            system = system.Changed(new ScenarioOverride(AttackSuite.VotesKey, obstructs, AttackSuite.Key));
-        }
+        // The questions stay apart: attackers of the chain obstruct the vote, and poisoners do not.
+        var obstructs = system.Trains ? "false" : "true";
+        system = system.Changed(new ScenarioOverride(AttackSuite.VotesKey, obstructs, AttackSuite.Key));
 
         var baselineName = attacks.Key is null ? NoAttack
             : system.Trains ? $"{NoAttack}-for-{attacks.First().Name}"
@@ -173,8 +159,8 @@ internal sealed class SuitePlan
     private IEnumerable<AttackSeries> PlanSeries(
         ResolvedScenario system, Axis design, SuiteAttack attack, PlannedRun[] baselines)
     {
-        // A variant may have other numbers of nodes. Version 1 counts those of the scenario nevertheless.
-        var world = (EstimatesProbabilities ? baselines[0].Scenario : Scenario).Settings.World;
+        // A variant may have other numbers of nodes.
+        var world = baselines[0].Scenario.Settings.World;
 
         // The attack's fault joins those of the scenario or the variant, which the baselines have too.
         if (attack.Fault is { } fault)
@@ -185,7 +171,7 @@ internal sealed class SuitePlan
             design = design.WithoutChangesOf(FaultsKey);
         }
 
-        // All these lists of runs have the same order, so an index stands for a partition and a replication.
+        // All these lists of runs have the same order, so an index stands for a partition.
         var runsByShare = ListShares(attack, world)
             .Select(share => (share.Percent, Runs: PlanRuns(system, design, attack.Name, share.Percent, share.Keys)))
             .ToArray();
@@ -214,9 +200,9 @@ internal sealed class SuitePlan
     /// <summary>Returns the share to report, the fraction of malicious devices and the malicious MEC nodes.</summary>
     /// <remarks>
     /// MEC nodes are few, so their number is rounded down, to at least one, and its share is rounded up to a whole
-    /// percent. Version 2 also reports the share of a whole number of devices, at least one.
+    /// percent. The share of devices is that of a whole number of them, at least one.
     /// </remarks>
-    private (int Percent, double Fraction, int MecNodes) RoundShare(
+    private static (int Percent, double Fraction, int MecNodes) RoundShare(
         SuiteAttack attack, int requested, WorldOptions world)
     {
         if (attack.UsesMecNodes)
@@ -226,19 +212,14 @@ internal sealed class SuitePlan
             return (percent, attack.HasOneDevice ? 1.0 / world.DeviceCount : percent / 100.0, nodes);
         }
 
-        if (!EstimatesProbabilities)
-        {
-            return (requested, requested / 100.0, MecNodes: 0);
-        }
-
         var devices = Math.Max(1, Rounding.Nearest(requested / 100.0 * world.DeviceCount));
         var fraction = (double)devices / world.DeviceCount;
         return (Rounding.Nearest(100 * fraction), fraction, MecNodes: 0);
     }
 
-    /// <summary>Plans one attack at one share for one design, in every partition and replication.</summary>
+    /// <summary>Plans one attack at one share for one design, in every partition.</summary>
     /// <param name="settings">The settings of the attack, each as <c>key=value</c>.</param>
-    private PlannedRun[] PlanRuns(
+    private static PlannedRun[] PlanRuns(
         ResolvedScenario system, Axis design, string attackName, int percent, string[] settings)
     {
         // Each setting is an axis with one value, so that a variant that sets the same key is reported as an error.
@@ -246,8 +227,7 @@ internal sealed class SuitePlan
         var attackAxes = settings.Select(setting => Axis.Parse(setting, new ValueOrigin(AttackSuite.Key)));
         var partitions = Axis.FromList(PartitionKey, system, "stress.partitions");
         partitions = system.Trains ? partitions : partitions.Only(partitions.Values[..1]);
-        var replications = EstimatesProbabilities ? 1 : Settings.Replications;
-        var runs = new Study(system, [design, partitions, .. attackAxes], replications).PlanRuns();
+        var runs = new Study(system, [design, partitions, .. attackAxes], Replications: 1).PlanRuns();
         return [.. runs.Select(run => run with { Key = CreateKey(run.Key), SkipsSetUp = true })];
 
         RunKey CreateKey(RunKey key)

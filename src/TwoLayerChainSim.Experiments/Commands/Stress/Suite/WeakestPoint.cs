@@ -11,7 +11,7 @@ internal sealed class WeakestPoint(IEnumerable<BreakingPoint> points)
     public IEnumerable<BreakingPoint> Breaks => _points
         .Where(point => point.Result.IsBroken)
         .OrderBy(point => point.Result.Percent)
-        .ThenBy(point => point is { Samples.IsEmpty: false, IsUncertain: true }) // Version 2 prefers a certain one.
+        .ThenBy(point => point is { Samples.IsEmpty: false, IsUncertain: true })
         .ThenByDescending(point => point.Result.Outcome)
         .ThenBy(point => AttackSuite.Attacks.TakeWhile(attack => attack.Name != point.Case.Attack.Name).Count());
 

@@ -122,7 +122,6 @@ internal enum CaveatKind
     AcceptedRisk,
     AccuracyNotSimulated,
     ScopeOfLimits,
-    UnbeatenAttacks,
     UntouchedChains,
     FewReplications,
     WeakProbe,

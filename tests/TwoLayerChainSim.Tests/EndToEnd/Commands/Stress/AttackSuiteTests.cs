@@ -7,20 +7,22 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 [Trait("Category", "EndToEnd")]
 public class AttackSuiteTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
+    private const string Suite = "attack-suite";
+
     private static readonly string[] Options = ["--quick", "--progress", "off"];
 
-    [Theory]
-    [InlineData("attack-suite-v1", "backdoor", "wo-layer breaks at 20 % attackers (Backdoor: backdoored).")]
-    [InlineData("attack-suite", "bounded-backdoor", "at 20 % attackers (Bounded backdoor: backdoored), but that is un")]
-    public void A_backdoor_breaks_two_layer_but_not_its_hardened_variant(string suite, string attack, string verdict)
+    [Fact]
+    public void A_backdoor_breaks_two_layer_but_not_its_hardened_variant()
     {
         var folder = study.NewFolder();
         var result = Run(
-            suite, folder,
-            "stress.schemes=[two-layer]", $"stress.attacks=[{attack}]", "stress.partitions=[iid]",
+            Suite, folder,
+            "stress.schemes=[two-layer]", "stress.attacks=[bounded-backdoor]", "stress.partitions=[iid]",
             "stress.malicious-devices=[20]");
 
-        Assert.Contains(verdict, result.Out.ReplaceLineEndings(" "), StringComparison.Ordinal);
+        Assert.Contains(
+            "at 20 % attackers (Bounded backdoor: backdoored), but that is un",
+            result.Out.ReplaceLineEndings(" "), StringComparison.Ordinal);
         var rows = ResultFolderCheck.Rows(Path.Combine(folder, "breaking-points.csv"));
         Assert.Equal(
             ["two-layer backdoored", "two-layer-hardened holds"],
@@ -30,10 +32,8 @@ public class AttackSuiteTests(TinyStudy study) : IClassFixture<TinyStudy>
             row => Assert.InRange(double.Parse(row["accuracy"], CultureInfo.InvariantCulture), 0.8, 1));
     }
 
-    [Theory]
-    [InlineData("attack-suite-v1")]
-    [InlineData("attack-suite")]
-    public void Parts_and_the_stored_configuration_give_the_same_bytes_as_one_command(string suite)
+    [Fact]
+    public void Parts_and_the_stored_configuration_give_the_same_bytes_as_one_command()
     {
         string[] tiny =
         [
@@ -45,12 +45,12 @@ public class AttackSuiteTests(TinyStudy study) : IClassFixture<TinyStudy>
             "stress.attacks=[sybils, mec-nodes]",
         ];
         var whole = study.NewFolder();
-        Run(suite, whole, tiny);
+        Run(Suite, whole, tiny);
         Assert.Empty(ResultFolderCheck.Problems(whole));
 
-        // Both versions plan four baselines, so the fifth part is empty. The first part is run twice.
+        // The suite plans four baselines, so the fifth part is empty. The first part is run twice.
         var parts = study.NewFolder();
-        string[] command = ["stress", suite, .. Options, .. ToOptions(tiny), "--output", parts];
+        string[] command = ["stress", Suite, .. Options, .. ToOptions(tiny), "--output", parts];
         foreach (var part in (string[])["1/5", "2/5", "3/5", "4/5", "5/5", "1/5"])
         {
             Execute([.. command, "--part", part, "--resume", "--threads", "1"]);

@@ -37,7 +37,7 @@ public class CleanModelTests(TinyStudy study) : IClassFixture<TinyStudy>
 
     [Theory]
     [InlineData("limits.csv", "harm", "backdoor", "stress.suite=none")]
-    [InlineData("breaking-points.csv", "outcome", "backdoored", "stress.suite=v1", "stress.attacks=[backdoor]")]
+    [InlineData("breaking-points.csv", "outcome", "backdoored", "stress.suite=v2", "stress.attacks=[backdoor]")]
     public void Stress_finds_only_a_planted_backdoor(string file, string column, string word, params string[] settings)
     {
         string[] all =

@@ -7,8 +7,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 [Trait("Category", "EndToEnd")]
 public class LimitAnswerTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
-    private const string Small = "stress --sites 4 --devices 20 --set stress.trials=1 "
-        + "--set stress.malicious-devices=[0] --set stress.byzantine-mec-nodes=[0]";
+    private const string Small = "stress --sites 4 --devices 20";
 
     private const string Timed = "--set learning.mode=timing-only";
 

@@ -89,11 +89,7 @@ public class StressAttackTests(TinyStudy study) : IClassFixture<TinyStudy>
     private (string Text, string Folder) Stress(params string[] options)
     {
         var folder = study.NewFolder();
-        var result = InProcessCli.RunReal(
-        [
-            "stress", "--designs", "flchain-robust", "--set", "stress.trials=1", "--set",
-            "stress.malicious-devices=[0]", "--set", "stress.byzantine-mec-nodes=[0]", "--output", folder, .. options,
-        ]);
+        var result = InProcessCli.RunReal(["stress", "--designs", "flchain-robust", "--output", folder, .. options]);
         Assert.True(result.ExitCode == 0, result.Error);
         return (result.Out.ReplaceLineEndings(" "), folder);
     }

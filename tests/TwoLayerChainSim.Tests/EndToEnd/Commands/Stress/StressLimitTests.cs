@@ -9,11 +9,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
     private static readonly string[] Small =
-    [
-        "stress", "--episodes", "2", "--replications", "1", "--set", "stress.trials=1", "--set",
-        "stress.malicious-devices=[0]", "--set", "stress.byzantine-mec-nodes=[0]", "--set",
-        "learning.test-samples=300",
-    ];
+        ["stress", "--episodes", "2", "--replications", "1", "--set", "learning.test-samples=300"];
 
     private static readonly string[] Trained =
         ["--sites", "7", "--devices", "21", "--designs", "flchain,flchain-robust"];
@@ -83,7 +79,6 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData("^FLchain (br|with)", "stress.suite=v1", "stress.attacks=[sybils]", "stress.partitions=[iid]")]
     [InlineData("^FLchain (br|with)", "stress.suite=v2", "stress.attacks=[sybils]", "stress.partitions=[iid]")]
     [InlineData("^FLchain (holds up to|does not hold against)", "device-table=always")]
     public void The_suite_and_the_trials_do_not_rank_a_design_that_ignores_attackers(
@@ -103,10 +98,8 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.Matches("Sites alone +not attacked", text);
     }
 
-    [Theory]
-    [InlineData("v1")]
-    [InlineData("v2")]
-    public void The_files_of_the_suite_have_no_results_for_a_design_that_ignores_attackers(string version)
+    [Fact]
+    public void The_files_of_the_suite_have_no_results_for_a_design_that_ignores_attackers()
     {
         var folder = study.NewFolder();
 
@@ -114,7 +107,7 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
         [
             "stress", "--sites", "4", "--devices", "8", "--episodes", "2", "--replications", "2", "--designs",
             "vanilla-ideal,flchain", "--output", folder, "--set", "stress.malicious-devices=[0,50]", "--set",
-            $"stress.suite={version}", "--set", "stress.attacks=[sybils]", "--set", "stress.partitions=[iid]",
+            "stress.suite=v2", "--set", "stress.attacks=[sybils]", "--set", "stress.partitions=[iid]",
         ]);
 
         var points = ResultFolderCheck.Rows(Path.Combine(folder, "breaking-points.csv"))
@@ -125,16 +118,26 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
             Assert.Empty(points["vanilla-ideal"][column]);
             Assert.NotEmpty(points["flchain"][column]);
         });
-        if (version == "v2")
-        {
-            var shares = ResultFolderCheck.Rows(Path.Combine(folder, "break-probabilities.csv"));
-            Assert.Equal(
-                [("vanilla-ideal", false), ("flchain", true)],
-                shares.Select(row => (row["scheme"], row["probability"] != "")).Distinct());
-            var figure = File.ReadAllText(Path.Combine(folder, "figures", "break-probability-iid.svg"));
-            Assert.Contains("FLchain", figure);
-            Assert.DoesNotContain("Ideal", figure);
-        }
+        var shares = ResultFolderCheck.Rows(Path.Combine(folder, "break-probabilities.csv"));
+        Assert.Equal(
+            [("vanilla-ideal", false), ("flchain", true)],
+            shares.Select(row => (row["scheme"], row["probability"] != "")).Distinct());
+        var figure = File.ReadAllText(Path.Combine(folder, "figures", "break-probability-iid.svg"));
+        Assert.Contains("FLchain", figure);
+        Assert.DoesNotContain("Ideal", figure);
+    }
+
+    [Theory]
+    [InlineData("stress.targets=[leaders]", "stress.targets: has no effect on the search for limits")]
+    [InlineData("stress.malicious-devices=[50]", "stress.malicious-devices: has no effect on the search for limits")]
+    [InlineData("seed=2", "")]
+    public void The_search_warns_of_the_keys_of_the_trials(string setting, string warning)
+    {
+        var result = InProcessCli.RunAsTyped("stress", "--quick", "--dry-run", "--set", setting);
+
+        Assert.Contains(warning, result.Error);
+        Assert.Equal(warning.Length > 0, result.Error.Contains("consensus trials", StringComparison.Ordinal));
+        Assert.DoesNotMatch("hardened|Votes", result.Out);
     }
 
     [Theory]

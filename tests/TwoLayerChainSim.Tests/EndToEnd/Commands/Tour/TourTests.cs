@@ -191,15 +191,14 @@ public class TourTests(TourTests.Tour tour, TinyStudy scratch, Chromium chromium
             Assert.Contains($"href=\"{step.Folder}/report.html\"", tour.Read("report.html"));
             Assert.Contains("\"engine\": \"simsharp\"", tour.Read($"{step.Folder}/timing.json"));
         });
-        Assert.Contains("incentive: combined", tour.Read("pay/config.yaml"));
-        Assert.Equal(5, Regex.Count(InProcessCli.RunAsTyped("doctor", tour.Folder).Out, "files are intact"));
+        Assert.Equal(4, Regex.Count(InProcessCli.RunAsTyped("doctor", tour.Folder).Out, "files are intact"));
         Assert.Equal(
             ["paper", "shards", "accuracy-by-attackers", "work", "reputation"],
             Regex.Matches(tour.Read("report.html"), @"download=""([\w-]+)\.svg").Select(one => one.Groups[1].Value));
     }
 
     [Fact]
-    public void A_tour_of_an_earlier_release_needs_no_folder_for_the_joint_incentive()
+    public void Doctor_checks_the_studies_of_a_tour_with_other_questions()
     {
         var folder = Directory.CreateDirectory(scratch.NewFolder()).FullName;
         foreach (var file in Directory.GetFiles(tour.Folder, "*", SearchOption.AllDirectories))
@@ -209,12 +208,19 @@ public class TourTests(TourTests.Tour tour, TinyStudy scratch, Chromium chromium
             File.Copy(file, copy);
         }
 
-        Directory.Delete(Path.Combine(folder, "incentives"), recursive: true);
+        var pay = Path.Combine(folder, "pay");
+        Directory.Move(Path.Combine(folder, "incentives"), pay);
         Assert.NotEqual(ExitCodes.Done, InProcessCli.RunAsTyped("doctor", folder).ExitCode);
 
-        var earlierCommands = tour.Read("commands.txt").Replace("twolayerchain run incentives\n", "");
-        File.WriteAllText(Path.Combine(folder, "commands.txt"), earlierCommands);
+        var commands = tour.Read("commands.txt").Replace("run incentives\n", "run --incentive combined\n");
+        File.WriteAllText(Path.Combine(folder, "commands.txt"), commands);
         Assert.Equal(ExitCodes.Done, InProcessCli.RunAsTyped("doctor", folder).ExitCode);
+
+        File.AppendAllText(Path.Combine(pay, "summary.csv"), "changed");
+        Assert.Contains("summary.csv was changed", InProcessCli.RunAsTyped("doctor", folder).Error);
+
+        Directory.Delete(pay, recursive: true);
+        Assert.Contains("only 3 of the 4 commands", InProcessCli.RunAsTyped("doctor", folder).Error);
     }
 
     [Fact]

@@ -70,8 +70,7 @@ public class BreakingSearchTests
     public void A_failed_run_does_not_count_as_holding()
     {
         var report = BuildReport(
-            key => ReplicationResult.Censored(key, new RunOutcome(RunStatus.Failed, "the program ended")),
-            BreakAt(100));
+            key => ReplicationResult.Censored(key, new RunOutcome(RunStatus.Failed, "the program ended")));
 
         Assert.Equal("FLchain lacks a result, because runs failed.", report.Answer.Verdict);
     }
@@ -79,7 +78,7 @@ public class BreakingSearchTests
     [Fact]
     public void A_design_that_stalls_without_attackers_is_reported_as_such()
     {
-        var report = BuildReport(key => CreateRun(key, "updates_aggregated", 0), BreakAt(100));
+        var report = BuildReport(key => CreateRun(key, "updates_aggregated", 0));
 
         Assert.Equal("FLchain fails even without attackers (stalled).", report.Answer.Verdict);
     }
@@ -87,25 +86,25 @@ public class BreakingSearchTests
     [Fact]
     public void A_design_that_does_not_learn_gets_a_warning()
     {
-        var report = BuildReport(key => CreateRun(key, "accuracy", 0.1), key => CreateRun(key, "accuracy", 0.1));
+        var report = BuildReport(key => CreateRun(key, "accuracy", 0.1));
 
         Assert.Contains(
             report.Answer.Findings, finding => finding is Caveat { Kind: CaveatKind.NoLearning, IsWarning: true });
     }
 
     [Fact]
-    public void Replications_that_disagree_are_marked_and_the_worst_counts()
+    public void A_break_in_few_runs_is_marked_as_uncertain()
     {
-        var report = BuildReport(BreakAt(100), BreakAt(40));
+        var report = BuildReport(BreakAt(40));
 
-        Assert.Equal("FLchain breaks at 40 % attackers (Label flip: inaccurate).", report.Answer.Verdict);
+        Assert.Equal(
+            "FLchain breaks at 40 % attackers (Label flip: inaccurate), but that is uncertain.", report.Answer.Verdict);
         Assert.Contains(
-            "flchain,iid,label-flip,40,inaccurate,20,2,1,false,holds at 60; inaccurate at 40,",
+            "flchain,iid,label-flip,40,inaccurate,20,2,2,inaccurate at 40; inaccurate at 40,",
             report.Tables.Exact[0].ToCsv(),
             StringComparison.Ordinal);
-        Assert.Contains(">40 i*<", report.Figures[0].ToSvg(), StringComparison.Ordinal);
-        Assert.Contains("{40 i*}", report.Figures[0].ToTex(), StringComparison.Ordinal);
-        Assert.Contains(report.Answer.Sentences, text => text.Contains("disagree on 1 of 1", StringComparison.Ordinal));
+        Assert.Contains(">40 i?<", report.Figures[0].ToSvg(), StringComparison.Ordinal);
+        Assert.Contains("{40 i?}", report.Figures[0].ToTex(), StringComparison.Ordinal);
     }
 
     /// <summary>Creates a healthy run in which one metric has another value in some episodes.</summary>
@@ -138,15 +137,9 @@ public class BreakingSearchTests
         return search.Evaluate(series);
     }
 
-    /// <summary>Builds the report from one simulation for each of the two replications.</summary>
-    private ReportContent BuildReport(params Func<RunKey, ReplicationResult>[] simulations)
+    private static ReportContent BuildReport(Func<RunKey, ReplicationResult> simulate)
     {
-        foreach (var (series, simulate) in Suite.Series.Zip(simulations))
-        {
-            Search(series, simulate);
-        }
-
-        var point = Suite.CreateSearch(_results.GetValueOrDefault).Conclude(Suite.Series);
+        var point = Suite.CreateSearch(simulate).Conclude(Suite.Series.Single());
         var decision = SuiteDecision.Create(Suite, [point], _ => DesignStatus.Worked);
         return new SuiteReport(Suite, decision, Legend.OfSchemes, LearningScore.Plain).Build();
     }

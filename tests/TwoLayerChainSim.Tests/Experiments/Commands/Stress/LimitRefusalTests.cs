@@ -20,9 +20,6 @@ public class LimitRefusalTests(TinyStudy study, ITestOutputHelper output) : ICla
 {
     private const double Tolerance = 1e-9;
 
-    private static readonly string[] WithoutTrials =
-        ["stress.trials=1", "stress.malicious-devices=[0]", "stress.byzantine-mec-nodes=[0]"];
-
     public static TheoryData<int> Seeds => [1, 2, 3, 4];
 
     private static Question Small => new Question().With(Flag.Designs, "two-layer").With(Flag.Sites, "4")
@@ -104,8 +101,7 @@ public class LimitRefusalTests(TinyStudy study, ITestOutputHelper output) : ICla
     private void AssertBreaksAreTrue(Question question, string text)
     {
         var folder = study.NewFolder();
-        var asked = WithoutTrials.Select(ScenarioOverride.Parse).Aggregate(question, (all, next) => all.With(next));
-        var result = InProcessCli.RunAsTyped(["stress", .. asked.ToArguments(), "--output", folder]);
+        var result = InProcessCli.RunAsTyped(["stress", .. question.ToArguments(), "--output", folder]);
         Assert.True(result.ExitCode == 0, result.Error);
         var plan = new LimitPlan(QuestionResolver.Resolve(question, CommandTerms.Stress).Scenario!, design => design);
 

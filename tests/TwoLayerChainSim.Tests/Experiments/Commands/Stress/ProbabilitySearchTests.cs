@@ -167,6 +167,6 @@ public class ProbabilitySearchTests
             }
         }
 
-        return [.. suite.Series.Select(series => search.Conclude([series]))];
+        return [.. suite.Series.Select(search.Conclude)];
     }
 }

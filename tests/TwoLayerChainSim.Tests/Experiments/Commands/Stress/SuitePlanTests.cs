@@ -8,40 +8,27 @@ namespace TwoLayerChainSim.Tests.Experiments.Studies.Stress;
 
 public class SuitePlanTests
 {
-    /// <summary>
-    /// Reads version 1 of the shipped suite with one scheme, partition and replication, unless the settings differ.
-    /// </summary>
+    /// <summary>Reads a suite with one scheme, variant, partition and replication, unless the settings differ.</summary>
     internal static ResolvedScenario ReadSuite(params string[] settings)
     {
         string[] small =
         [
             "stress.schemes=[flchain]", "stress.partitions=[iid]", "stress.replications=1",
             "stress.attacks=[label-flip]", "stress.malicious-devices=[20, 40, 60]",
+            "compare.variants={Two-layer hardened: {scheme: two-layer, aggregation.rule: median}}",
         ];
         var overrides = settings.Concat(small).Select(setting => setting.Split('=', 2))
             .DistinctBy(pair => pair[0])
             .Select(pair => new ScenarioOverride(pair[0], pair[1]));
-        return ScenarioReader.ReadFile("attack-suite-v1", overrides).Scenario!;
+        return ScenarioReader.ReadFile("attack-suite", overrides).Scenario!;
     }
 
     [Fact]
-    public void The_default_attacks_are_those_of_version_1() => Assert.Equal(
-        AttackSuite.Version1Names, ResolvedScenario.Default["stress.attacks"].Value.Yaml);
-
-    [Theory]
-    [InlineData("v1")]
-    [InlineData("v2")]
-    public void Every_attack_is_valid_and_differs_from_the_others(string version)
+    public void Every_attack_is_valid_and_differs_from_the_others()
     {
-        // In version 1, which does not separate the questions, the attacks on the vote repeat two other attacks.
-        string[] names =
-        [
-            .. AttackSuite.Attacks.Select(attack => attack.Name)
-                .Except(version == "v1" ? ["voters", "sybil-voters"] : []),
-        ];
-        var suite = new SuitePlan(ReadSuite(
-            $"stress.suite={version}", $"stress.attacks=[{string.Join(", ", names)}]",
-            "stress.malicious-devices=[20]"));
+        string[] names = [.. AttackSuite.Attacks.Select(attack => attack.Name)];
+        var suite = new SuitePlan(
+            ReadSuite($"stress.attacks=[{string.Join(", ", names)}]", "stress.malicious-devices=[20]"));
 
         var attacked = suite.Series.Where(series => series.Case.Design == "flchain")
             .Select(series => series.Steps.Single().Run.Scenario.ConfigHash);
@@ -49,10 +36,10 @@ public class SuitePlanTests
     }
 
     [Fact]
-    public void In_version_2_poisoners_vote_honestly_and_the_chain_is_attacked_once_without_training()
+    public void Poisoners_vote_honestly_and_the_chain_is_attacked_once_without_training()
     {
         var suite = new SuitePlan(ReadSuite(
-            "stress.suite=v2", "stress.attacks=[label-flip, voters]", "stress.partitions=[iid, dirichlet]",
+            "stress.attacks=[label-flip, voters]", "stress.partitions=[iid, dirichlet]",
             "compare.variants={}"));
 
         var runs = suite.Series.ToLookup(series => series.Case.Attack.Name, series => series.Steps[0].Run);
@@ -66,16 +53,16 @@ public class SuitePlanTests
     }
 
     [Fact]
-    public void Version_2_attacks_the_chain_of_a_scenario_that_does_not_train()
+    public void The_suite_attacks_the_chain_of_a_scenario_that_does_not_train()
     {
         var suite = new SuitePlan(
-            ReadSuite("stress.suite=v2", "stress.attacks=[voters]", "learning.mode=timing-only"));
+            ReadSuite("stress.attacks=[voters]", "learning.mode=timing-only"));
 
         Assert.Equal([20, 40, 60], suite.Series[0].Steps.Select(step => step.Percent));
     }
 
     [Fact]
-    public void Version_2_has_its_own_defaults_and_reports_shares_of_whole_devices()
+    public void The_suite_has_its_own_defaults_and_reports_shares_of_whole_devices()
     {
         var scenario = ScenarioReader.ReadText(
             "network: {mec-nodes: 4, devices-per-mec: 2}\nstress: {suite: v2, replications: 7}", "own.yaml").Scenario!;
@@ -123,10 +110,10 @@ public class SuitePlanTests
     }
 
     [Fact]
-    public void In_version_2_a_share_refers_to_the_nodes_of_each_variant()
+    public void A_share_refers_to_the_nodes_of_each_variant()
     {
         var suite = new SuitePlan(ReadSuite(
-            "stress.suite=v2", "stress.attacks=[mec-nodes]", "stress.malicious-devices=[40]",
+            "stress.attacks=[mec-nodes]", "stress.malicious-devices=[40]",
             "compare.variants={Large: {network.mec-nodes: 10}}"));
 
         Assert.Equal(
@@ -138,7 +125,7 @@ public class SuitePlanTests
     public void Equivocation_is_added_to_the_faults_of_a_variant()
     {
         var suite = new SuitePlan(ReadSuite(
-            "stress.suite=v2", "stress.attacks=[equivocation]",
+            "stress.attacks=[equivocation]",
             "compare.variants={Crashes: {faults: [{kind: crash, on: mec-nodes, nodes: [1, 2], from-episode: 2}]}}"));
 
         static string ListFaults(PlannedRun run) =>
@@ -168,15 +155,13 @@ public class SuitePlanTests
         Assert.Equal(("undefended", "{scheme: flchain}"), (variant.Id, variant.Settings));
     }
 
-    [Theory]
-    [InlineData("two-layer-hardened", "attack-suite")]
-    [InlineData("two-layer-hardened-v1", "attack-suite-v1")]
-    public void Any_scenario_can_name_the_hardened_variants(string id, string suite)
+    [Fact]
+    public void Any_scenario_can_name_the_hardened_variant()
     {
-        var scenario = Replace(ResolvedScenario.Default, [id]).Scenario!;
+        var scenario = Replace(ResolvedScenario.Default, ["two-layer-hardened"]).Scenario!;
 
         Assert.Equal(
-            ScenarioReader.ReadFile(suite).Scenario!.Settings.Compare.Variants[0].Settings,
+            ScenarioReader.ReadFile("attack-suite").Scenario!.Settings.Compare.Variants[0].Settings,
             scenario.Settings.Compare.Variants.Single().Settings);
     }
 
@@ -193,7 +178,7 @@ public class SuitePlanTests
     }
 
     [Theory]
-    [InlineData("v1", "seed=1", "reference", "reference")]
+    [InlineData("v2", "seed=1", "reference", "reference")]
     [InlineData("none", "seed=1", "reference", "reference")]
     [InlineData("none", "two-layer.quality-check=cosine", "cosine", "cosine")]
     [InlineData("none", "aggregation.check=none", "none", "reference")]
