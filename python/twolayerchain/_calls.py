@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 import sys
 import traceback
 import warnings
@@ -51,7 +52,7 @@ def answer(pipe: _pipe.Pipe, kind: str, title: str, call: Callable[[], Sequence[
             printed += ["Traceback:\n", *traceback.format_list(frames), f"{type(error).__name__}: {error}\n"]
         kind, parts = "X", [_explain(error, frames).encode(errors="replace")]
     task._ask = None
-    text = "".join(printed).rstrip("\n")
+    text = _shorten_paths("".join(printed)).rstrip("\n")
     text = f"-- {title}\n{text}\n" if text else ""
     for start in range(0, len(text), _CHARACTERS_PER_FRAME):
         pipe.answer("O", text[start : start + _CHARACTERS_PER_FRAME].encode(errors="replace"))
@@ -98,6 +99,13 @@ def _copy_output(printed: list[str]) -> Iterator[None]:
     finally:
         for stream in streams:
             del vars(stream)["write"]
+
+
+def _shorten_paths(text: str) -> str:
+    """Names the files in tracebacks and warnings from the program's folder on, because users pass the log on."""
+    folder = sys.path[0] if text and sys.path else ""
+    is_below_root = os.path.isabs(folder) and os.path.dirname(folder) != folder
+    return re.sub(rf"(?<![\w./-]){re.escape(folder + os.sep)}", "", text) if is_below_root else text
 
 
 def _explain(error: Exception, frames: list[traceback.FrameSummary]) -> str:

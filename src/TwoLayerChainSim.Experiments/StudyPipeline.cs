@@ -62,7 +62,6 @@ internal sealed class StudyPipeline(TimeProvider clock) : IExperimentRunner
         }
 
         progress.Report(new ExperimentProgress(Done: 0, Total: 0, "writing tables and figures"));
-        folder.IsProvisional = !isComplete.Value;
         try
         {
             var report = new StudyReport(experiment, recorded, prepared, folder, isInterrupted: !isComplete.Value);

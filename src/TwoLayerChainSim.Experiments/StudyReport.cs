@@ -117,7 +117,7 @@ internal sealed class StudyReport(
         return new ExperimentOutcome
         {
             Folder = folder.Path,
-            Answer = published.Answer,
+            Answer = NameFolder(published.Answer),
             Figures = published.Figures,
             Ledger = published.Ledger,
             Tables = tables.Exact,
@@ -234,15 +234,30 @@ internal sealed class StudyReport(
         ];
     }
 
-    private IEnumerable<StudyFinding> DescribeProgress()
+    /// <summary>Gives the screen the path with which to resume. The page has none, because users pass it on.</summary>
+    private StudyAnswer NameFolder(StudyAnswer answer) => answer with
+    {
+        Findings =
+        [
+            .. answer.Findings.Select(finding =>
+                finding is Caveat { Kind: CaveatKind.Interrupted } ? DescribeInterruption(folder.Path) : finding),
+        ],
+    };
+
+    private Caveat DescribeInterruption(string output)
     {
         var finished = folder.Results().Count(result => result.HasEnded && result.Outcome.Status != RunStatus.Failed);
-        var resume = $"the same command with --resume --output {folder.Path}";
+        var resume = $"the same command with --resume --output {output}";
+        return new Caveat(CaveatKind.Interrupted, experiment.IsSearch
+            ? $"Interrupted: finished runs are saved; {resume} continues."
+            : $"Interrupted: {finished} of {_runs.Count} runs finished and were kept; {resume} does the others.");
+    }
+
+    private IEnumerable<StudyFinding> DescribeProgress()
+    {
         if (isInterrupted)
         {
-            yield return new Caveat(CaveatKind.Interrupted, experiment.IsSearch
-                ? $"Interrupted: finished runs are saved; {resume} continues."
-                : $"Interrupted: {finished} of {_runs.Count} runs finished and were kept; {resume} does the others.");
+            yield return DescribeInterruption(output: "THIS-FOLDER");
         }
 
         // A remark is about a single run, so it would mislead in a study with several points.

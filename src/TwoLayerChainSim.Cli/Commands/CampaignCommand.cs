@@ -178,9 +178,8 @@ internal sealed class CampaignCommand(Terminal terminal, Interruption interrupti
         foreach (var failure in report.Failures)
         {
             Directory.CreateDirectory(folder);
-            var path = Path.Combine(folder, $"{failure.Record.Protocol}-{failure.Number}.yaml");
-            var recordYaml = failure.ToString();
-            File.WriteAllText(path, recordYaml);
+            var name = $"{failure.Record.Protocol}-{failure.Number}.yaml";
+            var path = FileOwnership.WriteUnderFreeName(Path.Combine(folder, name), failure.ToString());
             terminal.Error.WriteLine($"twolayerchain campaign replay {path}");
             if (!SwarmRunner.Run(failure.Record).IsAsExpected)
             {

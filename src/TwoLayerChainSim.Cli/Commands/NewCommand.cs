@@ -172,14 +172,29 @@ internal sealed class NewCommand(Terminal terminal) : ICliCommand
     /// <param name="nextCommand">The command to suggest to the user.</param>
     private int Save(List<(string File, string Text)> files, string nextCommand)
     {
-        var existing = files.Select(file => file.File).FirstOrDefault(File.Exists);
-        if (existing is not null)
+        static InputException Refuse(string file) => new($"{file} exists; give another name");
+        foreach (var (file, _) in files)
         {
-            throw new InputException($"{existing} exists; give another name");
+            if (!FileOwnership.MayReplace(file, FileOwnership.Never))
+            {
+                throw Refuse(file);
+            }
         }
 
-        files.ForEach(file => File.WriteAllText(file.File, file.Text));
-        File.WriteAllText(ScenarioSchema.FileName, ScenarioSchema.ToJson());
+        foreach (var (file, text) in files)
+        {
+            if (!FileOwnership.TryWrite(file, FileOwnership.Never, text))
+            {
+                throw Refuse(file);
+            }
+        }
+
+        if (!SchemaFile.TryWrite())
+        {
+            Log.Note($"your {ScenarioSchema.FileName} was kept, so editors check {files[0].File} against it; for this "
+                + "program's schema, rename yours or use new in another folder");
+        }
+
         var written = string.Join(" and ", files.Select(file => file.File));
         terminal.Out.WriteLine($"{written} written; try: {nextCommand}");
         return ExitCodes.Done;

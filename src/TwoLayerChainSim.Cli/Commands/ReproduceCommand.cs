@@ -155,9 +155,10 @@ internal sealed class ReproduceCommand(Terminal terminal, Interruption interrupt
 
         var before = File.ReadAllText(ReproductionPage.FileName);
 
-        if (ReproductionPage.Replace(before, ReproductionPage.Section(runs, settings)) is { } after && after != before)
+        // Only the section that is marked as generated changes.
+        if (ReproductionPage.Replace(before, ReproductionPage.Section(runs, settings)) is { } after && after != before
+            && FileOwnership.TryWrite(ReproductionPage.FileName, FileOwnership.EqualTo(before), after))
         {
-            File.WriteAllText(ReproductionPage.FileName, after);
             Log.Status($"{ReproductionPage.FileName} was updated");
         }
     }

@@ -59,7 +59,7 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
 
     private int Run(string? file, ParseResult parsed)
     {
-        RefuseToOverwriteInput(parsed.GetValue(Trace));
+        var traceFile = GetTraceFile(parsed);
         var question = QuestionOptions.Read(file, parsed);
         var read = QuestionResolver.Resolve(question, CommandTerms.Why);
         var hasFaults = read.Scenario?.Settings.World.Faults.Faults.Any() ?? false;
@@ -75,7 +75,7 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
         ResolvedScenario[] points = [.. subjects.Select(subject => subject.Scenario)];
         var ignored = new IgnoredKeys(scenario, points);
         ScenarioSource.PrintDiagnostics([.. ignored.ListUnread(), .. ignored.ListInactive()]);
-        var playerPath = GetPlayerPath(parsed, subjects.Max(subject => EpisodePlayer.CountDevices(subject.Scenario)));
+        var playerFile = GetPlayerFile(parsed, subjects.Max(subject => EpisodePlayer.CountDevices(subject.Scenario)));
 
         ProgramNotice.Write(subjects.Select(subject => subject.Scenario));
         var explainers = Array.ConvertAll(subjects, subject => Explainer.Create(subject.Scenario));
@@ -100,13 +100,13 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
 
         var vocabulary = Vocabulary.Choose([.. subjects.Select(subject => subject.Scenario.Settings)]);
         Print(explanations, subjects, vocabulary, parsed);
-        if (parsed.GetValue(Trace) is { } path)
+        if (traceFile is not null)
         {
-            WriteTrace(
-                path, explainers[0].Trace(explanations[0].Episode, parsed.GetValue(TraceNodes)!, interruption.Token));
+            var nodes = parsed.GetValue(TraceNodes)!;
+            WriteTrace(traceFile, explainers[0].Trace(explanations[0].Episode, nodes, interruption.Token));
         }
 
-        if (playerPath is not null)
+        if (playerFile is not null)
         {
             var recordings = explanations.Select((explanation, i) => explainers[i].Record(
                 subjects[i].Label,
@@ -116,12 +116,12 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
                 interruption.Token));
             var player = new EpisodePlayer([.. recordings]) { Vocabulary = vocabulary };
             var html = ReportPage.WritePlayer(player, scenario.Name);
-            Save(Play, playerPath, stream => stream.Write(Encoding.UTF8.GetBytes(html)));
+            Save(playerFile, stream => stream.Write(Encoding.UTF8.GetBytes(html)));
 
             // A script names its file or redirects the output, and must not open windows.
             if (parsed.GetValue(Play) is null && terminal.IsOutOnScreen)
             {
-                DesktopBrowser.TryOpen(Path.GetFullPath(playerPath));
+                DesktopBrowser.TryOpen(Path.GetFullPath(playerFile.Path));
             }
         }
 
@@ -150,32 +150,14 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
         ];
     }
 
-    /// <summary>Protects a file that was meant for <c>--traces</c>. An earlier trace, in JSON, is replaced.</summary>
-    private static void RefuseToOverwriteInput(string? path)
-    {
-        if (path is not null && HasOtherContentThanJson(path))
-        {
-            throw new InputException(
-                $"--trace would overwrite {path}, which is not a trace of an episode; to replay the devices' "
-                + "measurements, write --traces, or else give a new file name");
-        }
-    }
+    private static NamedOutput? GetTraceFile(ParseResult parsed) => parsed.GetValue(Trace) is { } path
+        ? new NamedOutput(
+            Trace, path, "a trace of an episode", PerfettoTrace.IsTrace,
+            "to replay the devices' measurements, write --traces, or else give a new file name")
+        : null;
 
-    private static bool HasOtherContentThanJson(string path)
-    {
-        try
-        {
-            return InputFile.FindFileWithContent(path) is not null
-                && InputFile.ReadBeginning(path, length: 4096).TrimStart() is not ("" or ['{', ..] or ['[', ..]);
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
-        {
-            throw new InputException($"--trace: {e.Message}");
-        }
-    }
-
-    /// <summary>Returns the path of the page that <c>--play</c> requests, or null without that option.</summary>
-    private static string? GetPlayerPath(ParseResult parsed, long devices)
+    /// <summary>Returns the page that <c>--play</c> requests, or null without that option.</summary>
+    private static NamedOutput? GetPlayerFile(ParseResult parsed, long devices)
     {
         if (parsed.GetResult(Play) is null)
         {
@@ -189,10 +171,10 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
                 + "Lower network.devices-per-mec");
         }
 
-        // Requiring the extension prevents overwriting a scenario file that was placed after --play by mistake.
+        // A name with another extension is probably a scenario that was placed after --play by mistake.
         var path = parsed.GetValue(Play) ?? "episode.html";
         return path.EndsWith(".html", StringComparison.OrdinalIgnoreCase)
-            ? path
+            ? new NamedOutput(Play, path, "a page of the player", ReportPage.IsPlayer, "give a new name after --play")
             : throw new InputException($"--play: found '{path}'; allowed: a file name that ends in .html");
     }
 
@@ -247,7 +229,7 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
         ["tables"] = TableWriter.ToJson(ExplanationText.CreateTables(explanation)),
     };
 
-    private void WriteTrace(string path, CausalTrace trace)
+    private void WriteTrace(NamedOutput file, CausalTrace trace)
     {
         if (trace.LeftOut > 0)
         {
@@ -256,23 +238,13 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
                 $"{trace.LeftOut} spans were left out; use --trace-node or fewer devices"));
         }
 
-        Save(Trace, path, stream => PerfettoTrace.Write(stream, trace));
+        Save(file, stream => PerfettoTrace.Write(stream, trace));
     }
 
-    /// <summary>Writes a file and prints its path. An error message names the option that asked for the file.</summary>
-    private void Save(Option option, string path, Action<Stream> write)
+    private void Save(NamedOutput file, Action<Stream> write)
     {
-        try
-        {
-            using var stream = File.Create(path);
-            write(stream);
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
-        {
-            throw new InputException($"{option.Name}: {e.Message}");
-        }
-
-        terminal.Error.WriteLine(path);
+        file.Write(write);
+        terminal.Error.WriteLine(file.Path);
     }
 
     /// <summary>

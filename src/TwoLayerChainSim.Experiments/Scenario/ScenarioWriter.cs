@@ -37,9 +37,16 @@ internal static class ScenarioWriter
             _ => one.Value.Yaml,
         };
 
-        string LocateWord(ResolvedValue command, string word) => Path.Combine(command.Value.Folder, word) is var path
-            && !values.Any(one => one.Key.Path == ProgramRules.DirectoryKey && one.Value.Text == command.Value.Folder)
-            && File.Exists(path) ? locate(command.Key, Path.GetFullPath(path)) : word;
+        string LocateWord(ResolvedValue command, string word)
+        {
+            var (folder, path) = (command.Value.Folder, Path.Combine(command.Value.Folder, word));
+            if (values.Any(one => one.Key.Path == ProgramRules.DirectoryKey && one.Value.Text == folder))
+            {
+                return LocalPaths.ShortenWord(word, folder, isProgram: word == command.Value.Items[0]);
+            }
+
+            return File.Exists(path) ? locate(command.Key, Path.GetFullPath(path)) : word;
+        }
     }
 
     private static string FormatMapping(IEnumerable<(string Key, string Value)> entries) =>

@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Experiments.Measurements;
+
 namespace TwoLayerChainSim.Swarm.Shrinking;
 
 /// <summary>
@@ -17,8 +19,7 @@ internal static class ReproFile
     {
         var path = Path.Combine(campaign, Folder, GetFileName(shrunk));
         Directory.CreateDirectory(Path.Combine(campaign, Folder));
-        File.WriteAllText(path, CreateText(shrunk, options));
-        return path;
+        return FileOwnership.WriteUnderFreeName(path, CreateText(shrunk, options));
     }
 
     public static string GetFileName(ShrunkRecord shrunk)

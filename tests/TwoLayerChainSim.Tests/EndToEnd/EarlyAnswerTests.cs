@@ -55,7 +55,7 @@ public class EarlyAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         learning.test-samples: 200
         attacks: {malicious-fraction: 0, malfunctioning-mec-nodes: 0}
         compare.designs: [flchain, vanilla-plain]
-        stress: {replications: 1, trials: 1, malicious-devices: [0], byzantine-mec-nodes: [0]}
+        stress: {replications: 1}
         """;
 
     [Fact]

@@ -24,7 +24,9 @@ public sealed class FirstContactTests : IDisposable
         string[] files =
             ["config.yaml", "figures/fig5a.svg", "manifest.json", "metrics.csv", "report.html", "summary.csv"];
         Assert.All(files, file => Assert.True(File.Exists(Path.Combine(folder, file)), file));
-        Assert.Equal(folder, File.ReadAllText(Path.Combine(_cli.Folder, "output", "built-in", "latest")).TrimEnd('\n'));
+        Assert.Equal(
+            Path.Combine("output", "built-in", Path.GetFileName(folder)) + "\n",
+            File.ReadAllText(Path.Combine(_cli.Folder, "output", "built-in", "latest")));
         Assert.Equal(["output"], Directory.EnumerateFileSystemEntries(_cli.Folder).Select(Path.GetFileName));
         Assert.DoesNotContain('\u001b', result.Out + result.Error);
         Assert.Contains("All 5 ledgers are safe and live", result.Out, StringComparison.Ordinal);

@@ -265,7 +265,7 @@ public class RandomQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         var stress = Ask($"stress {attacked}");
 
-        // The stored check is that of the runs beside the consensus trials. The limits use each design's own.
+        // Unlike run, the search gives each design only its own check.
         AssertSameKeys(RunWithoutDesign(attacked), stress, except: CheckKey);
         AssertSameResults(Run(unattacked.Timed), stress, design, ("stress.misbehaviours", "none-without-training"));
         AssertRepeats(stress);

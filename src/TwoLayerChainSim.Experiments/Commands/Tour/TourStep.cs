@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Experiments.Scenario;
 
 namespace TwoLayerChainSim.Experiments.Commands.Tour;
 
@@ -52,7 +53,7 @@ internal sealed record TourStep(string Folder, string Question, ImmutableArray<s
     /// <summary>The figure of a section of the command's report that the page repeats; null for none.</summary>
     public string? SectionFigureId { get; private init; }
 
-    public string Command => ShellText.Format([.. Arguments]);
+    public string Command => ShellText.Format([.. Arguments.Select(LocalPaths.Shorten)]);
 
     /// <summary>The question for people. <see cref="Question"/> is a value of the tour's CSV and JSON.</summary>
     public string Heading { get; private init; } = Question;

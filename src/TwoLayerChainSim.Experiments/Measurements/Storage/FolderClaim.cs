@@ -153,11 +153,16 @@ internal static class FolderClaim
 
     private static IDisposable TakeLock(string path, IResultStore store)
     {
+        var lockFile = Path.Combine(path, ResultFolder.LockName);
         try
         {
-            return store.Lock(Path.Combine(path, ResultFolder.LockName));
+            // A lock is an empty file, and is deleted when it is released.
+            return FileOwnership.MayReplace(store, lockFile, FileOwnership.Never)
+                ? store.Lock(lockFile)
+                : throw new ResultFolderException(
+                    $"{lockFile} is not a lock of this program; move it, or choose another folder", isBadInput: true);
         }
-        catch (IOException e) when (store.GetKind(Path.Combine(path, ResultFolder.LockName)) == EntryKind.File)
+        catch (IOException e) when (store.GetKind(lockFile) == EntryKind.File)
         {
             throw new ResultFolderException(
                 $"another run is writing to {path}; wait until it ends, or choose another folder", isBadInput: true, e);

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Measurements;
@@ -73,7 +74,7 @@ internal sealed record ReplicationResult
     {
         var swept = string.Concat(run.Swept.Select(value => $"{value}, "));
         var name = $"{run.Scenario}, {run.Scheme}, {swept}replication {run.Replication}, seed {run.Seed}";
-        return Censored(run, new RunOutcome(RunStatus.Failed, $"{name}: {exception.Message}"));
+        return Censored(run, new RunOutcome(RunStatus.Failed, $"{name}: {LocalPaths.Shorten(exception.Message)}"));
     }
 
     /// <summary>Returns true if an exception ends only its own run, and false if it must end the whole study.</summary>

@@ -11,8 +11,8 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 /// </remarks>
 internal sealed class ResultFolder : IDisposable
 {
-    /// <summary>Extension of a file that is being written.</summary>
-    public const string TemporaryEnding = ".tmp";
+    /// <summary>The ending of a file that is being written. No file of a user has it.</summary>
+    public const string TemporaryEnding = ".twolayerchain.tmp";
 
     public const string ConfigName = "config.yaml";
 
@@ -24,7 +24,7 @@ internal sealed class ResultFolder : IDisposable
 
     private readonly Dictionary<RunKey, ReplicationResult?> _results;
     private readonly SortedDictionary<string, WrittenFile> _files = new(StringComparer.Ordinal);
-    private readonly ProvisionalFiles _provisional;
+    private readonly ResultFiles _writer;
     private readonly TimeProvider _clock;
     private readonly DateTimeOffset _startedUtc;
 
@@ -41,7 +41,7 @@ internal sealed class ResultFolder : IDisposable
     {
         (Path, Plan, _store, _clock, _startedUtc, _lock) = (path, plan, store, clock, startedUtc, folderLock);
         _hasDefaultLayout = location.Output is null;
-        _provisional = new ProvisionalFiles(path, store);
+        _writer = new ResultFiles(path, store);
         _results = plan.Runs.ToDictionary(run => run, _ => (ReplicationResult?)null);
     }
 
@@ -58,9 +58,6 @@ internal sealed class ResultFolder : IDisposable
 
     /// <summary>The name of the event engine, for timing.json.</summary>
     internal string EngineName { get; set; } = "built-in";
-
-    /// <summary>True if the following files hold the answer of an interrupted study.</summary>
-    public bool IsProvisional { get; set; }
 
     /// <summary>The manifest if an earlier command finished the folder; otherwise null.</summary>
     public Manifest? Finished { get; private set; }
@@ -150,7 +147,7 @@ internal sealed class ResultFolder : IDisposable
     /// <param name="name">Path relative to the folder, with <c>/</c>.</param>
     /// <param name="text">Content, with <c>\n</c> as line end.</param>
     /// <param name="rows">The number of data rows of a table, for the manifest; null for other files.</param>
-    /// <exception cref="ResultFolderException">Writing failed; an earlier file of this name is unchanged.</exception>
+    /// <exception cref="ResultFolderException">Writing failed, or the user has a file of this name.</exception>
     /// <returns>The file as the manifest lists it.</returns>
     public WrittenFile Write(string name, string text, int? rows = null) =>
         Write(name, Encoding.UTF8.GetBytes(text), rows);
@@ -158,7 +155,7 @@ internal sealed class ResultFolder : IDisposable
     /// <summary>Writes a file from bytes and returns its entry in the manifest.</summary>
     public WrittenFile Write(string name, byte[] content, int? rows = null)
     {
-        WriteAtomically(GetFullPath(name), content);
+        WriteFile(name, file => file.Write(content));
         return AddToManifest(new(name, content.Length, FileHash.Compute(content), rows));
     }
 
@@ -167,37 +164,17 @@ internal sealed class ResultFolder : IDisposable
     public WrittenFile Write(string name, Func<Stream, int> write)
     {
         var rows = 0;
-        var (length, sha256) = WriteAtomically(GetFullPath(name), text => rows = write(text));
+        var (length, sha256) = WriteFile(name, text => rows = write(text));
         return AddToManifest(new(name, length, sha256, rows));
     }
 
     /// <summary>Writes a picture, which no manifest lists: its bytes depend on the fonts of the machine.</summary>
     /// <exception cref="ResultFolderException">The file cannot be written.</exception>
-    public void WritePicture(string name, byte[] content) => WriteAtomically(GetFullPath(name), content);
+    public void WritePicture(string name, byte[] content) => WriteFile(name, file => file.Write(content));
 
-    /// <summary>Returns whether writing a CSV file would destroy one that no earlier command wrote.</summary>
+    /// <summary>Returns false if a user's file has this name, so that an optional file can be left out.</summary>
     /// <remarks>A new folder is empty, but a user may move inputs into one before resuming it.</remarks>
-    public bool HasForeignTable(string name, Func<Stream, int> write)
-    {
-        if (_store.GetKind(GetFullPath(name)) != EntryKind.File)
-        {
-            return false;
-        }
-
-        // A command that was killed before it wrote the data dictionary has left the same text.
-        var hash = Read(name, FileHash.Compute);
-        var dictionary = GetFullPath(DataPackage.FileName);
-        var isListed = _store.GetKind(dictionary) == EntryKind.File
-            && Encoding.UTF8.GetString(_store.Read(dictionary)).Contains(hash, StringComparison.Ordinal);
-        if (isListed || _provisional.Contains(name, hash))
-        {
-            return false;
-        }
-
-        using var newText = new MemoryStream();
-        write(newText);
-        return hash != FileHash.Compute(newText.ToArray());
-    }
+    public bool MayWrite(string name) => FolderClaim.WrapDiskErrors(Path, () => _writer.MayWrite(name));
 
     /// <summary>Reads back a file that was written here.</summary>
     public T Read<T>(string name, Func<Stream, T> read)
@@ -228,19 +205,18 @@ internal sealed class ResultFolder : IDisposable
 
         var timing = new RunTiming { StartedUtc = _startedUtc, FinishedUtc = _clock.GetUtcNow(), Engine = EngineName };
         Write(RunTiming.FileName, ResultJson.Write(timing));
-        WrapDiskErrors("remove the earlier answer from", Path, () => _provisional.DeleteOutdated(_files.ContainsKey));
+        WrapDiskErrors("remove the earlier answer from", Path, _writer.DeleteOutdated);
         var manifest = Manifest.Create(Plan, Results(), facts, [.. _files.Values]);
-        WriteAtomically(GetFullPath(Manifest.FileName), Encoding.UTF8.GetBytes(ResultJson.Write(manifest)));
-        WrapDiskErrors("write", Path, _provisional.DeleteList);
+        WriteFile(Manifest.FileName, file => file.Write(Encoding.UTF8.GetBytes(ResultJson.Write(manifest))));
         if (!facts.IsInterrupted)
         {
+            WrapDiskErrors("write", Path, _writer.DeleteList);
             Delete(ReplicationJournal.FileName);
         }
 
         if (_hasDefaultLayout)
         {
-            var latest = System.IO.Path.Combine(System.IO.Path.GetDirectoryName(Path)!, "latest");
-            WriteAtomically(latest, Encoding.UTF8.GetBytes(Path + "\n"));
+            LatestFile.PointTo(Path, _store);
         }
     }
 
@@ -251,11 +227,6 @@ internal sealed class ResultFolder : IDisposable
     {
         lock (_gate)
         {
-            if (IsProvisional)
-            {
-                WrapDiskErrors("write", Path, () => _provisional.Add(file));
-            }
-
             return _files[file.Path] = file;
         }
     }
@@ -294,9 +265,9 @@ internal sealed class ResultFolder : IDisposable
         Finished = Plan.IsOpen || Plan.Runs.Count > 0 ? earlier?.Finished : null;
         if (Finished is null)
         {
+            WrapDiskErrors("read", Path, () => _writer.Open(Plan.ConfigYaml));
             RewriteJournal(earlier?.Kept ?? []);
-            WrapDiskErrors("write", Path, _provisional.AddFromManifest);
-            Delete(Manifest.FileName);
+            WrapDiskErrors("write", Path, _writer.DeleteManifest);
             Write(ConfigName, Plan.ConfigYaml);
         }
     }
@@ -309,11 +280,14 @@ internal sealed class ResultFolder : IDisposable
     {
         var path = GetFullPath(ReplicationJournal.FileName);
         var copied = new List<KeptRun>();
-        (_journalLength, _) = WriteAtomically(path, journal =>
+        void WriteRuns(Stream journal)
         {
             journal.Write(ReplicationJournal.EncodeHead(Plan.Basis, ToolVersion.Build));
             copied.AddRange(ReplicationJournal.Copy(kept, path, _store, journal));
-        });
+        }
+
+        // A folder with another file of this name has been refused as unrelated.
+        WrapDiskErrors("write", path, () => (_journalLength, _) = StoreStream.WriteAtomically(_store, path, WriteRuns));
         foreach (var run in copied)
         {
             _results[run.Result.Run] = OnDisk(run.Result, run.Start, run.Length);
@@ -350,12 +324,10 @@ internal sealed class ResultFolder : IDisposable
     private void Delete(string name) =>
         WrapDiskErrors("delete", GetFullPath(name), () => _store.Delete(GetFullPath(name)));
 
-    private void WriteAtomically(string path, byte[] content) => WriteAtomically(path, file => file.Write(content));
-
-    private (long Length, string Sha256) WriteAtomically(string path, Action<Stream> write)
+    private (long Length, string Sha256) WriteFile(string name, Action<Stream> write)
     {
         (long, string) written = default;
-        WrapDiskErrors("write", path, () => written = StoreStream.WriteAtomically(_store, path, write));
+        WrapDiskErrors("write", GetFullPath(name), () => written = _writer.Write(name, write));
         return written;
     }
 

@@ -9,6 +9,7 @@ internal sealed class TourFolder : IDisposable
     private readonly ResultLocation _location;
     private readonly IDisposable _lock;
     private readonly string _script;
+    private readonly Dictionary<string, string> _written = [];
 
     /// <exception cref="ResultFolderException">The folder is in use, not empty, or cannot be created.</exception>
     public TourFolder(ResultLocation location, IEnumerable<string> commands, TimeProvider clock)
@@ -25,17 +26,27 @@ internal sealed class TourFolder : IDisposable
     /// <summary>Writes the commands, by which <c>--force</c> recognises even an unfinished tour.</summary>
     public void Begin() => Write(EarlierStudy.TourFileName, _script);
 
-    /// <exception cref="ResultFolderException">Writing failed; an earlier file of this name is unchanged.</exception>
+    /// <exception cref="ResultFolderException">Writing failed, or the user has changed the file.</exception>
     public void Write(string name, string text) => FolderClaim.WrapDiskErrors(FullPath, () =>
-        StoreStream.WriteAtomically(
-            _store, Path.GetFullPath(name, FullPath), file => file.Write(Encoding.UTF8.GetBytes(text))));
+    {
+        var path = Path.Combine(FullPath, name);
+        if (!FileOwnership.MayReplace(_store, path, FileOwnership.EqualTo(_written.GetValueOrDefault(name, ""))))
+        {
+            throw new ResultFolderException(
+                $"the tour would overwrite {path}, which you have added or changed; choose another folder",
+                isBadInput: false);
+        }
+
+        _written[name] = text;
+        return StoreStream.WriteAtomically(_store, path, file => file.Write(Encoding.UTF8.GetBytes(text)));
+    });
 
     /// <summary>Without <c>--output</c>, writes this folder's path to the file <c>latest</c> beside it.</summary>
     public void Finish()
     {
         if (_location.Output is null)
         {
-            Write("../latest", FullPath + "\n");
+            LatestFile.PointTo(FullPath, _store);
         }
     }
 

@@ -7,6 +7,8 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <remarks>The viewer shows each span as a bar (slice) in a row (track), with an arrow from its cause.</remarks>
 internal static class PerfettoTrace
 {
+    private const string Generator = "TwoLayerChainSim";
+
     // The event types ("phases") of the trace format.
     private const string Slice = "X";
     private const string ArrowStart = "s";
@@ -21,10 +23,17 @@ internal static class PerfettoTrace
     /// <summary>The minimum length of a slice, 1 ns. The viewer drops slices of zero length.</summary>
     private static readonly SimDuration MinimumLength = new(1);
 
+    /// <summary>Returns whether a text begins like the traces of this program, and no other.</summary>
+    public static bool IsTrace(string text) =>
+        text.StartsWith($$"""{"otherData":{"generator":"{{Generator}}"},""", StringComparison.Ordinal);
+
     public static void Write(Stream stream, CausalTrace trace)
     {
         using var json = new Utf8JsonWriter(stream);
         json.WriteStartObject();
+        json.WriteStartObject("otherData");
+        json.WriteString("generator", Generator);
+        json.WriteEndObject();
         json.WriteString("displayTimeUnit", "ms");
         json.WriteStartArray("traceEvents");
         var tracks = AssignTracks(trace.Spans);

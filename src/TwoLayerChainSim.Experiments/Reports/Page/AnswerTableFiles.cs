@@ -30,7 +30,7 @@ internal static class AnswerTableFiles
         }
 
         table = PlainNames.UseReleasedWords(table);
-        if (folder.HasForeignTable(CsvName, table.WriteCsv))
+        if (!folder.MayWrite(CsvName))
         {
             return [];
         }

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Experiments.Scenario;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
@@ -26,7 +27,7 @@ internal sealed class OptionalSections
         }
         catch (Exception exception) when (IsRecoverable(exception))
         {
-            _leftOut.Add($"Left out: {description} ({exception.Message.TrimEnd('.')}).");
+            _leftOut.Add($"Left out: {description} ({LocalPaths.Shorten(exception.Message).TrimEnd('.')}).");
             return fallback;
         }
     }

@@ -51,6 +51,12 @@ internal static class ReportPage
         return html.Add($"</main></body></html>").ToString();
     }
 
+    /// <summary>Returns whether a text begins like a page from <see cref="WritePlayer"/>.</summary>
+    public static bool IsPlayer(string text) =>
+        text.StartsWith("<!doctype html>", StringComparison.Ordinal)
+        && text.Contains("<meta http-equiv=\"Content-Security-Policy\"", StringComparison.Ordinal)
+        && text.Contains("</h1></header><main class=\"autoplay\">", StringComparison.Ordinal);
+
     /// <summary>Returns the page of a study.</summary>
     /// <param name="table">The rows of metrics.csv.</param>
     /// <param name="summary">The rows of summary.csv.</param>

@@ -262,11 +262,13 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
             return Reject(key, list, "not a list of words");
         }
 
-        var yaml = $"[{string.Join(", ", words.Select(word => Quoted(word).Yaml))}]";
-        return new ScenarioValue(yaml, Text: "", Number: 0, [.. words])
+        // Relative paths in the command line refer to this folder. Results record them in that form.
+        var working = words.Length > 0 ? Path.GetFullPath(folder ?? ".") : "";
+        var recorded = words.Select((word, index) => LocalPaths.ShortenWord(word, working, isProgram: index == 0));
+        var yaml = $"[{string.Join(", ", recorded.Select(word => Quoted(word).Yaml))}]";
+        return new ScenarioValue(yaml, Text: "", Number: 0, [.. words.Select(LocalPaths.ExpandHome)])
         {
-            // Relative paths in the command line refer to this folder.
-            Folder = words.Length > 0 ? Path.GetFullPath(folder ?? ".") : "",
+            Folder = working,
         };
     }
 
@@ -282,10 +284,12 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
             return Reject(key, node, "control characters");
         }
 
-        var full = Path.GetFullPath(node.Value, Path.GetFullPath(folder ?? "."));
+        var written = LocalPaths.ExpandHome(node.Value);
+        var full = Path.GetFullPath(written, Path.GetFullPath(folder ?? "."));
 
-        // A relative path in a scenario file must stay inside that file's folder.
-        if (folder is not null && !Path.IsPathRooted(node.Value) && IsOutside(folder, full))
+        // A scenario's files must stay inside its folder. One in a result folder names data and programs above it.
+        if (key.Kind == KeyKind.File && folder is not null && !Path.IsPathRooted(written)
+            && !LocalPaths.Contains(Path.GetFullPath(folder), full))
         {
             return Reject(
                 key, node, "leaves the folder of the scenario; write an absolute path or give it on the command line");
@@ -307,8 +311,8 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
     private ScenarioValue? ParseFile(ScenarioKey key, TextNode node, string path, string? folder)
     {
         // The name must not depend on the machine: a path relative to the scenario, or else the bare file name.
-        var name =
-            folder is null || Path.IsPathRooted(node.Value) ? Path.GetFileName(path) : node.Value.Replace('\\', '/');
+        var isRooted = Path.IsPathRooted(LocalPaths.ExpandHome(node.Value));
+        var name = folder is null || isRooted ? Path.GetFileName(path) : node.Value.Replace('\\', '/');
         if (InputFiles.FindHash(name, RecordedFiles) is { } sha256)
         {
             // Search upwards from the file's own folder, and then from the scenario's folder.
@@ -346,9 +350,6 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
             suggestion);
         return null;
     }
-
-    private static bool IsOutside(string folder, string path) =>
-        Path.GetRelativePath(Path.GetFullPath(folder), path).Split(Path.DirectorySeparatorChar)[0] == "..";
 
     private static double ParseNumberBound(string text) => double.Parse(text, CultureInfo.InvariantCulture);
 

@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using TwoLayerChainSim.Experiments.Measurements;
 
 namespace TwoLayerChainSim.Experiments.Studies;
 
@@ -96,7 +97,10 @@ internal sealed class DataDownload(NamedDataSet dataSet, string folder, Action<l
         try
         {
             File.WriteAllBytes(temporary, content);
-            File.Move(temporary, path, overwrite: true);
+            if (FileOwnership.MayReplace(path, FileOwnership.Never))
+            {
+                File.Move(temporary, path, overwrite: true);
+            }
         }
         finally
         {

@@ -34,10 +34,12 @@ internal sealed class LearningPrograms : IDisposable
     public Action<string>? Notify { get; init; }
 
     /// <summary>Returns the notes about the programs of some runs, as sentences for a report.</summary>
-    public static IEnumerable<string> ListNotes(IEnumerable<PlannedRun> runs) => List(runs, facts => facts.Notes);
+    public static IEnumerable<string> ListNotes(IEnumerable<PlannedRun> runs) =>
+        List(runs, facts => facts.Notes).Select(LocalPaths.Shorten);
 
     /// <summary>Returns the warnings about the programs of some runs, as sentences for an answer.</summary>
-    public static IEnumerable<string> ListWarnings(IEnumerable<PlannedRun> runs) => List(runs, facts => facts.Warnings);
+    public static IEnumerable<string> ListWarnings(IEnumerable<PlannedRun> runs) =>
+        List(runs, facts => facts.Warnings).Select(LocalPaths.Shorten);
 
     /// <summary>Introduces the program of a scenario, unless that has been done.</summary>
     /// <returns>The scenario with the program's facts and hash; the scenario itself if it has no program.</returns>

@@ -1,4 +1,5 @@
 using System.Text;
+using TwoLayerChainSim.Experiments.Scenario;
 
 namespace TwoLayerChainSim.Experiments.Studies.Programs;
 
@@ -12,7 +13,7 @@ internal sealed class RuleLog
 
     public void Add(string text)
     {
-        var excess = Math.Max(0, _text.Append(text).Length - (2 * KeptAtEachEnd));
+        var excess = Math.Max(0, _text.Append(LocalPaths.Shorten(text)).Length - (2 * KeptAtEachEnd));
         _leftOut += excess;
         _text.Remove(excess > 0 ? KeptAtEachEnd : 0, excess);
     }

@@ -20,7 +20,8 @@ internal sealed record PartNote(ImmutableArray<string> Arguments, int Part, int 
         if (settings.Share is var (part, command))
         {
             var runs = isFinished ? folder.Results().Count(result => result.HasEnded) : int.MaxValue;
-            folder.Write(FileName, ResultJson.Write(new PartNote(command, part.Number, part.Count, runs)));
+            var note = new PartNote([.. command.Select(LocalPaths.Shorten)], part.Number, part.Count, runs);
+            folder.Write(FileName, ResultJson.Write(note));
         }
     }
 }
@@ -111,6 +112,7 @@ internal sealed record PartFolder(string Folder, PartNote Note, EarlierStudy Jou
         }
 
         var journal = EarlierStudy.Read(folder, Store) ?? throw new InputException($"{folder} has no runs");
+        note = note with { Arguments = [.. note.Arguments.Select(LocalPaths.ExpandHome)] };
         return new PartFolder(folder, note, journal);
     }
 

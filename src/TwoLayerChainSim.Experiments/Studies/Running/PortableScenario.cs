@@ -54,7 +54,15 @@ internal static class PortableScenario
             return copy;
         }
 
-        string Locate(ScenarioKey key, string path) => key.Kind == KeyKind.File ? Copy(key, path) : path;
+        // The words of a program are relative to the folder in which it runs.
+        var scenarioFolder = Path.Combine(folder.Path, parent);
+        var programFolder = values.FirstOrDefault(one => one.Key.Path == ProgramRules.DirectoryKey)?.Value.Text;
+        string Locate(ScenarioKey key, string path) => key.Kind switch
+        {
+            KeyKind.File => Copy(key, path),
+            KeyKind.Command when Directory.Exists(programFolder) => LocalPaths.Locate(path, programFolder),
+            _ => LocalPaths.Locate(path, scenarioFolder),
+        };
         folder.Write(name, $"# {headline}\n{ScenarioWriter.Format(values, Locate, comment)}");
     }
 

@@ -73,7 +73,9 @@ public class ChosenKeyTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         var expected = ReadValues(Ask($"run {Trained} {model}"), "delay").Average();
 
-        var delay = ReadValues(Ask($"{Stress} {model} --as-published"), "delay", "flchain").Average();
+        var delay = ResultFolderCheck.Rows(Path.Combine(Ask($"{Stress} {model} --as-published"), "metrics.csv"))
+            .Where(row => (row["metric"], row["stress.misbehaviours"]) == ("delay", "none"))
+            .Average(row => double.Parse(row["value"]));
 
         Assert.InRange(delay / expected, 0.99, 1.01);
     }
@@ -176,10 +178,10 @@ public class ChosenKeyTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Contains(message, result.Error);
     }
 
-    private static double[] ReadValues(string folder, string metric, string? design = null) =>
+    private static double[] ReadValues(string folder, string metric) =>
     [
         .. ResultFolderCheck.Rows(Path.Combine(folder, "metrics.csv"))
-            .Where(row => row["metric"] == metric && row["value"] != "" && row["scheme"] == (design ?? row["scheme"]))
+            .Where(row => row["metric"] == metric && row["value"] != "")
             .Select(row => double.Parse(row["value"])),
     ];
 

@@ -12,7 +12,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 internal static class ResultFolderCheck
 {
     /// <summary>Files that the manifest cannot or need not list.</summary>
-    private static readonly string[] Unlisted = ["manifest.json", "timing.json"];
+    private static readonly string[] Unlisted = ["manifest.json", "timing.json", ".written"];
 
     /// <summary>The files of a figure.</summary>
     public static IEnumerable<string> FilesOf(string figure) =>

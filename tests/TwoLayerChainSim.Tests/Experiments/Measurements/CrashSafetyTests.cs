@@ -275,7 +275,7 @@ public class CrashSafetyTests
 
     private static bool IsFinal(string name) =>
         !name.EndsWith(ResultFolder.TemporaryEnding, StringComparison.Ordinal)
-        && name is not (ResultFolder.LockName or ReplicationJournal.FileName);
+        && name is not (ResultFolder.LockName or ResultFiles.ListName or ReplicationJournal.FileName);
 
     private static SortedDictionary<string, byte[]> ReadFiles(MemoryStore store)
     {

@@ -111,7 +111,7 @@ public sealed class ResultFolderTests : ResultScratch
     [Fact]
     public void Leftovers_of_a_run_killed_at_its_start_are_removed()
     {
-        File.WriteAllText(Path.Combine(Scratch, "journal.ndjson.tmp"), "{\"Bas");
+        File.WriteAllText(Path.Combine(Scratch, "journal.ndjson" + ResultFolder.TemporaryEnding), "{\"Bas");
         File.WriteAllText(Path.Combine(Scratch, ResultFolder.LockName), string.Empty);
 
         Publish(Exact(Scratch));

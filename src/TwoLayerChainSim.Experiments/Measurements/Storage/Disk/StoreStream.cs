@@ -47,8 +47,10 @@ internal sealed class StoreStream(IResultStore store, string path) : Stream
     }
 
     /// <summary>Writes a file atomically: it writes a temporary file, flushes it to the disk and renames it.</summary>
+    /// <param name="beforeRenaming">Gets the SHA-256 of the new content. If it throws, the old file stays.</param>
     /// <returns>The file's length in bytes and its SHA-256 in hexadecimal.</returns>
-    public static (long Length, string Sha256) WriteAtomically(IResultStore store, string path, Action<Stream> write)
+    public static (long Length, string Sha256) WriteAtomically(
+        IResultStore store, string path, Action<Stream> write, Action<string>? beforeRenaming = null)
     {
         var temporary = path + ResultFolder.TemporaryEnding;
         store.CreateFolder(Path.GetDirectoryName(path)!);
@@ -56,6 +58,7 @@ internal sealed class StoreStream(IResultStore store, string path) : Stream
         write(file);
         var sha256 = file.Complete();
         store.Sync(temporary);
+        beforeRenaming?.Invoke(sha256);
         store.Move(temporary, path);
         return (file.Length, sha256);
     }

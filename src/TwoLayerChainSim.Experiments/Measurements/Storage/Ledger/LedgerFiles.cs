@@ -72,8 +72,7 @@ internal static class LedgerFiles
         var blocks = ledger.Blocks.Select(block => new BlockRow(chains[block.Chain], block));
         var entries = ledger.Blocks.SelectMany(
             block => block.Entries.Select((entry, index) => new EntryRow(block, index, entry)));
-        if (folder.HasForeignTable(BlocksName, text => Csv.Write(text, BlockColumns, blocks))
-            || folder.HasForeignTable(EntriesName, text => Csv.Write(text, EntryColumns, entries)))
+        if (!folder.MayWrite(BlocksName) || !folder.MayWrite(EntriesName))
         {
             return [];
         }

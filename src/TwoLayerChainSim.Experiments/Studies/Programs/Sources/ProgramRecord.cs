@@ -130,7 +130,7 @@ internal sealed class ProgramRecord
 
     private static string GetItemName(ProgramCommand command)
     {
-        var text = command.ToString();
+        var text = LocalPaths.Shorten(command.ToString());
         return text[Math.Max(0, text.Length - MaximumCommandLength)..] + ItemSuffix;
     }
 

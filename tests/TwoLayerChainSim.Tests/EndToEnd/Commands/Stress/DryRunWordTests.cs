@@ -9,16 +9,16 @@ public class DryRunWordTests
     [Theory]
     [InlineData]
     [InlineData("--verbose")]
-    public void Only_programs_get_the_committees_as_schemes(params string[] options)
+    public void Only_programs_get_the_ids_of_the_searches(params string[] options)
     {
         string[] command = ["stress", "--dry-run", "--quick", "--designs", "vanilla-plain,flchain", .. options];
 
         var text = InProcessCli.RunAsTyped(command).Out;
         var csv = InProcessCli.RunAsTyped([.. command, "--format", "csv"]).Out;
 
-        Assert.Contains("Votes among all sites", text);
-        Assert.DoesNotMatch("scheme|gmuc |limit-|Vanilla", text);
+        Assert.Contains("FLchain: search for limits", text);
+        Assert.DoesNotMatch("scheme|limit-|Vanilla", text);
         Assert.StartsWith("scheme,", csv);
-        Assert.Contains("\ngmuc,", csv);
+        Assert.Contains("\nlimit-flchain,", csv);
     }
 }

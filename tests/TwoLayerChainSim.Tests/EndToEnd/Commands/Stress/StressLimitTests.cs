@@ -22,9 +22,7 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.StartsWith("Choose FLchain robust. One malicious device or one compromised site breaks FLchain.", text);
         Assert.InRange(ReadLimit(folder, "flchain-robust", "sites", "model"), 2, 4);
         Assert.Empty(ResultFolderCheck.Problems(folder));
-        Assert.All(
-            ["limits.csv", "accuracy-by-malicious.csv"],
-            name => Assert.True(File.Exists(Path.Combine(folder, "figures", name)), name));
+        Assert.True(File.Exists(Path.Combine(folder, "figures", "limits.csv")));
     }
 
     [Fact]

@@ -2,7 +2,7 @@ using TwoLayerChainSim.Experiments.Measurements;
 
 namespace TwoLayerChainSim.Tests.Experiments.Measurements;
 
-public class ProvisionalFileTests
+public class ResultFilesTests
 {
     [Theory]
     [InlineData(true)]
@@ -12,7 +12,6 @@ public class ProvisionalFileTests
         var interrupted = new MemoryStore();
         using (var folder = Open(interrupted))
         {
-            folder.IsProvisional = true;
             Array.ForEach(["old.csv", "edited.csv", "again.csv", "figures/old.svg"], name => folder.Write(name, "1"));
             folder.WritePicture("figures/old.png", [1]);
             if (hasManifest)
@@ -34,6 +33,39 @@ public class ProvisionalFileTests
             Assert.Throws<KilledException>(() => Complete(killed));
             Assert.Equal(undisturbed.Files.Keys, Complete(killed.Restart(afterPowerLoss: false)).Files.Keys);
         });
+    }
+
+    [Theory]
+    [InlineData("summary.csv", true)]
+    [InlineData("config.yaml", true)]
+    [InlineData("manifest.json", true)]
+    [InlineData("timing.json", true)]
+    [InlineData(".lock", true)]
+    [InlineData("again.csv", false)]
+    [InlineData("figures/again.png", false)]
+    public void A_file_that_the_user_added_or_changed_is_kept_until_it_is_moved(string name, bool isRefusedAtOnce)
+    {
+        var store = new MemoryStore();
+        void Publish(bool isInterrupted)
+        {
+            using var folder = Open(store);
+            Array.ForEach(["again.csv", "figures/again.svg"], file => folder.Write(file, $"{isInterrupted}"));
+            folder.WritePicture("figures/again.png", [1]);
+            folder.Finish(SampleExperiment.Facts with { IsInterrupted = isInterrupted });
+        }
+
+        Publish(isInterrupted: true);
+        var path = Path.Combine([SampleExperiment.Folder, .. name.Split('/')]);
+        store.Write(path, "mine"u8);
+
+        var refusal = Assert.Throws<ResultFolderException>(() => Publish(isInterrupted: false));
+
+        Assert.Contains(name, refusal.Message, StringComparison.Ordinal);
+        Assert.Equal(isRefusedAtOnce, refusal.IsBadInput);
+        Assert.Equal("mine"u8, store.Read(path));
+        store.Delete(path);
+        Publish(isInterrupted: false);
+        Assert.DoesNotContain(store.Files.Keys, file => file.EndsWith(".tmp", StringComparison.Ordinal));
     }
 
     private static MemoryStore Complete(MemoryStore store)

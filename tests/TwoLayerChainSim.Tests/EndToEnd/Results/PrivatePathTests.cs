@@ -1,0 +1,121 @@
+using TwoLayerChainSim.Tests.Cli;
+using TwoLayerChainSim.Tests.Experiments.Studies.Programs;
+
+namespace TwoLayerChainSim.Tests.EndToEnd;
+
+/// <summary>No result file has the path of the working or home folder, even if the command has it.</summary>
+[Trait("Category", "EndToEnd")]
+[Trait("Category", "Linux")]
+public sealed class PrivatePathTests : IDisposable
+{
+    private const string Small = "--devices 8 --episodes 2 --set learning.mode=timing-only";
+    private const string Links = "from,to,rate (Mbit/s),delay (ms)\nA,B,50,3\nB,C,30,6\nC,D,20,10\n";
+
+    private const string Rule = """
+        import os, warnings
+        from twolayerchain import serve, task
+        def reputation(devices):
+            print(__file__, os.getcwd())
+            warnings.warn("careful")
+            if os.environ.get("FAILS") and devices.episode > 1:
+                open(os.path.abspath("missing.txt"))
+            return devices.passed
+        serve(reputation=reputation)
+        """;
+
+    private readonly CliRunner _work = new();
+    private readonly CliRunner _home = new();
+
+    public PrivatePathTests()
+    {
+        _work.Environment["HOME"] = _home.Folder;
+        foreach (var place in new[] { _work, _home })
+        {
+            place.Write("links.csv", Links);
+            place.Write("other.csv", Links.Replace("50", "70"));
+            place.Write("rule.py", Rule);
+        }
+    }
+
+    [Theory]
+    [InlineData("run --replications 1 --network WORK/links.csv")]
+    [InlineData("sweep --replications 1 --axis backbone.file=WORK/links.csv,HOME/other.csv --output WORK/out")]
+    [InlineData("compare --quick --variant Mine:backbone.file=HOME/other.csv --network WORK/links.csv")]
+    [InlineData("plan --quick --network HOME/links.csv --output HOME/out")]
+    [InlineData("why --network WORK/links.csv --trace WORK/t.json --play HOME/p.html")]
+    public void A_finished_study_has_none(string command)
+    {
+        Run($"{command} {Small}");
+
+        AssertNoPath();
+    }
+
+    [Fact]
+    public void Parts_have_none_and_can_be_collected()
+    {
+        _home.Write("s.yaml", "replications: 2");
+        Run($"run HOME/s.yaml {Small} --network WORK/links.csv --part 1/1 --output WORK/parts");
+        Run("collect WORK/parts --output WORK/out");
+
+        AssertNoPath();
+    }
+
+    [Fact]
+    public void An_interrupted_study_has_none()
+    {
+        using var process = _work.Start(Split($"run {Small} --replications 5000 --threads 1 --output WORK/out"));
+        InterruptionTests.WaitForRuns(process, Path.Combine(_work.Folder, "out"), least: 1);
+        InterruptionTests.Send("TERM", process);
+        CliRunner.Finish(process);
+
+        Assert.Contains("Interrupted", File.ReadAllText(Path.Combine(_work.Folder, "out", "report.html")));
+        AssertNoPath();
+    }
+
+    [PythonTheory]
+    [InlineData("WORK")]
+    [InlineData("HOME")]
+    public void Rules_that_print_and_fail_leave_none(string place)
+    {
+        var program = $"--set learning.program=[{Python.WithNumpy},{place}/rule.py]";
+        Run($"plan --sites 4 --quick {Small} {program} --output WORK/plan");
+        Run("run plan/recommended.yaml --output again");
+        Run("run again/config.yaml --output third");
+        _work.Environment["FAILS"] = "1";
+        _work.Run(Split($"run {Small} --replications 1 {program} --output WORK/out"));
+
+        var log = File.ReadAllText(Path.Combine(_work.Folder, "out", "rules.log"));
+        Assert.Contains("rule.py:5: UserWarning", log);
+        Assert.Contains("'missing.txt'", log);
+        AssertNoPath();
+    }
+
+    public void Dispose()
+    {
+        _work.Dispose();
+        _home.Dispose();
+    }
+
+    private string[] Split(string command) =>
+        [.. command.Split(' ').Select(word => word.Replace("WORK", _work.Folder).Replace("HOME", _home.Folder))];
+
+    private void Run(string command)
+    {
+        var result = _work.Run(Split(command));
+        Assert.True(result.ExitCode == 0, result.Error);
+    }
+
+    /// <remarks>Libraries keep their caches in hidden folders of the home folder.</remarks>
+    private void AssertNoPath()
+    {
+        string[] folders = [_work.Folder, _home.Folder];
+        var leaks =
+            from folder in folders
+            from file in Directory.EnumerateFiles(folder, "*", SearchOption.AllDirectories)
+            where !file.StartsWith(Path.Combine(_home.Folder, "."), StringComparison.Ordinal)
+            let text = File.ReadAllText(file)
+            where folders.Any(one => text.Contains(Path.GetFileName(one), StringComparison.OrdinalIgnoreCase))
+            select file;
+        Assert.Empty(leaks);
+    }
+}
