@@ -115,7 +115,26 @@ internal sealed partial class Migration
             }
         }
 
-        return found.Length > 0;
+        return ReplaceRemovedItems() || found.Length > 0;
+    }
+
+    /// <returns>True if a list had a choice that was removed.</returns>
+    private bool ReplaceRemovedItems()
+    {
+        var hasAny = false;
+        foreach (var (key, value) in _entries.ToArray())
+        {
+            var nodes = value is ListNode list ? list.Items.OfType<TextNode>() : [];
+            string[] items = [.. nodes.Select(item => item.Value)];
+            string[] current = [.. items.Select(item => RemovedWords.Find(key.Value, item)?.Successor ?? item)];
+            if (!current.SequenceEqual(items))
+            {
+                SetList(key.Value, [.. current.Distinct()]);
+                hasAny = true;
+            }
+        }
+
+        return hasAny;
     }
 
     /// <summary>Up to 0.10.0, a targeted attack counted the classes of a table from 0, and no key said so.</summary>

@@ -19,6 +19,13 @@ internal static class RemovedWords
     public static ImmutableArray<RemovedWord> All { get; } =
     [
         new("compare.answer", "auto", "delete it, or write paper in a copy of the scenario paper"),
+        new("stress.suite", "v1", "write v2") { Successor = "v2" },
+        .. from key in (string[])
+               ["scheme", "compare.designs", "compare.accuracy-schemes", "compare.delay-schemes", "stress.schemes"]
+           select new RemovedWord(key, "two-layer-hardened-v1", "write two-layer-hardened")
+           {
+               Successor = "two-layer-hardened",
+           },
     ];
 
     /// <summary>Returns the removal of a key, or of one of its choices; null if there was none.</summary>

@@ -17,11 +17,15 @@ internal sealed class SweptLabels
     public string GetLabel(ResolvedValue value)
     {
         var key = value.Key.Path;
-        var text =
-            value.Key.Kind == KeyKind.Quantity ? NumberText.FormatShortest(value.Value.Number) : value.Value.Yaml;
+        var text = value.Key.Kind switch
+        {
+            KeyKind.Quantity => NumberText.FormatShortest(value.Value.Number),
+            KeyKind.Folder => Path.GetFileName(Path.TrimEndingDirectorySeparator(value.Value.Text)),
+            _ => value.Value.Yaml,
+        };
 
         // Files in different folders may have the same name.
-        var identity = value.Key.Kind == KeyKind.File ? value.Value.Text : text;
+        var identity = value.Key.Kind is KeyKind.File or KeyKind.Folder ? value.Value.Text : text;
         if (_labels.TryGetValue((key, identity), out var known))
         {
             return known;

@@ -34,12 +34,16 @@ public sealed class PrivatePathTests : IDisposable
             place.Write("links.csv", Links);
             place.Write("other.csv", Links.Replace("50", "70"));
             place.Write("rule.py", Rule);
+            place.Write("t.csv", "x,y\n" + string.Concat(Enumerable.Range(0, 400).Select(n => $"{n % 7},{n % 2}\n")));
         }
     }
 
     [Theory]
     [InlineData("run --replications 1 --network WORK/links.csv")]
     [InlineData("sweep --replications 1 --axis backbone.file=WORK/links.csv,HOME/other.csv --output WORK/out")]
+    [InlineData(
+        "sweep --replications 1 --data WORK/t.csv --label y --axis learning.data-directory=WORK/t.csv,HOME/t.csv")]
+    [InlineData("plan --quick --data HOME/t.csv --label y --network HOME/links.csv")]
     [InlineData("compare --quick --variant Mine:backbone.file=HOME/other.csv --network WORK/links.csv")]
     [InlineData("plan --quick --network HOME/links.csv --output HOME/out")]
     [InlineData("why --network WORK/links.csv --trace WORK/t.json --play HOME/p.html")]

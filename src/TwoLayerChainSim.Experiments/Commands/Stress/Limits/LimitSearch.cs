@@ -139,7 +139,8 @@ internal sealed class LimitSearch(LimitQuestion question, Func<RunKey, Replicati
 
     /// <summary>Returns whether a model only just held, so that by chance fewer devices may break it.</summary>
     private bool IsNearBreak(TrialSample sample) =>
-        question.Kind == LimitKind.DevicesModel && !sample.BreaksMostRuns && !sample.Runs.All(run => run.IsFarFromBreak);
+        question.Kind == LimitKind.DevicesModel
+        && !sample.BreaksMostRuns && !sample.Runs.All(run => run.IsFarFromBreak);
 
     private IEnumerable<LimitAttack> SelectForConfirmation(Limit limit)
     {

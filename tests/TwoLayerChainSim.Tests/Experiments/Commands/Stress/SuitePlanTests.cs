@@ -8,7 +8,7 @@ namespace TwoLayerChainSim.Tests.Experiments.Studies.Stress;
 
 public class SuitePlanTests
 {
-    /// <summary>Reads a suite with one scheme, variant, partition and replication, unless the settings differ.</summary>
+    /// <summary>Reads a suite that by default has one scheme, variant, partition and replication.</summary>
     internal static ResolvedScenario ReadSuite(params string[] settings)
     {
         string[] small =
