@@ -62,7 +62,8 @@ internal static class UserExtensions
             .FirstOrDefault(sameName => sameName.Count() > 1);
         if (duplicate is not null)
         {
-            return $"there is a {duplicate.First().GetType().Name} '{duplicate.Key}' already; give yours another name";
+            var kind = duplicate.First().GetType().Name.Split('`')[0]; // The name of a generic type ends with `1.
+            return $"there is a {kind} '{duplicate.Key}' already; give yours another name";
         }
 
         return OwnEntries.Added.FirstOrDefault(entry => !Scenario.NameRule.IsName(entry.Name)) is { } invalid

@@ -84,6 +84,12 @@ internal sealed class UnknownWords(Command command, string[] arguments)
             return [];
         }
 
+        // The error of a removed key has its upgrade step, which a similar key would contradict.
+        if (RemovedWords.Find(key) is not null)
+        {
+            return [];
+        }
+
         var matches = WordLookup.Find(name, finder.Settings);
         return IsMisspelt(name, matches) ? [] : finder.Create(matches, value);
     }

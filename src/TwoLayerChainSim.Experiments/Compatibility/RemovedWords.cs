@@ -26,6 +26,10 @@ internal static class RemovedWords
            {
                Successor = "two-layer-hardened",
            },
+        new("consensus.fidelity", Choice: null, "delete it, because it had no effect"),
+        new("learning.table-rules", Choice: null, "delete it, and drop any unwanted column with --ignore"),
+        new("network.outages", Choice: null,
+            "delete it, and give a fault from-episode and to-episode for an outage of whole episodes"),
     ];
 
     /// <summary>Returns the removal of a key, or of one of its choices; null if there was none.</summary>

@@ -50,10 +50,6 @@ public sealed record IncentiveEntry(
     /// <summary>The incentive's label, colour, dash pattern and marker in figures.</summary>
     /// <remarks>The default is a dashed purple line with outlined diamonds.</remarks>
     public PlotStyle Style { get; init; } = new(Name, PlotStyle.Purple, Dash: "3 2", Marker.Diamond, IsOpen: true);
-
-    /// <summary>The former name of <see cref="Style"/>.</summary>
-    [Obsolete("Use Style.")]
-    public Look Look { get => Style; init => Style = value; }
 }
 
 /// <summary>The incentives that can be selected, in the order in which lists and figures show them.</summary>

@@ -3,7 +3,7 @@ namespace TwoLayerChainSim.Model.Incentives;
 /// <summary>The reason why a trusted device does not work under an incentive.</summary>
 internal enum Refusal
 {
-    /// <summary>Its highest frequency misses the game's deadline. Older journals also have it for NoItem.</summary>
+    /// <summary>Its highest frequency misses the game's deadline.</summary>
     TooSlow,
 
     /// <summary>Its Shapley value is not positive, so no budget would give it a share.</summary>

@@ -279,8 +279,4 @@ public sealed record LearningOptions
         PartitionKind.Natural => new NaturalPartition(ProgramFacts?.Data?.Owners ?? []),
         _ => new IidPartition(),
     };
-
-    /// <summary>The former name of <see cref="Partitioner"/>.</summary>
-    [Obsolete("Use Partitioner.")]
-    public IPartitionLaw PartitionLaw => new FormerPartitioner(Partitioner);
 }

@@ -28,10 +28,6 @@ public sealed record SchemeEntry(
     /// <summary>The label, colour, dash pattern and marker in figures.</summary>
     public PlotStyle Style { get; init; } = new(Name, PlotStyle.Purple, Dash: "3 2", Marker.Diamond, IsOpen: true);
 
-    /// <summary>The former name of <see cref="Style"/>.</summary>
-    [Obsolete("Use Style.")]
-    public Look Look { get => Style; init => Style = value; }
-
     /// <summary>True for an ideal baseline that runs without attacks and malfunctions. Default false.</summary>
     public bool IgnoresAttacks { get; init; }
 

@@ -45,6 +45,7 @@ public class DocumentationTests
         var unknown = Regex.Matches(Read(document), $@"(?:`|--set )((?:{string.Join('|', sections)})\.[a-z][a-z0-9-]*)")
             .Select(match => match.Groups[1].Value)
             .Where(key => !key.EndsWith(".csv")) // A result file.
+            .Where(key => document != "CHANGELOG.md" || RemovedWords.Find(key) is null) // Its upgrade step.
             .Where(key => ScenarioKeys.IndexOf(key) < 0);
         Assert.True(!unknown.Any(), string.Join('\n', unknown));
     }

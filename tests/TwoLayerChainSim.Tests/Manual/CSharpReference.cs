@@ -70,7 +70,7 @@ internal sealed class CSharpReference
         _types = compilation.SourceModule.ReferencedAssemblySymbols
             .Where(assembly => Assemblies.Contains(assembly.Name))
             .SelectMany(assembly => ListTypes(assembly.GlobalNamespace))
-            .Where(IsOffered)
+            .Where(IsPublic)
             .ToLookup(type => type.MetadataName);
         _comments = Assemblies
             .SelectMany(name => XDocument
@@ -93,7 +93,7 @@ internal sealed class CSharpReference
     {
         Assert.True(_types[name].Count() == 1, $"{_types[name].Count()} public types are called {name}");
         var type = _types[name].Single();
-        var members = type.GetMembers().Where(IsOffered).Where(member => !IsPlumbing(member));
+        var members = type.GetMembers().Where(IsPublic).Where(member => !IsPlumbing(member));
         Assert.Empty(selection.Except(members.Select(member => member.Name)));
 
         // A record's constructor documents the properties that it declares.
@@ -164,11 +164,7 @@ internal sealed class CSharpReference
     private static IEnumerable<INamedTypeSymbol> ListTypes(INamespaceSymbol space) =>
         space.GetTypeMembers().Concat(space.GetNamespaceMembers().SelectMany(ListTypes));
 
-    /// <summary>Tells whether a symbol is public, and not only kept for programs that were compiled earlier.</summary>
-    private static bool IsOffered(ISymbol symbol) =>
-        symbol.DeclaredAccessibility == Accessibility.Public
-        && !HasAttribute(symbol, "ObsoleteAttribute")
-        && !HasAttribute(symbol, "EditorBrowsableAttribute");
+    private static bool IsPublic(ISymbol symbol) => symbol.DeclaredAccessibility == Accessibility.Public;
 
     /// <summary>Tells whether the compiler wrote a member: an accessor, or a part of a record or struct.</summary>
     private static bool IsPlumbing(ISymbol member) => member is IMethodSymbol method

@@ -66,6 +66,15 @@ public class HintTests
     }
 
     [Fact]
+    public void A_removed_key_gets_its_upgrade_step_and_no_similar_key()
+    {
+        var result = InProcessCli.RunAsTyped(["run", "--set", "network.outages=detailed", "--dry-run"]);
+
+        Assert.Contains("this key was removed", result.Error);
+        Assert.Empty(ListForms(result.Error));
+    }
+
+    [Fact]
     public void A_guess_that_matches_a_key_without_an_example_gets_its_error()
     {
         var result = InProcessCli.RunAsTyped(["run", "--designs", "central-server", "--dry-run"]);

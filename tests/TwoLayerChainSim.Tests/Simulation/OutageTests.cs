@@ -46,12 +46,11 @@ public sealed partial class OutageTests : IDisposable
     }
 
     [Fact]
-    public void Stored_studies_keep_whole_episodes()
+    public void An_outage_within_an_episode_costs_the_updates_of_its_site()
     {
         var intact = Run("flchain", "");
         var fault = Down("1", intact.First.EndedAt + Blink, intact.Reports[1].EndedAt - Blink);
 
-        Assert.Equal([16, 16, 16, 16], CountUpdates(Run("flchain", fault, "network.outages=whole-episodes")));
         Assert.Equal([16, 12, 16, 16], CountUpdates(Run("flchain", fault)));
     }
 
@@ -182,18 +181,15 @@ public sealed partial class OutageTests : IDisposable
         Assert.InRange(catchUp.Seconds, seconds, seconds + (queuedBits / 100e6) + 0.01);
     }
 
-    [Theory]
-    [InlineData("detailed", 1)]
-    [InlineData("whole-episodes", 0)]
-    public void A_site_does_not_lead_before_it_has_caught_up(string outages, int viewChanges)
+    [Fact]
+    public void A_site_does_not_lead_before_it_has_caught_up()
     {
         // Site D has missed 6 blocks with all updates, and leads in episode 7.
-        string[] settings =
-            [UseLinks("A,B,1000,1\nB,C,1000,1\nC,D,50,1"), "episodes=7", $"network.outages={outages}"];
+        string[] settings = [UseLinks("A,B,1000,1\nB,C,1000,1\nC,D,50,1"), "episodes=7"];
 
         var run = Run("flchain", "{kind: mec-down, nodes: [D], to-episode: 6}", settings);
 
-        Assert.Equal((viewChanges, 16), (run.Last.Counts.ViewChanges, run.Last.Counts.Aggregated));
+        Assert.Equal((1, 16), (run.Last.Counts.ViewChanges, run.Last.Counts.Aggregated));
     }
 
     [Fact]

@@ -22,21 +22,11 @@ public sealed class RareClassTests : IDisposable
         Assert.InRange(Learn(ill: 8, mislabelled), 0.74, 0.88);
 
     [Theory]
-    [InlineData("vanilla-plain")]
-    [InlineData("local")]
-    public void A_stored_study_keeps_the_former_help_which_learns_less(string scheme) =>
-        Assert.InRange(Learn(ill: 8, scheme: scheme) - Learn(ill: 8, scheme: scheme, rules: "v1"), 0.1, 0.5);
-
-    [Fact]
-    public void Devices_that_all_have_mostly_the_commonest_class_learn_as_in_a_stored_study() =>
-        Assert.Equal(Learn(ill: 0, mislabelled: 0.03, rules: "v1"), Learn(ill: 0, mislabelled: 0.03));
-
-    [Theory]
     [InlineData("vanilla-plain", 1)]
     [InlineData("flchain-robust", 0)]
     public void Classes_on_separate_devices_get_help_only_if_their_updates_are_averaged(string scheme, double strength)
     {
-        var scenario = CreateScenario(ill: 8, mislabelled: 0.03, scheme, rules: "v2");
+        var scenario = CreateScenario(ill: 8, mislabelled: 0.03, scheme);
         var data = DataSource.Load(scenario).Images;
         var world = new RunFactory(scenario, data).Create(replication: 0).World;
         var partition = new SampleDivision(scenario.Settings, world).Divide(data.Train);
@@ -49,14 +39,14 @@ public sealed class RareClassTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     /// <summary>Returns the mean balanced accuracy of four runs.</summary>
-    private double Learn(int ill, double mislabelled = 0, string scheme = "vanilla-plain", string rules = "v2")
+    private double Learn(int ill, double mislabelled = 0)
     {
-        var scenario = CreateScenario(ill, mislabelled, scheme, rules);
+        var scenario = CreateScenario(ill, mislabelled, "vanilla-plain");
         var factory = new RunFactory(scenario, DataSource.Load(scenario).Images);
         return Enumerable.Range(0, 4).Average(run => SchemeRuns.Execute(factory.Create(run)).Last.Recall!.Mean);
     }
 
-    private ResolvedScenario CreateScenario(int ill, double mislabelled, string scheme, string rules)
+    private ResolvedScenario CreateScenario(int ill, double mislabelled, string scheme)
     {
         var random = new RandomStreams(1, 0).Stream("table");
         var rows =
@@ -69,7 +59,6 @@ public sealed class RareClassTests : IDisposable
         [
             "learning.data=idx", $"learning.data-directory={_folder.Write("t.csv", rows.Prepend("wearer,a,b,state"))}",
             "learning.label=state", "learning.device-column=wearer", $"scheme={scheme}",
-            $"learning.table-rules={rules}",
         ];
         var question = new Question { Keys = [.. keys.Select(ScenarioOverride.Parse)] };
         return ScenarioChanges.RequireValid(QuestionResolver.Resolve(question, CommandTerms.Common));

@@ -1,5 +1,4 @@
 using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Simulation;
@@ -12,7 +11,6 @@ public class SensitivityTests
     {
         ["name"] = "names the study and its folder",
         ["description"] = "is shown in reports",
-        ["consensus.fidelity"] = "is accepted for older scenarios",
         ["learning.data-name"] = "names the data in results",
         ["input-files"] = "records the content of files; see InputFileTests",
         ["device-table"] = "says whether devices.csv is written; see DeviceTableTests",
@@ -53,7 +51,7 @@ public class SensitivityTests
     private static readonly string[] OfFiles =
     [
         // See TableReaderTests and UnequalDataTests:
-        "learning.label", "learning.device-column", "learning.site-column", "learning.ignore", "learning.table-rules",
+        "learning.label", "learning.device-column", "learning.site-column", "learning.ignore",
         "learning.categories", "columns", "attacks.targets-by-position",
 
         // And programs, in the folder Programs:
@@ -123,18 +121,6 @@ public class SensitivityTests
         Assert.True(
             !alike.Any(),
             $"words of {path} that do the same in {context}: {string.Join(", ", alike)}; {SensitivityContexts.Advice}");
-    }
-
-    [Theory]
-    [InlineData("message")]
-    [InlineData("round")]
-    public void The_former_fidelity_key_is_accepted_with_one_warning(string word)
-    {
-        var (scenario, _) = SchemeRuns.Read($"consensus.fidelity={word}", "network.mec-nodes=4");
-
-        Assert.NotNull(scenario);
-        var said = Assert.Single(new IgnoredKeys(scenario, [scenario]).ListUnread()).ToString();
-        Assert.Equal("--set: warning: consensus.fidelity: has no effect: every message is simulated", said);
     }
 
     public static TheoryData<string> ChoiceKeys =>

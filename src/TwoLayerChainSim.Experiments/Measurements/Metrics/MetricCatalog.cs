@@ -1,7 +1,6 @@
 using System.Collections.Frozen;
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Schemes;
-using TwoLayerChainSim.Model.Schemes.SmartContract;
 
 namespace TwoLayerChainSim.Experiments.Measurements;
 
@@ -20,18 +19,8 @@ internal static class MetricCatalog
             .SelectMany(ofScheme => ofScheme.Shown.Concat(ofScheme.Others));
 
         var userMetrics = OwnEntries.After<Metric<EpisodeReport>>();
-        Metric<EpisodeReport>[] all =
-            [.. commonMetrics.Concat(schemeMetrics).Concat(userMetrics).Distinct(), Metrics.Storage, Metrics.StillBusy];
-
-        // A program for an earlier release may have given one of these names to its own metric, which then stays.
-        Metric[] newer =
-        [
-            Metrics.BytesTotal, Metrics.LedgerBytes, Metrics.ToVoters, .. ChainUsage.Rows.Shown.Except(commonMetrics),
-            .. DeviceMetrics.All, .. PrivacyMetrics.All,
-            Metrics.BalancedAccuracy, Metrics.MacroF1, Metrics.TotalEnergy, Metrics.Storage, Metrics.StillBusy,
-        ];
         EpisodeMetrics =
-            [.. all.Where(metric => !newer.Contains(metric) || all.Count(other => other.Name == metric.Name) == 1)];
+            [.. commonMetrics.Concat(schemeMetrics).Concat(userMetrics).Distinct(), Metrics.Storage, Metrics.StillBusy];
 
         ByName =
             RunMetrics.Concat(TrialMetrics.All).Append(Metrics.Completed).ToFrozenDictionary(metric => metric.Name);

@@ -60,7 +60,7 @@ internal static class FaultTimeline
             return "none of its victims takes part";
         }
 
-        return fault.Kind == MecOutage.Entry && point.Settings.World.OutageModel == OutageModel.Detailed
+        return fault.Kind == MecOutage.Entry
             ? "in its period, its sites hold no update, cast no vote and send no model"
             : "it lasts whole episodes, and none of a victim begins in its period; use from-episode and to-episode";
     }

@@ -26,15 +26,14 @@ internal sealed class ColumnReader
 
     private readonly TableText _text;
     private readonly TableRows _rows;
-    private readonly TableRules _rules;
 
     /// <summary>The number format of each row. Files with the same separator are taken to share it.</summary>
     private readonly CellNumbers[] _formats;
 
     /// <param name="columns">The columns that will be read.</param>
-    public ColumnReader(TableText text, TableRows rows, int[] columns, TableRules rules)
+    public ColumnReader(TableText text, TableRows rows, int[] columns)
     {
-        (_text, _rows, _rules) = (text, rows, rules);
+        (_text, _rows) = (text, rows);
         char GetSeparator(int row) => text.GetPart(row).Layout.Separator;
 
         var formats = rows.Indices.GroupBy(GetSeparator)
@@ -59,7 +58,7 @@ internal sealed class ColumnReader
         {
             return cells.Distinct().Skip(MaximumSpellings).Any()
                 ? InputColumn.FromFreeTexts(heading, cells)
-                : InputColumn.FromTexts(heading, cells, Gaps.IsGap, _rules);
+                : InputColumn.FromTexts(heading, cells, Gaps.IsGap);
         }
 
         if (words.Length > 0)
@@ -77,7 +76,7 @@ internal sealed class ColumnReader
         }
 
         return isCategory || IsNumberedCategory(heading, numbers)
-            ? InputColumn.FromTexts(heading, Array.ConvertAll(numbers, FormatCode), Gaps.IsGap, _rules)
+            ? InputColumn.FromTexts(heading, Array.ConvertAll(numbers, FormatCode), Gaps.IsGap)
             : new InputColumn(heading, numbers, Categories: []);
     }
 
@@ -110,8 +109,8 @@ internal sealed class ColumnReader
         double.IsNaN(number) ? "" : number.ToString(CultureInfo.InvariantCulture);
 
     /// <summary>Returns true for a column such as "type_id", whose few whole numbers have no order.</summary>
-    private bool IsNumberedCategory(string heading, double[] numbers) => _rules != TableRules.V1
-        && UselessColumns.NamesKey(heading)
+    private static bool IsNumberedCategory(string heading, double[] numbers) =>
+        UselessColumns.NamesKey(heading)
         && numbers.All(number => double.IsNaN(number) || double.IsInteger(number))
         && !UselessColumns.HasValuesOfIdentifier(numbers);
 

@@ -15,7 +15,6 @@ internal sealed class DataFiles
     public const string SiteKey = "learning.site-column";
     public const string IgnoreKey = "learning.ignore";
     public const string CategoriesKey = "learning.categories";
-    public const string RulesKey = "learning.table-rules";
     public const string SamplesKey = "learning.samples-per-device";
 
     /// <summary>The readings of each path. The scenarios of a study share the object of its value.</summary>
@@ -67,7 +66,7 @@ internal sealed class DataFiles
             UsesAllSamples = usesAll,
             SamplesPerDevice = usesAll ? Rounding.Up((double)profile.TrainCount / devices) : learning.SamplesPerDevice,
             Partition = namesDevices ? PartitionKind.Natural : learning.Partition,
-            Training = learning.Training with { Balance = ChooseBalance(profile, learning.Columns.Rules) },
+            Training = learning.Training with { Balance = new ClassBalance(profile.Inequality) },
 
             // A table has no pixels to convolve. DataRules reports that, after other rules have sized the model.
             Model = learning.Model == ModelKind.Cnn ? ModelKind.Mlp : learning.Model,
@@ -92,15 +91,11 @@ internal sealed class DataFiles
 
         string[] reading =
         [
-            learning.Split, $"{columns.Rules}", columns.Label, columns.DeviceColumn, columns.SiteColumn,
+            learning.Split, columns.Label, columns.DeviceColumn, columns.SiteColumn,
             .. columns.Ignore, CategoriesKey, .. columns.Categories,
         ];
         return Known.GetOrCreateValue(path).GetOrAdd(string.Join('\n', reading), _ => new DataFiles(learning));
     }
-
-    private static ClassBalance ChooseBalance(DataProfile profile, TableRules rules) => rules == TableRules.V1
-        ? new ClassBalance(Strength: profile.HasUnequalClasses ? 1 : 0, IgnoresPeers: true)
-        : new ClassBalance(profile.Inequality);
 
     private DigitData LoadImages(string path)
     {

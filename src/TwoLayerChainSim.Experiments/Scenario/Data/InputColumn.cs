@@ -20,9 +20,9 @@ internal sealed record InputColumn(string Heading, double[] Values, string[] Cat
     public string[] SimilarCategories { get; private init; } = [];
 
     /// <summary>Reads cells as categories. Those that are numbers are in numerical order.</summary>
-    public static InputColumn FromTexts(string heading, string[] cells, Predicate<string> isGap, TableRules rules)
+    public static InputColumn FromTexts(string heading, string[] cells, Predicate<string> isGap)
     {
-        var spellings = new Spellings(cells.Where(cell => !isGap(cell)), rules);
+        var spellings = new Spellings(cells.Where(cell => !isGap(cell)));
         var categories = Sort(spellings.Names);
         var indices = categories.Index().ToDictionary(category => category.Item, category => category.Index);
         double Encode(string cell) => spellings.FindName(cell) is { } name ? indices[name] : double.NaN;

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Tables;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
@@ -18,18 +17,9 @@ internal sealed partial class Spellings
 
     private readonly Dictionary<string, string> _nameOfSpelling = [];
 
-    public Spellings(IEnumerable<string> cells, TableRules rules)
+    public Spellings(IEnumerable<string> cells)
     {
         Spelling[] all = [.. cells.CountBy(cell => cell).Select(one => new Spelling(one.Key, one.Value))];
-        if (rules == TableRules.V1)
-        {
-            foreach (var same in all.GroupBy(spelling => spelling.Text, StringComparer.OrdinalIgnoreCase))
-            {
-                Merge([.. same], name: same.Key);
-            }
-
-            return;
-        }
 
         // A family has the spellings that differ at most in case. Its commonest case comes first.
         var families = all.GroupBy(spelling => Strip(spelling.Text), (stem, same) => new Case(stem, [.. same]))
@@ -77,9 +67,9 @@ internal sealed partial class Spellings
 
     private static bool IsWord(Case one) => Word().IsMatch(one.Stem) && !MixedCase().IsMatch(one.Stem);
 
-    private void Merge(Spelling[] same, string? name = null)
+    private void Merge(Spelling[] same)
     {
-        name ??= same.MaxBy(spelling => (spelling.Rows, -spelling.Text.Length)).Text;
+        var name = same.MaxBy(spelling => (spelling.Rows, -spelling.Text.Length)).Text;
         Names.Add(name);
         foreach (var spelling in same)
         {

@@ -168,7 +168,7 @@ internal sealed record TableLayout(char Separator, int Line, string[] Headings, 
         var label = ColumnHeading.NormaliseSpaces(options.Label);
         var position = FindPosition(label, row.Cells.Length);
         var namesLabel = label != TableOptions.NoColumn && ContainsName(row.Cells, label);
-        if (options.Rules == TableRules.V1 || (namesLabel && position is null) || HasNumberedHeadings(row, below))
+        if ((namesLabel && position is null) || HasNumberedHeadings(row, below))
         {
             return true;
         }
@@ -204,7 +204,7 @@ internal sealed record TableLayout(char Separator, int Line, string[] Headings, 
             return true;
         }
 
-        // In a row such as "name,1,2", the label may be a heading or a position. Every release takes the heading.
+        // In a row such as "name,1,2", the label may be a heading or a position. It is taken as the heading.
         return namesLabel && row.Cells[position!.Value] != label && recurring == 0 && MayNumberItsColumns(row);
     }
 

@@ -27,9 +27,7 @@ internal static class TableLimits
         string[] roles = [options.Label, options.DeviceColumn, options.SiteColumn];
         var others = roles.Count(role => role != TableOptions.NoColumn) + options.Ignore.Length;
         var columns = headings.Count(heading => heading.Length > 0) - others;
-
-        // Release 0.7.0 did not count the columns that it left out.
-        return CheckRows(rows) ?? (options.Rules == TableRules.V1 ? null : CheckInputs(rows, columns));
+        return CheckRows(rows) ?? CheckInputs(rows, columns);
     }
 
     public static string? CheckInputs(long rows, int inputs) => rows * inputs > MaximumValues

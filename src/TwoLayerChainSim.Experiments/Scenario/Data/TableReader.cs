@@ -119,16 +119,16 @@ internal static class TableReader
     private static SortedDictionary<int, (InputColumn Column, Omission? Omission)> ReadColumns(
         TableText text, TableRows rows, int[] ignored, TableOptions options)
     {
-        var (rules, categories) = (options.Rules, text.FindColumns(options.Categories, "--categories"));
+        var categories = text.FindColumns(options.Categories, "--categories");
         int[] positions = [.. Enumerable.Range(0, text.Headings.Count).Except(rows.Columns).Except(ignored)];
-        var reader = new ColumnReader(text, rows, positions, rules);
+        var reader = new ColumnReader(text, rows, positions);
         var columns = new SortedDictionary<int, (InputColumn, Omission?)>();
 
         // A column without a heading has row numbers or remarks.
         foreach (var position in positions.Where(position => text.Headings[position].Length > 0))
         {
             var column = reader.Read(position, isCategory: categories.Contains(position));
-            var omission = UselessColumns.FindOmission(column, rows, rules);
+            var omission = UselessColumns.FindOmission(column, rows);
             columns[position] = (omission is null ? column : new InputColumn(column.Heading, [], []), omission);
         }
 

@@ -15,12 +15,11 @@ internal sealed class TableRows
     private const int MaximumNumberedClasses = 30;
 
     private readonly TableText _text;
-    private readonly TableRules _rules;
 
     /// <exception cref="DataFormatException">The columns do not exist, or the label has no classes.</exception>
     public TableRows(TableText text, TableOptions options)
     {
-        (_text, _rules) = (text, options.Rules);
+        _text = text;
         int? FindOptional(string name, string option) =>
             name == TableOptions.NoColumn ? null : FindColumn(name, option);
 
@@ -144,8 +143,7 @@ internal sealed class TableRows
         }
     }
 
-    private bool IsMissingLabel(string cell) =>
-        Gaps.IsGap(cell) || (_rules != TableRules.V1 && Gaps.IsGap(cell.TrimEnd('.')));
+    private static bool IsMissingLabel(string cell) => Gaps.IsGap(cell) || Gaps.IsGap(cell.TrimEnd('.'));
 
     private void Drop(string kind, Predicate<int> isDropped)
     {
@@ -167,7 +165,7 @@ internal sealed class TableRows
         // A program that met a gap writes 1.0 for 1.
         static string Normalise(string cell) => cell is [.. var whole, '.' or ',', '0'] ? whole : cell;
         var cells = Array.ConvertAll(ReadCells(index), Normalise);
-        return InputColumn.FromTexts(_text.Headings[index], cells, isGap: _ => false, _rules);
+        return InputColumn.FromTexts(_text.Headings[index], cells, isGap: _ => false);
     }
 
     private InputColumn ReadFileNames()

@@ -174,7 +174,6 @@ internal sealed class TableText
     private void ReadFile(TablePart part, string text, UnicodeForms forms)
     {
         var layout = part.Layout;
-        var mayRepeatHeadings = layout.HasHeadings && _options.Rules != TableRules.V1;
         foreach (var row in layout.ReadRows(text))
         {
             if (row.Problem is { } problem)
@@ -187,7 +186,7 @@ internal sealed class TableText
                 _quotedRows.Add($"{Path.GetFileName(part.Path)}:{row.Line}");
             }
 
-            var (line, padded) = _options.Rules == TableRules.V1 ? row : forms.Unify(row);
+            var (line, padded) = forms.Unify(row);
             var width = part.Headings.Length;
             var cells = layout.HasSpaces ? TableLayout.RemovePadding(padded, width) : padded;
 
@@ -200,7 +199,7 @@ internal sealed class TableText
                 continue;
             }
 
-            if (mayRepeatHeadings && _headings.AreRepeatedIn(cells, part.Headings, _options.Label))
+            if (layout.HasHeadings && _headings.AreRepeatedIn(cells, part.Headings, _options.Label))
             {
                 part = BeginPart(part.Path, line, layout, cells);
             }

@@ -1,4 +1,3 @@
-using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Tables;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
@@ -9,7 +8,7 @@ namespace TwoLayerChainSim.Experiments.Scenario;
 internal sealed record Omission(string Kind, string Evidence);
 
 /// <summary>The recognition of columns from which nothing general can be learned.</summary>
-/// <remarks>The values must confirm what a heading suggests. Under the rules v1, the heading suffices.</remarks>
+/// <remarks>The values must confirm what a heading suggests.</remarks>
 internal static class UselessColumns
 {
     /// <summary>The seconds since 1970 in September 2001. Larger times are taken for a clock's.</summary>
@@ -34,7 +33,7 @@ internal static class UselessColumns
     private const double MinimumCountingShare = 0.96;
 
     /// <summary>Returns why a column is left out; null if it is kept.</summary>
-    public static Omission? FindOmission(InputColumn column, TableRows rows, TableRules rules)
+    public static Omission? FindOmission(InputColumn column, TableRows rows)
     {
         var known = Array.FindAll(column.Values, double.IsFinite);
         if (known.Length == 0)
@@ -48,7 +47,7 @@ internal static class UselessColumns
             return new Omission("constant", "it has a single value");
         }
 
-        if (IsTime(column, known, rules))
+        if (IsTime(column, known))
         {
             return new Omission("timestamp", "dates or times of day");
         }
@@ -58,7 +57,7 @@ internal static class UselessColumns
             return new Omission("identifier", "it counts the rows");
         }
 
-        if (NamesIdentifier(column.Heading) && (rules == TableRules.V1 || IsIdentifier(column, known)))
+        if (NamesIdentifier(column.Heading) && IsIdentifier(column, known))
         {
             return new Omission("identifier", $"an id with {known.Distinct().Count():N0} values");
         }
@@ -104,7 +103,7 @@ internal static class UselessColumns
         && known.Max() - known.Min() < MaximumCounterSpread * known.Length
         && known.Distinct().Count() == column.Values.Length;
 
-    private static bool IsTime(InputColumn column, double[] known, TableRules rules)
+    private static bool IsTime(InputColumn column, double[] known)
     {
         if (!column.IsNumeric)
         {
@@ -121,12 +120,12 @@ internal static class UselessColumns
         }
 
         // "Time" may also be a duration, which neither grows from row to row nor counts the seconds since 1970.
-        var grows = known.Zip(known.Skip(1)).All(pair => pair.First <= pair.Second);
-        if (known.Min() > EarliestUnixTime || rules == TableRules.V1)
+        if (known.Min() > EarliestUnixTime)
         {
-            return known.Min() > EarliestUnixTime || namesStamp || namesDate || grows;
+            return true;
         }
 
+        var grows = known.Zip(known.Skip(1)).All(pair => pair.First <= pair.Second);
         var isCalendar = (namesStamp || namesDate) && known.Min() >= EarliestDayNumber;
         var hasManyValues = known.Distinct().Skip(MaximumLevels).Any();
         return isCalendar || (hasManyValues && (grows || namesStamp));

@@ -15,8 +15,7 @@ internal static class FixedSettings
         ("is a label or a record, and changes no result",
         [
             "name", "description", "input-files", "learning.data-name", "learning.data-sha256",
-            "learning.program-sha256", "learning.program-timeout", "consensus.fidelity", "expect.verdicts",
-            "device-table",
+            "learning.program-sha256", "learning.program-timeout", "expect.verdicts", "device-table",
         ]),
         ("sets the length and the random numbers of a study",
         [
@@ -50,7 +49,7 @@ internal static class FixedSettings
             "learning.program-directory",
             "learning.data-directory", "learning.split", "learning.program", "learning.model", "learning.hidden-units",
             "network.device-file", "devices.trace-file", "device-rules", "learning.validation-source",
-            DataFiles.LabelKey, DataFiles.DeviceKey, DataFiles.SiteKey, DataFiles.IgnoreKey, DataFiles.RulesKey,
+            DataFiles.LabelKey, DataFiles.DeviceKey, DataFiles.SiteKey, DataFiles.IgnoreKey,
             DataFiles.CategoriesKey, ScenarioSettings.ColumnsKey, Flag.Validators.Key,
         ]),
         ("changes the work that an episode does, so that delays would not be comparable",
@@ -69,7 +68,7 @@ internal static class FixedSettings
         ]),
         ("defines a specific attack; the command stress varies attacks",
         [
-            "faults", "network.outages", "attacks.target-from", "attacks.target-to", "blockfl.attacker-share",
+            "faults", "attacks.target-from", "attacks.target-to", "blockfl.attacker-share",
             TargetedClasses.ByPositionKey,
             "network.servers-fail", "crowdsensing.forged-submissions", "crowdsensing.replayed-submissions",
             "attacks.backdoor-share", "attacks.trigger-size", "attacks.knowledge", "attacks.alie-z",

@@ -19,7 +19,7 @@ internal sealed class ShardFactory(
         var shards = world.Topology.Devices.ToDictionary(
             device => device.Id, device => CreateShard(device, partition.Devices[device.SybilOwner ?? device.Id]));
         var balance = settings.World.Learning.Training.Balance;
-        if (!balance.IsActive || balance.IgnoresPeers)
+        if (!balance.IsActive)
         {
             return shards;
         }

@@ -215,8 +215,6 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
         var lacksNodes = HasDelayCurves && compare.DelayMecNodes > 0 && !ComparisonTerms.CanAddMecNodes(settings);
         (string Key, bool IsUnusable, string Problem)[] rules =
         [
-            ("consensus.fidelity", !scenario.HasDefault("consensus.fidelity"),
-                "has no effect: every message is simulated"),
             (CompareSettings.OverridesKey, !compare.Overrides.All(ScenarioKeys.IsKey),
                 $"lists an unknown key, which has no effect; write whole keys, such as {Flag.Voters.Key}"),
             (DataFiles.SamplesKey, settings.World.Learning.Table?.DeviceCount > 0,

@@ -92,10 +92,6 @@ public sealed class FaultScene(
         GiveUp(Replicas, Fault.Window.Start);
     }
 
-    /// <summary>The former name of <see cref="MakeByzantine"/>.</summary>
-    [Obsolete("Use MakeByzantine.")]
-    public void Betray() => MakeByzantine();
-
     /// <summary>
     /// Stops the consensus run from waiting for the decisions of some replicas, from a given time on.
     /// </summary>

@@ -27,8 +27,6 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
 
     private readonly bool _slowsDevices = plan.Faults.Any(fault => fault.Kind == SlowDevice.Entry);
     private readonly bool _hasOutages = plan.Faults.Any(fault => fault.Kind == MecOutage.Entry);
-    private readonly bool _hasTimedOutages =
-        plan.Faults.Any(fault => fault.IsOutage && fault.Window != FaultWindow.Always);
 
     private readonly Dictionary<int, int> _episodeByTask = [];
 
@@ -41,8 +39,6 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
     /// <summary>The cut links; null if the plan has no fault <c>link-down</c>.</summary>
     internal LinkCuts? Cuts { get; init; }
 
-    internal OutageModel OutageModel { get; init; }
-
     /// <summary>The last episode in which a fault of whole episodes, or a cut, may begin.</summary>
     internal int LastStart { get; set; } = int.MaxValue;
 
@@ -50,7 +46,8 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
     internal bool HasOutages => _hasOutages || Cuts is not null || !UnplannedOutages.IsEmpty;
 
     /// <summary>True if an outage may begin or end within an episode.</summary>
-    internal bool HasTimedOutages => _hasTimedOutages && OutageModel == OutageModel.Detailed;
+    internal bool HasTimedOutages { get; } =
+        plan.Faults.Any(fault => fault.IsOutage && fault.Window != FaultWindow.Always);
 
     /// <summary>True if a fault ends, or begins at a time or after the second episode.</summary>
     internal bool ChangesLate => plan.Faults.Any(
@@ -287,9 +284,7 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
 
     /// <summary>Lists the episodes that tasks on shared sites were in when an episode began, or are in now.</summary>
     private IEnumerable<int> ListConcurrent(int episode, SimTime start) =>
-        !_concurrentEpisodes.TryGetValue((episode, start), out var atStart) ? []
-        : OutageModel == OutageModel.Detailed ? atStart.Union(_episodeByTask.Values)
-        : atStart;
+        _concurrentEpisodes.TryGetValue((episode, start), out var atStart) ? atStart.Union(_episodeByTask.Values) : [];
 
     /// <summary>
     /// Returns a function from a candidate's id to its random draw, independent of the other candidates.

@@ -1,16 +1,4 @@
-#pragma warning disable CS1591 // The Choice attributes document the members.
-
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
-
-/// <summary>The level of detail with which outages of sites are simulated.</summary>
-public enum OutageModel
-{
-    [Choice("A timed outage acts at once, and a site that returns fetches what it has missed before it votes", "[P]")]
-    Detailed,
-
-    [Choice("A site misses only the episodes that begin during an outage, and returns at no cost", "[P]")]
-    WholeEpisodes,
-}
 
 /// <summary>The fault "mec-down": a MEC node is down, both as a committee member and as a base station.</summary>
 internal static class MecOutage

@@ -1,15 +1,5 @@
 namespace TwoLayerChainSim.Model.Learning;
 
-/// <summary>The version of the rules by which a table is read and its rare classes are learned.</summary>
-public enum TableRules
-{
-    [Choice("Columns and names are judged by their values", "[P]")]
-    V2,
-
-    [Choice("The rules of release 0.7.0, which its stored studies keep", "[P]")]
-    V1,
-}
-
 /// <summary>The roles of the columns of a user's table.</summary>
 public sealed record TableOptions
 {
@@ -38,8 +28,4 @@ public sealed record TableOptions
     /// <summary>The columns whose numbers are codes without an order.</summary>
     [Setting("Columns whose numbers are categories, such as postcodes", "[P]", Form = TextForm.Heading)]
     public ImmutableArray<string> Categories { get; init; } = [];
-
-    [Setting("Rules for reading a table and for its rare classes", "[P]", When = "learning.label!=none",
-        Name = "table-rules")]
-    public TableRules Rules { get; init; }
 }

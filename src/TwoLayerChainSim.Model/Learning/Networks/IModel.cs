@@ -15,14 +15,6 @@ public interface IModelSize
 /// </summary>
 public interface IModel : IModelSize
 {
-    /// <inheritdoc cref="IModelSize.ParameterCount"/>
-    /// <remarks>Redeclared for binary compatibility: the first release declared it on this interface.</remarks>
-    new int ParameterCount => ((IModelSize)this).ParameterCount;
-
-    /// <inheritdoc cref="IModelSize.OperationCount"/>
-    /// <remarks>Redeclared for binary compatibility: the first release declared it on this interface.</remarks>
-    new double OperationCount => ((IModelSize)this).OperationCount;
-
     /// <summary>Features per sample.</summary>
     int FeatureCount { get; }
 

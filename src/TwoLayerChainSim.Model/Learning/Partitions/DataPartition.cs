@@ -1,6 +1,3 @@
-using System.ComponentModel;
-using System.Runtime.CompilerServices;
-
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>The division of a training set among devices and validation sets. No sample is used twice.</summary>
@@ -62,13 +59,4 @@ public sealed record DataPartition(
         Require.That(devices.Length == options.Devices, $"{devices.Length} shares for {options.Devices} devices");
         return new DataPartition(devices, [.. validation]);
     }
-
-    /// <summary>
-    /// Forwards to the other overload, for users' programs that were compiled against the first release.
-    /// </summary>
-    [Obsolete("Use the overload that takes an IDataPartitioner.")]
-    [EditorBrowsable(EditorBrowsableState.Never), OverloadResolutionPriority(-1)]
-    public static DataPartition Create(
-        LabelledImages data, PartitionOptions options, IPartitionLaw law, RandomStream stream) =>
-        Create(data, options, (IDataPartitioner)law, stream);
 }

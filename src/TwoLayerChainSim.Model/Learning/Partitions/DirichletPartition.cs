@@ -15,7 +15,7 @@ namespace TwoLayerChainSim.Model.Learning;
 /// therefore follow the devices' mixtures less closely.
 /// </para>
 /// </remarks>
-public sealed partial record DirichletPartition : IDataPartitioner
+public sealed record DirichletPartition : IDataPartitioner
 {
     [Setting("Concentration of the Dirichlet partition; smaller is more skewed", "Hsu 2019", 0.001, 1e6,
         Name = "dirichlet-alpha", When = "learning.partition=dirichlet")]

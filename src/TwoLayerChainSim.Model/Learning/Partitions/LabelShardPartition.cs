@@ -6,7 +6,7 @@ namespace TwoLayerChainSim.Model.Learning;
 /// The "pathological non-IID" partition of McMahan et al. 2017, Sec. 3: the samples are sorted by label and cut into
 /// equal shards, and each device gets a few random shards.
 /// </summary>
-public sealed partial record LabelShardPartition : IDataPartitioner
+public sealed record LabelShardPartition : IDataPartitioner
 {
     [Setting("Shards per device in the label-shards partition", "McMahan 2017", 1, 100,
         When = "learning.partition=label-shards")]

@@ -5,7 +5,7 @@ namespace TwoLayerChainSim.Model.Learning;
 /// <summary>
 /// A partition in which each device gets a random subset of the training set, with log-normally distributed sizes.
 /// </summary>
-public sealed partial record QuantitySkewPartition : IDataPartitioner
+public sealed record QuantitySkewPartition : IDataPartitioner
 {
     [Setting("Standard deviation of the logarithm of a device's sample count", "[P]", 0, 5, Name = "quantity-deviation",
         When = "learning.partition=quantity-skew")]

@@ -1,6 +1,3 @@
-using System.ComponentModel;
-using System.Runtime.CompilerServices;
-
 namespace TwoLayerChainSim.Model.Learning.Quality;
 
 /// <summary>The method that validates a model update before it is aggregated or enters a block.</summary>
@@ -104,13 +101,6 @@ public sealed record QualityOptions
             _ => 0,
         };
     }
-
-    /// <summary>
-    /// Forwards to the other overload, for users' programs that were compiled against the first release.
-    /// </summary>
-    [EditorBrowsable(EditorBrowsableState.Never), OverloadResolutionPriority(-1)]
-    public static double Operations(QualityCheck check, int updates, IModel model, int samples, int localEpochs) =>
-        Operations(check, updates, (IModelSize)model, samples, localEpochs);
 
     /// <summary>Returns the operations that the histories add to a check: three dot products per update.</summary>
     internal double CountMemoryOperations(QualityCheck check, int updates, IModelSize model) =>

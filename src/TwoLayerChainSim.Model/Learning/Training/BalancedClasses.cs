@@ -2,8 +2,7 @@ namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>The class correction: a change of training in favour of the rare classes of a table.</summary>
 /// <param name="Strength">From 0 for none to 1 for a model that treats all classes as equally common.</param>
-/// <param name="IgnoresPeers">True to balance each device as if there were no others, as release 0.7.0 did.</param>
-internal readonly record struct ClassBalance(double Strength, bool IgnoresPeers = false)
+internal readonly record struct ClassBalance(double Strength)
 {
     public bool IsActive => Strength > 0;
 }

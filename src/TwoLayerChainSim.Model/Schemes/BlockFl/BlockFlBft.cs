@@ -107,7 +107,7 @@ public sealed class BlockFlBft : IScheme, ITracksExposure
                     device => !BlockFlSharing.NeedsPreviousModel(episode) || findPrevious(device) is not null));
             }
         }
-        else if (_world.Outages.CatchUp.IsSimulated)
+        else if (_world.Faults.HasOutages)
         {
             episode.SiteCopies.Quorums.Add(FindQuorum(episode));
         }
@@ -159,7 +159,7 @@ public sealed class BlockFlBft : IScheme, ITracksExposure
     {
         // Only a quorum can leave the devices that an outage has cut off out of the committee. Otherwise they stay in
         // it, and the episode waits for the committee's timeout and loses the block.
-        var quorum = _world.Outages.CatchUp.IsSimulated ? FindQuorum(episode) : null;
+        var quorum = _world.Faults.HasOutages ? FindQuorum(episode) : null;
         bool CanVote(int device) => _world.CellOf(device) is var cell and not CellularNetwork.Nowhere
             && episode.IsUp(cell) && (informed?.Contains(device) ?? !episode.SiteCopies.Unreached.Contains(cell));
         int[] missing = quorum is null ? [] : [.. ListMissingVoters(episode, quorum, CanVote)];

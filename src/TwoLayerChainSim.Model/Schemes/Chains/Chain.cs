@@ -61,7 +61,7 @@ internal class Chain(
         }
 
         var members = world.Options.Chain.WithStakes(request.Members);
-        if (world.Outages.CatchUp.IsSimulated && Quorum is not null)
+        if (world.Faults.HasOutages && Quorum is not null)
         {
             var wait = episode.WaitForQuorum(Quorum, request.Options.LongestWait);
             await (request.Pipeline?.ReserveDuring(wait) ?? wait);

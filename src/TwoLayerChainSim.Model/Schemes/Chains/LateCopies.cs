@@ -14,7 +14,7 @@ internal sealed class LateCopies(Episode episode, ImmutableArray<int> members, i
     private Task _delivery = Task.CompletedTask;
 
     /// <summary>Returns true if the committee itself sends a member nothing.</summary>
-    public bool IsLeftOut(int member) => episode.World.Outages.CatchUp.IsSimulated
+    public bool IsLeftOut(int member) => episode.World.Faults.HasOutages
         && (_catchingUp.Contains(member) || !episode.CanSupply(member));
 
     /// <summary>Notes who is catching up. Call it when the voters are chosen.</summary>

@@ -26,7 +26,7 @@ public enum SubmissionVerdict
 /// It keeps the valid submissions and counts the verdicts.
 /// </summary>
 /// <param name="registered">The node numbers of the task's edge servers. No other node may submit an update.</param>
-public class SubmissionValidator(KeyRing keys, int task, int round, ImmutableArray<int> registered)
+public sealed class SubmissionValidator(KeyRing keys, int task, int round, ImmutableArray<int> registered)
 {
     private static readonly int VerdictCount = Enum.GetValues<SubmissionVerdict>().Length;
 

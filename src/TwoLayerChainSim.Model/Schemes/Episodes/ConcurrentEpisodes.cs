@@ -21,7 +21,7 @@ internal sealed class ConcurrentEpisodes(SimulatedWorld world, int episodes)
             return;
         }
 
-        if (world.Outages.CatchUp.IsSimulated)
+        if (world.Faults.HasOutages)
         {
             world.Faults.EndEpisode(task.Index, nextEpisode: episode);
         }

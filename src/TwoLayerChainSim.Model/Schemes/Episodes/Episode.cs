@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Incentives.Payments;
 using TwoLayerChainSim.Model.Learning.Quality;
@@ -75,10 +74,6 @@ public sealed class Episode
 
     /// <summary>The devices that take part, their speeds and their deadlines.</summary>
     public Participation Participation { get; }
-
-    /// <summary>The former name of <see cref="Participation"/>.</summary>
-    [Obsolete("Use Participation.")]
-    public Engagements Engagements => new(Participation);
 
     /// <summary>The devices that are drawn at random for this episode; by default all.</summary>
     internal DeviceSample Sample => field ??= new DeviceSample(World, Task, Number);
@@ -294,20 +289,6 @@ public sealed class Episode
     /// The earnings of honest and malicious devices in a scheme that buys their data; otherwise null.
     /// </summary>
     public (GroupEarnings? Honest, GroupEarnings? Malicious)? Earnings { get; set; }
-
-    /// <summary>The former name of <see cref="Earnings"/>.</summary>
-    [Obsolete("Use Earnings.")]
-    public (GroupFare? Honest, GroupFare? Malicious)? Fares { get => Earnings; set => Earnings = value; }
-
-    /// <summary>The former name of <see cref="SetHeldModel"/>.</summary>
-    [Obsolete("Use SetHeldModel.")]
-    public void Give(IEnumerable<int> devices, GlobalModel model) => SetHeldModel(devices, model);
-
-    /// <inheritdoc cref="UpdateCollections.Collect"/>
-    /// <remarks>Programs that were compiled against the first release call this as an instance method.</remarks>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public UpdateCollection Collect(bool isQuiet = true, int? server = null) =>
-        UpdateCollections.Collect(this, isQuiet, server);
 
     /// <summary>Pays the devices after the episode has ended, and returns the report on all payments.</summary>
     internal IncentiveReport Settle()

@@ -32,10 +32,9 @@ internal static class EpisodeOutages
     public static bool CanSupply(this Episode episode, int site)
     {
         var catchUp = episode.World.Outages.CatchUp;
-        if (!catchUp.IsSimulated)
+        if (!episode.World.Faults.HasOutages)
         {
-            // A site that returns at no cost can serve its devices in the episode that it has missed.
-            return episode.IsUp(site) || !episode.World.DevicesIn(site, episode.Task).IsEmpty;
+            return true;
         }
 
         var hasMissed = catchUp.HasMissed(site, episode.Task) || episode.SiteCopies.Unreached.Contains(site);
@@ -76,7 +75,7 @@ internal static class EpisodeOutages
         this Episode episode, IReadOnlyList<int> holders, long sizeBits, long skippedBits)
     {
         var catchUp = episode.World.Outages.CatchUp;
-        foreach (var site in catchUp.IsSimulated ? holders.Where(site => !episode.CanSupply(site)) : [])
+        foreach (var site in episode.World.Faults.HasOutages ? holders.Where(site => !episode.CanSupply(site)) : [])
         {
             catchUp.MissBlock(site, episode.Task, holders, sizeBits, skippedBits);
         }
@@ -85,7 +84,7 @@ internal static class EpisodeOutages
     /// <summary>Notes the sites that have missed the block of the new model. Fetching it gives them no model.</summary>
     public static void NoteMissedModelBlock(this Episode episode, IReadOnlyList<int> holders)
     {
-        if (episode.World.Outages.CatchUp.IsSimulated)
+        if (episode.World.Faults.HasOutages)
         {
             episode.SiteCopies.Unreached.UnionWith([.. holders.Where(site => !episode.CanSupply(site))]);
         }
@@ -93,6 +92,6 @@ internal static class EpisodeOutages
 
     /// <summary>Returns whether another task has reached the episodes of an outage since this episode began.</summary>
     private static bool IsDownByOtherTask(Episode episode, int site) =>
-        episode.World is { Options.Tasks: > 1, Outages.CatchUp.IsSimulated: true }
+        episode.World is { Options.Tasks: > 1, Faults.HasOutages: true }
         && episode.MecNodesUp.Contains(site) && episode.IsMissedBy(site);
 }

@@ -93,9 +93,8 @@ internal sealed class Handovers
     {
         if (HasMobility)
         {
-            // A site that has returned during the episode lacks the model, unless it catches up at no cost.
-            var holders = _world.Faults.OutageModel == OutageModel.Detailed ? MecNodesUp : _task.Cells;
-            var running = holders.RemoveAll(cell => _world.Faults.IsDown(cell, _episode, _world.Simulator.Now));
+            // A site that has returned during the episode lacks the model.
+            var running = MecNodesUp.RemoveAll(cell => _world.Faults.IsDown(cell, _episode, _world.Simulator.Now));
             _world.Attach(_task, _episode + 1, running);
 
             // A timed outage that has begun by now reroutes the download, so it acts in this episode.

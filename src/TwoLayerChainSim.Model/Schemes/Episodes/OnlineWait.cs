@@ -14,7 +14,7 @@ internal readonly record struct OnlineWait(SimDuration Offline, SimDuration CutO
     {
         var (faults, devices, now) = (world.Faults, world.DevicesOf(task), world.Simulator.Now);
         var forAny = world.Measured!.FindWaitForAny(devices, now);
-        if (forAny is not { } shortest || !faults.HasOutages || !world.Outages.CatchUp.IsSimulated)
+        if (forAny is not { } shortest || !faults.HasOutages)
         {
             return new(forAny ?? SimDuration.Zero);
         }

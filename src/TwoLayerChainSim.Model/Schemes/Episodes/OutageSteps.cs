@@ -47,7 +47,7 @@ internal static class OutageSteps
     {
         var (world, sites, copies) = (episode.World, episode.Task.Cells, episode.SiteCopies);
         var catchUp = world.Outages.CatchUp;
-        foreach (var site in catchUp.IsSimulated ? sites : [])
+        foreach (var site in world.Faults.HasOutages ? sites : [])
         {
             var hasModel = episode.CanSupply(site) || site == copies.Server || copies.Holders.Contains(site);
             if (catchUp.HasMissed(site, episode.Task) || (hasNewModel && !hasModel))
@@ -57,7 +57,7 @@ internal static class OutageSteps
         }
 
         // An episode that has made its model is complete, so the next one does the waiting.
-        if (catchUp.IsSimulated && episode.Counts.Aggregated == 0)
+        if (world.Faults.HasOutages && episode.Counts.Aggregated == 0)
         {
             await WaitOutStandstill(episode, partners);
         }

@@ -1,5 +1,3 @@
-using System.ComponentModel;
-using System.Runtime.CompilerServices;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.Ledger;
@@ -18,13 +16,6 @@ public sealed class TimedLearning(
     private readonly ActivityCounter _activity = new();
 
     ActivityCounter ICountsActivity.Activity => _activity;
-
-    /// <summary>An overload for <see cref="IModel"/>, kept for programs compiled against the first release.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never), OverloadResolutionPriority(-1)]
-    public TimedLearning(IModel model, int samplesPerDevice, int validationSamples, int localEpochs)
-        : this((IModelSize)model, samplesPerDevice, validationSamples, localEpochs)
-    {
-    }
 
     /// <summary>The random stand-in for the update check; null (the default) lets every update pass.</summary>
     public StandInVerdicts? Verdicts { get; init; }

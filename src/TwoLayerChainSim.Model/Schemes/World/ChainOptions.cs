@@ -100,9 +100,6 @@ public sealed record ChainOptions
     [Setting("Size of a signature on an update or in a certificate", "[P] Ed25519", "0 bit", "1 MB")]
     public long SignatureSizeBits { get; init; } = 512;
 
-    [Setting("No effect; kept for older scenarios, as every message is now simulated", "[P]")]
-    public Fidelity Fidelity { get; init; } = Fidelity.Auto;
-
     [Setting("How forks are resolved in blockfl-pow, blade-fl and a mined local chain", "Kim 2020, step 5",
         When = "scheme=blockfl-pow|blade-fl or two-layer.lmuc-consensus=pow")]
     public ForkPolicy ForkPolicy { get; init; } = ForkPolicy.Restart;

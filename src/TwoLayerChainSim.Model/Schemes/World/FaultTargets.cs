@@ -15,7 +15,6 @@ internal static class FaultTargets
         return new(plan, options.MecNodes, [.. topology.Devices.Select(device => device.StableId)], streams)
         {
             Cuts = FindCuts(plan, topology),
-            OutageModel = options.OutageModel,
         };
     }
 

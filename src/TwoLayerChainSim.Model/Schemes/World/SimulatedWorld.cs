@@ -51,7 +51,7 @@ public sealed class SimulatedWorld
             ? options.Sites.ReachRadii * options.Placement.CellRadiusMetres // ReachRadii is the reach in cell radii.
             : double.PositiveInfinity;
         _hasUnknownNeighbours = options is { BackboneFile: not null, Sites.CellsAtSites: true, HasMap: false }
-            && options is { Movement.Moves: false, OutageModel: OutageModel.Detailed };
+            && !options.Movement.Moves;
         _taskByDevice = WorldLayout.AssignTasks(Topology, tasksByCell);
         var areas = WorldLayout.CreateMovementAreas(options, Topology, _taskByDevice, AreInReach);
         DevicePositions = new DevicePositions(
@@ -116,10 +116,6 @@ public sealed class SimulatedWorld
 
     /// <summary>The devices' positions over time.</summary>
     public DevicePositions DevicePositions { get; }
-
-    /// <summary>The former name of <see cref="DevicePositions"/>.</summary>
-    [Obsolete("Use DevicePositions.")]
-    public Whereabouts Whereabouts => new(DevicePositions);
 
     /// <summary>The radio links between devices and base stations.</summary>
     public CellularNetwork Cellular { get; }

@@ -76,11 +76,6 @@ public sealed record WorldOptions
     public double WiredRateBitsPerSecond { get; internal init; }
 
     [Section("network")]
-    [Setting("How the outages of the faults mec-down and link-down are simulated", "[P]", When = "faults!=none",
-        Name = "outages")]
-    public OutageModel OutageModel { get; init; }
-
-    [Section("network")]
     [Setting(
         "Whether a central server, the contract's store and BlockFL's miners stop while their site is down; false "
             + "stands for a standby that takes over at once",

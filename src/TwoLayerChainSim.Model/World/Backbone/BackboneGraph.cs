@@ -1,5 +1,3 @@
-using System.ComponentModel;
-using System.Runtime.CompilerServices;
 using QuikGraph;
 using QuikGraph.Algorithms;
 
@@ -29,29 +27,6 @@ public sealed record BackboneNode(string Name, GeoLocation? Location = null)
 /// <param name="RateBitsPerSecond">Rate in bit/s, positive. By default, both directions have it.</param>
 public sealed record BackboneLink(int From, int To, double RateBitsPerSecond, DelayDistribution Delay)
 {
-    /// <summary>
-    /// Accepts the former delay type, for users' programs that were compiled against the first release.
-    /// </summary>
-    [Obsolete("Use the overload that takes a DelayDistribution.")]
-    [EditorBrowsable(EditorBrowsableState.Never), OverloadResolutionPriority(-1)]
-    public BackboneLink(int From, int To, double RateBitsPerSecond, DelayLaw Delay)
-        : this(From, To, RateBitsPerSecond, (DelayDistribution)Delay)
-    {
-    }
-
-    /// <summary>
-    /// Returns the former delay type, for users' programs that were compiled against the first release.
-    /// </summary>
-    [Obsolete("Use the overload that takes a DelayDistribution.")]
-    [EditorBrowsable(EditorBrowsableState.Never), OverloadResolutionPriority(-1)]
-    public void Deconstruct(out int From, out int To, out double RateBitsPerSecond, out DelayLaw Delay)
-    {
-        From = this.From;
-        To = this.To;
-        RateBitsPerSecond = this.RateBitsPerSecond;
-        Delay = this.Delay;
-    }
-
     /// <summary>
     /// Length in metres; 0 when unknown. It does not affect timing, which follows from the delay and the rate.
     /// </summary>

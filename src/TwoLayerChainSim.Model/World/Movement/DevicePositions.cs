@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Model.World;
 /// The positions of all devices over time. They depend only on seed, replication, device and time, so all compared
 /// schemes see the same movement.
 /// </summary>
-public class DevicePositions
+public sealed class DevicePositions
 {
     private readonly Topology _topology;
     private readonly PlacementOptions _placement;
@@ -57,19 +57,6 @@ public class DevicePositions
         IEnumerable<Waypoint> Walk(Device device) => options.Model == MovementModel.Trace
             ? trace!.Walk(device.Id, areas[device.Id], options.TraceOffset.TotalSeconds)
             : WalkRandomly(device, areas[device.Id], options, streams);
-    }
-
-    /// <summary>
-    /// Creates a copy that shares the paths of the original. It exists for the obsolete subclass <c>Whereabouts</c>,
-    /// which keeps this type's former name usable.
-    /// </summary>
-    private protected DevicePositions(DevicePositions original)
-    {
-        _simulator = original._simulator;
-        _topology = original._topology;
-        _placement = original._placement;
-        _tracks = original._tracks;
-        _mayBeTooClose = original._mayBeTooClose;
     }
 
     /// <summary>True when no device ever moves.</summary>

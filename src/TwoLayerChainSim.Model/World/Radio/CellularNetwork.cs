@@ -1,6 +1,3 @@
-using System.ComponentModel;
-using System.Runtime.CompilerServices;
-
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>The uplink and downlink radio channels of all cells, and the attachment of devices to cells.</summary>
@@ -89,19 +86,6 @@ public sealed class CellularNetwork
         _downlinkPaths = new RadioPath?[_cellOfDevice.Length];
         _attached = [.. topology.Cells.Select(cell => topology.DevicesOf(cell.Id))];
         Access = new AccessDelays(simulator, options.Access, topology, streams);
-    }
-
-    /// <summary>Keeps programs running that were compiled against the first release.</summary>
-    [Obsolete("Use the overload that takes DevicePositions.")]
-    [EditorBrowsable(EditorBrowsableState.Never), OverloadResolutionPriority(-1)]
-    public CellularNetwork(
-        Simulator simulator,
-        Topology topology,
-        RadioOptions options,
-        RandomStreams streams,
-        Whereabouts? whereabouts = null)
-        : this(simulator, topology, options, streams, (DevicePositions?)whereabouts)
-    {
     }
 
     /// <summary>The cell number of a device that is not attached.</summary>

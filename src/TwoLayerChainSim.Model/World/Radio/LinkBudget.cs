@@ -1,6 +1,3 @@
-using System.ComponentModel;
-using System.Runtime.CompilerServices;
-
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>
@@ -32,21 +29,6 @@ public sealed class LinkBudget(
     private readonly NeighbourInterference? _neighbours = options.NeighbourLoad > 0
         ? new(topology, whereabouts ?? new(topology), PathLoss.Of(options.PathLoss), options.NeighbourLoad)
         : null;
-
-    /// <summary>
-    /// Accepts the former type of the positions, for users' programs that were compiled against the first release.
-    /// </summary>
-    [Obsolete("Use the overload that takes DevicePositions.")]
-    [EditorBrowsable(EditorBrowsableState.Never), OverloadResolutionPriority(-1)]
-    public LinkBudget(
-        Topology topology,
-        RadioOptions options,
-        RandomStreams streams,
-        D2dPathLoss d2dPathLoss = D2dPathLoss.DistancePower,
-        Whereabouts? whereabouts = null)
-        : this(topology, options, streams, d2dPathLoss, (DevicePositions?)whereabouts)
-    {
-    }
 
     internal RateModel RateModel => options.RateModel;
 

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Cli;
 using TwoLayerChainSim.Tests.Architecture;
 using TwoLayerChainSim.Tests.Cli;
 using TwoLayerChainSim.Tests.EndToEnd;
@@ -101,7 +102,7 @@ public sealed class ExampleTests : IDisposable
         AssertThatTheRulesPayTenTokens(
             "dotnet", "run", "my-rules.cs", "--", "compare", "my-rules.yaml", "--variant", "Built-in:", "--variant",
             "Mine: device-rules=mine");
-        AssertThatOwnEntriesKeepNamesThatAreNowBuiltIn();
+        AssertThatABuiltInNameIsRefused();
     }
 
     [PythonFact]
@@ -181,21 +182,16 @@ public sealed class ExampleTests : IDisposable
         Assert.NotEqual(withoutCrew[^1], withCrew[^1]);
     }
 
-    private void AssertThatOwnEntriesKeepNamesThatAreNowBuiltIn()
+    private void AssertThatABuiltInNameIsRefused()
     {
         const string Metric = """new Metric<EpisodeReport>("bytes_total", "1", "Mine.", _ => 42)""";
         _cli.Write("my-scheme.cs", File.ReadAllText(Path.Combine(Examples, "my-scheme.cs"))
-            .Replace("peer-fl", "smart-contract", StringComparison.Ordinal)
             .Replace("PeerFl.Entry);", $"PeerFl.Entry, {Metric});", StringComparison.Ordinal));
 
-        var result = _cli.Execute(
-            "dotnet", "run", "my-scheme.cs", "--", "run", "--set", "scheme=smart-contract", "--set",
-            "learning.mode=timing-only", "--output", "own-names");
+        var result = _cli.Execute("dotnet", "run", "my-scheme.cs", "--", "run");
 
-        Works(result);
-        Assert.StartsWith("An episode of Peers", result.Out, StringComparison.Ordinal);
-        var rows = ResultFolderCheck.Rows(Path.Combine(_cli.Folder, "own-names", "metrics.csv"));
-        Assert.Equal(["42"], rows.Where(row => row["metric"] == "bytes_total").Select(row => row["value"]).Distinct());
+        Assert.Equal(ExitCodes.BadInput, result.ExitCode);
+        Assert.Contains("there is a Metric 'bytes_total' already", result.Error, StringComparison.Ordinal);
     }
 
     /// <summary>Makes <c>python</c> an interpreter that has some modules.</summary>

@@ -143,27 +143,6 @@ public class CommitteeRunTests
             (run.Outcome.Status, run.Outcome.Decisions[0].CommitTimes.Count(time => time.HasValue)));
     }
 
-    [Theory]
-    [InlineData(false, 0)]
-    [InlineData(true, 3)]
-    public void The_obsolete_PbftRound_matches_a_committee_run(bool leaderPrepares, int replies)
-    {
-        var committee = new TestCommittee(7).Of(leaderPrepares ? "ibft" : "pbft");
-        committee = committee with { Options = committee.Options with { HasClient = replies > 0 } };
-        var outcome = committee.Decide();
-        var delays =
-            new DelayLawLinks(new(committee.Law, TestCommittee.Unit), new(committee.Seed, 0), [0, 1, 2, 3, 4, 5, 6, 7]);
-
-#pragma warning disable CS0618 // Obsolete.
-        var sample = PbftRound.Sample(new(7, 5, 0, 12_096, 4096, replies, delays), leaderPrepares);
-#pragma warning restore CS0618
-
-        Assert.Equal(outcome.Decisions[0].CommitTimes.Select(time => time!.Value - outcome.Started), sample.Commits);
-        Assert.Equal(outcome.Replied - outcome.Started, sample.Replied);
-        Assert.Equal(outcome.Messages, sample.Messages.Sum(kind => kind.Count));
-        Assert.Equal(outcome.Bits, sample.Messages.Sum(kind => kind.Count * kind.Bits));
-    }
-
     [Fact]
     public void An_unknown_protocol_is_rejected_with_a_list_of_the_known_ones()
     {

@@ -16,7 +16,7 @@ internal sealed class OutageAnswer(ObservedPoint point)
 
     private bool CutsDevicesOff => _runs.Any(run => run.DevicesCutOff > 0);
 
-    private string[] Return => Phrases.SplitSentences(DescribeReturn(point, _runs, _outages));
+    private string[] Return => Phrases.SplitSentences(DescribeReturn(_runs, _outages));
 
     /// <summary>Lists who is cut off, and how long a return takes. Some texts may be empty.</summary>
     public string[] ListResults() => HasActed
@@ -96,13 +96,8 @@ internal sealed class OutageAnswer(ObservedPoint point)
             ? "A site that is down still forwards traffic, unless link-down cuts its links too."
             : string.Empty;
 
-    private static string DescribeReturn(ObservedPoint point, OutageReport[] runs, FaultSpec[] outages)
+    private static string DescribeReturn(OutageReport[] runs, FaultSpec[] outages)
     {
-        if (point.Settings.World.OutageModel == OutageModel.WholeEpisodes)
-        {
-            return string.Empty;
-        }
-
         CatchUpReport[] catchUps = [.. runs.Select(run => run.CatchUp).OfType<CatchUpReport>()];
         if (catchUps.Length == 0)
         {

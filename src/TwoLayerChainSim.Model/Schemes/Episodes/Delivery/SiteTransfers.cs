@@ -106,7 +106,7 @@ internal static class SiteTransfers
             return null;
         }
 
-        if (ends.Length == 0 || !world.Outages.CatchUp.IsSimulated)
+        if (ends.Length == 0)
         {
             episode.SendBetweenMecNodes(from, to, sizeBits, done, token);
             return null;

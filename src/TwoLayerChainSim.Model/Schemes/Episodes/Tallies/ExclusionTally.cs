@@ -16,10 +16,10 @@ internal sealed record Readmission(int Attackers, int FirstEpisode, int Updates)
 /// <param name="Renamed">The attackers that took a new identity.</param>
 internal sealed record ExclusionReport(GroupExclusion Attackers, GroupExclusion Honest, int Renamed)
 {
-    /// <summary>The most honest devices that were out of one episode; 0 for an earlier release.</summary>
+    /// <summary>The most honest devices that were out of one episode; 0 if the journal lacks it.</summary>
     public int MostHonestOut { get; init; }
 
-    /// <summary>The attackers that came back; null for none, or for an earlier release.</summary>
+    /// <summary>The attackers that came back; null for none.</summary>
     public Readmission? Readmission { get; init; }
 }
 

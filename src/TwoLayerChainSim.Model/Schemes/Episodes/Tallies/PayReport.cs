@@ -42,7 +42,7 @@ internal sealed record PayReport
     /// <summary>The tokens that the design paid apart from the incentive, less its penalties.</summary>
     public double PaidByDesign { get; set; }
 
-    /// <summary>The local blocks that earn a reward if the incentive has one; 0 for an earlier release.</summary>
+    /// <summary>The local blocks that earn a reward if the incentive has one.</summary>
     public long RewardedBlocks { get; set; }
 
     /// <summary>The selected and trusted devices that did not work, summed over the episodes.</summary>

@@ -23,9 +23,6 @@ internal sealed class CatchUp(Simulator simulator, Topology topology, BackboneNe
 
     private delegate Task<bool> MessageSender(int from, int to, long sizeBits, int? modelOfTask);
 
-    /// <summary>True if sites may have to catch up.</summary>
-    public bool IsSimulated => faults is { HasOutages: true, OutageModel: OutageModel.Detailed };
-
     public CatchUpReport? Longest { get; private set; }
 
     /// <summary>Returns true if a site lacks a block or a model that it has not begun to fetch.</summary>
@@ -63,7 +60,7 @@ internal sealed class CatchUp(Simulator simulator, Topology topology, BackboneNe
     /// <summary>Starts the transfers of the sites that are up again. A site whose sources are down waits.</summary>
     public void Begin(Func<int, bool> isUp, SiteSender send)
     {
-        if (!IsSimulated)
+        if (!faults.HasOutages)
         {
             return;
         }

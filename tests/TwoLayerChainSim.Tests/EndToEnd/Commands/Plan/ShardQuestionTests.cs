@@ -26,7 +26,7 @@ public class ShardQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData(1, false)]
     public void A_key_of_faults_acts_through_the_outages_of_a_plan(int outages, bool hasWarning)
     {
-        var options = $"--sites 4 --devices 4 --deadline 1min --outages {outages} --set network.outages=whole-episodes";
+        var options = $"--sites 4 --devices 4 --deadline 1min --outages {outages} --set backbone.server-site=mec1";
 
         var result = InProcessCli.RunAsTyped(["plan", .. options.Split(' '), "--dry-run"]);
 

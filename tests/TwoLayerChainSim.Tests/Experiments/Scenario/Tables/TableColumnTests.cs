@@ -10,25 +10,23 @@ public sealed class TableColumnTests : IDisposable
 
     /// <summary>{0} has many values, {1} has few, {2} counts the rows of each file, and {3} is a flag.</summary>
     [Theory]
-    [InlineData("request_type_id", "{1}", "categories", "left out")]
-    [InlineData("ward id", "W{1}", "categories", "left out")]
-    [InlineData("index", "{0}.25", "number", "left out")]
-    [InlineData("serial_sevens", "{1}", "number", "left out")]
-    [InlineData("up_to_date", "{3}", "number", "left out")]
-    [InlineData("patient_id", "{0}", "left out", "left out")]
-    [InlineData("Unnamed: 0", "{2}", "left out", "left out")]
-    [InlineData("date", "2024010{1}", "left out", "left out")]
-    [InlineData("timestamp", "{0}", "left out", "left out")]
-    [InlineData("time", "{0}", "number", "number")]
-    public void A_column_is_judged_by_its_values_except_in_a_stored_study(
-        string heading, string format, string use, string formerUse)
+    [InlineData("request_type_id", "{1}", "categories")]
+    [InlineData("ward id", "W{1}", "categories")]
+    [InlineData("index", "{0}.25", "number")]
+    [InlineData("serial_sevens", "{1}", "number")]
+    [InlineData("up_to_date", "{3}", "number")]
+    [InlineData("patient_id", "{0}", "left out")]
+    [InlineData("Unnamed: 0", "{2}", "left out")]
+    [InlineData("date", "2024010{1}", "left out")]
+    [InlineData("timestamp", "{0}", "left out")]
+    [InlineData("time", "{0}", "number")]
+    public void A_column_is_judged_by_its_values(string heading, string format, string use)
     {
-        string Use(TableRules rules) => _folder.ReadWith(
-                heading, row => string.Format(format, row * row % 1009, row * row / 3 % 5, row % 60, row % 2),
-                new() { Label = "y", Rules = rules })
-            .Columns[1].Use;
+        var table = _folder.ReadWith(
+            heading, row => string.Format(format, row * row % 1009, row * row / 3 % 5, row % 60, row % 2),
+            new() { Label = "y" });
 
-        Assert.Equal((use, formerUse), (Use(TableRules.V2), Use(TableRules.V1)));
+        Assert.Equal(use, table.Columns[1].Use);
     }
 
     [Theory]
@@ -79,16 +77,6 @@ public sealed class TableColumnTests : IDisposable
 
         Assert.Equal(["K", "M", "m"], table.ClassNames.ToArray());
         Assert.Contains("Spellings merged: 'k' as 'K'.", table.Data.Note);
-    }
-
-    [Fact]
-    public void A_stored_study_keeps_its_spellings()
-    {
-        string[] cells = ["a", "A", "b", "b."];
-
-        var table = _folder.ReadWith("kind", row => cells[row % 4], new() { Label = "kind", Rules = TableRules.V1 });
-
-        Assert.Equal(["a", "b", "b."], table.ClassNames.ToArray());
     }
 
     [Theory]

@@ -62,13 +62,12 @@ public sealed class TableFileTests : IDisposable
     }
 
     [Fact]
-    public void Later_headings_without_the_label_are_refused_and_a_stored_study_takes_them_for_a_row()
+    public void Later_headings_without_the_label_are_refused()
     {
         string[] rows = [.. CreateRows("k{1},m{1},{1}")];
         var file = _folder.Write("joined.csv", ["a,b,y", .. rows, "b,a,target", .. rows]);
 
         Assert.Contains("joined.csv:62: --label: found no column 'y'", Refuse(file));
-        Assert.Contains("only once", TableReader.Read(file, Options with { Rules = TableRules.V1 }).Warnings[0]);
     }
 
     [Theory]
