@@ -10,7 +10,7 @@ namespace TwoLayerChainSim.Engine.SimSharp;
 /// The simulator steps through the Sim# queue itself. The Sim# run loop is not used, because it skips events exactly at
 /// the end time and hides failures that no process awaits.
 /// </remarks>
-public sealed class SimSharpCalendar : IEventCalendar
+internal sealed class SimSharpCalendar : IEventCalendar
 {
     /// <summary>
     /// The end of the Sim# clock, which is a <c>DateTime</c>. At one nanosecond per tick, it is reached after about 100

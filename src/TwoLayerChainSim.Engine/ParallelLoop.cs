@@ -3,7 +3,7 @@ using System.Runtime.ExceptionServices;
 namespace TwoLayerChainSim.Engine;
 
 /// <summary>Loops that run independent iterations on several cores.</summary>
-public static class ParallelLoop
+internal static class ParallelLoop
 {
     /// <summary>Runs each iteration. If iterations throw, the first exception is rethrown unwrapped.</summary>
     /// <param name="parts">The number of iterations.</param>

@@ -6,7 +6,7 @@ namespace TwoLayerChainSim.Engine;
 /// <summary>
 /// Assertions that are checked in every build. A broken invariant fails the run instead of giving a wrong result.
 /// </summary>
-public static class Require
+internal static class Require
 {
     /// <summary>Asserts that <paramref name="condition"/> holds.</summary>
     /// <param name="message">The error message; it is formatted only if the condition is false.</param>
@@ -31,13 +31,13 @@ public static class Require
 }
 
 /// <summary>A broken invariant of the simulator: a bug, not bad input.</summary>
-public sealed class InvariantException(string message) : Exception(message);
+internal sealed class InvariantException(string message) : Exception(message);
 
 /// <summary>
 /// Formats the message of <see cref="Require"/> only when the condition is false (no allocation otherwise).
 /// </summary>
 [InterpolatedStringHandler]
-public ref struct InvariantMessage
+internal ref struct InvariantMessage
 {
     private DefaultInterpolatedStringHandler _inner;
     private readonly bool _enabled;

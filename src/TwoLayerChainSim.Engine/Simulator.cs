@@ -247,7 +247,7 @@ public sealed record RunLimits
 }
 
 /// <summary>The error for a run that ended early because a limit was reached or a process threw.</summary>
-public sealed class SimulationException(string message, Exception? inner = null) : Exception(message, inner);
+internal sealed class SimulationException(string message, Exception? inner = null) : Exception(message, inner);
 
 /// <summary>The awaitable returned by <see cref="Simulator.Delay"/>. Resuming it allocates nothing.</summary>
 public readonly struct DelayAwaitable(Simulator simulator, SimDuration delay, Cause cause) : INotifyCompletion

@@ -5,7 +5,7 @@ using TwoLayerChainSim.Experiments.Reports.Figures;
 namespace TwoLayerChainSim.Experiments;
 
 /// <summary>The result of a command: its folder, its answer and its tables.</summary>
-public sealed record ExperimentOutcome
+internal sealed record ExperimentOutcome
 {
     /// <summary>The path of the result folder.</summary>
     public required string Folder { get; init; }

@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Model;
 /// The hash of the simulator's source code (the projects Engine and Model), by which results name the code that
 /// produced them. A Git commit is not enough: a package may be built without one, or from changed sources.
 /// </summary>
-public static partial class ModelSources
+internal static partial class ModelSources
 {
     /// <summary>SHA-256 over the hashes of all sources of the engine and the model, in 64 hexadecimal digits.</summary>
     public static string Sha256 { get; } = CombineHashes();

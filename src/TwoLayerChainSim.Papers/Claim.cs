@@ -1,7 +1,7 @@
 namespace TwoLayerChainSim.Papers;
 
 /// <summary>The result of checking a claim of a paper.</summary>
-public enum ClaimVerdict
+internal enum ClaimVerdict
 {
     /// <summary>The computed statistic agrees with the paper.</summary>
     Reproduced,
@@ -29,12 +29,12 @@ public enum ClaimVerdict
 /// <param name="Says">The claim, in one sentence.</param>
 /// <param name="Statistic">A description of the statistic by which the claim is checked.</param>
 /// <param name="Findings">The result under each reading.</param>
-public sealed record Claim(string Source, string Says, string Statistic, params IReadOnlyList<Finding> Findings);
+internal sealed record Claim(string Source, string Says, string Statistic, params IReadOnlyList<Finding> Findings);
 
 /// <summary>The result of checking a claim under one reading.</summary>
 /// <param name="Reading">The reading, e.g. <c>as published</c> or <c>exact</c>.</param>
 /// <param name="Found">The numbers that support the verdict, as text.</param>
-public sealed record Finding(string Reading, ClaimVerdict Verdict, string Found)
+internal sealed record Finding(string Reading, ClaimVerdict Verdict, string Found)
 {
     /// <summary>The name of the reading that uses the paper's formulas as printed.</summary>
     public const string AsPublished = "as published";

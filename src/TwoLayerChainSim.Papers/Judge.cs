@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Papers;
 /// The statistical tests that turn a paper's numeric claim into a verdict, and the formatting of their numbers. Claims
 /// about curves are checked by <see cref="Shape"/>.
 /// </summary>
-public static class Judge
+internal static class Judge
 {
     /// <summary>Relative tolerance within which a difference counts as rounding.</summary>
     private const double RelativeTolerance = 1e-9;

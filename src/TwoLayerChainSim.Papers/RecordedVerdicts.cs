@@ -8,7 +8,7 @@ namespace TwoLayerChainSim.Papers;
 /// The page has a heading per figure and a table row per claim. The row's last column has one entry per reading, of the
 /// form <c>reading: **verdict** (numbers)</c>.
 /// </remarks>
-public sealed class RecordedVerdicts(string page)
+internal sealed class RecordedVerdicts(string page)
 {
     private readonly string[] _lines = page.ReplaceLineEndings("\n").Split('\n');
 

@@ -10,7 +10,7 @@ namespace TwoLayerChainSim.Papers;
 /// <param name="id">Paper and figure as printed, e.g. <c>wang2022/fig2</c>.</param>
 /// <param name="title">A short description of the figure.</param>
 /// <param name="source">The citation of the paper and the figure.</param>
-public abstract class Reproduction(string id, string title, string source)
+internal abstract class Reproduction(string id, string title, string source)
 {
     /// <summary>Paper and figure as printed, e.g. <c>wang2022/fig2</c>.</summary>
     public string Id => id;
@@ -36,7 +36,7 @@ public abstract class Reproduction(string id, string title, string source)
 }
 
 /// <summary>Settings common to all reproductions.</summary>
-public sealed record ReproductionSettings
+internal sealed record ReproductionSettings
 {
     /// <summary>Seed of all random streams. Default 1.</summary>
     public ulong Seed { get; init; } = 1;
@@ -78,7 +78,7 @@ public sealed record ReproductionSettings
 /// <summary>The output of a reproduction.</summary>
 /// <param name="Claims">The paper's claims with their verdicts.</param>
 /// <param name="Choices">Notes on the choices made where the paper is silent, one sentence each.</param>
-public sealed record ReproductionResult(
+internal sealed record ReproductionResult(
     IReadOnlyList<Figure> Figures, IReadOnlyList<Claim> Claims, params IReadOnlyList<string> Choices)
 {
     /// <summary>What a reader must know before quoting the result. Even the short answer prints it.</summary>
@@ -86,7 +86,7 @@ public sealed record ReproductionResult(
 }
 
 /// <summary>A reproduction together with its result.</summary>
-public sealed record ReproductionRun(Reproduction Reproduction, ReproductionResult Result)
+internal sealed record ReproductionRun(Reproduction Reproduction, ReproductionResult Result)
 {
     /// <summary>All checks: the result of each claim under each reading.</summary>
     internal IEnumerable<(Claim Claim, Finding Finding)> Findings =>

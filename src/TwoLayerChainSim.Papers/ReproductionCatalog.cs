@@ -1,7 +1,7 @@
 namespace TwoLayerChainSim.Papers;
 
 /// <summary>The list of all figures and measurements that the command <c>reproduce</c> can recompute.</summary>
-public static class ReproductionCatalog
+internal static class ReproductionCatalog
 {
     /// <summary>The reproductions, in the order of <c>docs/reproduce.md</c>.</summary>
     public static IReadOnlyList<Reproduction> All { get; } =

@@ -8,7 +8,7 @@ namespace TwoLayerChainSim.Papers;
 /// Formats the verdicts on the papers' claims as Markdown, for the generated section of docs/reproduce.md.
 /// <see cref="RecordedVerdicts"/> parses this format.
 /// </summary>
-public static class ReproductionPage
+internal static class ReproductionPage
 {
     /// <summary>The page's path in the repository.</summary>
     public const string FileName = "docs/reproduce.md";

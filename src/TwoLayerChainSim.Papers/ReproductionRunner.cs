@@ -10,7 +10,7 @@ namespace TwoLayerChainSim.Papers;
 /// claims with the record in docs/reproduce.md, and writes everything to one result folder.
 /// </summary>
 /// <param name="clock">The wall clock, for folder names and timing.json only.</param>
-public sealed class ReproductionRunner(TimeProvider clock)
+internal sealed class ReproductionRunner(TimeProvider clock)
 {
     /// <summary>Reproduces figures in parallel.</summary>
     /// <param name="reproductions">The reproductions to run, at least one.</param>

@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Papers;
 /// The overall direction that a paper can claim for a curve, read from left to right. <see cref="Shape"/> checks such a
 /// claim against a computed curve.
 /// </summary>
-public enum Course
+internal enum Course
 {
     /// <summary>The curve never falls, and rises somewhere.</summary>
     Rises,
@@ -24,7 +24,7 @@ public enum Course
 
 /// <summary>The shape of a noise-free curve: its sequence of rising, falling and constant pieces.</summary>
 /// <remarks>A step smaller than 1e-9 of the curve's largest magnitude counts as constant.</remarks>
-public sealed class Shape
+internal sealed class Shape
 {
     private const double RelativeTolerance = 1e-9;
 

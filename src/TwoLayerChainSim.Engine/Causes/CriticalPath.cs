@@ -11,13 +11,13 @@ namespace TwoLayerChainSim.Engine;
 /// The runner-up, if the segment was the last of several awaited activities: the activity that ended second to last,
 /// and how much earlier it ended.
 /// </param>
-public sealed record PathSegment(
+internal sealed record PathSegment(
     Cause Cause, SimDuration Time, int Times, SimDuration Shared, Cause Note, (Cause Cause, SimDuration Earlier)? Next);
 
 /// <summary>
 /// The chain of activities that determined the time between two instants. Its segments sum exactly to that time.
 /// </summary>
-public sealed record CriticalPath(ImmutableArray<PathSegment> Segments)
+internal sealed record CriticalPath(ImmutableArray<PathSegment> Segments)
 {
     /// <summary>The total duration of the path.</summary>
     public SimDuration Total => new(Segments.Sum(segment => segment.Time.Nanoseconds));

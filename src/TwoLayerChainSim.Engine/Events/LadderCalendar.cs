@@ -10,7 +10,7 @@ namespace TwoLayerChainSim.Engine;
 /// used.
 /// </remarks>
 /// <param name="start">The initial time. Default 0.</param>
-public sealed class LadderCalendar(SimTime start = default) : IEventCalendar
+internal sealed class LadderCalendar(SimTime start = default) : IEventCalendar
 {
     /// <summary>The largest number of pending events for which the heap alone is used.</summary>
     private const int HeapOnlyUpTo = 512;

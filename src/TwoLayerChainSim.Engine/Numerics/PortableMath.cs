@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Engine;
 /// Exponentials and dot products that give the same bits on every machine, because they use the same operations in the
 /// same order with any vector instruction set. The versions in .NET's TensorPrimitives do not guarantee this.
 /// </summary>
-public static class PortableMath
+internal static class PortableMath
 {
     /// <summary>The number of floats in a 256-bit vector.</summary>
     private const int Lanes = 8;

@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Engine;
 /// Rounding of products, such as a share times a count, that tolerates floating-point error. For example, 0.55 × 100
 /// evaluates to 55.00000000000001 and is rounded up to 55, not 56.
 /// </summary>
-public static class Rounding
+internal static class Rounding
 {
     /// <summary>The tolerated relative error of a product.</summary>
     private const double Tolerance = 1e-12;

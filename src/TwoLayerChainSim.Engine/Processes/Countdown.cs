@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Engine;
 /// A signal that completes once a given number of events has occurred. It is cheaper than a process for each event.
 /// </summary>
 /// <param name="things">The initial number of expected events, at least 0.</param>
-public sealed class Countdown(Simulator simulator, int things = 0) : IEventHandler
+internal sealed class Countdown(Simulator simulator, int things = 0) : IEventHandler
 {
     private readonly Completion _done = new(simulator);
 

@@ -8,7 +8,7 @@ namespace TwoLayerChainSim.Engine;
 /// Strings are hashed by FNV-1a over UTF-16 code units. 64-bit words are mixed by the SplitMix64 finaliser (Steele et
 /// al., OOPSLA 2014).
 /// </remarks>
-public static class StableHash
+internal static class StableHash
 {
     private const ulong FirstMixer = 0xBF58476D1CE4E5B9UL;
     private const ulong SecondMixer = 0x94D049BB133111EBUL;

@@ -6,7 +6,7 @@ namespace TwoLayerChainSim.Engine;
 /// Time after which an idle server takes a partial, possibly empty batch; null to wait indefinitely.
 /// </param>
 /// <param name="Capacity">Maximum number of items, including those in service. Default: no limit.</param>
-public sealed record BatchLimits(int Size, SimDuration? Timeout = null, int Capacity = int.MaxValue);
+internal sealed record BatchLimits(int Size, SimDuration? Timeout = null, int Capacity = int.MaxValue);
 
 /// <summary>
 /// A queue with batch service, as when miners fill blocks (Wilhelmi and Giupponi 2021). With batches of one and no
@@ -16,7 +16,7 @@ public sealed record BatchLimits(int Size, SimDuration? Timeout = null, int Capa
 /// Each server is a process that calls <see cref="Take"/>, serves the batch, and then calls <see cref="Leave"/>, or
 /// <see cref="Return"/> if the service failed.
 /// </remarks>
-public sealed class BatchQueue<T>(Simulator simulator, BatchLimits limits)
+internal sealed class BatchQueue<T>(Simulator simulator, BatchLimits limits)
 {
     private readonly List<T> _waiting = [];
     private readonly List<IdleServer> _idleServers = [];

@@ -13,7 +13,7 @@ public interface ICatalogueEntry
 /// The registry through which a program that uses this library adds its own catalogue entries. Entries must be added
 /// before any catalogue is first read.
 /// </summary>
-public static class OwnEntries
+internal static class OwnEntries
 {
     private static readonly Lock Gate = new();
     private static ImmutableArray<ICatalogueEntry> _added = [];

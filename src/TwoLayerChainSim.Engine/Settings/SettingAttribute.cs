@@ -11,7 +11,7 @@ namespace TwoLayerChainSim.Engine;
 /// <param name="minimum">Smallest allowed value with its unit; for a list, of each item.</param>
 /// <param name="maximum">Largest allowed value with its unit; for a list, of each item.</param>
 [AttributeUsage(AttributeTargets.Property)]
-public class SettingAttribute(string meaning, string source, string minimum = "", string maximum = "") : Attribute
+internal class SettingAttribute(string meaning, string source, string minimum = "", string maximum = "") : Attribute
 {
     /// <summary>Creates a numeric setting without a unit.</summary>
     public SettingAttribute(string meaning, string source, double minimum, double maximum)
@@ -76,7 +76,7 @@ public class SettingAttribute(string meaning, string source, string minimum = ""
 }
 
 /// <summary>The kind of text that a string setting accepts.</summary>
-public enum TextForm
+internal enum TextForm
 {
     /// <summary>A short name that is safe to use in files.</summary>
     Name,
@@ -97,7 +97,7 @@ public enum TextForm
 /// <summary>Assigns a setting, or all settings of a nested record, to a section of the scenario.</summary>
 /// <param name="name">The section name; null for the section of the enclosing record.</param>
 [AttributeUsage(AttributeTargets.Property)]
-public sealed class SectionAttribute(string? name = null) : Attribute
+internal sealed class SectionAttribute(string? name = null) : Attribute
 {
     /// <summary>The section name; null for the section of the enclosing record.</summary>
     public string? Name { get; } = name;
@@ -112,7 +112,7 @@ public sealed class SectionAttribute(string? name = null) : Attribute
 /// <summary>Marks an enum member as a documented choice of a setting.</summary>
 /// <param name="source">The paper and section, or <c>[P]</c> for a choice of this project, with its reason.</param>
 [AttributeUsage(AttributeTargets.Field)]
-public sealed class ChoiceAttribute(string meaning, string source) : Attribute
+internal sealed class ChoiceAttribute(string meaning, string source) : Attribute
 {
     /// <summary>The meaning of the choice in one line.</summary>
     public string Meaning { get; } = meaning;
@@ -122,7 +122,7 @@ public sealed class ChoiceAttribute(string meaning, string source) : Attribute
 }
 
 /// <summary>A word that a setting accepts.</summary>
-public sealed partial record KeyChoice(string Name, string Description, string Source)
+internal sealed partial record KeyChoice(string Name, string Description, string Source)
 {
     /// <summary>Returns the choices of an enum, in declaration order.</summary>
     public static ImmutableArray<KeyChoice> Of(Type enumeration) =>

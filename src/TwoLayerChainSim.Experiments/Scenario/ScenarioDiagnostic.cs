@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Experiments.Scenario;
 /// <param name="Source">A file as the user named it, an option such as <c>--set</c>, or <c>default</c>.</param>
 /// <param name="Line">The line in the file, counted from 1; 0 if the source is not a file.</param>
 /// <param name="Column">The column in the file, counted from 1; 0 if the source is not a file.</param>
-public readonly record struct ValueOrigin(string Source, int Line = 0, int Column = 0)
+internal readonly record struct ValueOrigin(string Source, int Line = 0, int Column = 0)
 {
     /// <summary>The source of the scenario that a question without a file starts from.</summary>
     internal const string BuiltInQuestion = "built-in";
@@ -17,7 +17,7 @@ public readonly record struct ValueOrigin(string Source, int Line = 0, int Colum
 }
 
 /// <summary>How much a diagnostic matters.</summary>
-public enum Severity
+internal enum Severity
 {
     /// <summary>The scenario cannot be run.</summary>
     Error,
@@ -30,7 +30,7 @@ public enum Severity
 /// <param name="Key">The dotted key; empty if the diagnostic concerns the whole file.</param>
 /// <param name="Allowed">A description of the valid values; null if there is none.</param>
 /// <param name="Suggestion">The probably intended spelling; null if no valid one is close.</param>
-public sealed record ScenarioDiagnostic(
+internal sealed record ScenarioDiagnostic(
     Severity Severity, ValueOrigin Origin, string Key, string Problem, string? Allowed = null,
     string? Suggestion = null)
 {

@@ -1,7 +1,7 @@
 namespace TwoLayerChainSim.Model.Incentives;
 
 /// <summary>Bisection search for the point where a condition stops holding, to full double precision.</summary>
-public static class Bisection
+internal static class Bisection
 {
     /// <summary>Finds the two adjacent doubles between which the condition changes from true to false.</summary>
     /// <param name="low">A number at which the condition holds.</param>

@@ -10,7 +10,7 @@ namespace TwoLayerChainSim.Model.Incentives;
 /// the admitted devices. A device trains at the higher of the two agreed frequencies, must meet the game's deadline,
 /// and is paid by both incentives.
 /// </remarks>
-public sealed class CombinedIncentive : IIncentive, IPublisherUtility, IRemembersDevices, IMayOverspend, IPricesWork
+internal sealed class CombinedIncentive : IIncentive, IPublisherUtility, IRemembersDevices, IMayOverspend, IPricesWork
 {
     private readonly IIncentive _contract;
     private readonly IIncentive _game;

@@ -121,7 +121,7 @@ public sealed record EpisodeWork(int Episode, IReadOnlyList<int> Used, IReadOnly
 public readonly record struct Payment(Account Payee, Tokens Amount);
 
 /// <summary>No incentive: every device works at its own frequency and nobody is paid.</summary>
-public sealed class NoIncentive : IIncentive
+internal sealed class NoIncentive : IIncentive
 {
     /// <summary>This incentive's entry in <see cref="IncentiveCatalog"/>.</summary>
     /// <remarks>Its factory reads <c>Instance</c> only when it is called, after both are initialised.</remarks>

@@ -4,7 +4,7 @@ using TwoLayerChainSim.Model.Incentives.Stackelberg;
 namespace TwoLayerChainSim.Model.Incentives;
 
 /// <summary>Parameters of the incentives.</summary>
-public sealed record IncentiveOptions
+internal sealed record IncentiveOptions
 {
     /// <summary>Settings of the Stackelberg incentive, which prices the devices' CPU time.</summary>
     [Section("stackelberg", When = "incentive=stackelberg|combined|joint")]
@@ -23,7 +23,7 @@ public sealed record IncentiveOptions
 
 /// <summary>The inputs from which an incentive is created.</summary>
 /// <param name="Task">Number of the task that it serves.</param>
-public sealed record IncentiveContext(int Task, IncentiveOptions Options, RandomStreams Streams)
+internal sealed record IncentiveContext(int Task, IncentiveOptions Options, RandomStreams Streams)
 {
     /// <summary>The tokens per episode and task; 0 for the incentives' own budgets, and null for no limit.</summary>
     internal double? Budget { get; init; } = 0;
@@ -44,7 +44,7 @@ public sealed record IncentiveContext(int Task, IncentiveOptions Options, Random
 /// <param name="Description">A one-sentence description for users.</param>
 /// <param name="Source">The paper that the incentive comes from; "[P]" for this project.</param>
 /// <param name="Create">Creates an instance for one task of one run.</param>
-public sealed record IncentiveEntry(
+internal sealed record IncentiveEntry(
     string Name, string Description, string Source, Func<IncentiveContext, IIncentive> Create)
 {
     /// <summary>The incentive's label, colour, dash pattern and marker in figures.</summary>
@@ -53,7 +53,7 @@ public sealed record IncentiveEntry(
 }
 
 /// <summary>The incentives that can be selected, in the order in which lists and figures show them.</summary>
-public static class IncentiveCatalog
+internal static class IncentiveCatalog
 {
     /// <summary>All entries; a new incentive is one line here.</summary>
     public static ImmutableArray<IncentiveEntry> Entries { get; } =

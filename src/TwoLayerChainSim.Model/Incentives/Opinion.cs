@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Model.Incentives;
 /// <param name="Belief">Share of belief, [0, 1].</param>
 /// <param name="Disbelief">Share of disbelief, [0, 1].</param>
 /// <param name="Uncertainty">Share of uncertainty, [0, 1].</param>
-public readonly record struct Opinion(double Belief, double Disbelief, double Uncertainty)
+internal readonly record struct Opinion(double Belief, double Disbelief, double Uncertainty)
 {
     /// <summary>The opinion without any evidence: complete uncertainty.</summary>
     public static Opinion Vacuous => new(0, 0, 1);

@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Model.Incentives;
 /// <c>Freshness</c>, which is at most 1. The paper does not cover slots without interactions: here they add no opinion,
 /// and a worker without any interaction has the vacuous (fully uncertain) opinion.
 /// </remarks>
-public sealed class OpinionHistory(SubjectiveLogicOptions options)
+internal sealed class OpinionHistory(SubjectiveLogicOptions options)
 {
     /// <summary>Weighted sums of the opinions of all closed slots, and the sum of their weights.</summary>
     private (double Belief, double Disbelief, double Uncertainty, double Weight) _closed;

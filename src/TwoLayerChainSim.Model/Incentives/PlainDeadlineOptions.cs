@@ -1,7 +1,7 @@
 namespace TwoLayerChainSim.Model.Incentives;
 
 /// <summary>The settings of the plain deadline, the unpaid baseline with which incentives are compared.</summary>
-public sealed record PlainDeadlineOptions
+internal sealed record PlainDeadlineOptions
 {
     // The default, 0.75, is the share of the default devices that are fast enough for the Stackelberg incentive's
     // default deadline (stackelberg.pace).

@@ -13,7 +13,7 @@ namespace TwoLayerChainSim.Model.Incentives;
 /// with them. A recommendation counts more, the more similarly the two nodes rate devices.
 /// </para>
 /// </remarks>
-public sealed class ReputationBook
+internal sealed class ReputationBook
 {
     private readonly SubjectiveLogicOptions _options;
 

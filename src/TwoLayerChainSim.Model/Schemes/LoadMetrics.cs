@@ -3,7 +3,7 @@ using System.Collections.Concurrent;
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>The metrics of runs in which tasks share MEC nodes.</summary>
-public static class LoadMetrics
+internal static class LoadMetrics
 {
     private const string PercentilePrefix = "load_delay_p";
 

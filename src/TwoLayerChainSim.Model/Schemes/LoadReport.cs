@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// A kind of resource (a station, in queueing terms) that tasks share. The metric <c>binding_station</c> reports the
 /// bottleneck as the numeric value of its kind.
 /// </summary>
-public enum StationKind
+internal enum StationKind
 {
     /// <summary>The uplink of a cell.</summary>
     Cell,
@@ -23,7 +23,7 @@ public enum StationKind
 }
 
 /// <summary>The throughput, delays and utilisation of a run in which tasks share MEC nodes, after a warm-up.</summary>
-public sealed record LoadReport
+internal sealed record LoadReport
 {
     /// <summary>Duration of the measurement.</summary>
     public required SimDuration Length { get; init; }

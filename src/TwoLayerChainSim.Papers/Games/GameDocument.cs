@@ -5,7 +5,7 @@ using TwoLayerChainSim.Experiments.Scenario;
 namespace TwoLayerChainSim.Papers.Games;
 
 /// <summary>Generates the section of docs/games.md that lists each standalone game with its keys.</summary>
-public static class GameDocument
+internal static class GameDocument
 {
     /// <summary>The page's path in the repository.</summary>
     public const string FileName = "docs/games.md";

@@ -8,7 +8,7 @@ namespace TwoLayerChainSim.Papers.Games;
 
 /// <summary>Plays a game file and writes its table and figures to a result folder.</summary>
 /// <param name="clock">The wall clock, for folder names and timing.json only.</param>
-public sealed class GameRunner(TimeProvider clock)
+internal sealed class GameRunner(TimeProvider clock)
 {
     /// <summary>Values that replace those of the game file.</summary>
     internal IReadOnlyList<ScenarioOverride> Overrides { get; init; } = [];

@@ -4,7 +4,7 @@ using TwoLayerChainSim.Model.Incentives.Stackelberg;
 namespace TwoLayerChainSim.Papers.Wang2022;
 
 /// <summary>Utilities of one pair of strategies: of all clients together, and of the model owner.</summary>
-public readonly record struct PairUtility(Estimate Clients, Estimate Owner);
+internal readonly record struct PairUtility(Estimate Clients, Estimate Owner);
 
 /// <summary>
 /// The utilities in Fig. 2 of Wang et al. 2022 for a number of identical clients, under each pair of a client strategy

@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Papers.Wang2022;
 /// The parameters of the experiments of Wang et al. 2022 (Sec. 5.1). Each client both trains a model and mines blocks.
 /// The model's owner pays it per minute of each activity. Work is in GHz min: one minute of computing at 1 GHz.
 /// </summary>
-public sealed record WangSetting
+internal sealed record WangSetting
 {
     /// <summary>The citation of the paper.</summary>
     public const string Paper = "arXiv:2202.10938 (Wang et al. 2022)";

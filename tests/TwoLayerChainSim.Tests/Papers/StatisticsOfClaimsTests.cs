@@ -19,7 +19,7 @@ public class StatisticsOfClaimsTests
     [InlineData(Course.RisesThenFalls, ClaimVerdict.Reproduced, "0 4 3 1")]
     [InlineData(Course.RisesThenFalls, ClaimVerdict.TrendOnly, "2 1 4 0")]
     [InlineData(Course.RisesThenFalls, ClaimVerdict.Contradicted, "5 3 4")]
-    public void A_claimed_shape_is_checked_against_the_steps_of_the_curve(
+    internal void A_claimed_shape_is_checked_against_the_steps_of_the_curve(
         Course claimed, ClaimVerdict expected, string heights) =>
             Assert.Equal(expected, Of(heights).Judge("x", claimed).Verdict);
 
@@ -35,7 +35,7 @@ public class StatisticsOfClaimsTests
     [InlineData(0.1, 0.5, ClaimVerdict.Reproduced)]
     [InlineData(-0.5, -0.1, ClaimVerdict.Contradicted)]
     [InlineData(-0.1, 0.5, ClaimVerdict.NotReproducible)]
-    public void A_difference_is_checked_with_its_whole_interval(double low, double high, ClaimVerdict expected) =>
+    internal void A_difference_is_checked_with_its_whole_interval(double low, double high, ClaimVerdict expected) =>
         Assert.Equal(
             expected, Judge.Positive("x", new(30, (low + high) / 2, 1, low, high), "difference").Verdict);
 
@@ -43,7 +43,7 @@ public class StatisticsOfClaimsTests
     [InlineData(5, 4, ClaimVerdict.Reproduced)]
     [InlineData(5, 5, ClaimVerdict.Reproduced)]
     [InlineData(4, 5, ClaimVerdict.Contradicted)]
-    public void An_exact_value_is_best_if_no_other_exceeds_it(double value, double other, ClaimVerdict expected) =>
+    internal void An_exact_value_is_best_if_no_other_exceeds_it(double value, double other, ClaimVerdict expected) =>
         Assert.Equal(expected, Judge.Best("x", Exact(value), ("other", Exact(other)), ("low", Exact(0))).Verdict);
 
     [Fact]
@@ -54,7 +54,7 @@ public class StatisticsOfClaimsTests
     [InlineData(3, null, ClaimVerdict.Reproduced)]
     [InlineData(7, null, ClaimVerdict.Contradicted)]
     [InlineData(7, "f is not stated", ClaimVerdict.NotReproducible)]
-    public void A_value_out_of_range_contradicts_only_if_the_paper_states_its_inputs(
+    internal void A_value_out_of_range_contradicts_only_if_the_paper_states_its_inputs(
         double value, string? unstated, ClaimVerdict expected) =>
             Assert.Equal(expected, Judge.Level("x", value, 0, 5, unstated).Verdict);
 

@@ -13,7 +13,7 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 /// <param name="StandardDeviation">Sample standard deviation with n-1; null when n &lt; 2.</param>
 /// <param name="Low">Lower end of the confidence interval of the mean; null when n &lt; 2.</param>
 /// <param name="High">Upper end of the confidence interval of the mean; null when n &lt; 2.</param>
-public readonly record struct Estimate(int Count, double? Mean, double? StandardDeviation, double? Low, double? High)
+internal readonly record struct Estimate(int Count, double? Mean, double? StandardDeviation, double? Low, double? High)
 {
     /// <summary>Level of every confidence interval that is written: 95 %.</summary>
     public const double Level = 0.95;

@@ -1,7 +1,7 @@
 namespace TwoLayerChainSim.Experiments.Measurements;
 
 /// <summary>The folder for a study's results, and the handling of results that are already there.</summary>
-public sealed record ResultLocation
+internal sealed record ResultLocation
 {
     /// <summary>
     /// The folder for the results, absolute or relative to the working directory. If null (the default), a new folder

@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 /// file datapackage.json that describes the CSV files. It is empty for a column that is only displayed.
 /// </param>
 /// <param name="Description">The meaning and unit of the values; empty for a column that is only displayed.</param>
-public record Column(string Name, string Type = "", string Description = "")
+internal record Column(string Name, string Type = "", string Description = "")
 {
     /// <summary>Creates a column that is only displayed, and so needs no type or description.</summary>
     public static implicit operator Column(string name) => new(name);
@@ -21,7 +21,7 @@ public record Column(string Name, string Type = "", string Description = "")
 /// <param name="Type">The type in the data dictionary: <c>string</c>, <c>integer</c> or <c>number</c>.</param>
 /// <param name="Description">The meaning and unit of the values.</param>
 /// <param name="Cell">The function that computes the column's value in a row.</param>
-public sealed record Column<TRow>(string Name, string Type, string Description, Func<TRow, ResultCell> Cell)
+internal sealed record Column<TRow>(string Name, string Type, string Description, Func<TRow, ResultCell> Cell)
     : Column(Name, Type, Description)
 {
     /// <summary>Creates a column that is only displayed, and so needs no type or description.</summary>
@@ -37,7 +37,7 @@ public sealed record Column<TRow>(string Name, string Type, string Description, 
 /// <param name="Name">The identifier of the table, such as <c>plan</c>.</param>
 /// <param name="Title">A few words that describe the contents.</param>
 /// <param name="Rows">Rows with one cell for each column.</param>
-public sealed record ResultTable(
+internal sealed record ResultTable(
     string Name, string Title, ImmutableArray<Column> Columns, ImmutableArray<ImmutableArray<ResultCell>> Rows)
 {
     /// <summary>Number of leading columns that identify a row, at least 1. Default 1.</summary>
@@ -117,7 +117,7 @@ public sealed record ResultTable(
 }
 
 /// <summary>A cell of a result table: a text, a number, or a missing value.</summary>
-public readonly record struct ResultCell
+internal readonly record struct ResultCell
 {
     private ResultCell(string? text, double? number) => (Text, Number) = (text, number);
 

@@ -5,7 +5,7 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// <summary>
 /// The settings that control how a study is executed and where it is stored. None of them changes a result.
 /// </summary>
-public sealed record ExperimentSettings
+internal sealed record ExperimentSettings
 {
     /// <summary>The maximum number of parallel runs, at least 1. Default: the number of processors.</summary>
     public int Threads { get; init; } = Environment.ProcessorCount;
@@ -30,7 +30,7 @@ public sealed record ExperimentSettings
 /// <param name="Done">The number of finished units of work.</param>
 /// <param name="Total">The total number of units, each of which takes about the same time; 0 while unknown.</param>
 /// <param name="Activity">A short description of the current activity.</param>
-public readonly record struct ExperimentProgress(double Done, double Total, string Activity)
+internal readonly record struct ExperimentProgress(double Done, double Total, string Activity)
 {
     /// <summary>A line for the user that stays on the screen, even if progress is off; null for none.</summary>
     internal string? Notice { get; init; }

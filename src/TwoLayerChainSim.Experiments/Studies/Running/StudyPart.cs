@@ -3,7 +3,7 @@ namespace TwoLayerChainSim.Experiments.Studies;
 /// <summary>The share of a study's runs that one of several machines executes, written as <c>3/10</c>.</summary>
 /// <param name="Number">Number of the part, from 1.</param>
 /// <param name="Count">Number of parts.</param>
-public sealed record StudyPart(int Number, int Count)
+internal sealed record StudyPart(int Number, int Count)
 {
     private const int MaximumParts = 100_000;
 

@@ -205,7 +205,7 @@ internal static class LearningAttacks
 }
 
 /// <summary>The attack that relabels one class as another.</summary>
-public static class TargetedLabels
+internal static class TargetedLabels
 {
     /// <summary>The catalogue entry of the attack.</summary>
     public static LearningAttack Entry { get; } = new("targeted", "One label becomes another", "[P]")

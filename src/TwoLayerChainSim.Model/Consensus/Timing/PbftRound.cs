@@ -10,7 +10,7 @@ namespace TwoLayerChainSim.Model.Incentives.PbftTiming;
 /// When all replicas run on one host they share a single queue, and the delay grows faster than n. Replies to the
 /// task's requestor use a separate channel and cost the replicas nothing.
 /// </remarks>
-public sealed class PbftRound
+internal sealed class PbftRound
 {
     private const int Leader = 0;
 
@@ -185,4 +185,4 @@ public sealed class PbftRound
 /// <param name="ReplyQuorum">When f+1 replies have reached the requestor: the delay of Fig. 6.</param>
 /// <param name="LastCommit">When the last replica has committed.</param>
 /// <param name="Messages">Messages sent, replies included: 2n² - n.</param>
-public readonly record struct PbftTimes(SimTime ReplyQuorum, SimTime LastCommit, SimTime LeaderCommit, long Messages);
+internal readonly record struct PbftTimes(SimTime ReplyQuorum, SimTime LastCommit, SimTime LeaderCommit, long Messages);

@@ -1,9 +1,7 @@
-#pragma warning disable CS1591 // Attributes say what choices and settings are.
-
 namespace TwoLayerChainSim.Model.Incentives.PbftTiming;
 
 /// <summary>The hardware that the replicas of the PBFT timing model share.</summary>
-public enum PbftTimingMode
+internal enum PbftTimingMode
 {
     [Choice("Every node has its own processor and uplink", "[P]")]
     Dedicated,
@@ -19,7 +17,7 @@ public enum PbftTimingMode
 /// Sizes and speeds of the PBFT round that agrees on a global model (Hu et al. 2021, Fig. 6). The paper gives no
 /// absolute times.
 /// </summary>
-public sealed record PbftTimingOptions
+internal sealed record PbftTimingOptions
 {
     /// <summary>The source citation of the settings that come from the paper.</summary>
     private const string Hu = "Hu et al. 2021, Fig. 6";

@@ -1,7 +1,7 @@
 namespace TwoLayerChainSim.Model.Incentives.Clustering;
 
 /// <summary>The feature space in which k-means clusters the devices.</summary>
-public enum ClusteringMethod
+internal enum ClusteringMethod
 {
     [Choice("By z-scores of six features of reputation and behaviour", "[P]")]
     KMeans,
@@ -14,7 +14,7 @@ public enum ClusteringMethod
 
 /// <summary>Settings for clustering devices into the types of the contract incentive.</summary>
 /// <remarks>The papers do not specify the clustering.</remarks>
-public sealed record ClusteringOptions
+internal sealed record ClusteringOptions
 {
     [Setting("Maximum number of device types, clustered by reputation and behaviour",
         "[P]; Kang 2019: 10", 1, 100)]

@@ -13,7 +13,7 @@ namespace TwoLayerChainSim.Model.Incentives.Clustering;
 /// <param name="Shares">
 /// Each type's share of the devices that are not rejected; positive, with sum 1. Empty when all are rejected.
 /// </param>
-public sealed record DeviceTypes(IReadOnlyList<int?> TypeOf, IReadOnlyList<double> Shares)
+internal sealed record DeviceTypes(IReadOnlyList<int?> TypeOf, IReadOnlyList<double> Shares)
 {
     /// <summary>Number of full-batch training steps of the autoencoder.</summary>
     private const int LearningSteps = 500;
@@ -89,6 +89,6 @@ public sealed record DeviceTypes(IReadOnlyList<int?> TypeOf, IReadOnlyList<doubl
 /// <param name="ElapsedRatio">Actual over expected training time: 1 for a device that is as fast as agreed.</param>
 /// <param name="RelativeSamples">Number of samples relative to the mean of all devices, positive.</param>
 /// <param name="CompletionRate">Share of the rounds it was selected for in which it delivered, [0, 1].</param>
-public readonly record struct DeviceFeatures(
+internal readonly record struct DeviceFeatures(
     double Reputation, double AcceptedRate, double Similarity, double ElapsedRatio, double RelativeSamples,
     double CompletionRate);

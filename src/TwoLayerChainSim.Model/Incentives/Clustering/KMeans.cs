@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Model.Incentives.Clustering;
 /// Lloyd's k-means with k-means++ seeding (Arthur and Vassilvitskii 2007), keeping the best of several restarts. Ties
 /// go to the lower index, so the result depends only on the points and the random stream.
 /// </summary>
-public static class KMeans
+internal static class KMeans
 {
     /// <summary>Maximum number of passes per restart; k-means normally converges much earlier.</summary>
     private const int MaxPasses = 1_000;
@@ -179,4 +179,4 @@ public static class KMeans
 /// <param name="Members">Cluster of each point, from 0.</param>
 /// <param name="Centres">Centre of each cluster. Every cluster has at least one point.</param>
 /// <param name="SquaredDistances">Sum of the squared distances of the points from their centres.</param>
-public sealed record Clusters(IReadOnlyList<int> Members, IReadOnlyList<double[]> Centres, double SquaredDistances);
+internal sealed record Clusters(IReadOnlyList<int> Members, IReadOnlyList<double[]> Centres, double SquaredDistances);

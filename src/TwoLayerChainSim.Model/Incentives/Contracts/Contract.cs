@@ -10,7 +10,7 @@ namespace TwoLayerChainSim.Model.Incentives.Contracts;
 /// accepts an item and every type prefers its own. Frequencies must not decrease with the type; "ironing" enforces this
 /// by giving adjacent types one common frequency.
 /// </remarks>
-public sealed class Contract
+internal sealed class Contract
 {
     private Contract(ContractOptions options, bool isIroned)
     {

@@ -10,7 +10,7 @@ namespace TwoLayerChainSim.Model.Incentives.Contracts;
 /// Incentive compatibility (IC), Eq. (19): no type gains by another item. Frequencies and rewards do not decrease with
 /// the type, and the budget and the time limit T_max are kept.
 /// </remarks>
-public static class ContractCheck
+internal static class ContractCheck
 {
     /// <summary>Relative tolerance for rounding errors.</summary>
     private const double RelativeTolerance = 1e-9;

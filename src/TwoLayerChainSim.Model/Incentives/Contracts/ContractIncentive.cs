@@ -22,7 +22,7 @@ namespace TwoLayerChainSim.Model.Incentives.Contracts;
 /// for.
 /// </remarks>
 /// <param name="streams">The run's random streams; "device-types" is used, by task and episode.</param>
-public sealed class ContractIncentive(int task, ContractIncentiveOptions options, RandomStreams streams)
+internal sealed class ContractIncentive(int task, ContractIncentiveOptions options, RandomStreams streams)
     : IIncentive, IPublisherUtility, IRemembersDevices, IMayOverspend
 {
     /// <summary>This incentive's entry in <see cref="IncentiveCatalog"/>.</summary>

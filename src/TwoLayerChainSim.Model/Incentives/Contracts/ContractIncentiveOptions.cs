@@ -11,7 +11,7 @@ namespace TwoLayerChainSim.Model.Incentives.Contracts;
 /// accuracy means better data. The task publisher offers each type an item of the contract: a CPU frequency at which to
 /// train, and a reward for doing so.
 /// </remarks>
-public sealed record ContractIncentiveOptions
+internal sealed record ContractIncentiveOptions
 {
     private const string Kang = "Kang 2019, Table II";
 

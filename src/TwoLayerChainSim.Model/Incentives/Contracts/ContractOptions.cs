@@ -12,7 +12,7 @@ namespace TwoLayerChainSim.Model.Incentives.Contracts;
 /// iteration (one round of federated learning). The lowest type has the worst data. A task publisher offers each type
 /// an item: a CPU frequency f and a reward R. The paper gives numbers without units, so any consistent units will do.
 /// </remarks>
-public sealed record ContractOptions
+internal sealed record ContractOptions
 {
     private const string Kang = "Kang 2019, Table II";
 

@@ -1,5 +1,3 @@
-#pragma warning disable CS1591 // Attributes say what choices and settings are.
-
 namespace TwoLayerChainSim.Model.Incentives.Contracts;
 
 /// <summary>
@@ -10,19 +8,19 @@ namespace TwoLayerChainSim.Model.Incentives.Contracts;
 /// Local accuracy ε, (0, 1). A worker needs log(1/ε) local iterations per round, so a higher ε stands for better data.
 /// </param>
 /// <param name="Share">Share p of the workers that are of this type, (0, 1]; all shares sum to 1.</param>
-public readonly record struct ContractType(double Accuracy, double Share);
+internal readonly record struct ContractType(double Accuracy, double Share);
 
 /// <summary>A contract's offer to one type: a reward for training at a given CPU frequency.</summary>
 /// <param name="Frequency">CPU frequency f in cycles per time unit of the contract, positive.</param>
 /// <param name="Reward">Reward R for one global iteration.</param>
-public readonly record struct ContractItem(double Frequency, double Reward);
+internal readonly record struct ContractItem(double Frequency, double Reward);
 
 /// <summary>The base of the logarithm in log(1/ε), which the paper leaves open.</summary>
 /// <remarks>
 /// A contract must give types with better data at least as high a CPU frequency. With some bases, the types' optimal
 /// frequencies break this order. Adjacent types are then <em>pooled</em>: they get one common frequency.
 /// </remarks>
-public enum IterationLogarithm
+internal enum IterationLogarithm
 {
     [Choice("Frequencies of items come out in order", "[P]")]
     Base10,

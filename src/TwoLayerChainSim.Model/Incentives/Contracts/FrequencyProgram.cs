@@ -3,7 +3,7 @@ namespace TwoLayerChainSim.Model.Incentives.Contracts;
 /// <summary>One or more adjacent worker types to which a contract assigns the same CPU frequency.</summary>
 /// <param name="First">Number of the first type, from 0.</param>
 /// <param name="Last">Number of the last type.</param>
-public readonly record struct FrequencyBlock(int First, int Last, double Frequency);
+internal readonly record struct FrequencyBlock(int First, int Last, double Frequency);
 
 /// <summary>
 /// The optimisation problem that gives a contract its CPU frequencies: maximise the task publisher's profit within the

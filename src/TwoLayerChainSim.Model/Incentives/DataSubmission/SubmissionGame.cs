@@ -18,7 +18,7 @@ namespace TwoLayerChainSim.Model.Incentives.DataSubmission;
 /// the server responds to the rule alone and does not anticipate this.
 /// </para>
 /// </remarks>
-public sealed class SubmissionGame(DataSubmissionOptions options)
+internal sealed class SubmissionGame(DataSubmissionOptions options)
 {
     /// <summary>
     /// The device's optimal rule v(s). Depending on the options, it has one of two forms. A linear rule is
@@ -151,7 +151,7 @@ public sealed class SubmissionGame(DataSubmissionOptions options)
 /// <param name="Probability">Probability g that the datum is submitted after an accepted negotiation, [0, 1].</param>
 /// <param name="ServerUtility">Utility of the server per period; 0 when nothing is accepted.</param>
 /// <param name="DeviceUtility">Utility of the device per period, at least 0; 0 when nothing is accepted.</param>
-public readonly record struct SubmissionOutcome(
+internal readonly record struct SubmissionOutcome(
     bool IsOffered, bool IsAccepted, double Profit, double Value, double Probability, double ServerUtility,
     double DeviceUtility)
 {
@@ -163,4 +163,4 @@ public readonly record struct SubmissionOutcome(
 /// <param name="Profit">s*, may lie outside [0, s̄].</param>
 /// <param name="Value">v*(s*), may lie outside [0, v̄].</param>
 /// <param name="IsWithinBounds">True when both lie within their bounds.</param>
-public readonly record struct PublishedSubmission(double Profit, double Value, bool IsWithinBounds);
+internal readonly record struct PublishedSubmission(double Profit, double Value, bool IsWithinBounds);

@@ -17,7 +17,7 @@ namespace TwoLayerChainSim.Model.Incentives.DataSubmission;
 /// <param name="Slope">Slope a of the linear rule; NaN if the rule is a jump.</param>
 /// <param name="Offset">Offset b of the linear rule, at least 0; NaN if the rule is a jump.</param>
 /// <param name="JumpsAbove">Profit above which the rule asks for v̄ instead of 0; NaN if the rule is linear.</param>
-public readonly record struct SubmissionRule(double Greatest, double Slope, double Offset, double JumpsAbove)
+internal readonly record struct SubmissionRule(double Greatest, double Slope, double Offset, double JumpsAbove)
 {
     /// <summary>True if the rule is v = a s - b, clipped to [0, v̄].</summary>
     public bool IsLinear => !double.IsNaN(Slope);

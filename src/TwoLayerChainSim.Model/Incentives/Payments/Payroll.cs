@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Model.Incentives.Payments;
 /// Makes an incentive's payments for one task. The amount of each episode is minted into the account of the task's
 /// requestor and transferred from there. The ledger is audited after every episode.
 /// </summary>
-public sealed class Payroll(int task)
+internal sealed class Payroll(int task)
 {
     private readonly TokenLedger _ledger = new();
     private readonly TokenAudit _audit = new();

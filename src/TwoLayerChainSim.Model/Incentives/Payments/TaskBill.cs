@@ -22,7 +22,7 @@ public sealed record TaskRates
 /// The bill of a task's requestor: the payments for sensing data plus the rewards for learning, aggregation and blocks.
 /// Each amount is rounded to micro-tokens before it is added, so the total is exactly the sum of the payments.
 /// </summary>
-public sealed class TaskBill(TaskRates rates)
+internal sealed class TaskBill(TaskRates rates)
 {
     private readonly SortedDictionary<Account, Tokens> _dues = new(Account.Order);
 

@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Model.Incentives.Payments;
 /// An incremental audit of a token ledger. It replays each entry of the ledger's journal once. It checks that no
 /// account was ever overdrawn, that every balance matches the journal, and that the supply equals the amount minted.
 /// </summary>
-public sealed class TokenAudit
+internal sealed class TokenAudit
 {
     private readonly SortedDictionary<Account, Int128> _expectedBalances = new(Account.Order);
     private Int128 _supply;

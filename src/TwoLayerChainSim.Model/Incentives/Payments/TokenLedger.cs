@@ -3,7 +3,7 @@ namespace TwoLayerChainSim.Model.Incentives.Payments;
 /// <summary>
 /// The result of a ledger operation; any result but <see cref="Accepted"/> leaves the ledger unchanged.
 /// </summary>
-public enum LedgerReply
+internal enum LedgerReply
 {
     /// <summary>The operation was booked.</summary>
     Accepted,
@@ -24,10 +24,10 @@ public enum LedgerReply
 /// <summary>A booked operation.</summary>
 /// <param name="From">The payer; null for minted money.</param>
 /// <param name="Amount">The amount, positive.</param>
-public readonly record struct LedgerEntry(Account? From, Account To, Tokens Amount);
+internal readonly record struct LedgerEntry(Account? From, Account To, Tokens Amount);
 
 /// <summary>A read-only view of a token ledger.</summary>
-public interface ITokenBooks
+internal interface ITokenBooks
 {
     /// <summary>The balances of all accounts that were ever paid, sorted by kind of owner and then by number.</summary>
     IReadOnlyDictionary<Account, Tokens> Balances { get; }
@@ -43,7 +43,7 @@ public interface ITokenBooks
 /// A ledger of balances in whole micro-tokens. Only minting creates money, a transfer changes exactly two balances, and
 /// an unknown account has balance 0. Its journal, the list of booked operations, suffices to verify all balances.
 /// </summary>
-public sealed class TokenLedger : ITokenBooks
+internal sealed class TokenLedger : ITokenBooks
 {
     private readonly SortedDictionary<Account, Tokens> _balances = new(Account.Order);
     private readonly List<LedgerEntry> _journal = [];

@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Model.Incentives.ReputationTrials;
 /// Random draws are keyed by publisher, worker and week, so trials with the same streams differ only by their
 /// reputation scheme.
 /// </remarks>
-public sealed class ReputationTrial
+internal sealed class ReputationTrial
 {
     private const int HonestPublishers = Publishers - CompromisedPublishers;
 
@@ -112,7 +112,7 @@ public sealed class ReputationTrial
 }
 
 /// <summary>A named way of computing reputations from opinions.</summary>
-public sealed record ReputationScheme(string Name, SubjectiveLogicOptions Logic)
+internal sealed record ReputationScheme(string Name, SubjectiveLogicOptions Logic)
 {
     /// <summary>
     /// The multi-weight subjective logic of Kang et al. 2019: fresh opinions and those of similar publishers count
@@ -136,7 +136,7 @@ public sealed record ReputationScheme(string Name, SubjectiveLogicOptions Logic)
 }
 
 /// <summary>Kind of a worker.</summary>
-public enum WorkerGroup
+internal enum WorkerGroup
 {
     /// <summary>An honest worker with good data.</summary>
     Honest,
@@ -156,8 +156,8 @@ public enum WorkerGroup
 /// Share of pairs of an honest publisher and a worker of the group that worked together, [0, 1].
 /// </param>
 /// <param name="Income">Mean income of a worker in tokens: one for each accepted update.</param>
-public readonly record struct GroupWeek(double Reputation, double SelectionRate, double Income);
+internal readonly record struct GroupWeek(double Reputation, double SelectionRate, double Income);
 
 /// <summary>A week of a reputation trial.</summary>
 /// <param name="Week">Number of the week, from 1.</param>
-public sealed record ReputationWeek(int Week, GroupWeek Honest, GroupWeek LowQuality, GroupWeek LabelFlipper);
+internal sealed record ReputationWeek(int Week, GroupWeek Honest, GroupWeek LowQuality, GroupWeek LabelFlipper);

@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Model.Incentives.ReputationTrials;
 /// Settings of the reputation experiment of Kang et al. 2019 (Table II and Sec. VII-A), in which publishers give weekly
 /// tasks to honest, low-quality and label-flipping workers.
 /// </summary>
-public sealed record ReputationTrialOptions
+internal sealed record ReputationTrialOptions
 {
     internal const int Publishers = 20;
     internal const int Workers = 100;

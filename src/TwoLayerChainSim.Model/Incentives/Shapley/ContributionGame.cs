@@ -1,5 +1,3 @@
-#pragma warning disable CS1591 // Attributes say what choices and settings are.
-
 namespace TwoLayerChainSim.Model.Incentives.Shapley;
 
 /// <summary>The way in which a set of clients is valued: by how close its training work comes to a target.</summary>
@@ -7,7 +5,7 @@ namespace TwoLayerChainSim.Model.Incentives.Shapley;
 /// Each choice is one reading (interpretation) of Eq. (5) of Wang et al. 2022 (arXiv:2202.10938), which cannot be used
 /// as printed.
 /// </remarks>
-public enum ContributionReading
+internal enum ContributionReading
 {
     [Choice("By the distance of its mean training work from the target", "arXiv:2202.10938, (5)")]
     Mean,
@@ -21,7 +19,7 @@ public enum ContributionReading
 }
 
 /// <summary>Settings for valuing a set of clients. Work is in GHz min: one minute of computing at 1 GHz.</summary>
-public sealed record ContributionOptions
+internal sealed record ContributionOptions
 {
     [Setting("Target g of the contribution in GHz min", "arXiv:2202.10938 (10)", 1e-9, 1e9,
         Name = "contribution-target-ghz-min")]
@@ -42,7 +40,7 @@ public sealed record ContributionOptions
 /// at all, so every Shapley value would be 0; <see cref="ContributionReading"/> lists the repairs.
 /// </remarks>
 /// <param name="works">Work μ of each client in GHz min, at least 0; at least one client.</param>
-public sealed class ContributionGame(IReadOnlyList<double> works, ContributionOptions options)
+internal sealed class ContributionGame(IReadOnlyList<double> works, ContributionOptions options)
 {
     /// <summary>Work μ of each client.</summary>
     public IReadOnlyList<double> Works => works;

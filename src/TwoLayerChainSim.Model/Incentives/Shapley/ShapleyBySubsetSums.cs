@@ -8,7 +8,7 @@ namespace TwoLayerChainSim.Model.Incentives.Shapley;
 /// by size and sum. Clients with equal work have equal Shapley values, so the subsets are counted once per distinct
 /// amount of work. This takes O(K N² S) steps for N clients, K distinct amounts and total work S.
 /// </remarks>
-public static class ShapleyBySubsetSums
+internal static class ShapleyBySubsetSums
 {
     /// <summary>
     /// Maximum number of players (clients). With many more, the numbers of subsets would overflow a double.

@@ -14,7 +14,7 @@ namespace TwoLayerChainSim.Model.Incentives.Shapley;
 /// <item>Mean, the distance of the set's mean work: if all clients are on one side of the target.</item>
 /// </list>
 /// </remarks>
-public static class ShapleyClosedForm
+internal static class ShapleyClosedForm
 {
     /// <summary>Computes the Shapley value of each client, or returns null if the game has no closed form.</summary>
     public static double[]? Of(ContributionGame game)

@@ -6,7 +6,7 @@ namespace TwoLayerChainSim.Model.Incentives.Shapley;
 /// Shapley values of any game with N players, computed from the definition by enumerating all sets in O(2^N N) (Eq. (4)
 /// of arXiv:2202.10938).
 /// </summary>
-public static class ShapleyEnumeration
+internal static class ShapleyEnumeration
 {
     /// <summary>Maximum number of players for enumeration.</summary>
     public const int MostPlayers = 20;

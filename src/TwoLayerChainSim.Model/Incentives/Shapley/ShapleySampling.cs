@@ -8,7 +8,7 @@ namespace TwoLayerChainSim.Model.Incentives.Shapley;
 /// The estimates are unbiased. Their sum equals the sum of the true Shapley values. Every order is evaluated up to its
 /// last client. Stopping early would bias the estimates, because a further client can also lower the value.
 /// </remarks>
-public static class ShapleySampling
+internal static class ShapleySampling
 {
     /// <summary>Estimates each client's Shapley value and its standard error.</summary>
     /// <param name="orders">Number of random orders, at least 2.</param>

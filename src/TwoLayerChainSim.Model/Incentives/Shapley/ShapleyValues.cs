@@ -1,7 +1,7 @@
 namespace TwoLayerChainSim.Model.Incentives.Shapley;
 
 /// <summary>The method that computed a set of Shapley values.</summary>
-public enum ShapleyMethod
+internal enum ShapleyMethod
 {
     /// <summary>A formula, see <see cref="ShapleyClosedForm"/>.</summary>
     ClosedForm,
@@ -21,7 +21,7 @@ public enum ShapleyMethod
 /// <summary>The Shapley values of clients and their resulting shares of the training budget.</summary>
 /// <param name="Values">The value of each client; negative if it tends to move sets away from the target.</param>
 /// <param name="StandardErrors">Standard errors of the values; 0 when they are exact.</param>
-public sealed record ShapleyValues(
+internal sealed record ShapleyValues(
     IReadOnlyList<double> Values, IReadOnlyList<double> StandardErrors, ShapleyMethod Method)
 {
     /// <summary>

@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 /// The model owner (task publisher) is the game's <em>leader</em> and quotes prices for CPU time. It first tries to
 /// hire a client as quoted, then at new prices, and then for less work.
 /// </remarks>
-public enum ClientDecision
+internal enum ClientDecision
 {
     /// <summary>The client works at the prices first quoted.</summary>
     AsQuoted,
@@ -35,7 +35,7 @@ public enum ClientDecision
 /// <param name="Bounds">The upper bounds on its payments.</param>
 /// <param name="Prices">The last prices offered to it; null if there were none.</param>
 /// <param name="Reply">Its CPU frequencies, payments and utility.</param>
-public sealed record ClientOutcome(
+internal sealed record ClientOutcome(
     ClientDecision Decision, string Reason, ClientWork Work, PaymentBounds Bounds, Prices? Prices, ClientReply Reply)
 {
     /// <summary>True if the client works in this round.</summary>
@@ -47,7 +47,7 @@ public sealed record ClientOutcome(
 /// <param name="ModelOwnerUtility">
 /// Value of the model minus the weighted time and payments of the participants, Eq. (2) of arXiv:2202.10938.
 /// </param>
-public sealed record StackelbergOutcome(IReadOnlyList<ClientOutcome> Clients, double ModelOwnerUtility)
+internal sealed record StackelbergOutcome(IReadOnlyList<ClientOutcome> Clients, double ModelOwnerUtility)
 {
     /// <summary>
     /// Sum of all payments. It stays within the budget with optimal prices (<see cref="LeaderRule.Exact"/>) or capped

@@ -6,7 +6,7 @@ namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 /// mining. It is paid per minute of each, and each of the two payments has an upper limit. The client pays for its own
 /// energy. Equation numbers refer to that paper.
 /// </remarks>
-public enum ReplyKind
+internal enum ReplyKind
 {
     /// <summary>
     /// The client trains as fast as it can. Its CPU limits the frequency, and the price must cover the energy, Eq. (8).
@@ -56,7 +56,7 @@ public enum ReplyKind
 /// When the client takes no part, all amounts are 0. The exception is a reply computed by the paper's Theorem 3.1,
 /// which may keep the amounts of its infeasible solution.
 /// </remarks>
-public readonly record struct ClientReply(
+internal readonly record struct ClientReply(
     ReplyKind Kind, double TrainingMinutes, double MiningMinutes, double TrainingGhz, double MiningGhz,
     double TrainingPaid, double MiningPaid, double Utility)
 {

@@ -1,5 +1,3 @@
-#pragma warning disable CS1591 // Attributes say what choices and settings are.
-
 namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 
 /// <summary>
@@ -10,7 +8,7 @@ namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 /// A client's two tasks are training and mining. Problem 1 and Theorem 3.1 are those of Wang et al. 2022; see
 /// <c>ClientStrategy</c>.
 /// </remarks>
-public enum ClientRule
+internal enum ClientRule
 {
     [Choice("Best frequencies, neither task at a loss: Problem 1", "[P] numerical optimum")]
     Exact,
@@ -33,7 +31,7 @@ public enum ClientRule
 /// its utility, Eq. (1), with no loss in training, Eq. (8), or in mining, Eq. (9).
 /// Work is measured in GHz minutes, the product of a frequency and a duration.
 /// </remarks>
-public static class ClientStrategy
+internal static class ClientStrategy
 {
     /// <summary>
     /// The relative tolerance within which a loss counts as a rounding error. It is needed because the paper's prices

@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 /// <remarks>
 /// Frequencies q are in GHz, durations t in minutes, and work w in GHz min (6e10 cycles), so q = w / t.
 /// </remarks>
-public readonly record struct ClientWork
+internal readonly record struct ClientWork
 {
     /// <summary>Work of training μ in GHz min, at least 0: iterations times cycles per sample times samples.</summary>
     public required double TrainingGhzMinutes { get; init; }

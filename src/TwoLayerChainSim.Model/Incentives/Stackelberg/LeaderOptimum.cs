@@ -11,7 +11,7 @@ namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 /// Clients that follow Theorem 3.1 of Wang et al. 2022 (arXiv:2202.10938) choose the same frequencies.
 /// </remarks>
 /// <param name="Prices">The prices per minute of training and of mining that exactly cover their energy.</param>
-public readonly record struct LeaderOptimum(double TrainingMinutes, double MiningMinutes, Prices Prices)
+internal readonly record struct LeaderOptimum(double TrainingMinutes, double MiningMinutes, Prices Prices)
 {
     /// <summary>Computes the optimal durations and prices for a client.</summary>
     /// <param name="bounds">Upper bounds on the payments to the client.</param>

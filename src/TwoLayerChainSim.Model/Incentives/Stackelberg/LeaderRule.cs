@@ -1,5 +1,3 @@
-#pragma warning disable CS1591 // The enum members need no XML comments, because their [Choice] texts describe them.
-
 namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 
 /// <summary>
@@ -9,7 +7,7 @@ namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 /// The owner pays for training and for mining, and each payment has an upper bound. Theorems refer to Wang et al. 2022
 /// (arXiv:2202.10938), whose Problem 2 is the owner's optimisation.
 /// </remarks>
-public enum LeaderRule
+internal enum LeaderRule
 {
     [Choice("The lowest prices a device accepts: the optimum of Problem 2", "[P] closed form")]
     Exact,
@@ -35,7 +33,7 @@ public enum LeaderRule
 /// Symbols: μ and ψ are the client's training and mining work, T its deadline, ρ its chip's energy constant, R_t and
 /// R_m the bounds on the two payments, and pt and pm the two prices.
 /// </remarks>
-public static class LeaderPricing
+internal static class LeaderPricing
 {
     /// <summary>Returns the prices that the model owner offers a client.</summary>
     /// <param name="work">Work, deadline and chip of the client, as the model owner knows them.</param>

@@ -13,7 +13,7 @@ namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 /// training work.
 /// </remarks>
 /// <param name="clients">The clients, at least one.</param>
-public sealed class StackelbergGame(StackelbergOptions options, IReadOnlyList<ClientWork> clients)
+internal sealed class StackelbergGame(StackelbergOptions options, IReadOnlyList<ClientWork> clients)
 {
     /// <summary>
     /// Number of random client orders over which Shapley values are estimated if no exact method fits.

@@ -12,7 +12,7 @@ namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 /// <param name="streams">
 /// The run's random streams. The game splits the budget by the devices' Shapley values, and may have to sample them.
 /// </param>
-public sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions options, RandomStreams streams)
+internal sealed class StackelbergIncentive(int task, StackelbergIncentiveOptions options, RandomStreams streams)
     : IIncentive, IPublisherUtility, IMayOverspend, IPricesWork
 {
     /// <summary>This incentive's entry in <see cref="IncentiveCatalog"/>.</summary>

@@ -11,7 +11,7 @@ namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 /// of work, but an episode here needs about 0.01 GHz min, so the default amounts differ. A number in parentheses in a
 /// source is the paper's value.
 /// </remarks>
-public sealed record StackelbergIncentiveOptions
+internal sealed record StackelbergIncentiveOptions
 {
     private const string Wang = "arXiv:2202.10938";
 

@@ -1,11 +1,9 @@
-#pragma warning disable CS1591 // The [Choice] and [Setting] attributes document the members that lack XML comments.
-
 using TwoLayerChainSim.Model.Incentives.Shapley;
 
 namespace TwoLayerChainSim.Model.Incentives.Stackelberg;
 
 /// <summary>The function that gives a model's worth to its owner from the total training work X.</summary>
-public enum ModelValue
+internal enum ModelValue
 {
     // Each description is the formula; "value-scale X" means value-scale times X.
     [Choice("value-scale X", "[P]")]
@@ -26,7 +24,7 @@ public enum ModelValue
 /// A round is one episode. Work is in GHz min: one minute of computing at 1 GHz. The names "eta" and "xi" are the
 /// paper's symbols. A source gives the paper's value in parentheses.
 /// </remarks>
-public sealed record StackelbergOptions
+internal sealed record StackelbergOptions
 {
     private const string Wang = "arXiv:2202.10938";
 

@@ -33,7 +33,7 @@ public enum LeaderPolicy
 }
 
 /// <summary>Converts a <see cref="LeaderPolicy"/> to probabilities of cooperation.</summary>
-public static class LeaderStrategies
+internal static class LeaderStrategies
 {
     /// <summary>
     /// Returns the policy's memory-one strategy: the probability that the leader cooperates after each outcome of the

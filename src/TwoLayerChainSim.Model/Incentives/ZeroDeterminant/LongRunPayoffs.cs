@@ -10,7 +10,7 @@ namespace TwoLayerChainSim.Model.Incentives.ZeroDeterminant;
 /// <param name="Law">The stationary distribution of the four outcomes.</param>
 /// <param name="Leader">Expected payoff E_b of the leader per round.</param>
 /// <param name="Requestor">Expected payoff E_r of the requestor per round.</param>
-public readonly record struct LongRunPayoffs(PerOutcome Law, double Leader, double Requestor)
+internal readonly record struct LongRunPayoffs(PerOutcome Law, double Leader, double Requestor)
 {
     /// <summary>Computes the stationary distribution and the payoffs.</summary>
     /// <param name="game">The payoffs of both players for each outcome.</param>

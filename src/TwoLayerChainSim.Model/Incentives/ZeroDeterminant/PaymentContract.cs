@@ -4,10 +4,10 @@ namespace TwoLayerChainSim.Model.Incentives.ZeroDeterminant;
 /// <param name="Rounds">Number of rounds played.</param>
 /// <param name="Last">Outcome of the last round; mutual cooperation before the first.</param>
 /// <param name="Mix">The requestor's mixed strategy: its probabilities of paying in the next round.</param>
-public readonly record struct PaymentState(long Rounds, PaymentOutcome Last, RequestorMix Mix);
+internal readonly record struct PaymentState(long Rounds, PaymentOutcome Last, RequestorMix Mix);
 
 /// <summary>One round of the game.</summary>
-public readonly record struct PaymentRound(PaymentOutcome Outcome, double LeaderPayoff, double RequestorPayoff);
+internal readonly record struct PaymentRound(PaymentOutcome Outcome, double LeaderPayoff, double RequestorPayoff);
 
 /// <summary>The smart contract that plays the leader's side of the repeated payment game of Hu et al. 2021.</summary>
 /// <remarks>
@@ -23,7 +23,7 @@ public readonly record struct PaymentRound(PaymentOutcome Outcome, double Leader
 /// </param>
 /// <param name="streams">The run's random streams; "payment" is used, by requestor and round.</param>
 /// <param name="rate">Step size with which requestors adapt their mix, positive.</param>
-public sealed class PaymentContract(
+internal sealed class PaymentContract(
     PaymentGameOptions game, PerOutcome leader, RequestorPolicy requestorPolicy, RequestorMix firstMix,
     RandomStreams streams, double rate = 0.02)
 {

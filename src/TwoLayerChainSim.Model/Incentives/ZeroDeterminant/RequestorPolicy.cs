@@ -31,7 +31,7 @@ public enum RequestorPolicy
 /// </summary>
 /// <param name="AfterCooperation">q1, when the leader cooperated, [0, 1].</param>
 /// <param name="AfterDefection">q2, when the leader defected, [0, 1].</param>
-public readonly record struct RequestorMix(double AfterCooperation, double AfterDefection)
+internal readonly record struct RequestorMix(double AfterCooperation, double AfterDefection)
 {
     /// <summary>
     /// Minimum distance from 0 and 1 at which the gradient is taken. At exactly 0 or 1 the game can lack a unique

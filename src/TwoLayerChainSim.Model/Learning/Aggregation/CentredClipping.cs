@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Model.Learning.Aggregation;
 /// coordinate-wise median and takes three steps. Each step computes the offset from the centre to every update, clips
 /// the offsets to their median norm, and moves the centre by their mean. Sample counts are ignored.
 /// </summary>
-public sealed class CentredClipping : IAggregationRule
+internal sealed class CentredClipping : IAggregationRule
 {
     private const int Steps = 3;
 

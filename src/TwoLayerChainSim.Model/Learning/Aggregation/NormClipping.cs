@@ -6,7 +6,7 @@ namespace TwoLayerChainSim.Model.Learning.Aggregation;
 /// The aggregation rule that clips updates to the median norm of the round, then applies federated averaging (after Sun
 /// et al. 2019).
 /// </summary>
-public sealed class NormClipping : IAggregationRule
+internal sealed class NormClipping : IAggregationRule
 {
     /// <inheritdoc/>
     public ImmutableArray<ModelUpdate> Combine(ImmutableArray<ModelUpdate> updates, Span<float> aggregate)

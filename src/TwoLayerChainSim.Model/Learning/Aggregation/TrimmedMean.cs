@@ -5,7 +5,7 @@ namespace TwoLayerChainSim.Model.Learning.Aggregation;
 /// f largest values. If 2f reaches the number of updates, the result is the median.
 /// </summary>
 /// <param name="trimmed">Returns f, given the number of updates.</param>
-public sealed class TrimmedMean(Func<int, int> trimmed) : IAggregationRule
+internal sealed class TrimmedMean(Func<int, int> trimmed) : IAggregationRule
 {
     /// <summary>
     /// The coordinate-wise median: the mean that trims as much as possible, leaving the middle one or two values.

@@ -6,7 +6,7 @@ namespace TwoLayerChainSim.Model.Learning.Aggregation;
 /// The format check before every aggregation. It rejects malformed updates and sorts the others by device number, so
 /// that arrival order cannot affect floating-point sums.
 /// </summary>
-public static class UpdateScreen
+internal static class UpdateScreen
 {
     /// <summary>Separates well-formed from malformed updates.</summary>
     /// <param name="updates">The updates in any order; device numbers are unique.</param>
@@ -52,5 +52,5 @@ public static class UpdateScreen
 /// <summary>The result of <see cref="UpdateScreen.Screen"/>.</summary>
 /// <param name="Accepted">Well-formed updates by ascending device number.</param>
 /// <param name="Refused">Malformed updates by ascending device number.</param>
-public sealed record ScreenedUpdates(
+internal sealed record ScreenedUpdates(
     ImmutableArray<ModelUpdate> Accepted, ImmutableArray<RefusedUpdate> Refused);

@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Model.Learning;
 /// followed by 32 × 32 red, green and blue planes. The reader interleaves the channels, as
 /// <see cref="ConvolutionalNetwork"/> expects.
 /// </summary>
-public static class CifarReader
+internal static class CifarReader
 {
     private const int Pixels = 32 * 32;
     private const int Channels = 3;

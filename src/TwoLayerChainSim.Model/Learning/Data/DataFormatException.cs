@@ -4,4 +4,4 @@ namespace TwoLayerChainSim.Model.Learning;
 /// The error for an unusable data file. Its message tells the user the file, the position, the value found and the
 /// value expected.
 /// </summary>
-public sealed class DataFormatException(string message) : Exception(message);
+internal sealed class DataFormatException(string message) : Exception(message);

@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Model.Learning;
 /// and the two test files, whose names have <c>t10k</c> in place of <c>train</c>. Files may be gzipped, have a dot
 /// instead of the hyphen before <c>idx</c>, or lie in subfolders as torchvision and Kaggle store them.
 /// </summary>
-public static class IdxReader
+internal static class IdxReader
 {
     /// <summary>Loads the training and the test images of a directory.</summary>
     /// <param name="classCount">Number of classes; labels must be below it. Default 10.</param>

@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Model.Learning;
 /// The part of a data set that one device or MEC node trains on, with the labels to learn. An honest device has the
 /// true labels. A label-poisoning attack replaces them by <see cref="WithLabels"/>, which affects no other shard.
 /// </summary>
-public sealed class TrainingShard
+internal sealed class TrainingShard
 {
     private readonly ImmutableArray<int> _indices;
     private readonly ImmutableArray<byte> _labels;

@@ -10,7 +10,7 @@ namespace TwoLayerChainSim.Model.Learning;
 /// <remarks>
 /// Tuned so that a 784-32-10 multilayer perceptron trained on 10,000 images reaches 90-97 % test accuracy, as on MNIST.
 /// </remarks>
-public static class GeneratedDigits
+internal static class GeneratedDigits
 {
     /// <summary>Width and height of an image in pixels.</summary>
     public const int Side = 28;

@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Model.Learning;
 /// A small convolutional network: two ReLU convolutions (8 filters of 5 × 5, then 16 of 3 × 3, both with stride 2
 /// instead of pooling) and two dense layers (64 units, then the classes). It has 27,690 parameters for 28 × 28 images.
 /// </summary>
-public sealed class ConvolutionalNetwork : IModel
+internal sealed class ConvolutionalNetwork : IModel
 {
     private const int HiddenUnits = 64;
 

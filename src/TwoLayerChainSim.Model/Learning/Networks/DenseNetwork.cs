@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Model.Learning;
 /// Fully connected network with ReLU between the layers and softmax cross-entropy at the end. Without a hidden layer it
 /// is softmax regression.
 /// </summary>
-public sealed class DenseNetwork : IModel
+internal sealed class DenseNetwork : IModel
 {
     /// <summary>Creates a network with the given layer widths.</summary>
     /// <param name="widths">

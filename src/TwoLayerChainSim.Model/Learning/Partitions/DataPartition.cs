@@ -3,7 +3,7 @@ namespace TwoLayerChainSim.Model.Learning;
 /// <summary>The division of a training set among devices and validation sets. No sample is used twice.</summary>
 /// <param name="Devices">Sample indices of each device, at least one per device.</param>
 /// <param name="ValidationSets">Sample indices of each held-out validation set.</param>
-public sealed record DataPartition(
+internal sealed record DataPartition(
     ImmutableArray<ImmutableArray<int>> Devices, ImmutableArray<ImmutableArray<int>> ValidationSets)
 {
     /// <summary>Divides a training set at random.</summary>

@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Model.Learning;
 /// The identically distributed (IID) partition: each device gets a random subset of the training set. Sizes differ by
 /// at most one.
 /// </summary>
-public sealed record IidPartition : IDataPartitioner
+internal sealed record IidPartition : IDataPartitioner
 {
     /// <inheritdoc/>
     /// <remarks>

@@ -2,4 +2,4 @@ namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>The error for a training set that is too small for the requested partition.</summary>
 /// <param name="message">The required and available numbers of samples, for the user.</param>
-public sealed class NotEnoughSamplesException(string message) : Exception(message);
+internal sealed class NotEnoughSamplesException(string message) : Exception(message);

@@ -1,7 +1,7 @@
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>The amounts of training data for devices and validation sets.</summary>
-public sealed record PartitionOptions
+internal sealed record PartitionOptions
 {
     /// <summary>Number of devices, at least 1.</summary>
     public required int Devices { get; init; }

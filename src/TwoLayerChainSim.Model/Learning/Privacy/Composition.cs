@@ -6,7 +6,7 @@ namespace TwoLayerChainSim.Model.Learning.Privacy;
 /// The optimal composition of differentially private releases that each have the same (epsilon, delta) guarantee
 /// (Kairouz, Oh and Viswanath 2015, Theorem 3.3).
 /// </summary>
-public static class Composition
+internal static class Composition
 {
     /// <summary>The relative rounding error that is forgiven when a delta is compared with its limit.</summary>
     private const double Tolerance = 1e-12;

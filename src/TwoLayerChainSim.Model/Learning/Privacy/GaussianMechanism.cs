@@ -3,7 +3,7 @@ using MathNet.Numerics;
 namespace TwoLayerChainSim.Model.Learning.Privacy;
 
 /// <summary>The way two neighbouring data sets differ in a differential-privacy guarantee.</summary>
-public enum Neighbours
+internal enum Neighbours
 {
     /// <summary>One data set has an extra record (data item); the worse of the two cases below counts.</summary>
     Either,
@@ -19,7 +19,7 @@ public enum Neighbours
 /// The exact differential-privacy analysis of Gaussian noise (Balle and Wang 2018, Theorem 8). <em>Noise</em> is the
 /// standard deviation divided by the sensitivity, the maximum effect of one record on the released sum.
 /// </summary>
-public static class GaussianMechanism
+internal static class GaussianMechanism
 {
     /// <summary>The value at which <see cref="FindSmallest"/> stops looking for an upper end of its interval.</summary>
     private const double SearchLimit = 1e9;

@@ -1,10 +1,9 @@
-#pragma warning disable CS1591 // The Choice and Setting attributes document the members.
 using MathNet.Numerics.RootFinding;
 
 namespace TwoLayerChainSim.Model.Learning.Privacy;
 
 /// <summary>The method that computes the total privacy cost of many releases.</summary>
-public enum Accountant
+internal enum Accountant
 {
     [Choice(
         "The true epsilon: the distribution of the privacy loss, composed numerically", "Gopi 2021, arXiv 2106.02848")]
@@ -27,7 +26,7 @@ public enum Accountant
 /// </remarks>
 /// <param name="Noise">Standard deviation over sensitivity, above 0.</param>
 /// <param name="Rate">Probability with which each record takes part in a release (Poisson sampling), (0, 1].</param>
-public readonly record struct SampledGaussian(double Noise, double Rate = 1)
+internal readonly record struct SampledGaussian(double Noise, double Rate = 1)
 {
     /// <summary>
     /// The orders of Rényi divergence to try: 1.1, 1.2 ... 10.9 and 12, 13 ... 63, as in the library Opacus, and then

@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Model.Learning.Quality;
 /// </summary>
 /// <param name="threshold">Minimum cosine to the reference, in [-1, 1].</param>
 /// <param name="normBound">Maximum norm as a multiple of the reference's norm, positive.</param>
-public sealed class ReferenceCheck(double threshold, double normBound)
+internal sealed class ReferenceCheck(double threshold, double normBound)
 {
     /// <summary>Minimum cosine at which an update counts as a noisy copy of another.</summary>
     private const double CopyCosine = 0.99;

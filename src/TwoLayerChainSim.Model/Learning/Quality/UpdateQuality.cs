@@ -4,7 +4,7 @@ using TwoLayerChainSim.Model.Learning.Aggregation;
 namespace TwoLayerChainSim.Model.Learning.Quality;
 
 /// <summary>The entry point of the update checks, which validate the model updates of a cell.</summary>
-public static class UpdateQuality
+internal static class UpdateQuality
 {
     /// <summary>Validates updates with the selected check.</summary>
     /// <remarks>This method remembers no earlier updates; a learning task does.</remarks>
@@ -112,7 +112,7 @@ public static class UpdateQuality
 }
 
 /// <summary>A validator of model updates. It holds the global model and clean samples.</summary>
-public interface IJudge
+internal interface IJudge
 {
     /// <summary>Number of the episode in which the updates were made.</summary>
     int Episode { get; }

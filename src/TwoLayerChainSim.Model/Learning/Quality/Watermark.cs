@@ -13,7 +13,7 @@ namespace TwoLayerChainSim.Model.Learning.Quality;
 /// devices use that one sequence, each with its own cyclic shift, which changes in each episode. Attackers that compute
 /// the shifts are not modelled.
 /// </remarks>
-public static class Watermark
+internal static class Watermark
 {
     /// <summary>The period of the sequence.</summary>
     public const int Period = (1 << 15) - 1;

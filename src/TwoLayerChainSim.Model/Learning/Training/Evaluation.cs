@@ -3,7 +3,7 @@ namespace TwoLayerChainSim.Model.Learning;
 /// <summary>
 /// An evaluator of model parameters on labelled images. It reuses its buffers and is not thread-safe.
 /// </summary>
-public sealed class Evaluation(IModel model)
+internal sealed class Evaluation(IModel model)
 {
     private const int BatchSize = 64;
     private readonly IModelWorkspace _workspace = model.CreateWorkspace(BatchSize);

@@ -1,7 +1,7 @@
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>Trains and scores the models of a learning task, with the built-in training or a user's program.</summary>
-public interface ITrainer
+internal interface ITrainer
 {
     /// <summary>The size of the model, which determines transfer and training times.</summary>
     IModelSize Model { get; }
@@ -32,7 +32,7 @@ public interface ITrainer
 
 /// <summary>Trains and scores a built-in model inside the simulator's process.</summary>
 /// <param name="threads">Number of devices that train in parallel, at least 1; does not change results.</param>
-public sealed class BuiltInTrainer(IModel model, TrainingOptions options, int threads) : ITrainer
+internal sealed class BuiltInTrainer(IModel model, TrainingOptions options, int threads) : ITrainer
 {
     private readonly ParallelTraining _training = new(model, options, threads);
     private readonly Evaluation _evaluation = new(model);

@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Model.Learning;
 /// Local training of one device at a time by mini-batch stochastic gradient descent. It reuses its buffers and is not
 /// thread-safe. The result depends only on the arguments, never on earlier calls.
 /// </summary>
-public sealed class LocalTraining(IModel model, TrainingOptions options)
+internal sealed class LocalTraining(IModel model, TrainingOptions options)
 {
     /// <summary>
     /// The number of images by which prefetching into the processor's cache runs ahead of reading. Without prefetching,
@@ -150,4 +150,4 @@ public sealed class LocalTraining(IModel model, TrainingOptions options)
 /// <param name="MeanLoss">
 /// Mean cross-entropy in nats over the last epoch. Each batch is measured before the gradient step that it causes.
 /// </param>
-public readonly record struct TrainingReport(int Samples, double MeanLoss);
+internal readonly record struct TrainingReport(int Samples, double MeanLoss);

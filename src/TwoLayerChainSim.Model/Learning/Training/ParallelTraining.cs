@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Model.Learning;
 /// do not depend on the number of threads. Each thread's scratch memory is reused across episodes.
 /// </summary>
 /// <param name="threads">Largest number of devices that train at the same time, at least 1.</param>
-public sealed class ParallelTraining(IModel model, TrainingOptions options, int threads)
+internal sealed class ParallelTraining(IModel model, TrainingOptions options, int threads)
 {
     /// <summary>The trainers, with their buffers, that no thread is using at the moment.</summary>
     private readonly ConcurrentStack<LocalTraining> _idle = new();
@@ -41,7 +41,7 @@ public sealed class ParallelTraining(IModel model, TrainingOptions options, int 
 /// <param name="Update">
 /// Receives the trained minus the initial parameters. The caller owns the buffer and may reuse it.
 /// </param>
-public sealed record TrainingTask(TrainingShard Shard, RandomStream Stream, Memory<float> Update)
+internal sealed record TrainingTask(TrainingShard Shard, RandomStream Stream, Memory<float> Update)
 {
     /// <summary>The initial parameters; null for the global model.</summary>
     public float[]? Start { get; init; }

@@ -11,7 +11,7 @@ namespace TwoLayerChainSim.Model.Schemes.BladeFl;
 /// clients. They spread their updates from peer to peer, each aggregates them, and all start to mine at once. The other
 /// clients verify the winner's block by recomputing its model.
 /// </summary>
-public sealed class BladeFlScheme : IScheme, ITracksExposure
+internal sealed class BladeFlScheme : IScheme, ITracksExposure
 {
     /// <summary>The scheme's catalogue entry.</summary>
     public static SchemeEntry Entry { get; } = new(

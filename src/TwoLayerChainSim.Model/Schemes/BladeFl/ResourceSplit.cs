@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Model.Schemes.BladeFl;
 /// A task has K rounds, each of τ training epochs of duration t_T and one block of mining time t_B. They must fit into
 /// the task's total time T_sum: K (τ t_T + t_B) ≤ T_sum.
 /// </remarks>
-public static class ResourceSplit
+internal static class ResourceSplit
 {
     /// <summary>Returns the maximum number of rounds K that fit into the task's time.</summary>
     /// <param name="total">The task's total time T_sum.</param>

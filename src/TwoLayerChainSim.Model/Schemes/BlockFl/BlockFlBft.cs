@@ -11,7 +11,7 @@ namespace TwoLayerChainSim.Model.Schemes.BlockFl;
 /// update to every device. The devices then agree on a block (by PBFT by default), and MEC nodes relay each message.
 /// </summary>
 /// <remarks>The proposal carries only digests, because the devices already hold the updates.</remarks>
-public sealed class BlockFlBft : IScheme, ITracksExposure
+internal sealed class BlockFlBft : IScheme, ITracksExposure
 {
     /// <summary>The scheme's catalogue entry.</summary>
     public static SchemeEntry Entry { get; } = new(

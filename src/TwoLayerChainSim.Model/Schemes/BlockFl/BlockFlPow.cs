@@ -13,7 +13,7 @@ namespace TwoLayerChainSim.Model.Schemes.BlockFl;
 /// verify only the training time, not the quality of an update. Unlike in the paper, a device keeps its own MEC node as
 /// its miner instead of drawing one in every episode.
 /// </remarks>
-public sealed class BlockFlPow : IScheme, ITracksExposure
+internal sealed class BlockFlPow : IScheme, ITracksExposure
 {
     /// <summary>The scheme's catalogue entry.</summary>
     public static SchemeEntry Entry { get; } = new(

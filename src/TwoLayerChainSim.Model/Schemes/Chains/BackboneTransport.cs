@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// A transport that carries a committee's consensus messages over the backbone, one copy per receiver.
 /// </summary>
 /// <param name="nodes">The backbone node of each replica, by replica index.</param>
-public class BackboneTransport(BackboneNetwork backbone, ImmutableArray<int> nodes) : ICommitteeTransport
+internal class BackboneTransport(BackboneNetwork backbone, ImmutableArray<int> nodes) : ICommitteeTransport
 {
     private readonly HashSet<CopyInTransit> _inTransit = [];
 

@@ -1,10 +1,9 @@
-#pragma warning disable CS1591 // The Choice attributes document the members; "[P]" marks this project's own terms.
 using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>The state of a ledger at the end of a run, from best to worst.</summary>
-public enum VerdictKind
+internal enum VerdictKind
 {
     [Choice("All checks passed and the last block was decided", "[P]")]
     SafeAndLive,
@@ -23,7 +22,7 @@ public enum VerdictKind
 /// <remarks>A decision is an attempt of the ledger's committee or miners to agree on one block.</remarks>
 /// <param name="Chain">The name of the ledger.</param>
 /// <param name="Blocks">The number of blocks on it.</param>
-public sealed record ChainVerdict(string Chain, int Blocks, VerdictKind Kind)
+internal sealed record ChainVerdict(string Chain, int Blocks, VerdictKind Kind)
 {
     /// <summary>
     /// The time of the last appended block if the ledger ended in a stall (see <c>Stalls</c>); null if the ledger was

@@ -6,7 +6,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// Estimates of the processor cycles that one member spends on a consensus decision. Incentives use them as the
 /// member's cost of taking part. Times become cycles at <see cref="DeviceOptions.ReferenceFrequencyHz"/>.
 /// </summary>
-public static class ExpectedWork
+internal static class ExpectedWork
 {
     /// <summary>
     /// Returns the cycles to process a member's average share of the messages of a fault-free decision.

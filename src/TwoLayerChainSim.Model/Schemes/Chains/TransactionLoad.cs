@@ -11,7 +11,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <remarks>A proposal is held back at a receiver until that receiver has every batch that the leader had.</remarks>
 /// <param name="nodes">The backbone node of each replica, by replica index.</param>
 /// <param name="isOver">Returns true once no further batches should be created.</param>
-public sealed class TransactionLoad(
+internal sealed class TransactionLoad(
     Simulator simulator, BackboneNetwork backbone, ImmutableArray<int> nodes, TransactionOptions options,
     Func<bool> isOver)
     : BackboneTransport(backbone, nodes), IEventHandler

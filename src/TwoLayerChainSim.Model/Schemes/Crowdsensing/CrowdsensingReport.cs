@@ -4,7 +4,7 @@ using TwoLayerChainSim.Model.Incentives.ZeroDeterminant;
 namespace TwoLayerChainSim.Model.Schemes.Crowdsensing;
 
 /// <summary>The results of an episode that only the crowdsensing scheme reports.</summary>
-public sealed record CrowdsensingReport
+internal sealed record CrowdsensingReport
 {
     /// <summary>Number of negotiations between devices and edge servers about the sale of a sensing datum.</summary>
     public int Negotiations { get; init; }
@@ -59,7 +59,7 @@ public sealed record CrowdsensingReport
 /// The expected payoffs per round if the requestor keeps that strategy forever. It is null if they depend on how the
 /// game began, as when each player copies the other's moves.
 /// </param>
-public sealed record SettlementReport(
+internal sealed record SettlementReport(
     Tokens Billed, Tokens Paid, PaymentRound Game, RequestorMix Mix, LongRunPayoffs? LongRun)
 {
     /// <summary>True if the leader cooperated, that is, delivered the model to the requestor.</summary>

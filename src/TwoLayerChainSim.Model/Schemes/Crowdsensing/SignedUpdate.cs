@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Model.Schemes.Crowdsensing;
 /// <param name="Sender">
 /// The number under which the ledger knows the edge server that the update claims to come from. The claim may be false.
 /// </param>
-public sealed record SignedUpdate(int Task, int Round, int Sender, LocalUpdate Update, Signature Signature)
+internal sealed record SignedUpdate(int Task, int Round, int Sender, LocalUpdate Update, Signature Signature)
 {
     /// <summary>Signs an update.</summary>
     /// <param name="sender">The number under which the ledger knows the signing edge server.</param>

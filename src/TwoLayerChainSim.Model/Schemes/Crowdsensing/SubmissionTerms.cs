@@ -13,7 +13,7 @@ namespace TwoLayerChainSim.Model.Schemes.Crowdsensing;
 /// <param name="Payment">
 /// The price of a submitted datum. It is the sum of two negotiated amounts: the datum's value and the device's profit.
 /// </param>
-public readonly record struct SubmissionTerms(bool IsOffered, bool IsAccepted, double Probability, Tokens Payment)
+internal readonly record struct SubmissionTerms(bool IsOffered, bool IsAccepted, double Probability, Tokens Payment)
 {
     /// <summary>Solves the negotiation between one device and its server.</summary>
     /// <param name="options">The parameters of the negotiation, with the privacy leakage of this device's data.</param>

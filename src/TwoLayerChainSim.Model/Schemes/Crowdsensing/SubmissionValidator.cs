@@ -3,7 +3,7 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Model.Schemes.Crowdsensing;
 
 /// <summary>The result of the leader's check of a submitted update.</summary>
-public enum SubmissionVerdict
+internal enum SubmissionVerdict
 {
     /// <summary>The update is valid and is aggregated.</summary>
     Valid,
@@ -26,7 +26,7 @@ public enum SubmissionVerdict
 /// It keeps the valid submissions and counts the verdicts.
 /// </summary>
 /// <param name="registered">The node numbers of the task's edge servers. No other node may submit an update.</param>
-public sealed class SubmissionValidator(KeyRing keys, int task, int round, ImmutableArray<int> registered)
+internal sealed class SubmissionValidator(KeyRing keys, int task, int round, ImmutableArray<int> registered)
 {
     private static readonly int VerdictCount = Enum.GetValues<SubmissionVerdict>().Length;
 

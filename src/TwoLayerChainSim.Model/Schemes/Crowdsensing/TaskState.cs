@@ -8,7 +8,7 @@ namespace TwoLayerChainSim.Model.Schemes.Crowdsensing;
 /// A round is an episode. The edge servers are the MEC nodes. They train the model. The committee and its leader
 /// are edge servers too.
 /// </remarks>
-public enum TaskState
+internal enum TaskState
 {
     /// <summary>The task is on the chain with its initial model, and no round has begun.</summary>
     Published,
@@ -36,7 +36,7 @@ public enum TaskState
 }
 
 /// <summary>The state machine of a crowdsensing task; it rejects invalid transitions.</summary>
-public sealed class TaskProgress
+internal sealed class TaskProgress
 {
     /// <summary>The task's current state.</summary>
     public TaskState State { get; private set; } = TaskState.Published;

@@ -10,7 +10,7 @@ namespace TwoLayerChainSim.Model.Schemes.FlChain;
 /// <remarks>
 /// A channel is the paper's term for the ledger of one task. In a variant, it has all MEC nodes.
 /// </remarks>
-public abstract class FlChainChannel : IScheme
+internal abstract class FlChainChannel : IScheme
 {
     private readonly ImmutableArray<ShardPart> _channels;
 

@@ -13,7 +13,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <param name="mostParameters">
 /// The maximum number of cached parameters over all updates. The default, 2^24 parameters of 4 bytes, takes 64 MB.
 /// </param>
-public sealed class CommonTraining(long mostParameters = 1 << 24)
+internal sealed class CommonTraining(long mostParameters = 1 << 24)
 {
     /// <summary>The least size of a cache for a study, unless memory is scarce.</summary>
     private const long StudyBytes = 256 << 20;

@@ -21,7 +21,7 @@ internal sealed record OwnAttackInput(
 /// <param name="Model">The built-in model; null if <see cref="Trainer"/> has its own.</param>
 /// <param name="Shards">Each device's samples and labels. Those of malicious devices are already tampered with.</param>
 /// <param name="Validation">Each MEC node's clean validation sample, as indices into the training images.</param>
-public sealed record LearningMaterial(
+internal sealed record LearningMaterial(
     IModel? Model,
     TrainingOptions Training,
     IReadOnlyDictionary<int, TrainingShard> Shards,

@@ -10,7 +10,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// </summary>
 /// <param name="attacks">The attack settings, which include the rates of detection and of false rejection.</param>
 /// <param name="stableId">Returns the number that names a device's random streams.</param>
-public sealed class StandInVerdicts(
+internal sealed class StandInVerdicts(
     AttackOptions attacks, ImmutableArray<bool> isMalicious, Func<int, long> stableId, RandomStreams streams)
 {
     /// <summary>In trained runs, the check excludes most attackers at z = 3, and few at z = 2.</summary>

@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// models are placeholders that consist of a digest without parameters.
 /// </summary>
 /// <param name="validationSamples">Validation samples of each MEC node.</param>
-public sealed class TimedLearning(
+internal sealed class TimedLearning(
     IModelSize model, int samplesPerDevice, int validationSamples, int localEpochs) : ILearningTask, ICountsActivity
 {
     /// <summary>The run's counts of attacks and defences. This class records only its update checks there.</summary>

@@ -5,7 +5,7 @@ namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 /// <param name="FullDevices">
 /// The "full devices" of the paper: the selected devices that also validate and vote on the local chain, ascending.
 /// </param>
-public sealed record CellSelection(ImmutableArray<int> Selected, ImmutableArray<int> FullDevices)
+internal sealed record CellSelection(ImmutableArray<int> Selected, ImmutableArray<int> FullDevices)
 {
     /// <summary>The reputations that the global chain records for <c>FullDevices</c>, in the same order.</summary>
     public required ImmutableArray<double> Reputations { get; init; }

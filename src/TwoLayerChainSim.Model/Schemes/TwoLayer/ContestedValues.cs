@@ -6,7 +6,7 @@ using TwoLayerChainSim.Model.Ledger;
 namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 
 /// <summary>The outcome of a stress trial, one consensus decision with Byzantine members; from best to worst.</summary>
-public enum TrialEnd
+internal enum TrialEnd
 {
     /// <summary>The correct members decided on a valid value.</summary>
     Decided,

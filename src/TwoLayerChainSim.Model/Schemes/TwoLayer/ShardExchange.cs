@@ -8,7 +8,7 @@ namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 /// </summary>
 /// <param name="shards">The shards. Each is simulated as a task of its own, with its cells and its model.</param>
 /// <param name="interval">Episodes between two exchanges, at least 1.</param>
-public sealed class ShardExchange(SimulatedWorld world, ImmutableArray<FederatedTask> shards, int interval)
+internal sealed class ShardExchange(SimulatedWorld world, ImmutableArray<FederatedTask> shards, int interval)
 {
     private readonly ShardCooperation _cooperation = new(world, shards, interval);
 

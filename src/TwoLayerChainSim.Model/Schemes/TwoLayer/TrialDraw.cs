@@ -8,7 +8,7 @@ namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 /// Each node gets a random rank, and the lowest ranks are faulty. Raising the number of faulty nodes therefore keeps
 /// those that were faulty before, so trials that are compared differ only in the added ones.
 /// </remarks>
-public sealed class TrialDraw
+internal sealed class TrialDraw
 {
     private readonly int[] _rankOfMec;
     private readonly int[] _rankOfDevice;

@@ -8,7 +8,7 @@ namespace TwoLayerChainSim.Model.Schemes.Vanilla;
 /// the server aggregates them, and devices download the new model.
 /// </summary>
 /// <param name="task">The task; by default its first MEC node hosts the server.</param>
-public sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : IScheme, ITracksExposure
+internal sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : IScheme, ITracksExposure
 {
     /// <summary>The catalogue entry of the ideal baseline, which runs without attacks and malfunctions.</summary>
     public static SchemeEntry Ideal { get; } = new(

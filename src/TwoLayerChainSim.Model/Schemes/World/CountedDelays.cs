@@ -1,11 +1,10 @@
 using TwoLayerChainSim.Model.World;
 
-#pragma warning disable CS1591 // The Choice attributes document the members; "[P]" marks this project's assumption.
 
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>The set of delays that a simulation includes.</summary>
-public enum CountedDelays
+internal enum CountedDelays
 {
     [Choice("Radio, links, processors and protocols", "[P]")]
     All,
@@ -17,7 +16,7 @@ public enum CountedDelays
 }
 
 /// <summary>The idealised world that has only the delays that Feng et al. 2022 mention.</summary>
-public static class StatedDelays
+internal static class StatedDelays
 {
     internal const double LinkBitsPerSecond = 1e13;
 

@@ -29,7 +29,7 @@ public interface IForwarding
 }
 
 /// <summary>The behaviour of an honest MEC node, which passes everything on unchanged.</summary>
-public sealed class HonestForwarding : IForwarding
+internal sealed class HonestForwarding : IForwarding
 {
     /// <summary>The shared instance.</summary>
     public static HonestForwarding Instance { get; } = new();
@@ -51,7 +51,7 @@ public sealed class HonestForwarding : IForwarding
 /// <param name="attack">The catalogue name of the attack that it applies to updates.</param>
 /// <param name="strength">The strength of the attack, above 0.</param>
 /// <param name="previous">The previous episode's updates by device, for the attack that forwards stale ones.</param>
-public sealed class MalfunctioningForwarding(
+internal sealed class MalfunctioningForwarding(
     string attack,
     double strength,
     IReadOnlyDictionary<int, LocalUpdate> previous,

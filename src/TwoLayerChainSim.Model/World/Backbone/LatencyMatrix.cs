@@ -3,7 +3,7 @@ using TwoLayerChainSim.Model.Tables;
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>Round-trip times between places, such as the regions of a cloud.</summary>
-public sealed class LatencyMatrix
+internal sealed class LatencyMatrix
 {
     private static readonly SimDuration Millisecond = SimDuration.FromMilliseconds(1);
     private readonly LatencyTable _table;

@@ -13,7 +13,7 @@ namespace TwoLayerChainSim.Model.World;
 /// turn sets send simultaneously, so a channel's time is that of its slowest turn set.
 /// </para>
 /// </remarks>
-public sealed class D2dScheduler(D2dOptions options)
+internal sealed class D2dScheduler(D2dOptions options)
 {
     /// <summary>
     /// Assigns a channel to each member. Deterministic except for <see cref="D2dScheduling.Random"/>.

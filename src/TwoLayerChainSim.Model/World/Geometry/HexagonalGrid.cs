@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Model.World;
 /// Base stations at the centres of a hexagonal tiling, numbered in a spiral from the origin outwards, so that adding a
 /// cell moves none of the others. The centres of neighbouring cells are √3 cell radii (centre to corner) apart.
 /// </summary>
-public static class HexagonalGrid
+internal static class HexagonalGrid
 {
     // The six steps to a neighbouring cell, counter-clockwise from east. They are in axial coordinates: Q counts cells
     // towards the east, and R towards the north-east.

@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Model.World;
 /// The projection of the backbone nodes' geographic positions onto a plane, so that radio distances and link delays
 /// come from one map.
 /// </summary>
-public static class SiteLayout
+internal static class SiteLayout
 {
     /// <summary>Returns true if every node that can host a MEC node has a geographic position.</summary>
     public static bool HasPositions(BackboneGraph graph) =>

@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Model.World;
 /// Links whose latency, computed from their length, was raised to the option <c>MinimumLatency</c>.
 /// </param>
 /// <param name="DroppedNodes">Nodes that were left out because they are outside the largest component.</param>
-public sealed record BackboneImportNotes(
+internal sealed record BackboneImportNotes(
     int DefaultedRates, int EstimatedPositions, int FlooredLatencies, int DroppedNodes)
 {
     /// <summary>Links that got the default delay because an end has no position.</summary>
@@ -21,7 +21,7 @@ public sealed record BackboneImportNotes(
 /// Node ids become names. Nodes are sorted by id (numbers by value) and links by their ends, so the order in the file
 /// does not matter. Parallel links are kept.
 /// </remarks>
-public sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Notes)
+internal sealed record BackboneImport(BackboneGraph Graph, BackboneImportNotes Notes)
 {
     /// <summary>The attributes that were ignored, and the contradictions in the file.</summary>
     internal ReadReport Report { get; private init; } = new("graph");

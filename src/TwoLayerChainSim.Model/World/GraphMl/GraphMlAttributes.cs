@@ -9,7 +9,7 @@ namespace TwoLayerChainSim.Model.World;
 /// comes first.
 /// </param>
 /// <param name="Meaning">Description for the documentation, with the unit.</param>
-public sealed record NetworkAttribute(string Domain, ImmutableArray<string> Names, string Meaning)
+internal sealed record NetworkAttribute(string Domain, ImmutableArray<string> Names, string Meaning)
 {
     internal static readonly NetworkAttribute Label = new(
         "node", ["label", "name"], "What people call the node; scenarios take it as well as the id");

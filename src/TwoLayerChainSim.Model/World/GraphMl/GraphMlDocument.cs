@@ -11,15 +11,15 @@ namespace TwoLayerChainSim.Model.World;
 /// "boolean", "int", "long", "float", "double" or "string". Some tools write "integer", which is not standard GraphML.
 /// </param>
 /// <param name="Default">Value where an element has none; null when there is no default.</param>
-public sealed record GraphMlKey(string Id, string Domain, string Name, string Type, string? Default);
+internal sealed record GraphMlKey(string Id, string Domain, string Name, string Type, string? Default);
 
 /// <summary>A node of a GraphML graph.</summary>
 /// <param name="Data">The unparsed attribute values, by key id.</param>
-public sealed record GraphMlNode(string Id, IReadOnlyDictionary<string, string> Data, int Line);
+internal sealed record GraphMlNode(string Id, IReadOnlyDictionary<string, string> Data, int Line);
 
 /// <summary>An edge of a GraphML graph; several may join the same nodes.</summary>
 /// <param name="Data">The unparsed attribute values, by key id.</param>
-public sealed record GraphMlEdge(string Source, string Target, IReadOnlyDictionary<string, string> Data, int Line)
+internal sealed record GraphMlEdge(string Source, string Target, IReadOnlyDictionary<string, string> Data, int Line)
 {
     /// <summary>True if the file marks the edge as directed. Default false.</summary>
     public bool IsDirected { get; init; }
@@ -29,7 +29,7 @@ public sealed record GraphMlEdge(string Source, string Target, IReadOnlyDictiona
 /// A parsed GraphML file with one graph. It keeps the file's order and all node and edge attributes, including those
 /// that the simulator does not use. Each <c>Line</c> is the element's line number in the file.
 /// </summary>
-public sealed record GraphMlDocument
+internal sealed record GraphMlDocument
 {
     /// <summary>The file's name, for error messages. Default "graph".</summary>
     public string FileName { get; init; } = "graph";

@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Model.World;
 /// The error for an invalid GraphML file of the backbone network. The message lists the problems, one per line.
 /// </summary>
 /// <param name="errors">The problems, each with file name and line.</param>
-public sealed class GraphMlException(ImmutableArray<string> errors) : Exception(string.Join('\n', errors))
+internal sealed class GraphMlException(ImmutableArray<string> errors) : Exception(string.Join('\n', errors))
 {
     /// <summary>The problems, each with file name and line.</summary>
     public ImmutableArray<string> Errors { get; } = errors;

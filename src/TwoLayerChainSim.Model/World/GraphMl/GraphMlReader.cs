@@ -10,7 +10,7 @@ namespace TwoLayerChainSim.Model.World;
 /// the top graph. Descriptions, drawings, foreign XML elements and self-loops are ignored. All errors are reported
 /// together, with their lines.
 /// </remarks>
-public sealed class GraphMlReader
+internal sealed class GraphMlReader
 {
     private readonly GraphMlErrors _errors;
     private readonly List<GraphMlKey> _keys = [];

@@ -5,7 +5,7 @@ namespace TwoLayerChainSim.Model.World;
 /// <summary>
 /// The error for an invalid movement trace. The message names the file, the line and the allowed input.
 /// </summary>
-public sealed class TraceException(string message) : Exception(message);
+internal sealed class TraceException(string message) : Exception(message);
 
 /// <summary>Recorded paths of moving nodes, such as vehicles or persons, which simulated devices follow.</summary>
 public sealed class MovementTrace

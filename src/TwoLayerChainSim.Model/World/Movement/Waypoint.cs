@@ -2,7 +2,7 @@ namespace TwoLayerChainSim.Model.World;
 
 /// <summary>The position of a device at one time.</summary>
 /// <param name="Seconds">Simulated time in seconds.</param>
-public readonly record struct Waypoint(double Seconds, Position Position);
+internal readonly record struct Waypoint(double Seconds, Position Position);
 
 /// <summary>
 /// The path of one device. It moves straight and at constant speed between waypoints, and rests before the first and

@@ -1,7 +1,7 @@
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>A meter for the total busy time of a radio channel.</summary>
-public sealed class Occupancy(Simulator simulator) : IOccupancyListener
+internal sealed class Occupancy(Simulator simulator) : IOccupancyListener
 {
     private SimDuration _completedBusyTime;
     private SimTime? _busySince;

@@ -1,7 +1,7 @@
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>Conversions between decibels and power ratios.</summary>
-public static class Decibel
+internal static class Decibel
 {
     /// <summary>Converts a level in dB to a power ratio: 10^(dB/10).</summary>
     /// <param name="decibels">Level in dB.</param>

@@ -27,7 +27,7 @@ public enum FadingMode
 /// exponentially distributed with mean 1 and is computed from a hash of the link and the block. All compared schemes
 /// therefore see the same gains, whatever and whenever they send.
 /// </summary>
-public static class BlockFading
+internal static class BlockFading
 {
     /// <summary>Returns the power gain of a link during a coherence block.</summary>
     /// <param name="linkKey">The link's random seed, from <see cref="RandomStreams.Key"/>.</param>

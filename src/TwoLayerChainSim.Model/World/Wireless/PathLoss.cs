@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Model.World;
 /// A model of a radio link's mean loss by distance. Some models distinguish links with and without line of sight.
 /// </summary>
 /// <remarks>The numeric coefficients are those of the cited specifications.</remarks>
-public abstract class PathLoss
+internal abstract class PathLoss
 {
     /// <summary>Macro cell at 2 GHz: 128.1 + 37.6·log10(d/km) dB (3GPP TR 36.814).</summary>
     public static PathLoss MacroCell { get; } =
@@ -49,7 +49,7 @@ public abstract class PathLoss
 /// <summary>The log-distance model: loss = intercept + slope·log10(distance in <b>kilometres</b>).</summary>
 /// <param name="interceptDb">Loss at 1 km in dB.</param>
 /// <param name="slopeDb">Loss per decade of distance in dB.</param>
-public sealed class LogDistancePathLoss(double interceptDb, double slopeDb) : PathLoss
+internal sealed class LogDistancePathLoss(double interceptDb, double slopeDb) : PathLoss
 {
     /// <inheritdoc/>
     public override double LossDb(double distanceMetres, bool lineOfSight) =>
@@ -60,7 +60,7 @@ public sealed class LogDistancePathLoss(double interceptDb, double slopeDb) : Pa
 /// <param name="carrierGigahertz">Carrier in GHz. Default 2.</param>
 /// <param name="baseStationHeightMetres">Height of the base station in metres. Default 10.</param>
 /// <param name="deviceHeightMetres">Height of the device in metres. Default 1.5.</param>
-public sealed class UrbanMicroPathLoss(
+internal sealed class UrbanMicroPathLoss(
     double carrierGigahertz = 2, double baseStationHeightMetres = 10, double deviceHeightMetres = 1.5) : PathLoss
 {
     // The speed of light with which the specification computes the breakpoint.
@@ -100,7 +100,7 @@ public sealed class UrbanMicroPathLoss(
 /// </summary>
 /// <param name="carrierGigahertz">Carrier in GHz. Default 2.</param>
 /// <param name="antennaHeightMetres">Height of both antennas in metres. Default 1.5.</param>
-public sealed class WinnerB1PathLoss(double carrierGigahertz = 2, double antennaHeightMetres = 1.5) : PathLoss
+internal sealed class WinnerB1PathLoss(double carrierGigahertz = 2, double antennaHeightMetres = 1.5) : PathLoss
 {
     /// <inheritdoc/>
     public override double LossDb(double distanceMetres, bool lineOfSight)

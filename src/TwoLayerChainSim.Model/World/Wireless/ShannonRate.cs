@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Model.World;
 /// The Shannon rate W·log2(1 + γ̄·g) of a channel with bandwidth W, mean signal-to-noise ratio γ̄ and power gain g, and
 /// its mean under Rayleigh fading, where g is exponentially distributed with mean 1.
 /// </summary>
-public static class ShannonRate
+internal static class ShannonRate
 {
     private const double EulerGamma = 0.57721566490153286;
 

@@ -20,7 +20,7 @@ public class DiagnosticListTests
     [Theory]
     [InlineData(Severity.Warning)]
     [InlineData(Severity.Error)]
-    public void Diagnostics_beyond_the_limit_are_counted_with_their_own_severity(Severity severity)
+    internal void Diagnostics_beyond_the_limit_are_counted_with_their_own_severity(Severity severity)
     {
         var sorted = CreateList(severity, count: 150).Sorted();
 

@@ -6,7 +6,7 @@ using TwoLayerChainSim.Model.Schemes.FlChain;
 namespace TwoLayerChainSim.Tests.Model.Schemes;
 
 /// <summary>An FLchain variant (Liu et al. 2020, arXiv 1905.06641): MEC nodes forward only the mean update.</summary>
-public class HierarchicalFlChain(SimulatedWorld world, FederatedTask task, string consensus)
+internal sealed class HierarchicalFlChain(SimulatedWorld world, FederatedTask task, string consensus)
     : FlChainScheme(world, task, consensus)
 {
     public static new SchemeEntry Entry { get; } = FlChainScheme.Entry with

@@ -8,7 +8,7 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 /// <summary>A point of a curve.</summary>
 /// <param name="Estimate">The mean, which is never null here, and its confidence interval, if there is one.</param>
 /// <param name="Censored">The number of planned replications that gave no value; the mean excludes them.</param>
-public readonly record struct CurvePoint(double X, Estimate Estimate, int Censored)
+internal readonly record struct CurvePoint(double X, Estimate Estimate, int Censored)
 {
     /// <summary>Position on the y axis: the mean.</summary>
     public double Y => Estimate.Mean!.Value;
@@ -19,7 +19,7 @@ public readonly record struct CurvePoint(double X, Estimate Estimate, int Censor
 
 /// <summary>One data series of a figure, usually the results of one scheme.</summary>
 /// <param name="Scheme">The name of the scheme or other series, as used in files.</param>
-public sealed record Curve(string Scheme, IReadOnlyList<CurvePoint> Points)
+internal sealed record Curve(string Scheme, IReadOnlyList<CurvePoint> Points)
 {
     /// <summary>The label, colour, dash pattern and marker. Default: the style of the scheme.</summary>
     public PlotStyle Style { get; init; } = SchemeStyle.Get(Scheme);
@@ -70,7 +70,7 @@ public sealed record Curve(string Scheme, IReadOnlyList<CurvePoint> Points)
 /// <param name="Title">The displayed title, without the unit.</param>
 /// <param name="Unit">The unit; <c>1</c> for a dimensionless number.</param>
 /// <param name="IsLogarithmic">True for a logarithmic axis; all values must be positive.</param>
-public sealed record FigureAxis(string Column, string Title, string Unit, bool IsLogarithmic = false)
+internal sealed record FigureAxis(string Column, string Title, string Unit, bool IsLogarithmic = false)
 {
     /// <summary>True if its column ends the CSV file, so that released columns keep their positions.</summary>
     internal bool HasLastColumn { get; init; }

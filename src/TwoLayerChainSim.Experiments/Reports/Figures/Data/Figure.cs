@@ -3,7 +3,7 @@ using TwoLayerChainSim.Experiments.Measurements;
 namespace TwoLayerChainSim.Experiments.Reports.Figures;
 
 /// <summary>The chart type of a figure.</summary>
-public enum FigureForm
+internal enum FigureForm
 {
     /// <summary>Lines with markers and confidence bands.</summary>
     Lines,
@@ -35,7 +35,7 @@ public enum FigureForm
 /// <param name="More">The comparative for a larger value, e.g. <c>slower</c>.</param>
 /// <param name="Less">The comparative for a smaller value, e.g. <c>faster</c>.</param>
 /// <param name="Best">The superlative for the best value, e.g. <c>fastest</c>.</param>
-public sealed record FigureWords(string At, string More, string Less, string Best, bool IsLessBetter)
+internal sealed record FigureWords(string At, string More, string Less, string Best, bool IsLessBetter)
 {
     /// <summary>Returns a position on the x axis in words, such as <c>after episode 30</c>.</summary>
     internal string DescribePlace(double x)
@@ -47,10 +47,10 @@ public sealed record FigureWords(string At, string More, string Less, string Bes
 
 /// <summary>A labelled vertical line at a position on the x axis.</summary>
 /// <param name="Name">The label, a word or two.</param>
-public sealed record FigureMark(double X, string Name);
+internal sealed record FigureMark(double X, string Name);
 
 /// <summary>The data and labels of a chart, from which its SVG, PNG, LaTeX and CSV files are generated.</summary>
-public sealed record Figure
+internal sealed record Figure
 {
     /// <summary>Width of one column of a printed paper, in millimetres.</summary>
     public const int OneColumn = 88;

@@ -11,7 +11,7 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 /// The values of the other swept keys and the task, e.g. <c>network.mec-nodes = 3, task digits</c>; empty if nothing
 /// else varies. Each such combination gets a figure of its own.
 /// </param>
-public sealed record FigureRows(Metric Metric, string? XKey, string Panel)
+internal sealed record FigureRows(Metric Metric, string? XKey, string Panel)
 {
     /// <summary>Groups the rows of a metric into panels, in row order, with one curve per scheme.</summary>
     /// <param name="xKey">The swept key on the x axis; null for the episode.</param>

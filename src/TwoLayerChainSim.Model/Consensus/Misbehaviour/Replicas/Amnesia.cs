@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 /// The misbehaviour "amnesia": a replica crashes and restarts without its state, so it may contradict its earlier
 /// messages.
 /// </summary>
-public static class Amnesia
+internal static class Amnesia
 {
     /// <summary>The entry in <see cref="MisbehaviourCatalog"/>.</summary>
     public static MisbehaviourEntry Entry { get; } = new(

@@ -10,7 +10,7 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 /// <param name="links">Determines which replicas each twin communicates with.</param>
 /// <param name="variant">Derives the second twin's proposal from the first twin's.</param>
 /// <param name="post">The routing table shared by all twin replicas of a run.</param>
-public sealed class TwinReplica(ITwinLinks links, Func<Proposal, Proposal> variant, TwinPost post) : IReplicaFault
+internal sealed class TwinReplica(ITwinLinks links, Func<Proposal, Proposal> variant, TwinPost post) : IReplicaFault
 {
     /// <summary>The entry in <see cref="MisbehaviourCatalog"/>.</summary>
     public static MisbehaviourEntry Entry { get; } = new(
@@ -168,7 +168,7 @@ public sealed class TwinReplica(ITwinLinks links, Func<Proposal, Proposal> varia
 }
 
 /// <summary>The connectivity of the two state machines of a <see cref="TwinReplica"/>.</summary>
-public interface ITwinLinks
+internal interface ITwinLinks
 {
     /// <summary>Returns true if a message can pass between a twin and another replica.</summary>
     /// <param name="second">False for the first twin, true for the second.</param>

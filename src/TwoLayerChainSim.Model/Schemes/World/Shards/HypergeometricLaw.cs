@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// <param name="Population">The total number of items, at least 1.</param>
 /// <param name="Marked">The number of marked items, in [0, population].</param>
 /// <param name="Sample">The sample size, in [0, population].</param>
-public readonly record struct HypergeometricLaw(int Population, int Marked, int Sample)
+internal readonly record struct HypergeometricLaw(int Population, int Marked, int Sample)
 {
     /// <summary>Returns the probability that the sample has at least <paramref name="count"/> marked items.</summary>
     public double AtLeast(int count)

@@ -121,7 +121,7 @@ public sealed record ChainBound(double BlocksPerSecond, string Binding, int Part
 /// <param name="Blocks">The number of blocks proposed.</param>
 /// <param name="Parts">The number of parts in those blocks. A part is one task's model and transactions.</param>
 /// <param name="Waited">The total time that those parts spent in the chain's queue.</param>
-public readonly record struct ChainUse(long Blocks, long Parts, SimDuration Waited)
+internal readonly record struct ChainUse(long Blocks, long Parts, SimDuration Waited)
 {
     /// <summary>Adds two sets of counters.</summary>
     internal ChainUse Add(ChainUse other) => new(Blocks + other.Blocks, Parts + other.Parts, Waited + other.Waited);

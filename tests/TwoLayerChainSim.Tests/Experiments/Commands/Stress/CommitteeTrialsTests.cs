@@ -80,7 +80,7 @@ public class CommitteeTrialsTests
     [Theory]
     [InlineData(2, TrialEnd.Decided)]
     [InlineData(3, TrialEnd.NoProgress)]
-    public void A_local_chain_of_5_devices_and_their_MEC_node_needs_4_votes(int byzantine, TrialEnd expected)
+    internal void A_local_chain_of_5_devices_and_their_MEC_node_needs_4_votes(int byzantine, TrialEnd expected)
     {
         var trials = new CommitteeTrials(Ten, new(), SilentReplica.Entry);
         for (var trial = 0; trial < 20; trial++)

@@ -17,7 +17,7 @@ public class PbftRoundTests
     [InlineData(PbftTimingMode.Dedicated, "dedicated")]
     [InlineData(PbftTimingMode.SingleHost, "single_host")]
     [InlineData(PbftTimingMode.SingleHostFullVotes, "single_host_full_votes")]
-    public void Every_time_agrees_with_the_reference(PbftTimingMode mode, string name)
+    internal void Every_time_agrees_with_the_reference(PbftTimingMode mode, string name)
     {
         var sweeps = Reference.At(name).EnumerateObject().SelectMany(sweep => sweep.Value.EnumerateArray());
         foreach (var row in sweeps)
@@ -53,7 +53,7 @@ public class PbftRoundTests
     [InlineData(PbftTimingMode.Dedicated, 0.1702)]
     [InlineData(PbftTimingMode.SingleHost, 0.2258)]
     [InlineData(PbftTimingMode.SingleHostFullVotes, 4.429)]
-    public void The_reply_quorum_grows_linearly_in_the_edge_servers_with_the_slope_of_its_mode(
+    internal void The_reply_quorum_grows_linearly_in_the_edge_servers_with_the_slope_of_its_mode(
         PbftTimingMode mode, double expected)
     {
         var servers = Enumerable.Range(1, 10).Select(i => 5.0 * i).ToArray();
@@ -77,7 +77,7 @@ public class PbftRoundTests
     [InlineData(PbftTimingMode.Dedicated, 0.945)]
     [InlineData(PbftTimingMode.SingleHost, 1.258)]
     [InlineData(PbftTimingMode.SingleHostFullVotes, 2.106)]
-    public void The_growth_exponent_in_the_replica_count_depends_on_the_shared_hardware(
+    internal void The_growth_exponent_in_the_replica_count_depends_on_the_shared_hardware(
         PbftTimingMode mode, double expected)
     {
         // Hu et al. 2021 call the growth near-exponential: it is a power law in every mode.
@@ -93,7 +93,7 @@ public class PbftRoundTests
     [Theory]
     [InlineData(PbftTimingMode.SingleHost)]
     [InlineData(PbftTimingMode.SingleHostFullVotes)]
-    public void On_one_host_each_further_replica_costs_more_than_the_one_before(PbftTimingMode mode)
+    internal void On_one_host_each_further_replica_costs_more_than_the_one_before(PbftTimingMode mode)
     {
         var times = Sweep(mode);
         var rises = Enumerable.Range(1, times.Length - 1)

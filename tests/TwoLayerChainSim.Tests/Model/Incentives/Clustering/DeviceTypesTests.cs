@@ -10,7 +10,7 @@ public class DeviceTypesTests
     [Theory]
     [InlineData(ClusteringMethod.KMeans)]
     [InlineData(ClusteringMethod.Autoencoder)]
-    public void Groups_of_devices_are_found_and_ranked_by_reputation(ClusteringMethod method)
+    internal void Groups_of_devices_are_found_and_ranked_by_reputation(ClusteringMethod method)
     {
         DeviceFeatures[] devices =
         [

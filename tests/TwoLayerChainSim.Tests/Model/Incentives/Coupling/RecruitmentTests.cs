@@ -24,7 +24,7 @@ public class RecruitmentTests
 
     [Theory]
     [MemberData(nameof(Cases))]
-    public void No_idle_candidate_still_fits_the_budget(
+    internal void No_idle_candidate_still_fits_the_budget(
         string incentive, LeaderRule leader, double deadlineSeconds, bool hasVoters)
     {
         var game = new StackelbergIncentiveOptions { Leader = leader, DeadlineSeconds = deadlineSeconds };
@@ -58,7 +58,7 @@ public class RecruitmentTests
     [Theory]
     [InlineData(LeaderRule.Exact)]
     [InlineData(LeaderRule.PostedPrice)]
-    public void The_number_of_offers_grows_far_slower_than_the_candidates(LeaderRule leader)
+    internal void The_number_of_offers_grows_far_slower_than_the_candidates(LeaderRule leader)
     {
         var pricing = new CountedOffers(Price("joint", new StackelbergIncentiveOptions { Leader = leader }));
         var (recruitment, queue) = Create(pricing, seed: 1, sites: 250, hasVoters: true);

@@ -51,7 +51,7 @@ public class TokenLedgerTests
     [InlineData(0, 1, 101, LedgerReply.InsufficientBalance)]
     [InlineData(0, 1, long.MaxValue, LedgerReply.InsufficientBalance)]
     [InlineData(2, 1, 1, LedgerReply.InsufficientBalance)]
-    public void A_rejected_transfer_returns_its_reason_and_changes_nothing(
+    internal void A_rejected_transfer_returns_its_reason_and_changes_nothing(
         int from, int to, long micro, LedgerReply reason)
     {
         var ledger = new TokenLedger();

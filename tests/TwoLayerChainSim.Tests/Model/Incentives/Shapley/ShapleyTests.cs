@@ -119,7 +119,7 @@ public class ShapleyTests
     [Theory]
     [InlineData(ContributionReading.Mean, 1.1, 2.3, 2.5)]
     [InlineData(ContributionReading.Mean, 3.6, 7.3, 7.5)]
-    public void A_rounding_residue_does_not_claim_the_budget(
+    internal void A_rounding_residue_does_not_claim_the_budget(
         ContributionReading reading, double target, double first, double second)
     {
         var game = new ContributionGame([first, second], new() { TargetGhzMin = target, Reading = reading });

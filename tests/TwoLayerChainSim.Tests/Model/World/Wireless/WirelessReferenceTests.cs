@@ -16,7 +16,7 @@ public class WirelessReferenceTests
         .Parse(File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "Data", "wireless.json"))).RootElement
         .EnumerateArray()];
 
-    public static TheoryData<string, PathLoss, double, bool> Links => new()
+    public static TheoryData Links => new TheoryData<string, PathLoss, double, bool>
     {
         { "BS->UE macro 200m", PathLoss.MacroCell, 200, true },
         { "UE->BS macro 200m", PathLoss.MacroCell, 200, true },
@@ -32,7 +32,7 @@ public class WirelessReferenceTests
 
     [Theory]
     [MemberData(nameof(Links))]
-    public void A_link_has_the_loss_rate_and_times_of_the_reference(
+    internal void A_link_has_the_loss_rate_and_times_of_the_reference(
         string name, PathLoss model, double distanceMetres, bool lineOfSight)
     {
         var row = Rows.Single(candidate => candidate.GetProperty("link").GetString() == name);
