@@ -41,7 +41,7 @@ public class LearningBenchmarks
 
     /// <summary>One epoch of local training; the stream is part of the cost.</summary>
     [Benchmark(OperationsPerInvoke = Samples)]
-    public TrainingReport TrainSample() => _training.Train(_shard, _parameters, new RandomStream(2), _update);
+    public double TrainSample() => _training.Train(_shard, _parameters, new RandomStream(2), _update).MeanLoss;
 
     /// <summary>Accuracy and loss on the test set.</summary>
     [Benchmark(OperationsPerInvoke = Samples)]
