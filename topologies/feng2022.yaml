@@ -42,12 +42,9 @@ compare:
   trade-off:                  # the rows of the answer's table; the verdict compares the first two pairs
     Two-layer: {scheme: two-layer}
     FLchain: {scheme: flchain}
-    Two-layer tuned: {scheme: two-layer-tuned, replications: 3}
-    FLchain tuned: {scheme: flchain-tuned, replications: 3}
-    BlockFL (PoW): {scheme: blockfl-pow}   # BLADE-FL and BlockFL (BFT) take too long to simulate at this size
-    Central server: {scheme: vanilla-plain, replications: 4}
-    Two-layer robust: {scheme: two-layer-robust}   # in the answer, these three replace the tuned rows and the server
+    Two-layer robust: {scheme: two-layer-robust}
     FLchain robust: {scheme: flchain-robust}
+    BlockFL (PoW): {scheme: blockfl-pow}   # BLADE-FL and BlockFL (BFT) take too long to simulate at this size
     Central robust: {scheme: central-robust}
 
   studies:                    # its columns: the largest city in two networks, and a small attack

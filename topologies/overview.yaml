@@ -15,15 +15,12 @@ compare:
   delay-replications: 0       # the studies below replace the built-in curves of delay
   warm-up: 2                  # in the city, nobody has a reputation at first
 
-  trade-off:                  # the rows of the table; in the answer, the robust ones replace the tuned ones and the server
+  trade-off:                  # the rows of the table
     Two-layer: {scheme: two-layer}
     FLchain: {scheme: flchain}
-    Two-layer tuned: {scheme: two-layer-tuned, replications: 2}
-    FLchain tuned: {scheme: flchain-tuned, replications: 2}
-    BlockFL (PoW): {scheme: blockfl, replications: 2}
-    Central server: {scheme: central, replications: 2}
     Two-layer robust: {scheme: two-layer-robust, replications: 2}
     FLchain robust: {scheme: flchain-robust, replications: 2}
+    BlockFL (PoW): {scheme: blockfl, replications: 2}
     Central robust: {scheme: central-robust, replications: 2}
 
   studies:

@@ -82,7 +82,7 @@ internal sealed class EpisodeSampler(ResolvedScenario scenario, Legend legend, I
             episodes.ToLookup(one => one.Key, one => one.Seconds));
     }
 
-    private string GetLabel(PlannedRun run) => SchemeStyle.Display(legend.Label(run.Key.Scheme));
+    private string GetLabel(PlannedRun run) => legend.Label(run.Key.Scheme);
 
     /// <summary>
     /// Returns the runs of the point that best represents the scenario; none if all have too many devices.

@@ -36,9 +36,6 @@ internal abstract class Experiment(ResolvedScenario scenario)
     /// <summary>The columns that tell the points apart.</summary>
     public virtual IReadOnlyList<string> SweptKeys => PlannedRun.ListSweptKeys(Runs);
 
-    /// <inheritdoc cref="ResultPlan.FormerSweptKeys"/>
-    public virtual IReadOnlyList<string> FormerSweptKeys => [];
-
     /// <summary>The table of <c>--dry-run</c>, with one row for each point.</summary>
     public virtual ResultTable DryRunTable => ListWork(Runs, titlePrefix: string.Empty);
 

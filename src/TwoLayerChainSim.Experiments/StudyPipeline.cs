@@ -84,7 +84,6 @@ internal sealed class StudyPipeline(TimeProvider clock) : IExperimentRunner
             : [.. prepared.Runs.Select(run => run.Key with { Configuration = runIdPrefix })];
         var plan = new ResultPlan(recorded.Name, yaml, experiment.SweptKeys, keys)
         {
-            FormerSweptKeys = experiment.FormerSweptKeys,
             IsOpen = experiment.IsSearch,
             Configuration = runIdPrefix,
         };

@@ -12,9 +12,6 @@ namespace TwoLayerChainSim.Experiments;
 internal sealed class StudyReport(
     Experiment experiment, ResolvedScenario scenario, Preparation prepared, ResultFolder folder, bool isInterrupted)
 {
-    private const string NoCountsNote =
-        "An earlier release made the runs, so attacks and checks were not counted; the setup is that of the scenario.";
-
     private readonly IReadOnlyList<PlannedRun> _runs = prepared.Runs;
     private readonly ExperimentFacts _facts = StudyFacts.Collect(scenario, prepared.Runs, prepared.Data);
     private readonly string[] _dataNotes = [.. prepared.Data.Select(data => data.Images.Note).Distinct()];
@@ -99,11 +96,6 @@ internal sealed class StudyReport(
         var publication = new Publication(folder, facts, analysis.Means) { Vocabulary = Vocabulary };
         publication.WriteTables(analysis.Loads?.Tables ?? []);
         var content = BuildContent(results, analysis, publication.Table, publication.SummaryRows);
-        if (results.Statuses.Score != LearningScore.Plain)
-        {
-            content = content.AddPlainAccuracy(BuildPlainContent(results, analysis, publication));
-        }
-
         var player = analysis.HasPlayer && canReplay
             ? optional.TryBuild("the episode player", () => RecordEpisodes(content.TimedDesigns), fallback: null)
             : null;
@@ -143,18 +135,10 @@ internal sealed class StudyReport(
                 ? ReportContent.Empty
                 : new BackdoorReport(summary, experiment.Legend, results.Results).Build()));
 
-    private static ReportContent BuildPlainContent(StudyResults results, StudyAnalysis analysis, Publication written)
-    {
-        var table = new MetricTable(written.Table.SweptKeys, results.Statuses.Mark(written.Table.Rows));
-        var summary = results.Statuses.Mark(written.SummaryRows).Select(row => row with { Score = table.Score });
-        return ReportContent.TryBuild("the plain accuracies", () => analysis.BuildContent(table, [.. summary]));
-    }
-
     private StudyAnswer CompleteAnswer(
         ReportContent content, StudyAnalysis analysis, ImmutableArray<ObservedPoint> points,
         IEnumerable<StudyFinding> aboutRuns, IEnumerable<ResultTable> tables)
     {
-        var hasCounts = points.All(point => !point.Counts.IsEmpty);
         var unequalChecks = ReportLimitations.DescribeUnequalChecks(
             _runs.Where(run => content.Answer.Points.IsEmpty && !analysis.Controls.Contains(run.Key.Scheme)),
             experiment.Legend);
@@ -169,7 +153,6 @@ internal sealed class StudyReport(
             .. Caveat.From(CaveatKind.UnequalChecks, unequalChecks),
             .. Ledgers.Verdicts.SelectMany(verdict => DescribeLedgers(verdict, points)),
             .. StudyFinding.From("untrained", Importance.Setup, untrained),
-            .. StudyFinding.From("no-counts", Importance.Detail, hasCounts ? "" : NoCountsNote),
         ]);
         return answer.Complete(points, tables).Reword(Vocabulary);
     }

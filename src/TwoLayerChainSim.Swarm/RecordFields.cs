@@ -101,7 +101,7 @@ internal sealed class RecordFields<T>(T defaults)
         return true;
     }
 
-    /// <summary>Translates a key that an earlier release used to its current name, with a warning.</summary>
+    /// <summary>Translates a renamed key of a stored record to its current name, with a warning.</summary>
     private static TextNode ResolveRenamedKey(TextNode key, Func<string, bool> isKnown, DiagnosticList diagnostics)
     {
         if (RenamedWords.Find(key.Value, isKnown) is not { } renamed)
@@ -117,9 +117,9 @@ internal sealed class RecordFields<T>(T defaults)
     public ImmutableArray<T> ReadList(SectionNode root, string key, DiagnosticList diagnostics)
     {
         var items = ImmutableArray.CreateBuilder<T>();
-        var entriesUnderCurrentOrFormerKey = root.Entries.Where(
+        var entries = root.Entries.Where(
             entry => RenamedWords.GetCurrentName(entry.Key.Value, isKnown: name => name == key) == key);
-        foreach (var (_, value) in entriesUnderCurrentOrFormerKey)
+        foreach (var (_, value) in entries)
         {
             if (value is not ListNode list)
             {

@@ -102,7 +102,7 @@ internal sealed record ExploreControl(
             new("designs", compare.Variants.IsEmpty ? "Designs" : "Designs, in place of the scenario's variants",
                 ControlKind.Boxes, CompareSettings.DesignsKey,
                 string.Join(',', offered.Union(designs).Intersect(designs)),
-                [.. offered.Union(designs).Select(name => (name, SchemeStyle.Display(SchemeStyle.Get(name).Label)))]),
+                [.. offered.Union(designs).Select(name => (name, SchemeStyle.Get(name).Label))]),
         ];
     }
 }

@@ -45,12 +45,7 @@ internal static class BuiltInVariants
 
     public static ImmutableArray<string> RobustChains { get; } = [TwoLayerRobustId, FlChainRobustId];
 
-    /// <summary>The id of the robust design in the family of each tuned one.</summary>
-    public static IReadOnlyDictionary<string, string> RobustFormOfTuned { get; } = new Dictionary<string, string>
-    {
-        [TwoLayerTunedId] = TwoLayerRobustId,
-        ["flchain-tuned"] = FlChainRobustId,
-    };
+    public static bool IsTuned(string id) => id is TwoLayerTunedId or "flchain-tuned";
 
     public static bool IsRobust(string id) => id == CentralRobustId || RobustChains.Contains(id);
 

@@ -117,14 +117,18 @@ public class WhyTests(TinyStudy study) : IClassFixture<TinyStudy>
             "reason", "--set", "learning.mode=timing-only", "--set", "compare.delay-schemes=[flchain, vanilla-ideal]",
             "--set", "compare.delay-devices=[3]", "--set", "compare.delay-replications=10");
         var page = File.ReadAllText(Path.Combine(folder, "report.html"));
-        var shares = ResultFolderCheck.Rows(Path.Combine(folder, "figures", "fig5b-stages.csv"));
+        var stages = ResultFolderCheck.Rows(Path.Combine(folder, "figures", "fig5b-stages.csv"));
+        var delays = ResultFolderCheck.Rows(Path.Combine(folder, "figures", "fig5b.csv"))[^1];
 
         Assert.Matches(
             @"FLchain is slower than the \w+ server[^<]* because of [^<]+ s median episode", page);
-        Assert.All(
-            shares,
-            scheme => Assert.Equal(1, scheme.Where(cell => cell.Key.EndsWith("_share", StringComparison.Ordinal))
-                .Sum(cell => double.Parse(cell.Value, CultureInfo.InvariantCulture)), 1e-9));
+        Assert.All(stages, bar =>
+        {
+            var seconds = bar.Where(cell => cell.Key.EndsWith("_time_s", StringComparison.Ordinal))
+                .Sum(cell => double.Parse(cell.Value, CultureInfo.InvariantCulture));
+            var delay = delays[$"{bar["scheme"].Replace('-', '_')}_delay_s"];
+            Assert.Equal(1, seconds / double.Parse(delay, CultureInfo.InvariantCulture), 1e-9);
+        });
     }
 
     /// <summary>

@@ -25,7 +25,7 @@ internal static class ReplyRules
         foreach (var idle in rows["updates_aggregated"].GroupBy(row => row["scheme"])
             .Where(design => design.All(row => row["mean"] == "0")))
         {
-            var name = Regex.Escape(SchemeStyle.Display(SchemeStyle.Get(idle.Key).Label));
+            var name = Regex.Escape(SchemeStyle.Get(idle.Key).Label);
             var causes = verdict.StartsWith("No design worked") ? compare.Text : verdict;
             Assert.True(Regex.IsMatch(causes, $"{name}[^.]* (stopped|used no update|captured)"), $"{compare}");
             Assert.False(Regex.IsMatch(verdict, $"{name} (is the fastest|takes)"), $"{compare}");

@@ -4,7 +4,6 @@ using TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
 using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
-using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 
 namespace TwoLayerChainSim.Experiments.Commands.Compare;
@@ -17,12 +16,6 @@ internal sealed class CompareExperiment(Comparison comparison) : Experiment(comp
     public override IReadOnlyList<PlannedRun> Runs => comparison.Runs;
 
     public override bool ExpectsVerdicts => true;
-
-    /// <summary>In release 0.4.0, the scenario of the command <c>new</c> had a study of malfunctions.</summary>
-    public override IReadOnlyList<string> FormerSweptKeys =>
-        Scenario.Settings.Compare.HasDesigns && !SweptKeys.Contains(ScenarioSettings.MalfunctionsKey)
-            ? [ScenarioSettings.MalfunctionsKey]
-            : [];
 
     /// <summary>True to put the figures of <see cref="ComparisonCharts.DrawDeployment"/> first.</summary>
     public bool DrawsDeployment { get; init; }
@@ -81,8 +74,7 @@ internal sealed class CompareExperiment(Comparison comparison) : Experiment(comp
         var delays = new DelayAnalysis(results.Runs, results.Folder, Legend, results.Threads);
 
         // The content for the other score gives only tables, so it needs no simulation for its sentences.
-        var explains = results.CanReplay && table.Score == results.Statuses.Score;
-        var content = new ComparisonReport(result, rankings => explains ? delays.Explain(rankings) : [])
+        var content = new ComparisonReport(result, rankings => results.CanReplay ? delays.Explain(rankings) : [])
             .Build(new DeploymentAnswer(points, results.Results, table, Legend), tolerance)
             .With(UnusedMechanisms.ListWarnings(Scenario, points, [.. result.ObserveStudies()]))
             .With(HasLostPaperVerdict ? [PaperVerdict.Replaced] : []);

@@ -61,11 +61,11 @@ internal sealed class PayDecision
     /// <inheritdoc cref="PayReport.Items"/>
     public SignedItem[] Items => [.. _runs.SelectMany(run => run.Items)];
 
-    /// <summary>Returns null if no incentive made offers, or if an earlier release made some of the runs.</summary>
+    /// <summary>Returns null if no incentive made offers.</summary>
     public static PayDecision? Create(IReadOnlyList<RunActivity> runs)
     {
         PayReport[] reports = [.. runs.Select(run => run.Pay).OfType<PayReport>()];
-        if (reports.Length == 0 || reports.Length != runs.Count)
+        if (reports.Length == 0)
         {
             return null;
         }

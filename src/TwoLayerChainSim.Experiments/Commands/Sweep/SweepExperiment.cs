@@ -42,7 +42,7 @@ internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scena
     {
         var unnamed = OpeningMetrics.Append(Metrics.TotalEnergy).Except(study.DrawnMetrics)
             .Select(metric => CurveChart.ToSlug(metric.Name));
-        return content.Figures.Select(figure => figure.Companion ?? figure)
+        return content.Figures.Select(figure => figure.InStoredUnits ?? figure)
             .Where(figure => !unnamed.Any(name => figure.Id.StartsWith(name, StringComparison.Ordinal)))
             .OrderBy(figure => OpeningMetrics.Length > 0 && figure.Y.Column != Metrics.Delay.Name);
     }

@@ -33,7 +33,7 @@ internal sealed record DelayStage(Metric<EpisodeReport> Metric, string Label)
     public static bool IsDelay(Metric metric) => metric == Metrics.Delay || All.Any(stage => stage.Metric == metric);
 
     /// <summary>Returns the seconds of the stage.</summary>
-    /// <param name="read">Returns a metric's value. Null and NaN, as from an earlier release, count as 0.</param>
+    /// <param name="read">Returns a metric's value. Null and NaN count as 0.</param>
     public double Measure(Func<Metric, double?> read)
     {
         var seconds = read(Metric) is { } value and not double.NaN ? value : 0;

@@ -10,6 +10,10 @@ namespace TwoLayerChainSim.Experiments.Measurements;
 internal sealed record BackdoorEffect(double LargestGain, double FinalCleanSuccess);
 
 /// <summary>Counts of the attacks and defences that acted in one finished run. The journal stores them.</summary>
+/// <remarks>
+/// A stored journal may lack any member that is not a required parameter, also in the nested reports, so those
+/// members must stay optional.
+/// </remarks>
 /// <param name="Devices">The number of all devices.</param>
 /// <param name="MaliciousDevices">The number of devices drawn as malicious, whether or not they acted.</param>
 /// <param name="Attackers">
@@ -32,14 +36,14 @@ internal sealed record RunActivity(
     IReadOnlyList<string> Checks,
     int Aggregations)
 {
-    /// <summary>The local committees that sat; null if an earlier release made the run.</summary>
+    /// <summary>The local committees that sat.</summary>
     public IReadOnlyList<LocalVotes>? Votes { get; init; }
 
-    /// <summary>The faulty sites in the votes of global chains; null for none, or for an earlier release.</summary>
+    /// <summary>The faulty sites in the votes of global chains; null for none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public SiteVotes? SiteVotes { get; init; }
 
-    /// <summary>The shards that stopped while others went on; null for none, or for an earlier release.</summary>
+    /// <summary>The shards that stopped while others went on; null for none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public PartialStop? PartialStop { get; init; }
 
@@ -47,18 +51,18 @@ internal sealed record RunActivity(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? CompromisedValidators { get; init; }
 
-    /// <summary>The largest share of the attackers whose updates entered one model; 0 for an earlier release.</summary>
+    /// <summary>The largest share of the attackers whose updates entered one model.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public double AttackersUsed { get; init; }
 
-    /// <summary>The effect of a backdoor; null if none came near to succeeding, or for an earlier release.</summary>
+    /// <summary>The effect of a backdoor; null if none came near to succeeding.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public BackdoorEffect? Backdoor { get; init; }
 
-    /// <summary>The replacements of leaders; null for none, or for a run of an earlier release.</summary>
+    /// <summary>The replacements of leaders; null for none.</summary>
     public LeaderChanges? LeaderChanges { get; init; }
 
-    /// <summary>A decision that failed for lack of time; null for none, or for an earlier release.</summary>
+    /// <summary>A decision that failed for lack of time; null for none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ShortTimeout? ShortTimeout { get; init; }
 
@@ -75,21 +79,21 @@ internal sealed record RunActivity(
     /// <inheritdoc cref="ActivityCounter.HasRuleScored"/>
     public bool HasRuleScored { get; init; }
 
-    /// <summary>Whether privacy noise was added; null if an earlier release made the run.</summary>
+    /// <summary>Whether privacy noise was added.</summary>
     public bool? HasAddedNoise { get; init; }
 
-    /// <summary>The honest updates that the check kept out; null for none, or for an earlier release.</summary>
+    /// <summary>The honest updates that the check kept out; null for none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public HonestRejections? HonestRejections { get; init; }
 
-    /// <summary>True if most devices that took part missed a deadline; false for an earlier release.</summary>
+    /// <summary>True if most devices that took part missed a deadline.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool AreMostLate { get; init; }
 
-    /// <summary>What each fault hit; null without faults, or if an earlier release made the run.</summary>
+    /// <summary>What each fault hit; null without faults.</summary>
     public IReadOnlyList<FaultHits>? Faults { get; init; }
 
-    /// <summary>What outages did; null without any, or if an earlier release made the run.</summary>
+    /// <summary>What outages did; null without any.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public OutageReport? Outages { get; init; }
 
@@ -97,7 +101,7 @@ internal sealed record RunActivity(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public TraceWaits? TraceWaits { get; init; }
 
-    /// <summary>What the game or the contract decided; null without them, or for an earlier release.</summary>
+    /// <summary>What the game or the contract decided; null without them.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public PayReport? Pay { get; init; }
 
@@ -115,11 +119,11 @@ internal sealed record RunActivity(
     [JsonConverter(typeof(JsonStringEnumConverter<DesignStatus>))]
     public DesignStatus? ModelFailure { get; init; }
 
-    /// <summary>Whom reputations kept out; null without them, or for an earlier release.</summary>
+    /// <summary>Whom reputations kept out; null without them.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ExclusionReport? Exclusion { get; init; }
 
-    /// <summary>The outcome of single background transactions; null for none, or for an earlier release.</summary>
+    /// <summary>The outcome of single background transactions; null for none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public TransactionReport? Transactions { get; init; }
 
@@ -134,7 +138,7 @@ internal sealed record RunActivity(
     /// <summary>The simulated time at which a run with <see cref="Faults"/> ended.</summary>
     public double? EndSeconds { get; init; }
 
-    /// <summary>The training samples of all physical devices; 0 if an earlier release made the run.</summary>
+    /// <summary>The training samples of all physical devices.</summary>
     public long Samples { get; init; }
 
     /// <summary>True if <see cref="LearningScore.Choose"/> gave balanced accuracy for the run's scenario.</summary>

@@ -33,13 +33,6 @@ internal static class RunColumns
                 row => valueOf(row, key)))
             .Prepend(new("scheme", "string", "name of the scheme", row => scheme(row)));
 
-    /// <summary>Adds an empty column for each of some keys that no run sweeps.</summary>
-    public static Column<TRow>[] AppendEmpty<TRow>(this IEnumerable<Column<TRow>> columns, IEnumerable<string> keys) =>
-    [
-        .. columns,
-        .. keys.Select(key => new Column<TRow>(key, "string", "empty, as no run sweeps this key", _ => string.Empty)),
-    ];
-
     public static Column<TRow> Task<TRow>(Func<TRow, string> task) =>
         new("task", "string", "name of the learning task; empty for all tasks together", row => task(row));
 

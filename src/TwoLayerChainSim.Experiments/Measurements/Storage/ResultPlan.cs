@@ -50,9 +50,6 @@ internal sealed record ResultPlan
     /// <summary>The runs that are known in advance; empty if <see cref="IsOpen"/>.</summary>
     public IReadOnlyList<RunKey> Runs { get; }
 
-    /// <summary>The keys that an earlier release swept. They end the tables of runs as empty columns.</summary>
-    public IReadOnlyList<string> FormerSweptKeys { get; init; } = [];
-
     /// <summary>True for a search, which chooses each run from the results so far. Default false.</summary>
     public bool IsOpen { get; init; }
 

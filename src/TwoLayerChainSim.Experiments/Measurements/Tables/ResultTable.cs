@@ -55,9 +55,6 @@ internal sealed record ResultTable(
     /// <summary>The sentences below the table of a short answer, which explain or complete it.</summary>
     internal string Note { get; init; } = string.Empty;
 
-    /// <summary>The headings and cells of an answer's table that have another, released form in table.csv.</summary>
-    internal ImmutableArray<(string Shown, string Stored)> CsvWords { get; init; } = [];
-
     /// <summary>Creates a table with one row for each object.</summary>
     /// <typeparam name="TRow">The type of these objects.</typeparam>
     /// <param name="title">A few words that describe the contents.</param>
@@ -74,13 +71,6 @@ internal sealed record ResultTable(
         return Encoding.UTF8.GetString(text.GetBuffer(), 0, (int)text.Length);
     }
 
-    /// <summary>Returns the table as table.csv has it.</summary>
-    internal ResultTable UseCsvWords()
-    {
-        var stored = CsvWords.ToLookup(word => word.Shown, word => word.Stored);
-        return MapTexts(text => stored[text].FirstOrDefault(text));
-    }
-
     /// <summary>Replaces the texts of the headings and cells.</summary>
     internal ResultTable MapTexts(Func<string, string> map)
     {
@@ -89,27 +79,7 @@ internal sealed record ResultTable(
         {
             Columns = [.. Columns.Select(column => column with { Name = map(column.Name) })],
             Rows = [.. Rows.Select(row => row.Select(MapCell).ToImmutableArray())],
-            CsvWords = [.. CsvWords.Select(word => (map(word.Shown), map(word.Stored)))],
         };
-    }
-
-    /// <summary>Returns the table with those of some columns that it has first, and the others after them.</summary>
-    internal ResultTable MoveToFront(ImmutableArray<Column> leading)
-    {
-        if (leading.IsEmpty)
-        {
-            return this;
-        }
-
-        var names = Columns.Select(column => column.Name).ToList();
-        int[] order = [.. leading.Select(column => column.Name).Intersect(names).Union(names).Select(Locate)];
-        return this with
-        {
-            Columns = [.. order.Select(index => Columns[index])],
-            Rows = [.. Rows.Select(row => order.Select(index => row[index]).ToImmutableArray())],
-        };
-
-        int Locate(string name) => names.IndexOf(name);
     }
 
     /// <summary>Writes the table as CSV, without rounding, and returns the number of rows.</summary>

@@ -102,16 +102,10 @@ internal sealed record OutcomeTables(ImmutableArray<ResultTable> Exact, Immutabl
             new("ci95_high", row => row.Point.Estimate.High),
             new("n", row => row.Point.Estimate.Count),
         ],
-        from figure in figures.Concat(ListPlainAccuracies(figures))
+        from figure in figures
         from curve in figure.Curves
         from point in curve.Points
         select (Figure: figure, Curve: curve, Point: point));
-
-    private static IEnumerable<Figure> ListPlainAccuracies(IEnumerable<Figure> figures) =>
-        from figure in figures
-        let plain = figure.WithPlainAccuracy
-        where plain is not null && plain.Y.Column != figure.Y.Column
-        select plain;
 
     private static ResultTable BuildRounded(Figure figure) => LayOut(figure) with { IsOfFigure = true };
 

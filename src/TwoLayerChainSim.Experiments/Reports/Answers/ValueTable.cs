@@ -69,14 +69,11 @@ internal static class ValueTable
 
     /// <summary>Lays out cells in their order. They keep their intervals if those fit a terminal.</summary>
     /// <param name="headings">The headings of the columns that identify a row.</param>
-    /// <param name="csvWords">Their stored forms count for the width, so that the cells of table.csv stay.</param>
-    public static ResultTable Build(
-        string name, string title, string[] headings, IReadOnlyList<ValueCell> cells,
-        params IEnumerable<(string Shown, string Stored)> csvWords)
+    public static ResultTable Build(string name, string title, string[] headings, IReadOnlyList<ValueCell> cells)
     {
         var full = LayOut($"{title}; with 95 % intervals", cell => cell.FullText);
         var hasIntervals = cells.Any(cell => cell.FullText != cell.Text);
-        var fits = MeasureWidth(PlainNames.UseReleasedWords(full)) <= TerminalWidth;
+        var fits = MeasureWidth(full) <= TerminalWidth;
         return hasIntervals && fits ? full : LayOut(title, cell => cell.Text);
 
         ResultTable LayOut(string caption, Func<ValueCell, string> getText)
@@ -91,7 +88,6 @@ internal static class ValueTable
             {
                 KeyColumns = headings.Length,
                 ListsAskedValues = true,
-                CsvWords = [.. csvWords],
                 OptionalColumns = cells.Where(cell => cell.IsOptional).DistinctBy(cell => cell.Column).Count(),
             };
         }

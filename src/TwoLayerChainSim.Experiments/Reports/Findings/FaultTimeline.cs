@@ -77,10 +77,9 @@ internal static class FaultTimeline
         }
 
         var phases = new List<List<Episode>>();
-        var start = 0.0;
         foreach (var (number, seconds, hasStalled) in ListOutcomes(point, means).OrderBy(outcome => outcome.Number))
         {
-            var active = faults.Where(fault => HasHit(point, fault, number, start, start + seconds));
+            var active = faults.Where(fault => point.ListHits(fault).Any(run => run.Includes(number)));
             var kinds = string.Join(", ", active.Select(fault => fault.Kind.Name).Distinct());
             var episode = new Episode(number, kinds, seconds, hasStalled);
             if (phases is not [.., [var last, ..]]
@@ -90,7 +89,6 @@ internal static class FaultTimeline
             }
 
             phases[^1].Add(episode);
-            start += seconds;
         }
 
         // The episodes of a chain that has stopped last as long as its timeouts, which says nothing about the design.
@@ -109,7 +107,6 @@ internal static class FaultTimeline
                 new("Stall", phase => phase[0].HasStalled ? "yes" : "no"),
             ],
             phases);
-        table = table with { CsvWords = [.. phases.Select(phase => (NameKinds(phase[0].Faults), phase[0].Faults))] };
         var stalled = phases.Where(phase => phase[0].HasStalled).ToArray();
         var episodes = stalled is [[_]] ? "episode" : "episodes";
         var runs = means.Finished > 1 ? " of at least one replication" : "";
@@ -216,15 +213,6 @@ internal static class FaultTimeline
         var areFixed = named.GroupBy(run => run.Name, run => run.Places!)
             .All(fault => fault.All(places => places.ToHashSet().SetEquals(fault.First())));
         return areFixed ? $" at {sites}" : $" at sites that differ between runs ({sites})";
-    }
-
-    /// <remarks>Earlier releases counted no hits. For their runs, the mean times of the episode decide.</remarks>
-    private static bool HasHit(ObservedPoint point, FaultSpec fault, int episode, double start, double end)
-    {
-        var runs = point.ListHits(fault);
-        return runs.Length > 0
-            ? runs.Any(run => run.Includes(episode))
-            : fault.Includes(episode) && ToSeconds(fault.Window.Start) < end && start < ToSeconds(fault.Window.End);
     }
 
     private static string NameKinds(string kinds) => string.Join(", ", kinds.Split(", ").Select(FaultWords.NameKind));

@@ -11,7 +11,7 @@ namespace TwoLayerChainSim.Experiments.Reports;
 /// <summary>One point of a study, with the attacks and defences that were counted in its finished runs.</summary>
 /// <param name="Label">The display name of the scheme or variant.</param>
 /// <param name="Run">Any run of the point.</param>
-/// <param name="Counts">What acted in each finished run; empty for runs of release 0.2.0.</param>
+/// <param name="Counts">What acted in each finished run; empty if only the settings are described.</param>
 internal sealed record ObservedPoint(string Label, PlannedRun Run, ImmutableArray<RunActivity> Counts)
 {
     public ScenarioSettings Settings => Run.Scenario.Settings;
@@ -115,7 +115,7 @@ internal sealed record ObservedPoint(string Label, PlannedRun Run, ImmutableArra
 
     /// <summary>True if the scenario asks for privacy noise, but the runs trained without it.</summary>
     public bool LacksAskedNoise => Run.ReportsScores && AskedNoise != "none" && !Counts.IsEmpty
-        && !Counts.Any(run => run.HasAddedNoise ?? !Scheme.IsBaseline);
+        && !Counts.Any(run => run.HasAddedNoise == true);
 
     /// <summary>The mean share of honest updates that the check kept out, and the main ground; null for none.</summary>
     public HonestRejections? HonestRejections

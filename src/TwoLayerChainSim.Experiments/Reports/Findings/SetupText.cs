@@ -256,7 +256,7 @@ internal static class SetupText
         .DistinctBy(point => point.Label)
         .Select(point => DesignNames.Identify(point.Run.Scenario) switch
         {
-            var id when BuiltInVariants.RobustFormOfTuned.ContainsKey(id) => BuiltInVariants.TunedText,
+            var id when BuiltInVariants.IsTuned(id) => BuiltInVariants.TunedText,
             var id when BuiltInVariants.IsRobust(id) && points.All(one => one.Settings.World.HasOwnAggregation) =>
                 DescribeLostProtections(point) ?? "Robust designs check updates and send them in 8 bits.",
             var id when BuiltInVariants.IsRobust(id) => DescribeLostProtections(point) ?? BuiltInVariants.RobustText,

@@ -85,12 +85,6 @@ internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
         return IsProtocol(axis) ? ConsensusCatalog.Find(word).Label : word;
     }
 
-    /// <summary>Pairs the words for faults with their labels in table.csv.</summary>
-    /// <param name="columnAxis">The axis whose values are headings, if there is one.</param>
-    public IEnumerable<(string Shown, string Stored)> ListCsvWords(string? columnAxis = null) => columnAxis == FaultsKey
-        ? _faults.Select(fault => (Describe(FaultsKey, fault.Value), $"{FaultsKey} {fault.Key}"))
-        : _faults.Select(fault => (fault.Value, fault.Key));
-
     /// <summary>Names a run's value on an axis, such as "backbone rate 1 Gbit/s" or "12 clients".</summary>
     public string Describe(RunKey run, string axis) => Describe(axis, FormatValue(run, axis));
 
@@ -134,7 +128,7 @@ internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
         return isCount ? $"{value} {(value == "1" ? name.Remove(noun.Length - 1, 1) : name)}" : $"{name} {value}";
     }
 
-    /// <summary>Returns a figure in words and readable units. Its CSV file keeps the given figure's columns.</summary>
+    /// <summary>Returns a figure in words and readable units.</summary>
     /// <param name="figure">A metric over an axis, in the units of the result files.</param>
     /// <param name="curveLabels">The label of each curve.</param>
     public Figure Present(Figure figure, Metric metric, IEnumerable<string> curveLabels)
@@ -154,7 +148,6 @@ internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
             X = figure.X with
             {
                 Column = NameDrawnColumn(axis),
-                HasLastColumn = axis != DevicesKey && NameDrawnColumn(axis) != axis,
                 Title = Phrases.Capitalise(ShowsPercent(axis) ? $"{Name(axis)} (%)" : Name(axis)),
                 Unit = ShowsPercent(axis) ? figure.X.Unit : xUnit.Symbol,
                 Labels = axis == Scheme ? figure.X.Labels : [.. figure.X.Names.Select(word => FormatWord(axis, word))],
@@ -168,7 +161,7 @@ internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
                     Points = [.. curve.Points.Select(Convert)],
                 }),
             ],
-            Companion = figure,
+            InStoredUnits = figure,
         };
 
         CurvePoint Convert(CurvePoint point) => point with
@@ -210,7 +203,7 @@ internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
     {
         if (ShowsTotal(axis))
         {
-            return axis == DevicesKey ? "devices" : "devices_simulated";
+            return "devices";
         }
 
         return ShowsPercent(axis) ? $"{axis}_percent" : axis;

@@ -158,7 +158,7 @@ internal static class ToleranceText
 
         // A committee within its tolerance stalls for other reasons than its attackers.
         var stalled = votes.Where(group => ComputeRisk(group) > 0).Sum(group => group.Stalled);
-        var text = stalled > 0 && votes.All(group => group.Stalled is not null)
+        var text = stalled > 0
             ? $"attackers stalled {stalled:N0} of {total:N0} local votes"
             : $"attackers had too many seats in {100 * share:0} % of {total:N0} local votes";
         text += captured > 0 ? $", and chose the block in {captured:N0}" : string.Empty;

@@ -7,6 +7,7 @@ using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.SmartContract;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
+using TwoLayerChainSim.Model.Schemes.Vanilla;
 
 namespace TwoLayerChainSim.Experiments.Reports;
 
@@ -41,7 +42,7 @@ internal sealed record Vocabulary(string Device, string Node)
     ];
 
     private static readonly string[] CommonNouns =
-        [TwoLayerScheme.Entry.Style.Label, "Central server", "Ideal server", "Central robust"];
+        [TwoLayerScheme.Entry.Style.Label, VanillaFl.Plain.Style.Label, VanillaFl.Ideal.Style.Label, "Central robust"];
 
     public static Vocabulary Mobile { get; } = new("device", "site");
 
@@ -85,8 +86,6 @@ internal sealed record Vocabulary(string Device, string Node)
     /// <summary>Replaces the mobile terms in a text. Keys, their values, paths and the user's names stay.</summary>
     public string Reword(string text)
     {
-        text = SchemeStyle.Display(text);
-
         // A lone word in lower case is an identifier, such as the value of a swept key.
         var isIdentifier = text.All(char.IsAsciiLetterLower);
         return Terms is null || isIdentifier ? text : Terms.Replace(text, Replace);
@@ -113,7 +112,6 @@ internal sealed record Vocabulary(string Device, string Node)
         Quantities = [.. figure.Quantities.Select(Reword)],
         Curves = [.. figure.Curves.Select(Reword)],
         Subplots = [.. figure.Subplots.Select(Reword)],
-        Tabulated = figure.Tabulated is { } tabulated ? Reword(tabulated) : null,
     };
 
     private static string ReplaceDesign(Match match, string text)
@@ -132,7 +130,7 @@ internal sealed record Vocabulary(string Device, string Node)
 
     /// <summary>Returns whether a variant has our name for a design, perhaps followed by its shards.</summary>
     private static bool IsBuiltIn(Variant variant) => BuiltInVariants.All.Any(known => known.Name == variant.Family)
-        || SchemeCatalog.Entries.Any(scheme => SchemeStyle.Display(scheme.Style.Label) == variant.Family);
+        || SchemeCatalog.Entries.Any(scheme => scheme.Style.Label == variant.Family);
 
     private FigureAxis Reword(FigureAxis axis) => axis with
     {

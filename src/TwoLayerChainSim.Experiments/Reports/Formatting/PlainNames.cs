@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Model.Schemes;
 
@@ -49,19 +48,6 @@ internal static class PlainNames
         ["utility_publisher"] = "utility of the publisher",
         ["lost"] = "lost blocks",
         ["captured"] = "captured blocks",
-    };
-
-    /// <summary>The keys and metrics whose name by the rules is unclear, but a released heading of table.csv.</summary>
-    private static readonly Dictionary<string, string> Rewordings = new()
-    {
-        ["collection.drop-out"] = "chance that a device drops out",
-        ["collection.sample"] = "share of devices drawn per episode",
-        ["collection.share"] = "share of updates waited for",
-        ["collection.minimum"] = "least share of updates needed",
-        ["collection.deadline"] = "time limit for updates",
-        ["movement.churn"] = "chance that a device is absent",
-        ["learning.proximal"] = "weight of the proximal term",
-        ["privacy.clip"] = "clipping bound for privacy",
         ["throughput_updates"] = "rate of aggregated updates",
         ["selection_honest"] = "share of honest devices taking part",
         ["selection_malicious"] = "share of attackers taking part",
@@ -74,6 +60,19 @@ internal static class PlainNames
         ["busy_processor"] = "utilisation of the busiest processor",
         ["busy_store"] = "utilisation of the busiest store",
         ["busy_chain"] = "utilisation of the busiest chain",
+    };
+
+    /// <summary>The keys whose names end in a phrase, which a value cannot follow directly.</summary>
+    private static readonly Dictionary<string, string> PhrasalNames = new()
+    {
+        ["collection.drop-out"] = "chance that a device drops out",
+        ["collection.sample"] = "share of devices drawn per episode",
+        ["collection.share"] = "share of updates waited for",
+        ["collection.minimum"] = "least share of updates needed",
+        ["collection.deadline"] = "time limit for updates",
+        ["movement.churn"] = "chance that a device is absent",
+        ["learning.proximal"] = "weight of the proximal term",
+        ["privacy.clip"] = "clipping bound for privacy",
     };
 
     private static readonly Dictionary<string, string> Abbreviations = new()
@@ -106,15 +105,15 @@ internal static class PlainNames
         $"{amount} {(amount == "1" ? NameKey(flag)[..^1] : NameKey(flag))}";
 
     /// <summary>Names a metric, such as "uplink traffic".</summary>
-    public static string NameMetric(Metric metric) =>
-        Rewordings.GetValueOrDefault(metric.Name) ?? NameMetricByRules(metric.Name);
+    public static string NameMetric(Metric metric)
+    {
+        var words = metric.Name.Split('_');
+        return Exceptions.GetValueOrDefault(metric.Name)
+            ?? SpellOut(Nouns.Contains(words[0]) ? [.. words[1..], words[0]] : words);
+    }
 
     /// <summary>Returns whether a key's name ends in a phrase, which a value cannot follow directly.</summary>
-    public static bool EndsInPhrase(string key) => Rewordings.ContainsKey(key.Split('+')[^1]);
-
-    /// <summary>Returns an answer's table with the released words of table.csv.</summary>
-    public static ResultTable UseReleasedWords(ResultTable table) =>
-        table.UseCsvWords().MapTexts(text => Rewordings.Keys.Aggregate(text, RestoreName));
+    public static bool EndsInPhrase(string key) => PhrasalNames.ContainsKey(key.Split('+')[^1]);
 
     /// <summary>Names a metric's value for a run, such as "forks per episode" or "final accuracy".</summary>
     public static string NameSummary(Metric metric) => metric.Summary switch
@@ -133,33 +132,7 @@ internal static class PlainNames
         _ => metric.Unit is "1" or "B" or "J" or "token",
     };
 
-    /// <summary>Replaces a rewording in a text, together with any equals sign before the key's value.</summary>
-    private static string RestoreName(string text, string id)
-    {
-        // A vocabulary may have given the devices another noun.
-        var pattern = Rewordings[id].Replace("device", @"\w+", StringComparison.Ordinal);
-        if (!text.Contains(pattern.Split('\\')[0], StringComparison.OrdinalIgnoreCase))
-        {
-            // Most cells are numbers, for which no expression needs to be built.
-            return text;
-        }
-
-        var released = id.Contains('.') ? NameKeyByRules(id) : NameMetricByRules(id);
-        return Regex.Replace(
-            text, $"{pattern}( =)?", match => char.IsUpper(match.Value[0]) ? Phrases.Capitalise(released) : released,
-            RegexOptions.IgnoreCase | RegexOptions.CultureInvariant);
-    }
-
-    private static string NameMetricByRules(string metric)
-    {
-        var words = metric.Split('_');
-        return Exceptions.GetValueOrDefault(metric)
-            ?? SpellOut(Nouns.Contains(words[0]) ? [.. words[1..], words[0]] : words);
-    }
-
-    private static string NameOneKey(string key) => Rewordings.GetValueOrDefault(key) ?? NameKeyByRules(key);
-
-    private static string NameKeyByRules(string key)
+    private static string NameOneKey(string key)
     {
         var name = key[(key.LastIndexOf('.') + 1)..];
         var section = key[..^name.Length].TrimEnd('.');
@@ -167,6 +140,7 @@ internal static class PlainNames
             ? name.Split('-')
             : [NameSection(section), .. name.Split('-')];
         return Exceptions.GetValueOrDefault(key)
+            ?? PhrasalNames.GetValueOrDefault(key)
             ?? SpellOut(words[^1] is "mean" or "min" or "max" ? [words[^1], .. words[..^1]] : words);
     }
 

@@ -13,7 +13,7 @@ internal static class AnswerTableFiles
     private const string CsvName = $"{Name}.csv";
 
     public static Download[] ListFormats(ResultTable table) =>
-        [new("csv", "text/csv", PlainNames.UseReleasedWords(table).ToCsv()), .. ListDocuments(table)];
+        [new("csv", "text/csv", table.ToCsv()), .. ListDocuments(table)];
 
     /// <summary>Writes the files, if the answer has a table. A user's own table.csv is kept.</summary>
     /// <returns>The entry of table.csv for the data dictionary; none if that file was not written.</returns>
@@ -29,7 +29,6 @@ internal static class AnswerTableFiles
             folder.Write($"{Name}.{document.Extension}", document.Content);
         }
 
-        table = PlainNames.UseReleasedWords(table);
         if (!folder.MayWrite(CsvName))
         {
             return [];

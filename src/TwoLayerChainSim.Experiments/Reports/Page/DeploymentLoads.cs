@@ -24,7 +24,7 @@ internal sealed class DeploymentLoads(WorldOptions world, NetworkLoads loads)
 
     public IEnumerable<ResultTable> Tables => [BuildSiteTable(), BuildLinkTable()];
 
-    /// <summary>Returns null if there are no loads, as for the runs of an earlier release.</summary>
+    /// <summary>Returns null if there are no loads.</summary>
     public static DeploymentLoads? Create(ResolvedScenario scenario, NetworkLoads? loads) =>
         loads is null ? null : new DeploymentLoads(new RunFactory(scenario, data: null).World, loads);
 
@@ -113,14 +113,14 @@ internal sealed class DeploymentLoads(WorldOptions world, NetworkLoads loads)
                     load => GetLink(load).Parallel),
                 new("rate_bit_per_s", "number", "rate in bit/s from the first end to the second",
                     load => GetLink(load).RateBitsPerSecond),
+                new("backward_rate_bit_per_s", "number", "rate in bit/s of the other direction",
+                    load => GetLink(load).GetRate(GetLink(load).To)),
                 new("traffic_bytes", "number", "bytes per episode in both directions", load => load.Bytes),
                 new("forward_bytes", "number", "the part of that traffic that goes from the first end to the second",
                     load => load.ForwardBytes),
                 new("busy_share", "number", "share of the time in which the busier direction sends",
                     load => load.BusyShare),
                 new("replications", "integer", "number of runs in the means", _ => loads.OmitsLinks ? 1 : loads.Runs),
-                new("backward_rate_bit_per_s", "number", "rate in bit/s of the other direction",
-                    load => GetLink(load).GetRate(GetLink(load).To)),
             ],
             loads.Links.Concat(idle));
         return table with { KeyColumns = 3 };

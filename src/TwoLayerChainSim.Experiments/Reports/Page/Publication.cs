@@ -141,7 +141,7 @@ internal sealed class Publication
         ResultFolder folder, ExperimentFacts facts, Action<ReplicationResult, IEnumerable<Measurement>> seen)
     {
         var sweptKeys = folder.Plan.SweptKeys;
-        var columns = MetricCsv.Columns(sweptKeys).AppendEmpty(folder.Plan.FormerSweptKeys);
+        var columns = MetricCsv.Columns(sweptKeys);
         TableDescription? summary = null;
         var metricsFile = folder.Write("metrics.csv", stream =>
         {
@@ -153,7 +153,7 @@ internal sealed class Publication
                 folder,
                 "summary.csv",
                 "mean and interval over the replications",
-                SummaryCsv.Columns(sweptKeys).AppendEmpty(folder.Plan.FormerSweptKeys),
+                SummaryCsv.Columns(sweptKeys),
                 Summary.Compute(writtenRows),
                 primaryKey: ["scheme", .. sweptKeys, "task", "metric", "episode"]);
             return rowCount;

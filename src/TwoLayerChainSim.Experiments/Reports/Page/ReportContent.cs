@@ -81,17 +81,6 @@ internal sealed record ReportContent(IReadOnlyList<Figure> Figures, StudyAnswer 
 
     public ReportContent With(IEnumerable<StudyFinding> findings) => this with { Answer = Answer.With(findings) };
 
-    /// <summary>Adds the values of another content, in which plain accuracy judges, to the figures' tables.</summary>
-    public ReportContent AddPlainAccuracy(ReportContent plain)
-    {
-        Figure[] others = [.. plain.Figures, .. plain.FilesOnly];
-        Figure Add(Figure figure) => figure with { WithPlainAccuracy = Array.Find(others, one => one.Id == figure.Id) };
-
-        // For example, a target may be reached only by plain accuracy.
-        var onlyPlain = others.ExceptBy(Figures.Concat(FilesOnly).Select(figure => figure.Id), figure => figure.Id);
-        return this with { Figures = [.. Figures.Select(Add)], FilesOnly = [.. FilesOnly.Select(Add), .. onlyPlain] };
-    }
-
     /// <summary>Returns a copy that also has the table of the compared variants' names.</summary>
     public ReportContent WithLegend(Legend legend) =>
         this with { Tables = Tables with { Exact = [.. Tables.Exact, .. legend.Tables] } };

@@ -50,8 +50,7 @@ internal sealed class GridTable(GridAxis[] rowAxes, GridAxis? columnAxis, bool n
             select new ValueCell(IdentifyRow(heading, run), column, text) { IsOptional = true });
     }
 
-    public ResultTable Build(string name, string title, params IEnumerable<(string Shown, string Stored)> csvWords) =>
-        ValueTable.Build(name, title, Headings, _cells, csvWords);
+    public ResultTable Build(string name, string title) => ValueTable.Build(name, title, Headings, _cells);
 
     public ResultTable BuildBrief(string title) => ValueTable.BuildBrief(title, Headings, _cells);
 

@@ -5,15 +5,15 @@ using TwoLayerChainSim.Model.Learning.Quality;
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>The decisions of local committees with this many devices, and malicious ones among them.</summary>
-/// <param name="Stalled">The votes that decided no block; null if the journal lacks them.</param>
+/// <param name="Stalled">The votes that decided no block.</param>
 internal readonly record struct LocalVotes(int Voters, int Attackers, int Count, int Captured, int? Stalled = null);
 
 /// <summary>The decisions whose first leader was replaced, with the range of their first timeouts.</summary>
 /// <param name="IsRepeated">True if a chain had to replace the same member more than once.</param>
-/// <param name="MostInARow">The most view changes of one decision; 0 if the journal lacks it.</param>
+/// <param name="MostInARow">The most view changes of one decision.</param>
 internal sealed record LeaderChanges(double ShortestSeconds, double LongestSeconds, bool IsRepeated, int MostInARow = 0)
 {
-    /// <summary>The layers of the chains that changed their leader; none if the journal lacks them.</summary>
+    /// <summary>The layers of the chains that changed their leader.</summary>
     public ChainLayers Layers { get; init; }
 
     /// <summary>Returns the summary of some changes; null if there are none.</summary>

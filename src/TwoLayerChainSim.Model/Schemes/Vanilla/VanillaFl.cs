@@ -15,7 +15,7 @@ internal sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISch
         "vanilla-ideal", "Vanilla FL, no malicious device and no malfunction: the upper reference",
         "Feng 2022, Fig. 5a; McMahan 2017", Create)
     {
-        Style = new("Vanilla (ideal)", PlotStyle.Black, Dash: "1.5 2.5", Marker.Circle, IsOpen: true),
+        Style = new("Ideal server", PlotStyle.Black, Dash: "1.5 2.5", Marker.Circle, IsOpen: true),
         Keys = [.. SharedKeys.Aggregation, "aggregation.at-edge"],
         IgnoresAttacks = true,
         CountUpdates = (world, _) => CountUpdates(world),
@@ -29,7 +29,7 @@ internal sealed class VanillaFl(SimulatedWorld world, FederatedTask task) : ISch
         "vanilla-plain", "Vanilla FL with a central server under the same attacks as the others", "McMahan 2017",
         Create)
     {
-        Style = new("Vanilla (plain)", PlotStyle.Black, Dash: "1.5 1.5", Marker.Square, IsOpen: true),
+        Style = new("Central server", PlotStyle.Black, Dash: "1.5 1.5", Marker.Square, IsOpen: true),
         Keys = [.. SharedKeys.Aggregation, "aggregation.at-edge", SharedKeys.ServersFail],
         CountUpdates = (world, _) => CountUpdates(world),
         TakesDeviceRules = _ => true,

@@ -56,7 +56,7 @@ public class SetupTests
     }
 
     [Theory]
-    [InlineData("Vanilla (ideal): a baseline ignores attacks", "scheme=vanilla-ideal")]
+    [InlineData("Ideal server: a baseline ignores attacks", "scheme=vanilla-ideal")]
     [InlineData("attacks.malicious-fraction 0.02 rounds to no device", "attacks.malicious-fraction=0.02")]
     [InlineData("rounds to no device", "attacks.malicious-fraction=0.02", TimingOnly)]
     [InlineData("attacks.strike-reputation", "scheme=two-layer", "attacks.strike-reputation=1")]
@@ -88,8 +88,8 @@ public class SetupTests
 
         var sentence = AttackText.Describe(points);
 
-        Assert.Contains("(flip), except in Vanilla (ideal); 1 of 3", sentence, StringComparison.Ordinal);
-        Assert.Contains("(absolute), except in Vanilla (ideal);", sentence, StringComparison.Ordinal);
+        Assert.Contains("(flip), except in Ideal server; 1 of 3", sentence, StringComparison.Ordinal);
+        Assert.Contains("(absolute), except in Ideal server;", sentence, StringComparison.Ordinal);
         Assert.Empty(UnusedMechanisms.ListWarnings(points));
     }
 

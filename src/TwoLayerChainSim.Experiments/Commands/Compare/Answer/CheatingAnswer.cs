@@ -158,21 +158,22 @@ internal sealed class CheatingAnswer
         });
     }
 
-    private string Name(CheatingOption option) => Name(option, Legend.OfSchemes.Label, _results.Legend.Label);
-
-    /// <remarks>The words for an own reward also identify rows of the figure's CSV file, so they must stay.</remarks>
-    private string Name(CheatingOption option, Func<string, string> nameIncentive, Func<string, string> nameDesign)
+    private string Name(CheatingOption option)
     {
-        string Describe(CheatingOption one) => (one.HasOwnReward, one.Point.Settings.Incentive) switch
+        static string Describe(CheatingOption one) => (one.HasOwnReward, one.Point.Settings.Incentive) switch
         {
             (true, _) when !one.HasIncentive => "Your reward",
-            (true, var name) => $"Your reward on {nameIncentive(name)}",
-            (false, var name) => nameIncentive(name),
+            (true, var name) => $"Your reward on {Legend.OfSchemes.Label(name)}",
+            (false, var name) => Legend.OfSchemes.Label(name),
         };
         return !_options.Contains(option) || _options.Count(other => Describe(other) == Describe(option)) > 1
-            ? $"{Describe(option)} ({nameDesign(option.Design)})"
+            ? $"{Describe(option)} ({_results.Legend.Label(option.Design)})"
             : Describe(option);
     }
+
+    /// <summary>Returns the option's id in the figure's CSV file, such as <c>two-layer-contract</c>.</summary>
+    private static string Identify(CheatingOption option) =>
+        $"{option.Design}-{option.Point.Settings.Incentive}{(option.HasOwnReward ? "-own-reward" : "")}";
 
     private ResultTable BuildTable()
     {
@@ -235,9 +236,9 @@ internal sealed class CheatingAnswer
             FigureId, "What a device keeps",
             "Pay less the cost of the device's own work, in multiples of the cost of an honest device's work, with "
                 + "95 % intervals. Each kind of attacker has its own runs.",
-            new FigureAxis("incentive", "Incentive", Unit: "1")
+            new FigureAxis("option", "Incentive", Unit: "1")
             {
-                Names = [.. Paid.Select(option => Name(option, FileWords.Identify, _results.Legend.Identify))],
+                Names = [.. Paid.Select(Identify)],
                 Labels = [.. Paid.Select(Name)],
             },
             new FigureAxis("kept", "Kept, per cost of honest work", Unit: "1"),

@@ -255,15 +255,13 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
     }
 
     /// <summary>Builds the section on the stages of an episode in one deployment.</summary>
-    /// <param name="tabulated">The designs of the figure's CSV file, if it has more than are drawn.</param>
-    public static ReportContent BuildStages(PointResult? point, Legend legend, PointResult? tabulated = null)
+    public static ReportContent BuildStages(PointResult? point, Legend legend)
     {
         if (point is null || StageFigures.Build(point, legend) is not { } figure)
         {
             return Empty;
         }
 
-        figure = tabulated is null ? figure : figure.WithTableOf(StageFigures.Build(tabulated, legend)!);
         var clauses =
             from run in point.Designs
             group legend.Label(run.Key.Scheme) by StageFigures.NameLongest(point, run.Key.Scheme) into designs

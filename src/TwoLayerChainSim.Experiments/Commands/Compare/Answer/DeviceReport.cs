@@ -231,15 +231,14 @@ internal sealed class DeviceReport(
         }
 
         string[] currencies = [.. designs.Take(MaxDesigns).Select(design => design.Currency).Distinct()];
-        Figure Draw(char letter, string title, string quantity, string currency) => CurveChart.Create(
-            "earnings", $"({letter}) {title}" + (currencies.Length > 1 ? $": {currency}" : ""), string.Empty, Episodes,
+        Figure Draw(int position, string title, string quantity, string currency) => CurveChart.Create(
+            "earnings", $"({(char)('a' + position)}) {title}" + (currencies.Length > 1 ? $": {currency}" : ""),
+            string.Empty, Episodes,
             new FigureAxis($"cumulative_{quantity}", "Tokens per device", Unit: "1") { Includes = [0] },
-            ListCurves(designs, quantity, currency)) with
-        {
-            Letter = letter,
-        };
-        Figure[] pay = [.. currencies.Select(currency => Draw('a', "Cumulative pay", Income, currency))];
-        var utility = currencies.Select(currency => Draw('b', "Cumulative utility", Utility, currency));
+            ListCurves(designs, quantity, currency));
+        Figure[] pay = [.. currencies.Select((currency, row) => Draw(2 * row, "Cumulative pay", Income, currency))];
+        var utility =
+            currencies.Select((currency, row) => Draw((2 * row) + 1, "Cumulative utility", Utility, currency));
         var note = currencies.Length > 1 ? " Each row has its own currency." : "";
         yield return pay[0] with
         {

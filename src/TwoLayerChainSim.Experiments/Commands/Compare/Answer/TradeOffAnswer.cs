@@ -9,7 +9,6 @@ using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
-using TwoLayerChainSim.Model.Schemes.Vanilla;
 
 namespace TwoLayerChainSim.Experiments.Commands.Compare.Answer;
 
@@ -22,9 +21,6 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
 
     private readonly Legend _legend = new(results.Settings.TradeOff);
     private readonly string[] _designs = [.. results.Settings.TradeOff.Select(design => design.Id)];
-
-    /// <summary>The rows that are shown. The figures' CSV files have all, since scripts read them.</summary>
-    private string[] Shown => field ??= [.. results.Settings.TradeOff.Select(ChooseShown).Distinct()];
 
     private StudyResult[] Timed => field ??= ListColumns(Metrics.Delay);
 
@@ -43,7 +39,7 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
         ? null
         : Trained.FirstOrDefault(column => HitsServer(column) == false);
 
-    private string[][] Pairs => [.. Shown.Chunk(2).Where(pair => pair.Length == 2).Take(MaxPairs)];
+    private string[][] Pairs => [.. _designs.Chunk(2).Where(pair => pair.Length == 2).Take(MaxPairs)];
 
     public PlannedRun[] TimedDesigns => Timed[0].Points[0].Designs;
 
@@ -88,7 +84,7 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
         [
             new ReportContent([delays, traffic], speed)
                 .AsSection($"Which design is faster with {first.DescribeSize()}?"),
-            ComparisonReport.BuildStages(first.Only(ListOnScale(Shown)), _legend, first.Only(ListOnScale(_designs))),
+            ComparisonReport.BuildStages(first.Only(ListOnScale(_designs)), _legend),
             .. Trained.Select(BuildAttack),
         ]);
     }
@@ -102,7 +98,7 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
 
     private StudyAnswer BuildCostBlock()
     {
-        var points = results.Observe(Timed[0].Runs.Where(run => Shown.Contains(run.Key.Scheme)), _legend);
+        var points = Observe(Timed[0]);
         var (question, verdict) = Price is null
             ? ("Which design is faster?", DescribeSpeeds())
             : ("What does a blockchain cost?",
@@ -129,14 +125,14 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
     {
         var point = column.Points[0];
         var isPriced = Price is not null && column == AtServer;
-        var verdict = new SurvivalText(column, _legend, Price).Describe(Shown, id => Withstands(column, id));
+        var verdict = new SurvivalText(column, _legend, Price).Describe(_designs, id => Withstands(column, id));
         if (isPriced && Elsewhere is { } elsewhere)
         {
             var kept = elsewhere.Points[0].FindMean(Price!.Server.Id, elsewhere.Metric);
             verdict += $" If another site is compromised, the server has {kept:0.00}.";
         }
 
-        var baselines = Shown.Select(id => MeasureAccuracy(column, id).Baseline).OfType<double>();
+        var baselines = _designs.Select(id => MeasureAccuracy(column, id).Baseline).OfType<double>();
         var setup = $"Attacked: {point.DescribeSize()} with {column.Study.Name}; without the attack, the designs reach "
             + $"{Phrases.FormatRange(baselines.DefaultIfEmpty(double.NaN), "0.00")}.";
         return new StudyAnswer(verdict)
@@ -152,15 +148,6 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
         };
     }
 
-    /// <summary>Returns a row's id, or that of its robust form if it has one and limits its runs.</summary>
-    private string ChooseShown(Variant row)
-    {
-        var robust = Timed[0].Points[0].Identify(row.Id) == VanillaFl.Plain.Name
-            ? BuiltInVariants.CentralRobustId
-            : BuiltInVariants.RobustFormOfTuned.GetValueOrDefault(row.Id, row.Id);
-        return row.Sets("replications") && _designs.Contains(robust) ? robust : row.Id;
-    }
-
     private ImmutableArray<ObservedPoint> Observe(StudyResult column) => results.Observe(column.Runs, _legend);
 
     private ReportContent BuildAttack(StudyResult column)
@@ -170,7 +157,7 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
             ComparisonFigures.GetLabels(results.Score).Y,
             Read($"with-{column.Study.Name}", $"With {column.Study.Name}", column),
             Read("without", "Without", FindBaseline(column)));
-        string[] survivors = [.. Shown.Where(id => Survives(column, id)).Select(_legend.Label)];
+        string[] survivors = [.. _designs.Where(id => Survives(column, id)).Select(_legend.Label)];
         var limit = results.Plan.Scenario.Settings.Stress.MaxAccuracyLoss;
         var text = survivors is [] ? "No design survives." : $"At most {limit} is lost with {Phrases.Join(survivors)}.";
         var setup = new StudyFinding(
@@ -189,15 +176,10 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
 
     private Figure DrawBars(
         string id, string title, FigureAxis y,
-        params IEnumerable<(string Name, string Label, Func<string, double[]> Read)> series) =>
-        DrawBars(Shown, id, title, y, series).WithTableOf(DrawBars(_designs, id, title, y, series));
-
-    private Figure DrawBars(
-        string[] rows, string id, string title, FigureAxis y,
-        IEnumerable<(string Name, string Label, Func<string, double[]> Read)> series)
+        params IEnumerable<(string Name, string Label, Func<string, double[]> Read)> series)
     {
-        var designs = y == ComparisonFigures.GetLabels(results.Score).Y ? rows : ListOnScale(rows);
-        var omitted = Phrases.Join(rows.Except(designs).Select(_legend.Label));
+        var designs = y == ComparisonFigures.GetLabels(results.Score).Y ? _designs : ListOnScale(_designs);
+        var omitted = Phrases.Join(_designs.Except(designs).Select(_legend.Label));
         var curves = series.Select((one, index) => CurveChart.Curve(
             one.Name, index % SchemeStyle.Colors.Count, CurveLine.Solid,
             designs.Select((design, i) => (i + 1.0, Estimate.OfMean(one.Read(design)))))
@@ -280,13 +262,13 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
                 id => ValueCell.FormatResult(column.Points[0].Find(id, Metrics.Delay), "s")!)),
             new(ComparisonTable.BetweenSites, id => ReadableUnit.Format(MeasureBackbone(id), "B", digits: 2)!),
         ],
-        Shown);
+        _designs);
 
     private string DescribeExposure()
     {
         string[] counts =
         [
-            .. from id in Shown
+            .. from id in _designs
                let count = ComparisonTable.FormatExposure(Timed[0].Points[0], id)
                where count is not null
                select $"{count} in {_legend.Label(id)}",

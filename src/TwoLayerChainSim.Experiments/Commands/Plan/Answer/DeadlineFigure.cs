@@ -7,10 +7,10 @@ using TwoLayerChainSim.Model;
 namespace TwoLayerChainSim.Experiments.Commands.Plan.Answer;
 
 /// <summary>One way to run an operator's system, such as "as planned" or "4-bit updates", with its runs.</summary>
-/// <param name="Label">Its words. They also identify its row in the figure's CSV file, so they must stay.</param>
+/// <param name="Label">Its words in the figure, which has little room.</param>
 internal sealed record DeadlineOption(string Label, ImmutableArray<PlanSample> Samples)
 {
-    /// <summary>Its words in table.csv.</summary>
+    /// <summary>Its words in the full table.</summary>
     public string PlainLabel { get; init; } = Label;
 
     /// <summary>Its words in the short answer, which also say what kind of change it is and how certain.</summary>
@@ -47,15 +47,14 @@ internal static class DeadlineFigure
         var curves = new List<Curve>();
         foreach (var (index, stage) in StageFigures.AllStages.Index())
         {
-            // In the CSV file, the upload includes the copying.
+            // SplitUpload expects the upload to include the copying, as its metric does.
             DelayStage[] parts = stage == DelayStage.Upload ? [stage, DelayStage.ToVoters] : [stage];
             double[] seconds =
                 [.. bars.Select(bar => bar.Where(one => parts.Contains(one.Stage)).Sum(one => one.Seconds))];
             if (seconds.Zip(totals, (part, total) => part / total).Max() >= MinimumShare)
             {
                 var color = StageFigures.Colors[index % StageFigures.Colors.Length];
-                var name = FileWords.IdentifyStage(stage.Metric);
-                curves.Add(new Curve(name, [.. seconds.Select(CreatePoint)])
+                curves.Add(new Curve(stage.Metric.Name, [.. seconds.Select(CreatePoint)])
                 {
                     Style = new PlotStyle(stage.Label, color, Dash: "", Marker.Square, IsOpen: false),
                 });

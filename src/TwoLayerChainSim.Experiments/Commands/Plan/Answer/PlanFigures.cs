@@ -70,7 +70,6 @@ internal static class PlanFigures
             }),
         ];
 
-        // The CSV file keeps its columns for 1 to 4 nodes.
         Figure DrawAskedRisk(Figure fewNodes)
         {
             PlanCandidate[] known = [.. candidates.Where(one => study.HasAttackers && one.Safety is not null)];
@@ -80,10 +79,12 @@ internal static class PlanFigures
                 return fewNodes;
             }
 
-            var words = NameRiskCurve([.. known.Select(one => one.Safety!)]);
-            var yTitle = known.Any(one => one.Safety!.Risk.IsUpperBound) ? "Probability, at most" : "Probability";
+            ChainSafety[] safeties = [.. known.Select(one => one.Safety!)];
+            var name = Phrases.Count(safeties.Select(safety => safety.Compromised), "compromised-site");
+            var words = new CurveWords(name, PlanWords.CountFaultySites(safeties));
+            var yTitle = safeties.Any(safety => safety.Risk.IsUpperBound) ? "Probability, at most" : "Probability";
             var asked = Merge("risk", CaptureTitle, yTitle, DrawSweep(rows, [AskedRisk]), _ => words).First();
-            return asked with { Id = fewNodes.Id, Companion = fewNodes };
+            return asked with { Id = fewNodes.Id };
         }
 
         ImmutableArray<Figure> DrawSweep(IEnumerable<MetricRow> rows, IEnumerable<Metric> metrics)
@@ -93,7 +94,7 @@ internal static class PlanFigures
                 new MetricTable(table.SweptKeys, rows), keys, table.Rows.Select(row => row.Run), labels);
 
             // Targets and the knee are in the units of the result files.
-            var figures = metrics.Distinct().SelectMany(sweep.Draw).Select(figure => figure.Companion ?? figure);
+            var figures = metrics.Distinct().SelectMany(sweep.Draw).Select(figure => figure.InStoredUnits ?? figure);
             return [.. figures.Select(Relabel).Select(figure => AddTargets(figure, targets))];
         }
     }
@@ -177,22 +178,8 @@ internal static class PlanFigures
             var words = nameCurve(index);
             var points = figure.Curves[0].Points.Select(point => (point.X, point.Estimate));
             var curve = CurveChart.Curve(words.Name, color: index, (CurveLine)(index % 3), points);
-            return curve.WithLabel(words.Label) with { Alias = words.Alias };
+            return curve.WithLabel(words.Label);
         }
-    }
-
-    private static CurveWords NameRiskCurve(ChainSafety[] safeties)
-    {
-        var name = Phrases.Count(safeties.Select(one => one.Compromised), "compromised-site");
-        var words = new CurveWords(name, PlanWords.CountFaultySites(safeties));
-        var down = safeties.Max(one => one.Down);
-        if (down == 0)
-        {
-            return words;
-        }
-
-        // The columns of release 0.6.0 also count the failed sites.
-        return words with { Alias = CurveChart.ToSlug($"{name}-and-{Phrases.Count([down], "failed-site")}") };
     }
 
     /// <summary>Finds the knee; null for a categorical axis, several curves, or a knee at the last point.</summary>
@@ -208,6 +195,6 @@ internal static class PlanFigures
         return knee == points[^1] ? null : new FigureMark(knee.X, "knee");
     }
 
-    /// <summary>A curve's name in files, its label, and any <see cref="Curve.Alias"/>.</summary>
-    private sealed record CurveWords(string Name, string Label, string? Alias = null);
+    /// <summary>A curve's name in files, and its label.</summary>
+    private sealed record CurveWords(string Name, string Label);
 }

@@ -60,13 +60,10 @@ internal sealed class PlanTables(PlanStudy study, PlanState state)
             ]),
 
             .. RiskColumns,
-            new("busiest", candidate => NameBusiest(candidate).Shown),
+            new("busiest", candidate => NameBusiest(candidate)),
             new("runs", candidate => candidate.Samples.Count),
         ],
-        state.Candidates) with
-    {
-        CsvWords = [(Undecided, "open"), .. state.Candidates.Select(NameBusiest)],
-    };
+        state.Candidates);
 
     /// <summary>The table of the short answer, which has only the targets and the verdicts.</summary>
     public ResultTable Brief => ResultTable.Of(
@@ -94,14 +91,6 @@ internal sealed class PlanTables(PlanStudy study, PlanState state)
                 candidate.Busiest?.Kind.ToString().ToLowerInvariant()),
             new("busy", "number", "Utilisation of the busiest station of that kind.",
                 candidate => candidate.Busiest?.Share),
-            .. _targets.SelectMany(target => (Column<PlanCandidate>[])
-            [
-                new(ColumnName(target) + "_score_low", "number",
-                    "Lower end of the score's 95 % interval, from all runs.",
-                    candidate => Interval(target, candidate)?.Low),
-                new(ColumnName(target) + "_score_high", "number", "Upper end of that interval.", candidate =>
-                    Interval(target, candidate)?.High),
-            ]),
             .. ShardTables.SafetyColumns,
         ],
         state.Candidates) with
@@ -192,7 +181,7 @@ internal sealed class PlanTables(PlanStudy study, PlanState state)
             ],
             work);
 
-    /// <summary>Creates a target's two CSV columns: the measured value and the mean score.</summary>
+    /// <summary>Creates a target's CSV columns: the measured value, and the mean score with its interval.</summary>
     private static IEnumerable<Column<PlanCandidate>> CreateTargetColumns(PlanTarget target, int targetIndex)
     {
         var unit = target.Unit.Length == 0 ? "" : "_" + target.Unit.Replace("/", "per_", StringComparison.Ordinal);
@@ -207,21 +196,27 @@ internal sealed class PlanTables(PlanStudy study, PlanState state)
             candidate => candidate.Trial is { Runs: > 0 } trial
                 ? Math.Max(0, trial.Bets[targetIndex].Mean)
                 : ResultCell.Missing);
+        yield return new(
+            ColumnName(target) + "_score_low", "number", "Lower end of the score's 95 % interval, from all runs.",
+            candidate => Interval(target, candidate)?.Low);
+        yield return new(
+            ColumnName(target) + "_score_high", "number", "Upper end of that interval.",
+            candidate => Interval(target, candidate)?.High);
     }
 
     /// <summary>Returns the 95 % confidence interval of a candidate's mean score; null if it has no runs.</summary>
     private static (double Low, double High)? Interval(PlanTarget target, PlanCandidate candidate) =>
         candidate.Samples.Count == 0 ? null : SequentialMeanTest.Interval([.. candidate.Samples.Select(target.Score)]);
 
-    private static (string Shown, string Stored) NameBusiest(PlanCandidate candidate)
+    private static string NameBusiest(PlanCandidate candidate)
     {
         if (candidate.Busiest is not { } busy)
         {
-            return (string.Empty, string.Empty);
+            return string.Empty;
         }
 
-        var (kind, share) = (KeyChoice.Word($"{busy.Kind}"), Percent(busy.Share));
-        return ($"{(kind == "cell" ? "uplink" : kind)} {share} busy", $"{kind} {share}");
+        var kind = KeyChoice.Word($"{busy.Kind}");
+        return $"{(kind == "cell" ? "uplink" : kind)} {Percent(busy.Share)} busy";
     }
 
     private static string ColumnName(PlanTarget target) => target.Name.Replace(' ', '_').Replace('.', '_');

@@ -105,7 +105,7 @@ internal static partial class PlanWords
     public static string DescribeLostServer(PlanStudy study) => "Learning stops if the "
         + $"{StatusText.NameServer(study.Scenario.Settings)}'s site is down, so no plan survives {NameOutage(study)}.";
 
-    /// <summary>Says why a candidate is not the answer. These are also words of plan.csv, so they must stay.</summary>
+    /// <summary>Says why a candidate is not the answer.</summary>
     public static string DescribeReason(PlanCandidate candidate) => candidate.Reason switch
     {
         PlanReason.None => string.Empty,
@@ -119,7 +119,7 @@ internal static partial class PlanWords
         var reason => KeyChoice.Word($"{reason}"),
     };
 
-    /// <summary>Describes a change for a reader. Its own words identify it in CSV files, so they must stay.</summary>
+    /// <summary>Describes a change more fully than its own words, which must fit below a bar.</summary>
     public static string SpellOut(PlanVariation change) =>
         BitUpdates().Replace(change.Words, "updates compressed to $1 bits per parameter");
 

@@ -47,11 +47,11 @@ internal sealed class ShardTables(PlanStudy study, SurveyDecision survey, PlanCa
             new("runs", "integer", "The runs behind the means.", row => survey.EstimateDelay(row).Count),
             .. CreateColumns("delay_s", "Mean duration of an episode.", row => survey.EstimateDelay(row)),
             .. CreateColumns("episodes_per_hour", "Episodes of all tasks together.", survey.EstimateEpisodesPerHour),
+            new("updates_per_s", "number", "Updates aggregated per second, all tasks together.",
+                row => survey.EstimateUpdatesPerSecond(row).Mean),
             .. SafetyColumns,
             CreatePrecisionColumn(survey),
             new("reason", "string", "Why it is refused or left out.", row => PlanWords.DescribeReason(row)),
-            new("updates_per_s", "number", "Updates aggregated per second, all tasks together.",
-                row => survey.EstimateUpdatesPerSecond(row).Mean),
             .. study.HasTotalLoad ? ExactLoadColumns : [],
         ],
         survey.Rows);
@@ -109,7 +109,7 @@ internal sealed class ShardTables(PlanStudy study, SurveyDecision survey, PlanCa
                     .. study.HasAttackers ? risk : [],
                     new("Sites to break one", row => row.Safety?.SitesToBreakOne),
                     new("Advice", row => Advise(row)),
-                    .. showsLearning ? updates : [], // New columns of table.csv go last.
+                    .. showsLearning ? updates : [], // A narrow terminal drops the last columns first.
                 ],
                 study.HasTotalLoad ? ListRowsNearAdvice() : survey.Rows);
         }

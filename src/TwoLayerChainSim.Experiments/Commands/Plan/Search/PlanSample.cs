@@ -52,7 +52,7 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
     /// <summary>The devices of all tasks.</summary>
     public int Devices { get; init; }
 
-    /// <summary>The mean number of them that take part in an episode; null for a run of an earlier release.</summary>
+    /// <summary>The mean number of them that take part in an episode; null if the run did not count them.</summary>
     public double? WorkingDevices { get; init; }
 
     /// <summary>True if each episode asks only a random share of the devices.</summary>
@@ -78,9 +78,7 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
     /// </summary>
     public double? WaitSeconds { get; init; } = 0;
 
-    /// <summary>
-    /// The loads of the links and sites; null after the first replications, and for a run of an earlier release.
-    /// </summary>
+    /// <summary>The loads of the links and sites; null after the first replications.</summary>
     public NetworkLoads? Loads { get; init; }
 
     /// <summary>The mean duration of each stage of an episode, in seconds.</summary>

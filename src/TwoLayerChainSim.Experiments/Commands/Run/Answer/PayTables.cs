@@ -71,10 +71,7 @@ internal static class PayTables
         }
 
         var title = $"The contract in episode {types[0].Episode} of replication 0; pay from the incentive, in tokens";
-        return ResultTable.Of("answer", title, [.. columns], types) with
-        {
-            CsvWords = [(columns[1].Name, "Item: GHz"), (columns[2].Name, "Item: reward")],
-        };
+        return ResultTable.Of("answer", title, [.. columns], types);
     }
 
     private static ResultTable Build(

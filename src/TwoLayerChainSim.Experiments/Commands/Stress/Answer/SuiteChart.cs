@@ -37,7 +37,7 @@ internal sealed class SuiteChart(SuitePlan suite, SuiteDecision decision, Legend
         {
             var cases = section.Attacks.Select(attack => new SuiteCase(design, section.Partition, attack));
             return new MatrixRow(
-                SchemeStyle.Display(legend.Label(design)), [.. cases.Select(one => BuildCell(pointsByCase[one]))]);
+                legend.Label(design), [.. cases.Select(one => BuildCell(pointsByCase[one]))]);
         }
 
         var blocks = SuiteSection.List(suite).Select(section => new MatrixBlock(

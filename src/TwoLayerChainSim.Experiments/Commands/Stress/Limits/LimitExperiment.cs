@@ -32,7 +32,7 @@ internal sealed class LimitExperiment : Experiment
     public override ResultTable DryRunTable => ListWork(Runs, titlePrefix: "Roughly ", CountTypicalRuns, GetWorkFactor);
 
     public override IReadOnlyDictionary<string, string> DryRunWords => Runs.Select(run => run.Key.Scheme).Distinct()
-        .Select(id => (id, SchemeStyle.Display($"{Legend.Label(id)}: search for limits")))
+        .Select(id => (id, $"{Legend.Label(id)}: search for limits"))
         .Append((Swept.Scheme, "Runs of")).ToDictionary();
 
     public override Preparation Prepare(StudyRunner runner)

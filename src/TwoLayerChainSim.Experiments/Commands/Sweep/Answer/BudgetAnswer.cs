@@ -122,7 +122,7 @@ internal sealed class BudgetAnswer(
         var title = $"Per episode: means of {Phrases.Count(counts, "replication")}";
         ValueCell[] all = [.. cells, .. ofBlocks, .. ofTargets];
         var brief = ValueTable.BuildBrief("Per episode", headings, [.. cells, .. ofTargets]);
-        return (ValueTable.Build(Name, title, headings, all, swept.Labels.ListCsvWords()), brief);
+        return (ValueTable.Build(Name, title, headings, all), brief);
     }
 
     private string[] LabelRow(RunKey point) =>

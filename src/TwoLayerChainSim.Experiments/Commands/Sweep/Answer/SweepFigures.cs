@@ -24,7 +24,7 @@ internal sealed class SweepFigures(
     private static readonly string[] DashPatterns = ["", "6 2.5", "1.5 2.5", "6 2 1.5 2"];
 
     private readonly Legend _legend = labels.Legend;
-    private readonly SweepColumns _columns = new(axes, labels.Legend);
+    private readonly SweepColumns _columns = new(axes);
 
     /// <summary>The values of the first axis, as text. Each is one place on the x axis.</summary>
     private readonly string[] _places = [.. planned.Select(run => GetValue(run, axes[0])).Distinct()];
@@ -130,7 +130,7 @@ internal sealed class SweepFigures(
             metric.Meaning,
             new FigureAxis(axes[0], Title(axes[0]), GetUnit(axes[0]), isLogarithmicX)
             {
-                Names = IsNumeric ? [] : [.. _places.Select(GetPlaceName)],
+                Names = IsNumeric ? [] : [.. _places],
                 Labels = axes[0] == Scheme && !IsNumeric ? [.. _places.Select(_legend.Label)] : [],
             },
             FigureAxis.Of(metric, Title(metric)) with { IsLogarithmic = isLogarithmicY },
@@ -211,8 +211,6 @@ internal sealed class SweepFigures(
 
         return axes[0] == Scheme ? "every design" : DescribeValue(Scheme, runs[0].Key.Scheme);
     }
-
-    private string GetPlaceName(string place) => axes[0] == Scheme ? _legend.Identify(place) : place;
 
     private double GetX(RunKey run) => IsNumeric
         ? CsvNumbers.TryParse(GetValue(run, axes[0]))!.Value

@@ -165,7 +165,7 @@ internal sealed class SweepReport(SweptGrid swept, ResultGrid grid, MetricTable 
             }
         }
 
-        // A long table loses its last rows, and new columns must come last.
+        // A long table loses its last rows, so the targets come first if they are rows.
         if (column is not null)
         {
             AddTargets(cells);
@@ -194,11 +194,10 @@ internal sealed class SweepReport(SweptGrid swept, ResultGrid grid, MetricTable 
             AddTargets(cells);
         }
 
-        var csvWords = swept.Labels.ListCsvWords(column).Append(AddedCheckText.GetCsvWord(title));
         var briefTitle = metrics.Length == 1 && column is not null && Targets is not { HasTimes: true }
             ? NameOnly(metrics[0])
             : string.Empty;
-        return (cells.Build("sweep", DescribeNumbers(metrics), csvWords), cells.BuildBrief(briefTitle));
+        return (cells.Build("sweep", DescribeNumbers(metrics)), cells.BuildBrief(briefTitle));
     }
 
     private void AddTargets(GridTable cells)

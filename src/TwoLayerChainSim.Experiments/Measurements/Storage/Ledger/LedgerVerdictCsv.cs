@@ -11,7 +11,7 @@ internal static class LedgerVerdictCsv
         var rows = ledgers.OrderBy(row => row.Run, runOrder).ThenBy(row => row.Verdict.Chain, StringComparer.Ordinal);
         return TableDescription.Write(
             folder, path: "verdicts.csv", title: "how each ledger of each run ended",
-            ListColumns(sweptKeys).AppendEmpty(folder.Plan.FormerSweptKeys), rows, primaryKey: ["run_id", "ledger"]);
+            ListColumns(sweptKeys), rows, primaryKey: ["run_id", "ledger"]);
     }
 
     /// <summary>Returns the columns.</summary>

@@ -23,8 +23,7 @@ internal static class StageFigures
     private static readonly SpecialStage[] SpecialStages =
     [
         // The devices are the validators, so each downloads all updates by radio before they agree on a block.
-        new(BlockFlBft.Entry.Name, "delay_cross_chain", "download of all updates", "Download of all updates",
-            "#EE8866"),
+        new(BlockFlBft.Entry.Name, "delay_cross_chain", "download_all", "Download of all updates", "#EE8866"),
 
         // A single server needs no consensus.
         new(VanillaFl.Ideal.Name, "delay_gmuc", "aggregation", "Aggregation", "#FFAABB"),
@@ -41,10 +40,9 @@ internal static class StageFigures
     /// <summary>Builds a chart for the last x value of each delay figure, with one bar per design.</summary>
     /// <param name="delays">Figures of delay against a swept key.</param>
     /// <param name="schemeOfDesign">The scheme of each design. A design that is not listed is itself a scheme.</param>
-    /// <param name="formerCharts">Charts of fewer runs, whose stages and CSV columns stay; null for none.</param>
     public static IEnumerable<Figure> Build(
         IReadOnlyList<Figure> delays, IReadOnlyList<SummaryRow> summary,
-        IReadOnlyDictionary<string, string> schemeOfDesign, Legend legend, IEnumerable<Figure>? formerCharts = null)
+        IReadOnlyDictionary<string, string> schemeOfDesign, Legend legend)
     {
         foreach (var delay in delays)
         {
@@ -60,11 +58,9 @@ internal static class StageFigures
                 select new Bar(
                     design.Scheme, schemeOfDesign.GetValueOrDefault(design.Scheme, design.Scheme),
                     design.At(x)!.Value.Y, stage => points.GetValueOrDefault((design.Scheme, stage)));
-            var id = $"{delay.Id}-stages";
-            var former = formerCharts?.FirstOrDefault(chart => chart.Id == id);
-            if (Draw(id, delay.Words!.DescribePlace(x), [.. bars], legend, former) is { } chart)
+            if (Draw($"{delay.Id}-stages", delay.Words!.DescribePlace(x), [.. bars], legend) is { } chart)
             {
-                yield return chart with { LeadingColumns = former?.ToTable().Columns ?? [] };
+                yield return chart;
             }
         }
     }
@@ -90,7 +86,7 @@ internal static class StageFigures
         return Draw("stages", $"with {point.DescribeSize()}", [.. bars], legend);
     }
 
-    /// <summary>Draws the copying to the voters above the rest of the upload, which the CSV file keeps whole.</summary>
+    /// <summary>Draws the copying to the voters above the rest of the upload.</summary>
     /// <param name="chart">A chart with a curve for each visible metric of <see cref="AllStages"/>.</param>
     public static Figure SplitUpload(Figure chart)
     {
@@ -102,22 +98,16 @@ internal static class StageFigures
 
         var rest = upload.Points.Zip(copying.Points, (whole, part) =>
             part.Y == 0 ? whole : CreateExactPoint(whole.X, whole.Y - part.Y) with { Status = whole.Status });
-        Curve[] parts = [upload with { Points = [.. rest] }, copying];
-        var unsplit = chart with { Curves = [.. chart.Curves.Except([copying])] };
-        var curves = unsplit.Curves.SelectMany(curve => curve == upload ? parts : [curve]);
-        return chart with { Curves = [.. curves], Tabulated = unsplit };
+        Curve[] parts = [upload with { Scheme = $"{upload.Scheme}_rest", Points = [.. rest] }, copying];
+        var curves = chart.Curves.Except([copying]).SelectMany(curve => curve == upload ? parts : [curve]);
+        return chart with { Curves = [.. curves] };
     }
 
-    private static Figure? Draw(string id, string place, Bar[] bars, Legend legend, Figure? former = null)
+    private static Figure? Draw(string id, string place, Bar[] bars, Legend legend)
     {
         double[] totals = [.. bars.Select(bar => bar.TotalSeconds)];
         string[] schemes = [.. bars.Select(bar => bar.Scheme)];
-        bool IsShown(Curve stage, Figure? formerPart) =>
-            IsVisible(stage, totals) || formerPart?.Curves.Any(curve => curve.Scheme == stage.Scheme) == true;
-        Curve[] stages = [.. BuildStages(bars).Where(stage => IsShown(stage, former?.Companion))];
-
-        // A stage that the schemes use for different work is split, and a part may then be too small to show.
-        var labelled = stages.SelectMany(stage => SplitByLabel(stage, schemes));
+        var stages = BuildStages(bars).SelectMany(stage => SplitByLabel(stage, schemes));
         var chart = new Figure
         {
             Id = id,
@@ -128,15 +118,9 @@ internal static class StageFigures
             Form = FigureForm.Stacks,
             X = legend.CreateAxis("scheme", [.. bars.Select(bar => bar.Design)]),
             Y = new FigureAxis("time", "Time", Unit: "s") { Lowest = 0 },
-            Curves = [.. labelled.Where(stage => IsShown(stage, former))],
+            Curves = [.. stages.Where(stage => IsVisible(stage, totals))],
         };
-        var disjoint = stages.Where(stage => stage.Scheme != Metrics.ToVoters.Name);
-        var shares = chart with
-        {
-            Y = new FigureAxis("share", "Share of the delay", Unit: "1"),
-            Curves = [.. disjoint.Select(stage => ConvertToShares(stage, totals))],
-        };
-        return chart.Curves.Count > 0 ? SplitUpload(chart with { Companion = shares }) : null;
+        return chart.Curves.Count > 0 ? SplitUpload(chart) : null;
     }
 
     /// <summary>
@@ -189,12 +173,7 @@ internal static class StageFigures
 
     /// <param name="totals">The whole delay of each design.</param>
     private static bool IsVisible(Curve stage, double[] totals) =>
-        ConvertToShares(stage, totals).Points.Any(share => share.Y >= MinimumShare);
-
-    private static Curve ConvertToShares(Curve stage, double[] totals) => stage with
-    {
-        Points = [.. stage.Points.Zip(totals, (point, total) => CreateExactPoint(point.X, point.Y / total))],
-    };
+        stage.Points.Zip(totals, (point, total) => point.Y / total).Any(share => share >= MinimumShare);
 
     private static CurvePoint CreateExactPoint(double x, double y) =>
         new(x, new Estimate(Count: 1, Mean: y, StandardDeviation: null, Low: null, High: null), Censored: 0);

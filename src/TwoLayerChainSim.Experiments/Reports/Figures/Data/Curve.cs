@@ -30,9 +30,6 @@ internal sealed record Curve(string Scheme, IReadOnlyList<CurvePoint> Points)
     /// </summary>
     internal string? FullName { get; init; }
 
-    /// <summary>Another released name. The CSV file repeats the curve's columns under it, after all others.</summary>
-    internal string? Alias { get; init; }
-
     /// <summary>True if the values are computed instead of estimated from runs.</summary>
     internal bool IsExact { get; init; }
 
@@ -72,9 +69,6 @@ internal sealed record Curve(string Scheme, IReadOnlyList<CurvePoint> Points)
 /// <param name="IsLogarithmic">True for a logarithmic axis; all values must be positive.</param>
 internal sealed record FigureAxis(string Column, string Title, string Unit, bool IsLogarithmic = false)
 {
-    /// <summary>True if its column ends the CSV file, so that released columns keep their positions.</summary>
-    internal bool HasLastColumn { get; init; }
-
     /// <summary>The minimum of the quantity; confidence intervals are clipped to it. Default: none.</summary>
     public double Lowest { get; init; } = double.NegativeInfinity;
 
@@ -134,8 +128,7 @@ internal sealed record FigureAxis(string Column, string Title, string Unit, bool
     /// Returns the tick label of a position. The label of a rate, frequency or size includes its unit, as in
     /// <c>20 Mbit/s</c>.
     /// </summary>
-    public string TextOf(double position) =>
-        SchemeStyle.Display(Labels.IsEmpty ? Identify(position) : Labels[(int)position - 1]);
+    public string TextOf(double position) => Labels.IsEmpty ? Identify(position) : Labels[(int)position - 1];
 
     /// <summary>Returns the text of a position in a CSV file.</summary>
     internal string Identify(double position)

@@ -55,8 +55,8 @@ internal static class CurveChart
 
     /// <summary>Creates a curve of exact values.</summary>
     /// <param name="name">
-    /// The identifier, which files have in lower case with hyphens. A released one must stay. It is also displayed,
-    /// unless <see cref="Figures.Curve.WithLabel"/> gives other words.
+    /// The identifier, which files have in lower case with hyphens. It is also displayed, unless
+    /// <see cref="Figures.Curve.WithLabel"/> gives other words.
     /// </param>
     /// <param name="color">
     /// The index of the colour and the marker, 0 to 4. Curves that show the same quantity should share an index.

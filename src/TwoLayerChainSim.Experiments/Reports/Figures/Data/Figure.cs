@@ -116,9 +116,6 @@ internal sealed record Figure
     /// </summary>
     internal ImmutableArray<Figure> Subplots { get; init; } = [];
 
-    /// <summary>The letter of a subplot in the table; null for the one of its position.</summary>
-    internal char? Letter { get; init; }
-
     /// <summary>
     /// The tornado chart that is drawn in place of the curves; null for other figures. Its horizontal bars show how far
     /// changed settings move a result from its baseline.
@@ -134,20 +131,8 @@ internal sealed record Figure
     /// <summary>The colour of the bars at x = 1, 2 and so on. Default: bars have the colour of their curve.</summary>
     internal ImmutableArray<string> BarColors { get; init; } = [];
 
-    /// <summary>
-    /// A figure with this figure's data in another unit. It is not drawn, but its columns come first in the CSV file.
-    /// Its x values may be in another unit too.
-    /// </summary>
-    internal Figure? Companion { get; init; }
-
-    /// <summary>The figure whose table the CSV file holds, if that has released data that are not drawn.</summary>
-    internal Figure? Tabulated { get; init; }
-
-    /// <summary>The released columns of the CSV file, which come first and in this order. Default: none.</summary>
-    internal ImmutableArray<Column> LeadingColumns { get; init; } = [];
-
-    /// <summary>The same figure with plain instead of balanced accuracy. Only tables have its values.</summary>
-    internal Figure? WithPlainAccuracy { get; init; }
+    /// <summary>The same figure in the units of metrics.csv; null unless it was converted to readable ones.</summary>
+    internal Figure? InStoredUnits { get; init; }
 
     /// <summary>Whether the tables of the page and the terminal include the figure. Default: true.</summary>
     internal bool HasSummaryTable { get; init; } = true;
@@ -197,14 +182,8 @@ internal sealed record Figure
     public byte[]? ToPng() => PngCanvas.Paint(Draw);
 
     /// <summary>Returns the figure's points as a table.</summary>
-    public ResultTable ToTable()
-    {
-        var table = Tabulated?.ToTable()
-            ?? Matrix?.Data
-            ?? (Subplots.IsEmpty ? FigureTable.Build(this) : GridSource.BuildTable(this));
-        table = table.MoveToFront(LeadingColumns);
-        return WithPlainAccuracy is { } plain ? PlainAccuracyTable.Join(table, plain.ToTable()) : table;
-    }
+    public ResultTable ToTable() =>
+        Matrix?.Data ?? (Subplots.IsEmpty ? FigureTable.Build(this) : GridSource.BuildTable(this));
 
     /// <summary>
     /// Returns LaTeX (pgfplots) source that draws the figure from the table of <see cref="ToTable"/>.
@@ -213,10 +192,6 @@ internal sealed record Figure
         Tornado?.WriteTex(this)
         ?? Matrix?.WriteTex(this)
         ?? (Subplots.IsEmpty ? Pgfplots.Write(this) : GridSource.WriteTex(this));
-
-    /// <summary>Returns this drawing with the CSV file of another figure.</summary>
-    internal Figure WithTableOf(Figure other) =>
-        other.ToTable().ToCsv() == ToTable().ToCsv() ? this : this with { Tabulated = other.Tabulated ?? other };
 
     /// <summary>Writes the SVG, LaTeX, CSV and, if possible, PNG files to <c>figures/</c>.</summary>
     /// <returns>The description of the CSV file.</returns>

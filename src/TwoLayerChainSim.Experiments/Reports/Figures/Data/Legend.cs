@@ -87,21 +87,10 @@ internal sealed class Legend(ImmutableArray<Variant> variants)
     /// <summary>Returns the label that the variants of a design with different numbers of shards share.</summary>
     public string Family(string id) => IndexOf(id) < 0 ? Label(id) : variants[IndexOf(id)].Family;
 
-    /// <summary>Returns the word for a variant or a scheme in the CSV file of a figure.</summary>
-    public string Identify(string id)
-    {
-        if (IndexOf(id) < 0)
-        {
-            id = DesignNames.RemoveLimitPrefix(id);
-        }
-
-        return IndexOf(id) < 0 ? FileWords.Identify(SoleDesign ?? id) : variants[IndexOf(id)].Name;
-    }
-
     /// <summary>Creates an axis with one category for each design.</summary>
     public FigureAxis CreateAxis(string column, IReadOnlyList<string> designs) => new(column, "Design", Unit: "1")
     {
-        Names = [.. designs.Select(Identify)],
+        Names = [.. designs],
         Labels = [.. designs.Select(Label)],
     };
 

@@ -3,7 +3,6 @@ using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.FlChain;
-using TwoLayerChainSim.Model.Schemes.Vanilla;
 
 namespace TwoLayerChainSim.Experiments.Reports.Figures;
 
@@ -80,11 +79,6 @@ internal static class SchemeStyle
         var index = Array.FindIndex(Known, known => known.Name == scheme);
         return index < 0 ? Known.Length : index;
     }
-
-    /// <summary>Renames the central server in a text for people. Its style keeps the released label.</summary>
-    public static string Display(string text) => text
-        .Replace(VanillaFl.Plain.Style.Label, "Central server", StringComparison.Ordinal)
-        .Replace(VanillaFl.Ideal.Style.Label, "Ideal server", StringComparison.Ordinal);
 
     /// <summary>Returns the colour of a scheme's variants. Edge averaging is a form of FLchain.</summary>
     public static string GetFamilyColor(string scheme) =>

@@ -140,18 +140,7 @@ internal static class CurveSource
                 .Replace("}", "}+0)", StringComparison.Ordinal);
         }
 
-        // The rows of another figure's table would put the bars in other places.
-        var data = figure.Tabulated is null
-            ? $"table[{columns},y={mean}]{{{figure.Id}.csv}}"
-            : $"coordinates {{{string.Join(' ', curve.Points.Select(point => WriteCoordinate(point, hasWhiskers)))}}}";
-        return $"\\addplot[{options}] {data};";
-    }
-
-    private static string WriteCoordinate(CurvePoint point, bool hasWhisker)
-    {
-        var mean = FormattableString.Invariant($"({point.X},{point.Y})");
-        var (above, below) = (point.Estimate.High - point.Y, point.Y - point.Estimate.Low);
-        return hasWhisker ? FormattableString.Invariant($"{mean} += (0,{above}) -= (0,{below})") : mean;
+        return $"\\addplot[{options}] table[{columns},y={mean}]{{{figure.Id}.csv}};";
     }
 
     /// <summary>Returns the distance from the centre of a group of bars to the centre of a curve's bar.</summary>

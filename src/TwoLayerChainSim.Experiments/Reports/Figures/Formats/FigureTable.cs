@@ -1,13 +1,12 @@
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Experiments.Reports.Figures;
 
 /// <summary>Builds the CSV table of a figure, which the figure's LaTeX source reads.</summary>
 /// <remarks>
-/// Column names end in the unit, e.g. <c>two_layer_delay_s</c>. Columns and cells come from the names of curves and
-/// categories, so that their labels can be reworded without breaking a script.
+/// Column names end in the unit, e.g. <c>two_layer_delay_s</c>. Columns and cells come from the ids of curves and
+/// categories, not from their labels.
 /// </remarks>
 internal static class FigureTable
 {
@@ -65,45 +64,26 @@ internal static class FigureTable
 
     private static ResultTable BuildCurveTable(Figure figure)
     {
-        Figure[] sources = figure.Companion is { } companion ? [companion, figure] : [figure];
-        List<Column<CurveRow>> columns = [.. sources.SelectMany(CreateColumns).DistinctBy(column => column.Name)];
+        var axis = figure.X;
+        Column<CurveRow> xColumn = axis.Names.IsEmpty
+            ? new(GetColumnName(axis), "number", axis.TitleWithUnit, row => row.X)
+            : new(GetColumnName(axis), "string", axis.Title, row => MakeSafeForLatex(axis.Identify(row.X)));
+        var estimates = figure.Curves.SelectMany(curve => EstimateColumns<CurveRow>(
+            name: GetMeanColumn(figure, curve),
+            title: $"{figure.Y.TitleWithUnit}, {curve.Scheme}",
+            intervalName: "the 95 % confidence interval",
+            row => curve.Points.Where(point => point.X == row.X).ElementAtOrDefault(row.Repeat).Estimate));
+        List<Column<CurveRow>> columns = [xColumn, .. estimates];
         if (GetPositionColumn(figure) == PositionColumn)
         {
             columns.Add(new Column<CurveRow>(PositionColumn, "number", "place of the name on the axis", row => row.X));
         }
 
-        var aliases = sources.Select(SelectAliases).SelectMany(CreateColumns);
-        columns = [.. columns.UnionBy(aliases, column => column.Name)];
-
-        columns = [.. columns.OrderBy(column => figure.X.HasLastColumn && column.Name == GetColumnName(figure.X))];
         int CountRows(double x) => figure.Curves.Max(
             curve => curve.HasLine ? 1 : Math.Max(1, curve.Points.Count(point => point.X == x)));
         var rows = figure.Positions.SelectMany(x => Enumerable.Range(0, CountRows(x)), (x, i) => new CurveRow(x, i));
-        return ResultTable.Of(figure.Id, figure.Title, [.. columns], rows);
-
-        IEnumerable<Column<CurveRow>> CreateColumns(Figure source)
-        {
-            // A companion has the same positions, but may give them in another unit.
-            var axis = source.X;
-            var positions = figure.Positions.Zip(source.Positions).ToDictionary();
-            double GetX(CurveRow row) => axis == figure.X ? row.X : positions[row.X];
-            Column<CurveRow> xColumn = axis.Names.IsEmpty
-                ? new(GetColumnName(axis), "number", axis.TitleWithUnit, row => GetX(row))
-                : new(GetColumnName(axis), "string", axis.Title, row => MakeSafeForLatex(axis.Identify(row.X)));
-            var estimates = source.Curves.SelectMany(curve => EstimateColumns<CurveRow>(
-                name: GetMeanColumn(source, curve),
-                title: $"{source.Y.TitleWithUnit}, {curve.Scheme}",
-                intervalName: "the 95 % confidence interval",
-                row => curve.Points.Where(point => point.X == GetX(row)).ElementAtOrDefault(row.Repeat).Estimate));
-            return estimates.Prepend(xColumn);
-        }
+        return ResultTable.Of(figure.Id, figure.Title, [.. columns.DistinctBy(column => column.Name)], rows);
     }
-
-    /// <summary>Returns the figure with each curve under its other released name, if it has one.</summary>
-    private static Figure SelectAliases(Figure figure) => figure with
-    {
-        Curves = [.. figure.Curves.Select(curve => curve with { Scheme = curve.Alias ?? curve.Scheme })],
-    };
 
     private static ResultTable BuildCellTable(Figure figure, FigureAxis vertical) =>
         ResultTable.Of<(Curve Row, CurvePoint Point)>(
@@ -141,18 +121,15 @@ internal static class FigureTable
             new("point", "string", "scheme and incentive", ParetoFigures.GetName),
             new("scheme", "string", "scheme", point => point.Scheme),
             new("incentive", "string", "incentive; empty when only one is compared", point => point.Incentive),
-            .. ListQuantityColumns(figure, areNewer: false),
+            .. ListQuantityColumns(figure),
             new("not_dominated", "integer", "1 when no other point is as good in all that is drawn and better in one",
                 point => figure.IsNotDominated(point, figure.GetObjectives()) ? 1 : 0),
             new("n", "integer", "replications", point => point.Points.Min(value => value.Estimate.Count)),
-            .. ListQuantityColumns(figure, areNewer: true),
         ],
         figure.Curves);
 
-    /// <param name="areNewer">True for the columns that follow the released ones.</param>
-    private static IEnumerable<Column<Curve>> ListQuantityColumns(Figure figure, bool areNewer) =>
+    private static IEnumerable<Column<Curve>> ListQuantityColumns(Figure figure) =>
         from quantity in figure.Quantities.Index()
-        where (quantity.Item.Column == DeviceMetrics.PaymentRatio.Name) == areNewer
         from column in EstimateColumns<Curve>(
             GetColumnName(quantity.Item), quantity.Item.TitleWithUnit, "its 95 % interval",
             point => point.Points[quantity.Index].Estimate)
@@ -192,12 +169,6 @@ internal static class FigureTable
         // Only ASCII letters and digits of an id are kept, so ids in Greek or Chinese can collide. Try the full name.
         // If those names collide too (both "-3" and "3" become "3"), append the curve's position in the figure.
         var position = figure.Curves.TakeWhile(other => other.Style != curve.Style).Count() + 1;
-        if (figure.Companion is { } companion)
-        {
-            // A companion's names may differ, and a curve has one name in the file.
-            return GetCurveName(companion, companion.Curves[position - 1]);
-        }
-
         return IsUnique(FromName) ? FromName(curve) : FormattableString.Invariant($"{FromName(curve)}_{position}");
     }
 

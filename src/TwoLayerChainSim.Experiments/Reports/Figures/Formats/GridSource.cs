@@ -9,25 +9,20 @@ namespace TwoLayerChainSim.Experiments.Reports.Figures;
 /// </remarks>
 internal static class GridSource
 {
-    public const string QuantityColumn = "y_name";
-    public const string SeriesColumn = "series";
-
     public static ResultTable BuildTable(Figure figure) => ResultTable.Of(
         figure.Id,
         figure.Title,
         [
-            new("panel", "string", "letter of the panel",
-                row => $"{row.Subplot.Letter ?? (char)('a' + row.Series.Panel)}"),
+            new("panel", "string", "letter of the panel", row => $"{(char)('a' + row.Series.Panel)}"),
             new("scheme", "string", "scheme or variant", row => row.Series.Curve.Scheme),
             new("x", "number", "position on the horizontal axis", row => row.Point.X),
             new("x_name", "string", "quantity on the horizontal axis", row => FigureTable.GetColumnName(row.Subplot.X)),
-            new(QuantityColumn, "string", "quantity on the vertical axis",
-                row => FigureTable.GetColumnName(row.Subplot.Y)),
+            new("y_name", "string", "quantity on the vertical axis", row => FigureTable.GetColumnName(row.Subplot.Y)),
             new("mean", "number", "mean over the replications", row => row.Point.Y),
             new("ci95_low", "number", "lower end of the 95 % confidence interval", row => row.Point.Estimate.Low),
             new("ci95_high", "number", "upper end of the 95 % confidence interval", row => row.Point.Estimate.High),
             new("n", "integer", "replications", row => row.Point.Estimate.Count),
-            new(SeriesColumn, "integer", "number of the curve, counted over all panels", row => row.Series.Number),
+            new("series", "integer", "number of the curve, counted over all panels", row => row.Series.Number),
             .. ListLabelColumns(figure),
         ],
         from series in ListSeries(figure)
@@ -52,9 +47,7 @@ internal static class GridSource
             "legend style={font=\\small,draw=none,at={(0,1.25)},anchor=south west}",
             "legend columns=3,legend cell align=left",
         ];
-        var seriesByPanel = ListSeries(figure.Tabulated ?? figure)
-            .Where(series => figure.Subplots[series.Panel].Curves.Any(drawn => drawn.Scheme == series.Curve.Scheme))
-            .ToLookup(series => series.Panel);
+        var seriesByPanel = ListSeries(figure).ToLookup(series => series.Panel);
 
         // The first panel carries the legend of the whole figure.
         var panels = figure.Subplots.Select((subplot, index) =>

@@ -28,7 +28,6 @@ internal static class ReferenceDataCaveat
         return Caveat.From(CaveatKind.ReferenceData, text);
     }
 
-    /// <remarks>Runs of earlier releases did not count their samples.</remarks>
     private static bool UsesCleanSamples(ObservedPoint point) => point.Run.ReportsScores && !point.Status.HasFailed()
         && point.Settings.HasReferenceDefence && point.Counts.Any(run => run.Samples > 0);
 

@@ -16,7 +16,7 @@ internal sealed record Readmission(int Attackers, int FirstEpisode, int Updates)
 /// <param name="Renamed">The attackers that took a new identity.</param>
 internal sealed record ExclusionReport(GroupExclusion Attackers, GroupExclusion Honest, int Renamed)
 {
-    /// <summary>The most honest devices that were out of one episode; 0 if the journal lacks it.</summary>
+    /// <summary>The most honest devices that were out of one episode.</summary>
     public int MostHonestOut { get; init; }
 
     /// <summary>The attackers that came back; null for none.</summary>

@@ -27,7 +27,7 @@ internal sealed record TransactionReport(
     /// <summary>Under overload, the load at which the slowest chain would just keep up; otherwise null.</summary>
     public double? Capacity { get; init; }
 
-    /// <summary>The limit of that chain; null without overload, or if the journal lacks it.</summary>
+    /// <summary>The limit of that chain; null without overload.</summary>
     public ChainLimit? Bottleneck { get; init; }
 
     /// <summary>The standard error of the latency; null if a short run has sufficed, and under overload.</summary>

@@ -44,7 +44,10 @@ public class AskedFigureTests : ResultScratch
             .Where(row => row["metric"] == "bytes_total" && row["study"] == "accuracy" && row["episode"].Length > 0)
             .GroupBy(row => row["scheme"], (_, rows) => rows.Average(row => Parse(row["mean"])));
         var bars = ResultFolderCheck.Rows(Path.Combine(Folder, "figures", "metric-bytes-total-by-design.csv"));
-        Assert.Equal(means.Order(), bars.Select(bar => Parse(bar["mean_bytes_total_B"])).Order());
+        Assert.All(
+            means.Order().Zip(bars.Select(bar => Parse(bar["mean_bytes_total_MB"])).Order()),
+            pair => Assert.Equal(pair.First / 1e6, pair.Second, precision: 9));
+        Assert.Equal(means.Count(), bars.Count);
         var page = File.ReadAllText(Path.Combine(Folder, "report.html"));
         Assert.Contains("metric-bytes-total-by-design-title", page.Split("<figure")[1]);
         Assert.Empty(ResultFolderCheck.Problems(Folder));

@@ -53,9 +53,10 @@ public class CheatingTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.DoesNotContain("y=payment_token", pareto);
         var panels = File.ReadAllText(Path.Combine(folder, "figures", "earnings.tex")).Split("\\nextgroupplot")[1..];
         Assert.Equal(4, panels.Length);
-        Assert.All(
-            ResultFolderCheck.Rows(Path.Combine(folder, "figures", "earnings.csv")),
-            row => Assert.Equal(row["y_name"] == "cumulative_income" ? "a" : "b", row["panel"]));
+        var points = ResultFolderCheck.Rows(Path.Combine(folder, "figures", "earnings.csv"));
+        Assert.Equal(
+            ["a cumulative_income", "b cumulative_utility", "c cumulative_income", "d cumulative_utility"],
+            points.Select(row => $"{row["panel"]} {row["y_name"]}").Distinct());
     }
 
     [Theory]

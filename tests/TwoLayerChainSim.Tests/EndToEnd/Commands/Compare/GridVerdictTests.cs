@@ -169,21 +169,16 @@ public class GridVerdictTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
-    public void Shorter_words_on_screen_add_no_intervals_to_the_cells_of_the_csv_file() => Assert.All(
-        Ask($"sweep --devices 8 --axis {SlowDevices} --metric delay,energy {Timed}").ReadRows("table.csv"),
-        row => Assert.Matches(@"^[\d.]+$", row["Delay (s)"]));
-
-    [Fact]
-    public void Faults_are_words_except_in_csv_files()
+    public void Faults_are_words_in_the_answer_and_its_files()
     {
         var reply = Ask($"sweep --devices 20 --axis {SlowDevices} {Timed}");
 
-        string[] files = ["table.md", "table.tex", "figures/delay-by-faults.svg"];
+        string[] files = ["table.csv", "table.md", "table.tex", "figures/delay-by-faults.svg"];
         var shown = files.Select(name => File.ReadAllText(reply.GetPath(name))).Append(reply.Text);
         Assert.All(shown, text => Assert.True(text.Contains("slow devices") && !text.Contains("kind-slow"), text));
         Assert.Equal(
             ["none", "name-slow-device-kind-slow-device-fraction-0-2-factor-5"],
-            reply.ReadRows("table.csv").Select(row => row["Faults"]));
+            reply.ReadRows("figures/delay-by-faults.csv").Select(row => row["faults"]));
     }
 
     [Theory]

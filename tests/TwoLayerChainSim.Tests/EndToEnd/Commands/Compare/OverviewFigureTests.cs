@@ -166,12 +166,11 @@ public class OverviewFigureTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Fact]
     public void The_radio_download_of_BlockFL_has_its_own_stage_label()
     {
-        var bars = ReadFigure(study.Baseline, "fig5b-stages").ToLookup(row => row["scheme"] == "BlockFL (BFT)");
+        var bars = ReadFigure(study.Baseline, "fig5b-stages").ToLookup(row => row["scheme"] == "blockfl-bft");
 
-        Assert.True(Parse(bars[true].Single()["download_of_all_updates_time_s"]) > 0);
+        Assert.True(Parse(bars[true].Single()["download_all_time_s"]) > 0);
         Assert.Equal(0, Parse(bars[true].Single()["delay_cross_chain_time_s"]));
-        Assert.True(Parse(bars[true].Single()["delay_cross_chain_share"]) > 0);
-        Assert.All(bars[false], bar => Assert.Equal(0, Parse(bar["download_of_all_updates_time_s"])));
+        Assert.All(bars[false], bar => Assert.Equal(0, Parse(bar["download_all_time_s"])));
     }
 
     private static IEnumerable<IReadOnlyDictionary<string, string>> ReadFigure(string folder, string id) =>

@@ -48,33 +48,16 @@ public class TradeOffTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Ask($"compare.trade-off={{{rows}}}", "episodes=1", "replications=1", "compare.city-devices=4")
             .ReplaceLineEndings(" "));
 
-    [Theory]
-    [InlineData("FLchain tuned: {scheme: flchain-tuned, replications: 1}", "tuned")]
-    [InlineData($"FLchain tuned: {{scheme: flchain-tuned}}, {RobustRow}", "tuned")]
-    [InlineData($"FLchain tuned: {{scheme: flchain-tuned, replications: 1}}, {RobustRow}", "robust")]
-    public void A_robust_row_replaces_only_a_tuned_row_that_runs_once(string rows, string form)
-    {
-        var table = $"compare.trade-off={{FLchain: {{scheme: flchain}}, {rows}}}";
-
-        var answer = Ask(table, "learning.mode=timing-only", "replications=1", "compare.city-devices=4", "--verbose");
-
-        Assert.Contains($"Compared with FLchain {form}, FLchain ", answer.ReplaceLineEndings(" "));
-    }
-
     [Fact]
-    public void The_tuned_rows_stay_in_the_files_but_are_not_drawn()
+    public void The_figures_have_the_rows_of_the_table()
     {
         var folder = scratch.NewFolder();
 
         AskInto(folder, "learning.mode=timing-only", "replications=1", "compare.city-devices=4");
 
         string[] designs = [.. ResultFolderCheck.Rows($"{folder}/figures/trade-off.csv").Select(row => row["design"])];
-        Assert.Equal(["Two-layer tuned", "FLchain tuned"], designs[2..4]);
-        Assert.Equal(["Central server", "Two-layer robust", "FLchain robust", "Central robust"], designs[^4..]);
-        Assert.Contains("tuned", File.ReadAllText($"{folder}/figures/stages.csv"));
-        Assert.All(
-            ["trade-off.svg", "trade-off.tex", "stages.svg"],
-            name => Assert.DoesNotContain("tuned", File.ReadAllText($"{folder}/figures/{name}")));
+        Assert.Equal(["two-layer", "flchain", "two-layer-robust", "flchain-robust"], designs[..4]);
+        Assert.Equal(designs, ResultFolderCheck.Rows($"{folder}/figures/stages.csv").Select(row => row["scheme"]));
     }
 
     [Theory]
@@ -85,7 +68,7 @@ public class TradeOffTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Trait("Category", "LongFindings")]
     public void Another_question_on_the_command_line_replaces_the_table(string setting)
     {
-        Assert.Contains("two-layer-tuned", InProcessCli.RunAsTyped("compare", "feng2022", "--dry-run").Out);
+        Assert.Contains("two-layer-robust", InProcessCli.RunAsTyped("compare", "feng2022", "--dry-run").Out);
         var other = InProcessCli.RunAsTyped("compare", "feng2022", "--dry-run", "--set", setting);
 
         Assert.Equal(0, other.ExitCode);
@@ -103,21 +86,6 @@ public class TradeOffTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Contains("These times ignore your --set delays.", answer);
         var stated = ResultFolderCheck.Rows($"{folder}/metrics.csv").Where(row => row["delays"] == "stated");
         Assert.Equal(10, stated.DistinctBy(row => row["replication"]).Count());
-    }
-
-    [Fact]
-    [Trait("Category", "LongFindings")]
-    public void A_stage_that_only_the_further_runs_meet_gets_the_last_columns()
-    {
-        const string Command = "compare feng2022 --seed 3 --replications 1 --set learning.mode=timing-only "
-            + "--set compare.city-sites=[4] --set compare.city-devices=3 --set compare.delay-devices=[3]";
-        string ReadHeadings(params string[] options) =>
-            File.ReadLines($"{scratch.Ask(Command, options).Folder}/figures/fig5b-stages.csv").First();
-
-        var ofFewRuns = ReadHeadings("--set", "compare.trade-off={}", "--set", "compare.studies={}");
-        var ofAllRuns = ReadHeadings();
-
-        Assert.StartsWith($"{ofFewRuns},delay_restart_share,", ofAllRuns);
     }
 
     private string Ask(params string[] settings) => AskInto(scratch.NewFolder(), settings);

@@ -42,11 +42,11 @@ public class VariantTests(TinyStudy study) : IClassFixture<TinyStudy>
     }
 
     [Fact]
-    public void Bars_have_whiskers_and_their_table_has_names()
+    public void Bars_have_whiskers_and_their_table_has_ids()
     {
         var folder = study.Done("sweep", study.Scenario, "variant-bars", [.. Two, "--set", "replications=3"]);
 
-        Assert.Contains("\nPlain,", Text(folder, "figures/delay-by-scheme.csv"), StringComparison.Ordinal);
+        Assert.Contains("\nplain,", Text(folder, "figures/delay-by-scheme.csv"), StringComparison.Ordinal);
         Assert.Contains("y error plus expr", Text(folder, "figures/delay-by-scheme.tex"), StringComparison.Ordinal);
         Assert.Matches("Plain[^<]* as fast as Slow", Text(folder, "report.html"));
     }

@@ -184,7 +184,7 @@ public class DeviceAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             select $"{same.Key.Type} {same.Key.Ghz:0.000} {same.Count()} {pay}";
 
         Assert.Equal(types, run.Read("table.csv")
-            .Select(row => $"{row["Type"]} {row["Item: GHz"]} {row["Devices"]} {row["Pay per device"]}"));
+            .Select(row => $"{row["Type"]} {row["Agreed CPU (GHz)"]} {row["Devices"]} {row["Pay per device"]}"));
     }
 
     [Theory]

@@ -56,7 +56,7 @@ public class SweepAnswerTests : ResultScratch
     }
 
     [Fact]
-    public void Figures_use_words_and_their_tables_keep_the_columns_of_keys_and_metrics()
+    public void Figures_use_words_and_their_tables_have_the_drawn_values()
     {
         Sweep("--axis", "network.devices-per-mec=4,8", "--axis", Designs);
 
@@ -65,10 +65,8 @@ public class SweepAnswerTests : ResultScratch
         Assert.Contains(
             "x=devices,y=flchain_bytes_total_MB]", File.ReadAllText($"{figure}.tex"), StringComparison.Ordinal);
         var row = ResultFolderCheck.Rows($"{figure}.csv")[1];
-        Assert.Equal(
-            ("8", "45002560", "24", "45.00256"),
-            (row["network_devices_per_mec"], row["vanilla_plain_bytes_total_B"], row["devices"],
-                row["vanilla_plain_bytes_total_MB"]));
+        Assert.Equal(("24", "45.00256"), (row["devices"], row["vanilla_plain_bytes_total_MB"]));
+        Assert.DoesNotContain("vanilla_plain_bytes_total_B", row.Keys);
     }
 
     [Fact]
@@ -144,7 +142,7 @@ public class SweepAnswerTests : ResultScratch
     [Theory]
     [InlineData("feng2022", "device")]
     [InlineData("cross-silo", "participant")]
-    public void Plain_names_are_shown_and_the_table_file_keeps_its_headings(string environment, string noun)
+    public void The_answer_and_the_table_file_have_plain_names(string environment, string noun)
     {
         var text = Sweep(
             "--axis", "collection.drop-out=0,0.3", "--metric", "throughput_updates,decided_last", "--tasks", "2",
@@ -156,17 +154,17 @@ public class SweepAnswerTests : ResultScratch
             $">Chance that a {noun} drops out<",
             File.ReadAllText($"{Scratch}/out/figures/throughput-updates-by-drop-out.svg"));
         Assert.Equal(
-            "Collection drop out,Throughput updates (1/s),Decided last (s)",
+            $"Chance that a {noun} drops out,Rate of aggregated updates (1/s),Decided last (s)",
             File.ReadLines($"{Scratch}/out/table.csv").First());
     }
 
     [Fact]
-    public void The_values_of_a_reworded_key_keep_their_headings_in_the_table_file()
+    public void An_equals_sign_separates_a_phrase_from_its_value_in_a_heading()
     {
         Sweep("--axis", "network.devices-per-mec=2,4", "--axis", "collection.drop-out=0,0.3", "--metric", "delay");
 
         Assert.Equal(
-            "Devices,collection drop out 0,collection drop out 0.3",
+            "Devices,chance that a device drops out = 0,chance that a device drops out = 0.3",
             File.ReadLines($"{Scratch}/out/table.csv").First());
     }
 

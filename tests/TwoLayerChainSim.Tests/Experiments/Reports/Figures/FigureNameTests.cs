@@ -24,14 +24,11 @@ public class FigureNameTests
     }
 
     [Fact]
-    public void A_renamed_curve_has_its_values_under_both_names()
+    public void A_design_has_its_id_in_the_table_and_its_label_in_the_picture()
     {
-        var figure = DrawBars(CreateCurve("a") with { Alias = "b" });
+        var figure = DrawBars(CreateCurve("a"));
 
-        Assert.Equal(
-            "scheme,a_y,a_y_ci95_low,a_y_ci95_high,position,b_y,b_y_ci95_low,b_y_ci95_high\n"
-                + "Vanilla (plain),7,,,1,7,,\n",
-            figure.ToTable().ToCsv());
+        Assert.Equal("scheme,a_y,a_y_ci95_low,a_y_ci95_high,position\nvanilla-plain,7,,,1\n", figure.ToTable().ToCsv());
         Assert.Contains("Central server", figure.ToTex(), StringComparison.Ordinal);
     }
 

@@ -130,7 +130,7 @@ internal sealed class AskedFigures(Metric metric, Legend legend)
             Status = MetricRanking.IsVoidedByFailure(metric) ? result.Status : DesignStatus.Worked,
         };
 
-    /// <remarks>The prefix keeps the name apart from released figures, such as <c>delay-by-devices</c>.</remarks>
+    /// <remarks>The prefix keeps the name apart from the usual figures, such as <c>delay-by-devices</c>.</remarks>
     private string GetId(string axis) => $"metric-{Swept.GetFigureId(metric, axis)}";
 
     private Figure Create(string axis, FigureAxis x, params Curve[] curves) => CurveChart.Create(
@@ -150,7 +150,6 @@ internal sealed class AskedFigures(Metric metric, Legend legend)
             WidthMillimetres = Figure.OneColumn,
             Y = figure.Y with { Unit = unit.Symbol, Includes = figure.Y.IsLogarithmic ? [] : [0] },
             Curves = [.. figure.Curves.Select(Convert)],
-            Companion = figure,
             HasSummaryTable = false,
         };
     }

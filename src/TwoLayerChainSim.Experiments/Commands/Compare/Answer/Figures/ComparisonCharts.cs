@@ -1,6 +1,5 @@
 using TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
 using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
-using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
 using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Experiments.Scenario;
@@ -124,26 +123,7 @@ internal sealed class ComparisonCharts(ComparisonResult results, OptionalSection
 
     private Figure[] DrawStages(StudyKind kind, Figure[] delays) =>
         TryDraw("the stages of the delay", kind, result =>
-            StageFigures.Build(delays, result.Summary, _schemeOfDesign, results.Legend, DrawFormerStages(result)));
-
-    /// <summary>Draws the stages that earlier releases met; null if the study can meet no others.</summary>
-    /// <remarks>More runs may meet a restart, and malfunctions a recovery. Their columns must come last.</remarks>
-    private Figure[]? DrawFormerStages(StudyResult result)
-    {
-        var replications = results.Settings.DelayReplications;
-        var addsRecovery = !results.Settings.HasDesigns
-            && !results.Settings.Variants.Any(variant => variant.Sets(ScenarioSettings.MalfunctionsKey))
-            && result.Study.Grid.Base.Settings.World.Attacks.MalfunctioningMecNodes > 0;
-        if (result.Study.Grid.Replications <= replications && !addsRecovery)
-        {
-            return null;
-        }
-
-        var rows = result.Table.Rows.Where(row => row.Run.Replication < replications);
-        SummaryRow[] summary = [.. Summary.Compute(rows).Where(row => !addsRecovery || row.Metric != Metrics.Recovery)];
-        var delays = ComparisonFigures.FindLabels(result.Study, results.Score)!.Draw(summary);
-        return [.. StageFigures.Build([.. delays], summary, _schemeOfDesign, results.Legend)];
-    }
+            StageFigures.Build(delays, result.Summary, _schemeOfDesign, results.Legend));
 
     /// <summary>Puts the total number of devices on the x axis, as the option <c>--devices</c> gives it.</summary>
     private Figure CountAllDevices(Figure delay)

@@ -74,12 +74,7 @@ internal sealed class ComparisonTable(ComparisonResult results, RankedPoint verd
         ];
         var optional = KeepFilled(ListOptionalColumns().Concat(ListRateColumns()));
         var table = ResultTable.Of<string>("answer", title, [.. KeepFilled(ListMainColumns()), .. optional], rows);
-        return table with
-        {
-            OptionalColumns = optional.Length,
-            ListsAskedValues = results.ListsShards,
-            CsvWords = [AddedCheckText.GetCsvWord(Score.Heading)],
-        };
+        return table with { OptionalColumns = optional.Length, ListsAskedValues = results.ListsShards };
     }
 
     /// <summary>Builds the tables for lists of attackers or devices, which have a column per design.</summary>
@@ -123,7 +118,7 @@ internal sealed class ComparisonTable(ComparisonResult results, RankedPoint verd
         AddConsensus(table, results.ListsShards ? timed.Points[^1..] : timed.Points);
         var sites = Phrases.Count(_point.Worlds.Select(world => world.MecNodes), "site");
         var title = DescribeNumbers(listsSizes ? sites : _point.DescribeSize());
-        return (table.Build("answer", title, AddedCheckText.GetCsvWord(Score.Heading)), brief);
+        return (table.Build("answer", title), brief);
     }
 
     public IEnumerable<StudyFinding> DefineColumns(ResultTable table)
@@ -210,12 +205,6 @@ internal sealed class ComparisonTable(ComparisonResult results, RankedPoint verd
     {
         if (!results.Blockchains.Contains(id)
             || point.Find(id, Metrics.Delay) is not { Status: not DesignStatus.Stopped, Mean: > 0 } episode)
-        {
-            return null;
-        }
-
-        // Earlier releases did not record the copying to voters, which can be most of the consensus.
-        if (point.Find(id, Metrics.ToVoters)?.Values.Count != episode.Values.Count)
         {
             return null;
         }
