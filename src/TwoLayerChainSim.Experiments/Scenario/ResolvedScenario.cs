@@ -194,7 +194,7 @@ internal sealed class ResolvedScenario
             var isCommentedOut = this[key.Path].SetBy == Setter.Derivation
                 || (mayMoveDefaults && !IsWritten(key.Path) && DependentDefaults.Keys.Contains(key.Path));
             yaml.Append(section.Length == 0 ? "" : "  ").Append(isCommentedOut ? "# " : "")
-                .Append(key.Leaf).Append(": ").Append(value.Yaml).Append('\n');
+                .Append(key.Leaf).Append(": ").Append(value.RecordedYaml).Append('\n');
         }
 
         return yaml.ToString();

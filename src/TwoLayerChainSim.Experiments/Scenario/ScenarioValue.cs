@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Scenario.Environments;
+using TwoLayerChainSim.Experiments.Scenario.Reading;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
 
@@ -32,6 +33,32 @@ internal sealed record ScenarioValue(string Yaml, string Text, double Number, Im
     /// <summary>The items of the key <c>columns</c>, with which the file is read; empty for other values.</summary>
     public ImmutableArray<string> Columns { get; init; } = [];
 
+    /// <summary>The value as results record it: the commands of programs have no local paths.</summary>
+    public string RecordedYaml
+    {
+        get
+        {
+            if (Variants.IsEmpty && Folder.Length == 0)
+            {
+                return Yaml;
+            }
+
+            var yaml = Yaml;
+            foreach (var variant in Variants)
+            {
+                yaml = yaml.Replace(variant.Settings, variant.RecordedSettings, StringComparison.Ordinal);
+            }
+
+            foreach (var (word, recorded) in Items.Zip(LocalPaths.Record(Items, Folder)))
+            {
+                yaml = yaml.Replace(
+                    ValueParser.Quoted(word).Yaml, ValueParser.Quoted(recorded).Yaml, StringComparison.Ordinal);
+            }
+
+            return yaml;
+        }
+    }
+
     /// <summary>
     /// Converts a choice to the enumeration member of the same name (<c>hot-spot</c> to <c>HotSpot</c>).
     /// </summary>
@@ -46,7 +73,7 @@ internal sealed record ScenarioValue(string Yaml, string Text, double Number, Im
     {
         KeyKind.Quantity => $"{NumberText.FormatShortest(Number)} {key.Dimension!.SiUnit}",
         KeyKind.FaultList => string.Join("; ", Items), // These items are already in SI units.
-        _ => Yaml,
+        _ => RecordedYaml,
     };
 }
 

@@ -15,6 +15,15 @@ internal static partial class LocalPaths
     /// <summary>Makes a text's paths relative to the working folder, and writes <c>~</c> for the home folder.</summary>
     public static string Shorten(string text) => Replace(Replace(text, Environment.CurrentDirectory, "."), Home, "~");
 
+    /// <summary>Shortens a command for config.yaml, whose program is looked for around the working folder.</summary>
+    /// <param name="folder">The folder in which the command runs.</param>
+    public static IEnumerable<string> Record(IEnumerable<string> words, string folder) => words.Select((word, index) =>
+    {
+        var working = Environment.CurrentDirectory;
+        var isInFolder = Replace(word, folder, ".") != word && Contains(working, folder);
+        return ShortenWord(word, isInFolder ? folder : working, isProgram: index == 0);
+    });
+
     /// <summary>Shortens a word of a command that runs in a folder.</summary>
     /// <param name="isProgram">True for the first word, which is looked up on the PATH if it has no folder.</param>
     public static string ShortenWord(string word, string folder, bool isProgram)

@@ -262,13 +262,11 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
             return Reject(key, list, "not a list of words");
         }
 
-        // Relative paths in the command line refer to this folder. Results record them in that form.
-        var working = words.Length > 0 ? Path.GetFullPath(folder ?? ".") : "";
-        var recorded = words.Select((word, index) => LocalPaths.ShortenWord(word, working, isProgram: index == 0));
-        var yaml = $"[{string.Join(", ", recorded.Select(word => Quoted(word).Yaml))}]";
+        var yaml = $"[{string.Join(", ", words.Select(word => Quoted(word).Yaml))}]";
         return new ScenarioValue(yaml, Text: "", Number: 0, [.. words.Select(LocalPaths.ExpandHome)])
         {
-            Folder = working,
+            // Relative paths in the command line refer to this folder.
+            Folder = words.Length > 0 ? Path.GetFullPath(folder ?? ".") : "",
         };
     }
 
@@ -356,7 +354,7 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
     private static ScenarioValue CreateWord(string text) => new(Yaml: text, Text: text, Number: 0, Items: []);
 
     /// <summary>Creates a text value whose YAML form is in double quotes.</summary>
-    private static ScenarioValue Quoted(string text)
+    public static ScenarioValue Quoted(string text)
     {
         var escaped = text
             .Replace("\\", "\\\\", StringComparison.Ordinal)

@@ -21,7 +21,7 @@ internal sealed class SweptLabels
         {
             KeyKind.Quantity => NumberText.FormatShortest(value.Value.Number),
             KeyKind.Folder => Path.GetFileName(Path.TrimEndingDirectorySeparator(value.Value.Text)),
-            _ => value.Value.Yaml,
+            _ => value.Value.RecordedYaml,
         };
 
         // Files in different folders may have the same name.

@@ -174,8 +174,8 @@ public class GivenInputTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         var runs = ListRuns($"{command} {Designs}");
 
-        var ids = runs.Select(row => (string)row!["scheme"]!).Where(id => !id.StartsWith("limit-"));
-        Assert.Equal(["flchain-robust", "mine", "vanilla-plain"], ids.Except(["shard", "gmuc", "episode"]).Order());
+        var ids = runs.Select(row => ((string)row!["scheme"]!).Replace("limit-", ""));
+        Assert.Equal(["flchain-robust", "mine", "vanilla-plain"], ids.Distinct().Order());
     }
 
     [Theory]

@@ -85,6 +85,9 @@ public sealed class PrivatePathTests : IDisposable
         Run($"plan --sites 4 --quick {Small} {program} --output WORK/plan");
         Run("run plan/recommended.yaml --output again");
         Run("run again/config.yaml --output third");
+        var variant = $"Mine:scheme=two-layer,learning.program=[{Python.WithNumpy},{place}/rule.py]";
+        Run($"compare --quick --designs flchain {Small} --variant {variant} --output c");
+        Run("compare c/config.yaml --output d");
         _work.Environment["FAILS"] = "1";
         _work.Run(Split($"run {Small} --replications 1 {program} --output WORK/out"));
 

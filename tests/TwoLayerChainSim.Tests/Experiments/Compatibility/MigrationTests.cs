@@ -94,7 +94,9 @@ public class MigrationTests
     [MemberData(nameof(Removed))]
     public void A_removed_word_is_an_error_that_names_its_upgrade_step(string key, string? choice)
     {
-        var error = Assert.Single(Read($"{key}: {choice ?? "any"}").Diagnostics);
+        var value = choice is not null && ScenarioKeys.Get(key).IsList ? $"[{choice}]" : choice ?? "any";
+
+        var error = Assert.Single(Read($"{key}: {value}").Diagnostics);
 
         Assert.Equal((Severity.Error, key, 1), (error.Severity, error.Key, error.Origin.Line));
         Assert.Contains(RemovedWords.Find(key, choice)!.Step, error.Problem);

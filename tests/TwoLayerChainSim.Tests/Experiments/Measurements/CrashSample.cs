@@ -22,7 +22,9 @@ internal static class CrashSample
     public static void Run(
         IResultStore store, bool force = false, bool resume = false, IEnumerable<ReplicationResult>? results = null,
         Action<ReplicationResult>? appended = null) =>
-        SampleExperiment.Run(store, force, resume, results ?? Results, appended, Plan, BuildOneFigure);
+        SampleExperiment.Run(
+            store, force, resume, results ?? Results, appended, Plan, BuildOneFigure,
+            SampleExperiment.Facts with { Version = ToolVersion.Text });
 
     private static ReportContent BuildOneFigure(MetricTable table, IReadOnlyList<SummaryRow> summary)
     {

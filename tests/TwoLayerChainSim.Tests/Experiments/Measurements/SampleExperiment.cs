@@ -72,7 +72,7 @@ internal static class SampleExperiment
     /// <param name="buildContent">The builder of the report; null for the full comparison.</param>
     public static void Run(
         IResultStore store, bool force = false, bool resume = false, IEnumerable<ReplicationResult>? results = null,
-        Action<ReplicationResult>? appended = null, ResultPlan? plan = null, ContentBuilder? buildContent = null)
+        Action<ReplicationResult>? appended = null, ResultPlan? plan = null, ContentBuilder? buildContent = null, ExperimentFacts? facts = null)
     {
         plan ??= Plan;
         var location = new ResultLocation { Output = Folder, Force = force, Resume = resume };
@@ -88,7 +88,7 @@ internal static class SampleExperiment
             appended?.Invoke(result);
         }
 
-        var facts = Facts with { IsInterrupted = plan.Runs.Any(run => !folder.Holds(run)) };
+        facts = (facts ?? Facts) with { IsInterrupted = plan.Runs.Any(run => !folder.Holds(run)) };
         Publish(folder, facts, buildContent ?? BuildContent);
     }
 

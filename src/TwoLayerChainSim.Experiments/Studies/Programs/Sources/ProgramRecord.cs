@@ -130,7 +130,7 @@ internal sealed class ProgramRecord
 
     private static string GetItemName(ProgramCommand command)
     {
-        var text = LocalPaths.Shorten(command.ToString());
+        var text = string.Join(' ', LocalPaths.Record(command.Words, command.Folder));
         return text[Math.Max(0, text.Length - MaximumCommandLength)..] + ItemSuffix;
     }
 
