@@ -88,6 +88,4 @@ items:
       - href: reference/csharp.md
       - href: reference/program-protocol.md
       - href: reference/architecture.md
-      - href: reference/older-studies.md
       - href: ../CHANGELOG.md
-      - href: reference/older-changes.md
