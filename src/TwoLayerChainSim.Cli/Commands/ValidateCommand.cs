@@ -125,7 +125,7 @@ internal sealed class ValidateCommand(Terminal terminal) : ICliCommand
         title: "",
         [
             new("position", column => column.Index + 1),
-            new("column", column => InputFile.Quote(column.Item.Heading)),
+            new("column", column => UserText.Quote(column.Item.Heading)),
             new("use", column => column.Item.Use),
             new("why", column => column.Item.Reason),
         ],
@@ -134,7 +134,7 @@ internal sealed class ValidateCommand(Terminal terminal) : ICliCommand
     private static ResultTable CreateUseTable(ReadReport report) => ResultTable.Of(
         "columns",
         title: Path.GetFileName(report.Location),
-        [new("column", field => InputFile.Quote(field.Name)), new("use", field => field.Use)],
+        [new("column", field => UserText.Quote(field.Name)), new("use", field => field.Use)],
         report.Used.Concat(report.Ignored.Select(field => new UsedField(field.Name, "ignored"))));
 
     private static ResultTable CreateDiagnosticsTable(ScenarioReadResult result) => ResultTable.Of(

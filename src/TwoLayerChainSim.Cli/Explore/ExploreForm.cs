@@ -17,7 +17,7 @@ internal sealed class ExploreForm
     /// <summary>The keys that add studies which the page does not show.</summary>
     private static readonly string[] FurtherStudyKeys =
     [
-        CityStudy.SitesKey, CompareSettings.StudiesKey, CompareSettings.TradeOffKey, ComparisonTerms.DelayNodesKey,
+        CityStudy.SitesKey, CompareSettings.StudiesKey, CompareSettings.TradeOffKey, CompareSettings.DelayNodesKey,
         "compare.what-if", "compare.paper-episodes", "compare.stated-delays", "compare.edge", "compare.incentives",
         "compare.malicious-validators", CompareSettings.SharesKey, "plan.vary", "plan.targets", "plan.devices",
         "plan.sites", "plan.deadline", "plan.model-size", CompareSettings.AxesKey,

@@ -18,7 +18,7 @@ internal static class GridComparison
     private static readonly string[] ReplacedKeys =
     [
         CompareSettings.StudiesKey, CompareSettings.TradeOffKey, CityStudy.SitesKey,
-        CompareSettings.SizesKey, CompareSettings.SharesKey, DelayNodesKey,
+        CompareSettings.SizesKey, CompareSettings.SharesKey, CompareSettings.DelayNodesKey,
         "compare.delay-replications", "compare.delay-episodes", "compare.warm-up", "compare.paper-episodes",
         "compare.stated-delays", "compare.malicious-validators",
     ];

@@ -42,7 +42,7 @@ internal sealed partial record ColumnHeading(string Name, string Unit)
         }
 
         // The longest ending counts, because "rate_Mbit_s" is not in seconds.
-        var name = InputFile.Quote(heading);
+        var name = UserText.Quote(heading);
         return Word().Matches(name).Skip(1).Select(word => name[word.Index..]).FirstOrDefault(Units.IsKnown, parsed);
     }
 
@@ -51,7 +51,7 @@ internal sealed partial record ColumnHeading(string Name, string Unit)
         [.. Word().Matches(heading).Select(word => word.Value.ToLowerInvariant())];
 
     /// <summary>Returns a text that is equal for the spellings of a heading, such as "siteid".</summary>
-    public static string JoinWords(string heading) => string.Concat(SplitWords(InputFile.Quote(heading)));
+    public static string JoinWords(string heading) => string.Concat(SplitWords(UserText.Quote(heading)));
 
     /// <summary>
     /// Replaces each run of whitespace, including non-breaking spaces, by one space. It also trims zero-width spaces
@@ -59,11 +59,6 @@ internal sealed partial record ColumnHeading(string Name, string Unit)
     /// </summary>
     public static string NormaliseSpaces(string cell) => cell.AsSpan().ContainsAnyExceptInRange('!', '~')
         ? Spaces().Replace(cell.Trim('\u200B', '\uFEFF'), " ").Trim()
-        : cell;
-
-    /// <summary>Replaces the wide letters, digits and brackets of East Asian keyboards by those of ASCII.</summary>
-    public static string MakeNarrow(string cell) => cell.AsSpan().ContainsAnyInRange('！', '～')
-        ? string.Concat(cell.Select(wide => wide is >= '！' and <= '～' ? (char)(wide - '！' + '!') : wide))
         : cell;
 
     /// <summary>

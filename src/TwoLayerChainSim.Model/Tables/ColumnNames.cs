@@ -23,7 +23,7 @@ internal sealed class ColumnNames(IEnumerable<string> items)
     public static string Format(IEnumerable<(string Old, string New)> pairs)
     {
         static string Clean(string old) => string.Concat(
-            InputFile.Quote(old).Select(character => "\"$`!\\,=".Contains(character) ? '?' : character));
+            UserText.Quote(old).Select(character => "\"$`!\\,=".Contains(character) ? '?' : character));
         return $"{Option} \"{string.Join(',', pairs.Select(pair => $"{Clean(pair.Old)}={pair.New}"))}\"";
     }
 

@@ -29,7 +29,7 @@ internal static partial class InputFolder
         var entries = Directory.Exists(path) ? ListEntries(path) : [];
         string[] names =
             [.. entries.Where(entry => !IsLog(entry) && MayHaveData(entry)).Select(entry => GetName(path, entry))];
-        return names.Length == 0 ? null : $"skipped {InputFile.QuoteFirst(names, MaximumNames)}";
+        return names.Length == 0 ? null : $"skipped {UserText.QuoteFirst(names, MaximumNames)}";
     }
 
     /// <summary>Returns false for a file that is certainly incidental, unlike "licence_plate_7.csv".</summary>

@@ -39,7 +39,7 @@ internal sealed class MeasuredColumn(UserTable table, int index, ColumnDeclarati
         {
             throw table.CreateError(
                 table.FirstRow.Line,
-                $"the columns '{InputFile.Quote(first.Heading)}' and '{InputFile.Quote(second.Heading)}' hold the same "
+                $"the columns '{UserText.Quote(first.Heading)}' and '{UserText.Quote(second.Heading)}' hold the same "
                 + "quantity; keep one of them");
         }
 

@@ -109,7 +109,7 @@ internal sealed class SpacedColumns(TableRow first, Action<int>? onGuess = null)
         List<Word> headings = [];
         foreach (var word in words)
         {
-            if (headings.Count > 0 && ColumnHeading.MakeNarrow(word.Text) is ['(', .., ')'] or ['[', .., ']'])
+            if (headings.Count > 0 && UnicodeForms.MakeNarrow(word.Text) is ['(', .., ')'] or ['[', .., ']'])
             {
                 headings[^1] = new Word($"{headings[^1].Text} {word.Text}", headings[^1].Start, word.End);
             }

@@ -13,7 +13,7 @@ internal sealed class TableSource(string path, Func<TextReader> open, ColumnName
     public string Opening => field ??= ReadOpening();
 
     /// <summary>The first line with content, as a message may quote it.</summary>
-    public string FirstLine => InputFile.Quote(Opening.TrimStart().Split('\r', '\n')[0]);
+    public string FirstLine => UserText.Quote(Opening.TrimStart().Split('\r', '\n')[0]);
 
     /// <summary>Reads a plain or gzipped file.</summary>
     /// <exception cref="IOException">The file cannot be read, is damaged, is too large, or is no text.</exception>

@@ -8,10 +8,6 @@ internal static partial class Units
     private static readonly Func<string, double?>[] Parsers =
         [ParseTime, ParseLength, ParseFrequency, ParseSpeed, ParseRate, unit => IsDegrees(unit) ? 1 : null];
 
-    /// <summary>The multiples of hertz, in files and in scenarios.</summary>
-    public static ImmutableArray<(string Symbol, int PowerOfTen)> Frequencies { get; } =
-        [("Hz", 0), ("kHz", 3), ("MHz", 6), ("GHz", 9)];
-
     public static double? ParseTime(string unit) => unit.ToLowerInvariant() switch
     {
         "ns" or "nanoseconds" => 1e-9,
@@ -38,7 +34,7 @@ internal static partial class Units
     public static double? ParseFrequency(string unit)
     {
         var letters = KeepLetters(unit);
-        var known = Frequencies.FirstOrDefault(
+        var known = FrequencyUnits.All.FirstOrDefault(
             frequency => frequency.Symbol.Equals(letters, StringComparison.OrdinalIgnoreCase));
         return known.Symbol is null ? null : Math.Pow(10, known.PowerOfTen);
     }

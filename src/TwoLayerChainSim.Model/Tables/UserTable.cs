@@ -43,7 +43,7 @@ internal sealed partial class UserTable
         FirstRow = HasSpaces ? first.RemoveEmptyCells() : first;
         HasHeadings = impliedHeadings is null;
         var written = HasSpaces ? new SpacedColumns(first).Headings : first.Cells;
-        _ownHeadings = impliedHeadings ?? [.. written.Select(ColumnHeading.MakeNarrow)];
+        _ownHeadings = impliedHeadings ?? [.. written.Select(UnicodeForms.MakeNarrow)];
         Headings = [.. _ownHeadings.Select(heading => source.Names.Find(heading) ?? heading)];
     }
 
@@ -121,7 +121,7 @@ internal sealed partial class UserTable
         }
 
         string[] units =
-            [.. Headings.Select((_, column) => ColumnHeading.MakeNarrow(row[column]).Trim("()[]").ToString())];
+            [.. Headings.Select((_, column) => UnicodeForms.MakeNarrow(row[column]).Trim("()[]").ToString())];
         var lacksValues = !row.Cells.Any(Number().IsMatch) && !nameColumns.Any(column => Gaps.IsName(row[column]));
         if (lacksValues && (nameColumns.Length > 0 || units.Any(Units.IsKnown)))
         {
@@ -190,8 +190,8 @@ internal sealed partial class UserTable
     /// <summary>Creates an error that quotes a cell. The problem begins with its punctuation.</summary>
     public TableException CreateError(TableRow row, int column, string problem)
     {
-        var cell = row[column].Length == 0 ? "empty" : $"'{InputFile.Quote(row[column])}'";
-        return CreateError(row.Line, $"{InputFile.Quote(Headings[column])} is {cell}{problem}");
+        var cell = row[column].Length == 0 ? "empty" : $"'{UserText.Quote(row[column])}'";
+        return CreateError(row.Line, $"{UserText.Quote(Headings[column])} is {cell}{problem}");
     }
 
     /// <summary>Reports how each column is used. A column without a use is ignored.</summary>
@@ -208,7 +208,7 @@ internal sealed partial class UserTable
                    let name = _source.Names.Find(own) is { } renamed ? $"{own}={renamed}" : Headings[column.Key]
                    select new UsedField(name, string.Join(" and ", column.Distinct())),
             ],
-            Ignored = [.. IgnoredField.ListColumns(Headings, byColumn.Contains, Sample.Select(row => row.Cells))],
+            Ignored = [.. IgnoredColumns.List(Headings, byColumn.Contains, Sample.Select(row => row.Cells))],
             Renamed = [.. _ownHeadings.Where(heading => _source.Names.Find(heading) is not null)],
             Warnings = [.. Warnings],
         };
@@ -239,7 +239,7 @@ internal sealed partial class UserTable
             return $"{heading} ({unit})";
         }
 
-        var place = $"the unit {InputFile.Quote(unit)} below '{InputFile.Quote(heading)}'";
+        var place = $"the unit {UserText.Quote(unit)} below '{UserText.Quote(heading)}'";
         var ratio = Units.FindRatio(own, unit);
         if (ratio is not (null or 1))
         {
@@ -259,7 +259,7 @@ internal sealed partial class UserTable
 
     private IEnumerable<TableRow> ListRowsBelowHeadings(DoubtfulLines? doubts)
     {
-        var forms = new UnicodeForms();
+        var forms = new CellEncodings();
         var columns = HasSpaces ? new SpacedColumns(_paddedFirstRow, line => doubts?.AddShortRow(line)) : null;
         var rows = RowReader.Split(_source.Open, Separator, onComment: (line, text) => doubts?.AddComment(line, text));
         var opening = RowReader.Split(() => new StringReader(_source.Opening), Separator);

@@ -71,7 +71,7 @@ internal sealed partial class MeasuredFile
             }
         }
 
-        var ignored = IgnoredField.ListColumns(
+        var ignored = IgnoredColumns.List(
             _columns, column => MeasuredColumns.IsKnown(_columns[column]), body.Select(line => line.Cells));
         var message = ReadDiagnostics.DescribeIgnored(ignored, hints: [], "only scenario keys change the setup");
         var origin = new ValueOrigin(table.Location);

@@ -74,6 +74,6 @@ internal static class SavedModel
     {
         string[] all = [.. texts];
         var length = Math.Max(WholeTextLength, ArrayCharacters / all.Length);
-        return Array.ConvertAll(all, text => InputFile.Shorten(text, length));
+        return Array.ConvertAll(all, text => UserText.Shorten(text, length));
     }
 }

@@ -106,7 +106,7 @@ internal static class TraceText
             _ => $"whose {link} was at rate 0",
         };
         var device = world.MeasuredRates?.BelongTo(world.DeviceList) == true ? "device" : "a device with trace";
-        var wait = $"An episode waited {Format(transfer.Seconds, "s")} for {device} {InputFile.Quote(transfer.Trace)}, "
+        var wait = $"An episode waited {Format(transfer.Seconds, "s")} for {device} {UserText.Quote(transfer.Trace)}, "
             + $"{cause}.";
         var deadline = world.Collection.Deadline.TotalSeconds;
 

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Model.Tables;
 
 namespace TwoLayerChainSim.Experiments.Scenario;
@@ -53,7 +54,7 @@ internal sealed partial class Spellings
     /// <summary>Removes what programs add to a name, as in b'yes', "yes." and 1.00, and unifies hyphens.</summary>
     private static string Strip(string spelling)
     {
-        var standard = UnicodeForms.Compose(ColumnHeading.MakeNarrow(spelling));
+        var standard = UnicodeForms.Compose(UnicodeForms.MakeNarrow(spelling));
         var stem = Quoted().Replace(standard.TrimEnd('.', ',', ';', ' ', '\0'), "$2");
         stem = WordJoint().Replace(ZeroFraction().Replace(stem, ""), " ");
         return stem.Length == 0 ? spelling : stem;

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Model.Tables;
 
 namespace TwoLayerChainSim.Experiments.Scenario;

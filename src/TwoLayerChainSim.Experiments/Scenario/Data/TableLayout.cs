@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Tables;
 

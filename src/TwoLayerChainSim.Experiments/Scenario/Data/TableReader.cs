@@ -47,7 +47,7 @@ internal static class TableReader
         var samplesBySite = Enumerable.Range(0, train.Length).ToLookup(sample => rows.Sites.Values[train[sample]]);
         var testBySite = test.ToLookup(row => rows.Sites.Values[row]);
         var sites = rows.Sites.Categories.Select((name, site) => new TableSite(
-            InputFile.QuoteUpTo(name, MaximumNameLength),
+            UserText.QuoteUpTo(name, MaximumNameLength),
             DeviceCount: samplesBySite[site].DistinctBy(sample => rows.Owners[train[sample]]).Count(),
             [.. samplesBySite[site]], Select([.. testBySite[site]])));
         var testRows = Array.ConvertAll(test, row => rows.Indices[row]);
@@ -55,7 +55,7 @@ internal static class TableReader
         {
             Sites = [.. sites],
             HasFileSites = rows.AreFilesSites,
-            DeviceNames = [.. rows.DeviceNames.Select(name => InputFile.QuoteUpTo(name, MaximumNameLength))],
+            DeviceNames = [.. rows.DeviceNames.Select(name => UserText.QuoteUpTo(name, MaximumNameLength))],
             TestLines = [.. testRows.Select(text.GetLine)],
             TestPaths = text.Files.Paths.Length > 1 ? [.. testRows.Select(row => text.GetPart(row).Path)] : [],
             Columns = [.. Enumerable.Range(0, text.Headings.Count).Select(report.DescribeUse)],

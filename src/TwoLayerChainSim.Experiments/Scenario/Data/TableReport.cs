@@ -116,7 +116,7 @@ internal sealed class TableReport(
     }
 
     private static string ListExamples(IEnumerable<string> phrases, string separator = ", ") =>
-        InputFile.JoinFirst([.. phrases.Distinct()], MaximumExamples, separator);
+        UserText.JoinFirst([.. phrases.Distinct()], MaximumExamples, separator);
 
     /// <summary>Names a part that lacks a column, or one of the few that have it; null if all have it.</summary>
     private string? DescribeAbsence(int column)

@@ -38,7 +38,7 @@ internal sealed class TableText
         var rows = starts.Zip(texts, (start, text) => start.Layout.CountRows(text)).Sum();
         Refuse(files.Path, TableLimits.CheckCells(rows, Headings, options));
 
-        var forms = new UnicodeForms();
+        var forms = new CellEncodings();
         foreach (var (start, text) in starts.Zip(texts))
         {
             ReadFile(start, text, forms);
@@ -61,8 +61,8 @@ internal sealed class TableText
     public IEnumerable<string> Warnings =>
         _quotedRows.Warning is { } warning ? Files.Warnings.Append($"{warning}.") : Files.Warnings;
 
-    /// <inheritdoc cref="InputFile.QuoteFirst"/>
-    public static string Quote(IEnumerable<string> names, int limit = 5) => InputFile.QuoteFirst(names, limit);
+    /// <inheritdoc cref="UserText.QuoteFirst"/>
+    public static string Quote(IEnumerable<string> names, int limit = 5) => UserText.QuoteFirst(names, limit);
 
     public TablePart GetPart(int row) => _rows[row].Part;
 
@@ -171,7 +171,7 @@ internal sealed class TableText
         return _parts[^1];
     }
 
-    private void ReadFile(TablePart part, string text, UnicodeForms forms)
+    private void ReadFile(TablePart part, string text, CellEncodings forms)
     {
         var layout = part.Layout;
         foreach (var row in layout.ReadRows(text))

@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Model;
+
 namespace TwoLayerChainSim.Experiments.Scenario;
 
 /// <summary>
@@ -43,7 +45,7 @@ internal sealed class Dimension
 
     /// <summary>Frequency, bandwidth or event rate, in hertz.</summary>
     public static Dimension Frequency { get; } = new("frequency", "Hz",
-        [.. Model.Tables.Units.Frequencies.Select(unit => new Unit(unit.Symbol, unit.PowerOfTen))]);
+        [.. FrequencyUnits.All.Select(unit => new Unit(unit.Symbol, unit.PowerOfTen))]);
 
     public static Dimension Power { get; } = new("power", "dBm", new Unit("dBm"));
 

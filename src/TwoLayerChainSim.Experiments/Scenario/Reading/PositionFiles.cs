@@ -21,7 +21,7 @@ internal static class PositionFiles
     public const string DeviceKey = "network.device-file";
 
     private static readonly FileCache<NetworkFile> Networks = new(NetworkFile.Read);
-    private static readonly FileCache<DeviceList> DeviceLists = new(DeviceList.ReadFile);
+    private static readonly FileCache<DeviceList> DeviceLists = new(DeviceListReader.ReadFile);
     private static readonly FileCache<DeviceTraces> Traces = new(DeviceTraceTable.ReadFile);
 
     /// <summary>Returns the content of the file that a value of <c>backbone.file</c> names.</summary>

@@ -47,6 +47,7 @@ internal sealed record CompareSettings
     public const string DesignsKey = "compare.designs";
     public const string AxesKey = "compare.axes";
     public const string OverridesKey = "compare.overrides";
+    public const string DelayNodesKey = "compare.delay-mec-nodes";
     public const string SizesKey = "compare.delay-devices";
     public const string DelayAttackersKey = "compare.delay-attackers";
     public const string SharesKey = "compare.malicious-fractions";
@@ -189,6 +190,10 @@ internal sealed record CompareSettings
     public CompareAnswer Answer { get; init; } = CompareAnswer.Deployment;
 
     public bool HasDesigns => !Designs.IsEmpty;
+
+    /// <summary>Returns whether <c>compare.delay-mec-nodes</c> has room for the shards, whose size stays.</summary>
+    public bool CanAddMecNodes(WorldOptions world) =>
+        world.Load.Tasks == 0 && DelayMecNodes >= world.Shards * world.ShardSize;
 
     /// <summary>Whether <see cref="Edge"/> names an environment other than the paper's.</summary>
     public bool HasEdge => Edge != EnvironmentCatalog.Feng2022.Name;

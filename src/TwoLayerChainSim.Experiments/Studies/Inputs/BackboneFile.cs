@@ -270,7 +270,7 @@ internal static class BackboneFile
         var unknown = regions.Except(matrix.Places).ToArray();
         if (unknown.Length > 0)
         {
-            var known = string.Join(", ", matrix.Places.Take(MaximumPlacesShown).Select(InputFile.Quote));
+            var known = string.Join(", ", matrix.Places.Take(MaximumPlacesShown).Select(UserText.Quote));
             var more = matrix.Places.Length > MaximumPlacesShown ? ", ..." : "";
             throw CreateError(
                 scenario,

@@ -73,7 +73,7 @@ internal static class DeviceTraceFile
 
         if (traces.FindDeviceWithoutTrace(list) is { } device)
         {
-            var name = device.Id is null ? "has no device_id" : $"has the id '{InputFile.Quote(device.Id)}'";
+            var name = device.Id is null ? "has no device_id" : $"has the id '{UserText.Quote(device.Id)}'";
             yield return $"no trace belongs to line {device.Line} of {PositionFiles.DeviceKey}, which {name}. So all "
                 + "devices draw their traces at random; use the same ids in both files to give each its own";
         }

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Experiments.Scenario.Reading;
+using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Model.Tables;
 using TwoLayerChainSim.Model.World;
 

@@ -247,7 +247,7 @@ internal sealed class NamedNodes(ResolvedScenario scenario, BackboneGraph graph,
         return string.Join(", ", names.Take(MaximumListed)) + more;
     }
 
-    private static string Quote(string name) => $"'{InputFile.Quote(name)}'";
+    private static string Quote(string name) => $"'{UserText.Quote(name)}'";
 
     private Field LocateKey(string key) => new(key, scenario[key].Origin);
 

@@ -51,7 +51,7 @@ internal static class ReadDiagnostics
         where !reports.Any(report => report.Renamed.Any(heading => UnicodeForms.MatchInAnyCase(heading, old)))
         select new ScenarioDiagnostic(
             Severity.Warning, scenario[ScenarioSettings.ColumnsKey].Origin, ScenarioSettings.ColumnsKey,
-            $"no table of traces, links, sites or devices has the column '{InputFile.Quote(old)}'; give its heading, "
+            $"no table of traces, links, sites or devices has the column '{UserText.Quote(old)}'; give its heading, "
             + "or its position if the table has no headings");
 
     /// <summary>Returns one message, without an origin, that names the fields; null if there are none.</summary>
@@ -89,7 +89,7 @@ internal static class ReadDiagnostics
         fields.GroupBy(field => field.Kind, field => field.Name).Select(names =>
         {
             var count = names.Count();
-            var shown = names.Take(MaximumNames).Select(name => $"'{InputFile.Quote(name)}'");
+            var shown = names.Take(MaximumNames).Select(name => $"'{UserText.Quote(name)}'");
             var more = count > MaximumNames ? $" and {count - MaximumNames} more" : "";
             return $"the {names.Key}{(count > 1 ? "s" : "")} {string.Join(", ", shown)}{more}";
         }));

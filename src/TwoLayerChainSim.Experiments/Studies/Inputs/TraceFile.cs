@@ -32,10 +32,10 @@ internal static class TraceFile
         {
             var map = world.HasMap ? SiteLayout.CreateProjection(world.BackboneGraph!) : null;
             var names = new ColumnNames(scenario.Settings.Columns);
-            var trace = MovementTrace.ReadFile(path, map, names);
+            var trace = MovementTraceReader.ReadFile(path, map, names);
             if (trace.IsOnMap && MeasureShareOutOfReach(trace, world, scenario.Seed) == 1)
             {
-                trace = MovementTrace.ReadFile(path, map: null, names);
+                trace = MovementTraceReader.ReadFile(path, map: null, names);
             }
 
             return FindProblem(trace, world) is { } problem ? throw new TraceException($"{path}: {problem}") : trace;

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Experiments.Studies.Programs;
+using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Learning;

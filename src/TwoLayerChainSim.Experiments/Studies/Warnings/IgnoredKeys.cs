@@ -212,7 +212,7 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
             point.Settings.Scheme == CrowdsensingFl.Entry.Name && point.Settings.Incentive != NoIncentive.Entry.Name);
         var keepsOneQueue = points.Any(point => Reads(point, "gmuc.chains") && point.Settings
             is { HasAreaShards: false, World: { Load.Tasks: > 0, Shards: > 1, Gmuc.Chains: ChainMembers.Area } });
-        var lacksNodes = HasDelayCurves && compare.DelayMecNodes > 0 && !ComparisonTerms.CanAddMecNodes(settings);
+        var lacksNodes = HasDelayCurves && compare.DelayMecNodes > 0 && !compare.CanAddMecNodes(settings.World);
         (string Key, bool IsUnusable, string Problem)[] rules =
         [
             (CompareSettings.OverridesKey, !compare.Overrides.All(ScenarioKeys.IsKey),
@@ -234,7 +234,7 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
             ("gmuc.shards", keepsOneQueue, "has no effect on asynchronous FLchain, whose task has a single queue"),
             ("learning.partition", isIidReplaced,
                 "compare.partition replaces iid in this comparison; set compare.partition=iid to keep it"),
-            (ComparisonTerms.DelayNodesKey, lacksNodes,
+            (CompareSettings.DelayNodesKey, lacksNodes,
                 "has no effect with load.tasks, or below the MEC nodes of the shards; the curves of delay have "
                     + $"{settings.World.MecNodes} nodes"),
         ];

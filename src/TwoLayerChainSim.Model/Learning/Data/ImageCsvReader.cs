@@ -206,7 +206,7 @@ internal sealed partial class ImageCsvReader
         return value is { } number && number >= 0 && number <= maximum && double.IsInteger(number)
             ? (byte)number
             : throw CreateError(
-                $"column {column + 1}, {role}: found '{InputFile.Quote(_csv.GetString(column))}', expected a whole "
+                $"column {column + 1}, {role}: found '{UserText.Quote(_csv.GetString(column))}', expected a whole "
                 + $"number from 0 to {maximum}; for other data, {ImageLimits.ProgramAdvice}");
     }
 

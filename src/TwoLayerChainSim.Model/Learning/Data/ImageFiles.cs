@@ -95,7 +95,7 @@ internal static class ImageFiles
             return only;
         }
 
-        var names = (nearest ?? files).Select(file => InputFile.Quote(Path.GetRelativePath(directory, file)));
+        var names = (nearest ?? files).Select(file => UserText.Quote(Path.GetRelativePath(directory, file)));
         var missing = nearest is null ? $"none is of learning.split {split}, so " : "";
         throw new DataFormatException(
             $"{directory}: there are data in {string.Join(", ", names.Take(MaximumShown))}; {missing}name one of "

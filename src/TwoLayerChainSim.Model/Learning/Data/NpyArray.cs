@@ -32,7 +32,7 @@ internal sealed partial record NpyArray(int[] Shape, byte[] Values)
         if (IntegerType().Match(type.Groups[1].Value) is not { Success: true } integer)
         {
             throw new DataFormatException(
-                $"{source}: found the type '{InputFile.Quote(type.Groups[1].Value)}'; {SaveAdvice}, or "
+                $"{source}: found the type '{UserText.Quote(type.Groups[1].Value)}'; {SaveAdvice}, or "
                 + ImageLimits.ProgramAdvice);
         }
 

@@ -84,7 +84,7 @@ internal sealed class NpzReader
         static string GetName(ZipArchiveEntry entry) => Path.GetFileNameWithoutExtension(entry.Name);
         var found = _archive.Entries.FirstOrDefault(
             entry => names.Contains(GetName(entry), StringComparer.OrdinalIgnoreCase));
-        var present = _archive.Entries.Take(MaximumShown).Select(GetName).Select(InputFile.Quote);
+        var present = _archive.Entries.Take(MaximumShown).Select(GetName).Select(UserText.Quote);
         return found ?? throw new DataFormatException(
             $"{_path}: found no array {names[0]} among ({string.Join(", ", present)}); save the arrays with "
             + $"numpy.savez as x_train, y_train, x_test and y_test, or {ImageLimits.ProgramAdvice}");
@@ -112,5 +112,5 @@ internal sealed class NpzReader
             : throw new InvalidDataException();
     }
 
-    private string Describe(ZipArchiveEntry entry) => $"{_path}: {InputFile.Quote(entry.Name)}";
+    private string Describe(ZipArchiveEntry entry) => $"{_path}: {UserText.Quote(entry.Name)}";
 }

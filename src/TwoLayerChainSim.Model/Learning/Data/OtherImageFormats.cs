@@ -33,6 +33,6 @@ internal static class OtherImageFormats
          let pattern = new Regex(format.Pattern, RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)
          from name in paths.Select(path => Path.GetFileName(path))
          where pattern.IsMatch(name)
-         select $"found {InputFile.Quote(name)}, whose format is not read here ({format.Format}); {format.Advice}")
+         select $"found {UserText.Quote(name)}, whose format is not read here ({format.Format}); {format.Advice}")
         .FirstOrDefault();
 }

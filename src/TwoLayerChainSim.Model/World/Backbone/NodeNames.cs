@@ -58,7 +58,7 @@ internal sealed class NodeNames
     /// <summary>Returns a name in lower case, without accents, and with one blank between its words.</summary>
     public static string Fold(string name)
     {
-        var characters = UnicodeForms.Decompose(ColumnHeading.MakeNarrow(name)).ToLowerInvariant()
+        var characters = UnicodeForms.Decompose(UnicodeForms.MakeNarrow(name)).ToLowerInvariant()
             .Where(character => character is < '\u0300' or > '\u036F')
             .Select(letter => Modified.Contains(letter) ? Unmodified[Modified.IndexOf(letter)] : letter)
             .Select(character => char.IsWhiteSpace(character) || char.IsPunctuation(character) ? ' ' : character);
@@ -67,7 +67,7 @@ internal sealed class NodeNames
 
     /// <summary>Returns a text that is equal for the usual ways to type one name of a site or a device.</summary>
     public static string Identify(string name) =>
-        UnicodeForms.Compose(ColumnHeading.MakeNarrow(name)).ToLowerInvariant().TrimEnd('.');
+        UnicodeForms.Compose(UnicodeForms.MakeNarrow(name)).ToLowerInvariant().TrimEnd('.');
 
     /// <summary>Returns the one node that <see cref="FindAll"/> finds; null if it finds none or several.</summary>
     public int? Find(string name) => FindAll(name) is [var only] ? only : null;

@@ -67,5 +67,5 @@ internal sealed class AttributeUse
     public IEnumerable<IgnoredField> ListIgnored() =>
         from entry in _samples
         where !_usedNames.Contains(entry.Key.Name)
-        select new IgnoredField(_kind, entry.Key.Name, entry.Value.Exists(IgnoredField.IsMeasurement));
+        select new IgnoredField(_kind, entry.Key.Name, entry.Value.Exists(IgnoredColumns.IsMeasurement));
 }

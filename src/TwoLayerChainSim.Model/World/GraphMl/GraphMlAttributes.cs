@@ -225,7 +225,7 @@ internal sealed class GraphMlAttributes
         if (quantity.FindFactor(name, text) is not { } factor)
         {
             _errors.Add(
-                line, $"{InputFile.Quote(name)} is '{InputFile.Quote(text)}', which is no number with a known unit");
+                line, $"{UserText.Quote(name)} is '{UserText.Quote(text)}', which is no number with a known unit");
             return null;
         }
 
@@ -258,7 +258,7 @@ internal sealed class GraphMlAttributes
             return number;
         }
 
-        var found = $"{InputFile.Quote(name)} is '{InputFile.Quote(text)}'";
+        var found = $"{UserText.Quote(name)} is '{UserText.Quote(text)}'";
         var advice = text.Contains(',') ? "; write it with a decimal point and without thousands separators" : "";
         _errors.Add(line, $"{found}, which is not a number from {minimum:G12} to {maximum:G12}{advice}");
         return null;

@@ -181,7 +181,7 @@ internal sealed class GraphMlReader
     {
         foreach (var text in parent.Nodes().OfType<XText>().Where(text => !string.IsNullOrWhiteSpace(text.Value)))
         {
-            var shortenedText = InputFile.Quote(text.Value.Trim());
+            var shortenedText = UserText.Quote(text.Value.Trim());
             _errors.Add(parent.Line(), $"text '{shortenedText}' where elements are expected");
         }
 

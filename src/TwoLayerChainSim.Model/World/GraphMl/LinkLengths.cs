@@ -86,12 +86,12 @@ internal sealed class LinkLengths
 
     private string Describe(MeasuredLink link)
     {
-        var name = InputFile.Quote(_attributes.LengthName!);
+        var name = UserText.Quote(_attributes.LengthName!);
         var length = _attributes.HasLengthUnit
             ? Invariant($"{link.Length / 1000:0.###} km")
             : Invariant($"{link.Length}");
         return Invariant($"{_document.FileName}:{link.Edge.Line}: {name} is {length} for the link ")
-            + $"{InputFile.Quote(link.Edge.Source)}-{InputFile.Quote(link.Edge.Target)}, but the positions of its "
+            + $"{UserText.Quote(link.Edge.Source)}-{UserText.Quote(link.Edge.Target)}, but the positions of its "
             + Invariant($"ends, read as degrees, are {link.Metres / 1000:0.#} km apart; the positions are used. ")
             + "Correct them, or remove them and give every link a length_km";
     }

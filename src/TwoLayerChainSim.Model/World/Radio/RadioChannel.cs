@@ -346,7 +346,7 @@ public sealed class RadioChannel(
             if (next == SimTime.MaxValue && _active[0].Measured?.NextTrace is { } trace)
             {
                 throw new SimulationException(
-                    $"the run would wait for centuries for trace {InputFile.Quote(trace.Id)} (line {trace.Line}); "
+                    $"the run would wait for centuries for trace {UserText.Quote(trace.Id)} (line {trace.Line}); "
                     + "correct its rates and times, or delete its rows");
             }
 

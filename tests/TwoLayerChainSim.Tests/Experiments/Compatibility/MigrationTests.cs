@@ -94,13 +94,13 @@ public class MigrationTests
     [MemberData(nameof(Removed))]
     public void A_removed_word_is_an_error_that_names_its_upgrade_step(string key, string? choice)
     {
-        var value = choice is not null && ScenarioKeys.Get(key).IsList ? $"[{choice}]" : choice ?? "any";
+        var isList = ScenarioKeys.IsKey(key) && ScenarioKeys.Get(key).IsList;
 
-        var error = Assert.Single(Read($"{key}: {value}").Diagnostics);
+        var error = Assert.Single(Read(isList ? $"{key}: [{choice}]" : $"{key}: {choice ?? "any"}").Diagnostics);
 
         Assert.Equal((Severity.Error, key, 1), (error.Severity, error.Key, error.Origin.Line));
         Assert.Contains(RemovedWords.Find(key, choice)!.Step, error.Problem);
-        Assert.Contains(key, File.ReadAllText(Path.Combine(SourceTree.Root, "CHANGELOG.md")));
+        Assert.Contains(choice ?? key, File.ReadAllText(Path.Combine(SourceTree.Root, "CHANGELOG.md")));
     }
 
     private static string Load(string stored) =>

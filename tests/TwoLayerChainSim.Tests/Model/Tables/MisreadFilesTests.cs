@@ -270,7 +270,7 @@ public sealed class MisreadFilesTests : IDisposable
     [Fact]
     public void Two_spellings_of_a_moving_node_have_a_warning()
     {
-        var trace = MovementTrace.ReadFile(Write("cars", "time,id,x,y\n0,CAR,0,0\n9,car,200,300"));
+        var trace = MovementTraceReader.ReadFile(Write("cars", "time,id,x,y\n0,CAR,0,0\n9,car,200,300"));
 
         Assert.Contains("read 'CAR', 'car' as different nodes", Assert.Single(trace.Report.Warnings));
     }

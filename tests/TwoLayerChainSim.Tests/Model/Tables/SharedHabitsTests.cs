@@ -186,10 +186,10 @@ public sealed class SharedHabitsTests : IDisposable
     private IEnumerable<string> ListWarnings(string format) => format switch
     {
         "traces" => DeviceTraceTable.ReadFile(_path).Report.Warnings,
-        "devices" => DeviceList.ReadFile(_path).Report.Warnings,
+        "devices" => DeviceListReader.ReadFile(_path).Report.Warnings,
         "sites" => NetworkFile.Read(_path).Sites!.Report.Warnings,
         "links" => NetworkFile.Read(_path).Graph!.Warnings,
-        "movement" => MovementTrace.ReadFile(_path).Report.Warnings,
+        "movement" => MovementTraceReader.ReadFile(_path).Report.Warnings,
         "round trips" => LatencyTable.Read(InputFile.ReadText(_path)).Report.Warnings,
         "measurements" => new MeasuredFile(_path).Warnings.Select(warning => warning.Problem),
         _ => TableReader.Read(_path, new TableOptions { Label = "y" }).Warnings,
@@ -200,7 +200,7 @@ public sealed class SharedHabitsTests : IDisposable
     private static string ReadTraces(string path) => Join(DeviceTraceTable.ReadFile(path).All.Select(
         trace => (trace.Id, trace.PeriodNanoseconds, trace.Uplink!.Mean, trace.Downlink!.Mean, trace.CpuHz)));
 
-    private static string ReadDevices(string path) => Join(DeviceList.ReadFile(path).Devices.Select(
+    private static string ReadDevices(string path) => Join(DeviceListReader.ReadFile(path).Devices.Select(
         device => (device.Id, device.Location, device.CpuHz, device.MetresPerSecond)));
 
     private static string ReadSites(string path) =>
@@ -211,7 +211,7 @@ public sealed class SharedHabitsTests : IDisposable
 
     private static string ReadMovement(string path) => Join(
         TableSource.Read(path, names: null, TraceTable.Read).Nodes.Select(node => $"[{Join(node)}]"))
-        + MovementTrace.ReadFile(path).WidthMetres;
+        + MovementTraceReader.ReadFile(path).WidthMetres;
 
     private static string ReadRoundTrips(string path)
     {

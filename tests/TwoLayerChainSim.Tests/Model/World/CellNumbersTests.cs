@@ -56,7 +56,7 @@ public sealed class CellNumbersTests : IDisposable
     {
         File.WriteAllText(_path, text);
 
-        Assert.Equal(1.8e9, DeviceList.ReadFile(_path).Devices[0].CpuHz!.Value, precision: 3);
+        Assert.Equal(1.8e9, DeviceListReader.ReadFile(_path).Devices[0].CpuHz!.Value, precision: 3);
     }
 
     [Theory]
@@ -67,7 +67,7 @@ public sealed class CellNumbersTests : IDisposable
     {
         File.WriteAllText(_path, text);
 
-        Assert.Equal(1200, MovementTrace.ReadFile(_path).WidthMetres);
+        Assert.Equal(1200, MovementTraceReader.ReadFile(_path).WidthMetres);
     }
 
     [Fact]
@@ -78,9 +78,9 @@ public sealed class CellNumbersTests : IDisposable
 
         Assert.Equal(
             $"{_path}:2: cpu (MHz) {Advice}",
-            Assert.ThrowsAny<FormatException>(() => DeviceList.ReadFile(_path)).Message);
+            Assert.ThrowsAny<FormatException>(() => DeviceListReader.ReadFile(_path)).Message);
         Assert.Equal(
-            $"{_path}:2: x {Advice}", Assert.Throws<TraceException>(() => MovementTrace.ReadFile(_path)).Message);
+            $"{_path}:2: x {Advice}", Assert.Throws<TraceException>(() => MovementTraceReader.ReadFile(_path)).Message);
     }
 
     private static CellNumbers Observe(char separator, params string[] cells)

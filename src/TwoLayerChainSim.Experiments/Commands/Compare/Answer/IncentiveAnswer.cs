@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Experiments.Commands.Compare.Answer.Figures;
 using TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
 using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Experiments.Reports;
@@ -26,7 +27,7 @@ internal sealed class IncentiveAnswer(IncentiveDecision decision, Legend legend)
         var sentences = tasks.SelectMany(task => new IncentiveAnswer(task, legend).ListDifferences(table));
         return ReportContent.FromDetails("incentives", sentences) with
         {
-            Figures = [.. tasks.Select(task => ParetoFigures.Build(task, tasks.Length, legend))],
+            Figures = [.. tasks.Select(task => IncentiveFigure.Build(task, tasks.Length, legend))],
         };
     }
 
@@ -115,7 +116,7 @@ internal sealed class IncentiveAnswer(IncentiveDecision decision, Legend legend)
     private StudyAnswer DescribeFront()
     {
         const string Scope = "Only means are compared; the report has all options with their intervals.";
-        string Label(IncentiveOption option) => ParetoFigures.GetStyle(option, decision, legend).Label;
+        string Label(IncentiveOption option) => IncentiveFigure.GetStyle(option, decision, legend).Label;
         var criteria = Phrases.Join(decision.Objectives.Select(PlainNames.NameMetric));
         var verdict = decision.Front switch
         {

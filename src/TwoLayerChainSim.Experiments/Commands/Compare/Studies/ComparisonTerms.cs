@@ -11,7 +11,6 @@ namespace TwoLayerChainSim.Experiments.Commands.Compare.Studies;
 internal static class ComparisonTerms
 {
     public const string SizesKey = CompareSettings.SizesKey;
-    public const string DelayNodesKey = "compare.delay-mec-nodes";
     public const string DelayEpisodesKey = "compare.delay-episodes";
     public const string DelayReplicationsKey = "compare.delay-replications";
     public const string DevicesKey = "network.devices-per-mec";
@@ -85,10 +84,6 @@ internal static class ComparisonTerms
             ? AddsBaselines(scenario.Settings) || compare.Designs.Intersect(Baselines).Any()
             : compare.AccuracySchemes.Intersect(Baselines).Any();
     }
-
-    /// <summary>Returns whether <c>compare.delay-mec-nodes</c> has room for the shards, whose size stays.</summary>
-    public static bool CanAddMecNodes(ScenarioSettings settings) =>
-        settings.World is { Load.Tasks: 0 } world && settings.Compare.DelayMecNodes >= world.Shards * world.ShardSize;
 
     /// <summary>Applies <c>compare.partition</c> to a scenario that trains on IID data.</summary>
     public static ResolvedScenario ApplyPartition(ResolvedScenario scenario)

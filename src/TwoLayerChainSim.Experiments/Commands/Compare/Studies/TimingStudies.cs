@@ -44,10 +44,10 @@ internal static class TimingStudies
             changes.Add(new(ScenarioSettings.MalfunctionsKey, "0"));
         }
 
-        if (CanAddMecNodes(scenario.Settings))
+        if (compare.CanAddMecNodes(world))
         {
-            changes.Add(new("network.mec-nodes", $"{compare.DelayMecNodes}", DelayNodesKey));
-            changes.Add(new("gmuc.shard-mec-nodes", $"{world.ShardSize}", DelayNodesKey));
+            changes.Add(new("network.mec-nodes", $"{compare.DelayMecNodes}", CompareSettings.DelayNodesKey));
+            changes.Add(new("gmuc.shard-mec-nodes", $"{world.ShardSize}", CompareSettings.DelayNodesKey));
         }
 
         ImmutableArray<Axis> axes =

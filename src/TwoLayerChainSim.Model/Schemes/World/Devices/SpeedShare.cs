@@ -25,14 +25,15 @@ public readonly record struct SpeedShare(double Hz, double Weight)
             return null;
         }
 
-        if (!Units.Frequencies.Any(unit => unit.Symbol == unitText)
+        var (symbol, powerOfTen) = FrequencyUnits.All.FirstOrDefault(unit => unit.Symbol == unitText);
+        if (symbol is null
             || !TryParseNumber(numberText, out var number)
             || !TryParseNumber(weightText, out var weight))
         {
             return null;
         }
 
-        var hz = number * Units.ParseFrequency(unitText)!.Value;
+        var hz = number * Math.Pow(10, powerOfTen);
         var isInRange = hz >= MinHz && hz <= MaxHz && weight > 0 && weight <= MaxWeight;
         return isInRange ? new SpeedShare(hz, weight) : null;
     }

@@ -150,7 +150,7 @@ internal sealed class LatencyCells
 
     private static List<TableRow> ReadRows(string text, char separator, Action<int, string> onComment)
     {
-        var forms = new UnicodeForms();
+        var forms = new CellEncodings();
         var rows = new List<TableRow>();
         var cellCount = 0;
         foreach (var row in RowReader.Split(() => new StringReader(text), separator, onComment: onComment))

@@ -140,7 +140,7 @@ internal sealed record LatencyColumns(TableRow? Header, int From, int To, int De
         }
 
         var names = candidates.Take(6)
-            .Select(column => hasHeader ? $"'{InputFile.Quote(column.FirstCell)}'" : $"{column.Index + 1}");
+            .Select(column => hasHeader ? $"'{UserText.Quote(column.FirstCell)}'" : $"{column.Index + 1}");
         var found =
             candidates.Length == 0 ? "no column of numbers" : $"numbers in the columns {string.Join(", ", names)}";
         throw LatencyError.Expected(

@@ -36,7 +36,7 @@ internal static class LatencyPairs
         var indexOfPlace = NumberPlaces(rows, columns);
         var unitColumn = FindColumn(header, heading => heading.IsUnitColumn);
         int?[] used = [columns.From, columns.To, columns.Delay, unitColumn];
-        var ignored = IgnoredField.ListColumns(header?.Cells ?? [], column => used.Contains(column), rows: []);
+        var ignored = IgnoredColumns.List(header?.Cells ?? [], column => used.Contains(column), rows: []);
         var table = new LatencyTable([.. indexOfPlace.Keys], lastLine: rows[^1].Line)
         {
             Report = new ReadReport(LatencyCells.ToLabel(cells.Rows[0].Line))
@@ -119,8 +119,8 @@ internal static class LatencyPairs
         {
             throw LatencyError.Expected(
                 other.Line,
-                $"one {header[column]} in all rows, found '{InputFile.Quote(other[column])}' after "
-                + $"'{InputFile.Quote(rows[0][column])}'; keep only the rows with round trips, or remove "
+                $"one {header[column]} in all rows, found '{UserText.Quote(other[column])}' after "
+                + $"'{UserText.Quote(rows[0][column])}'; keep only the rows with round trips, or remove "
                 + $"that column");
         }
     }
@@ -137,7 +137,7 @@ internal static class LatencyPairs
         }
 
         return new LatencyHeading(unit).UnitMs
-            ?? throw LatencyError.Expected(row.Line, $"the unit s, ms, us or ns, found '{InputFile.Quote(unit)}'");
+            ?? throw LatencyError.Expected(row.Line, $"the unit s, ms, us or ns, found '{UserText.Quote(unit)}'");
     }
 
     private static int? FindColumn(TableRow? header, Func<LatencyHeading, bool> matches)

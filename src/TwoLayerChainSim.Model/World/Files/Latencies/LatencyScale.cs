@@ -70,7 +70,7 @@ internal sealed class LatencyScale(CellNumbers numbers)
 
         if (numbers.IsAmbiguous(cell))
         {
-            var shortenedCell = InputFile.Quote(cell);
+            var shortenedCell = UserText.Quote(cell);
             throw LatencyError.Expected(line, $"a number without thousands separators, found '{shortenedCell}'");
         }
 
@@ -83,7 +83,7 @@ internal sealed class LatencyScale(CellNumbers numbers)
         {
             throw LatencyError.Expected(
                 line,
-                $"0 to {MaximumMs} ms, found '{InputFile.Quote(cell)}'; leave the cell empty if it was not measured");
+                $"0 to {MaximumMs} ms, found '{UserText.Quote(cell)}'; leave the cell empty if it was not measured");
         }
 
         return _isOneWay == true ? 2 * delayMs : delayMs;
@@ -97,7 +97,7 @@ internal sealed class LatencyScale(CellNumbers numbers)
         if (heading.UnitMs is { } unitMs && unitMs != _unitMs)
         {
             throw LatencyError.Expected(
-                line, $"one unit for all round trips, found another in '{InputFile.Quote(text)}'");
+                line, $"one unit for all round trips, found another in '{UserText.Quote(text)}'");
         }
 
         if (!heading.IsOneWay && !heading.IsRoundTrip)
@@ -111,12 +111,12 @@ internal sealed class LatencyScale(CellNumbers numbers)
             throw LatencyError.Expected(
                 line,
                 $"either one-way delays or round trips, but the headings name both, here in "
-                    + $"'{InputFile.Quote(text)}'; remove the wrong word");
+                    + $"'{UserText.Quote(text)}'; remove the wrong word");
         }
     }
 
     private static FormatException OtherQuantityError(string text, int line) => LatencyError.Expected(
         line,
-        $"round trips or one-way delays, but '{InputFile.Quote(text)}' names another quantity; if the values are "
+        $"round trips or one-way delays, but '{UserText.Quote(text)}' names another quantity; if the values are "
         + "round trips, write 'rtt (ms)' there; backbone.file takes positions and link speeds");
 }

@@ -61,7 +61,7 @@ internal static class LatencySquare
         Array.ForEach(extraRows, row => RequireFurtherPlace(row, placeColumns, columnsWithoutRow, cells));
         ValidatePlaces(places, header.Line);
         var ignored =
-            IgnoredField.ListColumns(header.Cells, column => column == 0 || columns.Contains(column), rows: []);
+            IgnoredColumns.List(header.Cells, column => column == 0 || columns.Contains(column), rows: []);
         var report = new ReadReport(LatencyCells.ToLabel(header.Line))
         {
             Warnings = cells.Warnings,
@@ -84,7 +84,7 @@ internal static class LatencySquare
             {
                 throw LatencyError.Expected(
                     row.Line,
-                    $"each name once; {InputFile.Quote(row[0])} is in line {rowOfPlace[from].Line} too, with "
+                    $"each name once; {UserText.Quote(row[0])} is in line {rowOfPlace[from].Line} too, with "
                         + $"other values");
             }
 
@@ -249,7 +249,7 @@ internal static class LatencySquare
 
         if (places.GroupBy(place => place).FirstOrDefault(same => same.Count() > 1) is { } repeated)
         {
-            throw LatencyError.Expected(line, $"each name once, found '{InputFile.Quote(repeated.Key)}' twice");
+            throw LatencyError.Expected(line, $"each name once, found '{UserText.Quote(repeated.Key)}' twice");
         }
     }
 
@@ -265,13 +265,13 @@ internal static class LatencySquare
         {
             throw LatencyError.Expected(
                 row.Line,
-                $"the name of a place above the columns, found '{InputFile.Quote(row[0])}'; correct the name, add its "
+                $"the name of a place above the columns, found '{UserText.Quote(row[0])}'; correct the name, add its "
                 + "column, or remove a row with totals");
         }
     }
 
     private static string? WarnOfExtraRows(TableRow[] rows) => rows is [var first, ..]
-        ? $"{LatencyCells.ToLabel(first.Line)}: '{InputFile.Quote(first[0])}' has a row but no column"
+        ? $"{LatencyCells.ToLabel(first.Line)}: '{UserText.Quote(first[0])}' has a row but no column"
             + (rows.Length > 1 ? $", like {rows.Length - 1} more," : "")
             + " and is read as a further place; remove the row if it is none"
         : null;

@@ -101,7 +101,7 @@ internal sealed class LatencyTable
             return;
         }
 
-        var pair = $"a round trip from {InputFile.Quote(Places[from])} to {InputFile.Quote(Places[to])}, or back";
+        var pair = $"a round trip from {UserText.Quote(Places[from])} to {UserText.Quote(Places[to])}, or back";
         const string Advice = "add it, or list only measured places in backbone.regions";
         if (hasZero)
         {

@@ -38,7 +38,7 @@ internal static class GeoLifeTrack
                 if (content.Split(',') is not [var latitude, var longitude, _, _, _, var date, var time])
                 {
                     throw new TraceException(
-                        $"{location}: found '{InputFile.Quote(content)}'; a row of GeoLife has latitude, longitude, 0, "
+                        $"{location}: found '{UserText.Quote(content)}'; a row of GeoLife has latitude, longitude, 0, "
                         + "altitude, day number, date and time");
                 }
 

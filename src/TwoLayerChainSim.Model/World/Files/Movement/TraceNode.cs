@@ -157,7 +157,7 @@ internal sealed class TraceNode
             return number * factor;
         }
 
-        var shortenedText = text is null ? null : InputFile.Quote(text);
+        var shortenedText = text is null ? null : UserText.Quote(text);
         var found = shortenedText is null ? "missing" : $"'{shortenedText}'";
         var range = FormattableString.Invariant($"a number from {-maximum} to {maximum} {unit}");
         var allowed = name == "time"

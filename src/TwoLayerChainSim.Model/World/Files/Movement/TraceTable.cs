@@ -82,7 +82,7 @@ internal sealed class TraceTable
     private static TraceException DescribeMissingColumns((string Location, string[] Cells, string[] Missing) row)
     {
         const int MaximumNames = 20;
-        var names = row.Cells.Where(name => name.Length > 0).Take(MaximumNames).Select(InputFile.Quote);
+        var names = row.Cells.Where(name => name.Length > 0).Take(MaximumNames).Select(UserText.Quote);
         var isData = row.Cells.Any(CellNumbers.IsNumber);
         var advice = row.Missing switch
         {
@@ -130,7 +130,7 @@ internal sealed class TraceTable
             .FirstOrDefault(ids => ids.Count() > 1);
         return similar is null
             ? null
-            : $"{_table.Location}: read {InputFile.QuoteFirst(similar, limit: 3)} as different nodes; if they are one, "
+            : $"{_table.Location}: read {UserText.QuoteFirst(similar, limit: 3)} as different nodes; if they are one, "
                 + "use one spelling";
     }
 

@@ -61,8 +61,8 @@ internal static partial class GmlReader
             }
             else
             {
-                var shortenedToken = InputFile.Quote(token);
-                var expected = pending is null ? "a key" : $"the value of {InputFile.Quote(pending.Key)}";
+                var shortenedToken = UserText.Quote(token);
+                var expected = pending is null ? "a key" : $"the value of {UserText.Quote(pending.Key)}";
                 throw errors.ToException(line, $"invalid GML: found '{shortenedToken}', expected {expected}");
             }
 
@@ -77,7 +77,7 @@ internal static partial class GmlReader
             var unfinished = pending ?? openEntries.Peek();
             throw errors.ToException(
                 unfinished.Line,
-                $"the file ends before this {InputFile.Quote(unfinished.Key)} does; copy the whole file again");
+                $"the file ends before this {UserText.Quote(unfinished.Key)} does; copy the whole file again");
         }
 
         return root;

@@ -27,7 +27,7 @@ internal static class GraphEntryConverter
             var id = ReadId(node.Find("id")) ?? index.ToString(CultureInfo.InvariantCulture);
             if (!nodeById.TryAdd(id, new GraphMlNode(id, nodeAttributes[index], node.Line)))
             {
-                var shortenedId = InputFile.Quote(id);
+                var shortenedId = UserText.Quote(id);
                 errors.Add(node.Line, $"node {shortenedId} is already in line {nodeById[id].Line}");
             }
         }
@@ -81,7 +81,7 @@ internal static class GraphEntryConverter
 
             if (!nodeById.ContainsKey(end))
             {
-                errors.Add(edge.Line, $"the edge ends at node {InputFile.Quote(end)}, which does not exist");
+                errors.Add(edge.Line, $"the edge ends at node {UserText.Quote(end)}, which does not exist");
                 return null;
             }
 
@@ -108,7 +108,7 @@ internal static class GraphEntryConverter
             }
 
             // The names are only shown in a message, and a long key must not be copied for each of its entries.
-            var shortKey = child.Children.Count > 0 ? InputFile.Quote(child.Key) : "";
+            var shortKey = child.Children.Count > 0 ? UserText.Quote(child.Key) : "";
             foreach (var inner in child.Children)
             {
                 var name = inner.Key.Length == 0 ? shortKey + ListSign : $"{shortKey}.{inner.Key}";

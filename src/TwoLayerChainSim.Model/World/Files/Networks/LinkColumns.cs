@@ -88,7 +88,7 @@ internal sealed partial record LinkColumns(EndColumns Source, EndColumns Target)
         word.Contains("region", StringComparison.Ordinal) || word.Contains("zone", StringComparison.Ordinal);
 
     private static string JoinWords(string heading) =>
-        string.Concat(NodeNames.Fold(InputFile.Quote(heading)).Where(char.IsLetterOrDigit));
+        string.Concat(NodeNames.Fold(UserText.Quote(heading)).Where(char.IsLetterOrDigit));
 
     [GeneratedRegex($@"\A{Nouns}(?:{Sources}){Nouns}\z")]
     private static partial Regex SourceHeading();

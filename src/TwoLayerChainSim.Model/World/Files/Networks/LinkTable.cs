@@ -100,7 +100,7 @@ internal sealed partial class LinkTable
         return number is { } whole && whole % 1 == 0 ? whole.ToString("0", CultureInfo.InvariantCulture) : cell;
     }
 
-    private static string GetNumber(TableRow row, int? column) => ColumnHeading.MakeNarrow(row[column]);
+    private static string GetNumber(TableRow row, int? column) => UnicodeForms.MakeNarrow(row[column]);
 
     private void AddRows()
     {
@@ -148,7 +148,7 @@ internal sealed partial class LinkTable
         else
         {
             var heading = _headings[Gaps.IsName(source) ? _columns.Target.Id : _columns.Source.Id];
-            _errors.Add(row.Line, $"the column '{InputFile.Quote(heading)}' names no site; a link needs both ends");
+            _errors.Add(row.Line, $"the column '{UserText.Quote(heading)}' names no site; a link needs both ends");
         }
     }
 
@@ -233,7 +233,7 @@ internal sealed partial class LinkTable
         var (number, unit) = CellNumbers.SplitUnit(cell);
         if (_table.Numbers.IsAmbiguous(number))
         {
-            var found = $"{InputFile.Quote(_headings[column])} is '{InputFile.Quote(cell)}'";
+            var found = $"{UserText.Quote(_headings[column])} is '{UserText.Quote(cell)}'";
             _errors.Add(row.Line, $"{found}: {CellNumbers.DescribeAmbiguity(number)}");
         }
 
@@ -259,7 +259,7 @@ internal sealed partial class LinkTable
             if (warnings.Count == 0 && site.FirstOrDefault(mention => mention.Id != id) is { } other)
             {
                 warnings.Add(
-                    $"{_table.Locate(other.Row.Line)}: read '{InputFile.Quote(other.Id)}' as '{InputFile.Quote(id)}'; "
+                    $"{_table.Locate(other.Row.Line)}: read '{UserText.Quote(other.Id)}' as '{UserText.Quote(id)}'; "
                     + "if these are two sites, rename one");
             }
 
@@ -281,9 +281,9 @@ internal sealed partial class LinkTable
         var given = site.Where(mention => read(mention).Length > 0).DistinctBy(read).Take(2).ToArray();
         if (given is [var first, var second])
         {
-            var values = $"'{InputFile.Quote(read(second))}', but '{InputFile.Quote(read(first))}'";
+            var values = $"'{UserText.Quote(read(second))}', but '{UserText.Quote(read(first))}'";
             _errors.Add(
-                second.Row.Line, $"the {noun} of {InputFile.Quote(first.Id)} is {values} in line {first.Row.Line}");
+                second.Row.Line, $"the {noun} of {UserText.Quote(first.Id)} is {values} in line {first.Row.Line}");
         }
 
         return given.Length > 0 ? read(given[0]) : "";
@@ -306,7 +306,7 @@ internal sealed partial class LinkTable
         if (double.IsNaN(degrees))
         {
             throw _errors.ToException(
-                mention.Row.Line, $"found '{InputFile.Quote(cell)}'; expected decimal degrees, such as -48.2");
+                mention.Row.Line, $"found '{UserText.Quote(cell)}'; expected decimal degrees, such as -48.2");
         }
 
         return location == default ? "" : degrees.ToString(CultureInfo.InvariantCulture);

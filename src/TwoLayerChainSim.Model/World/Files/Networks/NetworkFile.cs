@@ -121,6 +121,6 @@ internal sealed record NetworkFile(GraphMlDocument? Graph, SiteList? Sites)
         }
 
         var firstLine = beginning.Split('\r', '\n')[0];
-        return firstLine.Length == 0 ? "the file is empty" : $"the file begins with '{InputFile.Quote(firstLine)}'";
+        return firstLine.Length == 0 ? "the file is empty" : $"the file begins with '{UserText.Quote(firstLine)}'";
     }
 }

@@ -37,7 +37,7 @@ internal sealed record PingColumn(int Index, string Heading)
         !Gaps.IsMissing(row[Index]) && CellNumbers.ReadBelowThousand(row[Index]) != 0;
 
     public string Describe(UserTable table) =>
-        $"{table.Location}: read '{InputFile.Quote(table.Headings[Index])}' as '{Heading}', the round trips of ping; "
+        $"{table.Location}: read '{UserText.Quote(table.Headings[Index])}' as '{Heading}', the round trips of ping; "
         + $"for another meaning or unit, rename it with {ColumnNames.Option}";
 
     private static bool GivesDelays(UserTable table, int column)

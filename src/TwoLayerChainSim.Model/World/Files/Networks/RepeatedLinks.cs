@@ -111,7 +111,7 @@ internal sealed class RepeatedLinks
         var (rows, first) = (groups[0], groups[0][0]);
         var lines = string.Join(", ", rows.Take(MaximumNamedLines).Select(edge => edge.Line));
         var omitted = rows.Length > MaximumNamedLines ? ", ..." : "";
-        var ends = $"from '{InputFile.Quote(first.Source)}' to '{InputFile.Quote(first.Target)}'";
+        var ends = $"from '{UserText.Quote(first.Source)}' to '{UserText.Quote(first.Target)}'";
         var total = groups.Sum(group => group.Length);
         var others = groups.Length > 1 ? Invariant($" ({total:N0} such rows in all)") : "";
         return Invariant($"{_table.Locate(first.Line)}: {rows.Length:N0} rows {ends} (lines {lines}{omitted}) ")

@@ -31,7 +31,7 @@ internal sealed record PositionColumns(int Latitude, int Longitude)
         if (latitudes.Length > 1 || longitudes.Length > 1)
         {
             var shortenedHeadings =
-                latitudes.Union(longitudes).Order().Select(column => InputFile.Quote(headings[column]));
+                latitudes.Union(longitudes).Order().Select(column => UserText.Quote(headings[column]));
             throw new FormatException(
                 $"{fileAndLine}: the columns {string.Join(", ", shortenedHeadings)} give several positions; "
                 + "keep one latitude and one longitude");

@@ -32,7 +32,7 @@ internal static class PositionLog
                 var id = row.GetCell(column) ?? "";
                 if (!Gaps.IsMissing(id) && !rowById.TryAdd(id, row) && rowById[id].Location != row.Location)
                 {
-                    var mover = $"{InputFile.Quote(table.Headings[column])} {InputFile.Quote(id)}";
+                    var mover = $"{UserText.Quote(table.Headings[column])} {UserText.Quote(id)}";
                     return (row.Line, $"{mover} has another position in line {rowById[id].Line}");
                 }
             }

@@ -113,8 +113,8 @@ internal sealed class PositionTable
 
         var exchanged = new GeoLocation(location.LongitudeDegrees, location.LatitudeDegrees);
 
-        var shortenedLatitude = InputFile.Quote(latitude);
-        var shortenedLongitude = InputFile.Quote(longitude);
+        var shortenedLatitude = UserText.Quote(latitude);
+        var shortenedLongitude = UserText.Quote(longitude);
         throw Table.CreateError(
             row.Line,
             $"found latitude '{shortenedLatitude}' and longitude '{shortenedLongitude}'; "

@@ -81,7 +81,7 @@ internal sealed record SiteList(BackboneGraph Unlinked, ReadReport Report)
         }
 
         return !hasUniqueIds && PositionLog.FindTimeHeading(table) is { } time
-            ? $"{table.Path}: the column '{InputFile.Quote(time)}' suggests a log, but {Advice}"
+            ? $"{table.Path}: the column '{UserText.Quote(time)}' suggests a log, but {Advice}"
             : null;
     }
 }

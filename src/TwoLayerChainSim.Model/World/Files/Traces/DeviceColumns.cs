@@ -73,7 +73,7 @@ internal sealed record RateColumns(MeasuredColumn Uplink, MeasuredColumn Downlin
         {
             throw table.CreateError(
                 table.FirstRow.Line,
-                $"found '{InputFile.Quote(only.Heading)}', but no {(only == uplink ? "downlink" : "uplink")}; add that "
+                $"found '{UserText.Quote(only.Heading)}', but no {(only == uplink ? "downlink" : "uplink")}; add that "
                 + "column with its unit, or use one column 'bandwidth (Mbit/s)' for both directions");
         }
 

@@ -22,7 +22,7 @@ internal sealed class DeviceTraceBuilder(string id, int firstLine, UserTable tab
 
     public double FirstSeconds { get; private set; }
 
-    private string Name => columns.HasIds ? $"device {InputFile.Quote(id)}" : "the device";
+    private string Name => columns.HasIds ? $"device {UserText.Quote(id)}" : "the device";
 
     /// <summary>Returns true if a time is later than the device's last row.</summary>
     public bool IsContinuedAt(double seconds) => ToNanoseconds(seconds) > _steps[_count - 1].Start;
@@ -76,7 +76,7 @@ internal sealed class DeviceTraceBuilder(string id, int firstLine, UserTable tab
             var column = uplink!.Mean == 0 ? columns.Rates!.Uplink : columns.Rates!.Downlink;
             throw table.CreateError(
                 firstLine,
-                $"{InputFile.Quote(column.Heading)} is always 0 for {Name}, so no transfer would end; delete its rows, "
+                $"{UserText.Quote(column.Heading)} is always 0 for {Name}, so no transfer would end; delete its rows, "
                 + "or give it a rate and set 'available' to 0");
         }
 

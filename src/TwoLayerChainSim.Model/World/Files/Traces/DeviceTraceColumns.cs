@@ -51,7 +51,7 @@ internal sealed class DeviceTraceColumns
         {
             _timeUnit = parsed[time].Seconds ?? throw table.CreateError(
                 table.FirstRow.Line,
-                $"{InputFile.Quote(table.Headings[time])} has an unknown unit; allowed: ns, us, ms, s, min, h, d");
+                $"{UserText.Quote(table.Headings[time])} has an unknown unit; allowed: ns, us, ms, s, min, h, d");
         }
 
         Rates = RateColumns.Find(table);
@@ -203,7 +203,7 @@ internal sealed class DeviceTraceColumns
         var hasShortSteps = times.Zip(times.Skip(1), (one, next) => next - one).Any(step => step is > 0 and < 1);
         if (_time is { } column && _timeUnit is null && hasShortSteps && times.All(time => time is > 25e3 and < 70e3))
         {
-            var name = InputFile.Quote(_table.Headings[column]);
+            var name = UserText.Quote(_table.Headings[column]);
             var option = ColumnNames.Format([(_table.GetOwnHeading(column), "time (d)")]);
             throw _table.CreateError(
                 _table.FirstRow.Line,

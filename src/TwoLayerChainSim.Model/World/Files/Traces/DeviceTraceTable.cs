@@ -130,8 +130,8 @@ internal sealed class DeviceTraceTable
         var similar = _byId.GetValueOrDefault(name) ?? _byOtherSpelling.GetValueOrDefault(name);
         if (similar?.IsContinuedAt(seconds) == true)
         {
-            _spellingWarning ??= $"{_table.Locate(line)}: read '{InputFile.Quote(id)}' as "
-                + $"'{InputFile.Quote(similar.Id)}'; if these are two devices, rename one";
+            _spellingWarning ??= $"{_table.Locate(line)}: read '{UserText.Quote(id)}' as "
+                + $"'{UserText.Quote(similar.Id)}'; if these are two devices, rename one";
             return _byId[id] = similar;
         }
 

@@ -58,6 +58,6 @@ internal sealed class ListedRates
         return rate > 0
             ? new StepCurve([0, DeviceTrace.ConstantPeriod], [rate])
             : throw table.CreateError(
-                row.Line, $"{InputFile.Quote(column.Heading)} is empty or 0; give each device a rate");
+                row.Line, $"{UserText.Quote(column.Heading)} is empty or 0; give each device a rate");
     }
 }

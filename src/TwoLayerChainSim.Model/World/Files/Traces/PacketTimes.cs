@@ -62,7 +62,7 @@ internal static class PacketTimes
             {
                 throw new TableException(
                     $"{source.Path}:{number}",
-                    $"found '{InputFile.Quote(line)}'; a file of single whole numbers is read as Mahimahi's packet "
+                    $"found '{UserText.Quote(line)}'; a file of single whole numbers is read as Mahimahi's packet "
                     + $"times, which must be milliseconds from {lastMs} to {MaximumMs} here. "
                     + "Rates need a column of times");
             }

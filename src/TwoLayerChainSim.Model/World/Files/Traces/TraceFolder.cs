@@ -66,7 +66,7 @@ internal static class TraceFolder
             return warnings;
         }
 
-        var names = InputFile.QuoteFirst(warned.Skip(1).Select(log => InputFolder.GetName(path, log.File)), limit: 5);
+        var names = UserText.QuoteFirst(warned.Skip(1).Select(log => InputFolder.GetName(path, log.File)), limit: 5);
         return warnings.Append($"{path}: there are also warnings about {names}; validate a file alone to see them");
     }
 
@@ -100,7 +100,7 @@ internal static class TraceFolder
             {
                 throw new TableException(
                     $"{log.File}:{repeated.Line}",
-                    $"device {InputFile.Quote(repeated.Id)} is already in {fileById[GetKey(repeated)]}; keep one "
+                    $"device {UserText.Quote(repeated.Id)} is already in {fileById[GetKey(repeated)]}; keep one "
                     + "file for each device, or give them different ids");
             }
         }

@@ -56,7 +56,7 @@ public sealed class GpsLogTests : IDisposable
     {
         File.WriteAllText(_path, GeoLifeTrack + GeoLifeTrack.Replace("2008", "2009", StringComparison.Ordinal));
 
-        var trace = MovementTrace.ReadFile(_path);
+        var trace = MovementTraceReader.ReadFile(_path);
 
         Assert.Equal(trace.Walk(node: 0, area: default), trace.Walk(node: 1, area: default));
     }
@@ -65,7 +65,7 @@ public sealed class GpsLogTests : IDisposable
     private Waypoint[] ReadSinglePath(string text)
     {
         File.WriteAllText(_path, text);
-        var trace = MovementTrace.ReadFile(_path);
+        var trace = MovementTraceReader.ReadFile(_path);
         Assert.Equal(1, trace.Nodes);
         return [.. trace.Walk(node: 0, area: default)];
     }

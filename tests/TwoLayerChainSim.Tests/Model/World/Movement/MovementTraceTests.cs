@@ -103,11 +103,11 @@ public sealed class MovementTraceTests : IDisposable
             packed.Write("0 0 0 10 40 0"u8);
         }
 
-        Assert.Equal(40, MovementTrace.ReadFile(_path).WidthMetres);
+        Assert.Equal(40, MovementTraceReader.ReadFile(_path).WidthMetres);
 
         File.WriteAllBytes(_path, File.ReadAllBytes(_path)[..^9]);
         Assert.Contains(
-            "cut off", Assert.Throws<IOException>(() => MovementTrace.ReadFile(_path)).Message,
+            "cut off", Assert.Throws<IOException>(() => MovementTraceReader.ReadFile(_path)).Message,
             StringComparison.Ordinal);
     }
 
@@ -141,7 +141,7 @@ public sealed class MovementTraceTests : IDisposable
         var warning =
             Assert.Single(DryRun.Check(SchemeRuns.Read([.. settings, "scheme=flchain"])).Diagnostics, IsOfTrace);
         Assert.Contains("no device moves", warning.Message, StringComparison.Ordinal);
-        Assert.Null(MovementTrace.ReadFile(_path).FirstMovementSeconds(2, 0));
+        Assert.Null(MovementTraceReader.ReadFile(_path).FirstMovementSeconds(2, 0));
         Assert.Equal(5, Read("27000 0 0 27010 0 0 27020 40 0").FirstMovementSeconds(1, 5));
 
         static bool IsOfTrace(ScenarioDiagnostic diagnostic) => diagnostic.Key == "movement.trace-file";
@@ -211,6 +211,6 @@ public sealed class MovementTraceTests : IDisposable
     private MovementTrace Read(string text)
     {
         File.WriteAllText(_path, text);
-        return MovementTrace.ReadFile(_path);
+        return MovementTraceReader.ReadFile(_path);
     }
 }

@@ -2,19 +2,17 @@ using System.Text;
 using System.Text.RegularExpressions;
 using ADRaffy.ENSNormalize;
 
-namespace TwoLayerChainSim.Model.Tables;
+namespace TwoLayerChainSim.Model;
 
 /// <summary>The equivalent encodings of texts, such as "é" as one character or as a letter and an accent.</summary>
 /// <remarks>
 /// The program runs without culture data, where <see cref="string.Normalize()"/> changes nothing. The library that
 /// replaces it loads its tables on first use, so only texts that need it reach it.
 /// </remarks>
-internal sealed partial class UnicodeForms
+internal static partial class UnicodeForms
 {
     /// <summary>Longer texts are no names, and sorting their accents could take quadratic time.</summary>
     private const int MaximumLength = 1000;
-
-    private readonly Dictionary<string, string> _firstByComposed = [];
 
     /// <summary>Joins letters and their accents, as in normalisation form C.</summary>
     public static string Compose(string text) =>
@@ -27,26 +25,17 @@ internal sealed partial class UnicodeForms
     public static bool MatchInAnyCase(string first, string second) =>
         Compose(first).Equals(Compose(second), StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>Returns a row with each cell in the encoding in which this instance first saw it.</summary>
-    public TableRow Unify(TableRow row) =>
-        Array.Exists(row.Cells, MayDiffer) ? row with { Cells = Array.ConvertAll(row.Cells, Unify) } : row;
-
     /// <summary>Returns a text in the encoding of an equivalent name; unchanged if there is none.</summary>
     public static string SpellAsIn(IEnumerable<string> names, string text) =>
         names.FirstOrDefault(name => Compose(name) == Compose(text), text);
 
-    private static bool MayDiffer(string text) => text.Length <= MaximumLength && !Ascii.IsValid(text);
+    /// <summary>Replaces the wide letters, digits and brackets of East Asian keyboards by those of ASCII.</summary>
+    public static string MakeNarrow(string text) => text.AsSpan().ContainsAnyInRange('！', '～')
+        ? string.Concat(text.Select(wide => wide is >= '！' and <= '～' ? (char)(wide - '！' + '!') : wide))
+        : text;
 
-    private string Unify(string cell)
-    {
-        if (!MayDiffer(cell))
-        {
-            return cell;
-        }
-
-        var composed = Compose(cell);
-        return _firstByComposed.TryAdd(composed, cell) ? cell : _firstByComposed[composed];
-    }
+    /// <summary>Returns false if a text has only one encoding, or is too long for a name.</summary>
+    public static bool MayDiffer(string text) => text.Length <= MaximumLength && !Ascii.IsValid(text);
 
     /// <summary>Matches marks, parts of Korean syllables, and the blocks with duplicates, such as the ohm.</summary>
     [GeneratedRegex(
