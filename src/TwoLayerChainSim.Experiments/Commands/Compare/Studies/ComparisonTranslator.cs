@@ -254,7 +254,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
     }
 
     /// <summary>Plans the times of the own deployment, as a point of the delay study if it is one.</summary>
-    private Study TimeDeployment(ResolvedScenario own, bool isBrief)
+    private static Study TimeDeployment(ResolvedScenario own, bool isBrief)
     {
         var delays = SelectDelays(own, "all");
         var (designs, sizes) = (Axis.FromDesigns(own, "compare.delay-schemes"), delays.Axes[1]);

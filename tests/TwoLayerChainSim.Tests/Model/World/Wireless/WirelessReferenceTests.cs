@@ -16,7 +16,7 @@ public class WirelessReferenceTests
         .Parse(File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "Data", "wireless.json"))).RootElement
         .EnumerateArray()];
 
-    public static TheoryData Links => new TheoryData<string, PathLoss, double, bool>
+    public static IEnumerable<object[]> Links => new TheoryData<string, PathLoss, double, bool>
     {
         { "BS->UE macro 200m", PathLoss.MacroCell, 200, true },
         { "UE->BS macro 200m", PathLoss.MacroCell, 200, true },
@@ -54,7 +54,7 @@ public class WirelessReferenceTests
     }
 
     [Fact]
-    public void Every_vector_of_the_reference_is_tested() => Assert.Equal(Rows.Length, Links.Count);
+    public void Every_vector_of_the_reference_is_tested() => Assert.Equal(Rows.Length, Links.Count());
 
     private static void AssertClose(double expected, double actual) =>
         Assert.InRange(actual, expected - (1e-6 * Math.Abs(expected)), expected + (1e-6 * Math.Abs(expected)));
