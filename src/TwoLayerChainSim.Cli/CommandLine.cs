@@ -1,6 +1,9 @@
 using System.CommandLine.Help;
 using Microsoft.Extensions.Logging;
 using TwoLayerChainSim.Cli.Commands;
+using TwoLayerChainSim.Cli.Hints;
+using TwoLayerChainSim.Scenarios.Words;
+using TwoLayerChainSim.Studies.Storage;
 
 namespace TwoLayerChainSim.Cli;
 

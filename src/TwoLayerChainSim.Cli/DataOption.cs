@@ -1,3 +1,6 @@
+using TwoLayerChainSim.Studies.Running;
+using TwoLayerChainSim.Studies.Storage;
+
 namespace TwoLayerChainSim.Cli;
 
 /// <summary>

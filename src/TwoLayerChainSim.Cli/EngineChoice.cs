@@ -1,4 +1,6 @@
-using TwoLayerChainSim.Engine.SimSharp;
+using TwoLayerChainSim.Engine.Events;
+using TwoLayerChainSim.Studies.Grids;
+using TwoLayerChainSim.Studies.Grids.Forecasts;
 
 namespace TwoLayerChainSim.Cli;
 

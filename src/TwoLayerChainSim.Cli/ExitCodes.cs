@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Commands.Pipeline;
+
 namespace TwoLayerChainSim.Cli;
 
 /// <summary>The process exit codes, which all commands share.</summary>

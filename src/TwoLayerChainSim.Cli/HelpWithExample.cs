@@ -1,6 +1,6 @@
 using System.CommandLine.Invocation;
 using System.CommandLine.Parsing;
-using TwoLayerChainSim.Experiments.Commands;
+using TwoLayerChainSim.Commands;
 
 namespace TwoLayerChainSim.Cli;
 

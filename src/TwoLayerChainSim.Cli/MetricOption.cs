@@ -1,4 +1,6 @@
-using TwoLayerChainSim.Experiments.Commands.Sweep;
+using TwoLayerChainSim.Commands.Sweep;
+using TwoLayerChainSim.Studies.Grids;
+using TwoLayerChainSim.Studies.Measurements;
 
 namespace TwoLayerChainSim.Cli;
 

@@ -1,5 +1,5 @@
 using Microsoft.Extensions.Logging;
-using TwoLayerChainSim.Experiments.Commands;
+using TwoLayerChainSim.Commands;
 
 namespace TwoLayerChainSim.Cli;
 

@@ -1,11 +1,14 @@
 using System.CommandLine.Parsing;
-using TwoLayerChainSim.Model.Tables;
+using TwoLayerChainSim.Scenarios.Files.Tables;
+using TwoLayerChainSim.Scenarios.Files.Training;
+using TwoLayerChainSim.Scenarios.Keys;
+using TwoLayerChainSim.Scenarios.Settings;
+using TwoLayerChainSim.Studies.Grids;
+using TwoLayerChainSim.Studies.Running;
 
 namespace TwoLayerChainSim.Cli;
 
-/// <summary>
-/// The options that have the same meaning in every command, and the methods that create and read options.
-/// </summary>
+/// <summary>The options that mean the same in every command, and the methods that create and read options.</summary>
 /// <remarks>
 /// An option that sets a scenario key keeps its value as text until the scenario reader validates it, so the user's
 /// locale never affects a number. "(key x)" in a description names the scenario key that the option sets.

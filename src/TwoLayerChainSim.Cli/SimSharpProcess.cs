@@ -1,5 +1,5 @@
 using SimSharp;
-using TwoLayerChainSim.Engine.SimSharp;
+using TwoLayerChainSim.Engine.Events;
 using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim;

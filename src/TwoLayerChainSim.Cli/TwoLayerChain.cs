@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Cli;
+using TwoLayerChainSim.Commands.Pipeline;
 
 namespace TwoLayerChainSim;
 

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using TwoLayerChainSim.Engine.Events;
 
 namespace TwoLayerChainSim.Engine;
 

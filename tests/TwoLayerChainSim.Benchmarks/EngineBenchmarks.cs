@@ -1,6 +1,6 @@
 using BenchmarkDotNet.Attributes;
 using TwoLayerChainSim.Engine;
-using TwoLayerChainSim.Engine.SimSharp;
+using TwoLayerChainSim.Engine.Events;
 
 namespace TwoLayerChainSim.Benchmarks;
 

@@ -2,6 +2,7 @@ using BenchmarkDotNet.Attributes;
 using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Learning.Aggregation;
+using TwoLayerChainSim.Model.Learning.Digits;
 
 namespace TwoLayerChainSim.Benchmarks;
 

@@ -1,6 +1,7 @@
 using BenchmarkDotNet.Attributes;
 using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Model.World.Wireless;
 
 namespace TwoLayerChainSim.Benchmarks;
 

@@ -1,6 +1,10 @@
 using System.Globalization;
 using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Learning.Data;
+using TwoLayerChainSim.Model.Learning.Digits;
+using TwoLayerChainSim.Model.Learning.Networks;
+using TwoLayerChainSim.Model.Learning.Training;
 
 namespace TwoLayerChainSim.Benchmarks;
 

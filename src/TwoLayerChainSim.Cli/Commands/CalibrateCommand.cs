@@ -1,5 +1,7 @@
 
-using TwoLayerChainSim.Experiments.Commands.Calibrate;
+using TwoLayerChainSim.Commands.Calibrate;
+using TwoLayerChainSim.Commands.Pipeline;
+using TwoLayerChainSim.Studies.Tables;
 
 namespace TwoLayerChainSim.Cli.Commands;
 

@@ -1,8 +1,12 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
-using TwoLayerChainSim.Experiments.Reports;
-using TwoLayerChainSim.Swarm;
-using TwoLayerChainSim.Swarm.Shrinking;
+using TwoLayerChainSim.Answers;
+using TwoLayerChainSim.Answers.Findings;
+using TwoLayerChainSim.Commands.Swarm;
+using TwoLayerChainSim.Commands.Swarm.Shrinking;
+using TwoLayerChainSim.Scenarios.Migrating;
+using TwoLayerChainSim.Studies.Storage.Disk;
+using TwoLayerChainSim.Studies.Tables;
 
 namespace TwoLayerChainSim.Cli.Commands;
 

@@ -1,6 +1,8 @@
-using System.Collections.Immutable;
-using TwoLayerChainSim.Experiments.Commands;
-using TwoLayerChainSim.Experiments.Commands.Collect;
+using TwoLayerChainSim.Commands;
+using TwoLayerChainSim.Commands.Collect;
+using TwoLayerChainSim.Studies.Running;
+using TwoLayerChainSim.Studies.Storage;
+using TwoLayerChainSim.Studies.Storage.Disk;
 
 namespace TwoLayerChainSim.Cli.Commands;
 

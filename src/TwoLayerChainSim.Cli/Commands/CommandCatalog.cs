@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Commands.Pipeline;
+
 namespace TwoLayerChainSim.Cli.Commands;
 
 /// <summary>Commands that the help lists under one heading.</summary>

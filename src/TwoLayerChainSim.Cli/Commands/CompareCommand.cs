@@ -1,4 +1,5 @@
-using TwoLayerChainSim.Experiments.Commands;
+using TwoLayerChainSim.Commands;
+using TwoLayerChainSim.Commands.Pipeline;
 
 namespace TwoLayerChainSim.Cli.Commands;
 

@@ -1,7 +1,9 @@
 using System.Runtime.InteropServices;
-using TwoLayerChainSim.Experiments.Commands.Tour;
-using TwoLayerChainSim.Experiments.Reports;
-using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Answers.Figures.Formats;
+using TwoLayerChainSim.Answers.Formatting;
+using TwoLayerChainSim.Commands.Tour;
+using TwoLayerChainSim.Studies.Storage;
+using TwoLayerChainSim.Studies.Storage.Disk;
 
 namespace TwoLayerChainSim.Cli.Commands;
 

@@ -1,4 +1,10 @@
-using TwoLayerChainSim.Experiments.Commands;
+using TwoLayerChainSim.Commands;
+using TwoLayerChainSim.Commands.Pipeline;
+using TwoLayerChainSim.Scenarios.Settings;
+using TwoLayerChainSim.Studies.Grids.Forecasts;
+using TwoLayerChainSim.Studies.Running;
+using TwoLayerChainSim.Studies.Storage;
+using TwoLayerChainSim.Studies.Warnings;
 
 namespace TwoLayerChainSim.Cli.Commands;
 

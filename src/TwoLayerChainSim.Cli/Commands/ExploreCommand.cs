@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Cli.Explore;
-using TwoLayerChainSim.Experiments.Studies.Programs;
+using TwoLayerChainSim.Studies.Programs.Sources;
+using TwoLayerChainSim.Studies.Running;
 
 namespace TwoLayerChainSim.Cli.Commands;
 

@@ -1,4 +1,4 @@
-using TwoLayerChainSim.Papers.Games;
+using TwoLayerChainSim.Commands.Papers.Games;
 
 namespace TwoLayerChainSim.Cli.Commands;
 

@@ -1,5 +1,11 @@
-using TwoLayerChainSim.Experiments.Scenario.Reading;
-using TwoLayerChainSim.Papers;
+using TwoLayerChainSim.Cli.Hints;
+using TwoLayerChainSim.Commands.Papers;
+using TwoLayerChainSim.Engine.Settings;
+using TwoLayerChainSim.Scenarios.Keys;
+using TwoLayerChainSim.Scenarios.Resolving;
+using TwoLayerChainSim.Scenarios.Words;
+using TwoLayerChainSim.Studies.Measurements;
+using TwoLayerChainSim.Studies.Tables;
 
 namespace TwoLayerChainSim.Cli.Commands;
 

@@ -1,5 +1,10 @@
-using TwoLayerChainSim.Experiments.Commands;
-using TwoLayerChainSim.Experiments.Studies.Programs;
+using TwoLayerChainSim.Commands;
+using TwoLayerChainSim.Scenarios.Keys;
+using TwoLayerChainSim.Scenarios.Settings;
+using TwoLayerChainSim.Studies.Grids;
+using TwoLayerChainSim.Studies.Programs.Sources;
+using TwoLayerChainSim.Studies.Running;
+using TwoLayerChainSim.Studies.Storage.Disk;
 
 namespace TwoLayerChainSim.Cli.Commands;
 

@@ -1,9 +1,12 @@
-using TwoLayerChainSim.Experiments.Commands;
-using TwoLayerChainSim.Experiments.Commands.Plan;
-using TwoLayerChainSim.Experiments.Commands.Plan.Advice;
-using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
-using TwoLayerChainSim.Experiments.Scenario.Reading;
-using TwoLayerChainSim.Experiments.Studies.Programs;
+using TwoLayerChainSim.Commands;
+using TwoLayerChainSim.Commands.Pipeline;
+using TwoLayerChainSim.Commands.Plan;
+using TwoLayerChainSim.Commands.Plan.Advice;
+using TwoLayerChainSim.Commands.Plan.Questions;
+using TwoLayerChainSim.Scenarios.Keys;
+using TwoLayerChainSim.Scenarios.Validation;
+using TwoLayerChainSim.Studies.Programs.Sources;
+using TwoLayerChainSim.Studies.Warnings;
 
 namespace TwoLayerChainSim.Cli.Commands;
 

@@ -1,5 +1,7 @@
-using TwoLayerChainSim.Experiments.Scenario.Reading;
-using TwoLayerChainSim.Papers;
+using TwoLayerChainSim.Commands.Papers;
+using TwoLayerChainSim.Commands.Pipeline;
+using TwoLayerChainSim.Scenarios.Resolving;
+using TwoLayerChainSim.Studies.Storage.Disk;
 
 namespace TwoLayerChainSim.Cli.Commands;
 

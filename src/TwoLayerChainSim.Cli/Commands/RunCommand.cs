@@ -1,5 +1,6 @@
-using TwoLayerChainSim.Experiments.Commands;
-using TwoLayerChainSim.Experiments.Commands.Run;
+using TwoLayerChainSim.Commands;
+using TwoLayerChainSim.Commands.Pipeline;
+using TwoLayerChainSim.Commands.Run;
 
 namespace TwoLayerChainSim.Cli.Commands;
 

@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Scenarios.Keys;
+
 namespace TwoLayerChainSim.Cli.Commands;
 
 /// <summary>The command <c>schema</c>, which prints the JSON schema of scenario files for use in editors.</summary>

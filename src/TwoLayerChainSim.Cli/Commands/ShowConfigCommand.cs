@@ -1,4 +1,6 @@
 using System.Text.Json.Nodes;
+using TwoLayerChainSim.Scenarios.Keys;
+using TwoLayerChainSim.Studies.Tables;
 
 namespace TwoLayerChainSim.Cli.Commands;
 

@@ -1,6 +1,7 @@
-using TwoLayerChainSim.Experiments.Commands;
-using TwoLayerChainSim.Experiments.Commands.Stress;
-using TwoLayerChainSim.Experiments.Commands.Stress.Limits;
+using TwoLayerChainSim.Commands;
+using TwoLayerChainSim.Commands.Pipeline;
+using TwoLayerChainSim.Commands.Stress;
+using TwoLayerChainSim.Commands.Stress.Limits;
 
 namespace TwoLayerChainSim.Cli.Commands;
 

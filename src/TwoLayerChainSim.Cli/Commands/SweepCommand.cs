@@ -1,5 +1,7 @@
-using TwoLayerChainSim.Experiments.Commands;
-using TwoLayerChainSim.Experiments.Commands.Sweep;
+using TwoLayerChainSim.Commands;
+using TwoLayerChainSim.Commands.Pipeline;
+using TwoLayerChainSim.Commands.Sweep;
+using TwoLayerChainSim.Studies.Grids;
 
 namespace TwoLayerChainSim.Cli.Commands;
 

@@ -1,7 +1,10 @@
 using System.Text.Json.Nodes;
-using TwoLayerChainSim.Experiments.Commands.Tour;
-using TwoLayerChainSim.Experiments.Commands.Tour.Answer;
-using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Answers.Page;
+using TwoLayerChainSim.Commands.Pipeline;
+using TwoLayerChainSim.Commands.Tour;
+using TwoLayerChainSim.Commands.Tour.Answer;
+using TwoLayerChainSim.Scenarios.Settings;
+using TwoLayerChainSim.Studies.Storage;
 
 namespace TwoLayerChainSim.Cli.Commands;
 

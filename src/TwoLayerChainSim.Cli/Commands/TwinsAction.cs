@@ -1,6 +1,7 @@
 using System.Diagnostics;
+using TwoLayerChainSim.Commands.Swarm.Twins;
 using TwoLayerChainSim.Model.Consensus;
-using TwoLayerChainSim.Swarm.Twins;
+using TwoLayerChainSim.Studies.Tables;
 
 namespace TwoLayerChainSim.Cli.Commands;
 

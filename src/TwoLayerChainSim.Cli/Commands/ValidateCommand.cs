@@ -1,9 +1,11 @@
 using System.Text.Json.Nodes;
-using TwoLayerChainSim.Experiments.Commands;
-using TwoLayerChainSim.Experiments.Studies.Programs;
+using TwoLayerChainSim.Commands;
 using TwoLayerChainSim.Model;
-using TwoLayerChainSim.Model.Learning;
-using TwoLayerChainSim.Model.Tables;
+using TwoLayerChainSim.Model.Learning.Data;
+using TwoLayerChainSim.Scenarios.Files.Training;
+using TwoLayerChainSim.Studies.Programs.Sources;
+using TwoLayerChainSim.Studies.Running;
+using TwoLayerChainSim.Studies.Tables;
 
 namespace TwoLayerChainSim.Cli.Commands;
 

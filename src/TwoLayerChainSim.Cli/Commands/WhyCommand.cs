@@ -1,9 +1,13 @@
 using System.Text;
 using System.Text.Json.Nodes;
-using TwoLayerChainSim.Experiments.Commands;
-using TwoLayerChainSim.Experiments.Reports;
-using TwoLayerChainSim.Experiments.Reports.Figures;
-using TwoLayerChainSim.Model;
+using TwoLayerChainSim.Answers.Explaining;
+using TwoLayerChainSim.Answers.Figures.Data;
+using TwoLayerChainSim.Answers.Findings;
+using TwoLayerChainSim.Answers.Page;
+using TwoLayerChainSim.Commands;
+using TwoLayerChainSim.Studies.Explaining;
+using TwoLayerChainSim.Studies.Grids;
+using TwoLayerChainSim.Studies.Warnings;
 
 namespace TwoLayerChainSim.Cli.Commands;
 

@@ -1,11 +1,12 @@
-using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
-using TwoLayerChainSim.Experiments.Reports.Figures;
-using TwoLayerChainSim.Experiments.Studies.Assumptions;
+using TwoLayerChainSim.Answers.Figures.Data;
+using TwoLayerChainSim.Commands.Compare.Studies;
 using TwoLayerChainSim.Model.Schemes.BladeFl;
 using TwoLayerChainSim.Model.Schemes.BlockFl;
 using TwoLayerChainSim.Model.Schemes.FlChain;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
 using TwoLayerChainSim.Model.Schemes.Vanilla;
+using TwoLayerChainSim.Scenarios.Settings;
+using TwoLayerChainSim.Studies.Assumptions;
 
 namespace TwoLayerChainSim.Cli.Explore;
 

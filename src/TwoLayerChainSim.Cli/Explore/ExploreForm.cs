@@ -1,10 +1,13 @@
 using System.Collections.Specialized;
-using TwoLayerChainSim.Experiments.Commands;
-using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
-using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
-using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Answers.Formatting;
+using TwoLayerChainSim.Commands;
+using TwoLayerChainSim.Commands.Compare.Studies;
+using TwoLayerChainSim.Commands.Plan.Questions;
 using TwoLayerChainSim.Model.Schemes.FlChain;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
+using TwoLayerChainSim.Scenarios.Settings;
+using TwoLayerChainSim.Studies.Grids;
+using TwoLayerChainSim.Studies.Running;
 
 namespace TwoLayerChainSim.Cli.Explore;
 

@@ -1,10 +1,18 @@
-using TwoLayerChainSim.Experiments.Commands.Compare;
-using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
-using TwoLayerChainSim.Experiments.Commands.Plan;
-using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
-using TwoLayerChainSim.Experiments.Commands.Plan.Search;
-using TwoLayerChainSim.Experiments.Reports;
-using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Answers.Explaining;
+using TwoLayerChainSim.Answers.Figures.Data;
+using TwoLayerChainSim.Answers.Findings;
+using TwoLayerChainSim.Answers.Page;
+using TwoLayerChainSim.Answers.Web;
+using TwoLayerChainSim.Commands.Compare;
+using TwoLayerChainSim.Commands.Compare.Studies;
+using TwoLayerChainSim.Commands.Pipeline;
+using TwoLayerChainSim.Commands.Plan;
+using TwoLayerChainSim.Commands.Plan.Questions;
+using TwoLayerChainSim.Commands.Plan.Search;
+using TwoLayerChainSim.Studies.Explaining;
+using TwoLayerChainSim.Studies.Grids;
+using TwoLayerChainSim.Studies.Grids.Forecasts;
+using TwoLayerChainSim.Studies.Running;
 
 namespace TwoLayerChainSim.Cli.Explore;
 

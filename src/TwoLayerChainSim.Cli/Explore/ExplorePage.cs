@@ -1,6 +1,9 @@
-using TwoLayerChainSim.Experiments.Commands.Plan.Answer;
-using TwoLayerChainSim.Experiments.Reports;
-using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Answers;
+using TwoLayerChainSim.Answers.Explaining;
+using TwoLayerChainSim.Answers.Figures.Data;
+using TwoLayerChainSim.Answers.Page;
+using TwoLayerChainSim.Answers.Web;
+using TwoLayerChainSim.Commands.Plan.Answer;
 
 namespace TwoLayerChainSim.Cli.Explore;
 

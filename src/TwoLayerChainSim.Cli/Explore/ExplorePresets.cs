@@ -1,4 +1,4 @@
-using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
+using TwoLayerChainSim.Commands.Compare.Studies;
 
 namespace TwoLayerChainSim.Cli.Explore;
 

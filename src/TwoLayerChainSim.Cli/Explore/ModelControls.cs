@@ -1,7 +1,7 @@
-using TwoLayerChainSim.Experiments.Scenario.Environments;
-using TwoLayerChainSim.Experiments.Scenario.Reading;
-using TwoLayerChainSim.Experiments.Studies.Programs;
 using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Scenarios.Environments;
+using TwoLayerChainSim.Scenarios.Resolving;
+using TwoLayerChainSim.Studies.Programs.Sources;
 
 namespace TwoLayerChainSim.Cli.Explore;
 

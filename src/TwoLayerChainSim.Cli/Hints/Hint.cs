@@ -1,6 +1,6 @@
-using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Answers.Formatting;
 
-namespace TwoLayerChainSim.Cli;
+namespace TwoLayerChainSim.Cli.Hints;
 
 /// <summary>An option with its value, as it is typed.</summary>
 /// <param name="Value">Null for a switch.</param>

@@ -1,12 +1,16 @@
 using System.CommandLine.Parsing;
-using TwoLayerChainSim.Experiments.Commands;
-using TwoLayerChainSim.Experiments.Reports;
-using TwoLayerChainSim.Experiments.Scenario.Keys;
-using TwoLayerChainSim.Experiments.Scenario.Reading;
+using TwoLayerChainSim.Answers.Findings.Caveats;
+using TwoLayerChainSim.Commands;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.Vanilla;
+using TwoLayerChainSim.Scenarios.Keys;
+using TwoLayerChainSim.Scenarios.Resolving;
+using TwoLayerChainSim.Scenarios.Words;
+using TwoLayerChainSim.Studies.Grids;
+using TwoLayerChainSim.Studies.Measurements;
+using TwoLayerChainSim.Studies.Running;
 
-namespace TwoLayerChainSim.Cli;
+namespace TwoLayerChainSim.Cli.Hints;
 
 /// <summary>The hints for a word in one command. A hint is parsed and resolved before it is offered.</summary>
 /// <param name="others">The options that stay on the user's command line.</param>

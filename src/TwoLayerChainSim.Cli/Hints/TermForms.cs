@@ -1,8 +1,10 @@
 using System.Text.RegularExpressions;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.Vanilla;
+using TwoLayerChainSim.Scenarios.Keys;
+using TwoLayerChainSim.Scenarios.Words;
 
-namespace TwoLayerChainSim.Cli;
+namespace TwoLayerChainSim.Cli.Hints;
 
 /// <summary>The ways to write a term on a command line.</summary>
 internal static class TermForms

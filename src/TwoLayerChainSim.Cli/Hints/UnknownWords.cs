@@ -1,6 +1,9 @@
-using TwoLayerChainSim.Experiments.Scenario.Reading;
+using TwoLayerChainSim.Scenarios.Keys;
+using TwoLayerChainSim.Scenarios.Migrating;
+using TwoLayerChainSim.Scenarios.Resolving;
+using TwoLayerChainSim.Scenarios.Words;
 
-namespace TwoLayerChainSim.Cli;
+namespace TwoLayerChainSim.Cli.Hints;
 
 /// <summary>The advice for a refused command line with an unknown option, key, metric or design.</summary>
 internal sealed class UnknownWords(Command command, string[] arguments)

@@ -1,6 +1,7 @@
-using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Answers.Formatting;
+using TwoLayerChainSim.Scenarios.Words;
 
-namespace TwoLayerChainSim.Cli;
+namespace TwoLayerChainSim.Cli.Hints;
 
 /// <summary>An option, key, choice, design, metric or command that a search has found.</summary>
 /// <param name="Hint">Null if it has no example that can be added to any question.</param>

@@ -2,6 +2,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using TwoLayerChainSim.Cli.Commands;
+using TwoLayerChainSim.Commands.Pipeline;
 
 namespace TwoLayerChainSim.Cli.Hosting;
 

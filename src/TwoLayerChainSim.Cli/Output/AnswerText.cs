@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
-using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Answers;
+using TwoLayerChainSim.Studies.Tables;
 
 namespace TwoLayerChainSim.Cli.Output;
 

@@ -1,5 +1,9 @@
-using TwoLayerChainSim.Experiments.Reports;
-using TwoLayerChainSim.Swarm;
+using TwoLayerChainSim.Answers;
+using TwoLayerChainSim.Answers.Findings;
+using TwoLayerChainSim.Answers.Findings.Caveats;
+using TwoLayerChainSim.Answers.Formatting;
+using TwoLayerChainSim.Commands.Swarm;
+using TwoLayerChainSim.Studies.Tables;
 using static System.FormattableString;
 
 namespace TwoLayerChainSim.Cli.Output;

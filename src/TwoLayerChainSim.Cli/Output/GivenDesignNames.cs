@@ -1,5 +1,6 @@
 using System.CommandLine.Parsing;
 using System.Text.Json.Nodes;
+using TwoLayerChainSim.Scenarios.Settings;
 
 namespace TwoLayerChainSim.Cli.Output;
 

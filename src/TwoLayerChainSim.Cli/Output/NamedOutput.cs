@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Studies.Storage.Disk;
+
 namespace TwoLayerChainSim.Cli.Output;
 
 /// <summary>A file that an option asks for. It replaces only an earlier file of the same kind.</summary>

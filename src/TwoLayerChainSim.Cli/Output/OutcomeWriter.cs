@@ -1,7 +1,9 @@
 using System.Runtime.InteropServices;
 using System.Text.Json.Nodes;
-using TwoLayerChainSim.Experiments.Reports;
-using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Answers.Figures.Formats;
+using TwoLayerChainSim.Answers.Findings.Caveats;
+using TwoLayerChainSim.Answers.Page;
+using TwoLayerChainSim.Commands.Pipeline;
 
 namespace TwoLayerChainSim.Cli.Output;
 

@@ -1,5 +1,5 @@
-using TwoLayerChainSim.Experiments.Studies.Programs;
 using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Studies.Programs.Sources;
 
 namespace TwoLayerChainSim.Cli.Output;
 

@@ -1,4 +1,7 @@
 using Microsoft.Extensions.Logging;
+using TwoLayerChainSim.Commands.Pipeline;
+using TwoLayerChainSim.Studies.Running;
+using TwoLayerChainSim.Studies.Tables;
 
 namespace TwoLayerChainSim.Cli.Output;
 

@@ -1,5 +1,7 @@
 using System.Text;
 using System.Text.RegularExpressions;
+using TwoLayerChainSim.Scenarios.Keys;
+using TwoLayerChainSim.Studies.Storage.Disk;
 
 namespace TwoLayerChainSim.Cli.Output;
 

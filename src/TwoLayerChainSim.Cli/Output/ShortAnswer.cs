@@ -1,4 +1,7 @@
-using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Answers;
+using TwoLayerChainSim.Answers.Findings.Caveats;
+using TwoLayerChainSim.Answers.Formatting;
+using TwoLayerChainSim.Studies.Tables;
 
 namespace TwoLayerChainSim.Cli.Output;
 

@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Commands.Pipeline;
+
 namespace TwoLayerChainSim.Cli.Output;
 
 /// <summary>The two streams to which a command writes.</summary>

@@ -1,6 +1,9 @@
 using Spectre.Console;
 using Spectre.Console.Rendering;
-using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Answers;
+using TwoLayerChainSim.Answers.Formatting;
+using TwoLayerChainSim.Studies.Statistics;
+using TwoLayerChainSim.Studies.Tables;
 
 namespace TwoLayerChainSim.Cli.Output;
 

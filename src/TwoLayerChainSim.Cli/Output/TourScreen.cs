@@ -1,5 +1,5 @@
-using TwoLayerChainSim.Experiments.Commands.Tour;
-using TwoLayerChainSim.Experiments.Commands.Tour.Answer;
+using TwoLayerChainSim.Commands.Tour;
+using TwoLayerChainSim.Commands.Tour.Answer;
 
 namespace TwoLayerChainSim.Cli.Output;
 

@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Studies.Tables;
+
 namespace TwoLayerChainSim.Cli.Output;
 
 /// <summary>The output of <c>--dry-run</c>.</summary>

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Engine;
+namespace TwoLayerChainSim.Engine.Causes;
 
 /// <summary>A segment of a critical path: one activity, or several consecutive ones with the same label.</summary>
 /// <param name="Cause">The label of the activity; its text is null for unlabelled time.</param>

@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
 
-namespace TwoLayerChainSim.Engine;
+namespace TwoLayerChainSim.Engine.Events;
 
 /// <summary>The sort key of an event, with a reference to the event's other data.</summary>
 /// <param name="Time">Instant in nanoseconds.</param>

@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Engine.Events;
+
 namespace TwoLayerChainSim.Engine;
 
 /// <summary>

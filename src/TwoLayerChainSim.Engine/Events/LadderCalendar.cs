@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Engine;
+namespace TwoLayerChainSim.Engine.Events;
 
 /// <summary>
 /// The built-in event calendar, based on the ladder queue (Tang, Goh and Thng, ACM TOMACS 15(3), 2005). Its amortised

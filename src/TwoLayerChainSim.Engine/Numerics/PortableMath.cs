@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
 
-namespace TwoLayerChainSim.Engine;
+namespace TwoLayerChainSim.Engine.Numerics;
 
 /// <summary>
 /// Exponentials and dot products that give the same bits on every machine, because they use the same operations in the

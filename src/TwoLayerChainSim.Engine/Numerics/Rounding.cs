@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Engine;
+namespace TwoLayerChainSim.Engine.Numerics;
 
 /// <summary>
 /// Rounding of products, such as a share times a count, that tolerates floating-point error. For example, 0.55 × 100

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Engine;
+namespace TwoLayerChainSim.Engine.Processes;
 
 /// <summary>
 /// A signal that completes once a given number of events has occurred. It is cheaper than a process for each event.

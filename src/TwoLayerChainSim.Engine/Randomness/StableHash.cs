@@ -1,7 +1,7 @@
 using System.Numerics;
 using System.Runtime.CompilerServices;
 
-namespace TwoLayerChainSim.Engine;
+namespace TwoLayerChainSim.Engine.Randomness;
 
 /// <summary>A 64-bit hash that is the same in every process and on every machine (unlike <c>HashCode</c>).</summary>
 /// <remarks>

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Engine;
+namespace TwoLayerChainSim.Engine.Resources;
 
 /// <summary>The batch size, timeout and capacity of a <see cref="BatchQueue{T}"/>.</summary>
 /// <param name="Size">Number of items in a full batch, at least 1.</param>

@@ -1,7 +1,7 @@
 using System.Reflection;
 using System.Text.RegularExpressions;
 
-namespace TwoLayerChainSim.Engine;
+namespace TwoLayerChainSim.Engine.Settings;
 
 /// <summary>
 /// Marks a property as a scenario setting. Its key is the property name without a unit suffix, and its default is the

@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Engine.Settings;
+
 namespace TwoLayerChainSim.Model.Consensus;
 
 /// <summary>The growth of the view timeout with the number of failed views.</summary>

@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Engine.Numerics;
+
 namespace TwoLayerChainSim.Model.Incentives;
 
 /// <summary>The test that tells trained updates from the last change of the global model plus noise.</summary>

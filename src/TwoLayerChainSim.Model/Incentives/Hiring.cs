@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Engine.Settings;
+
 namespace TwoLayerChainSim.Model.Incentives;
 
 /// <summary>The rule by which a budget chooses among the willing devices.</summary>

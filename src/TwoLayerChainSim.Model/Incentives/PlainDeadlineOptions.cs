@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Engine.Settings;
+
 namespace TwoLayerChainSim.Model.Incentives;
 
 /// <summary>The settings of the plain deadline, the unpaid baseline with which incentives are compared.</summary>

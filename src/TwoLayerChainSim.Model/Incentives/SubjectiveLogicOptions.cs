@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Engine.Settings;
+
 namespace TwoLayerChainSim.Model.Incentives;
 
 /// <summary>Parameters of the reputation model of Kang et al. 2019 (multi-weight subjective logic), Table II.</summary>

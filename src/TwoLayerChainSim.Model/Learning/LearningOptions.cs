@@ -1,3 +1,10 @@
+using TwoLayerChainSim.Engine.Settings;
+using TwoLayerChainSim.Model.Learning.Data;
+using TwoLayerChainSim.Model.Learning.Digits;
+using TwoLayerChainSim.Model.Learning.Networks;
+using TwoLayerChainSim.Model.Learning.Partitions;
+using TwoLayerChainSim.Model.Learning.Training;
+
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>The source of the training data, which are images or a table.</summary>

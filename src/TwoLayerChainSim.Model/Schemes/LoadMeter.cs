@@ -1,3 +1,7 @@
+using TwoLayerChainSim.Model.Schemes.Chains;
+using TwoLayerChainSim.Model.Schemes.Episodes;
+using TwoLayerChainSim.Model.Schemes.World.Transactions;
+
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>

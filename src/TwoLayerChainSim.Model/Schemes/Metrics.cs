@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Model.Schemes.Episodes.Collection;
+
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>The metrics that all schemes report.</summary>

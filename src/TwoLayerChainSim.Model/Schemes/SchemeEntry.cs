@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Learning.Quality;
+using TwoLayerChainSim.Model.Schemes.World;
 
 namespace TwoLayerChainSim.Model.Schemes;
 

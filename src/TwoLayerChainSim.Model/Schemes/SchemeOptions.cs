@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Engine.Settings;
 using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Schemes.BladeFl;
 using TwoLayerChainSim.Model.Schemes.BlockFl;
@@ -5,6 +6,7 @@ using TwoLayerChainSim.Model.Schemes.Crowdsensing;
 using TwoLayerChainSim.Model.Schemes.FlChain;
 using TwoLayerChainSim.Model.Schemes.SmartContract;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
+using TwoLayerChainSim.Model.Schemes.World;
 
 namespace TwoLayerChainSim.Model.Schemes;
 

@@ -1,13 +1,10 @@
 using System.Text.RegularExpressions;
-using TwoLayerChainSim.Experiments;
 
 namespace TwoLayerChainSim.Tests.Architecture;
 
-/// <summary>The rules for the folder that each command has in Experiments/Commands.</summary>
+/// <summary>The rules for the folder that each command has in the project Commands.</summary>
 public class CommandFolderTests
 {
-    private const string Project = "src/TwoLayerChainSim.Experiments";
-
     /// <summary>The files that use a command other than their own. This list may only shrink.</summary>
     private static readonly (string File, string Command)[] Exceptions =
     [
@@ -20,33 +17,31 @@ public class CommandFolderTests
 
         // Stress counts the sites that break a chain as plan does.
         ("LimitPlan", "Plan"),
-
-        // Shared code that also serves compare.
-        ("IgnoredKeys", "Compare"),
-        ("ParetoFigures", "Compare"),
     ];
 
     /// <summary>The files that execute runs. Whatever uses one of them can simulate.</summary>
     private static readonly string[] Executors =
         ["StudyRunner", "RunBatch", "PlanSession", "PlanRuns", "VariationRuns"];
 
-    private static readonly (string Path, string Text)[] Files = [.. SourceTree.CSharpFiles(Project)];
+    /// <summary>The folders whose commands store no runs, and so have no separate folder for their answer.</summary>
+    private static readonly string[] WithoutAnswerFolder = ["Papers", "Swarm"];
 
-    private static readonly Lazy<(string User, string Used)[]> Uses = new(() =>
+    private static readonly (string Path, string Text)[] Files =
     [
-        .. from file in FileReferences.Of(typeof(ExperimentOutcome).Assembly.Location, Files)
-           from used in file.Value
-           select (file.Key, used),
-    ]);
+        .. SourceTree.CSharpFiles(
+                "src/TwoLayerChainSim.Studies", "src/TwoLayerChainSim.Answers", "src/TwoLayerChainSim.Commands")
+            .Select(file => (file.Path["src/TwoLayerChainSim.".Length..], file.Text)),
+    ];
 
     [Fact]
     public void Only_the_listed_files_use_another_command()
     {
-        // The files in Commands itself resolve the questions of all commands.
+        // The files in Commands itself resolve the questions of all commands, and Papers repeats studies of others.
         var foreign =
-            from use in Uses.Value
-            let command = FindCommand(use.Used)
-            where command is not null && command != FindCommand(use.User) && ListFolders(use.User) is not ["Commands"]
+            from use in FileReferences.Within("Commands")
+            where use.User.Contains('/') && !use.User.StartsWith("Papers/", StringComparison.Ordinal)
+            let command = FindCommand($"Commands/{use.Used}")
+            where command is not null && command != FindCommand($"Commands/{use.User}")
             select (GetName(use.User), command);
 
         Assert.Equal(Exceptions.Order(), foreign.Distinct().Order());
@@ -58,21 +53,16 @@ public class CommandFolderTests
         var commands = Files.Where(file => FindCommand(file.Path) is not null).GroupBy(file => FindCommand(file.Path));
 
         Assert.Contains(commands, command => command.Key == "Plan");
-        Assert.All(commands, command => Assert.Contains(command, file => IsWording(file.Path)));
+        Assert.All(
+            commands.ExceptBy(WithoutAnswerFolder, command => command.Key),
+            command => Assert.Contains(command, file => IsWording(file.Path)));
     }
 
     [Fact]
     public void No_answer_or_report_runs_a_simulation()
     {
-        string[] byType =
-        [
-            .. from use in Uses.Value
-               where IsWording(use.User) && Executors.Contains(GetName(use.Used))
-               select use.User,
-        ];
-
         Assert.All(Executors, name => Assert.Contains(Files, file => GetName(file.Path) == name));
-        Assert.Empty(byType);
+        Assert.Empty(ListWordingThatMatches($@"(?<![.""])\b({string.Join('|', Executors)})\b"));
         Assert.Empty(ListWordingThatMatches(@"\b(Explainer|SchemeRun)\b|\.Execute\("));
     }
 
@@ -83,11 +73,12 @@ public class CommandFolderTests
     private static IEnumerable<string> ListWordingThatMatches(string pattern) =>
         Files.Where(file => IsWording(file.Path) && Regex.IsMatch(file.Text, pattern)).Select(file => file.Path);
 
-    private static bool IsWording(string path) => ListFolders(path) is ["Reports", ..] or ["Commands", _, "Answer", ..];
+    private static bool IsWording(string path) => ListFolders(path) is ["Answers", ..] or ["Commands", _, "Answer", ..];
 
-    private static string? FindCommand(string path) => ListFolders(path) is ["Commands", var name, ..] ? name : null;
+    private static string? FindCommand(string path) =>
+        ListFolders(path) is ["Commands", not "Pipeline" and var name, ..] ? name : null;
 
-    private static string[] ListFolders(string path) => path.Split('/', '\\')[2..^1];
+    private static string[] ListFolders(string path) => path.Split('/')[..^1];
 
     private static string GetName(string path) => Path.GetFileNameWithoutExtension(path);
 }

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
-using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Scenarios.Keys;
+using TwoLayerChainSim.Scenarios.Migrating;
 using TwoLayerChainSim.Tests.Manual;
 
 namespace TwoLayerChainSim.Tests.Architecture;

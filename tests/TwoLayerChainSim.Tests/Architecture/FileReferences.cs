@@ -6,28 +6,25 @@ namespace TwoLayerChainSim.Tests.Architecture;
 /// <summary>Which source files of a project use what others declare, as the compiler saw it.</summary>
 internal static partial class FileReferences
 {
-    /// <param name="assembly">The compiled project.</param>
-    /// <param name="files">Its sources; what others declare is left out.</param>
-    /// <returns>The files that each file uses, without itself.</returns>
-    public static Dictionary<string, HashSet<string>> Of(string assembly, IEnumerable<(string Path, string Text)> files)
+    /// <summary>Returns each pair of different files of which the first uses the second.</summary>
+    /// <param name="folder">A project or a folder in it, such as <c>Model/Schemes</c>. Paths start there.</param>
+    public static (string User, string Used)[] Within(string folder)
     {
-        var sources = files.ToArray();
+        var root = $"src/TwoLayerChainSim.{folder}";
+        var assembly = Path.Combine(AppContext.BaseDirectory, $"TwoLayerChainSim.{folder.Split('/')[0]}.dll");
+        var sources = SourceTree.CSharpFiles(root).Select(file => (Path: file.Path[(root.Length + 1)..], file.Text));
         var declaredIn = sources
             .SelectMany(file => Declarations(file.Text).Select(name => (Name: name, file.Path)))
             .DistinctBy(type => type.Name)
             .ToDictionary(type => type.Name, type => type.Path);
-        var references = sources.ToDictionary(file => file.Path, _ => new HashSet<string>());
         using var module = ModuleDefinition.ReadModule(assembly);
-        foreach (var type in module.Types.Where(type => declaredIn.ContainsKey(NameOf(type))))
-        {
-            var file = declaredIn[NameOf(type)];
-            references[file].UnionWith(
-                Used(type).SelectMany(Parts).Select(NameOf).Where(declaredIn.ContainsKey)
-                    .Select(name => declaredIn[name]));
-            references[file].Remove(file);
-        }
-
-        return references;
+        var pairs =
+            from type in module.Types
+            where declaredIn.ContainsKey(NameOf(type))
+            from name in Used(type).SelectMany(Parts).Select(NameOf)
+            where declaredIn.ContainsKey(name)
+            select (User: declaredIn[NameOf(type)], Used: declaredIn[name]);
+        return [.. pairs.Where(pair => pair.User != pair.Used).Distinct()];
     }
 
     private static IEnumerable<string> Declarations(string text)
@@ -53,13 +50,9 @@ internal static partial class FileReferences
         .. type.Interfaces.Select(used => used.InterfaceType),
         .. type.CustomAttributes.Select(attribute => attribute.AttributeType),
         .. type.Fields.Select(field => field.FieldType),
-        .. type.Methods.Where(method => !IsKeptForCompiledPrograms(method)).SelectMany(Used),
+        .. type.Methods.SelectMany(Used),
         .. type.NestedTypes.SelectMany(Used),
     ];
-
-    /// <summary>Returns true for a hidden method that only forwards the calls of an earlier release.</summary>
-    private static bool IsKeptForCompiledPrograms(MethodDefinition method) =>
-        method.CustomAttributes.Any(attribute => attribute.AttributeType.Name == "EditorBrowsableAttribute");
 
     private static IEnumerable<TypeReference> Used(MethodDefinition method) =>
     [

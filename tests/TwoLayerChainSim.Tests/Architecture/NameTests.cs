@@ -7,10 +7,8 @@ namespace TwoLayerChainSim.Tests.Architecture;
 /// <summary>What can be selected is named in one place; everybody else finds it through its catalogue.</summary>
 public class NameTests
 {
-    private const string Schemes = "src/TwoLayerChainSim.Model/Schemes";
-
     /// <summary>Where all schemes meet: the catalogue and their settings.</summary>
-    private static readonly string[] MeetingPlaces = [$"{Schemes}/SchemeCatalog.cs", $"{Schemes}/SchemeOptions.cs"];
+    private static readonly string[] MeetingPlaces = ["SchemeCatalog.cs", "SchemeOptions.cs"];
 
     private static readonly (string Path, string Text)[] Sources = [.. SourceTree.CSharpFiles("src")];
 
@@ -22,13 +20,8 @@ public class NameTests
         .. ConsensusCatalog.Entries.Select(entry => entry.Name).Where(name => name != "pbft"),
     ];
 
-    /// <summary>Folders of schemes; the others hold what schemes share.</summary>
-    public static TheoryData<string> Folders =>
-    [
-        .. Directory.EnumerateDirectories(Path.Combine(SourceTree.Root, Schemes)).Select(path => Path.GetFileName(path))
-            .Where(folder => Sources.Any(file =>
-                file.Text.Contains($"namespace TwoLayerChainSim.Model.Schemes.{folder};", StringComparison.Ordinal))),
-    ];
+    /// <summary>The folders that hold what schemes share. Each other folder has a scheme.</summary>
+    private static readonly string[] SharedFolders = ["Learning", "World", "Episodes", "Chains"];
 
     [Theory]
     [MemberData(nameof(Names))]
@@ -44,16 +37,15 @@ public class NameTests
         Assert.True(files.Length == 1, string.Join('\n', files));
     }
 
-    [Theory]
-    [MemberData(nameof(Folders))]
-    public void No_scheme_is_used_by_another_scheme_or_by_shared_code(string folder)
+    [Fact]
+    public void No_scheme_is_used_by_another_scheme_or_by_shared_code()
     {
         var users =
-            from file in Sources
-            where file.Path.StartsWith(Schemes + '/', StringComparison.Ordinal) && !MeetingPlaces.Contains(file.Path)
-                && !file.Path.StartsWith($"{Schemes}/{folder}/", StringComparison.Ordinal)
-                && file.Text.Contains($"Schemes.{folder};", StringComparison.Ordinal)
-            select file.Path;
-        Assert.True(!users.Any(), string.Join('\n', users));
+            from use in FileReferences.Within("Model/Schemes")
+            let folder = use.Used.Split('/')[0]
+            where use.Used.Contains('/') && !SharedFolders.Contains(folder) && folder != use.User.Split('/')[0]
+            select use.User;
+
+        Assert.Equal(MeetingPlaces, users.Distinct().Order());
     }
 }

@@ -1,7 +1,7 @@
+using TwoLayerChainSim.Answers.Figures.Data;
 using TwoLayerChainSim.Cli.Hosting;
 using TwoLayerChainSim.Cli.Output;
-using TwoLayerChainSim.Experiments;
-using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Commands.Pipeline;
 
 namespace TwoLayerChainSim.Tests.Cli;
 

@@ -1,6 +1,6 @@
+using TwoLayerChainSim.Answers;
 using TwoLayerChainSim.Cli.Output;
-using TwoLayerChainSim.Experiments;
-using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Commands.Pipeline;
 
 namespace TwoLayerChainSim.Tests.Cli;
 

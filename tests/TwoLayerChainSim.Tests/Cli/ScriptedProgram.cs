@@ -1,9 +1,11 @@
 using System.Globalization;
 using TwoLayerChainSim.Cli.Hosting;
 using TwoLayerChainSim.Cli.Output;
-using TwoLayerChainSim.Experiments;
-using TwoLayerChainSim.Experiments.Measurements;
-using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Commands.Pipeline;
+using TwoLayerChainSim.Scenarios.Files.Inputs;
+using TwoLayerChainSim.Studies.Running;
+using TwoLayerChainSim.Studies.Storage;
+using TwoLayerChainSim.Studies.Tables;
 
 namespace TwoLayerChainSim.Tests.Cli;
 

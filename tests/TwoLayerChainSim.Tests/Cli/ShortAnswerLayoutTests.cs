@@ -1,7 +1,9 @@
 using System.Text.RegularExpressions;
+using TwoLayerChainSim.Answers;
+using TwoLayerChainSim.Answers.Findings;
+using TwoLayerChainSim.Answers.Findings.Caveats;
 using TwoLayerChainSim.Cli.Output;
-using TwoLayerChainSim.Experiments.Measurements;
-using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Studies.Tables;
 
 namespace TwoLayerChainSim.Tests.Cli;
 

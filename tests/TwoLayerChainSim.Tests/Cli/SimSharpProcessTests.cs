@@ -1,6 +1,6 @@
 using SimSharp;
 using TwoLayerChainSim.Engine;
-using TwoLayerChainSim.Engine.SimSharp;
+using TwoLayerChainSim.Engine.Events;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Tests.Model.Schemes;
 using SimSharpEnvironment = SimSharp.Simulation;

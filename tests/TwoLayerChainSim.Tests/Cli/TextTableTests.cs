@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using TwoLayerChainSim.Cli.Output;
-using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Studies.Tables;
 
 namespace TwoLayerChainSim.Tests.Cli;
 

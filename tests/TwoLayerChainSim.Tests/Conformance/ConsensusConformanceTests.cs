@@ -4,6 +4,7 @@ using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Committees;
 using TwoLayerChainSim.Model.Consensus.Committees.Checking;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Tests.Model.Consensus;
 
 namespace TwoLayerChainSim.Tests.Conformance;
 
@@ -65,7 +66,7 @@ public class ConsensusConformanceTests
     {
         var protocol = ConsensusCatalog.FindCommittee(name);
         var checkers = new ConsensusCheckers(4, protocol.Quorum(4), replica => replica > 1);
-        var committee = new Model.Consensus.TestCommittee(4)
+        var committee = new TestCommittee(4)
         {
             Observer = checkers,
             Protocol = protocol,

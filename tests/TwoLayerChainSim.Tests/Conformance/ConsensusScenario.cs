@@ -3,6 +3,7 @@ using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Committees;
 using TwoLayerChainSim.Model.Consensus.Committees.Checking;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour.Replicas;
 using TwoLayerChainSim.Model.Ledger;
 using TwoLayerChainSim.Tests.Model.Consensus;
 using TwoLayerChainSim.Tests.Support;

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>As published, the sites of two-layer exchange every update. Otherwise they exchange means.</summary>

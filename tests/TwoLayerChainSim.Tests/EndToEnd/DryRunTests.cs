@@ -1,7 +1,8 @@
-using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
-using TwoLayerChainSim.Experiments.Commands.Plan.Search;
-using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Commands.Plan.Questions;
+using TwoLayerChainSim.Commands.Plan.Search;
+using TwoLayerChainSim.Scenarios;
+using TwoLayerChainSim.Studies.Grids;
+using TwoLayerChainSim.Studies.Running;
 using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;

@@ -1,13 +1,15 @@
-using TwoLayerChainSim.Experiments;
-using TwoLayerChainSim.Experiments.Commands;
-using TwoLayerChainSim.Experiments.Commands.Compare;
-using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
-using TwoLayerChainSim.Experiments.Commands.Plan;
-using TwoLayerChainSim.Experiments.Commands.Stress;
-using TwoLayerChainSim.Experiments.Measurements;
-using TwoLayerChainSim.Experiments.Reports;
-using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Answers.Findings.Caveats;
+using TwoLayerChainSim.Commands;
+using TwoLayerChainSim.Commands.Compare;
+using TwoLayerChainSim.Commands.Compare.Studies;
+using TwoLayerChainSim.Commands.Pipeline;
+using TwoLayerChainSim.Commands.Plan;
+using TwoLayerChainSim.Commands.Stress;
+using TwoLayerChainSim.Scenarios;
+using TwoLayerChainSim.Scenarios.Options;
+using TwoLayerChainSim.Studies.Grids;
+using TwoLayerChainSim.Studies.Running;
+using TwoLayerChainSim.Studies.Storage;
 using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;

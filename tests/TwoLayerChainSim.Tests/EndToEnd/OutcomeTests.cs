@@ -1,9 +1,9 @@
 using TwoLayerChainSim.Cli.Hosting;
 using TwoLayerChainSim.Cli.Output;
-using TwoLayerChainSim.Experiments;
-using TwoLayerChainSim.Experiments.Commands.Run;
-using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Commands.Pipeline;
+using TwoLayerChainSim.Commands.Run;
+using TwoLayerChainSim.Scenarios;
+using TwoLayerChainSim.Studies.Running;
 using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;

@@ -3,8 +3,9 @@ using System.Text;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
-using TwoLayerChainSim.Experiments.Reports;
-using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Answers.Explaining;
+using TwoLayerChainSim.Answers.Page;
+using TwoLayerChainSim.Studies.Explaining;
 using TwoLayerChainSim.Tests.Cli;
 using TwoLayerChainSim.Tests.Model.Schemes;
 

@@ -2,7 +2,7 @@ using System.CommandLine.Parsing;
 using TwoLayerChainSim.Cli;
 using TwoLayerChainSim.Cli.Commands;
 using TwoLayerChainSim.Cli.Output;
-using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Scenarios.Keys;
 using TwoLayerChainSim.Tests.Architecture;
 using TwoLayerChainSim.Tests.Cli;
 

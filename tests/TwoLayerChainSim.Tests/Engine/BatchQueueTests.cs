@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using TwoLayerChainSim.Engine;
+using TwoLayerChainSim.Engine.Resources;
 using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Engine;

@@ -1,5 +1,5 @@
 using TwoLayerChainSim.Engine;
-using TwoLayerChainSim.Engine.SimSharp;
+using TwoLayerChainSim.Engine.Events;
 
 namespace TwoLayerChainSim.Tests.Engine;
 

@@ -1,4 +1,4 @@
-using TwoLayerChainSim.Engine;
+using TwoLayerChainSim.Engine.Numerics;
 
 namespace TwoLayerChainSim.Tests.Engine;
 

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Engine;
+using TwoLayerChainSim.Engine.Processes;
 
 namespace TwoLayerChainSim.Tests.Engine;
 

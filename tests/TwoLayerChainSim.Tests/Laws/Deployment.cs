@@ -1,5 +1,5 @@
+using TwoLayerChainSim.Answers.Figures.Data;
 using TwoLayerChainSim.Engine;
-using TwoLayerChainSim.Experiments.Reports.Figures;
 using TwoLayerChainSim.Tests.Cli;
 using TwoLayerChainSim.Tests.EndToEnd;
 

@@ -1,6 +1,7 @@
-using TwoLayerChainSim.Experiments;
-using TwoLayerChainSim.Experiments.Reports;
-using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Answers.Page;
+using TwoLayerChainSim.Commands.Pipeline;
+using TwoLayerChainSim.Studies.Grids;
+using TwoLayerChainSim.Studies.Running;
 
 namespace TwoLayerChainSim.Tests.Laws;
 

@@ -1,4 +1,4 @@
-using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Scenarios.Keys;
 using static TwoLayerChainSim.Tests.Manual.ReferencePage;
 
 namespace TwoLayerChainSim.Tests.Manual;

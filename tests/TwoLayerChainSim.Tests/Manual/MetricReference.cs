@@ -1,7 +1,9 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.Episodes;
+using TwoLayerChainSim.Model.Schemes.Episodes.Privacy;
+using TwoLayerChainSim.Studies.Measurements;
 using static TwoLayerChainSim.Tests.Manual.ReferencePage;
 
 namespace TwoLayerChainSim.Tests.Manual;

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 using TwoLayerChainSim.Tests.Architecture;
 using TwoLayerChainSim.Tests.Cli;
 using TwoLayerChainSim.Tests.EndToEnd;
-using TwoLayerChainSim.Tests.Experiments.Studies.Programs;
+using TwoLayerChainSim.Tests.EndToEnd.Programs;
 using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Manual;

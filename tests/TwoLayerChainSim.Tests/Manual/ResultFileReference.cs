@@ -1,7 +1,8 @@
 using System.Text;
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Studies.Storage;
+using TwoLayerChainSim.Studies.Tables;
 using static TwoLayerChainSim.Tests.Manual.ReferencePage;
 
 namespace TwoLayerChainSim.Tests.Manual;

@@ -1,6 +1,8 @@
-using TwoLayerChainSim.Experiments.Commands.Run;
-using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Commands.Run;
+using TwoLayerChainSim.Scenarios.Files.Inputs;
+using TwoLayerChainSim.Scenarios.Keys;
+using TwoLayerChainSim.Studies.Running;
+using TwoLayerChainSim.Studies.Warnings;
 using TwoLayerChainSim.Tests.Model.Schemes;
 using TwoLayerChainSim.Tests.Simulation;
 

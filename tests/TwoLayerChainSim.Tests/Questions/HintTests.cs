@@ -1,6 +1,8 @@
 using System.Text.RegularExpressions;
 using TwoLayerChainSim.Cli;
-using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Cli.Hints;
+using TwoLayerChainSim.Scenarios.Keys;
+using TwoLayerChainSim.Scenarios.Words;
 using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;

@@ -1,6 +1,8 @@
-using TwoLayerChainSim.Experiments.Commands;
-using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Commands;
+using TwoLayerChainSim.Scenarios;
+using TwoLayerChainSim.Scenarios.Options;
+using TwoLayerChainSim.Scenarios.Settings;
+using TwoLayerChainSim.Studies.Grids;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 

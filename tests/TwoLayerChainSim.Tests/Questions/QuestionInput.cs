@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Tests.Simulation;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;

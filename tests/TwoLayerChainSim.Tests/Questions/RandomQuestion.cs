@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using TwoLayerChainSim.Engine;
-using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Scenario.Environments;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Scenarios;
+using TwoLayerChainSim.Scenarios.Environments;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using TwoLayerChainSim.Experiments.Reports.Figures;
+using TwoLayerChainSim.Answers.Figures.Data;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using TwoLayerChainSim.Experiments.Scenario.Environments;
+using TwoLayerChainSim.Scenarios.Environments;
 using TwoLayerChainSim.Tests.Architecture;
 using TwoLayerChainSim.Tests.Cli;
 

@@ -1,6 +1,6 @@
-using TwoLayerChainSim.Experiments.Reports.Figures;
-using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Answers.Figures.Data;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Scenarios;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 

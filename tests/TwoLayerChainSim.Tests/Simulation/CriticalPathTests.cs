@@ -1,5 +1,7 @@
 using TwoLayerChainSim.Engine;
-using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Engine.Causes;
+using TwoLayerChainSim.Studies.Explaining;
+using TwoLayerChainSim.Studies.Running;
 using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Simulation;

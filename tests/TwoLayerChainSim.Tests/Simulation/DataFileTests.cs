@@ -2,8 +2,8 @@ using System.Buffers.Binary;
 using System.Collections.Immutable;
 using System.Runtime.InteropServices;
 using TwoLayerChainSim.Engine;
-using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Scenarios.Files.Inputs;
 using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Simulation;

@@ -1,6 +1,6 @@
-using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Scenario.Environments;
-using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Scenarios;
+using TwoLayerChainSim.Scenarios.Environments;
+using TwoLayerChainSim.Studies.Running;
 using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Simulation;

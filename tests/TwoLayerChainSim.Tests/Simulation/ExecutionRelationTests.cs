@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using TwoLayerChainSim.Engine;
-using TwoLayerChainSim.Engine.SimSharp;
+using TwoLayerChainSim.Engine.Events;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Tests.Engine;
 using TwoLayerChainSim.Tests.Model.Schemes;

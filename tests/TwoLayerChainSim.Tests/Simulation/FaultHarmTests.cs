@@ -1,5 +1,5 @@
 using TwoLayerChainSim.Engine;
-using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.Chains;
 using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Simulation;

@@ -1,9 +1,11 @@
 using System.Collections.Immutable;
 using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.Consensus;
+using TwoLayerChainSim.Model.Consensus.Committees;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Ledger;
-using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.Chains;
+using TwoLayerChainSim.Tests.Model.Consensus;
 using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Simulation;
@@ -130,11 +132,11 @@ public class FaultRelationTests
             var schedule = new FaultSchedule(
                 FaultPlan.Of(fault), 4, [.. Enumerable.Range(0, 16).Select(i => (long)i)], world.Streams);
             var members = Enumerable.Range(0, 4)
-                .Select(node => new TwoLayerChainSim.Model.Consensus.Committees.CommitteeMember(
-                    node, new Model.Consensus.HonestApplication()))
+                .Select(node => new CommitteeMember(
+                    node, new HonestApplication()))
                 .ToArray();
             var wiring =
-                new TwoLayerChainSim.Model.Consensus.Committees.CommitteeWiring(members, null!, new KeyRing(1));
+                new CommitteeWiring(members, null!, new KeyRing(1));
             var hit =
                 schedule.Apply(wiring, new("gmuc", ChainLayers.Global, 1, SimTime.Zero, SimTime.Zero, SimTime.Zero));
             Assert.All([0, 1, 3], replica => Assert.Same(members[replica], hit.Members[replica]));

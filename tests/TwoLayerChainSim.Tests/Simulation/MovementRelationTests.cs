@@ -1,7 +1,7 @@
 using TwoLayerChainSim.Engine;
-using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Model.Incentives;
-using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.Chains;
+using TwoLayerChainSim.Studies.Measurements;
 using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Simulation;

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Model.World.Geometry;
 using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Simulation;

@@ -1,5 +1,5 @@
 using TwoLayerChainSim.Engine;
-using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Studies.Explaining;
 using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Simulation;

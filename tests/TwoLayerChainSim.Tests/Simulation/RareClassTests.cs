@@ -1,9 +1,12 @@
+using TwoLayerChainSim.Commands;
 using TwoLayerChainSim.Engine;
-using TwoLayerChainSim.Experiments.Commands;
-using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies;
-using TwoLayerChainSim.Tests.Experiments.Scenario;
+using TwoLayerChainSim.Scenarios;
+using TwoLayerChainSim.Scenarios.Files.Inputs;
+using TwoLayerChainSim.Scenarios.Options;
+using TwoLayerChainSim.Studies.Grids;
+using TwoLayerChainSim.Studies.Running;
 using TwoLayerChainSim.Tests.Model.Schemes;
+using TwoLayerChainSim.Tests.Scenarios.Files.Training;
 
 namespace TwoLayerChainSim.Tests.Simulation;
 

@@ -1,8 +1,10 @@
 using System.Collections.Immutable;
 using TwoLayerChainSim.Engine;
-using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Engine.Causes;
+using TwoLayerChainSim.Engine.Events;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Scenarios;
+using TwoLayerChainSim.Studies.Running;
 
 namespace TwoLayerChainSim.Tests.Simulation;
 

@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using TwoLayerChainSim.Engine;
-using TwoLayerChainSim.Experiments.Scenario.Environments;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Scenarios.Environments;
 using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Simulation;

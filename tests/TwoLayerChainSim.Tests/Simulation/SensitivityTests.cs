@@ -1,4 +1,4 @@
-using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Scenarios.Keys;
 using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Simulation;

@@ -1,4 +1,4 @@
-using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Scenarios.Keys;
 
 namespace TwoLayerChainSim.Tests.Simulation;
 

@@ -1,8 +1,9 @@
 using System.Globalization;
 using TwoLayerChainSim.Engine;
-using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Scenarios;
+using TwoLayerChainSim.Scenarios.Keys;
 using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Simulation;

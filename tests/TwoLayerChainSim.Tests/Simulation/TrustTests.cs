@@ -1,4 +1,5 @@
-using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Scenarios;
+using TwoLayerChainSim.Scenarios.Settings;
 using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Simulation;

@@ -1,11 +1,15 @@
+using TwoLayerChainSim.Commands;
 using TwoLayerChainSim.Engine;
-using TwoLayerChainSim.Experiments.Commands;
-using TwoLayerChainSim.Experiments.Measurements;
-using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Learning.Networks;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Scenarios;
+using TwoLayerChainSim.Scenarios.Files.Inputs;
+using TwoLayerChainSim.Scenarios.Options;
+using TwoLayerChainSim.Studies.Grids;
+using TwoLayerChainSim.Studies.Running;
+using TwoLayerChainSim.Studies.Statistics;
 using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Simulation;

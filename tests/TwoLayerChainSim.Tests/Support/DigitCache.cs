@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
-using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Scenarios.Files.Inputs;
 
 namespace TwoLayerChainSim.Tests.Support;
 

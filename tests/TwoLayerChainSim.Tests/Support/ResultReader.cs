@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
-using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Studies.Storage;
+using TwoLayerChainSim.Studies.Storage.Disk;
 
 namespace TwoLayerChainSim.Tests.Support;
 

@@ -1,11 +1,12 @@
+using TwoLayerChainSim.Commands.Swarm;
 using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Committees;
 using TwoLayerChainSim.Model.Consensus.Committees.Checking;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour.Replicas;
 using TwoLayerChainSim.Model.Ledger;
-using TwoLayerChainSim.Model.Schemes;
-using TwoLayerChainSim.Swarm;
+using TwoLayerChainSim.Model.Schemes.Chains;
 using TwoLayerChainSim.Tests.Model.Consensus;
 
 namespace TwoLayerChainSim.Tests.Zoo;

@@ -1,4 +1,4 @@
-using TwoLayerChainSim.Swarm;
+using TwoLayerChainSim.Commands.Swarm;
 
 namespace TwoLayerChainSim.Tests.Zoo;
 

@@ -1,6 +1,6 @@
-using TwoLayerChainSim.Engine;
+using TwoLayerChainSim.Commands.Swarm;
+using TwoLayerChainSim.Engine.Randomness;
 using TwoLayerChainSim.Model.Consensus;
-using TwoLayerChainSim.Swarm;
 
 namespace TwoLayerChainSim.Tests.Zoo;
 

@@ -1,6 +1,6 @@
+using TwoLayerChainSim.Commands.Swarm;
 using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Ledger;
-using TwoLayerChainSim.Swarm;
 
 namespace TwoLayerChainSim.Tests.Zoo;
 

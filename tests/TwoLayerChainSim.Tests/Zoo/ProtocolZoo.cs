@@ -1,6 +1,6 @@
+using TwoLayerChainSim.Commands.Swarm;
 using TwoLayerChainSim.Model.Consensus;
-using TwoLayerChainSim.Model.Consensus.Misbehaviour;
-using TwoLayerChainSim.Swarm;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour.Replicas;
 
 namespace TwoLayerChainSim.Tests.Zoo;
 

@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using System.Globalization;
 using System.Text;
-using TwoLayerChainSim.Swarm;
-using TwoLayerChainSim.Swarm.Shrinking;
+using TwoLayerChainSim.Commands.Swarm;
+using TwoLayerChainSim.Commands.Swarm.Shrinking;
 using TwoLayerChainSim.Tests.Architecture;
 using TwoLayerChainSim.Tests.Support;
 

@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Engine.Settings;
+
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 /// <summary>The way in which attackers are spread over the network.</summary>

@@ -1,4 +1,6 @@
+using TwoLayerChainSim.Engine.Randomness;
 using TwoLayerChainSim.Model.Consensus.Committees;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour.Replicas;
 
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 

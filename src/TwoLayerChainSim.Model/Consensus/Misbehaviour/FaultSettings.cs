@@ -1,3 +1,6 @@
+using TwoLayerChainSim.Engine.Numerics;
+using TwoLayerChainSim.Engine.Settings;
+
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 /// <summary>One fault of a scenario: its kind, victims, time and strength.</summary>

@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Engine.Numerics;
+
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 /// <summary>The attacks of devices that want the pay without training (Lin et al. 2019, Fraboni et al. 2021).</summary>

@@ -1,5 +1,6 @@
 using System.Numerics.Tensors;
 using MathNet.Numerics.Distributions;
+using TwoLayerChainSim.Engine.Numerics;
 
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 

@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Engine.Numerics;
+
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 /// <summary>

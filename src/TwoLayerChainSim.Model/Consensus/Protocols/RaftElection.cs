@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Engine.Randomness;
+
 namespace TwoLayerChainSim.Model.Consensus.Protocols;
 
 /// <content>

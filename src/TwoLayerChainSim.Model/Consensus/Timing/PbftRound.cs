@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Incentives.PbftTiming;
+namespace TwoLayerChainSim.Model.Consensus.Timing;
 
 /// <summary>
 /// A message-by-message timing model of one fault-free PBFT round among the blockchain nodes of Hu et al. 2021 (Sec.

@@ -1,4 +1,6 @@
-namespace TwoLayerChainSim.Model.Incentives.PbftTiming;
+using TwoLayerChainSim.Engine.Settings;
+
+namespace TwoLayerChainSim.Model.Consensus.Timing;
 
 /// <summary>The hardware that the replicas of the PBFT timing model share.</summary>
 internal enum PbftTimingMode

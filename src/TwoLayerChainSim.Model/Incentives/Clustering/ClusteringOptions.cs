@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Engine.Settings;
+
 namespace TwoLayerChainSim.Model.Incentives.Clustering;
 
 /// <summary>The feature space in which k-means clusters the devices.</summary>

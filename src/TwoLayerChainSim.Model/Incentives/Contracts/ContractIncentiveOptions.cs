@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Engine.Settings;
 using TwoLayerChainSim.Model.Incentives.Clustering;
 
 namespace TwoLayerChainSim.Model.Incentives.Contracts;

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Engine.Settings;
 using static System.FormattableString;
 
 namespace TwoLayerChainSim.Model.Incentives.Contracts;

@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Engine.Settings;
+
 #pragma warning disable CS1591 // Settings need no XML comment, because their attributes describe them.
 
 namespace TwoLayerChainSim.Model.Incentives.Payments;

@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Engine.Settings;
+
 namespace TwoLayerChainSim.Model.Incentives.Shapley;
 
 /// <summary>The way in which a set of clients is valued: by how close its training work comes to a target.</summary>

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Engine.Settings;
 using TwoLayerChainSim.Model.Incentives.Shapley;
 
 namespace TwoLayerChainSim.Model.Incentives.Stackelberg;

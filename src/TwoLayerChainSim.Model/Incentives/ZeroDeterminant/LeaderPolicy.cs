@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Engine.Settings;
+
 #pragma warning disable CS1591 // Attributes say what choices and settings are.
 
 namespace TwoLayerChainSim.Model.Incentives.ZeroDeterminant;

@@ -1,4 +1,5 @@
 using System.Numerics.Tensors;
+using TwoLayerChainSim.Engine.Numerics;
 
 namespace TwoLayerChainSim.Model.Learning.Aggregation;
 

@@ -1,4 +1,5 @@
 using MathNet.Numerics.Statistics;
+using TwoLayerChainSim.Engine.Numerics;
 
 namespace TwoLayerChainSim.Model.Learning.Aggregation;
 

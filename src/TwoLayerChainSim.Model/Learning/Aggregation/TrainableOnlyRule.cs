@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Model.Learning.Training;
+
 namespace TwoLayerChainSim.Model.Learning.Aggregation;
 
 /// <summary>

@@ -1,4 +1,6 @@
 using System.Numerics;
+using TwoLayerChainSim.Engine.Numerics;
+using TwoLayerChainSim.Engine.Settings;
 
 namespace TwoLayerChainSim.Model.Learning.Compression;
 

@@ -1,7 +1,8 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
+using TwoLayerChainSim.Engine.Numerics;
 
-namespace TwoLayerChainSim.Model.Learning;
+namespace TwoLayerChainSim.Model.Learning.Data;
 
 /// <summary>
 /// A data set extended for the backdoor attack (Gu et al. 2017). The attack teaches a model to assign a target label to

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Learning;
+namespace TwoLayerChainSim.Model.Learning.Data;
 
 /// <summary>
 /// The error for an unusable data file. Its message tells the user the file, the position, the value found and the

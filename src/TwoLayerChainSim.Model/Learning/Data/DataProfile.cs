@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Learning;
+namespace TwoLayerChainSim.Model.Learning.Data;
 
 /// <summary>The classes and sizes of a data set from any source, without its samples.</summary>
 internal sealed record DataProfile

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using TwoLayerChainSim.Model.Learning.Data;
 
 namespace TwoLayerChainSim.Model.Learning;
 

@@ -1,4 +1,6 @@
-namespace TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Engine.Numerics;
+
+namespace TwoLayerChainSim.Model.Learning.Data;
 
 /// <summary>One input of a table's model: a standardised number, or 1 if a column has a category.</summary>
 /// <param name="Category">Empty for a number.</param>

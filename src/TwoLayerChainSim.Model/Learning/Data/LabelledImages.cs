@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
 using System.Runtime.Intrinsics.X86;
+using TwoLayerChainSim.Model.Learning.Data;
 
 namespace TwoLayerChainSim.Model.Learning;
 

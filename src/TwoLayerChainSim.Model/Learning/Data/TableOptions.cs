@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Engine.Settings;
+
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>The roles of the columns of a user's table.</summary>

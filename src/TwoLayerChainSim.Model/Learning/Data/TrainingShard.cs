@@ -1,4 +1,7 @@
-namespace TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Engine.Randomness;
+using TwoLayerChainSim.Model.Learning.Training;
+
+namespace TwoLayerChainSim.Model.Learning.Data;
 
 /// <summary>
 /// The part of a data set that one device or MEC node trains on, with the labels to learn. An honest device has the

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Learning;
+namespace TwoLayerChainSim.Model.Learning.Data;
 
 /// <summary>Uniform single-precision draws.</summary>
 internal static class UniformDraws

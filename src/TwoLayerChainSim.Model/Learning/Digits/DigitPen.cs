@@ -2,7 +2,7 @@ using System.Numerics;
 using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
 
-namespace TwoLayerChainSim.Model.Learning;
+namespace TwoLayerChainSim.Model.Learning.Digits;
 
 /// <summary>A pen that draws anti-aliased curves on a square greyscale canvas: 0 is paper, 1 is full ink.</summary>
 /// <param name="size">The side of the canvas in pixels.</param>

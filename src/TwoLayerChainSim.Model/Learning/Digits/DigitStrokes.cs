@@ -1,6 +1,6 @@
 using System.Numerics;
 
-namespace TwoLayerChainSim.Model.Learning;
+namespace TwoLayerChainSim.Model.Learning.Digits;
 
 /// <summary>
 /// The pen strokes of the ten digits, in a few handwriting styles each. A style is one string of strokes separated by

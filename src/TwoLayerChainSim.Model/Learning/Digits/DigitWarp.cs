@@ -1,6 +1,7 @@
 using System.Numerics;
+using TwoLayerChainSim.Model.Learning.Data;
 
-namespace TwoLayerChainSim.Model.Learning;
+namespace TwoLayerChainSim.Model.Learning.Digits;
 
 /// <summary>
 /// A random distortion that imitates handwriting: an elastic deformation of the unit square (a smooth displacement

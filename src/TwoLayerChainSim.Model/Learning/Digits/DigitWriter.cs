@@ -1,7 +1,8 @@
 using System.Numerics;
 using System.Runtime.CompilerServices;
+using TwoLayerChainSim.Model.Learning.Data;
 
-namespace TwoLayerChainSim.Model.Learning;
+namespace TwoLayerChainSim.Model.Learning.Digits;
 
 /// <summary>A renderer of synthetic handwritten digits, with random style, distortion, pen width and noise.</summary>
 /// <param name="size">The side of an image in pixels.</param>

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace TwoLayerChainSim.Model.Learning;
+namespace TwoLayerChainSim.Model.Learning.Digits;
 
 /// <summary>
 /// A generator of synthetic handwritten digits of 28 x 28 pixels, a substitute for MNIST that needs no download.

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace TwoLayerChainSim.Model.Learning;
+namespace TwoLayerChainSim.Model.Learning.Networks;
 
 /// <summary>Numbers that begin at a cache line, so that no vector load spans two lines.</summary>
 internal sealed class AlignedBuffer

@@ -1,6 +1,6 @@
 using System.Numerics.Tensors;
 
-namespace TwoLayerChainSim.Model.Learning;
+namespace TwoLayerChainSim.Model.Learning.Networks;
 
 /// <summary>
 /// The geometry of a convolution over square images with interleaved channels. It unfolds images into patches (im2col),

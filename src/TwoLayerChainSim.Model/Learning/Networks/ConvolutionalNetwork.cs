@@ -1,4 +1,6 @@
-namespace TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Learning.Data;
+
+namespace TwoLayerChainSim.Model.Learning.Networks;
 
 /// <summary>
 /// A small convolutional network: two ReLU convolutions (8 filters of 5 × 5, then 16 of 3 × 3, both with stride 2

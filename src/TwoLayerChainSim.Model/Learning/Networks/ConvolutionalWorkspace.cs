@@ -1,6 +1,6 @@
 using System.Numerics.Tensors;
 
-namespace TwoLayerChainSim.Model.Learning;
+namespace TwoLayerChainSim.Model.Learning.Networks;
 
 /// <summary>
 /// The forward and backward passes of a <see cref="ConvolutionalNetwork"/>, with their buffers. The dense layers after

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Learning;
+namespace TwoLayerChainSim.Model.Learning.Networks;
 
 /// <summary>
 /// Fully connected network with ReLU between the layers and softmax cross-entropy at the end. Without a hidden layer it

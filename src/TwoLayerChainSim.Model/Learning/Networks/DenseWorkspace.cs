@@ -1,8 +1,9 @@
 using System.Numerics.Tensors;
 using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
+using TwoLayerChainSim.Engine.Numerics;
 
-namespace TwoLayerChainSim.Model.Learning;
+namespace TwoLayerChainSim.Model.Learning.Networks;
 
 /// <summary>
 /// The forward and backward passes of a <see cref="DenseNetwork"/> over a batch, with their buffers. Results have the

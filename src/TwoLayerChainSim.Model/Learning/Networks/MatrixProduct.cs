@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
 using System.Runtime.Intrinsics.X86;
 
-namespace TwoLayerChainSim.Model.Learning;
+namespace TwoLayerChainSim.Model.Learning.Networks;
 
 /// <summary>
 /// Dense products C = bias + A·B of row-major matrices. Each element of C is one chain of fused multiply-adds in the

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Learning;
+namespace TwoLayerChainSim.Model.Learning.Networks;
 
 /// <summary>A model size that is used only for timing, without a trainable model behind it.</summary>
 /// <param name="ParameterCount">Number of parameters.</param>

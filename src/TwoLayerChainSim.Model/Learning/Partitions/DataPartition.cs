@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Learning;
+namespace TwoLayerChainSim.Model.Learning.Partitions;
 
 /// <summary>The division of a training set among devices and validation sets. No sample is used twice.</summary>
 /// <param name="Devices">Sample indices of each device, at least one per device.</param>

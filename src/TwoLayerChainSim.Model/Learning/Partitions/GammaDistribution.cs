@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Learning;
+namespace TwoLayerChainSim.Model.Learning.Partitions;
 
 /// <summary>Gamma variates with scale 1 (Marsaglia and Tsang, ACM TOMS 26(3), 2000).</summary>
 internal static class GammaDistribution

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Learning;
+namespace TwoLayerChainSim.Model.Learning.Partitions;
 
 /// <summary>
 /// The identically distributed (IID) partition: each device gets a random subset of the training set. Sizes differ by

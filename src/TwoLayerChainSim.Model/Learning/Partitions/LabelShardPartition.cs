@@ -1,3 +1,6 @@
+using TwoLayerChainSim.Engine.Settings;
+using TwoLayerChainSim.Model.Learning.Partitions;
+
 #pragma warning disable CS1591 // The Choice and Setting attributes document the members.
 
 namespace TwoLayerChainSim.Model.Learning;

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Learning;
+namespace TwoLayerChainSim.Model.Learning.Partitions;
 
 /// <summary>
 /// The partition in which each device holds the samples of one owner, such as a writer in LEAF's FEMNIST (Caldas et al.

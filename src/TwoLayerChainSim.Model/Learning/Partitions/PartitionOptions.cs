@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Learning;
+namespace TwoLayerChainSim.Model.Learning.Partitions;
 
 /// <summary>The amounts of training data for devices and validation sets.</summary>
 internal sealed record PartitionOptions

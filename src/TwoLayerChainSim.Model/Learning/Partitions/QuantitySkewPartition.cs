@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Engine.Settings;
+
 #pragma warning disable CS1591 // The Choice and Setting attributes document the members.
 
 namespace TwoLayerChainSim.Model.Learning;

@@ -1,4 +1,5 @@
 using MathNet.Numerics.RootFinding;
+using TwoLayerChainSim.Engine.Settings;
 
 namespace TwoLayerChainSim.Model.Learning.Privacy;
 

@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Engine.Settings;
+
 namespace TwoLayerChainSim.Model.Learning.Quality;
 
 /// <summary>The method that validates a model update before it is aggregated or enters a block.</summary>

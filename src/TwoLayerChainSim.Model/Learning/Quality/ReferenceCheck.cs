@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Engine.Numerics;
 using TwoLayerChainSim.Model.Learning.Aggregation;
 
 namespace TwoLayerChainSim.Model.Learning.Quality;

@@ -1,4 +1,5 @@
 using System.Numerics.Tensors;
+using TwoLayerChainSim.Engine.Numerics;
 using TwoLayerChainSim.Model.Learning.Aggregation;
 
 namespace TwoLayerChainSim.Model.Learning.Quality;

@@ -1,4 +1,6 @@
-namespace TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Learning.Data;
+
+namespace TwoLayerChainSim.Model.Learning.Training;
 
 /// <summary>The class correction: a change of training in favour of the rare classes of a table.</summary>
 /// <param name="Strength">From 0 for none to 1 for a model that treats all classes as equally common.</param>

@@ -1,4 +1,7 @@
-namespace TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Engine.Randomness;
+using TwoLayerChainSim.Model.Learning.Data;
+
+namespace TwoLayerChainSim.Model.Learning.Training;
 
 /// <summary>The imbalances between each two classes on the devices that train one model.</summary>
 /// <remarks>

@@ -1,7 +1,10 @@
 using System.Numerics.Tensors;
+using TwoLayerChainSim.Engine.Numerics;
+using TwoLayerChainSim.Model.Learning.Data;
+using TwoLayerChainSim.Model.Learning.Networks;
 using TwoLayerChainSim.Model.Learning.Privacy;
 
-namespace TwoLayerChainSim.Model.Learning;
+namespace TwoLayerChainSim.Model.Learning.Training;
 
 /// <summary>The noisy gradient of one step of DP-SGD (Abadi et al. 2016). It is not thread-safe.</summary>
 internal sealed class DpSgdGradient(IModel model)

@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Model.Learning.Data;
+
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>
@@ -113,7 +115,7 @@ public readonly record struct EvaluationResult(double Accuracy, double MeanLoss)
 
     internal static EvaluationResult FromScore(BatchScore score, int count)
     {
-        Engine.Require.That(count >= 1, "an evaluation needs at least one image");
+        Require.That(count >= 1, "an evaluation needs at least one image");
         return new EvaluationResult((double)score.Correct / count, score.LossSum / count);
     }
 }

@@ -1,4 +1,6 @@
-namespace TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Learning.Data;
+
+namespace TwoLayerChainSim.Model.Learning.Training;
 
 /// <summary>Trains and scores the models of a learning task, with the built-in training or a user's program.</summary>
 internal interface ITrainer

@@ -1,7 +1,9 @@
 using System.Numerics.Tensors;
+using TwoLayerChainSim.Model.Learning.Data;
+using TwoLayerChainSim.Model.Learning.Networks;
 using TwoLayerChainSim.Model.Learning.Privacy;
 
-namespace TwoLayerChainSim.Model.Learning;
+namespace TwoLayerChainSim.Model.Learning.Training;
 
 /// <summary>
 /// Local training of one device at a time by mini-batch stochastic gradient descent. It reuses its buffers and is not

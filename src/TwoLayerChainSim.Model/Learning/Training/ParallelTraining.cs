@@ -1,6 +1,8 @@
 using System.Collections.Concurrent;
+using TwoLayerChainSim.Model.Learning.Data;
 using TwoLayerChainSim.Model.Learning.Privacy;
-namespace TwoLayerChainSim.Model.Learning;
+
+namespace TwoLayerChainSim.Model.Learning.Training;
 
 /// <summary>
 /// Parallel training of the devices of an episode. Each device has its own random stream and output buffer, so results

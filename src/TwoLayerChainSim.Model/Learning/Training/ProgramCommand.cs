@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Model.Learning.Training;
+
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>The command line of a user's program that trains and scores models.</summary>

@@ -1,6 +1,6 @@
 using TwoLayerChainSim.Model.Learning.Aggregation;
 
-namespace TwoLayerChainSim.Model.Learning;
+namespace TwoLayerChainSim.Model.Learning.Training;
 
 /// <summary>
 /// The division of a model's parameters into trainable ones and <em>statistics</em>, such as the running mean and

@@ -1,3 +1,6 @@
+using TwoLayerChainSim.Engine.Settings;
+using TwoLayerChainSim.Model.Learning.Training;
+
 namespace TwoLayerChainSim.Model.Learning;
 
 /// <summary>Settings of a device's local training, by stochastic gradient descent with mini-batches.</summary>

@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Engine.Settings;
+
 namespace TwoLayerChainSim.Model.Schemes.BladeFl;
 
 /// <summary>The settings of BLADE-FL (Ma et al. 2022), in which every client (device) both trains and mines.</summary>

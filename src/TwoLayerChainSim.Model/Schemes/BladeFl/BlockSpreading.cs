@@ -1,3 +1,6 @@
+using TwoLayerChainSim.Model.Schemes.Episodes;
+using TwoLayerChainSim.Model.Schemes.Episodes.Delivery;
+
 namespace TwoLayerChainSim.Model.Schemes.BladeFl;
 
 /// <summary>The way of an episode's mined blocks among the clients whose sites run when a block is found.</summary>

@@ -1,6 +1,8 @@
 using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Incentives.Payments;
 using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Model.Schemes.Episodes;
+using TwoLayerChainSim.Model.Schemes.World.Devices;
 
 namespace TwoLayerChainSim.Model.Schemes.BladeFl;
 

@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Engine.Settings;
+
 namespace TwoLayerChainSim.Model.Schemes.BlockFl;
 
 /// <summary>The data from which a device of BlockFL gets the next global model.</summary>

@@ -1,7 +1,7 @@
 using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Ledger;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Chains;
 
 /// <summary>
 /// The application (the source and validator of proposals) of a replica that has computed the next block itself. It
@@ -51,7 +51,7 @@ internal static class BlockProposals
             return proposal;
         }
 
-        var later = block.Header.Time + new Engine.SimDuration(VariantNanoseconds);
+        var later = block.Header.Time + new SimDuration(VariantNanoseconds);
         var variant = block with { Header = block.Header with { Time = later } };
         return proposal with { Value = variant.Digest, Content = variant };
     }

@@ -1,7 +1,9 @@
+using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Committees;
 using TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Model.World.Transfers;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Chains;
 
 /// <summary>
 /// A transport that carries a committee's consensus messages over the backbone, one copy per receiver.
@@ -70,7 +72,7 @@ internal class BackboneTransport(BackboneNetwork backbone, ImmutableArray<int> n
     {
         var copy = new CopyInTransit(transmission.From, to, transmission.SizeBits, sink, _inTransit)
         {
-            IsDecision = transmission.Kind == Consensus.MessageKind.Decision,
+            IsDecision = transmission.Kind == MessageKind.Decision,
         };
         _inTransit.Add(copy);
         return copy;

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Chains;
 
 /// <summary>
 /// The first-in, first-out queue of a <see cref="ModelChain"/>, which it cuts into blocks as Hyperledger Fabric's

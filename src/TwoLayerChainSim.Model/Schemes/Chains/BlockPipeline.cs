@@ -1,6 +1,6 @@
 using TwoLayerChainSim.Model.Consensus.Committees;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Chains;
 
 /// <summary>
 /// Feeds a chain's blocks to a chained (pipelined) consensus protocol such as chained HotStuff. Such a protocol decides

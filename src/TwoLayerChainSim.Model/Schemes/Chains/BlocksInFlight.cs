@@ -1,7 +1,7 @@
 using TwoLayerChainSim.Model.Consensus.Committees;
 using TwoLayerChainSim.Model.Ledger;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Chains;
 
 /// <summary>The window of blocks that a chain has proposed but not yet appended, and the chain's busy time.</summary>
 /// <remarks>

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Chains;
 
 /// <summary>The search for the busiest link or port among those that carry a chain's blocks and relays.</summary>
 internal static class BusiestLink

@@ -1,8 +1,10 @@
 using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Committees;
+using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Model.Schemes.World.Transactions;
 using TwoLayerChainSim.Model.World;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Chains;
 
 /// <summary>
 /// The estimate, before a run, of the maximum block rate of a chain of MEC nodes. It assumes empty blocks, a chain that
@@ -85,7 +87,7 @@ internal sealed class ChainCapacity(
     private int CountMaxTasksPerBlock()
     {
         var payloadBits = world.Options.Gmuc.BlockLimitBits - _chain.BlockHeaderBits;
-        var fittingEntries = (int)Math.Clamp(payloadBits / Ledger.Transaction.RecordBits, 0, int.MaxValue - 1);
+        var fittingEntries = (int)Math.Clamp(payloadBits / Transaction.RecordBits, 0, int.MaxValue - 1);
         var tasksBySize = 1 + fittingEntries; // A block always takes its first task, whatever the size.
         return Math.Min(tasksBySize, world.Options.Gmuc.MaxRequestsPerBlock);
     }
@@ -101,7 +103,7 @@ internal sealed class ChainCapacity(
         {
             var leader = turn % nodes.Length;
             var started = world.Simulator.Now;
-            var emptyBlock = Ledger.Block.Propose(
+            var emptyBlock = Block.Propose(
                 "capacity", previous: null, SimulatedWorld.NodeOfMec(nodes[leader]), started, transactions: []);
             var proposal = emptyBlock.ToProposal(_chain.BlockHeaderBits);
             var members = _chain.WithStakes(

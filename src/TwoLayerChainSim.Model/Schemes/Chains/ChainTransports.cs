@@ -1,8 +1,9 @@
 using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Committees;
 using TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Model.World.Backbone;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Chains;
 
 /// <summary>Factories for the transports that carry the consensus messages of a chain of MEC nodes.</summary>
 internal static class ChainTransports

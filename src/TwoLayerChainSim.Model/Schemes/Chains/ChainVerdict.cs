@@ -1,6 +1,7 @@
+using TwoLayerChainSim.Engine.Settings;
 using TwoLayerChainSim.Model.Ledger;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Chains;
 
 /// <summary>The state of a ledger at the end of a run, from best to worst.</summary>
 internal enum VerdictKind

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Chains;
 
 /// <summary>The time for which episodes queue at one chain behind the blocks of other tasks.</summary>
 internal sealed class ChainWaitMeter(string chain)

@@ -3,7 +3,7 @@ using TwoLayerChainSim.Model.Consensus.Committees;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Consensus.Protocols;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Chains;
 
 /// <summary>The result of the consensus on one block.</summary>
 /// <param name="Run">The consensus run, which may have decided other blocks too.</param>

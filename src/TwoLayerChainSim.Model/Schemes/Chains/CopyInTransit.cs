@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Chains;
 
 /// <summary>A consensus message of more than one packet, on its way from one replica to another.</summary>
 /// <param name="inTransit">The set in which it stays until it arrives.</param>

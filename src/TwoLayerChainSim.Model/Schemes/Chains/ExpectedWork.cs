@@ -1,6 +1,6 @@
 using TwoLayerChainSim.Model.Consensus;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Chains;
 
 /// <summary>
 /// Estimates of the processor cycles that one member spends on a consensus decision. Incentives use them as the

@@ -1,4 +1,6 @@
-namespace TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.World.Shards;
+
+namespace TwoLayerChainSim.Model.Schemes.Chains;
 
 /// <summary>A shard of the global chain, and the cells of one task that use this shard.</summary>
 internal sealed record ShardPart(ModelChain Chain, ImmutableArray<int> Cells);

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Chains;
 
 /// <summary>The choice of a leader that stays in office. Members are given by their backbone nodes.</summary>
 internal static class LeaderChoice

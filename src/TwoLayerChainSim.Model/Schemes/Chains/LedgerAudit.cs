@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Model.Consensus.Committees;
+using TwoLayerChainSim.Model.Schemes.Chains;
 
 namespace TwoLayerChainSim.Model.Schemes;
 

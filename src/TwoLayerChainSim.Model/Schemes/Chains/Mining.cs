@@ -1,6 +1,6 @@
 using TwoLayerChainSim.Model.Consensus.ProofOfWork;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Chains;
 
 /// <summary>The result of mining one episode's block.</summary>
 /// <param name="Winner">The index of the miner whose block wins; null if the miners gave up.</param>

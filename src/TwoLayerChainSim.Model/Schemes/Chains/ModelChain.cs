@@ -1,9 +1,13 @@
 using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Committees;
-using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour.Replicas;
 using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Model.Schemes.Episodes;
+using TwoLayerChainSim.Model.Schemes.World;
+using TwoLayerChainSim.Model.Schemes.World.Shards;
+using TwoLayerChainSim.Model.Schemes.World.Transactions;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Chains;
 
 /// <summary>A chain on which MEC nodes agree on global models over the backbone. Several tasks may share it.</summary>
 /// <remarks>

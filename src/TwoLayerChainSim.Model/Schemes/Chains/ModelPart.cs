@@ -1,7 +1,7 @@
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Ledger;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Chains;
 
 /// <summary>The content that a task wants recorded in a block along with its new global model.</summary>
 /// <param name="Entries">The entries that precede the model's entry.</param>

@@ -1,6 +1,10 @@
 using TwoLayerChainSim.Model.Consensus.Committees;
+using TwoLayerChainSim.Model.Schemes.Episodes;
+using TwoLayerChainSim.Model.Schemes.Episodes.Delivery;
+using TwoLayerChainSim.Model.Schemes.World;
+using TwoLayerChainSim.Model.Schemes.World.Outages;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Chains;
 
 /// <summary>The waits of a committee whose quorum needs sites that are down or behind.</summary>
 internal static class QuorumWait

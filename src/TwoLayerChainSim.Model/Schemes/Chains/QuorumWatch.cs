@@ -1,7 +1,7 @@
 using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Committees;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Chains;
 
 /// <summary>Notices the moment from which a block's successor need not wait for the remaining members.</summary>
 /// <remarks>After a view change, the chain must first learn the new leader from the end of the run.</remarks>

@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Model.Schemes.Episodes.Delivery;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Chains;
 
 /// <summary>
 /// The set-up before a task's first episode (Feng et al. 2022, task publishing), simulated as episode 0. The task is

@@ -1,7 +1,10 @@
 using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Model.Schemes.Episodes;
+using TwoLayerChainSim.Model.Schemes.Episodes.Delivery;
+using TwoLayerChainSim.Model.Schemes.World;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Chains;
 
 /// <summary>The steps by which all sites and shards of one task arrive at one model.</summary>
 /// <remarks>

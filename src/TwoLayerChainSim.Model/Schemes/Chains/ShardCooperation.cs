@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Model.Schemes.Episodes;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Chains;
 
 /// <summary>The end of a shard's part in an exchange of models among cooperating shards.</summary>
 /// <param name="OtherShards">The number of other shards whose models arrived.</param>

@@ -1,7 +1,8 @@
 using System.Numerics.Tensors;
 using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Model.Schemes.Learning;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Chains;
 
 /// <summary>A model that a shard has decided, as the other shards of its task receive it.</summary>
 /// <param name="Samples">The training samples behind the model, which are its weight among the shards.</param>

@@ -2,7 +2,7 @@ using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Committees;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Chains;
 
 /// <summary>The faulty members in one decision of a committee of sites.</summary>
 /// <param name="Faulty">The members that were down, compromised or lying in another way.</param>

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Chains;
 
 /// <summary>What faulty sites did to the chains on which sites vote, in one run.</summary>
 /// <param name="Worst">The decision with the most faulty members, relative to what it tolerated.</param>

@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Model.Consensus.Committees;
+using TwoLayerChainSim.Model.Schemes.Learning;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Chains;
 
 /// <summary>Finds the failed decisions that only needed more time.</summary>
 internal static class TimeoutCheck

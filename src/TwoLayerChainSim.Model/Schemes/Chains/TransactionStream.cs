@@ -1,6 +1,9 @@
 using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Model.Schemes.Episodes;
+using TwoLayerChainSim.Model.Schemes.World;
+using TwoLayerChainSim.Model.Schemes.World.Transactions;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Chains;
 
 /// <summary>What a <see cref="TransactionStream"/> needs of its own chain, and of those that it relays to.</summary>
 internal interface ILoadedChain : ISharedChain

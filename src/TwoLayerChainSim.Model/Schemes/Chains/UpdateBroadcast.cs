@@ -1,4 +1,8 @@
-namespace TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.Episodes;
+using TwoLayerChainSim.Model.Schemes.Episodes.Delivery;
+using TwoLayerChainSim.Model.Schemes.World;
+
+namespace TwoLayerChainSim.Model.Schemes.Chains;
 
 /// <summary>
 /// The spreading of one MEC node's updates to all members of a chain, ahead of the block that names them by digest.

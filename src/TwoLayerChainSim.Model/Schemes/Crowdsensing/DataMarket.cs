@@ -1,4 +1,6 @@
 using TwoLayerChainSim.Model.Incentives.Payments;
+using TwoLayerChainSim.Model.Schemes.Episodes;
+using TwoLayerChainSim.Model.Schemes.Episodes.Delivery;
 
 namespace TwoLayerChainSim.Model.Schemes.Crowdsensing;
 

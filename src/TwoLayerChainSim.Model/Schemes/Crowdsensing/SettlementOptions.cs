@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Engine.Settings;
 using TwoLayerChainSim.Model.Incentives.Payments;
 using TwoLayerChainSim.Model.Incentives.ZeroDeterminant;
 

@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Model.Incentives.Payments;
 using TwoLayerChainSim.Model.Incentives.ZeroDeterminant;
 using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Model.Schemes.Episodes;
 
 namespace TwoLayerChainSim.Model.Schemes.Crowdsensing;
 

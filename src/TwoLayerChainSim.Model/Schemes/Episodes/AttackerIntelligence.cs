@@ -1,9 +1,11 @@
+using TwoLayerChainSim.Engine.Numerics;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
-using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Learning.Quality;
+using TwoLayerChainSim.Model.Learning.Training;
 using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Model.Schemes.Learning;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Episodes;
 
 /// <summary>Collects the knowledge that informed attackers have in one episode with real training.</summary>
 /// <remarks>

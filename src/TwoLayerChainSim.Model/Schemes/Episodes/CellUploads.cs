@@ -1,6 +1,6 @@
 using TwoLayerChainSim.Model.World;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Episodes;
 
 /// <summary>A device that trains and then uploads.</summary>
 /// <param name="Index">The index of its update among all updates of the episode.</param>

@@ -1,5 +1,7 @@
 using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Model.Schemes.Episodes;
+using TwoLayerChainSim.Model.Schemes.Learning;
 
 namespace TwoLayerChainSim.Model.Schemes;
 

@@ -1,4 +1,7 @@
-namespace TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.World;
+using TwoLayerChainSim.Model.Schemes.World.Outages;
+
+namespace TwoLayerChainSim.Model.Schemes.Episodes;
 
 /// <summary>The episodes that a run's tasks are in, which start and end the outages given in episodes.</summary>
 /// <param name="episodes">The number of episodes that each task reports.</param>

@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Model.Schemes.Learning;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Episodes;
 
 /// <summary>
 /// A wrapper around a malfunctioning MEC node that records whether the scheme relies on the node: by passing an update

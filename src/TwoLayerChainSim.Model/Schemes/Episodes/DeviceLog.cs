@@ -1,6 +1,6 @@
 using TwoLayerChainSim.Model.Ledger;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Episodes;
 
 /// <summary>What the steps of one episode note about single devices, for rules and for reports.</summary>
 /// <param name="timesArrivals">False if no rule reads the arrivals, which are many.</param>

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Episodes;
 
 /// <summary>The metrics of a <see cref="DeviceSummary"/>.</summary>
 internal static class DeviceMetrics

@@ -2,7 +2,7 @@ using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Incentives.Payments;
 using TwoLayerChainSim.Model.Incentives.Stackelberg;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Episodes;
 
 /// <summary>The outcome of a settled episode for each device, from which devices.csv and metrics are made.</summary>
 internal sealed class DeviceOutcomes(Episode episode)

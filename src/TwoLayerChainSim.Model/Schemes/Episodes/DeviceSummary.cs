@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Episodes;
 
 /// <summary>The means of a group of devices in one episode. Each is null where it does not apply.</summary>
 internal readonly record struct GroupMeans(double? Reputation, double? Utility, double? ExcludedShare);

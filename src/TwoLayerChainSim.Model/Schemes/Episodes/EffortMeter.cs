@@ -1,6 +1,7 @@
-using TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Model.Schemes.World.Devices;
+using TwoLayerChainSim.Model.World.Wireless;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Episodes;
 
 /// <summary>The traffic and energy of an episode, including what the radio network counts over the whole run.</summary>
 /// <param name="devices">The task's devices. The meter must be created when the episode starts.</param>

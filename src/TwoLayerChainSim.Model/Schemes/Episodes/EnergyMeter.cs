@@ -1,4 +1,6 @@
-namespace TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.World.Devices;
+
+namespace TwoLayerChainSim.Model.Schemes.Episodes;
 
 /// <summary>The processors' energy use in one episode.</summary>
 /// <remarks>

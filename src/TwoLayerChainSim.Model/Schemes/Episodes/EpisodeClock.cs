@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Model.Schemes.Episodes;
+
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>The clock that divides an episode's duration into stages.</summary>

@@ -1,6 +1,6 @@
 using TwoLayerChainSim.Model.Ledger;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Episodes;
 
 /// <summary>The outages of sites as the steps of an episode see them.</summary>
 internal static class EpisodeOutages

@@ -1,5 +1,8 @@
 using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Schemes.Episodes;
+using TwoLayerChainSim.Model.Schemes.Episodes.Collection;
+using TwoLayerChainSim.Model.Schemes.Episodes.Privacy;
 
 namespace TwoLayerChainSim.Model.Schemes;
 

@@ -2,7 +2,7 @@ using System.Numerics.Tensors;
 using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Ledger;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Episodes;
 
 /// <summary>The step of an episode that applies <see cref="FreshWork"/>, if the task pays only for that.</summary>
 internal static class FreshWorkStep

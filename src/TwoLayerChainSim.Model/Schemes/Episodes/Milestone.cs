@@ -1,6 +1,6 @@
 using TwoLayerChainSim.Model.Consensus;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Episodes;
 
 /// <summary>An outcome within an episode, such as a decided block, that the episode player narrates.</summary>
 /// <remarks>Milestones are created only while an episode has an <see cref="Episode.Observer"/>.</remarks>

@@ -1,4 +1,6 @@
-namespace TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.World.Outages;
+
+namespace TwoLayerChainSim.Model.Schemes.Episodes;
 
 /// <summary>The wait before an episode, until a device with a trace is online at a site that runs.</summary>
 /// <remarks>Without it, all episodes could pass in one instant.</remarks>

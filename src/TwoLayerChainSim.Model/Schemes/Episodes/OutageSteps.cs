@@ -1,7 +1,9 @@
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Model.Schemes.World;
+using TwoLayerChainSim.Model.Schemes.World.Outages;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Episodes;
 
 /// <summary>A task whose progress ends a standstill, with the quorums of its chains.</summary>
 /// <param name="OnlineAt">The time until which it waits for a device; in the past if it does not.</param>

@@ -3,6 +3,8 @@ using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Incentives.Contracts;
 using TwoLayerChainSim.Model.Incentives.Payments;
 using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Model.Schemes.Episodes;
+using TwoLayerChainSim.Model.Schemes.Episodes.Collection;
 
 namespace TwoLayerChainSim.Model.Schemes;
 

@@ -1,8 +1,9 @@
 using System.Buffers.Binary;
 using TwoLayerChainSim.Model.Incentives.Payments;
 using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Model.Schemes.World;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Episodes;
 
 /// <summary>The conversion of token transfers to block entries.</summary>
 internal static class PaymentEntry

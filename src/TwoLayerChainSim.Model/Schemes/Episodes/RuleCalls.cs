@@ -1,8 +1,10 @@
 using System.Diagnostics;
 using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Model.Schemes.Learning;
+using TwoLayerChainSim.Model.Schemes.World.Devices;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Episodes;
 
 /// <summary>The failure of a user's rule for devices.</summary>
 internal sealed class RuleException(string message) : Exception(message);
@@ -165,7 +167,7 @@ internal static class RuleCalls
     /// <summary>Names the innermost line of the user's C# code that an exception passed; empty if none.</summary>
     private static string Locate(Exception failure) => new StackTrace(failure, fNeedFileInfo: true).GetFrames()
         .Where(frame => frame.GetFileName() is not null && frame.GetMethod()?.Module.Assembly.GetName().Name
-            is not ("TwoLayerChainSim.Engine" or "TwoLayerChainSim.Model" or "TwoLayerChainSim.Experiments"))
+            is not ("TwoLayerChainSim.Engine" or "TwoLayerChainSim.Model" or "TwoLayerChainSim.Studies"))
         .Select(frame => $" ({Path.GetFileName(frame.GetFileName())}, line {frame.GetFileLineNumber()})")
         .FirstOrDefault("");
 }

@@ -1,9 +1,11 @@
 using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Incentives.Payments;
 using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Model.Schemes.Learning;
+using TwoLayerChainSim.Model.Schemes.World.Devices;
 using TwoLayerChainSim.Model.World;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Episodes;
 
 /// <summary>The steps of an episode in which rules select, allocate to, reward and rate devices.</summary>
 internal static class RuleSteps

@@ -1,8 +1,11 @@
+using TwoLayerChainSim.Engine.Numerics;
 using TwoLayerChainSim.Model.Learning.Compression;
 using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Model.Schemes.Episodes.Privacy;
+using TwoLayerChainSim.Model.Schemes.Learning;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Episodes;
 
 /// <summary>The processing of updates between training and sending: privacy noise, watermark and compression.</summary>
 internal static class SentUpdates

@@ -1,7 +1,8 @@
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Model.Schemes.Learning;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Episodes;
 
 /// <summary>A scheme without a global model.</summary>
 internal interface IHasSiteModels

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Episodes;
 
 /// <summary>Keeps an episode's own stages on its critical path under a load of transactions.</summary>
 /// <remarks>

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Episodes;
 
 /// <summary>
 /// What episodes add to the disks of those who keep a ledger: their blocks, and the updates and models that the

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Episodes;
 
 /// <summary>An episode that ended while all tasks were active.</summary>
 /// <param name="Parts">The number of models that it submitted to chains.</param>

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Model.Consensus;
+using TwoLayerChainSim.Model.Schemes.Episodes;
 
 namespace TwoLayerChainSim.Model.Schemes;
 

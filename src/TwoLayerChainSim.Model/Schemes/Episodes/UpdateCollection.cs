@@ -1,4 +1,9 @@
 using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Model.Schemes.Episodes;
+using TwoLayerChainSim.Model.Schemes.Episodes.Collection;
+using TwoLayerChainSim.Model.Schemes.Episodes.Delivery;
+using TwoLayerChainSim.Model.Schemes.Episodes.Privacy;
+using TwoLayerChainSim.Model.Schemes.World;
 
 namespace TwoLayerChainSim.Model.Schemes;
 

@@ -1,3 +1,7 @@
+using TwoLayerChainSim.Model.Schemes.Chains;
+using TwoLayerChainSim.Model.Schemes.World;
+using TwoLayerChainSim.Model.Schemes.World.Shards;
+
 namespace TwoLayerChainSim.Model.Schemes.FlChain;
 
 /// <summary>The channels of a task in FLchain: one of all MEC nodes, or one for each shard of the task.</summary>

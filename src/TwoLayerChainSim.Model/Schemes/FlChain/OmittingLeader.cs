@@ -1,5 +1,7 @@
+using TwoLayerChainSim.Engine.Numerics;
 using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Model.Schemes.Chains;
 
 namespace TwoLayerChainSim.Model.Schemes.FlChain;
 

@@ -1,8 +1,8 @@
 using TwoLayerChainSim.Model.Consensus;
-using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Learning.Data;
 using TwoLayerChainSim.Model.Learning.Quality;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Learning;
 
 /// <summary>The decisions of local committees with this many devices, and malicious ones among them.</summary>
 /// <param name="Stalled">The votes that decided no block.</param>

@@ -2,9 +2,10 @@ using System.Numerics.Tensors;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Learning.Aggregation;
 using TwoLayerChainSim.Model.Learning.Quality;
+using TwoLayerChainSim.Model.Learning.Training;
 using TwoLayerChainSim.Model.Ledger;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Learning;
 
 /// <summary>
 /// The update check's access to a MEC node's validation sample. All validators of a cell use the same sample order,

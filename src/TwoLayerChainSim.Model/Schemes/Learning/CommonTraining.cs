@@ -3,7 +3,7 @@ using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Learning.Privacy;
 using TwoLayerChainSim.Model.Ledger;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Learning;
 
 /// <summary>
 /// A cache that lets the runs of a study share training results. Paired runs compute identical updates until their

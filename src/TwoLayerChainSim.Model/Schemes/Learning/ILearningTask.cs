@@ -1,7 +1,9 @@
+using TwoLayerChainSim.Engine.Numerics;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Learning.Privacy;
 using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Model.Schemes.Learning;
 
 namespace TwoLayerChainSim.Model.Schemes;
 

@@ -1,10 +1,12 @@
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Learning.Aggregation;
+using TwoLayerChainSim.Model.Learning.Data;
 using TwoLayerChainSim.Model.Learning.Quality;
+using TwoLayerChainSim.Model.Learning.Training;
 using TwoLayerChainSim.Model.Ledger;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Learning;
 
 /// <summary>The result of a user's aggregation.</summary>
 /// <param name="Dropped">True for each update that the rule left out; null if the rule does not say.</param>

@@ -2,7 +2,7 @@ using System.Numerics.Tensors;
 using TwoLayerChainSim.Model.Learning.Aggregation;
 using TwoLayerChainSim.Model.Ledger;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Learning;
 
 /// <summary>The conversion of sent updates into the input of update checks and aggregation rules.</summary>
 internal static class ModelUpdates

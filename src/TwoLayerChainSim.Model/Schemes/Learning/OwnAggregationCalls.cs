@@ -2,7 +2,7 @@ using System.Numerics.Tensors;
 using TwoLayerChainSim.Model.Learning.Aggregation;
 using TwoLayerChainSim.Model.Ledger;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Learning;
 
 /// <summary>The calls of a user's aggregation rule in one learning task.</summary>
 /// <remarks>

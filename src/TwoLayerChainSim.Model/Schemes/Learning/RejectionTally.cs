@@ -1,6 +1,6 @@
 using TwoLayerChainSim.Model.Learning.Quality;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Learning;
 
 /// <summary>The honest updates that an update check kept out of the model in a run.</summary>
 /// <param name="Share">Their share of all honest updates, above 0.</param>

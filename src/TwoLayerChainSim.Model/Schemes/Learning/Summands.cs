@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 using TwoLayerChainSim.Model.Learning.Aggregation;
 using TwoLayerChainSim.Model.Ledger;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Learning;
 
 /// <summary>The devices' updates behind a weighted mean, or behind a model to which such a mean was added.</summary>
 /// <remarks>

@@ -2,7 +2,7 @@ using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.Ledger;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Learning;
 
 /// <summary>The circumstances in which each sender of a task trained its latest update.</summary>
 /// <remarks>Also in an asynchronous design, a sender trains again only after its update is settled.</remarks>

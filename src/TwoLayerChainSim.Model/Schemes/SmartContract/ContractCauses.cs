@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Model.Schemes.World;
+
 namespace TwoLayerChainSim.Model.Schemes.SmartContract;
 
 /// <summary>The labels for the delays that only this scheme has; see <see cref="EpisodeCauses"/>.</summary>

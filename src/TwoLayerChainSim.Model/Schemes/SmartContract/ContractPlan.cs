@@ -1,3 +1,6 @@
+using TwoLayerChainSim.Engine.Numerics;
+using TwoLayerChainSim.Model.Schemes.World;
+
 namespace TwoLayerChainSim.Model.Schemes.SmartContract;
 
 /// <summary>What follows from the settings of the scheme before it runs: counts, costs, trust and conflicts.</summary>

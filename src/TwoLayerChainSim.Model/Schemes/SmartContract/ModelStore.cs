@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Model.Schemes.Episodes;
+using TwoLayerChainSim.Model.Schemes.Episodes.Delivery;
 using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Model.Schemes.SmartContract;

@@ -1,4 +1,6 @@
 using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Model.Schemes.Episodes;
+using TwoLayerChainSim.Model.Schemes.World.Outages;
 
 namespace TwoLayerChainSim.Model.Schemes.SmartContract;
 

@@ -1,3 +1,6 @@
+using TwoLayerChainSim.Engine.Numerics;
+using TwoLayerChainSim.Engine.Settings;
+
 namespace TwoLayerChainSim.Model.Schemes.SmartContract;
 
 /// <summary>The place in which a contract-driven system keeps updates and models.</summary>

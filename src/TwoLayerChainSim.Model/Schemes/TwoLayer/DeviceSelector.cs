@@ -1,5 +1,7 @@
 using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Model.Schemes.Episodes;
+using TwoLayerChainSim.Model.Schemes.World.Devices;
 
 namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Model.Schemes.World;
 
 namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 

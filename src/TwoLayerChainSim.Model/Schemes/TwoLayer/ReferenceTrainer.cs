@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Engine.Settings;
+
 #pragma warning disable CS1591 // The Choice attributes document the members.
 
 namespace TwoLayerChainSim.Model.Schemes.TwoLayer;

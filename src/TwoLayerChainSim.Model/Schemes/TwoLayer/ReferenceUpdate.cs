@@ -1,3 +1,8 @@
+using TwoLayerChainSim.Model.Schemes.Episodes;
+using TwoLayerChainSim.Model.Schemes.Episodes.Collection;
+using TwoLayerChainSim.Model.Schemes.Episodes.Delivery;
+using TwoLayerChainSim.Model.Schemes.World;
+
 namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 
 /// <summary>

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Model.Schemes.Chains;
 
 namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 

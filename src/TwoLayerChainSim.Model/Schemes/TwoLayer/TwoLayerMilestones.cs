@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Model.Schemes.Episodes;
+
 namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 
 /// <summary>The selection of a cell's devices by reputation.</summary>

@@ -1,4 +1,6 @@
 using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Model.Schemes.Episodes.Collection;
+using TwoLayerChainSim.Model.Schemes.World;
 
 namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 

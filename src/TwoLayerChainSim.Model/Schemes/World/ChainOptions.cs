@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Engine.Settings;
 using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Committees;
 using TwoLayerChainSim.Model.Ledger;

@@ -1,7 +1,8 @@
+using TwoLayerChainSim.Engine.Settings;
 using TwoLayerChainSim.Model.World;
 
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.World;
 
 /// <summary>The set of delays that a simulation includes.</summary>
 internal enum CountedDelays

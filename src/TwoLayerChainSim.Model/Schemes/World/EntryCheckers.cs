@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.World;
 
 /// <summary>
 /// The workers that check entries at each node, first come, first served. An entry is one transaction, in a block or in

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.World;
 
 /// <summary>
 /// The labels for an episode's delays other than message transfers. The command <c>why</c> uses them to explain where

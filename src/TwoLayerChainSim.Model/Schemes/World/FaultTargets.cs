@@ -1,7 +1,9 @@
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Schemes.World.Shards;
 using TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Model.World.Backbone;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.World;
 
 /// <summary>Finds the sites and links that faults name. Their numbers depend on the layout of a replication.</summary>
 internal static class FaultTargets

@@ -1,6 +1,8 @@
 using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Learning.Compression;
 using TwoLayerChainSim.Model.Learning.Privacy;
+using TwoLayerChainSim.Model.Schemes.World.Devices;
+using TwoLayerChainSim.Model.Schemes.World.Shards;
 
 namespace TwoLayerChainSim.Model.Schemes;
 

@@ -1,7 +1,7 @@
 using TwoLayerChainSim.Model.Incentives.Payments;
 using TwoLayerChainSim.Model.Ledger;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.World;
 
 /// <summary>One episode of one task.</summary>
 internal sealed record TaskEpisode(int Task, int Episode);

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Engine.Settings;
 using TwoLayerChainSim.Model.Learning;
 
 namespace TwoLayerChainSim.Model.Schemes;

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.World;
 
 /// <summary>
 /// The processors on which MEC nodes train, validate and aggregate. Each node has one, which serves the jobs of all its

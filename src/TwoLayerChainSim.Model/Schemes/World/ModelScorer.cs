@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Schemes.Learning;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.World;
 
 /// <summary>The scoring of models for a user's rules in one episode. It takes no simulated time.</summary>
 internal sealed class ModelScorer(SimulatedWorld world, FederatedTask task, int episode) : IModelScorer

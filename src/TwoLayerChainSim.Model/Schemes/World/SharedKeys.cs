@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.World;
 
 /// <summary>The keys and sections of the mechanisms that several schemes use, but not all.</summary>
 internal static class SharedKeys

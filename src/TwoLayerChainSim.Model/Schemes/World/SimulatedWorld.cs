@@ -1,7 +1,13 @@
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Incentives.Payments;
 using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Model.Schemes.World;
+using TwoLayerChainSim.Model.Schemes.World.Devices;
+using TwoLayerChainSim.Model.Schemes.World.Outages;
+using TwoLayerChainSim.Model.Schemes.World.Shards;
+using TwoLayerChainSim.Model.Schemes.World.Transactions;
 using TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Model.World.Radio;
 
 namespace TwoLayerChainSim.Model.Schemes;
 

@@ -1,7 +1,7 @@
 using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Learning.Aggregation;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.World;
 
 /// <summary>The parties that must be honest for a design's ledger, and whether one site can ruin its model.</summary>
 /// <remarks>A safe ledger only means that all members record the same updates, which may be poisoned.</remarks>

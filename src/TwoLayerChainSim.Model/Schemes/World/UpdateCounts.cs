@@ -1,4 +1,6 @@
-namespace TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Engine.Numerics;
+
+namespace TwoLayerChainSim.Model.Schemes.World;
 
 /// <summary>The numbers of updates in a usual episode of one task, as far as the settings determine them.</summary>
 /// <remarks>

@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Model.World.Geometry;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.World;
 
 /// <summary>The placement of the cells and devices of a simulated world, and the devices' learning tasks.</summary>
 internal static class WorldLayout

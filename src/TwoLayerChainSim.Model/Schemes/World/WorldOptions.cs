@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Engine.Settings;
 using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Learning;
@@ -6,6 +7,8 @@ using TwoLayerChainSim.Model.Learning.Compression;
 using TwoLayerChainSim.Model.Learning.Privacy;
 using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Model.World.Geometry;
+using TwoLayerChainSim.Model.World.Traces;
 
 namespace TwoLayerChainSim.Model.Schemes;
 

@@ -1,5 +1,6 @@
 using QuikGraph;
 using QuikGraph.Algorithms;
+using TwoLayerChainSim.Model.World.Backbone;
 
 namespace TwoLayerChainSim.Model.World;
 

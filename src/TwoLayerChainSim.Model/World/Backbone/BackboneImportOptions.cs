@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Engine.Settings;
+
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>The treatment of nodes without a geographic position.</summary>

@@ -1,3 +1,6 @@
+using TwoLayerChainSim.Engine.Settings;
+using TwoLayerChainSim.Model.World.Transfers;
+
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>The choice of which earlier messages a message must wait for when it leaves a backbone node.</summary>

@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Model.World.Backbone;
+
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>The cost that a shortest route minimises.</summary>

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.Backbone;
 
 /// <summary>The bits that the links and nodes of a backbone have carried so far.</summary>
 internal sealed class BackboneTraffic(BackboneGraph graph)

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.Backbone;
 
 /// <summary>The backbone nodes of the sites that send updates, and of those that receive each update.</summary>
 internal sealed record RoutedTraffic(int[] Senders, int[] Receivers);

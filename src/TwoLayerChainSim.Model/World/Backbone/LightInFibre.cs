@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.Backbone;
 
 /// <summary>The lower limit that distance puts on the delay of a link between two listed sites.</summary>
 internal static class LightInFibre

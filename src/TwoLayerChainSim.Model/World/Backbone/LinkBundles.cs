@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.Backbone;
 
 /// <summary>The links that routes may use. If routes weigh rates, parallel links act as one.</summary>
 /// <remarks>The fastest link of a bundle stands for it, and gives it its delay and losses.</remarks>

@@ -1,6 +1,6 @@
 using QuikGraph.Algorithms;
 
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.Backbone;
 
 /// <summary>An order of a network's places in which consecutive places are joined by good links.</summary>
 /// <remarks>

@@ -1,3 +1,7 @@
+using TwoLayerChainSim.Engine.Settings;
+using TwoLayerChainSim.Model.World.Backbone;
+using TwoLayerChainSim.Model.World.Geometry;
+
 #pragma warning disable CS1591 // The Choice and Setting attributes document the members.
 
 namespace TwoLayerChainSim.Model.World;

@@ -1,6 +1,4 @@
-using TwoLayerChainSim.Model.Tables;
-
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.Backbone;
 
 /// <summary>The names by which users know the nodes of a backbone. Each name stands for one node.</summary>
 /// <remarks>

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.Backbone;
 
 /// <summary>The load that one message on each of some routes puts on the backbone.</summary>
 /// <param name="BusiestSecondsPerBit">The time for which the busiest direction of a link transmits.</param>

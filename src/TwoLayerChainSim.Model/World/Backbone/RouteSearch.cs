@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.Backbone;
 
 /// <summary>The search for the routes to one destination, by cost and by the rate of their slowest link.</summary>
 /// <remarks>

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.Backbone;
 
 /// <summary>One direction of a link, as a part of a route.</summary>
 /// <param name="Link">The index of the link.</param>

@@ -1,8 +1,9 @@
 using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
+using TwoLayerChainSim.Model.World.Transfers;
 
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.Backbone;
 
 /// <summary>The choice of the site at which an operator would place a server.</summary>
 internal static class SiteConnectivity

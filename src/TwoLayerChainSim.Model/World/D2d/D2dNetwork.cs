@@ -1,3 +1,7 @@
+using TwoLayerChainSim.Engine.Randomness;
+using TwoLayerChainSim.Model.World.D2d;
+using TwoLayerChainSim.Model.World.Radio;
+
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>

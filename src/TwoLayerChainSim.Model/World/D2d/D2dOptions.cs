@@ -1,3 +1,6 @@
+using TwoLayerChainSim.Engine.Numerics;
+using TwoLayerChainSim.Engine.Settings;
+
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>The path-loss model between two devices.</summary>

@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Model.World.D2d;
+
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>

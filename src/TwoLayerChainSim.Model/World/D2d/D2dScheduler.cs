@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.D2d;
 
 /// <summary>
 /// The scheduler that assigns channels to the members of a <see cref="D2dGroup"/> (Feng et al. 2022, "D2D resource

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.D2d;
 
 /// <summary>
 /// The sharing of a cell's uplink spectrum with its D2D channels. While a D2D channel is busy, the uplink lends it

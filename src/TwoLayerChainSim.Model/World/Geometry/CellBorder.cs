@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.Geometry;
 
 /// <summary>The border of the ground to which a cell's base station is the nearest one (its Voronoi cell).</summary>
 /// <param name="neighbours">The other base stations that can cut off a part of the cell.</param>

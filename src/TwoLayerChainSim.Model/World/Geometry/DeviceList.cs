@@ -1,6 +1,6 @@
-using TwoLayerChainSim.Model.Tables;
+using TwoLayerChainSim.Model.World.Traces;
 
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.Geometry;
 
 /// <summary>A device of a <see cref="DeviceList"/>.</summary>
 /// <param name="Line">The device's line in the file.</param>

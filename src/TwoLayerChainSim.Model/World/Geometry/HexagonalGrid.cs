@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.Geometry;
 
 /// <summary>
 /// Base stations at the centres of a hexagonal tiling, numbered in a spiral from the origin outwards, so that adding a

@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Engine.Settings;
+
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>The spatial distribution of the devices of a cell.</summary>

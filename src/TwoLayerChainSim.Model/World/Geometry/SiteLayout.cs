@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.Geometry;
 
 /// <summary>
 /// The projection of the backbone nodes' geographic positions onto a plane, so that radio distances and link delays

@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Model.World.Geometry;
+
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>A cell: a base station with its MEC node.</summary>

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.Movement;
 
 /// <summary>The ground within a radius of any of some base stations.</summary>
 internal sealed class Coverage(Position[] stations, double radiusMetres)

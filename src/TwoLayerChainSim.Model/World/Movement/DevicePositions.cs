@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Model.World.Movement;
+
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>

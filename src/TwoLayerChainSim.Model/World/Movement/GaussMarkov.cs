@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.Movement;
 
 /// <summary>
 /// Gauss-Markov movement (Liang and Haas 1999). Each velocity component is a first-order autoregressive normal process

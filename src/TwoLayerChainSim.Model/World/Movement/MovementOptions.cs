@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Engine.Settings;
+
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>The mobility model of the devices.</summary>

@@ -1,4 +1,4 @@
-using TwoLayerChainSim.Model.Tables;
+using TwoLayerChainSim.Model.World.Movement;
 
 namespace TwoLayerChainSim.Model.World;
 

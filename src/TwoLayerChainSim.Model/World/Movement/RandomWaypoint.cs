@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.Movement;
 
 /// <summary>
 /// Random waypoint movement (Johnson and Maltz 1996). In each <em>leg</em>, a device goes straight to a uniformly drawn

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.Movement;
 
 /// <summary>Heuristics that detect the units of a movement trace, and the conversion from degrees to metres.</summary>
 /// <remarks>

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.Movement;
 
 /// <summary>The position of a device at one time.</summary>
 /// <param name="Seconds">Simulated time in seconds.</param>

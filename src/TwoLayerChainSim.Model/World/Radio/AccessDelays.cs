@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.Radio;
 
 /// <summary>The random time that each message spends in the operator's access network after its transmission.</summary>
 /// <param name="distribution">The distribution of that time; null if it is always zero.</param>

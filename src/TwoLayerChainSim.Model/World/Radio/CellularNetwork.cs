@@ -1,3 +1,6 @@
+using TwoLayerChainSim.Model.World.Radio;
+using TwoLayerChainSim.Model.World.Traces;
+
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>The uplink and downlink radio channels of all cells, and the attachment of devices to cells.</summary>

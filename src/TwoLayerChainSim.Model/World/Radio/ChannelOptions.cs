@@ -1,3 +1,8 @@
+using TwoLayerChainSim.Engine.Randomness;
+using TwoLayerChainSim.Engine.Settings;
+using TwoLayerChainSim.Model.World.Traces;
+using TwoLayerChainSim.Model.World.Wireless;
+
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>The way simultaneous senders divide a radio channel.</summary>

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.Radio;
 
 /// <summary>
 /// The computation of a radio channel's next coherence blocks in advance, which saves an event for each block.

@@ -1,3 +1,6 @@
+using TwoLayerChainSim.Model.World.Radio;
+using TwoLayerChainSim.Model.World.Wireless;
+
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>

@@ -1,4 +1,6 @@
-namespace TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Model.World.Wireless;
+
+namespace TwoLayerChainSim.Model.World.Radio;
 
 /// <summary>The mean interference from the nearest other sites, as a factor on a transmitter's power.</summary>
 /// <remarks>It follows from a constant load instead of the simulated traffic, so cells stay independent.</remarks>

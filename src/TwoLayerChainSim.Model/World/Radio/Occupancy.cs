@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.Radio;
 
 /// <summary>A meter for the total busy time of a radio channel.</summary>
 internal sealed class Occupancy(Simulator simulator) : IOccupancyListener

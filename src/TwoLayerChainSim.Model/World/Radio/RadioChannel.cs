@@ -1,4 +1,6 @@
 using System.Runtime.InteropServices;
+using TwoLayerChainSim.Model.World.Radio;
+using TwoLayerChainSim.Model.World.Wireless;
 
 namespace TwoLayerChainSim.Model.World;
 

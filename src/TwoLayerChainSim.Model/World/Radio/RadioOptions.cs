@@ -1,3 +1,6 @@
+using TwoLayerChainSim.Engine.Settings;
+using TwoLayerChainSim.Model.World.Wireless;
+
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>The way a base station sends the same content to several devices.</summary>

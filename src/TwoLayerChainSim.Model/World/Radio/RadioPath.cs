@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Model.World.Radio;
+
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>A radio link from one transmitter to one receiver.</summary>

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.Radio;
 
 /// <summary>The time that each device has spent receiving. Simultaneous transfers count once.</summary>
 /// <param name="devices">The number of devices.</param>

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.Radio;
 
 /// <summary>The base station that serves each moving device, which may change during a transfer.</summary>
 /// <remarks>

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.Radio;
 
 /// <summary>The cell whose base station carries each device's transfers, and how often it has changed.</summary>
 internal sealed class ServingCells(Simulator simulator, Topology topology)

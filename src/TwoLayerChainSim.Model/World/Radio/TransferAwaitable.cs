@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using TwoLayerChainSim.Model.World.Radio;
 
 namespace TwoLayerChainSim.Model.World;
 

@@ -1,13 +1,13 @@
 using System.Runtime.InteropServices;
 
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.Radio;
 
 /// <summary>A transfer over a radio channel.</summary>
 /// <param name="Sender">The number that identifies the sender among those that share the channel.</param>
 /// <param name="Path">The radio links to the receivers.</param>
 /// <param name="SizeBits">Size in bit.</param>
 /// <param name="Done">
-/// The callback at the end: an <see cref="Action"/> that resumes an await, or an <see cref="Engine.IEventHandler"/>.
+/// The callback at the end: an <see cref="Action"/> that resumes an await, or an <see cref="IEventHandler"/>.
 /// </param>
 /// <param name="Token">The value passed to an event handler in <paramref name="Done"/>; unused for an action.</param>
 internal readonly record struct Transfer(int Sender, RadioPath Path, long SizeBits, object Done, long Token)

@@ -1,4 +1,7 @@
-namespace TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Model.World.Traces;
+using TwoLayerChainSim.Model.World.Wireless;
+
+namespace TwoLayerChainSim.Model.World.Radio;
 
 /// <summary>
 /// The progress of a transfer that is being transmitted on a radio channel, or waits in outage (gain too low to start).

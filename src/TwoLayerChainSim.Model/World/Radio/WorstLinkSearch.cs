@@ -1,6 +1,6 @@
 using System.Numerics;
 
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.Radio;
 
 /// <summary>The search for the lowest signal-to-noise ratio among the fading links of a multicast.</summary>
 /// <remarks>

@@ -1,7 +1,8 @@
 using MathNet.Numerics.Statistics;
-using TwoLayerChainSim.Model.Tables;
+using TwoLayerChainSim.Model.World.Backbone;
+using TwoLayerChainSim.Model.World.Geometry;
 
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.Traces;
 
 /// <summary>The measurements of one device. A quantity is null if the file does not give it.</summary>
 /// <param name="Line">The line of its first row in the file.</param>

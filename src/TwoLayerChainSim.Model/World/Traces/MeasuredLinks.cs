@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.Traces;
 
 /// <summary>A transfer at a measured rate, from its request to its arrival.</summary>
 internal readonly record struct TimedTransfer(int Device, SimTime RequestedAt, SimTime EndedAt)

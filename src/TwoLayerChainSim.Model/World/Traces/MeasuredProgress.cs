@@ -1,4 +1,6 @@
-namespace TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Model.World.Radio;
+
+namespace TwoLayerChainSim.Model.World.Traces;
 
 /// <summary>The progress of one transfer at measured rates.</summary>
 /// <remarks>

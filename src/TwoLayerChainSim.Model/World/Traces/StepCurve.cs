@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.Traces;
 
 /// <summary>A quantity that is constant during each row of a trace, and repeats after the last row.</summary>
 /// <remarks>

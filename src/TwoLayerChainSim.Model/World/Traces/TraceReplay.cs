@@ -1,4 +1,6 @@
-namespace TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Model.World.Geometry;
+
+namespace TwoLayerChainSim.Model.World.Traces;
 
 /// <summary>The trace that a device replays in one replication.</summary>
 /// <param name="Offset">The time within the trace, in nanoseconds, at which the simulation starts.</param>

@@ -1,4 +1,6 @@
-namespace TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Model.World.Backbone;
+
+namespace TwoLayerChainSim.Model.World.Transfers;
 
 /// <summary>The labels of the activities between sites. The names of two nodes replace {b0} and {b1}.</summary>
 internal static class BackboneCauses

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.Transfers;
 
 /// <summary>
 /// The slow start of one TCP connection (RFC 5681, 3.1): each bit allows two more, one round trip after it has left.

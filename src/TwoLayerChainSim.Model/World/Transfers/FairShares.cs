@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.Transfers;
 
 /// <summary>The max-min fair rates of flows, by progressive filling (Bertsekas and Gallager 1992, 6.5.2).</summary>
 /// <remarks>

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.Transfers;
 
 /// <summary>The causes of a flow's time. Each message counts towards the limit that held it back longest.</summary>
 internal sealed class FlowExplanation(CauseRecorder causes)

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.Transfers;
 
 /// <summary>A rate that flows share: one direction of a link or port, or the window of one connection.</summary>
 /// <param name="cause">The label of the time in which it is a flow's bottleneck.</param>

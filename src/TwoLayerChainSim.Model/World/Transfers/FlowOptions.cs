@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.Transfers;
 
 /// <summary>The overheads of TCP in <see cref="TransferModel.Flows"/>.</summary>
 /// <param name="UsableShare">The share of a link's rate that flows can use.</param>

@@ -1,6 +1,6 @@
 using System.Numerics;
 
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.Transfers;
 
 /// <summary>The events of all flows: their starts, the departures of their messages, and their ends.</summary>
 /// <remarks>

@@ -1,4 +1,6 @@
-namespace TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Model.World.Backbone;
+
+namespace TwoLayerChainSim.Model.World.Transfers;
 
 /// <summary>
 /// Transfers like those of TCP. The messages from one node to another form a flow, which uses all links of its route

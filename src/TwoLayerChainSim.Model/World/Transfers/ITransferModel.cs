@@ -1,4 +1,6 @@
-namespace TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Model.World.Backbone;
+
+namespace TwoLayerChainSim.Model.World.Transfers;
 
 /// <summary>The way in which messages cross the links of a <see cref="BackboneNetwork"/>.</summary>
 internal interface ITransferModel

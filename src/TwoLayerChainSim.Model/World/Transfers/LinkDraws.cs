@@ -1,4 +1,7 @@
-namespace TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Engine.Randomness;
+using TwoLayerChainSim.Model.World.Backbone;
+
+namespace TwoLayerChainSim.Model.World.Transfers;
 
 /// <summary>The random delays and losses of links. Each direction has its own streams.</summary>
 internal sealed class LinkDraws(BackboneGraph graph, RandomStreams streams)

@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
+using TwoLayerChainSim.Model.World.Backbone;
 
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.Transfers;
 
 /// <summary>The links, ports and TCP windows that limit the flows on a route.</summary>
 internal sealed class RouteLimits(

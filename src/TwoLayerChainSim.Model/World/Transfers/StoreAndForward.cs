@@ -1,4 +1,6 @@
-namespace TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Model.World.Backbone;
+
+namespace TwoLayerChainSim.Model.World.Transfers;
 
 /// <summary>
 /// Transfers of whole messages. On each link, a message queues, is transmitted at the link's rate, and arrives after

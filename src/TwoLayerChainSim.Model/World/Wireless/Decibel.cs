@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.Wireless;
 
 /// <summary>Conversions between decibels and power ratios.</summary>
 internal static class Decibel

@@ -1,6 +1,8 @@
 #pragma warning disable CS1591 // The Choice attributes document the members.
 using System.Numerics;
 using System.Runtime.CompilerServices;
+using TwoLayerChainSim.Engine.Randomness;
+using TwoLayerChainSim.Engine.Settings;
 
 namespace TwoLayerChainSim.Model.World;
 

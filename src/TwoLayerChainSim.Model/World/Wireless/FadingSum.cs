@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.Wireless;
 
 /// <summary>
 /// An approximation of the total capacity of a fading radio link over many coherence blocks. It makes a long transfer

@@ -1,3 +1,6 @@
+using TwoLayerChainSim.Engine.Settings;
+using TwoLayerChainSim.Model.World.Wireless;
+
 namespace TwoLayerChainSim.Model.World;
 
 /// <summary>The formula for the rate of a radio link.</summary>

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.Wireless;
 
 /// <summary>
 /// A model of a radio link's mean loss by distance. Some models distinguish links with and without line of sight.

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.World;
+namespace TwoLayerChainSim.Model.World.Wireless;
 
 /// <summary>
 /// The Shannon rate W·log2(1 + γ̄·g) of a channel with bandwidth W, mean signal-to-noise ratio γ̄ and power gain g, and

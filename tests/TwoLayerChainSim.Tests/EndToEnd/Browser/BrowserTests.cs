@@ -79,7 +79,7 @@ public class BrowserTests(TinyStudy study, Chromium chromium) : IClassFixture<Ti
     public async Task A_view_keeps_the_devices_of_a_hot_spot_apart_and_uses_the_width(string layOut)
     {
         await using var page = await OpenClassroomAsync();
-        var folder = Path.Combine(SourceTree.Root, "src", "TwoLayerChainSim.Experiments", "Reports", "Explaining");
+        var folder = Path.Combine(SourceTree.Root, "src", "TwoLayerChainSim.Answers", "Explaining");
         await page.RunAsync(await File.ReadAllTextAsync(Path.Combine(folder, "Player", "layout.js")));
         await page.RunAsync("var data = JSON.parse(document.querySelector('.episode').dataset.episode)");
 

@@ -1,5 +1,5 @@
 using PuppeteerSharp;
-using TwoLayerChainSim.Experiments.Studies.Programs;
+using TwoLayerChainSim.Studies.Programs.Processes;
 using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.EndToEnd.Browser;

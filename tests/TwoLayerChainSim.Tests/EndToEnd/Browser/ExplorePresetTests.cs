@@ -2,8 +2,7 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using System.Web;
 using TwoLayerChainSim.Cli.Explore;
-using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.EndToEnd.Browser;

@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using TwoLayerChainSim.Engine;
-using TwoLayerChainSim.Tests.Architecture;
 using TwoLayerChainSim.Tests.Cli;
 using TwoLayerChainSim.Tests.Laws;
 

@@ -1,5 +1,5 @@
+using TwoLayerChainSim.Commands.Swarm;
 using TwoLayerChainSim.Model.Consensus.Committees;
-using TwoLayerChainSim.Swarm;
 
 namespace TwoLayerChainSim.Tests.Cli;
 

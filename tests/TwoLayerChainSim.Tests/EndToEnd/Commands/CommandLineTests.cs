@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using TwoLayerChainSim.Scenarios.Keys;
 using TwoLayerChainSim.Tests.Architecture;
 
 namespace TwoLayerChainSim.Tests.Cli;
@@ -134,7 +135,7 @@ public class CommandLineTests
     public void The_version_is_that_of_the_assembly()
     {
         var version =
-            typeof(TwoLayerChainSim.Experiments.Scenario.ScenarioKeys).Assembly.GetName().Version!.ToString(3);
+            typeof(ScenarioKeys).Assembly.GetName().Version!.ToString(3);
 
         using var cli = new CliRunner();
         Assert.StartsWith(version, cli.Run("--version").Out, StringComparison.Ordinal);

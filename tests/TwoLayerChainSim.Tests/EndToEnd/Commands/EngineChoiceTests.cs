@@ -1,8 +1,7 @@
 using TwoLayerChainSim.Cli;
-using TwoLayerChainSim.Engine;
-using TwoLayerChainSim.Engine.SimSharp;
-using TwoLayerChainSim.Experiments;
-using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Commands.Pipeline;
+using TwoLayerChainSim.Engine.Events;
+using TwoLayerChainSim.Studies.Running;
 
 namespace TwoLayerChainSim.Tests.Cli;
 

@@ -1,8 +1,8 @@
 using System.Globalization;
 using TwoLayerChainSim.Tests.Architecture;
 using TwoLayerChainSim.Tests.Cli;
-using TwoLayerChainSim.Tests.Experiments.Measurements;
 using TwoLayerChainSim.Tests.Model.Schemes;
+using TwoLayerChainSim.Tests.Studies.Measurements;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using TwoLayerChainSim.Tests.Cli;
-using TwoLayerChainSim.Tests.Experiments.Measurements;
+using TwoLayerChainSim.Tests.Studies.Measurements;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 

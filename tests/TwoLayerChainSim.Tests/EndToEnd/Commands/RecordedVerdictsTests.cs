@@ -1,10 +1,10 @@
-using TwoLayerChainSim.Experiments;
-using TwoLayerChainSim.Experiments.Studies;
-using TwoLayerChainSim.Papers;
+using TwoLayerChainSim.Commands.Papers;
+using TwoLayerChainSim.Commands.Pipeline;
+using TwoLayerChainSim.Studies.Running;
 using TwoLayerChainSim.Tests.Architecture;
 using TwoLayerChainSim.Tests.Cli;
 
-namespace TwoLayerChainSim.Tests.Papers;
+namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>Checks that exactly the verdicts that differ from docs/reproduce.md are reported.</summary>
 [Trait("Category", "EndToEnd")]

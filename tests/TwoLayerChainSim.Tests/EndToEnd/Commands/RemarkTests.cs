@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Scenarios;
+
 namespace TwoLayerChainSim.Tests.Cli;
 
 /// <summary>What the terminal says before a run concerns that run, and its advice works.</summary>
@@ -66,7 +68,7 @@ public sealed class RemarkTests : IDisposable
 
     [Fact]
     public void The_four_MEC_nodes_that_a_warning_asks_for_are_accepted() => Assert.Equal("", Remarks(
-        "run", Scenario(TwoLayerChainSim.Experiments.Scenario.ScenarioTemplate.Write("mine")), "--set",
+        "run", Scenario(ScenarioTemplate.Write("mine")), "--set",
         "network.mec-nodes=4"));
 
     [Theory]

@@ -1,4 +1,4 @@
-using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Scenarios;
 using TwoLayerChainSim.Tests.Architecture;
 
 namespace TwoLayerChainSim.Tests.Cli;

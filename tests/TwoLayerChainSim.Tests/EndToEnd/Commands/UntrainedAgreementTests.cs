@@ -1,6 +1,6 @@
 using TwoLayerChainSim.Engine;
-using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Scenarios.Options;
+using TwoLayerChainSim.Studies.Grids;
 using TwoLayerChainSim.Tests.Architecture;
 using Xunit.Abstractions;
 

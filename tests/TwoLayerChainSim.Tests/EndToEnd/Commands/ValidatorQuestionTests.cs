@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Studies.Tables;
 using TwoLayerChainSim.Tests.Architecture;
 using TwoLayerChainSim.Tests.Cli;
 

@@ -1,8 +1,9 @@
 using System.Text.RegularExpressions;
-using TwoLayerChainSim.Experiments.Commands;
-using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Scenario.Environments;
-using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Commands;
+using TwoLayerChainSim.Scenarios;
+using TwoLayerChainSim.Scenarios.Environments;
+using TwoLayerChainSim.Scenarios.Keys;
+using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Tests.Architecture;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;

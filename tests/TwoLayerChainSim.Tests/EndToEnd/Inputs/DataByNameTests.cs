@@ -1,5 +1,5 @@
 using System.Buffers.Binary;
-using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Scenarios.Files.Inputs;
 using TwoLayerChainSim.Tests.Cli;
 using TwoLayerChainSim.Tests.Support;
 

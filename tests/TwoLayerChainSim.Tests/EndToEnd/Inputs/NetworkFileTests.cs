@@ -1,4 +1,4 @@
-using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Scenarios.Files.Inputs;
 using TwoLayerChainSim.Tests.Cli;
 using TwoLayerChainSim.Tests.Model.Schemes;
 using TwoLayerChainSim.Tests.Simulation;

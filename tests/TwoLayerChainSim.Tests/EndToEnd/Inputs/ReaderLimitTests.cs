@@ -1,8 +1,8 @@
 using System.IO.Compression;
 using System.Text;
-using TwoLayerChainSim.Experiments.Measurements;
-using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Scenario.Reading;
+using TwoLayerChainSim.Scenarios;
+using TwoLayerChainSim.Scenarios.Resolving;
+using TwoLayerChainSim.Studies.Storage.Disk;
 using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using TwoLayerChainSim.Tests.Cli;
-using TwoLayerChainSim.Tests.Experiments.Scenario;
+using TwoLayerChainSim.Tests.Scenarios.Files.Training;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 

@@ -1,7 +1,9 @@
 using System.Text.RegularExpressions;
-using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies;
-using TwoLayerChainSim.Tests.Experiments.Scenario;
+using TwoLayerChainSim.Scenarios;
+using TwoLayerChainSim.Scenarios.Files.Training;
+using TwoLayerChainSim.Scenarios.Migrating;
+using TwoLayerChainSim.Studies.Grids;
+using TwoLayerChainSim.Tests.Scenarios.Files.Training;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 

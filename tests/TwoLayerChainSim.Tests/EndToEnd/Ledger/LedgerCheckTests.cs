@@ -1,8 +1,8 @@
 using System.Text.RegularExpressions;
-using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Studies.Storage.Ledger;
 using TwoLayerChainSim.Tests.Architecture;
 using TwoLayerChainSim.Tests.Cli;
-using TwoLayerChainSim.Tests.Experiments.Studies.Programs;
+using TwoLayerChainSim.Tests.EndToEnd.Programs;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 

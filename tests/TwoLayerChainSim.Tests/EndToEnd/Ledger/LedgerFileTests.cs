@@ -1,5 +1,6 @@
-using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Model.Incentives;
+using TwoLayerChainSim.Studies.Storage.Ledger;
+using TwoLayerChainSim.Studies.Tables;
 using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;

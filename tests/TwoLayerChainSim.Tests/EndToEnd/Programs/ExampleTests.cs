@@ -1,9 +1,8 @@
 using TwoLayerChainSim.Cli;
 using TwoLayerChainSim.Tests.Architecture;
 using TwoLayerChainSim.Tests.Cli;
-using TwoLayerChainSim.Tests.EndToEnd;
 
-namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
+namespace TwoLayerChainSim.Tests.EndToEnd.Programs;
 
 /// <summary>The files of the folder examples, as they stand.</summary>
 [Trait("Category", "EndToEnd")]

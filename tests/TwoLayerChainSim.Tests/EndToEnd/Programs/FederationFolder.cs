@@ -1,7 +1,6 @@
 using TwoLayerChainSim.Tests.Cli;
-using TwoLayerChainSim.Tests.EndToEnd;
 
-namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
+namespace TwoLayerChainSim.Tests.EndToEnd.Programs;
 
 /// <summary>A temporary folder with a scenario of four devices and no attack, for programs that keep state.</summary>
 internal sealed class FederationFolder : IDisposable

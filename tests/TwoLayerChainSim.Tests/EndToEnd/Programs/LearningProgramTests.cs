@@ -1,9 +1,8 @@
 using System.Text.RegularExpressions;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Tests.Cli;
-using TwoLayerChainSim.Tests.EndToEnd;
 
-namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
+namespace TwoLayerChainSim.Tests.EndToEnd.Programs;
 
 /// <summary>Training, scoring and aggregation by a program of the user's.</summary>
 [Trait("Category", "EndToEnd")]

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
+namespace TwoLayerChainSim.Tests.EndToEnd.Programs;
 
 /// <summary>A program's data may name the owner of each sample, as LEAF's data name their writers.</summary>
 [Trait("Category", "EndToEnd")]

@@ -2,10 +2,9 @@ using System.Diagnostics;
 using System.Text.RegularExpressions;
 using TwoLayerChainSim.Tests.Architecture;
 using TwoLayerChainSim.Tests.Cli;
-using TwoLayerChainSim.Tests.EndToEnd;
 using TwoLayerChainSim.Tests.Support;
 
-namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
+namespace TwoLayerChainSim.Tests.EndToEnd.Programs;
 
 /// <summary>The answers about a table, and about a program's data with a rare class.</summary>
 [Trait("Category", "EndToEnd")]

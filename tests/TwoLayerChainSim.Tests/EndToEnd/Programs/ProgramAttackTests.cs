@@ -1,6 +1,6 @@
 using TwoLayerChainSim.Model.Schemes;
 
-namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
+namespace TwoLayerChainSim.Tests.EndToEnd.Programs;
 
 /// <summary>A program's labels, aggregation rule and training under attack.</summary>
 [Trait("Category", "EndToEnd")]

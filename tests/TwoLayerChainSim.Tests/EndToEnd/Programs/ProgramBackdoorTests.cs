@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
+namespace TwoLayerChainSim.Tests.EndToEnd.Programs;
 
 /// <summary>Programs that run and measure their own attack, or face the built-in backdoor.</summary>
 [Trait("Category", "EndToEnd")]

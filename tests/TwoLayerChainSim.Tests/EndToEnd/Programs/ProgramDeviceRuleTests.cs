@@ -1,6 +1,4 @@
-using TwoLayerChainSim.Tests.EndToEnd;
-
-namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
+namespace TwoLayerChainSim.Tests.EndToEnd.Programs;
 
 /// <summary>A Python program with rules for reputation, selection and reward.</summary>
 [Trait("Category", "EndToEnd")]

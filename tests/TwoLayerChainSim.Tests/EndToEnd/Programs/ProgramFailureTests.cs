@@ -1,8 +1,7 @@
 using System.Diagnostics;
 using TwoLayerChainSim.Tests.Cli;
-using TwoLayerChainSim.Tests.EndToEnd;
 
-namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
+namespace TwoLayerChainSim.Tests.EndToEnd.Programs;
 
 /// <summary>Whatever a learning program does wrong: a message that says it, nothing lost, no process left.</summary>
 [Trait("Category", "EndToEnd")]

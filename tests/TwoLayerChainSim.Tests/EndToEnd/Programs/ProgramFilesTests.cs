@@ -1,8 +1,8 @@
-using TwoLayerChainSim.Experiments.Studies.Programs;
 using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Studies.Programs.Sources;
 using TwoLayerChainSim.Tests.Cli;
 
-namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
+namespace TwoLayerChainSim.Tests.EndToEnd.Programs;
 
 /// <summary>The files that the hash of a learning program covers.</summary>
 [Trait("Category", "EndToEnd")]

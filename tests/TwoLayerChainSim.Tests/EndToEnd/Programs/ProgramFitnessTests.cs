@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
+namespace TwoLayerChainSim.Tests.EndToEnd.Programs;
 
 /// <summary>The self-check finds programs with which an experiment cannot work, and accepts ordinary ones.</summary>
 [Trait("Category", "EndToEnd")]

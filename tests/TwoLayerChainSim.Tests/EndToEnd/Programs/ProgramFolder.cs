@@ -1,8 +1,7 @@
 using System.Diagnostics;
 using TwoLayerChainSim.Tests.Cli;
-using TwoLayerChainSim.Tests.EndToEnd;
 
-namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
+namespace TwoLayerChainSim.Tests.EndToEnd.Programs;
 
 /// <summary>
 /// A folder with a scenario and a learning program, which is a softmax regression unless a test says otherwise.

@@ -1,6 +1,7 @@
 using System.IO.Compression;
+using TwoLayerChainSim.Tests.Cli;
 
-namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
+namespace TwoLayerChainSim.Tests.EndToEnd.Programs;
 
 /// <summary>Every run gets a forked copy of a program, which behaves like a new process.</summary>
 [Trait("Category", "EndToEnd")]
@@ -37,7 +38,7 @@ public class ProgramIsolationTests
         using var study = new ToyStudy($"{Schedule}\n{Serve}");
         Assert.Equal(0, study.Execute("run", "--part", "1/1").ExitCode);
 
-        var result = Cli.InProcessCli.RunReal(["collect", study.PathOf("out"), "--output", study.PathOf("all")]);
+        var result = InProcessCli.RunReal(["collect", study.PathOf("out"), "--output", study.PathOf("all")]);
 
         Assert.Contains("! The program keeps state", result.Out, StringComparison.Ordinal);
     }

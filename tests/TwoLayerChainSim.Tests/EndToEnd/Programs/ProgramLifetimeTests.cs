@@ -1,6 +1,6 @@
 using TwoLayerChainSim.Tests.Cli;
 
-namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
+namespace TwoLayerChainSim.Tests.EndToEnd.Programs;
 
 /// <summary>A learning program exits normally, leaves no process behind, and cannot block the simulator.</summary>
 [Trait("Category", "EndToEnd")]

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
+namespace TwoLayerChainSim.Tests.EndToEnd.Programs;
 
 /// <summary>The ways in which ordinary Python code stores, changes and returns a model.</summary>
 [Trait("Category", "EndToEnd")]

@@ -1,6 +1,6 @@
 using TwoLayerChainSim.Tests.Cli;
 
-namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
+namespace TwoLayerChainSim.Tests.EndToEnd.Programs;
 
 /// <summary>Commands name each learning program before they start it, wherever the scenario sets it.</summary>
 [Trait("Category", "EndToEnd")]

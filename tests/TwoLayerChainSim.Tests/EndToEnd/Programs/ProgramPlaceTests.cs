@@ -1,7 +1,7 @@
-using TwoLayerChainSim.Experiments.Studies.Programs;
+using TwoLayerChainSim.Studies.Programs.Processes;
 using TwoLayerChainSim.Tests.Cli;
 
-namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
+namespace TwoLayerChainSim.Tests.EndToEnd.Programs;
 
 /// <summary>A program runs from any working folder, with any code page and under each of Python's names.</summary>
 [Trait("Category", "EndToEnd")]

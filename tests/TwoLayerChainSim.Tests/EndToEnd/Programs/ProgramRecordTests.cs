@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 using System.Text.RegularExpressions;
 using TwoLayerChainSim.Tests.Cli;
 
-namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
+namespace TwoLayerChainSim.Tests.EndToEnd.Programs;
 
 /// <summary>A result reruns and resumes with its unchanged programs, and rejects changed ones.</summary>
 [Trait("Category", "EndToEnd")]

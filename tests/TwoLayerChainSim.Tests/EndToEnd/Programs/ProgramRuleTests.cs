@@ -1,7 +1,6 @@
 using TwoLayerChainSim.Tests.Cli;
-using TwoLayerChainSim.Tests.EndToEnd;
 
-namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
+namespace TwoLayerChainSim.Tests.EndToEnd.Programs;
 
 /// <summary>A program that only aggregates, while the built-in model trains.</summary>
 [Trait("Category", "EndToEnd")]

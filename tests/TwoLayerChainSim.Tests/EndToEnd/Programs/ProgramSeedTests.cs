@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
+namespace TwoLayerChainSim.Tests.EndToEnd.Programs;
 
 /// <summary>A program's data and its initial model come from the same split, and the seed determines both.</summary>
 [Trait("Category", "EndToEnd")]

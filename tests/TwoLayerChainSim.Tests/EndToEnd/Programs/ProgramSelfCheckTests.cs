@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
+namespace TwoLayerChainSim.Tests.EndToEnd.Programs;
 
 /// <summary>The check of a learning program before a study.</summary>
 [Trait("Category", "EndToEnd")]

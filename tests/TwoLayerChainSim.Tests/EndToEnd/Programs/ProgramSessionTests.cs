@@ -1,6 +1,6 @@
 using TwoLayerChainSim.Tests.Model.Schemes;
 
-namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
+namespace TwoLayerChainSim.Tests.EndToEnd.Programs;
 
 /// <summary>The rounds of the Flower adapter, played with a small federation that needs no Flower.</summary>
 [Trait("Category", "EndToEnd")]

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
+namespace TwoLayerChainSim.Tests.EndToEnd.Programs;
 
 /// <summary>Defences and attacks leave the running statistics of a model out of norms, distances and cosines.</summary>
 [Trait("Category", "EndToEnd")]

@@ -1,7 +1,6 @@
 using TwoLayerChainSim.Tests.Cli;
-using TwoLayerChainSim.Tests.EndToEnd;
 
-namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
+namespace TwoLayerChainSim.Tests.EndToEnd.Programs;
 
 /// <summary>
 /// Two episodes of four honest devices with 20 samples each, trained by a few lines of Python. Most tests add 0.1 to a

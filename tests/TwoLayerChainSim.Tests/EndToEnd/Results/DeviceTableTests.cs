@@ -1,7 +1,8 @@
 using System.Text;
-using TwoLayerChainSim.Experiments.Commands.Run;
-using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Commands.Run;
+using TwoLayerChainSim.Studies.Tables;
 using TwoLayerChainSim.Tests.Cli;
+using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
@@ -58,7 +59,7 @@ public class DeviceTableTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Fact]
     public void A_study_beyond_the_limit_says_why_it_has_no_file()
     {
-        var scenario = Model.Schemes.SchemeRuns.Scenario("episodes=20000");
+        var scenario = SchemeRuns.Scenario("episodes=20000");
 
         Assert.Contains("1,200,000 rows", new RunExperiment(scenario).FindObstacleToDevices());
     }

@@ -1,4 +1,4 @@
-using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Studies.Tables;
 using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;

@@ -1,5 +1,8 @@
-using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Scenarios.Files.Inputs;
+using TwoLayerChainSim.Studies.Grids;
+using TwoLayerChainSim.Studies.Running;
 using TwoLayerChainSim.Tests.Cli;
+using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
@@ -46,7 +49,7 @@ public class PartTests(TinyStudy study) : IClassFixture<TinyStudy>
     [InlineData(7)]
     public void Every_run_is_in_exactly_one_part_and_parts_are_balanced(int count)
     {
-        var runs = Study.FromScenario(Model.Schemes.SchemeRuns.Scenario("replications=21")).PlanRuns();
+        var runs = Study.FromScenario(SchemeRuns.Scenario("replications=21")).PlanRuns();
         var parts =
             Enumerable.Range(1, count).Select(number => new StudyPart(number, count).SelectRuns(runs)).ToArray();
 

@@ -1,4 +1,4 @@
-using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Answers.Formatting;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 

@@ -1,5 +1,5 @@
 using TwoLayerChainSim.Tests.Cli;
-using TwoLayerChainSim.Tests.Experiments.Studies.Programs;
+using TwoLayerChainSim.Tests.EndToEnd.Programs;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 

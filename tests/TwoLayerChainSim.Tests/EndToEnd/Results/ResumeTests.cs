@@ -1,11 +1,12 @@
 using System.Diagnostics;
 using TwoLayerChainSim.Tests.Cli;
+using TwoLayerChainSim.Tests.Studies.Measurements;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>
 /// Tests that <c>--resume</c> continues a killed process and gives the bytes of an undisturbed run. They kill real
-/// processes; <see cref="Experiments.Measurements.CrashSafetyTests"/> covers failures at each single disk step.
+/// processes; <see cref="CrashSafetyTests"/> covers failures at each single disk step.
 /// </summary>
 [Trait("Category", "EndToEnd")]
 public sealed class ResumeTests(ResumeTests.UndisturbedRun undisturbed) : IClassFixture<ResumeTests.UndisturbedRun>

@@ -1,5 +1,5 @@
-using TwoLayerChainSim.Experiments;
-using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Commands.Pipeline;
+using TwoLayerChainSim.Studies.Running;
 using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;

@@ -1,5 +1,6 @@
-using TwoLayerChainSim.Experiments.Measurements;
-using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Scenarios.Keys;
+using TwoLayerChainSim.Studies.Storage;
+using TwoLayerChainSim.Studies.Storage.Disk;
 using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;

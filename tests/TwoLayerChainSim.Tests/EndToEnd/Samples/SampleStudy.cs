@@ -1,5 +1,5 @@
-using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Scenarios;
 using TwoLayerChainSim.Tests.Architecture;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;

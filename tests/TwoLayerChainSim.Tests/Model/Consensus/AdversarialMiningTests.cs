@@ -1,8 +1,8 @@
 using MathNet.Numerics;
+using TwoLayerChainSim.Commands.Papers;
+using TwoLayerChainSim.Commands.Papers.Eyal2014;
 using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.Consensus.ProofOfWork;
-using TwoLayerChainSim.Papers;
-using TwoLayerChainSim.Papers.Eyal2014;
 using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using TwoLayerChainSim.Papers.Kim2018;
+using TwoLayerChainSim.Commands.Papers.Kim2018;
 using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;

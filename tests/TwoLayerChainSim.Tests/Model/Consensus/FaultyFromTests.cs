@@ -1,6 +1,8 @@
 using TwoLayerChainSim.Engine;
+using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Committees;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour.Replicas;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;
 
@@ -104,7 +106,7 @@ public class FaultyFromTests
     private sealed class Unreachable : IMessageRule
     {
         public MessageVerdict Judge(
-            int from, int receiver, in TwoLayerChainSim.Model.Consensus.ConsensusMessage message, SimTime now) =>
+            int from, int receiver, in ConsensusMessage message, SimTime now) =>
                 receiver == 3 ? MessageVerdict.Drop : MessageVerdict.Pass;
     }
 }

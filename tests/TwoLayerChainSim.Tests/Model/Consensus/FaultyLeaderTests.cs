@@ -3,6 +3,7 @@ using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Committees;
 using TwoLayerChainSim.Model.Consensus.Committees.Checking;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour.Replicas;
 using TwoLayerChainSim.Tests.Conformance;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;

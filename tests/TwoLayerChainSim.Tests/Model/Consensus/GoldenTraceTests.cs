@@ -1,7 +1,9 @@
 using TwoLayerChainSim.Engine;
+using TwoLayerChainSim.Engine.Events;
 using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Committees;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour.Replicas;
 using TwoLayerChainSim.Tests.Engine;
 using TwoLayerChainSim.Tests.Support;
 

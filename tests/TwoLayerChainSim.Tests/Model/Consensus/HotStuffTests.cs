@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Protocols;
+using TwoLayerChainSim.Model.Ledger;
 using static TwoLayerChainSim.Tests.Model.Consensus.ReplicaProbe;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;
@@ -237,7 +238,7 @@ public class HotStuffTests
     private static ReplicaProbe Replica(int index, int heights = 1) =>
         new(index, heights: heights, protocol: "hotstuff");
 
-    private static (int?, MessageKind, TwoLayerChainSim.Model.Ledger.Digest) Last(ReplicaProbe replica) =>
+    private static (int?, MessageKind, Digest) Last(ReplicaProbe replica) =>
         (replica.Sent[^1].Receiver, replica.Sent[^1].Message.Kind, replica.Sent[^1].Message.Value);
 
     private static VoteCertificate Quorum(ReplicaProbe replica, VotePhase phase, int view = 0) =>

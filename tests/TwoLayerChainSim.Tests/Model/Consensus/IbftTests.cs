@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Consensus.Protocols;
 using static TwoLayerChainSim.Tests.Model.Consensus.ReplicaProbe;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;
@@ -72,7 +73,7 @@ public class IbftTests
         backup.Prepare(0, Good);
         backup.Prepare(1, Good);
         backup.Expire();
-        var change = (TwoLayerChainSim.Model.Consensus.Protocols.ViewChange)backup.Sent[^1].Message.Body!;
+        var change = (ViewChange)backup.Sent[^1].Message.Body!;
         Assert.Equal(
             (1, 0, Good.Value), (change.View, change.Prepared!.Certificate.View, change.Prepared.Proposal.Value));
     }

@@ -3,6 +3,8 @@ using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Committees;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour.Links;
+using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;
 
@@ -136,7 +138,7 @@ public class NetworkFaultTests
 
     private static string Story(TestCommittee committee)
     {
-        var story = new Support.MessageStory(TestCommittee.Unit);
+        var story = new MessageStory(TestCommittee.Unit);
         (committee with { Observer = story }).Decide();
         return story.Text;
     }

@@ -1,10 +1,10 @@
 using System.Collections.Immutable;
+using TwoLayerChainSim.Commands.Swarm;
 using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.Consensus.Committees;
 using TwoLayerChainSim.Model.Ledger;
-using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.Chains;
 using TwoLayerChainSim.Model.World;
-using TwoLayerChainSim.Swarm;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;
 

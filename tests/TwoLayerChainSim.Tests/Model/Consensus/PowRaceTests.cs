@@ -1,6 +1,6 @@
+using TwoLayerChainSim.Commands.Papers.Kim2018;
 using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.Consensus.ProofOfWork;
-using TwoLayerChainSim.Papers.Kim2018;
 using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;

@@ -3,7 +3,9 @@ using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Committees;
 using TwoLayerChainSim.Model.Consensus.Committees.Checking;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour.Replicas;
 using TwoLayerChainSim.Tests.Conformance;
+using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;
 
@@ -187,7 +189,7 @@ public class ReplicaFaultTests
     /// <summary>Returns the log of all messages of a run, with their times.</summary>
     private static string Story(TestCommittee committee)
     {
-        var story = new Support.MessageStory(TestCommittee.Unit);
+        var story = new MessageStory(TestCommittee.Unit);
         Recover(committee with { Observer = story });
         return story.Text;
     }

@@ -2,6 +2,7 @@ using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Committees;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Ledger;
 using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;
@@ -112,7 +113,7 @@ public class ViewChangeLatencyTests
 
     private sealed class OwnValue(int replica) : IReplicaApplication
     {
-        public Proposal Propose(int height) => new(TwoLayerChainSim.Model.Ledger.Digest.Of([(byte)replica]), 1);
+        public Proposal Propose(int height) => new(Digest.Of([(byte)replica]), 1);
 
         public bool IsValid(int height, Proposal proposal) => true;
     }

@@ -2,6 +2,7 @@ using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Committees;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour.Replicas;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus;
 

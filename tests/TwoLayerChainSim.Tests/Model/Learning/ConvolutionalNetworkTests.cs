@@ -1,5 +1,9 @@
 using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Learning.Data;
+using TwoLayerChainSim.Model.Learning.Digits;
+using TwoLayerChainSim.Model.Learning.Networks;
+using TwoLayerChainSim.Model.Learning.Training;
 
 namespace TwoLayerChainSim.Tests.Model.Learning;
 

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Engine;
-using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Engine.Randomness;
+using TwoLayerChainSim.Model.Learning.Networks;
 
 namespace TwoLayerChainSim.Tests.Model.Learning;
 

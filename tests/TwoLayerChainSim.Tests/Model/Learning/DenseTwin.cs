@@ -1,4 +1,4 @@
-using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Learning.Networks;
 
 namespace TwoLayerChainSim.Tests.Model.Learning;
 

@@ -1,5 +1,7 @@
 using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Learning.Digits;
+using TwoLayerChainSim.Model.Learning.Networks;
 
 namespace TwoLayerChainSim.Tests.Model.Learning;
 

@@ -2,6 +2,7 @@ using FsCheck;
 using FsCheck.Fluent;
 using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Learning.Partitions;
 
 namespace TwoLayerChainSim.Tests.Model.Learning;
 

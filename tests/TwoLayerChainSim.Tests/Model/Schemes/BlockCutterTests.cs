@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Model.Ledger;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.Chains;
 using static System.FormattableString;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes;

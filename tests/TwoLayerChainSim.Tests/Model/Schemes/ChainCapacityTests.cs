@@ -1,7 +1,8 @@
 using TwoLayerChainSim.Engine;
-using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Ledger;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.Chains;
+using TwoLayerChainSim.Studies.Running;
 using static System.FormattableString;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes;

@@ -2,6 +2,7 @@ using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.Consensus.Committees;
 using TwoLayerChainSim.Model.Ledger;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.Chains;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes;
 

@@ -1,7 +1,7 @@
 using TwoLayerChainSim.Engine;
-using TwoLayerChainSim.Experiments.Measurements;
-using TwoLayerChainSim.Experiments.Studies;
-using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.Episodes.Collection;
+using TwoLayerChainSim.Studies.Measurements;
+using TwoLayerChainSim.Studies.Running;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes;
 

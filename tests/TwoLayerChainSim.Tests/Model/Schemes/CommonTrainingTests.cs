@@ -1,7 +1,9 @@
 using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Learning.Data;
+using TwoLayerChainSim.Model.Learning.Digits;
 using TwoLayerChainSim.Model.Ledger;
-using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.Learning;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes;
 

@@ -1,5 +1,5 @@
-using TwoLayerChainSim.Experiments.Scenario;
 using TwoLayerChainSim.Model.Consensus;
+using TwoLayerChainSim.Scenarios.Keys;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes;
 

@@ -1,5 +1,5 @@
-using TwoLayerChainSim.Experiments.Scenario.Environments;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Scenarios.Environments;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes;
 

@@ -1,4 +1,4 @@
-using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.Episodes;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes;
 

@@ -1,5 +1,7 @@
 using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.Chains;
+using TwoLayerChainSim.Model.Schemes.Episodes;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes;
 

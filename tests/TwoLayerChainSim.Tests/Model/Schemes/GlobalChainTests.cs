@@ -1,5 +1,5 @@
 using TwoLayerChainSim.Engine;
-using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.Chains;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes;
 

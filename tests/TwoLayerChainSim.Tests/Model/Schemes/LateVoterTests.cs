@@ -1,4 +1,4 @@
-using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.Chains;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes;
 

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.Chains.Loads;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes;
 

@@ -1,5 +1,5 @@
-using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Studies.Running;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes;
 

@@ -1,8 +1,10 @@
 using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Committees;
+using TwoLayerChainSim.Model.Ledger;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.BlockFl;
+using TwoLayerChainSim.Model.Schemes.Chains;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes;
 
@@ -92,7 +94,7 @@ public class RelayTransportTests
         string[] settings, int[] devices, TrafficMeter? traffic = null, bool hasCopies = true)
     {
         var world = SchemeRuns.World(settings);
-        var application = new AgreedProposal(new(TwoLayerChainSim.Model.Ledger.Digest.Of("block"u8), Block));
+        var application = new AgreedProposal(new(Digest.Of("block"u8), Block));
         var proposals = new Proposals();
         CommitteeRun.Start(
             world.Simulator,

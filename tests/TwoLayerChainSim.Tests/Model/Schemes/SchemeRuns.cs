@@ -1,13 +1,16 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using TwoLayerChainSim.Engine;
-using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Ledger;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.Chains;
+using TwoLayerChainSim.Model.Schemes.Learning;
+using TwoLayerChainSim.Scenarios;
+using TwoLayerChainSim.Scenarios.Files.Inputs;
+using TwoLayerChainSim.Studies.Running;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes;
 

@@ -99,11 +99,11 @@ public class ShardExchangeTests
     }
 
     /// <summary>The digests of both shards' models after each episode.</summary>
-    private static TwoLayerChainSim.Model.Ledger.Digest[][] ModelsByEpisode(string[] settings)
+    private static Digest[][] ModelsByEpisode(string[] settings)
     {
         var run = SchemeRuns.Create("two-layer", settings);
         var digests =
-            Enumerable.Range(0, run.Episodes).Select(_ => new TwoLayerChainSim.Model.Ledger.Digest[2]).ToArray();
+            Enumerable.Range(0, run.Episodes).Select(_ => new Digest[2]).ToArray();
         run.EpisodeCompleted += report => digests[report.Episode - 1][report.Task] =
             run.Tasks[report.Task].Scheme.Model.Digest;
         run.Execute(CancellationToken.None);

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.World.Shards;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes;
 

@@ -1,6 +1,6 @@
-using TwoLayerChainSim.Experiments.Measurements;
-using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Studies.Explaining;
+using TwoLayerChainSim.Studies.Measurements;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes;
 

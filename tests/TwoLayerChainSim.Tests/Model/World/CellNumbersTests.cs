@@ -1,5 +1,6 @@
-using TwoLayerChainSim.Model.Tables;
-using TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Scenarios.Files.Movement;
+using TwoLayerChainSim.Scenarios.Files.Positions;
+using TwoLayerChainSim.Scenarios.Files.Tables;
 
 namespace TwoLayerChainSim.Tests.Model.World;
 

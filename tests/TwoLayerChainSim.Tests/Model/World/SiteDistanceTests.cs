@@ -1,8 +1,9 @@
+using TwoLayerChainSim.Answers.Findings;
+using TwoLayerChainSim.Commands.Plan.Questions;
 using TwoLayerChainSim.Engine;
-using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
-using TwoLayerChainSim.Experiments.Reports;
-using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Scenarios;
+using TwoLayerChainSim.Scenarios.Files.Inputs;
+using TwoLayerChainSim.Studies.Grids;
 using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Model.World;

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using TwoLayerChainSim.Engine.Randomness;
 using TwoLayerChainSim.Model.Consensus.Protocols;
 using TwoLayerChainSim.Model.Ledger;
 

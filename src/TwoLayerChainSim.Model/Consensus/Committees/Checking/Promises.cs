@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Engine.Randomness;
 using TwoLayerChainSim.Model.Ledger;
 
 namespace TwoLayerChainSim.Model.Consensus.Committees.Checking;

@@ -1,6 +1,6 @@
 using TwoLayerChainSim.Model.Consensus.Committees;
 
-namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
+namespace TwoLayerChainSim.Model.Consensus.Misbehaviour.Links;
 
 /// <summary>The network fault "delay-spike", which adds a fixed delay to every message on the affected links.</summary>
 internal static class DelaySpike

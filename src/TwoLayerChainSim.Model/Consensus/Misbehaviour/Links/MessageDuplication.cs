@@ -1,6 +1,6 @@
 using TwoLayerChainSim.Model.Consensus.Committees;
 
-namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
+namespace TwoLayerChainSim.Model.Consensus.Misbehaviour.Links;
 
 /// <summary>
 /// The network fault "duplication", which randomly delivers a second copy of a message after the original. The fault's

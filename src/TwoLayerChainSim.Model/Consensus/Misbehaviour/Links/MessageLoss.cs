@@ -1,6 +1,6 @@
 using TwoLayerChainSim.Model.Consensus.Committees;
 
-namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
+namespace TwoLayerChainSim.Model.Consensus.Misbehaviour.Links;
 
 /// <summary>The network fault "loss", which drops each message independently with a given probability.</summary>
 internal static class MessageLoss

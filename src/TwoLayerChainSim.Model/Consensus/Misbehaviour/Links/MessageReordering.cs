@@ -1,6 +1,6 @@
 using TwoLayerChainSim.Model.Consensus.Committees;
 
-namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
+namespace TwoLayerChainSim.Model.Consensus.Misbehaviour.Links;
 
 /// <summary>The network fault "reordering", which randomly delays messages so that later ones overtake them.</summary>
 internal static class MessageReordering

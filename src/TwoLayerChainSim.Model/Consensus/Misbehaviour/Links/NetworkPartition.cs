@@ -1,6 +1,6 @@
 using TwoLayerChainSim.Model.Consensus.Committees;
 
-namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
+namespace TwoLayerChainSim.Model.Consensus.Misbehaviour.Links;
 
 /// <summary>
 /// The network fault "partition", which drops all messages between the victims and the other replicas until the fault

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
+namespace TwoLayerChainSim.Model.Consensus.Misbehaviour.Replicas;
 
 /// <summary>
 /// The misbehaviour "amnesia": a replica crashes and restarts without its state, so it may contradict its earlier

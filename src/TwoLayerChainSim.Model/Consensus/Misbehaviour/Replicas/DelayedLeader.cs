@@ -1,6 +1,6 @@
 using TwoLayerChainSim.Model.Consensus.Committees;
 
-namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
+namespace TwoLayerChainSim.Model.Consensus.Misbehaviour.Replicas;
 
 /// <summary>A replica that sends its proposals late but otherwise follows the protocol.</summary>
 /// <param name="delay">The delay; zero is the same as no fault.</param>

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
+namespace TwoLayerChainSim.Model.Consensus.Misbehaviour.Replicas;
 
 /// <summary>The misbehaviour "late": a replica sends all its messages with a fixed delay.</summary>
 internal static class LateReplica

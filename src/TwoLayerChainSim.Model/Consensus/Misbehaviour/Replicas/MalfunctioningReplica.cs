@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
+namespace TwoLayerChainSim.Model.Consensus.Misbehaviour.Replicas;
 
 /// <summary>
 /// A malfunctioning MEC node in the consensus of its shard. As leader, it proposes the wrong aggregate that its

@@ -1,7 +1,7 @@
 using TwoLayerChainSim.Model.Consensus.Committees;
 using TwoLayerChainSim.Model.Consensus.Protocols;
 
-namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
+namespace TwoLayerChainSim.Model.Consensus.Misbehaviour.Replicas;
 
 /// <summary>A Byzantine replica that runs a modified protocol.</summary>
 /// <remarks>

@@ -1,4 +1,6 @@
-namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Engine.Randomness;
+
+namespace TwoLayerChainSim.Model.Consensus.Misbehaviour.Replicas;
 
 /// <summary>
 /// A Byzantine replica that corrupts one field of some messages, independently per receiver, and signs the result.

@@ -1,4 +1,6 @@
-namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Engine.Randomness;
+
+namespace TwoLayerChainSim.Model.Consensus.Misbehaviour.Replicas;
 
 /// <summary>A Byzantine replica that sends each message to only a pseudorandom half of its receivers.</summary>
 /// <param name="choosesPerMessage">True to choose a new half for each message; false to keep the same half.</param>

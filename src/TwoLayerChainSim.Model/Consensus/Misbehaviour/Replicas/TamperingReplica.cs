@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Engine.Randomness;
 using TwoLayerChainSim.Model.Consensus.Committees;
 using TwoLayerChainSim.Model.Ledger;
 

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
+namespace TwoLayerChainSim.Model.Consensus.Misbehaviour.Replicas;
 
 /// <summary>
 /// A Byzantine replica that withholds its votes, and also decision messages, whose certificates may contain its votes.

@@ -1,6 +1,6 @@
 using TwoLayerChainSim.Model.Ledger;
 
-namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
+namespace TwoLayerChainSim.Model.Consensus.Misbehaviour.Replicas;
 
 /// <summary>A Byzantine replica that proposes an invalid value whenever it leads, e.g. a wrong aggregate.</summary>
 internal sealed class WrongProposal(FaultWindow window) : TamperingReplica(window)

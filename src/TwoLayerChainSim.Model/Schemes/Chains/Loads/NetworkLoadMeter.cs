@@ -1,6 +1,8 @@
+using TwoLayerChainSim.Model.Schemes.Episodes;
 using TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Model.World.Backbone;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Chains.Loads;
 
 /// <summary>The measurement of a run's <see cref="NetworkLoads"/>.</summary>
 /// <remarks>The amounts are those of all tasks together, per episode of the task that has finished fewest.</remarks>

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Chains.Loads;
 
 /// <summary>The traffic of one link per episode.</summary>
 /// <param name="Link">The index of the link in the backbone graph.</param>

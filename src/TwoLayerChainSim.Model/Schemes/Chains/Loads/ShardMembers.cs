@@ -1,4 +1,6 @@
-namespace TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.World.Shards;
+
+namespace TwoLayerChainSim.Model.Schemes.Chains.Loads;
 
 /// <summary>The sites that form each shard, for answers, files and the map.</summary>
 internal static class ShardMembers

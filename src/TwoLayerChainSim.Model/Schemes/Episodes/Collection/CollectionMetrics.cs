@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Episodes.Collection;
 
 /// <summary>The metrics that show whose updates are used when an episode does not wait for all devices.</summary>
 internal static class CollectionMetrics

@@ -1,6 +1,7 @@
+using TwoLayerChainSim.Engine.Numerics;
 using TwoLayerChainSim.Model.Ledger;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Episodes.Collection;
 
 /// <summary>The test of whether enough updates of one episode have arrived (key <c>collection.minimum</c>).</summary>
 /// <remarks>

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Episodes.Collection;
 
 /// <summary>The effects of the settings in <see cref="CollectionOptions"/> on one episode.</summary>
 /// <param name="DroppedOut">The number of selected devices that dropped out.</param>

@@ -1,6 +1,6 @@
 using TwoLayerChainSim.Model.Ledger;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Episodes.Collection;
 
 /// <summary>
 /// The period in which one collector, such as a MEC node or a central server, accepts the updates of some devices. It

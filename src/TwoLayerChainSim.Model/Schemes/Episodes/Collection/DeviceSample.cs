@@ -1,4 +1,6 @@
-namespace TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Engine.Numerics;
+
+namespace TwoLayerChainSim.Model.Schemes.Episodes.Collection;
 
 /// <summary>The devices of a task that <c>collection.sample</c> draws for one episode.</summary>
 /// <remarks>

@@ -1,6 +1,7 @@
+using TwoLayerChainSim.Model.Schemes.World.Devices;
 using TwoLayerChainSim.Model.World;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Episodes.Collection;
 
 /// <summary>A download at measured rates, which ends at <c>collection.deadline</c> at the latest.</summary>
 /// <remarks>A device that lacks the content by then misses the episode that needs it.</remarks>

@@ -1,4 +1,6 @@
-namespace TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Engine.Processes;
+
+namespace TwoLayerChainSim.Model.Schemes.Episodes.Collection;
 
 /// <summary>The period in which one collector waits for a contribution from each of some devices.</summary>
 /// <remarks>

@@ -1,6 +1,7 @@
+using TwoLayerChainSim.Model.Schemes.World;
 using TwoLayerChainSim.Model.World;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Episodes.Delivery;
 
 /// <summary>The same content for some devices of a cell.</summary>
 /// <param name="NeededIn">The episode that a device misses if the deadline ends its download.</param>

@@ -1,7 +1,7 @@
 using System.Collections;
 using TwoLayerChainSim.Model.Ledger;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Episodes.Delivery;
 
 /// <summary>The models that the devices of a task hold. At first, all hold the initial model.</summary>
 /// <param name="areTracked">False for a user's design, whose devices need no transfer to hold the latest model.</param>

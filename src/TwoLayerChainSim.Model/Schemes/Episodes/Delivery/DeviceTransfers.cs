@@ -1,4 +1,6 @@
-namespace TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.World.Outages;
+
+namespace TwoLayerChainSim.Model.Schemes.Episodes.Delivery;
 
 /// <summary>The transfers between devices and a site, as far as timed outages of that site let them run.</summary>
 internal static class DeviceTransfers

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Episodes.Delivery;
 
 /// <summary>The transfers of the sites' updates to the one member of a chain that builds their block.</summary>
 internal static class LeaderGathering

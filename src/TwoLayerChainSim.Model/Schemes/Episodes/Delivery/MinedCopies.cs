@@ -1,6 +1,6 @@
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Episodes.Delivery;
 
 /// <summary>The receiving site and the delay of each copy of a block that a miner sends now.</summary>
 internal delegate IEnumerable<(int Receiver, SimDuration Delay)> CopyList();

@@ -1,7 +1,7 @@
 using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.Ledger;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Episodes.Delivery;
 
 /// <summary>The way in which a design's new model reaches its devices.</summary>
 internal sealed record Delivery(GlobalModel Model)

@@ -1,4 +1,6 @@
-namespace TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.World.Outages;
+
+namespace TwoLayerChainSim.Model.Schemes.Episodes.Delivery;
 
 /// <summary>The record of which sites get one episode's new model.</summary>
 /// <remarks>A site receives that model, or computes it from the current one and all that is sent to it.</remarks>

@@ -1,6 +1,8 @@
+using TwoLayerChainSim.Engine.Processes;
 using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Model.Schemes.World.Outages;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Episodes.Delivery;
 
 /// <summary>The transfers by which sites get the next model, or what they need to compute it.</summary>
 internal static class SiteTransfers

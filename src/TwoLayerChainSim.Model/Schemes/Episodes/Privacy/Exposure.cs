@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using TwoLayerChainSim.Model.Ledger;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Episodes.Privacy;
 
 /// <summary>A scheme that records all transfers of raw updates in <see cref="Episode.Exposure"/>.</summary>
 internal interface ITracksExposure;

@@ -1,8 +1,11 @@
 using System.Numerics.Tensors;
-using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Engine.Numerics;
+using TwoLayerChainSim.Model.Learning.Data;
+using TwoLayerChainSim.Model.Learning.Training;
 using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Model.Schemes.Learning;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Episodes.Privacy;
 
 /// <summary>A curious receiver that guesses each honest device's most common class.</summary>
 /// <remarks>

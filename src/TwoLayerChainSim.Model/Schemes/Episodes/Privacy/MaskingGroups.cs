@@ -2,7 +2,7 @@ using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Learning.Compression;
 using TwoLayerChainSim.Model.Ledger;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Episodes.Privacy;
 
 /// <summary>A task's groups of secure aggregation, with their state in one episode.</summary>
 /// <remarks>

@@ -3,7 +3,7 @@ using TwoLayerChainSim.Model.Learning.Compression;
 using TwoLayerChainSim.Model.Learning.Privacy;
 using TwoLayerChainSim.Model.Learning.Quality;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Episodes.Privacy;
 
 /// <summary>The privacy noise that a task demands of a device, and for which its update check allows.</summary>
 /// <remarks>It follows from the settings and from the device's true number of samples.</remarks>

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Episodes.Privacy;
 
 /// <summary>The metrics of who sees a raw update, what it gives away, and secure aggregation.</summary>
 internal static class PrivacyMetrics

@@ -1,8 +1,11 @@
 using System.Numerics.Tensors;
 using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Model.Schemes.Episodes.Collection;
+using TwoLayerChainSim.Model.Schemes.Episodes.Delivery;
+using TwoLayerChainSim.Model.Schemes.World;
 using TwoLayerChainSim.Model.World;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Episodes.Privacy;
 
 /// <summary>
 /// The rounds of secure aggregation. Devices add masks that cancel in the sum of their group, so the collector learns

@@ -1,6 +1,7 @@
 using System.Numerics;
+using TwoLayerChainSim.Engine.Numerics;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Episodes.Privacy;
 
 /// <summary>
 /// The message sizes and the work of secure aggregation (Bonawitz et al. 2017), for a device that splits its secrets

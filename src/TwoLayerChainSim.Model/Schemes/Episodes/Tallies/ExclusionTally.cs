@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Episodes.Tallies;
 
 /// <summary>The exclusions among the honest or the malicious devices of a run.</summary>
 /// <param name="KeptOut">The devices that are kept out of the last episode.</param>

@@ -1,6 +1,6 @@
 using TwoLayerChainSim.Model.Incentives;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Episodes.Tallies;
 
 /// <summary>The lowest and the highest of some values.</summary>
 internal readonly record struct Extremes(double Low, double High)

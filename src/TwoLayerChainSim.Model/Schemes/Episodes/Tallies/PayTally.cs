@@ -1,6 +1,6 @@
 using TwoLayerChainSim.Model.Incentives;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.Episodes.Tallies;
 
 /// <summary>Adds up the terms and payments of a run, in a size that does not grow with its episodes.</summary>
 internal sealed class PayTally

@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Model.World.D2d;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.World.Devices;
 
 /// <summary>The steps that set up the device-to-device (D2D) network of a cell.</summary>
 internal sealed class CellD2d(

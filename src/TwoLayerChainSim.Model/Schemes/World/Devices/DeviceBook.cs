@@ -2,7 +2,7 @@ using TwoLayerChainSim.Model.Incentives.Payments;
 using TwoLayerChainSim.Model.Incentives.Stackelberg;
 using TwoLayerChainSim.Model.Learning;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.World.Devices;
 
 /// <summary>What a task has recorded about one identity of a device.</summary>
 internal sealed class DeviceRecord(int id, double reputation)

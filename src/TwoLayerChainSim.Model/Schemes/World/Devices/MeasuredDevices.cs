@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Model.World.Traces;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.World.Devices;
 
 /// <summary>The measured rates, processor speeds and online times of one replication's devices.</summary>
 internal sealed class MeasuredDevices

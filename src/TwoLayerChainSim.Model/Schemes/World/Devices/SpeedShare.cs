@@ -1,4 +1,4 @@
-using TwoLayerChainSim.Model.Tables;
+using TwoLayerChainSim.Engine.Settings;
 
 namespace TwoLayerChainSim.Model.Schemes;
 

@@ -1,7 +1,7 @@
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.World;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.World.Devices;
 
 /// <summary>The sybil attack (Douceur 2002), in which each malicious device registers several identities.</summary>
 /// <remarks>

@@ -1,6 +1,6 @@
-using TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Model.World.Traces;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.World.Devices;
 
 /// <summary>A transfer that prolonged an episode, because its device had less than a tenth of the usual rate.</summary>
 /// <param name="Trace">The id of the device's trace.</param>

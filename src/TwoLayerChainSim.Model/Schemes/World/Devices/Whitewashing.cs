@@ -1,6 +1,6 @@
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.World.Devices;
 
 /// <summary>The state of a device's identity at the start of an episode.</summary>
 internal enum IdentityState

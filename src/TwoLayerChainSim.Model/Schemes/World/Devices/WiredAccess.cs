@@ -1,6 +1,6 @@
 using TwoLayerChainSim.Model.World;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.World.Devices;
 
 /// <summary>The world in which each device has its own full-duplex cable to its MEC node.</summary>
 internal static class WiredAccess

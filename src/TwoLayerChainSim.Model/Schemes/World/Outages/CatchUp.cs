@@ -2,7 +2,7 @@ using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Ledger;
 using TwoLayerChainSim.Model.World;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.World.Outages;
 
 /// <summary>Sends between two sites, and returns false if an outage has ended the transfer.</summary>
 internal delegate Task<bool> SiteSender(int from, int to, long sizeBits);

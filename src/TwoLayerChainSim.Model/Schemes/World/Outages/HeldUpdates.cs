@@ -1,6 +1,6 @@
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.World.Outages;
 
 /// <summary>The updates that a timed outage can destroy, by device.</summary>
 /// <remarks>An update is at risk from the start of its upload until its site has passed it on.</remarks>

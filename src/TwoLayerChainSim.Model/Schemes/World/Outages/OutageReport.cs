@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.World.Outages;
 
 /// <summary>What the outages of sites and links did in one run.</summary>
 /// <param name="DevicesMoved">The most devices that other sites took over in one episode.</param>

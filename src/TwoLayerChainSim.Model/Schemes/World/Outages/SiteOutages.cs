@@ -1,7 +1,7 @@
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.World;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.World.Outages;
 
 /// <summary>The consequences of a run's outages: lost updates, displaced devices and sites that catch up.</summary>
 internal sealed class SiteOutages(

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.World.Shards;
 
 /// <summary>
 /// The hypergeometric distribution: the number of marked items in a sample drawn without replacement, such as the

@@ -1,7 +1,7 @@
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Ledger;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.World.Shards;
 
 /// <summary>The MEC nodes that are malicious for a whole run, and their behaviour in every scheme.</summary>
 /// <remarks>

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.World.Shards;
 
 /// <summary>The sites and the validators of each shard, which the settings alone determine.</summary>
 internal static class ShardLayout

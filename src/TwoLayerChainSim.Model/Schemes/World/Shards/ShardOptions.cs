@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Engine.Settings;
 using TwoLayerChainSim.Model.Consensus;
 
 namespace TwoLayerChainSim.Model.Schemes;

@@ -1,4 +1,7 @@
 using TwoLayerChainSim.Model.Consensus.Committees;
+using TwoLayerChainSim.Model.Schemes.World;
+using TwoLayerChainSim.Model.Schemes.World.Shards;
+using TwoLayerChainSim.Model.Schemes.World.Transactions;
 
 namespace TwoLayerChainSim.Model.Schemes;
 

@@ -1,7 +1,7 @@
 using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.World;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.World.Transactions;
 
 /// <summary>The search for the resource on which an overloaded chain has spent most of its time.</summary>
 internal static class BottleneckFinder

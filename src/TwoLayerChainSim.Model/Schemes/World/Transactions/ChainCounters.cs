@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.World.Transactions;
 
 /// <summary>The totals of a chain with background transactions, from the start of its run to some moment.</summary>
 internal sealed record ChainCounters

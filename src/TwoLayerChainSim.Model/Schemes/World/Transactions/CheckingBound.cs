@@ -1,6 +1,6 @@
 using TwoLayerChainSim.Model.Consensus;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.World.Transactions;
 
 /// <summary>The most transactions per second that chains can check. It needs no run.</summary>
 internal static class CheckingBound

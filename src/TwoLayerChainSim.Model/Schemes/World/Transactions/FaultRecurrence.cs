@@ -1,6 +1,6 @@
 using TwoLayerChainSim.Model.Consensus;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.World.Transactions;
 
 /// <summary>How often the delays of faulty or distant members recur. A measurement must cover them evenly.</summary>
 internal static class FaultRecurrence

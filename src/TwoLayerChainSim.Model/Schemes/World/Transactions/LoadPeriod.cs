@@ -1,6 +1,6 @@
 using MathNet.Numerics.Statistics;
 
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.World.Transactions;
 
 /// <summary>The counters of all chains at the end of an episode.</summary>
 /// <param name="Confirmed">The transactions that their last shard has stored.</param>

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.World.Transactions;
 
 /// <summary>The outcomes of background transactions that arrived at a chain one by one.</summary>
 /// <param name="Committed">The number of transactions in blocks that were decided and stored.</param>

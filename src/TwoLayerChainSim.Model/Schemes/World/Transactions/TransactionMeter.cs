@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.World.Transactions;
 
 /// <summary>The measurement of single background transactions over all chains, and its length.</summary>
 internal sealed class TransactionMeter(Simulator simulator, WorldOptions options, SharedNodes nodes)

@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Engine.Settings;
+
 namespace TwoLayerChainSim.Model.Schemes;
 
 /// <summary>The way in which background transactions reach a chain.</summary>

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Model.Schemes;
+namespace TwoLayerChainSim.Model.Schemes.World.Transactions;
 
 /// <summary>What keeps a chain from committing more transactions. The journal stores these values.</summary>
 internal enum ChainLimit

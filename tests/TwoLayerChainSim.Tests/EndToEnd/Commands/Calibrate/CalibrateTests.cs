@@ -2,11 +2,10 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using TwoLayerChainSim.Tests.Architecture;
 using TwoLayerChainSim.Tests.Cli;
-using TwoLayerChainSim.Tests.EndToEnd;
-using TwoLayerChainSim.Tests.Experiments.Measurements;
+using TwoLayerChainSim.Tests.Studies.Measurements;
 using TwoLayerChainSim.Tests.Support;
 
-namespace TwoLayerChainSim.Tests.Experiments.Studies.Calibration;
+namespace TwoLayerChainSim.Tests.EndToEnd.Commands.Calibrate;
 
 /// <summary>The command calibrate on the measured etcd cluster, and on rows whose constants are known.</summary>
 [Trait("Category", "EndToEnd")]

@@ -1,7 +1,7 @@
 using System.Globalization;
+using TwoLayerChainSim.Tests.Answers.Figures;
 using TwoLayerChainSim.Tests.Cli;
-using TwoLayerChainSim.Tests.Experiments.Measurements;
-using TwoLayerChainSim.Tests.Experiments.Reports.Figures;
+using TwoLayerChainSim.Tests.Studies.Measurements;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 

@@ -1,8 +1,8 @@
-using TwoLayerChainSim.Experiments;
-using TwoLayerChainSim.Experiments.Commands.Compare;
-using TwoLayerChainSim.Experiments.Measurements;
-using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Commands.Compare;
+using TwoLayerChainSim.Commands.Pipeline;
+using TwoLayerChainSim.Scenarios;
+using TwoLayerChainSim.Studies.Running;
+using TwoLayerChainSim.Studies.Storage;
 using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using TwoLayerChainSim.Experiments.Commands.Compare.Decisions;
+using TwoLayerChainSim.Commands.Compare.Decisions;
 using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;

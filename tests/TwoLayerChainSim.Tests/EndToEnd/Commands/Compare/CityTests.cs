@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Text.Json;
-using TwoLayerChainSim.Experiments.Commands.Compare.Assumptions;
-using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
-using TwoLayerChainSim.Experiments.Measurements;
-using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Commands.Compare.Assumptions;
+using TwoLayerChainSim.Commands.Compare.Studies;
+using TwoLayerChainSim.Scenarios;
+using TwoLayerChainSim.Studies.Tables;
 using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;

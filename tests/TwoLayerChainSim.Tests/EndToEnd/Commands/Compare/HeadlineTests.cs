@@ -105,7 +105,7 @@ public class HeadlineTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     [Fact]
     public void An_unreached_target_has_a_lower_bound_of_the_median() => Assert.Equal(
-        "> 3.00", TwoLayerChainSim.Experiments.Reports.TargetAnswer.FormatTime(new([1], [3, 9])));
+        "> 3.00", TwoLayerChainSim.Answers.Verdicts.TargetAnswer.FormatTime(new([1], [3, 9])));
 
     [Fact]
     public void A_lead_to_a_target_that_the_runs_do_not_confirm_says_so() => Assert.Matches(

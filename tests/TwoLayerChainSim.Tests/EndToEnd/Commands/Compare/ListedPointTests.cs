@@ -1,8 +1,8 @@
-using TwoLayerChainSim.Experiments.Commands;
-using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
-using TwoLayerChainSim.Experiments.Commands.Sweep;
-using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Commands;
+using TwoLayerChainSim.Commands.Compare.Studies;
+using TwoLayerChainSim.Commands.Sweep;
+using TwoLayerChainSim.Scenarios.Options;
+using TwoLayerChainSim.Studies.Grids;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 

@@ -1,13 +1,14 @@
 using System.Globalization;
-using TwoLayerChainSim.Experiments.Commands.Compare.Answer.Figures;
-using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
-using TwoLayerChainSim.Experiments.Measurements;
-using TwoLayerChainSim.Experiments.Reports.Figures;
-using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Answers.Figures.Charts;
+using TwoLayerChainSim.Answers.Figures.Data;
+using TwoLayerChainSim.Commands.Compare.Answer.Figures;
+using TwoLayerChainSim.Commands.Compare.Studies;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Learning.Quality;
+using TwoLayerChainSim.Scenarios;
+using TwoLayerChainSim.Studies.Measurements;
+using TwoLayerChainSim.Tests.Answers.Figures;
 using TwoLayerChainSim.Tests.Cli;
-using TwoLayerChainSim.Tests.Experiments.Reports.Figures;
 using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;

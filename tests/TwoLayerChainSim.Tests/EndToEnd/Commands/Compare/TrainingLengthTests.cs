@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
-using TwoLayerChainSim.Experiments.Commands;
-using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Commands;
+using TwoLayerChainSim.Scenarios;
+using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Tests.Architecture;
 using TwoLayerChainSim.Tests.Cli;
 

@@ -1,5 +1,5 @@
-using TwoLayerChainSim.Experiments.Commands.Compare.Studies;
-using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Commands.Compare.Studies;
+using TwoLayerChainSim.Scenarios;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 

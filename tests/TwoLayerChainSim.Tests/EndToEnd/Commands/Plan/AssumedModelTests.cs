@@ -1,15 +1,9 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using TwoLayerChainSim.Experiments.Commands;
-using TwoLayerChainSim.Experiments.Commands.Plan;
-using TwoLayerChainSim.Experiments.Commands.Plan.Advice;
-using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
-using TwoLayerChainSim.Experiments.Commands.Plan.Results;
-using TwoLayerChainSim.Experiments.Commands.Stress.Limits;
-using TwoLayerChainSim.Experiments.Measurements;
-using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Scenario.Environments;
-using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Commands;
+using TwoLayerChainSim.Commands.Stress.Limits;
+using TwoLayerChainSim.Scenarios.Environments;
+using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
-using TwoLayerChainSim.Experiments.Commands.Plan.Advice;
-using TwoLayerChainSim.Experiments.Measurements;
+using TwoLayerChainSim.Commands.Plan.Advice;
+using TwoLayerChainSim.Studies.Tables;
 using TwoLayerChainSim.Tests.Cli;
 using Xunit.Abstractions;
 

@@ -1,13 +1,15 @@
 using System.Text.RegularExpressions;
-using TwoLayerChainSim.Experiments;
-using TwoLayerChainSim.Experiments.Commands.Plan;
-using TwoLayerChainSim.Experiments.Commands.Plan.Advice;
-using TwoLayerChainSim.Experiments.Commands.Plan.Questions;
-using TwoLayerChainSim.Experiments.Measurements;
-using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Commands.Pipeline;
+using TwoLayerChainSim.Commands.Plan;
+using TwoLayerChainSim.Commands.Plan.Advice;
+using TwoLayerChainSim.Commands.Plan.Questions;
+using TwoLayerChainSim.Scenarios;
+using TwoLayerChainSim.Studies.Running;
+using TwoLayerChainSim.Studies.Storage;
+using TwoLayerChainSim.Studies.Tables;
 using TwoLayerChainSim.Tests.Cli;
 using TwoLayerChainSim.Tests.Simulation;
+using TwoLayerChainSim.Tests.Studies.Measurements;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
@@ -132,7 +134,7 @@ public class OperatorPlanTests(TinyStudy study) : IClassFixture<TinyStudy>
         var left = new List<double>();
         using var folder = ResultFolder.Create(
             new() { Output = "results" }, new("q", "", ["gmuc.shards", PlanVariation.Column], []) { IsOpen = true },
-            new Experiments.Measurements.MemoryStore(), TimeProvider.System);
+            new MemoryStore(), TimeProvider.System);
 
         var plan = new PlanStudy(scenario, new StudyRunner { Folder = folder });
 

@@ -1,11 +1,11 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using TwoLayerChainSim.Experiments.Measurements;
-using TwoLayerChainSim.Experiments.Reports;
-using TwoLayerChainSim.Experiments.Scenario;
+using TwoLayerChainSim.Answers.Formatting;
+using TwoLayerChainSim.Scenarios.Keys;
+using TwoLayerChainSim.Studies.Measurements;
 using TwoLayerChainSim.Tests.Architecture;
 using TwoLayerChainSim.Tests.Cli;
-using TwoLayerChainSim.Tests.Experiments.Measurements;
+using TwoLayerChainSim.Tests.Studies.Measurements;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 

@@ -1,5 +1,5 @@
 using TwoLayerChainSim.Tests.Cli;
-using TwoLayerChainSim.Tests.Experiments.Measurements;
+using TwoLayerChainSim.Tests.Studies.Measurements;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using TwoLayerChainSim.Cli;
-using TwoLayerChainSim.Experiments.Commands.Tour;
+using TwoLayerChainSim.Commands.Tour;
 using TwoLayerChainSim.Tests.Architecture;
 using TwoLayerChainSim.Tests.Cli;
 using TwoLayerChainSim.Tests.EndToEnd.Browser;

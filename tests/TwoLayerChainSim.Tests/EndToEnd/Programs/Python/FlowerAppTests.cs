@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using TwoLayerChainSim.Tests.Architecture;
 
-namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
+namespace TwoLayerChainSim.Tests.EndToEnd.Programs;
 
 /// <summary>Real Flower apps from <c>tests/flower</c>, compared with Flower's own round loop.</summary>
 [Trait("Category", "EndToEnd")]

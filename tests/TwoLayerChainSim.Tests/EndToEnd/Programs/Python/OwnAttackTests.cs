@@ -1,7 +1,6 @@
 using TwoLayerChainSim.Tests.Cli;
-using TwoLayerChainSim.Tests.EndToEnd;
 
-namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
+namespace TwoLayerChainSim.Tests.EndToEnd.Programs;
 
 /// <summary>An attack in Python that sees the honest updates.</summary>
 [Trait("Category", "EndToEnd")]

@@ -2,7 +2,7 @@ using System.Text.Json;
 using TwoLayerChainSim.Tests.Architecture;
 using TwoLayerChainSim.Tests.Cli;
 
-namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
+namespace TwoLayerChainSim.Tests.EndToEnd.Programs;
 
 /// <summary>How the Python package reads the simulator's command from the variable TWOLAYERCHAIN.</summary>
 [Trait("Category", "EndToEnd")]

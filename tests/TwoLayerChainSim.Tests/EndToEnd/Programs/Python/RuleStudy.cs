@@ -1,7 +1,6 @@
 using TwoLayerChainSim.Tests.Cli;
-using TwoLayerChainSim.Tests.EndToEnd;
 
-namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
+namespace TwoLayerChainSim.Tests.EndToEnd.Programs;
 
 /// <summary>A study of 4 sites with 5 devices each, whose program has no model.</summary>
 internal sealed class RuleStudy : IDisposable

@@ -1,4 +1,4 @@
-namespace TwoLayerChainSim.Tests.Experiments.Studies.Programs;
+namespace TwoLayerChainSim.Tests.EndToEnd.Programs;
 
 /// <summary>An aggregation rule in Python in the designs whose sites combine their updates.</summary>
 [Trait("Category", "EndToEnd")]

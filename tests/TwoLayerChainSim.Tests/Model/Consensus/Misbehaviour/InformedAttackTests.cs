@@ -3,6 +3,7 @@ using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Ledger;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.Episodes;
 using TwoLayerChainSim.Tests.Model.Schemes;
 using TwoLayerChainSim.Tests.Support;
 using static TwoLayerChainSim.Tests.Support.RobustVectors;

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using MathNet.Numerics;
-using TwoLayerChainSim.Model.Incentives.PbftTiming;
+using TwoLayerChainSim.Model.Consensus.Timing;
 using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Model.Consensus.Timing;

@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.Chains;
 using TwoLayerChainSim.Model.Schemes.Vanilla;
 using TwoLayerChainSim.Tests.Model.Schemes;
 

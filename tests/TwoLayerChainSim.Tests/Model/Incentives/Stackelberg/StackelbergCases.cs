@@ -3,13 +3,14 @@ using FsCheck;
 using FsCheck.Fluent;
 using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.Incentives.Stackelberg;
+using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Model.Incentives.Stackelberg;
 
 /// <summary>Clients from the reference and random ones.</summary>
 internal static class StackelbergCases
 {
-    public static JsonElement Reference { get; } = Support.ReferenceData.Load("stackelberg.json");
+    public static JsonElement Reference { get; } = ReferenceData.Load("stackelberg.json");
 
     public static PaymentBounds Unbounded { get; } = new(double.PositiveInfinity, double.PositiveInfinity);
 

@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Engine;
-using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Learning.Data;
+using TwoLayerChainSim.Scenarios.Files.Inputs;
 using TwoLayerChainSim.Tests.Model.Schemes;
 using TwoLayerChainSim.Tests.Support;
 

@@ -1,7 +1,8 @@
 using System.IO.Compression;
 using System.Text;
-using TwoLayerChainSim.Experiments.Studies;
-using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Learning.Data;
+using TwoLayerChainSim.Scenarios.Files.Images;
+using TwoLayerChainSim.Scenarios.Files.Inputs;
 using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Model.Learning.Data;

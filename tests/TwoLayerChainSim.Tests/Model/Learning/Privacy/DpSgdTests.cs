@@ -2,7 +2,10 @@ using MathNet.Numerics.Distributions;
 using MathNet.Numerics.Statistics;
 using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Learning.Data;
+using TwoLayerChainSim.Model.Learning.Networks;
 using TwoLayerChainSim.Model.Learning.Privacy;
+using TwoLayerChainSim.Model.Learning.Training;
 
 namespace TwoLayerChainSim.Tests.Model.Learning.Privacy;
 

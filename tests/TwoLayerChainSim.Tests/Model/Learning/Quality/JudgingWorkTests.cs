@@ -1,5 +1,5 @@
-using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Learning.Aggregation;
+using TwoLayerChainSim.Model.Learning.Networks;
 using TwoLayerChainSim.Model.Learning.Quality;
 
 namespace TwoLayerChainSim.Tests.Model.Learning.Quality;

@@ -3,6 +3,7 @@ using System.Text.Json;
 using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Ledger;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.Learning;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
 using TwoLayerChainSim.Tests.Support;
 

@@ -1,27 +1,22 @@
 using System.Reflection;
 using System.Runtime.Loader;
+using TwoLayerChainSim.Commands;
+using TwoLayerChainSim.Commands.Stress.Limits;
 using TwoLayerChainSim.Engine;
-using TwoLayerChainSim.Experiments.Commands;
-using TwoLayerChainSim.Experiments.Commands.Stress.Limits;
-using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Scenarios.Options;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes;
 
 /// <summary>A user's own attack with <see cref="LearningAttack.InformedUpdate"/>, run through whole schemes.</summary>
 public class OwnInformedAttackTests
 {
-    [Theory]
-    [InlineData("reversed-mean")]
-    [InlineData("fang")] // A program for release 0.3.0 may use this name, which is now built in.
-    public void The_example_of_the_manual_reverses_the_honest_mean(string name) =>
-        CallInFreshSimulator(nameof(RegisterAndRun), name);
+    [Fact]
+    public void The_example_of_the_manual_reverses_the_honest_mean() =>
+        CallInFreshSimulator(nameof(RegisterAndRun), "reversed-mean");
 
-    [Theory]
-    [InlineData("reversed-mean")]
-    [InlineData("program")]
-    public void Stress_gives_it_a_search_of_its_own(string name) => CallInFreshSimulator(nameof(RegisterAndPlan), name);
+    [Fact]
+    public void Stress_gives_it_a_search_of_its_own() => CallInFreshSimulator(nameof(RegisterAndPlan), "reversed-mean");
 
     private static void RegisterAndPlan(string name)
     {

@@ -2,6 +2,7 @@ using MathNet.Numerics.Statistics;
 using TwoLayerChainSim.Model.Learning.Privacy;
 using TwoLayerChainSim.Model.Ledger;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.Chains;
 using TwoLayerChainSim.Model.Schemes.Crowdsensing;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes.Crowdsensing;

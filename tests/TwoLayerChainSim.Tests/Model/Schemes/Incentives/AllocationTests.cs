@@ -1,6 +1,7 @@
 using System.Text.Json;
 using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.Episodes;
 using TwoLayerChainSim.Tests.Model.Incentives.Coupling;
 using TwoLayerChainSim.Tests.Support;
 

@@ -3,6 +3,7 @@ using TwoLayerChainSim.Model.Incentives.Contracts;
 using TwoLayerChainSim.Model.Incentives.Payments;
 using TwoLayerChainSim.Model.Ledger;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.Episodes;
 using TwoLayerChainSim.Tests.Model.Incentives.Coupling;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes.Incentives;

@@ -4,6 +4,9 @@ using TwoLayerChainSim.Model.Incentives.Payments;
 using TwoLayerChainSim.Model.Ledger;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.BladeFl;
+using TwoLayerChainSim.Model.Schemes.Chains;
+using TwoLayerChainSim.Model.Schemes.Episodes;
+using TwoLayerChainSim.Model.Schemes.World.Devices;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes;
 

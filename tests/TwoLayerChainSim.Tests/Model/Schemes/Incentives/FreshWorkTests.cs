@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.Episodes;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes;
 

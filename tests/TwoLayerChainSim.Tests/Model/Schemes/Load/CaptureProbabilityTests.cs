@@ -1,6 +1,6 @@
 using System.Globalization;
 using TwoLayerChainSim.Model.Consensus;
-using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.World.Shards;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes.Load;
 

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Numerics;
 using TwoLayerChainSim.Model.Consensus;
-using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.World.Shards;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes.Load;
 

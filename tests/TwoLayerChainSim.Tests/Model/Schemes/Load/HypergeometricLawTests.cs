@@ -2,7 +2,7 @@ using System.Numerics;
 using System.Text.Json;
 using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.Consensus;
-using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.World.Shards;
 using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes.Load;

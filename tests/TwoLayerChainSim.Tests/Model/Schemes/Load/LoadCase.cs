@@ -2,9 +2,10 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
-using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Learning.Networks;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.FlChain;
+using TwoLayerChainSim.Model.Schemes.Learning;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
 using TwoLayerChainSim.Model.World;
 

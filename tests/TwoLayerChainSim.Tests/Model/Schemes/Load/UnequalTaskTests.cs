@@ -1,9 +1,12 @@
 using TwoLayerChainSim.Engine;
-using TwoLayerChainSim.Experiments.Measurements;
-using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.Ledger;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.Chains;
+using TwoLayerChainSim.Model.Schemes.Episodes;
+using TwoLayerChainSim.Scenarios;
+using TwoLayerChainSim.Studies.Grids;
+using TwoLayerChainSim.Studies.Measurements;
+using TwoLayerChainSim.Studies.Running;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes.Load;
 

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.Learning.Compression;
-using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.Episodes.Privacy;
 using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes.Privacy;

@@ -1,8 +1,12 @@
 using System.Collections.Immutable;
 using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Learning.Data;
+using TwoLayerChainSim.Model.Learning.Networks;
 using TwoLayerChainSim.Model.Ledger;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.Episodes.Privacy;
+using TwoLayerChainSim.Model.Schemes.Learning;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes.Privacy;
 

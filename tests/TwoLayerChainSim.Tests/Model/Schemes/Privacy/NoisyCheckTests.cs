@@ -1,9 +1,10 @@
 using TwoLayerChainSim.Engine;
-using TwoLayerChainSim.Experiments.Measurements;
 using TwoLayerChainSim.Model.Learning.Aggregation;
 using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.Ledger;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.Learning;
+using TwoLayerChainSim.Studies.Measurements;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes.Privacy;
 

@@ -2,6 +2,7 @@ using System.Numerics.Tensors;
 using MathNet.Numerics.LinearAlgebra;
 using TwoLayerChainSim.Model.Ledger;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.Learning;
 using Xunit.Abstractions;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes.Privacy;

@@ -1,11 +1,15 @@
+using TwoLayerChainSim.Commands;
 using TwoLayerChainSim.Engine;
-using TwoLayerChainSim.Experiments.Commands;
-using TwoLayerChainSim.Experiments.Studies;
-using TwoLayerChainSim.Experiments.Studies.Programs;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Ledger;
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.Chains;
 using TwoLayerChainSim.Model.Schemes.SmartContract;
+using TwoLayerChainSim.Scenarios.Files.Inputs;
+using TwoLayerChainSim.Studies.Grids;
+using TwoLayerChainSim.Studies.Grids.Forecasts;
+using TwoLayerChainSim.Studies.Programs;
+using TwoLayerChainSim.Studies.Running;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes.SmartContract;
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Model.World.Transfers;
 
 namespace TwoLayerChainSim.Tests.Model.World.Backbone;
 

@@ -1,4 +1,6 @@
 using TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Model.World.Backbone;
+using TwoLayerChainSim.Model.World.Transfers;
 using static TwoLayerChainSim.Tests.Model.World.Backbone.BackboneProbe;
 
 namespace TwoLayerChainSim.Tests.Model.World.Backbone;

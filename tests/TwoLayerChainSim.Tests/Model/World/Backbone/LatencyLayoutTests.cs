@@ -1,4 +1,4 @@
-using TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Scenarios.Files.Latencies;
 
 namespace TwoLayerChainSim.Tests.Model.World.Backbone;
 

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Scenarios.Files.Latencies;
 
 namespace TwoLayerChainSim.Tests.Model.World.Backbone;
 

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Model.World.Backbone;
 
 namespace TwoLayerChainSim.Tests.Model.World;
 

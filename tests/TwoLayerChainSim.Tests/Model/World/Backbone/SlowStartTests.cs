@@ -1,4 +1,4 @@
-using TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Model.World.Transfers;
 using static TwoLayerChainSim.Tests.Model.World.Backbone.BackboneProbe;
 
 namespace TwoLayerChainSim.Tests.Model.World.Backbone;

@@ -1,5 +1,7 @@
 using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Model.World.D2d;
+using TwoLayerChainSim.Model.World.Wireless;
 
 namespace TwoLayerChainSim.Tests.Model.World.D2d;
 

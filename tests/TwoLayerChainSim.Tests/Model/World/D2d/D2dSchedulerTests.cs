@@ -2,6 +2,7 @@ using FsCheck;
 using FsCheck.Fluent;
 using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Model.World.D2d;
 
 namespace TwoLayerChainSim.Tests.Model.World.D2d;
 

@@ -1,4 +1,4 @@
-using TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Model.World.Geometry;
 
 namespace TwoLayerChainSim.Tests.Model.World.Geometry;
 

@@ -1,4 +1,4 @@
-using TwoLayerChainSim.Experiments.Reports;
+using TwoLayerChainSim.Answers.Page;
 using TwoLayerChainSim.Model.World;
 using TwoLayerChainSim.Tests.Model.Schemes;
 using TwoLayerChainSim.Tests.Simulation;

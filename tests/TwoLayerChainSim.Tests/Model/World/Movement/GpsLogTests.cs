@@ -1,4 +1,5 @@
-using TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Model.World.Movement;
+using TwoLayerChainSim.Scenarios.Files.Movement;
 
 namespace TwoLayerChainSim.Tests.Model.World.Movement;
 

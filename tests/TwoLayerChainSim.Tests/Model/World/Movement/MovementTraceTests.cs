@@ -1,9 +1,11 @@
 using System.IO.Compression;
+using TwoLayerChainSim.Commands;
 using TwoLayerChainSim.Engine;
-using TwoLayerChainSim.Experiments.Commands;
-using TwoLayerChainSim.Experiments.Scenario;
-using TwoLayerChainSim.Experiments.Studies;
 using TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Model.World.Movement;
+using TwoLayerChainSim.Scenarios;
+using TwoLayerChainSim.Scenarios.Files.Inputs;
+using TwoLayerChainSim.Scenarios.Files.Movement;
 using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Model.World.Movement;

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Model.World.Movement;
 using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Model.World.Movement;

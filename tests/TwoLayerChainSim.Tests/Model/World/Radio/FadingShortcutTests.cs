@@ -1,4 +1,6 @@
 using TwoLayerChainSim.Engine;
+using TwoLayerChainSim.Engine.Events;
+using TwoLayerChainSim.Engine.Randomness;
 using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Tests.Model.World.Radio;

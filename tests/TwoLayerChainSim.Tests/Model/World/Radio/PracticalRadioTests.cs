@@ -1,8 +1,8 @@
 using System.Text.Json;
 using MathNet.Numerics.Statistics;
+using TwoLayerChainSim.Commands.Papers;
+using TwoLayerChainSim.Commands.Papers.Ns3;
 using TwoLayerChainSim.Model.World;
-using TwoLayerChainSim.Papers;
-using TwoLayerChainSim.Papers.Ns3;
 using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Model.World;

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Model.World.Wireless;
 using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Model.World.Radio;

@@ -1,5 +1,7 @@
 using TwoLayerChainSim.Engine;
+using TwoLayerChainSim.Engine.Events;
 using TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Model.World.Wireless;
 using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Model.World;

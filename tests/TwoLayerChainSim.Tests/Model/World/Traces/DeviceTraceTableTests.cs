@@ -1,6 +1,7 @@
 using System.IO.Compression;
 using System.Text;
-using TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Model.World.Traces;
+using TwoLayerChainSim.Scenarios.Files.Traces;
 
 namespace TwoLayerChainSim.Tests.Model.World.Traces;
 

@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Model.World.Traces;
 using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Model.World.Traces;

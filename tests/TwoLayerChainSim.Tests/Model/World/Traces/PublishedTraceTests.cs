@@ -1,5 +1,6 @@
-using TwoLayerChainSim.Model.Tables;
-using TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Model.World.Traces;
+using TwoLayerChainSim.Scenarios.Files.Tables;
+using TwoLayerChainSim.Scenarios.Files.Traces;
 
 namespace TwoLayerChainSim.Tests.Model.World.Traces;
 

@@ -1,6 +1,7 @@
+using TwoLayerChainSim.Commands.Plan.Advice;
 using TwoLayerChainSim.Engine;
-using TwoLayerChainSim.Experiments.Commands.Plan.Advice;
-using TwoLayerChainSim.Experiments.Studies;
+using TwoLayerChainSim.Scenarios.Files.Inputs;
+using TwoLayerChainSim.Studies.Running;
 using TwoLayerChainSim.Tests.Model.Schemes;
 
 namespace TwoLayerChainSim.Tests.Model.World.Traces;

@@ -1,5 +1,5 @@
 using TwoLayerChainSim.Engine;
-using TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Model.World.Wireless;
 
 namespace TwoLayerChainSim.Tests.Model.World.Wireless;
 

@@ -1,5 +1,5 @@
 using MathNet.Numerics;
-using TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Model.World.Wireless;
 using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Model.World.Wireless;

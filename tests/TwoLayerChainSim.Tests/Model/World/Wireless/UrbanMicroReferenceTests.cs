@@ -1,5 +1,5 @@
 using System.Text.Json;
-using TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Model.World.Wireless;
 
 namespace TwoLayerChainSim.Tests.Model.World.Wireless;
 

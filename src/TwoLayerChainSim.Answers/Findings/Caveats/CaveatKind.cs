@@ -1,0 +1,140 @@
+namespace TwoLayerChainSim.Answers.Findings.Caveats;
+
+/// <summary>All kinds of caveats, the gravest first. A short answer shows the first two.</summary>
+internal enum CaveatKind
+{
+    // The causes of a failure or of an exit code.
+    Interrupted,
+    FailedRuns,
+    FailedDesign,
+    ShortTimeout,
+    Ledgers,
+
+    // Results that are missing, or whose runs did not work.
+    LeftOut,
+    MissingFigure,
+    NoLearning,
+    LedgerProblems,
+
+    // Numbers that mislead, and a check or one device that decides the result.
+    OverloadedChain,
+    HonestRejected,
+    NominalEpsilon,
+    ValuesClipped,
+    DoubtfulData,
+    SlowDevice,
+    UnequalChecks,
+    PaperConditions,
+    AssumedModel,
+
+    // Conditions that reverse the verdict, and then a chain that attackers took over.
+    OtherWinner,
+    Reversal,
+    NeedsAveraging,
+    NetworkReversal,
+    CapturedBlocks,
+    FewSites,
+    FixedShards,
+
+    // A verdict that longer or further runs could change, and the limits of a guarantee.
+    Unsettled,
+    MissedTurn,
+    Reputations,
+    Unconfirmed,
+    ChangedVerdict,
+    TransferError,
+    LittleHeadroom,
+    FitQuality,
+    BeyondEpsilon,
+
+    // Runs that differ from what was configured.
+    Overload,
+    ProgramWarning,
+    LeakedState,
+    InactiveSetting,
+    ReplacedValue,
+    UnreportedMetric,
+    Diverged,
+    TraceEnds,
+
+    // The conditions under which a design would not have failed.
+    ChosenPlaces,
+    RuinedMean,
+
+    // Safety.
+    Backdoor,
+    LoneUpdate,
+    CompromisedSite,
+    LocalChains,
+    Tolerance,
+    Capture,
+    Failures,
+    ForgedReputations,
+
+    // What failures cost beyond the given time.
+    LeaderTimeout,
+    Standby,
+    CutOff,
+    GroupsLost,
+    OutagesNotSimulated,
+
+    // A cost beyond its limit.
+    Overspending,
+
+    // A design that is not the published one, and unequal terms.
+    Unpublished,
+    UnequalTrust,
+    LessWork,
+    TooCostly,
+    Currency,
+    UncheckedUpdates,
+    UnequalBaselines,
+    UnequalClasses,
+    TaskWindow,
+
+    // Our own choices.
+    ShardsByNames,
+    ReferenceData,
+    AssumedPort,
+
+    // Conditions under which the answer differs.
+    UnprotectedModel,
+    Overhearing,
+    PublicNetwork,
+    TcpWindow,
+    Assumption,
+    RealLimit,
+    HeavyLoad,
+
+    // Questions that the runs leave open.
+    NotTried,
+    WorldsFailed,
+    WinnerDependsOnSeed,
+    CloseCall,
+    Inconclusive,
+    OpenCandidate,
+    OpenFields,
+    Tie,
+    CoverageGap,
+
+    // The scope of the answer.
+    ModelSafety,
+    AcceptedRisk,
+    AccuracyNotSimulated,
+    ScopeOfLimits,
+    UntouchedChains,
+    FewReplications,
+    WeakProbe,
+    OneEpisode,
+    ParetoByMeans,
+    IncentiveBaseline,
+    IdleBudget,
+    LateUpdates,
+    ShortTraining,
+    ShannonBound,
+    CloseSites,
+    UnnamedDrops,
+    OneProfile,
+    FitRemark,
+    PaperFigure,
+}

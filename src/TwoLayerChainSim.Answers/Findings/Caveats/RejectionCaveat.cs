@@ -1,0 +1,88 @@
+using TwoLayerChainSim.Answers.Findings.Failures;
+using TwoLayerChainSim.Model.Learning.Quality;
+using TwoLayerChainSim.Scenarios;
+
+namespace TwoLayerChainSim.Answers.Findings.Caveats;
+
+/// <summary>The statement that an update check kept most honest updates out of a model, with the way out.</summary>
+internal static class RejectionCaveat
+{
+    public const string MemoryOption = $"--set {QualityOptions.MemoryKey}=1";
+
+    public static bool AppliesTo(ObservedPoint point) => point.HonestRejections is { Share: > 0.5 };
+
+    /// <summary>Returns whether honest updates failed in a way that the check's memory would prevent.</summary>
+    public static bool LacksMemory(ObservedPoint point) =>
+        point.HonestRejections is { Ground: RejectionGround.AgainstReference }
+        && point.Settings.World is { Privacy.Group: 0, Aggregation.Quality.ReferenceMemory: < 1 }
+        && point.Settings.Episodes > ReferenceMemory.WaitingEpisodes
+        && !HasRaisedThreshold(point);
+
+    /// <summary>Returns one caveat for each ground of rejection, the gravest first.</summary>
+    public static IEnumerable<StudyFinding> List(ImmutableArray<ObservedPoint> points) =>
+        from point in points
+        where AppliesTo(point)
+        orderby point.HonestRejections!.Share descending
+        group point by point.HonestRejections!.Ground into failed
+        select new Caveat(CaveatKind.HonestRejected, Describe(failed.Key, [.. failed], points));
+
+    private static string Describe(RejectionGround ground, ObservedPoint[] failed, ImmutableArray<ObservedPoint> all)
+    {
+        var (reason, remedy) = Explain(ground, failed);
+        var shares = Phrases.FormatRange(failed.Select(point => 100 * point.HonestRejections!.Share), format: "0");
+
+        // Without the check, attackers would do more harm than the rejections do.
+        var needsCheck = failed.All(LacksMemory) || all.Any(IsAttacked);
+        var switches = needsCheck ? "" : $", or use {Phrases.Join(failed.Select(FindSwitch).Distinct())}";
+        string Word(string subject) => $"The update check distorts {subject}: it rejects {shares} % of honest updates "
+            + $"{reason}. {remedy}{switches}.";
+
+        string[] designs =
+            [.. failed.GroupBy(point => point.Label).Select(design => PlaceText.NameDesign([.. design], all))];
+        var counted = failed.Length == all.Length ? "all results" : $"{failed.Length} of {all.Length} results";
+        string[] subjects = [Phrases.JoinFirst(designs), Phrases.JoinFirst(designs, limit: 1)];
+        return subjects.Select(Word).FirstOrDefault(text => text.Length <= Caveat.MaxLength) ?? Word(counted);
+    }
+
+    private static bool IsAttacked(ObservedPoint point) =>
+        point.Attacks.MaliciousFraction > 0 || point.Attacks.MaliciousMecNodes > 0 || point.HasMalfunction;
+
+    private static bool HasRaisedThreshold(ObservedPoint point) =>
+        point.Settings.World.Aggregation.Quality.ReferenceThreshold > new QualityOptions().ReferenceThreshold;
+
+    /// <remarks>A threshold below the default admits most reversed updates.</remarks>
+    private static string SuggestForDirection(ObservedPoint[] failed)
+    {
+        if (failed.Any(HasRaisedThreshold))
+        {
+            var usual = NumberText.FormatShortest(new QualityOptions().ReferenceThreshold);
+            return $"Lower aggregation.reference-threshold to {usual}";
+        }
+
+        return failed.Any(LacksMemory) ? $"Use {MemoryOption}" : "Raise learning.validation-samples";
+    }
+
+    private static (string Reason, string Remedy) Explain(
+        RejectionGround ground, ObservedPoint[] failed) => ground switch
+    {
+        RejectionGround.TooLong => ("as too long", "Raise aggregation.norm-bound"),
+        RejectionGround.AgainstReference => ("for their direction", SuggestForDirection(failed)),
+        RejectionGround.Copy => ("as copies, because they are so alike", "Lower learning.batch-size"),
+        RejectionGround.RaisesLoss => ("for raising the loss", "Replace roni by reference"),
+        RejectionGround.AgainstMedian => ("for their direction", "Lower aggregation.cosine-threshold"),
+        RejectionGround.ForeignWatermark => ("as copies", "Lower aggregation.watermark-snr"),
+        _ => ("with the attackers in their groups", "Lower privacy.group"),
+    };
+
+    /// <summary>Returns the option that turns a point's update check off.</summary>
+    private static string FindSwitch(ObservedPoint point)
+    {
+        if (!SetupText.HasCommonCheck(point))
+        {
+            return "--set two-layer.quality-check=none";
+        }
+
+        var isAdded = point.Run.Scenario["aggregation.check"].Origin == new ValueOrigin("compare.defence");
+        return isAdded ? "--as-published" : "--set aggregation.check=none";
+    }
+}

@@ -1,0 +1,173 @@
+using TwoLayerChainSim.Engine.Numerics;
+using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Learning.Quality;
+using TwoLayerChainSim.Model.Schemes.TwoLayer;
+using TwoLayerChainSim.Scenarios.Options;
+using TwoLayerChainSim.Scenarios.Settings;
+
+namespace TwoLayerChainSim.Commands.Compare.Studies;
+
+/// <summary>The changes that the command <c>compare</c> makes to a scenario before it plans its studies.</summary>
+internal static class ComparisonTerms
+{
+    public const string SizesKey = CompareSettings.SizesKey;
+    public const string DelayEpisodesKey = "compare.delay-episodes";
+    public const string DelayReplicationsKey = "compare.delay-replications";
+    public const string DevicesKey = "network.devices-per-mec";
+    public const string EnvironmentKey = "environment";
+    public const string PaperEnvironment = "feng2022";
+
+    private const string CrossChainKey = TwoLayerOptions.CrossChainKey;
+    private const string DerivedOrigin = "derived";
+
+    /// <summary>The episodes of the curves of delay that cannot train, if the command chose the length.</summary>
+    private const int BriefEpisodes = 8;
+
+    /// <summary>The multiples of its own size at which a plain comparison is timed.</summary>
+    private static readonly double[] SizeFactors = [0.25, 0.5, 1, 2];
+
+    private static IEnumerable<string> Baselines =>
+        SchemeCatalog.Entries.Where(entry => entry.IsBaseline).Select(entry => entry.Name);
+
+    /// <summary>Derives the unset keys of the section <c>compare</c> from the scenario's own deployment.</summary>
+    public static ResolvedScenario DeriveKeys(ResolvedScenario scenario)
+    {
+        var mayTrain = TrainingNeed.MayTrain(scenario);
+        scenario = TradeOffStudies.YieldToOptions(CityStudy.YieldToOptions(scenario));
+        var settings = scenario.Settings;
+        var derived = new Dictionary<string, string>();
+        if (settings.Compare.HasDesigns)
+        {
+            var designs = scenario[CompareSettings.DesignsKey].Value.Yaml;
+            derived["compare.accuracy-schemes"] = derived["compare.delay-schemes"] = designs;
+            if (AddsBaselines(settings))
+            {
+                var trained = settings.Compare.Designs.Union(Baselines);
+                derived["compare.accuracy-schemes"] = $"[{string.Join(", ", trained)}]";
+            }
+
+            derived[DelayReplicationsKey] = $"{settings.Replications}";
+            derived[DelayEpisodesKey] = $"{CountTimedEpisodes(scenario, mayTrain)}";
+            derived[SizesKey] = FormatSizes(ListSizesAround(scenario));
+        }
+        else if (scenario.IsWritten(DevicesKey))
+        {
+            derived[SizesKey] = FormatSizes(settings.Compare.DelayDevices.Append(settings.World.DevicesPerMec));
+        }
+
+        if (!settings.Compare.HasDesigns && mayTrain && LeavesCurvesOpen(scenario))
+        {
+            // These curves have many sizes, so longer runs replace most of their replications.
+            var episodes = CountTimedEpisodes(scenario, mayTrain);
+            var replications = Math.Max(2, Rounding.Up((double)new CompareSettings().DelayReplications / episodes));
+            derived[DelayEpisodesKey] = $"{episodes}";
+            derived[DelayReplicationsKey] = $"{Math.Min(replications, settings.Replications)}";
+        }
+
+        return scenario.Changed(
+            from entry in derived
+            where IsOpen(scenario, entry.Key)
+            select new ScenarioOverride(entry.Key, entry.Value, DerivedOrigin) { SetBy = Setter.Derivation });
+    }
+
+    /// <summary>Returns whether the study of accuracy has a baseline. The keys need not be derived yet.</summary>
+    public static bool HasBaselines(ResolvedScenario scenario)
+    {
+        var compare = scenario.Settings.Compare;
+        if (!compare.Variants.IsEmpty)
+        {
+            return compare.Variants.SelectMany(variant => variant.Changes)
+                .Any(change => change.Key.Path == DesignNames.Key && Baselines.Contains(change.Value.Text));
+        }
+
+        return compare.HasDesigns && !scenario.IsWritten("compare.accuracy-schemes")
+            ? AddsBaselines(scenario.Settings) || compare.Designs.Intersect(Baselines).Any()
+            : compare.AccuracySchemes.Intersect(Baselines).Any();
+    }
+
+    /// <summary>Applies <c>compare.partition</c> to a scenario that trains on IID data.</summary>
+    public static ResolvedScenario ApplyPartition(ResolvedScenario scenario)
+    {
+        const string Key = "compare.partition";
+        var settings = scenario.Settings;
+        var isReplaced = settings.Compare.Partition != PartitionKind.Iid
+            && settings.World.Learning.Partition == PartitionKind.Iid;
+        return isReplaced && scenario.Trains
+            ? scenario.Changed(new ScenarioOverride("learning.partition", scenario[Key].Value.Yaml, Key))
+            : scenario;
+    }
+
+    /// <summary>
+    /// Replaces the paper's environment by the edge network environment that <c>compare.edge</c> names. A scenario with
+    /// an incentive keeps its environment, because its deadlines would not suit other speeds.
+    /// </summary>
+    public static ResolvedScenario MoveToEdge(ResolvedScenario scenario) =>
+        scenario.Settings is { Compare.HasEdge: true, Incentive: "none" }
+            && scenario[EnvironmentKey].Value.Text == PaperEnvironment
+            ? scenario.Changed(new ScenarioOverride(EnvironmentKey, scenario.Settings.Compare.Edge, "compare.edge"))
+            : scenario;
+
+    /// <summary>
+    /// Applies the conditions of the paper's Fig. 5b: no attackers, two-layer sends every update, and FLchain sends the
+    /// decided model to every MEC node.
+    /// </summary>
+    public static ResolvedScenario ApplyPaperConditions(ResolvedScenario scenario) =>
+        ApplyPaperExchange(scenario).Changed(
+            new(EnvironmentKey, PaperEnvironment), new("attacks.malicious-fraction", "0"),
+            new("flchain.transfer", "separate"));
+
+    /// <summary>Lets the sites of two-layer exchange every update, unless the user has said what they send.</summary>
+    public static ResolvedScenario ApplyPaperExchange(ResolvedScenario scenario) => scenario.IsChosen(CrossChainKey)
+        ? scenario
+        : scenario.Changed(new ScenarioOverride(CrossChainKey, "published", "the paper") { SetBy = Setter.Assumption });
+
+    /// <summary>
+    /// Applies <c>compare.defence</c>: no update check, two-layer's check in every design, or each design's own.
+    /// </summary>
+    public static ResolvedScenario ApplyDefence(ResolvedScenario scenario)
+    {
+        const string Key = "compare.defence";
+        const string CommonCheck = "aggregation.check";
+        const string TwoLayerCheck = "two-layer.quality-check";
+        return scenario.Settings.Compare.Defence switch
+        {
+            CompareDefence.None => scenario.Changed(new(CommonCheck, "none", Key), new(TwoLayerCheck, "none", Key)),
+
+            CompareDefence.Same when scenario.Settings.World.Aggregation.Check == QualityCheck.None =>
+                scenario.Changed(new ScenarioOverride(CommonCheck, scenario[TwoLayerCheck].Value.Yaml, Key)),
+            _ => scenario,
+        };
+    }
+
+    /// <remarks>The config.yaml of a grid or of another command has a line for each default of this section.</remarks>
+    private static bool IsOpen(ResolvedScenario scenario, string key)
+    {
+        var isStoredDefault = scenario[key].SetBy == Setter.Default && scenario.Settings.Compare.HasDesigns;
+        return !scenario.IsWritten(key) || isStoredDefault || scenario[key].Source.Flag == Flag.Quick;
+    }
+
+    /// <summary>Returns whether a file that trains says nothing about the length of its curves of delay.</summary>
+    private static bool LeavesCurvesOpen(ResolvedScenario scenario) => scenario.Trains
+        && scenario.Settings.Compare is { HasEdge: false, StatedDelays: false, WarmUp: 0, CitySites.IsEmpty: true }
+        && IsOpen(scenario, DelayEpisodesKey);
+
+    private static bool AddsBaselines(ScenarioSettings settings) =>
+        settings is { World.Learning.Table: not null, HasOwnCode: false, Compare.Incentives.Length: < 2 };
+
+    /// <remarks>Drawn verdicts do not change while training settles, but a fault may begin late.</remarks>
+    private static int CountTimedEpisodes(ResolvedScenario scenario, bool mayTrain)
+    {
+        var isBrief = scenario[Flag.Episodes.Key].SetBy == Setter.Assumption && scenario.Settings.Faults.IsEmpty
+            && HasBaselines(scenario) && !mayTrain;
+        return Math.Min(scenario.Settings.Episodes, isBrief ? BriefEpisodes : CompareSettings.MaxDelayEpisodes);
+    }
+
+    /// <summary>Lists the devices per MEC node that fit into a cell. A list of devices has only its own size.</summary>
+    private static IEnumerable<int> ListSizesAround(ResolvedScenario scenario) =>
+        from factor in scenario.Settings.World.DeviceFile is null ? SizeFactors : [1]
+        let size = Math.Max(1, Rounding.Nearest(factor * scenario.Settings.World.DevicesPerMec))
+        where scenario.With(TrainingNeed.Off, new(DevicesKey, $"{size}")).Scenario is not null
+        select size;
+
+    private static string FormatSizes(IEnumerable<int> sizes) => $"[{string.Join(", ", sizes.Distinct().Order())}]";
+}

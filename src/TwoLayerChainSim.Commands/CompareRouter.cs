@@ -1,0 +1,49 @@
+using TwoLayerChainSim.Commands.Compare;
+using TwoLayerChainSim.Commands.Compare.Studies;
+using TwoLayerChainSim.Commands.Pipeline;
+using TwoLayerChainSim.Commands.Sweep;
+using TwoLayerChainSim.Scenarios.Files.Inputs;
+
+namespace TwoLayerChainSim.Commands;
+
+/// <summary>The choice of the experiment that answers the command <c>compare</c>.</summary>
+internal static class CompareRouter
+{
+    /// <exception cref="InputException">The comparison cannot show the metrics of <c>--metric</c>.</exception>
+    public static void RequireOpenMetrics(ResolvedScenario scenario, bool isReview)
+    {
+        var hasFixedMetrics = isReview || scenario.Settings.World.Privacy.Probe
+            || scenario.Settings.Compare is { Incentives.Length: > 1 } or { TradeOff.IsEmpty: false }
+            || PaperStudies.IsOnlySubject(scenario);
+        if (hasFixedMetrics && scenario.Settings.Compare.Axes.IsEmpty)
+        {
+            throw new InputException("--metric: this comparison has fixed metrics; leave it out, or use sweep");
+        }
+    }
+
+    /// <param name="isReview">True for <c>--assumptions</c>.</param>
+    /// <exception cref="InputException">The options contradict each other.</exception>
+    public static Experiment Create(ResolvedScenario scenario, bool isReview, Action<ScenarioDiagnostic[]> warn)
+    {
+        var hasAxes = !scenario.Settings.Compare.Axes.IsEmpty;
+        if (isReview)
+        {
+            return hasAxes
+                ? throw new InputException("--assumptions reviews one deployment; give each option one value")
+                : new ReviewExperiment(scenario);
+        }
+
+        var asked = PublicNetwork.AddWhatIf(scenario);
+        if (hasAxes)
+        {
+            warn(GridComparison.ListWarnings(asked));
+            return new SweepExperiment(GridComparison.Create(asked));
+        }
+
+        var comparison = Comparison.Create(asked);
+        return new CompareExperiment(comparison)
+        {
+            HasLostPaperVerdict = PaperStudies.IsOnlySubject(scenario) && !new PaperStudies(comparison).StandsAlone,
+        };
+    }
+}

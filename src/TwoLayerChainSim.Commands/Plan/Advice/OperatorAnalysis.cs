@@ -1,0 +1,337 @@
+using TwoLayerChainSim.Commands.Plan.Questions;
+using TwoLayerChainSim.Commands.Plan.Results;
+using TwoLayerChainSim.Commands.Plan.Search;
+using TwoLayerChainSim.Scenarios.Environments;
+using TwoLayerChainSim.Studies.Grids.Forecasts;
+
+namespace TwoLayerChainSim.Commands.Plan.Advice;
+
+/// <summary>
+/// The steps that follow the search when a plan answers an <see cref="OperatorQuestion"/>. They simulate the failure of
+/// sites and change the assumptions. Then they find changes that meet a missed deadline, or the room to grow within a
+/// deadline that is met.
+/// </summary>
+/// <param name="onEarlyResult">Gets an estimated capacity, and each verdict before its side results.</param>
+internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Action<PlanResult>? onEarlyResult)
+{
+    /// <summary>The most estimated seconds of a run that times an alternative to the advice.</summary>
+    public const double MaxSideRunSeconds = 60;
+
+    /// <summary>The ratio to the lowest delay up to which a cheaper candidate counts as equally fast.</summary>
+    private const double EquallyFastRatio = 1.05;
+
+    /// <summary>The estimated seconds for the runs in which all vote, unless a single one takes longer.</summary>
+    private const double VotingSeconds = 5;
+
+    /// <summary>The runs per step of the headroom if the deadline is far away.</summary>
+    private const int WideMarginRuns = 2;
+
+    private PlanTarget Deadline => study.Deadline;
+
+    /// <summary>Estimates the number of runs of the analysis, given whether the search finds an answer.</summary>
+    public static int ExpectRuns(ResolvedScenario scenario, bool hasAnswer)
+    {
+        var adviceRuns = PlanAdvisor.ExpectRuns(scenario, hasAnswer);
+        var hasDeadline = scenario.Settings.Plan.Deadline > SimDuration.Zero;
+        return hasDeadline && !scenario.Settings.World.Load.HasUnequalTasks
+            ? adviceRuns + PlanSensitivity.ExpectedRuns(scenario)
+            : 0;
+    }
+
+    /// <summary>Returns the result of a finished search or survey, with the analysis of its question.</summary>
+    public PlanResult Analyse(PlanState state)
+    {
+        var result = PlanResult.Create(study, state);
+        PlanCandidate[] ran =
+        [
+            .. state.Candidates
+                .Where(row => row is { Samples.Count: > 0, Verdict: not PlanVerdict.LeftOut, IsOutranked: false }),
+        ];
+        if (ran.Length == 0)
+        {
+            return result;
+        }
+
+        return result switch
+        {
+            ShardResult shards => AnalyseShards(shards),
+            LayoutResult layouts => AnalyseLayouts(layouts, ran),
+            DeadlineResult deadline => AnalyseDeadline(deadline, ran),
+            _ => result,
+        };
+    }
+
+    /// <summary>Finds the most devices, and the changes that double them; null if none fit.</summary>
+    public CapacityResult? FindCapacity(PlanState state)
+    {
+        var search = new CapacitySearch(study, runs);
+        if (search.Estimate(state.Candidates) is not { } estimate)
+        {
+            return null;
+        }
+
+        onEarlyResult?.Invoke(new CapacityResult(state with { Candidates = [search.Deploy(estimate)] }, estimate));
+        if (search.Confirm(estimate) is not { } found)
+        {
+            return null;
+        }
+
+        var best = search.Deploy(found);
+        var capacity = search.AddCurve(found);
+        var judged = SitesDown.Apply(best, study.Scenario, found.Result.Samples);
+        var result = new CapacityResult(state with { Candidates = [best] }, capacity) { Judged = judged };
+        onEarlyResult?.Invoke(result);
+        if (study.HasShardList)
+        {
+            result = result with { Shards = search.Survey(state.Candidates, best) };
+        }
+
+        if (study.Survey != SurveyKind.Layouts)
+        {
+            result = result with { SecondsWithAllVoting = TimeAllVoting(judged) };
+            result = result with { Assumptions = CreateSensitivity(best).Assumptions([best], judged) };
+        }
+
+        if (capacity.Doubled is not { } doubled)
+        {
+            return result;
+        }
+
+        var isCheap = study.CountCheapRuns(best.Work) == SurveyDecision.FirstRuns;
+        return result with { Doubling = CreateAdvisor(doubled).FindFirstChanges(capacity.Curve[^1].Samples, isCheap) };
+    }
+
+    /// <summary>Times the advice once with the model that the assumed one replaces.</summary>
+    /// <returns>Null if none was replaced, or if the run would take too long or does not work.</returns>
+    public double? TimeEnvironmentModel(PlanResult result)
+    {
+        // Under a load, the work of a run grows with the length of its episodes.
+        if (study.HasTotalLoad || (result.Judged ?? result.Chosen) is not { } chosen
+            || EnvironmentModel.FindReplaced(study.Scenario) is not { } model)
+        {
+            return null;
+        }
+
+        var variation = PlanVariation.Restore(model);
+        if (EstimateWork(chosen, variation) > MaxSideRunSeconds)
+        {
+            return null;
+        }
+
+        var run = runs.Repeat(chosen, variation, chosen, count: 1).FirstOrDefault();
+        return run is null || run.Delays.IsEmpty || run.Status.HasFailed() ? null : run.MeanSeconds;
+    }
+
+    /// <summary>Finds the deadline that the advice misses most without our averaging at the sites.</summary>
+    /// <returns>Null if it misses none or has no such averaging, or if the runs would take too long.</returns>
+    public MissedDeadline? FindMissAsPublished(PlanResult result)
+    {
+        var variation = PlanVariation.SendUpdates;
+        if (!study.IsOperatorQuestion || !study.HasTargets || result.State.Best is null
+            || (result.Judged ?? result.Chosen) is not { } advice
+            || !EdgeAveraging.IsOurDefault(study.ScenarioOf(advice))
+            || EstimateWork(advice, variation) > MaxSideRunSeconds
+            || runs.SimulatePairs(advice, variation, advice) is not var (changed, baseline))
+        {
+            return null;
+        }
+
+        // The ratio of the mean episodes would not do, because unequal tasks slow down unequally.
+        var misses =
+            from target in study.Targets
+            where target.Name.EndsWith(OperatorQuestion.DeadlineQuantity, StringComparison.Ordinal)
+            let seconds = target.Measure(advice.Samples) * target.Measure(changed) / target.Measure(baseline)
+            where seconds > target.LimitSeconds
+            select new MissedDeadline(target, seconds);
+        return misses.MaxBy(miss => miss.Seconds / miss.Deadline.LimitSeconds);
+    }
+
+    private ShardResult AnalyseShards(ShardResult result)
+    {
+        if (result.State.Best is not { } best || study.HasTotalLoad)
+        {
+            return result;
+        }
+
+        var secondsWithAllVoting = TimeAllVoting(best);
+        var inPublicNetwork = TimePublicNetwork(result.Survey, best);
+        return result with { SecondsWithAllVoting = secondsWithAllVoting, InPublicNetwork = inPublicNetwork };
+    }
+
+    private LayoutResult AnalyseLayouts(LayoutResult result, PlanCandidate[] ran)
+    {
+        var alone = PlanVariation.KeepSmallestTask(study.Scenario.Settings.World);
+        var samples = runs.Collect(ran[0], alone, SurveyDecision.CountFirstRuns(study, ran[0]));
+        result = result with { SecondsAlone = samples.Average(run => (double?)run.MeanSeconds) };
+        if (!study.HasTargets || !IsClearlyLate(result.State, ran))
+        {
+            return result;
+        }
+
+        var fewer = CreateSearchForFewerDevices();
+        return result with { FewerDevices = fewer.Confirm(fewer.Estimate(ran)) };
+    }
+
+    private DeadlineResult AnalyseDeadline(DeadlineResult result, PlanCandidate[] ran)
+    {
+        var best = result.State.Best;
+        var chosen = best ?? ChooseAmongFastest(ran);
+        var outage = best is null ? null : CreateSensitivity(chosen).Outage();
+        result = result with { Analysed = chosen, Outage = outage };
+        onEarlyResult?.Invoke(result);
+
+        // The estimate precedes the remedies, which can use up the runs.
+        var fewer = CreateSearchForFewerDevices();
+        var estimate = IsClearlyLate(result.State, ran) && !study.SeeksSites ? fewer.Estimate(ran) : null;
+
+        var judged = ApplyOutage(chosen, outage);
+        var secondsWithAllVoting = best is null ? null : TimeAllVoting(judged);
+        var rivals =
+            study.SeeksSites ? [.. result.State.Candidates.Where(row => row.Verdict != PlanVerdict.LeftOut)] : ran;
+        var assumptions = CreateSensitivity(chosen, isRough: chosen.Trial?.RestsOnMargin == true)
+            .Assumptions(rivals, judged);
+        var advice = Advise(result.State, chosen, CreateAdvisor(judged), outage);
+        return result with
+        {
+            Judged = judged,
+            SecondsWithAllVoting = secondsWithAllVoting,
+            Assumptions = assumptions,
+            Advice = advice,
+            FewerDevices = fewer.Confirm(estimate),
+        };
+    }
+
+    /// <summary>Returns the chosen candidate in the state that decides its deadline.</summary>
+    private PlanCandidate ApplyOutage(PlanCandidate chosen, OutageEffect? outage)
+    {
+        var scenario = study.ScenarioOf(chosen);
+        if (outage is not null)
+        {
+            return SitesDown.Apply(chosen, scenario, outage.Samples);
+        }
+
+        if (scenario.Settings is not { Plan.Outages: > 0, StopsWithServer: false } || !NeedsRemedies(chosen))
+        {
+            return chosen;
+        }
+
+        // The remedies start from the same runs. An outage that cuts off a slow site can hide the missed deadline.
+        var down = SitesDown.Apply(chosen, scenario, CreateAdvisor(chosen).RunUnchanged(chosen.Samples));
+        return Deadline.Measure(down.Samples) > Deadline.LimitSeconds || down.IsOverloaded ? down : chosen;
+    }
+
+    /// <remarks>If no episode was late, the plan stopped early or misses another target. No remedy helps.</remarks>
+    private bool NeedsRemedies(PlanCandidate chosen) =>
+        chosen.Verdict != PlanVerdict.Answer && !(study.IsQuick && chosen.LooksGood)
+        && chosen.Samples.Any(run => Deadline.Score(run) < 1);
+
+    /// <summary>Returns whether every candidate was refused or looks late, and had a late run.</summary>
+    private bool IsClearlyLate(PlanState state, PlanCandidate[] ran)
+    {
+        var hasAnswer = state.Answer is not null || (study.IsQuick && state.Best is not null);
+        return !hasAnswer && !ran.Any(one => one is { Verdict: PlanVerdict.Open, LooksGood: true })
+            && ran.All(one => one.Samples.Any(run => PlanTarget.ComputeShareOfLimit(study.Targets, run) > 1));
+    }
+
+    private CapacitySearch CreateSearchForFewerDevices() =>
+        new(study, runs, maxPerCell: study.Scenario.Settings.World.DevicesPerMec - 1);
+
+    private PlanSensitivity CreateSensitivity(PlanCandidate chosen, bool isRough = false) =>
+        new(study.ScenarioOf(chosen), Deadline, chosen, runs) { IsRough = isRough };
+
+    private PlanAdvisor CreateAdvisor(PlanCandidate chosen)
+    {
+        var scenario = study.ScenarioOf(chosen);
+        var levers = new LeverCatalog(scenario, UsedLink.List(study, chosen))
+        {
+            FewerValidators = ValidatorLever.Create(study, chosen),
+        };
+        return new(scenario, study.Targets, (variation, first) => runs.Enumerate(chosen, variation, first), levers);
+    }
+
+    /// <summary>Times the advice with all devices voting, in the state and the replications of its runs.</summary>
+    /// <returns>Null if all vote anyway, or if the runs would take too long.</returns>
+    private double? TimeAllVoting(PlanCandidate best)
+    {
+        if (study.HasTotalLoad || study.ScenarioOf(best).FewerVoters is null)
+        {
+            return null;
+        }
+
+        // The messages of a vote grow with the square of the voters.
+        var work = EstimateWork(best, PlanVariation.AllVoting);
+        var count = work > MaxSideRunSeconds ? 0 : (int)Math.Clamp(VotingSeconds / work, 1, SurveyDecision.FirstRuns);
+        var pairs = best.ChooseRuns(count)
+            .Zip(count == 0 ? [] : runs.Repeat(best, PlanVariation.AllVoting, best, count))
+            .Where(pair => !pair.First.Delays.IsEmpty && !pair.Second.Delays.IsEmpty).ToArray();
+        var own = study.HasTargets ? Deadline.Measure(best.Samples) : best.MeanSeconds;
+        var ratio = pairs.Sum(pair => pair.Second.MeanSeconds) / pairs.Sum(pair => pair.First.MeanSeconds);
+        return pairs.Length == 0 ? null : own * ratio;
+    }
+
+    /// <summary>Estimates the seconds of computing for a changed run; infinite if the change is invalid.</summary>
+    private double EstimateWork(PlanCandidate candidate, PlanVariation variation) =>
+        study.ScenarioOf(candidate).With(variation.Changes).Scenario is { } changed
+            ? WorkEstimate.EstimateRun(changed).Seconds
+            : double.PositiveInfinity;
+
+    /// <summary>Repeats a finished survey in a public network, with one run per safe candidate.</summary>
+    private AssumptionEffect? TimePublicNetwork(SurveyDecision survey, PlanCandidate best)
+    {
+        if (PlanVariation.OfPublicNetwork(study.Scenario).FirstOrDefault() is not { } network)
+        {
+            return null;
+        }
+
+        var firstRuns = survey.Safe.Select(row => row with { Samples = [.. row.Samples.Take(1)] });
+        var before = new SurveyDecision(study, firstRuns);
+        var after = new SurveyDecision(
+            study, survey.Safe.Select(row => row with { Samples = runs.Approximate(row, network, reference: row) }));
+        if (after is not { IsComplete: true, Recommended: not null } || before.Recommended is null)
+        {
+            return null;
+        }
+
+        // The advice of one run is noisy, so it counts only if the network changes it.
+        var (index, advice) = (survey.Safe.IndexOf(best), after.Rows.IndexOf(after.Recommended!));
+        var choice = advice == before.Rows.IndexOf(before.Recommended!) ? best : survey.Safe[advice];
+        var seconds = survey.EstimateDelay(best).Mean * survey.ComputeRatio(after.Rows[index], best);
+        return new AssumptionEffect(network, seconds!.Value, choice);
+    }
+
+    /// <summary>Returns the cheapest candidate that is about as fast as the fastest one.</summary>
+    private PlanCandidate ChooseAmongFastest(PlanCandidate[] candidates)
+    {
+        double MeasureDelay(PlanCandidate candidate) => Deadline.Measure(candidate.Samples);
+        candidates =
+            candidates.All(row => row.IsOverloaded) ? candidates : [.. candidates.Where(row => !row.IsOverloaded)];
+        var fastest = candidates.MinBy(MeasureDelay)!;
+        var similarSeconds = EquallyFastRatio * MeasureDelay(fastest);
+        return candidates.FirstOrDefault(candidate => MeasureDelay(candidate) <= similarSeconds, fastest);
+    }
+
+    private PlanAdvice Advise(PlanState state, PlanCandidate chosen, PlanAdvisor advisor, OutageEffect? outage)
+    {
+        // No remedy brings a server back.
+        var settings = study.ScenarioOf(chosen).Settings;
+        if (settings.StopsWithServer && (settings.Plan.Outages > 0 || chosen.Status == DesignStatus.Stopped))
+        {
+            return new PlanAdvice();
+        }
+
+        if (outage is { MissesDeadline: true })
+        {
+            return advisor.FindRemedies(outage.Samples, LayoutLever.Create(study, state, chosen));
+        }
+
+        if (chosen.Verdict == PlanVerdict.Answer)
+        {
+            // Confirming the largest model is a close call, which would take most runs of a plan with a wide margin.
+            return outage is null && chosen.Trial!.RestsOnMargin
+                ? advisor.FindHeadroom([.. chosen.Samples.Take(WideMarginRuns)], confirmsModel: false)
+                : advisor.FindHeadroom(outage?.Samples ?? chosen.Samples, confirmsModel: true);
+        }
+
+        return NeedsRemedies(chosen) ? advisor.AdviseOnMissedDeadline(chosen.Samples) : new PlanAdvice();
+    }
+}

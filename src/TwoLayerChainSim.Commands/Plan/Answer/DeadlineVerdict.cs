@@ -1,0 +1,178 @@
+using TwoLayerChainSim.Answers.Formatting;
+using TwoLayerChainSim.Commands.Plan.Advice;
+using TwoLayerChainSim.Commands.Plan.Questions;
+using TwoLayerChainSim.Commands.Plan.Results;
+using TwoLayerChainSim.Commands.Plan.Search;
+using TwoLayerChainSim.Scenarios.Options;
+using static TwoLayerChainSim.Commands.Plan.Answer.PlanWords;
+
+namespace TwoLayerChainSim.Commands.Plan.Answer;
+
+/// <summary>The words for a <see cref="DeadlineDecision"/>: which design meets the deadline, and how surely.</summary>
+/// <param name="chosen">The recommended candidate or, if there is none, the one that the advice is for.</param>
+internal sealed class DeadlineVerdict(PlanStudy study, DeadlineResult result, PlanCandidate chosen)
+{
+    private readonly PlanState _state = result.State;
+    private readonly PlanSetup _setup = new(study, result);
+    private readonly PlanDesign _design = new(study.ScenarioOf(chosen));
+
+    public DeadlineOutcome Outcome { get; } = DeadlineDecision.Judge(study, result);
+
+    public string Text => $"{DescribeOutcome()} {DescribeWays()}".TrimEnd();
+
+    /// <summary>If the plan varies the scheme, the names of the candidates include the design.</summary>
+    private bool IsDesignVaried => PlanStudy.IsVaried(study.Scenario, DesignNames.Key);
+
+    /// <summary>The design and its configuration, such as "two-layer with 2 shards".</summary>
+    private string Option => IsDesignVaried || chosen.SoleDesign is not null
+        ? Names(chosen)
+        : $"{_design.Name} with {(HasFixedShards ? $"{Shards} and " : string.Empty)}{Names(chosen)}";
+
+    /// <summary>True if the advised rate holds only for the shards that the search did not vary.</summary>
+    private bool HasFixedShards => IsAboutBackhaul(chosen) && _design.HasShards;
+
+    private string Shards => Phrases.Count([study.ScenarioOf(chosen).Settings.World.Shards], "shard");
+
+    private bool HasOtherTargets => study.Targets.Length > 1;
+
+    /// <summary>Returns the first sentences of the verdict, which need no runs of remedies.</summary>
+    /// <remarks>If they are too long, they omit the model, which a warning names, and then the varied keys.</remarks>
+    public string DescribeOutcome() => ChooseFitting(
+        DescribeOutcome(Option, _setup.ModelSize),
+        DescribeOutcome(Option, model: string.Empty),
+        DescribeOutcome("the option of the table", model: string.Empty));
+
+    /// <summary>Names the option that also searches the shards; empty if they are chosen, or cannot be more.</summary>
+    public string DescribeUntriedShards()
+    {
+        var most = ShardAxis.CountMost(study.Scenario, study.Scenario.Settings.World.MecNodes);
+        if (!HasFixedShards || most < 2 || study.Scenario.IsChosen(Flag.Shards.Key))
+        {
+            return string.Empty;
+        }
+
+        var counts = string.Join(',', new[] { 1, 2, Math.Min(most, 4), Math.Min(most, 8) }.Distinct());
+        return $"More shards can relieve the links. To search both, add {Flag.Shards.Option} {counts}.";
+    }
+
+    /// <summary>Says whether the other chain alone meets a missed deadline; empty if it was not tried.</summary>
+    public string DescribeOtherChain()
+    {
+        var remedy = result.Advice.Remedies.FirstOrDefault(one => one.Lever.Name == LeverCatalog.OtherChainName);
+        if (remedy is null || _design.FindOtherChain() is not { } other)
+        {
+            return string.Empty;
+        }
+
+        var name = Phrases.Capitalise(other.Name) + (other.HasShards ? $" with {Shards}" : string.Empty);
+        var seconds = study.Deadline.Measure(remedy.Samples);
+        var duringOutage = study.Scenario.Settings.Plan.Outages > 0 ? " even with the outage" : string.Empty;
+        var success = $"meets it{duringOutage}, in {Number(seconds)} s";
+
+        // The other chain ran with the keys of a built-in variant, which the option would drop.
+        if (DesignNames.Identify(study.ScenarioOf(chosen)) == _design.Scheme)
+        {
+            var check = _design.KeepCheckAgainstAttackers().Select(change => $" --set {change.Key}={change.Value}");
+            var options = $"{Flag.Designs.Option} {other.Scheme}{string.Concat(check)}";
+            success += HintUnlessChosen(study, DesignNames.Key, $" ({options})");
+        }
+
+        return remedy.Status switch
+        {
+            LeverStatus.Confirmed => $"{name} {success}.",
+            LeverStatus.Estimated => $"{name} likely {success}.",
+            _ when seconds > study.Deadline.LimitSeconds => $"{name} is too slow as well (about {Number(seconds)} s).",
+            _ => $"{name} does not meet it reliably either.",
+        };
+    }
+
+    private string DescribeOutcome(string option, string model)
+    {
+        var deadline = NameDeadline(study);
+        if (result.Outage is { MissesDeadline: true } outage)
+        {
+            var doubt = Outcome == DeadlineOutcome.Met ? string.Empty : " (not confirmed)";
+            var cause = outage.Samples.Any(run => run.IsOverloaded) ? "the transactions overload a chain, so " : "";
+            return outage.StopsServer
+                ? $"{DescribeLostServer(study)} With all sites up, {deadline} is met{doubt}."
+                : $"With {outage.Variation.Words}, {cause}episodes miss {deadline}{model}. "
+                    + $"With all sites up, {option} meets it{doubt}.";
+        }
+
+        var targets = (HasOtherTargets ? $"{deadline} and the other targets" : deadline) + model;
+        var success = $"{Phrases.Capitalise(option)} meets {targets}";
+        var miss = Phrases.Capitalise(DescribeMiss(deadline) + model);
+        return Outcome switch
+        {
+            DeadlineOutcome.Met when chosen.SoleDesign is not null => $"{success}.",
+            DeadlineOutcome.Met => $"Use {option}: {DescribeRank()} {targets}.{DescribeUntriedRates()}",
+            DeadlineOutcome.LikelyMet => $"{success}{Likely}.",
+            DeadlineOutcome.MetSoFar => $"{success}{SoFar}.",
+            _ when _state.Candidates.Any(row => row.HasOpenDoubt) =>
+                $"{miss} in the worse case of the attackers' exclusion (not confirmed).",
+            DeadlineOutcome.MissedSoFar => $"{miss}{SoFar}.",
+            DeadlineOutcome.LikelyMissed => $"{miss}{Likely}.",
+            _ => $"{miss}.",
+        };
+    }
+
+    private string DescribeRank()
+    {
+        var soFar = _state.Open.Length > 0 || _state.UntriedSites is not null ? " so far" : string.Empty;
+        var hasDoubt = _state.Candidates.Any(row => row.Verdict == PlanVerdict.Refused && row.HasOpenDoubt);
+        var clearly = hasDoubt || SiteAnswer.ListCloseCalls(_state, chosen).Length > 0 ? " clearly" : string.Empty;
+        var best = IsAboutBackhaul(chosen) ? "the lowest rate tried" : "the cheapest option";
+        return study.SeeksSites ? $"the fewest sites{soFar} that{clearly} meet" : $"{best}{soFar} that{clearly} meets";
+    }
+
+    /// <summary>The steps between rates are wide, so a rate between two of them may suffice.</summary>
+    private string DescribeUntriedRates() =>
+        IsAboutBackhaul(chosen) && _state.Candidates.TakeWhile(row => row != chosen).LastOrDefault() is { } lower
+            ? $" The next lower one was {lower.Choices[0].Value}."
+            : string.Empty;
+
+    private string DescribeMiss(string deadline)
+    {
+        var targets = HasOtherTargets ? $"{deadline} or another target" : deadline;
+        var scope = DescribeScopeOfMiss();
+        return chosen switch
+        {
+            _ when IsDesignVaried => $"every candidate{scope} misses {targets}",
+            _ when _state.Candidates.Length == 1 => $"{_design.Name} misses {targets}",
+            _ when study.SeeksSites => $"{_design.Name} misses {targets} with "
+                + Phrases.Count(_state.Candidates.Where(row => row.Samples.Count > 0).Select(row => row.Sites), "site"),
+            _ when IsAboutShards(chosen) => $"{_design.Name} misses {targets} with any number of shards{scope}",
+            _ when IsAboutBackhaul(chosen) => $"{_design.Name} misses {targets} with any backhaul{scope}",
+            _ => $"{_design.Name} misses {targets} with every candidate{scope}",
+        };
+    }
+
+    private string DescribeScopeOfMiss()
+    {
+        if (_state.Open.Any(candidate => candidate.Samples.Count == 0))
+        {
+            return " that was tried";
+        }
+
+        if (study.HasShardList)
+        {
+            return _state.Candidates.Any(row => row.IsUnsafe) ? " that is listed and safe" : " that is listed";
+        }
+
+        return _state.HasRiskyCandidate ? " that is safe" : string.Empty;
+    }
+
+    /// <summary>Says whether a change meets a missed deadline; empty if none was tried.</summary>
+    private string DescribeWays()
+    {
+        var remedies = result.Advice.Recommended;
+        if (remedies.Length == 0)
+        {
+            var change = result.FewerDevices is null ? "No change" : "Besides fewer devices, no change";
+            return result.Advice.Remedies.IsEmpty ? string.Empty : $"{change} that was tried meets it.";
+        }
+
+        var likely = remedies[0].Status == LeverStatus.Estimated ? "likely " : string.Empty;
+        return $"One {likely}way to meet it: {SpellOut(remedies[0].Step)}.";
+    }
+}

@@ -1,0 +1,202 @@
+using TwoLayerChainSim.Answers.Findings;
+using TwoLayerChainSim.Answers.Findings.Caveats;
+using TwoLayerChainSim.Answers.Formatting;
+using TwoLayerChainSim.Commands.Plan.Questions;
+using TwoLayerChainSim.Commands.Plan.Results;
+using TwoLayerChainSim.Commands.Plan.Search;
+using TwoLayerChainSim.Scenarios.Options;
+using TwoLayerChainSim.Scenarios.Resolving;
+
+namespace TwoLayerChainSim.Commands.Plan.Answer;
+
+/// <summary>The words on the conditions of a plan's advice: its voters, its model and its other assumptions.</summary>
+internal sealed class PlanSetup(PlanStudy study, PlanResult result)
+{
+    private static readonly string MarginNote = $"The confidence rests on {DeadlineMargin.Runs} runs below half the "
+        + "deadline, and assumes log-normal delays.";
+
+    private readonly PlanState _state = result.State;
+
+    /// <summary>The clause of the headline on the model; empty if the user chose one.</summary>
+    public string ModelSize => PlanAssumptions.HasAssumedModel(Scenario) ? " for an assumed small model" : string.Empty;
+
+    private ResolvedScenario Scenario => field ??= study.ScenarioOf(result.Chosen ?? _state.Candidates[0]);
+
+    /// <summary>Warns that only some devices vote; nothing if all do.</summary>
+    /// <param name="seconds">The delay of the advice if all devices vote; null if that was not timed.</param>
+    public IEnumerable<StudyFinding> DescribeAllVoting(double? seconds)
+    {
+        if (Scenario.FewerVoters is not { } voters)
+        {
+            return [];
+        }
+
+        var world = Scenario.Settings.World;
+        var devices = world.DeviceFile is null ? $"{world.DevicesPerMec}" : "devices";
+        if (WorkforceText.Qualify(result.Chosen?.Samples ?? []).Length > 0)
+        {
+            devices = "working devices";
+        }
+
+        var isLate = study.HasTargets && seconds > Scenario.Settings.Plan.Deadline.TotalSeconds;
+        var delay = DescribeDelayWithAllVoting(seconds) + (isLate ? ", which misses the deadline" : string.Empty);
+        var text = $"This is for {Phrases.Count([voters], "voter")} per site. If all {devices} vote, {delay}.";
+        return [new Caveat(isLate ? CaveatKind.Reversal : CaveatKind.Assumption, text)];
+    }
+
+    /// <summary>Warns if the advice meets its deadline only with our averaging at the sites.</summary>
+    public IEnumerable<StudyFinding> DescribeNeedForAveraging()
+    {
+        if (result.MissAsPublished is not { } miss)
+        {
+            return [];
+        }
+
+        var model = miss.Deadline.Task is { } task
+            && Scenario.Settings.World.Load.FindParameters(task) is { } parameters
+            ? $" for the model of {ScenarioWork.FormatModelSize(parameters)}"
+            : string.Empty;
+        return Caveat.From(CaveatKind.NeedsAveraging, "The advice needs sites that average their updates, unlike in "
+            + $"the paper. With every update sent, {DescribeDelay(miss.Seconds)}{model}.");
+    }
+
+    /// <summary>Lists what is known before any run: the left-out candidates, and the study's remarks.</summary>
+    public IEnumerable<string> ListKnown()
+    {
+        // The table of shards has the risky ones, and the answer explains every number of a list.
+        var leftOut = _state.Candidates
+            .Where(candidate => candidate.Verdict == PlanVerdict.LeftOut && !study.HasShardList && !study.SeeksSites)
+            .Where(candidate => study.Survey != SurveyKind.Shards || candidate.Reason != PlanReason.TooRisky)
+            .Where(candidate => !(study.HasTotalLoad && candidate.IsOverloaded))
+            .GroupBy(PlanWords.DescribeReason)
+            .Select(same => $"Left out without a run: {PlanWords.Names([.. same])} ({same.Key}).");
+        return [.. leftOut, .. study.Remarks];
+    }
+
+    /// <summary>Lists the sentences that precede the runs.</summary>
+    public IEnumerable<string> Announce()
+    {
+        if (!study.IsOperatorQuestion)
+        {
+            return ListKnown();
+        }
+
+        ImmutableArray<ObservedPoint> points = [.. study.Points.Select(run => new ObservedPoint("", run, Counts: []))];
+        if (!study.SeeksCapacity)
+        {
+            return [.. ListKnown(), SetupText.Describe(points, "To simulate").Brief];
+        }
+
+        var start = SetupText.Describe(points, "The search for the most devices starts with").Brief;
+        return [.. ListKnown(), start, "The more devices fit, the longer it takes."];
+    }
+
+    /// <summary>Describes the first candidate, for an answer that needed no stored run.</summary>
+    public StudyFinding DescribeDeployment() =>
+        SetupText.Describe([new ObservedPoint("", study.GetPoint(_state.Candidates[0]), Counts: [])], "Deployment");
+
+    public StudyFinding Describe()
+    {
+        List<string> full = [];
+        List<string> brief = [];
+        if (study.IsOperatorQuestion && !PlanStudy.IsVaried(Scenario, DesignNames.Key))
+        {
+            var design = new PlanDesign(Scenario).Name;
+            full.Add($"Design: {design}{DescribeProtocol()}.");
+            brief.Add($"Design: {design}.");
+        }
+
+        string[] differences = study.IsOperatorQuestion ? [.. PlanAssumptions.ListDifferences(Scenario)] : [];
+        if (differences.Length > 0)
+        {
+            full.Add($"Unlike run, plan assumes {Phrases.Join(differences)}.");
+        }
+
+        if (study.AcceptedRisk is { } accepted)
+        {
+            var compromised = Scenario.Settings.Plan.ByzantineMecNodes;
+            if (compromised > 0 && Scenario.Settings.World.Attacks.MaliciousMecNodes == 0)
+            {
+                brief.Add($"Risks are for {Phrases.Count([compromised], "compromised site")}.");
+            }
+
+            Add($"Accepted risk: {PlanWords.FormatLimit(accepted)}.", isInBrief: _state.HasRiskyCandidate);
+        }
+
+        if (_state.Best?.Trial?.RestsOnMargin == true)
+        {
+            full.Add(MarginNote);
+        }
+
+        if (LongOperation.IsLengthened(Scenario) && _state.Runs > 0)
+        {
+            var episodes = Scenario.Settings.Episodes;
+            var reason =
+                LongOperation.CoversRotations(Scenario) ? "faulty sites lead in turn" : "faults begin only once";
+            var timed = LongOperation.CountTimed(episodes);
+            full.Add($"Timed: the last {timed} of {episodes} episodes, since {reason}.");
+        }
+
+        var doubts = _state.Candidates.SelectMany(row => row.Samples).ToLookup(run => run.Doubt);
+        if (doubts.Contains(ExclusionDoubt.Trained))
+        {
+            full.Add("Runs trained where the attackers' exclusion matters.");
+        }
+
+        if (doubts.Contains(ExclusionDoubt.Open) || doubts.Contains(ExclusionDoubt.BothMiss))
+        {
+            const string Note = "Where the attackers' exclusion matters, the worse case counts; "
+                + "--set learning.mode=real tests the real check.";
+            Add(Note, isInBrief: doubts.Contains(ExclusionDoubt.Open));
+        }
+
+        Add(DescribeRuns(), isInBrief: _state.IsOutOfRuns || _state.IsInterrupted);
+        return new("run-count", Importance.Setup, string.Join(' ', full)) { Brief = string.Join(' ', brief) };
+
+        void Add(string sentence, bool isInBrief)
+        {
+            full.Add(sentence);
+            if (isInBrief)
+            {
+                brief.Add(sentence);
+            }
+        }
+    }
+
+    private string DescribeDelayWithAllVoting(double? measured)
+    {
+        if (measured is not { } seconds)
+        {
+            var hint = PlanWords.HintUnlessChosen(study, Flag.Voters.Key, "; --voters all times that");
+            return $"an episode can take far longer{hint}";
+        }
+
+        return DescribeDelay(seconds);
+    }
+
+    private string DescribeDelay(double seconds)
+    {
+        if (!study.HasTargets)
+        {
+            return $"an episode takes {EstimateText.WithUnit(seconds, "s")}";
+        }
+
+        var delay = $"95 % of episodes take up to about {EstimateText.WithUnit(seconds, "s", digits: 2)}";
+        return PlanWords.NameState(study, result.Judged) is { } state ? $"{delay} with {state}" : delay;
+    }
+
+    private string DescribeRuns()
+    {
+        var runs = _state.Runs == 1 ? "1 run" : $"{_state.Runs:N0} runs";
+        if (_state.IsOutOfRuns)
+        {
+            return $"{runs} so far, the limit of plan.runs.";
+        }
+
+        return _state.IsInterrupted ? $"{runs} so far." : $"{runs}.";
+    }
+
+    private string DescribeProtocol() => Scenario.ConsensusKey is { } key && !PlanStudy.IsVaried(Scenario, key)
+        ? $" with {Scenario[key].Value.Text} among the sites"
+        : string.Empty;
+}

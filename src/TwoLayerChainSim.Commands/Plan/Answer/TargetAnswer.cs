@@ -1,0 +1,53 @@
+using TwoLayerChainSim.Answers;
+using TwoLayerChainSim.Answers.Page;
+using TwoLayerChainSim.Commands.Plan.Questions;
+using TwoLayerChainSim.Commands.Plan.Results;
+using TwoLayerChainSim.Commands.Plan.Search;
+using static TwoLayerChainSim.Commands.Plan.Answer.PlanWords;
+
+namespace TwoLayerChainSim.Commands.Plan.Answer;
+
+/// <summary>The report of a <see cref="TargetResult"/>: the cheapest candidate that meets all targets.</summary>
+/// <param name="shards">The survey that preceded the search; null for none.</param>
+internal sealed class TargetAnswer(PlanStudy study, PlanResult result, SurveyDecision? shards)
+    : PlanAnswer(study, result)
+{
+    private readonly PlanResult _result = result;
+
+    protected override ReportContent Build(Func<ImmutableArray<Figure>> drawCandidates)
+    {
+        var shown = State.Best ?? State.Candidates[0];
+        var isConfirmed = State.Answer is not null || (State.Open.Length == 0 && State.Runs > 0);
+        var verdict = ChooseFitting(DescribeChoice(Names(shown)), DescribeChoice("the option marked in the table"));
+        var answer = new StudyAnswer(verdict, Tables.ExcerptAround(shown, Tables.Rounded))
+        {
+            BriefTable = Tables.ExcerptAround(shown, Tables.Brief),
+            Explanation = isConfirmed ? [Confirmed] : [],
+            Findings = [.. new SearchFindings(Study, _result).List()],
+        };
+        var content = new ReportContent(drawCandidates(), answer) { Tables = Tables.All };
+        return shards is null ? content : new ShardTables(Study, shards, State.Answer).AddTo(content);
+    }
+
+    private string DescribeChoice(string option)
+    {
+        var isAnyOpen = State.Open.Length > 0;
+        if (State.Answer is not null)
+        {
+            var soFar = isAnyOpen ? " so far" : string.Empty;
+            return $"Use {option}: the cheapest option{soFar} that meets every target{Setup.ModelSize}.";
+        }
+
+        if (State.Best is not null)
+        {
+            return $"Every target is met with {option}{Setup.ModelSize}{SoFar}.";
+        }
+
+        if (State.Runs == 0 && !isAnyOpen)
+        {
+            return $"No candidate meets all targets ({DescribeReason(State.Candidates[0])}).";
+        }
+
+        return $"No candidate meets all targets{Setup.ModelSize}{(isAnyOpen ? SoFar : string.Empty)}.";
+    }
+}

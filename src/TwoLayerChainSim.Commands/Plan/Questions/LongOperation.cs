@@ -1,0 +1,101 @@
+using TwoLayerChainSim.Engine.Numerics;
+using TwoLayerChainSim.Model.Consensus;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Schemes.World.Shards;
+using TwoLayerChainSim.Scenarios.Options;
+using TwoLayerChainSim.Studies.Grids.Forecasts;
+using TwoLayerChainSim.Studies.Running;
+
+namespace TwoLayerChainSim.Commands.Plan.Questions;
+
+/// <summary>The changes by which the short runs of a plan stand for a long operation.</summary>
+internal static class LongOperation
+{
+    /// <summary>The longest rotation that a run covers in a test, whose many random starts reach all leaders.</summary>
+    private const int MaxTestedRotation = 32;
+
+    /// <summary>The same in an estimate, which has only a few runs.</summary>
+    private const int MaxEstimatedRotation = 256;
+
+    /// <summary>The timed episodes of concurrent tasks, whose queues settle slowly.</summary>
+    private const int MinConcurrentEpisodes = 16;
+
+    /// <summary>The timed episodes per episode of warm-up, which is the first fifth of a run.</summary>
+    private const int TimedPerWarmUp = 4;
+
+    /// <summary>Returns whether runs last whole rotations of the leaders, because some of them are faulty.</summary>
+    public static bool CoversRotations(ResolvedScenario scenario) => IsLengthened(scenario) && scenario.RotatesLeaders;
+
+    /// <summary>Returns whether runs time only the episodes after the onset of lasting faults.</summary>
+    public static bool IsLengthened(ResolvedScenario scenario) =>
+        OperatorQuestion.IsAsked(scenario) && !scenario.Trains
+        && scenario.Settings.World.Load.TaskEpisodes == 0 && scenario.ConsensusKey is not null
+        && ListLastingFaults(scenario).Any();
+
+    /// <summary>Lengthens a candidate's run, so that each site leads equally often in its timed episodes.</summary>
+    public static PlannedRun Lengthen(PlannedRun run)
+    {
+        if (!IsLengthened(run.Scenario))
+        {
+            return run;
+        }
+
+        var settings = run.Scenario.Settings;
+        var world = settings.World;
+        var lastOnset = ListLastingFaults(run.Scenario).Select(fault => fault.FirstEpisode)
+            .Where(first => first <= Math.Max(2, settings.Episodes)).DefaultIfEmpty(1).Max();
+
+        // The warm-up includes the onset, whose one-off costs do not recur.
+        var timed = Math.Max(CountTimed(settings.Episodes), TimedPerWarmUp * lastOnset);
+        timed = Math.Max(timed, world.Tasks > 1 ? MinConcurrentEpisodes : 1);
+
+        var rotation = world.Gmuc.CountValidators(ShardLayout.ListSites(world).Max(sites => sites.Length));
+        var isTested = settings.Plan.Confirm && settings.Plan.Deadline > SimDuration.Zero;
+        if (run.Scenario.RotatesLeaders && rotation <= (isTested ? MaxTestedRotation : MaxEstimatedRotation))
+        {
+            timed = rotation * Rounding.Up((double)timed / rotation);
+        }
+
+        var episodes = Flag.Episodes.Set(timed + (timed / TimedPerWarmUp)) with { SetBy = Setter.Assumption };
+        var longer = run.Scenario.With(episodes).Scenario ?? run.Scenario;
+        return run with { Scenario = longer, Size = WorkEstimate.EstimateRun(longer) };
+    }
+
+    /// <summary>Counts the episodes of a run that follow its warm-up.</summary>
+    public static int CountTimed(int episodes) => episodes - (episodes / (TimedPerWarmUp + 1));
+
+    /// <summary>Builds a run that lasts until a load of single transactions is measured.</summary>
+    /// <param name="hasTargets">True if many runs test a target, so that each can start at another moment.</param>
+    public static SchemeRun CreateRun(RunFactory factory, int replication, bool hasTargets)
+    {
+        // The first replication stays as other commands run it, so that worst-link.yaml repeats its delay.
+        var scenario = factory.Scenario;
+        var hasRandomStart = hasTargets && replication > 0 && DependsOnStart(factory);
+        var change = hasRandomStart || scenario.Settings.Plan.Outages > 0
+            ? new RunChange(scenario.Settings.Episodes, Change)
+            : null;
+        var run = factory.Create(replication, change: change);
+        run.World.TransactionMeter?.ExtendsRun = true;
+        return run;
+
+        WorldOptions Change(WorldOptions world) =>
+            OutageRounds.ChooseSites(world, scenario, replication) with { HasRandomStart = hasRandomStart };
+    }
+
+    /// <summary>Returns whether all replications would otherwise meet the same leaders or measurements.</summary>
+    private static bool DependsOnStart(RunFactory factory)
+    {
+        var (scenario, world) = (factory.Scenario, factory.World);
+        var hasUnequalLeaders = world.HasNetwork || world.Attacks.MaliciousMecNodes > 0
+            || ListLastingFaults(scenario).Any(fault => fault.Select is { Count: 0, Fraction: 0 });
+        return (hasUnequalLeaders && scenario.RotatesLeaders)
+            || world.DeviceTraces?.BelongTo(world.DeviceList) == true;
+    }
+
+    /// <summary>Lists the faults that keep certain sites from leading, for the rest of the operation.</summary>
+    private static IEnumerable<FaultSpec> ListLastingFaults(ResolvedScenario scenario) =>
+        from fault in scenario.Settings.World.Faults.Faults
+        where fault is { IsNothing: false, Ends: false, On: not FaultTarget.Leaders }
+        where fault.Layers.HasFlag(ChainLayers.Global) && fault.CountFaultySites(scenario.Settings.World.MecNodes) > 0
+        select fault;
+}

@@ -1,0 +1,211 @@
+using System.Text.RegularExpressions;
+using TwoLayerChainSim.Scenarios.Files.Training;
+using TwoLayerChainSim.Scenarios.Keys;
+using TwoLayerChainSim.Scenarios.Options;
+using TwoLayerChainSim.Scenarios.Resolving;
+
+namespace TwoLayerChainSim.Scenarios.Migrating;
+
+/// <summary>Rewrites a config.yaml of another release, so that no later step needs to know of releases.</summary>
+/// <remarks>A value that the file has keeps its meaning. A key that it lacks gets today's default.</remarks>
+internal sealed partial class Migration
+{
+    private const string AxisComment = "# Swept ";
+    private const string MetricComment = "# Drawn: ";
+
+    /// <summary>The first release whose options of a sweep are keys.</summary>
+    private static readonly Version FirstWithSweepKeys = new(0, 4, 0);
+
+    /// <summary>The keys that --transactions assumed in 0.10.0, whose marks name no option.</summary>
+    private static readonly string[] LoadKeys =
+        ["consensus.entry-processing", "gmuc.batch-count", "gmuc.batch-time", "transactions.arrivals"];
+
+    /// <summary>The keys with their sections as prefixes. The nodes keep their lines, for error messages.</summary>
+    private readonly List<(TextNode Key, ScenarioNode Value)> _entries;
+    private readonly ValueOrigin _origin;
+
+    private Migration(SectionNode root, string file) => (_entries, _origin) = ([.. Flatten(root)], new(file));
+
+    /// <summary>Returns a scenario's keys, and the text with its comments, as this release would write them.</summary>
+    public static (SectionNode Root, string Text) Apply(
+        SectionNode root, string text, string file, DiagnosticList diagnostics)
+    {
+        var release = FindRelease(text);
+        if (release == ToolVersion.Text)
+        {
+            return (root, text);
+        }
+
+        var migration = new Migration(root, file);
+        if (StoredConfig.Find(text, keys: migration._entries.Count) is { } stored)
+        {
+            var hasRemovedWords = migration.ReplaceRemovedWords();
+            migration.KeepClassesByPosition();
+            if (Version.TryParse(release, out var version) && version < FirstWithSweepKeys)
+            {
+                migration.MoveSweepToKeys(stored);
+            }
+
+            text = migration.RewriteMarks(text);
+
+            // A file that has lost its comments may also be of this release.
+            if (release is not null || hasRemovedWords)
+            {
+                diagnostics.Add(new(Severity.Warning, migration._origin, Key: "", DescribeWriter(release)));
+            }
+        }
+        else if (text.Contains(StoredConfig.AttackSignature, StringComparison.Ordinal)
+            && migration.FindText("attacks.label-attack") == "targeted")
+        {
+            migration.KeepClassesByPosition();
+        }
+        else
+        {
+            return (root, text);
+        }
+
+        return (root with { Entries = [.. migration._entries] }, text);
+    }
+
+    /// <summary>Returns the release that wrote a config.yaml; null if the text has no such head.</summary>
+    public static string? FindRelease(string yaml)
+    {
+        if (!yaml.Contains(StoredConfig.Signature, StringComparison.Ordinal))
+        {
+            return null;
+        }
+
+        if (VersionComment().Match(yaml) is { Success: true } written)
+        {
+            return written.Groups[1].Value;
+        }
+
+        // From 0.3.0 to 0.11.0 the head counted the releases from 0. Only 0.1.0 lacks the key "environment".
+        if (RevisionComment().Match(yaml) is { Success: true } revision)
+        {
+            return $"0.{int.Parse(revision.Groups[1].Value, CultureInfo.InvariantCulture) + 1}.0";
+        }
+
+        return yaml.Contains("\nenvironment:", StringComparison.Ordinal) ? "0.2.0" : "0.1.0";
+    }
+
+    private static string DescribeWriter(string? release) =>
+        $"{(release is null ? "an earlier release" : $"release {release}")} wrote this file, and the numbers of "
+        + $"{ToolVersion.Text} can differ from its results; keys that it lacks have today's defaults "
+        + "(see CHANGELOG.md)";
+
+    private static IEnumerable<(TextNode Key, ScenarioNode Value)> Flatten(SectionNode root) =>
+        root.Entries.SelectMany(entry => entry.Value is SectionNode section && !ScenarioKeys.IsKey(entry.Key.Value)
+            ? section.Entries.Select(
+                inner => (inner.Key with { Value = $"{entry.Key.Value}.{inner.Key.Value}" }, inner.Value))
+            : [entry]);
+
+    /// <returns>True if the file had any.</returns>
+    private bool ReplaceRemovedWords()
+    {
+        RemovedWord[] found =
+        [
+            .. _entries.Select(entry => RemovedWords.Find(entry.Key.Value, (entry.Value as TextNode)?.Value))
+                .OfType<RemovedWord>(),
+        ];
+        foreach (var word in found)
+        {
+            Remove(word.Key);
+            if (word.Successor is { } successor)
+            {
+                Set(word.Key, CreateText(successor));
+            }
+        }
+
+        return ReplaceRemovedItems() || found.Length > 0;
+    }
+
+    /// <returns>True if a list had a choice that was removed.</returns>
+    private bool ReplaceRemovedItems()
+    {
+        var hasAny = false;
+        foreach (var (key, value) in _entries.ToArray())
+        {
+            var nodes = value is ListNode list ? list.Items.OfType<TextNode>() : [];
+            string[] items = [.. nodes.Select(item => item.Value)];
+            string[] current = [.. items.Select(item => RemovedWords.Find(key.Value, item)?.Successor ?? item)];
+            if (!current.SequenceEqual(items))
+            {
+                SetList(key.Value, [.. current.Distinct()]);
+                hasAny = true;
+            }
+        }
+
+        return hasAny;
+    }
+
+    /// <summary>Up to 0.10.0, a targeted attack counted the classes of a table from 0, and no key said so.</summary>
+    private void KeepClassesByPosition()
+    {
+        var hasTable = FindText(DataFiles.LabelKey) is not (null or "none");
+        if (hasTable && Find(TargetedClasses.ByPositionKey) is null)
+        {
+            Set(TargetedClasses.ByPositionKey, CreateText("true"));
+        }
+    }
+
+    private void MoveSweepToKeys(StoredConfig stored)
+    {
+        // The variants had a comment too, as an axis of schemes.
+        var hasVariants = Find(Variant.Key) is SectionNode { Entries.IsEmpty: false };
+        var axes = stored.FindComments(AxisComment).Select(comment => comment.Split(": ", 2))
+            .Where(parts => !(hasVariants && parts[0] == DesignNames.Key))
+            .Select(parts => string.Join('=', parts));
+        SetList("sweep.axes", [.. axes]);
+        SetList("sweep.metrics", [.. stored.FindComments(MetricComment)]);
+    }
+
+    /// <summary>Gives the marks of assumed keys their values, which they lack up to 0.10.0.</summary>
+    private string RewriteMarks(string text)
+    {
+        var lines = text.Split('\n');
+        return AssumptionMark().Replace(text, mark =>
+        {
+            var key = mark.Groups[1].Value;
+            if (Find(key) is not { Origin.Line: > 0 } node)
+            {
+                return mark.Value;
+            }
+
+            var option = LoadKeys.Contains(key) ? $" by {Flag.Transactions.Option}" : "";
+            var value = lines[node.Origin.Line - 1][(node.Origin.Column - 1)..].Trim();
+            return $"# Assumed{option}: {key}={value}";
+        });
+    }
+
+    private ScenarioNode? Find(string key) => _entries.Find(entry => entry.Key.Value == key).Value;
+
+    private string? FindText(string key) => (Find(key) as TextNode)?.Value;
+
+    private void Remove(string key) => _entries.RemoveAll(entry => entry.Key.Value == key);
+
+    private void Set(string key, ScenarioNode value)
+    {
+        Remove(key);
+        _entries.Add((CreateText(key), value));
+    }
+
+    private void SetList(string key, string[] items)
+    {
+        if (items.Length > 0)
+        {
+            Set(key, new ListNode([.. items.Select(CreateText)], _origin));
+        }
+    }
+
+    private TextNode CreateText(string value) => new(value, IsPlain: true, _origin);
+
+    [GeneratedRegex($@"^{StoredConfig.VersionPrefix}(\S+)", RegexOptions.Multiline)]
+    private static partial Regex VersionComment();
+
+    [GeneratedRegex(@"^# Model revision ([0-9]{1,6})\.", RegexOptions.Multiline)]
+    private static partial Regex RevisionComment();
+
+    [GeneratedRegex(@"^# The (\S+) was assumed\.", RegexOptions.Multiline)]
+    private static partial Regex AssumptionMark();
+}
