@@ -22,7 +22,10 @@ internal static class DryRun
     {
         try
         {
+            // Expanding a question checks the keys again, but not the file.
+            var aboutFile = read.Diagnostics.Where(diagnostic => diagnostic.Key.Length == 0);
             read = OperatorQuestion.Expand(read);
+            read = read with { Diagnostics = [.. aboutFile.Union(read.Diagnostics)] };
             read = read.Scenario is { } own ? read with { Scenario = SampleShares.Fit(own, [own]) } : read;
         }
         catch (InputException exception) when (exception.Diagnostics.Count > 0)

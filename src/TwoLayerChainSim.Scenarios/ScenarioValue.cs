@@ -36,31 +36,8 @@ internal sealed record ScenarioValue(string Yaml, string Text, double Number, Im
     /// <summary>The items of the key <c>columns</c>, with which the file is read; empty for other values.</summary>
     public ImmutableArray<string> Columns { get; init; } = [];
 
-    /// <summary>The value as results record it: the commands of programs have no local paths.</summary>
-    public string RecordedYaml
-    {
-        get
-        {
-            if (Variants.IsEmpty && Folder.Length == 0)
-            {
-                return Yaml;
-            }
-
-            var yaml = Yaml;
-            foreach (var variant in Variants)
-            {
-                yaml = yaml.Replace(variant.Settings, variant.RecordedSettings, StringComparison.Ordinal);
-            }
-
-            foreach (var (word, recorded) in Items.Zip(LocalPaths.Record(Items, Folder)))
-            {
-                yaml = yaml.Replace(
-                    ValueParser.Quoted(word).Yaml, ValueParser.Quoted(recorded).Yaml, StringComparison.Ordinal);
-            }
-
-            return yaml;
-        }
-    }
+    /// <summary>The value as results record it, without the path of the home folder.</summary>
+    public string RecordedYaml => LocalPaths.Record(Yaml);
 
     /// <summary>
     /// Converts a choice to the enumeration member of the same name (<c>hot-spot</c> to <c>HotSpot</c>).

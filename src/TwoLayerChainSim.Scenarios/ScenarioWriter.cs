@@ -44,7 +44,7 @@ internal static class ScenarioWriter
             var (folder, path) = (command.Value.Folder, Path.Combine(command.Value.Folder, word));
             if (values.Any(one => one.Key.Path == ProgramRules.DirectoryKey && one.Value.Text == folder))
             {
-                return LocalPaths.ShortenWord(word, folder, isProgram: word == command.Value.Items[0]);
+                return LocalPaths.Record(word);
             }
 
             return File.Exists(path) ? locate(command.Key, Path.GetFullPath(path)) : word;

@@ -36,9 +36,6 @@ internal sealed partial record Variant(string Id, string Name, ImmutableArray<Re
     /// <summary>The changes as a YAML mapping.</summary>
     public string Settings => FormatSettings(change => change.Value.Yaml);
 
-    /// <inheritdoc cref="ScenarioValue.RecordedYaml"/>
-    public string RecordedSettings => FormatSettings(change => change.Value.RecordedYaml);
-
     /// <summary>Each changed key, and the main key of each flag, with the place that sets it.</summary>
     public IEnumerable<(string Key, ValueOrigin Origin)> Keys => Changes
         .Select(change => (change.Key.Path, change.Origin))

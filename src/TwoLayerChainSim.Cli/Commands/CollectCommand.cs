@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Commands;
 using TwoLayerChainSim.Commands.Collect;
+using TwoLayerChainSim.Scenarios.Migrating;
 using TwoLayerChainSim.Studies.Running;
 using TwoLayerChainSim.Studies.Storage;
 using TwoLayerChainSim.Studies.Storage.Disk;
@@ -56,7 +57,8 @@ internal sealed class CollectCommand(Terminal terminal) : ICliCommand
         }
 
         var missing = PartFolder.DescribeMissing(parts);
-        if (!parts[0].Journal.IsOfThisRelease)
+        var canResume = parts[0].Journal.Build == ToolVersion.Build;
+        if (!parts[0].Journal.IsOfThisRelease || (missing is not null && !canResume))
         {
             return WriteTables(new([.. parts.Select(part => (part.Folder, part.Journal))], missing), output, parsed);
         }

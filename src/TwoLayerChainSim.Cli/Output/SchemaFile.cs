@@ -22,7 +22,7 @@ internal static partial class SchemaFile
         var checksum = Checksum().Match(text);
         return checksum.Success
             ? checksum.Value == FormatChecksum(text.Remove(checksum.Index, checksum.Length))
-            : text.Contains($"\n  \"title\": \"{ScenarioSchema.Title}\",\n", StringComparison.Ordinal);
+            : text == ScenarioSchema.ToJson();
     }
 
     private static string FormatChecksum(string json) =>

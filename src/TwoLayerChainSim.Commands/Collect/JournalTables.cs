@@ -6,6 +6,7 @@ using TwoLayerChainSim.Commands.Collect.Answer;
 using TwoLayerChainSim.Commands.Pipeline;
 using TwoLayerChainSim.Scenarios.Files.Inputs;
 using TwoLayerChainSim.Scenarios.Migrating;
+using TwoLayerChainSim.Scenarios.Resolving;
 using TwoLayerChainSim.Studies.Running;
 using TwoLayerChainSim.Studies.Storage;
 using TwoLayerChainSim.Studies.Storage.Disk;
@@ -30,8 +31,8 @@ internal sealed class JournalTables(IReadOnlyList<(string Folder, EarlierStudy J
             throw new InputException($"{journals[0].Folder} has no finished run, so there is nothing to collect");
         }
 
-        var plan = new ResultPlan(
-            runs[0].Run.Scenario, ResultBasis.GetConfigYaml(_first.Basis), ResultBasis.GetSweptKeys(_first.Basis), []);
+        var config = LocalPaths.Record(ResultBasis.GetConfigYaml(_first.Basis));
+        var plan = new ResultPlan(runs[0].Run.Scenario, config, ResultBasis.GetSweptKeys(_first.Basis), []);
         using var folder = ResultFolder.CreateForTables(output, plan, runs, TimeProvider.System);
         var results = folder.Results();
         var ledgers = new LedgerVerdicts(results, expected: null);

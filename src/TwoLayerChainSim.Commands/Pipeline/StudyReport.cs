@@ -217,7 +217,8 @@ internal sealed class StudyReport(
                 network => !experiment.IsSearch || points.Any(point => point.Run.Scenario == network.Scenario))),
             .. RankingCaveats.ListTransferError(experiment.IsSearch ? [] : _runs, _ended, statuses, legend),
             .. MaskingCaveats.List(points, _ended),
-            .. RejectionCaveat.List(ObservedPoint.Collect(trained, _ended, legend)),
+            .. RejectionCaveat.List(
+                ObservedPoint.Collect(trained, _ended, legend), searchesAttacks: _runs.Any(run => run.StopsWhenRuined)),
             .. Caveat.From(CaveatKind.Overhearing, ReportLimitations.DescribeOverhearing(points)),
             .. Caveat.From(CaveatKind.TraceEnds, TraceFile.FindEarlyEnd(_ended.Select(run => run.Remark))),
             .. DataText.List(points, _ended, _dataNotes),

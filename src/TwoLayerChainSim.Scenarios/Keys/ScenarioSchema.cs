@@ -16,8 +16,6 @@ internal static class ScenarioSchema
     /// <summary>The first line of a scenario, by which editors find the schema.</summary>
     public const string Modeline = $"# yaml-language-server: $schema={FileName}";
 
-    public const string Title = "Scenario of TwoLayerChainSim";
-
     private const string NumberPattern = @"[+-]?(0|[1-9][0-9]*)(\.[0-9]+)?([eE][+-]?[0-9]+)?";
 
     private static readonly JsonSerializerOptions IndentedJson =
@@ -32,7 +30,7 @@ internal static class ScenarioSchema
         }
 
         root.Insert(0, "$schema", "http://json-schema.org/draft-07/schema#");
-        root.Insert(1, "title", Title);
+        root.Insert(1, "title", "Scenario of TwoLayerChainSim");
         return root.ToJsonString(IndentedJson) + "\n";
     }
 

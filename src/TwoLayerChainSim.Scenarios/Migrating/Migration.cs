@@ -16,6 +16,8 @@ internal sealed partial class Migration
     /// <summary>The first release whose options of a sweep are keys.</summary>
     private static readonly Version FirstWithSweepKeys = new(0, 4, 0);
 
+    private static readonly Version FirstWithTodaysTableRules = new(0, 8, 0);
+
     /// <summary>The keys that --transactions assumed in 0.10.0, whose marks name no option.</summary>
     private static readonly string[] LoadKeys =
         ["consensus.entry-processing", "gmuc.batch-count", "gmuc.batch-time", "transactions.arrivals"];
@@ -25,6 +27,8 @@ internal sealed partial class Migration
     private readonly ValueOrigin _origin;
 
     private Migration(SectionNode root, string file) => (_entries, _origin) = ([.. Flatten(root)], new(file));
+
+    private bool HasTable => FindText(DataFiles.LabelKey) is not (null or "none");
 
     /// <summary>Returns a scenario's keys, and the text with its comments, as this release would write them.</summary>
     public static (SectionNode Root, string Text) Apply(
@@ -39,19 +43,21 @@ internal sealed partial class Migration
         var migration = new Migration(root, file);
         if (StoredConfig.Find(text, keys: migration._entries.Count) is { } stored)
         {
-            var hasRemovedWords = migration.ReplaceRemovedWords();
+            var version = Version.TryParse(release, out var written) ? written : Version.Parse(ToolVersion.Text);
+            migration.DropHashOfOtherTableRules(version);
             migration.KeepClassesByPosition();
-            if (Version.TryParse(release, out var version) && version < FirstWithSweepKeys)
+            if (version < FirstWithSweepKeys)
             {
                 migration.MoveSweepToKeys(stored);
             }
 
+            var removal = migration.RemoveWords();
             text = migration.RewriteMarks(text);
 
             // A file that has lost its comments may also be of this release.
-            if (release is not null || hasRemovedWords)
+            if (release is not null || removal.HasFoundAny)
             {
-                diagnostics.Add(new(Severity.Warning, migration._origin, Key: "", DescribeWriter(release)));
+                diagnostics.Add(new(Severity.Warning, migration._origin, Key: "", DescribeWriter(release, removal)));
             }
         }
         else if (text.Contains(StoredConfig.AttackSignature, StringComparison.Ordinal)
@@ -89,10 +95,10 @@ internal sealed partial class Migration
         return yaml.Contains("\nenvironment:", StringComparison.Ordinal) ? "0.2.0" : "0.1.0";
     }
 
-    private static string DescribeWriter(string? release) =>
+    private static string DescribeWriter(string? release, WordRemoval removal) =>
         $"{(release is null ? "an earlier release" : $"release {release}")} wrote this file, and the numbers of "
-        + $"{ToolVersion.Text} can differ from its results; keys that it lacks have today's defaults "
-        + "(see CHANGELOG.md)";
+        + $"{ToolVersion.Text} can differ from its results; keys that it lacks have today's defaults"
+        + $"{string.Concat(removal.Changes.Select(change => $"; {change}"))} (see CHANGELOG.md)";
 
     private static IEnumerable<(TextNode Key, ScenarioNode Value)> Flatten(SectionNode root) =>
         root.Entries.SelectMany(entry => entry.Value is SectionNode section && !ScenarioKeys.IsKey(entry.Key.Value)
@@ -100,50 +106,29 @@ internal sealed partial class Migration
                 inner => (inner.Key with { Value = $"{entry.Key.Value}.{inner.Key.Value}" }, inner.Value))
             : [entry]);
 
-    /// <returns>True if the file had any.</returns>
-    private bool ReplaceRemovedWords()
+    private WordRemoval RemoveWords()
     {
-        RemovedWord[] found =
-        [
-            .. _entries.Select(entry => RemovedWords.Find(entry.Key.Value, (entry.Value as TextNode)?.Value))
-                .OfType<RemovedWord>(),
-        ];
-        foreach (var word in found)
-        {
-            Remove(word.Key);
-            if (word.Successor is { } successor)
-            {
-                Set(word.Key, CreateText(successor));
-            }
-        }
-
-        return ReplaceRemovedItems() || found.Length > 0;
+        var removal = new WordRemoval();
+        var kept = removal.Apply(_entries);
+        _entries.Clear();
+        _entries.AddRange(kept);
+        return removal;
     }
 
-    /// <returns>True if a list had a choice that was removed.</returns>
-    private bool ReplaceRemovedItems()
+    /// <summary>The hash of a table covers its encoded rows, which depended on the rules up to 0.7.0.</summary>
+    private void DropHashOfOtherTableRules(Version release)
     {
-        var hasAny = false;
-        foreach (var (key, value) in _entries.ToArray())
+        var hasOtherRules = FindText("learning.table-rules") == "v1" || release < FirstWithTodaysTableRules;
+        if (HasTable && hasOtherRules)
         {
-            var nodes = value is ListNode list ? list.Items.OfType<TextNode>() : [];
-            string[] items = [.. nodes.Select(item => item.Value)];
-            string[] current = [.. items.Select(item => RemovedWords.Find(key.Value, item)?.Successor ?? item)];
-            if (!current.SequenceEqual(items))
-            {
-                SetList(key.Value, [.. current.Distinct()]);
-                hasAny = true;
-            }
+            Remove("learning.data-sha256");
         }
-
-        return hasAny;
     }
 
     /// <summary>Up to 0.10.0, a targeted attack counted the classes of a table from 0, and no key said so.</summary>
     private void KeepClassesByPosition()
     {
-        var hasTable = FindText(DataFiles.LabelKey) is not (null or "none");
-        if (hasTable && Find(TargetedClasses.ByPositionKey) is null)
+        if (HasTable && Find(TargetedClasses.ByPositionKey) is null)
         {
             Set(TargetedClasses.ByPositionKey, CreateText("true"));
         }

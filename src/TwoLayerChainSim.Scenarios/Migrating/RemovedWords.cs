@@ -8,6 +8,9 @@ internal sealed record RemovedWord(string Key, string? Choice, string Step)
     /// <summary>The choice that a stored config.yaml gets instead; null for the key's default.</summary>
     public string? Successor { get; init; }
 
+    /// <summary>For a removed key, the value that gave other results than today's; null if there was none.</summary>
+    public string? RetiredValue { get; init; }
+
     public string Problem => $"{(Choice is null ? "this key" : $"'{Choice}'")} was removed; {Step} (see CHANGELOG.md)";
 }
 
@@ -25,9 +28,15 @@ internal static class RemovedWords
                Successor = "two-layer-hardened",
            },
         new("consensus.fidelity", Choice: null, "delete it, because it had no effect"),
-        new("learning.table-rules", Choice: null, "delete it, and drop any unwanted column with --ignore"),
+        new("learning.table-rules", Choice: null, "delete it, and drop any unwanted column with --ignore")
+        {
+            RetiredValue = "v1",
+        },
         new("network.outages", Choice: null,
-            "delete it, and give a fault from-episode and to-episode for an outage of whole episodes"),
+            "delete it, and give a fault from-episode and to-episode for an outage of whole episodes")
+        {
+            RetiredValue = "whole-episodes",
+        },
     ];
 
     /// <summary>Returns the removal of a key, or of one of its choices; null if there was none.</summary>

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace TwoLayerChainSim.Scenarios.Resolving;
 
-/// <summary>The paths of result files, which users pass on: without the working folder and the home folder.</summary>
+/// <summary>Keeps local paths, which usually have the user's name, out of the files that users pass on.</summary>
 internal static partial class LocalPaths
 {
     // A path is a word of its own, or the value in key=value, in a list or between quotes.
@@ -12,32 +12,23 @@ internal static partial class LocalPaths
 
     private static string Home => Environment.GetFolderPath(Environment.SpecialFolder.UserProfile);
 
-    /// <summary>Makes a text's paths relative to the working folder, and writes <c>~</c> for the home folder.</summary>
-    public static string Shorten(string text) => Replace(Replace(text, Environment.CurrentDirectory, "."), Home, "~");
+    /// <summary>The home folder is often a link, while the working folder is always known by its real path.</summary>
+    private static readonly string[] HomePaths =
+    [
+        .. new[] { Home, ResolveLinks(Home) }.Where(IsBelowRoot).Select(path => Path.TrimEndingDirectorySeparator(path))
+            .Distinct(),
+    ];
 
-    /// <summary>Shortens a command for config.yaml, whose program is looked for around the working folder.</summary>
-    /// <param name="folder">The folder in which the command runs.</param>
-    public static IEnumerable<string> Record(IEnumerable<string> words, string folder) => words.Select((word, index) =>
-    {
-        var working = Environment.CurrentDirectory;
-        var isInFolder = Replace(word, folder, ".") != word && Contains(working, folder);
-        return ShortenWord(word, isInFolder ? folder : working, isProgram: index == 0);
-    });
+    /// <summary>Shortens the paths in a text for people: from the working folder on, or from <c>~</c>.</summary>
+    public static string Shorten(string text) =>
+        HomePaths.Aggregate(Replace(text, Environment.CurrentDirectory, "."), (own, home) => Replace(own, home, "~"));
 
-    /// <summary>Shortens a word of a command that runs in a folder.</summary>
-    /// <param name="isProgram">True for the first word, which is looked up on the PATH if it has no folder.</param>
-    public static string ShortenWord(string word, string folder, bool isProgram)
-    {
-        var (working, shortened) = (Environment.CurrentDirectory, Replace(word, folder, "."));
-        if (Contains(working, folder) || !IsInHome(working))
-        {
-            shortened = Replace(shortened, working, Path.GetRelativePath(folder, working));
-        }
-
-        shortened = Replace(shortened, Home, "~");
-        var hasLostFolder = shortened != word && Path.GetFileName(shortened) == shortened;
-        return isProgram && hasLostFolder ? $"./{shortened}" : shortened;
-    }
+    /// <summary>Writes <c>~</c> for the home folder in a text that the program reads again.</summary>
+    /// <remarks>The working folder stays, because the text must mean the same wherever a command starts.</remarks>
+    public static string Record(string text) => HomePaths.Aggregate(text, (own, home) =>
+        own.Contains(Path.GetFileName(home), StringComparison.Ordinal)
+            ? Regex.Replace(own, ToPattern(home) + $"(?={Separator})", "~")
+            : own);
 
     /// <summary>Replaces the <c>~</c> at the start of each path in a text by the home folder.</summary>
     public static string ExpandHome(string text) => Home.Length == 0 ? text : Tilde().Replace(text, _ => Home);
@@ -48,12 +39,13 @@ internal static partial class LocalPaths
     {
         var working = Environment.CurrentDirectory;
         var isInProject = IsBelowRoot(working) && Contains(working, path);
-        if (isInProject && (Contains(working, folder) || !IsInHome(path)))
+        var home = HomePaths.FirstOrDefault(home => Contains(home, path));
+        if (isInProject && (Contains(working, folder) || home is null))
         {
             return Path.GetRelativePath(folder, path).Replace(Path.DirectorySeparatorChar, '/');
         }
 
-        return IsInHome(path) ? $"~{path[Path.TrimEndingDirectorySeparator(Home).Length..]}" : path;
+        return home is null ? path : $"~{path[home.Length..]}";
     }
 
     public static bool Contains(string folder, string path) =>
@@ -72,7 +64,18 @@ internal static partial class LocalPaths
         return Regex.Replace(text, ToPattern(folder) + End, _ => name);
     }
 
-    private static bool IsInHome(string path) => IsBelowRoot(Home) && Contains(Home, path);
+    private static string ResolveLinks(string folder)
+    {
+        if (!IsBelowRoot(folder) || !Directory.Exists(folder))
+        {
+            return folder;
+        }
+
+        var path = Path.Combine(ResolveLinks(Path.GetDirectoryName(folder)!), Path.GetFileName(folder));
+        return Directory.ResolveLinkTarget(path, returnFinalTarget: true) is { } target
+            ? ResolveLinks(target.FullName)
+            : path;
+    }
 
     private static bool IsBelowRoot(string folder) => !string.IsNullOrEmpty(Path.GetDirectoryName(folder));
 

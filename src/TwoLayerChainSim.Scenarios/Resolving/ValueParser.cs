@@ -358,7 +358,7 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
     private static ScenarioValue CreateWord(string text) => new(Yaml: text, Text: text, Number: 0, Items: []);
 
     /// <summary>Creates a text value whose YAML form is in double quotes.</summary>
-    public static ScenarioValue Quoted(string text)
+    private static ScenarioValue Quoted(string text)
     {
         var escaped = text
             .Replace("\\", "\\\\", StringComparison.Ordinal)

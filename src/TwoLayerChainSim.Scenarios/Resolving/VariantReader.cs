@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Scenarios.Keys;
+using TwoLayerChainSim.Scenarios.Migrating;
 using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Scenarios.Settings;
 using TwoLayerChainSim.Scenarios.Words;
@@ -59,6 +60,10 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
             else if (NameAndChanges().Match(definition) is { Success: true, Groups: var parts })
             {
                 reader.AddTyped(new(parts["name"].Value.Trim(), IsPlain: false, origin), parts["changes"].Value);
+            }
+            else if (RemovedWords.Find(DesignNames.Key, text) is { } removed)
+            {
+                diagnostics.Error(origin, key: "", removed.Problem);
             }
             else
             {
@@ -219,7 +224,8 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
         // Validate the name like any free text.
         if (parser.Parse(key with { Kind = KeyKind.Text }, name, folder: null) is { } text)
         {
-            var variant = new Variant(Variant.CreateId(text.Text, _variants), text.Text, changes)
+            var id = Variant.CreateId(FindUnchangedScheme(text.Text, changes) ?? text.Text, _variants);
+            var variant = new Variant(id, text.Text, changes)
             {
                 Flags = flags,
                 HasNetworkFlag = hasNetworkFlag,
@@ -229,6 +235,13 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
             _variants.Add(variant);
         }
     }
+
+    /// <summary>Returns the id of a scheme that is listed under its own label, and so keeps that id.</summary>
+    private static string? FindUnchangedScheme(string name, ImmutableArray<ResolvedValue> changes) =>
+        changes is [{ Key.Path: DesignNames.Key, Value.Text: var scheme }]
+        && SchemeCatalog.Find(scheme).Style.Label == name
+            ? scheme
+            : null;
 
     private ImmutableArray<ResolvedValue> ParseChanges(KeyBinder binder)
     {

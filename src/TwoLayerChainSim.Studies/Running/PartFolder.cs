@@ -23,7 +23,7 @@ internal sealed record PartNote(ImmutableArray<string> Arguments, int Part, int 
         if (settings.Share is var (part, command))
         {
             var runs = isFinished ? folder.Results().Count(result => result.HasEnded) : int.MaxValue;
-            var note = new PartNote([.. command.Select(LocalPaths.Shorten)], part.Number, part.Count, runs);
+            var note = new PartNote([.. command.Select(LocalPaths.Record)], part.Number, part.Count, runs);
             folder.Write(FileName, ResultJson.Write(note));
         }
     }

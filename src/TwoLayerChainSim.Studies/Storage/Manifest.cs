@@ -127,6 +127,9 @@ internal sealed record RunTiming
     /// <summary>Largest memory of this process so far, in bytes.</summary>
     public long PeakMemoryBytes { get; init; } = PeakMemory();
 
+    /// <summary>The SHA-256 of each PNG picture by its path, so that a user's edit of one is noticed.</summary>
+    public SortedDictionary<string, string> Pictures { get; init; } = [];
+
     private static long PeakMemory()
     {
         using var process = global::System.Diagnostics.Process.GetCurrentProcess();

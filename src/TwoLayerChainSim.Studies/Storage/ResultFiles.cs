@@ -22,7 +22,7 @@ internal sealed class ResultFiles(string folder, IResultStore store)
 
     private readonly string _listPath = Path.Combine(folder, ListName);
     private readonly HashSet<(string Name, string Sha256)> _known = [];
-    private readonly HashSet<string> _current = [];
+    private readonly Dictionary<string, string> _current = [];
     private readonly Lock _gate = new();
 
     /// <summary>Learns the files of earlier commands, and looks for obstacles before the study's work begins.</summary>
@@ -31,6 +31,7 @@ internal sealed class ResultFiles(string folder, IResultStore store)
     {
         _known.UnionWith(ReadList());
         _known.UnionWith(ReadManifest());
+        _known.UnionWith(ReadTiming());
         _known.Add((ResultFolder.ConfigName, FileHash.Compute(Encoding.UTF8.GetBytes(configYaml))));
         string[] foreign = [.. UsualNames.Prepend(ResultFolder.ConfigName).Where(name => !MayWrite(name))];
         if (foreign.Length > 0)
@@ -59,7 +60,7 @@ internal sealed class ResultFiles(string folder, IResultStore store)
             lock (_gate)
             {
                 AddToList([(name, sha256)]);
-                _current.Add(name);
+                _current[name] = sha256;
                 if (!MayWrite(name))
                 {
                     throw Refuse([name], isBadInput: false);
@@ -67,10 +68,14 @@ internal sealed class ResultFiles(string folder, IResultStore store)
             }
         });
 
+    /// <summary>Returns the hashes of the PNG files that this command wrote.</summary>
+    public SortedDictionary<string, string> ListPictures() =>
+        new(_current.Where(file => Path.GetExtension(file.Key) == ".png").ToDictionary(), StringComparer.Ordinal);
+
     /// <summary>Deletes the files of earlier answers that this one lacks, unless the user has changed them.</summary>
     public void DeleteOutdated()
     {
-        foreach (var name in _known.Select(file => file.Name).Except(_current))
+        foreach (var name in _known.Select(file => file.Name).Except(_current.Keys))
         {
             var path = Path.GetFullPath(GetPath(name));
             var isInside = path.StartsWith(folder + Path.DirectorySeparatorChar, StringComparison.Ordinal);
@@ -116,34 +121,35 @@ internal sealed class ResultFiles(string folder, IResultStore store)
         }
     }
 
-    private (string Name, string Sha256)[] ReadManifest()
-    {
-        IReadOnlyList<WrittenFile> files;
-        try
-        {
-            if (ReadText(GetPath(Manifest.FileName)) is not { } json)
-            {
-                return [];
-            }
+    private IEnumerable<(string Name, string Sha256)> ReadManifest() =>
+        from file in ReadJson<Manifest>(Manifest.FileName)?.Files ?? []
+        where file.Path != ReplicationJournal.FileName
+        select (file.Path, file.Sha256);
 
-            files = [.. ResultJson.Read<Manifest>(json).Files.Where(file => file.Path != ReplicationJournal.FileName)];
-        }
-        catch (JsonException)
+    /// <summary>Lists timing.json and the pictures, which differ between machines and so are in no manifest.</summary>
+    private IEnumerable<(string Name, string Sha256)> ReadTiming()
+    {
+        if (ReadJson<RunTiming>(RunTiming.FileName) is not { } timing)
         {
             return [];
         }
 
-        // A manifest omits the files that differ between machines. If no list has their hashes, they count as ours.
-        var unlisted = files.Where(file => Path.GetExtension(file.Path) == ".svg")
-            .Select(file => Path.ChangeExtension(file.Path, ".png"))
-            .Append(RunTiming.FileName)
-            .Except(_known.Select(file => file.Name))
-            .Where(name => store.GetKind(GetPath(name)) == EntryKind.File);
-        return
-        [
-            .. files.Select(file => (file.Path, file.Sha256)),
-            .. unlisted.Select(name => (name, FolderCheck.HashFile(GetPath(name), store))),
-        ];
+        return timing.Pictures.Select(picture => (picture.Key, picture.Value))
+            .Append((RunTiming.FileName, FolderCheck.HashFile(GetPath(RunTiming.FileName), store)));
+    }
+
+    /// <returns>Null if the file is missing, or is not one of this program.</returns>
+    private T? ReadJson<T>(string name)
+        where T : class
+    {
+        try
+        {
+            return ReadText(GetPath(name)) is { } json ? ResultJson.Read<T>(json) : null;
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
     }
 
     private IEnumerable<(string Name, string Sha256)> ReadList() =>

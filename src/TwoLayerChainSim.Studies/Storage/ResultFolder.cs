@@ -205,7 +205,13 @@ internal sealed class ResultFolder : IDisposable
             _files[journal.Path] = journal;
         }
 
-        var timing = new RunTiming { StartedUtc = _startedUtc, FinishedUtc = _clock.GetUtcNow(), Engine = EngineName };
+        var timing = new RunTiming
+        {
+            StartedUtc = _startedUtc,
+            FinishedUtc = _clock.GetUtcNow(),
+            Engine = EngineName,
+            Pictures = _writer.ListPictures(),
+        };
         Write(RunTiming.FileName, ResultJson.Write(timing));
         WrapDiskErrors("remove the earlier answer from", Path, _writer.DeleteOutdated);
         var manifest = Manifest.Create(Plan, Results(), facts, [.. _files.Values]);

@@ -89,11 +89,12 @@ public sealed class TraceAnswerTests(TinyStudy scratch) : IClassFixture<TinyStud
     [Fact]
     public void Why_replaces_its_own_trace_but_not_a_table()
     {
-        var (table, trace) = (_files.Write("phones.csv", Constant), _files.Write("episode.json", "{}"));
+        var (table, trace) = (_files.Write("phones.csv", Constant), _files.Write("episode.json", ""));
 
         var refusal = InProcessCli.RunAsTyped([.. $"why {Timed} --trace".Split(' '), table]);
         Assert.Equal((2, Constant), (refusal.ExitCode, File.ReadAllText(table)));
         Assert.Contains("write --traces", refusal.Error);
+        Assert.Equal(0, InProcessCli.RunAsTyped([.. $"why {Timed} --trace".Split(' '), trace]).ExitCode);
         Assert.Equal(0, InProcessCli.RunAsTyped([.. $"why {Timed} --trace".Split(' '), trace]).ExitCode);
         Assert.Contains("traceEvents", File.ReadAllText(trace));
     }

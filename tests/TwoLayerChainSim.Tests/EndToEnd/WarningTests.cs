@@ -28,31 +28,19 @@ public class WarningTests(TinyStudy study) : IClassFixture<TinyStudy>
         var whole = study.NewFolder();
         Run(whole);
 
-        var page = ReadPage(RunAsPartAndCollect(journal => journal));
+        var page = ReadPage(RunAsPartAndCollect());
 
         Assert.Contains("no device tampers with its labels; 1 of 4 sites", page, StringComparison.Ordinal);
         Assert.Equal(ReadPage(whole), page);
     }
 
-    [Fact]
-    public void A_journal_without_counts_gives_no_claim_about_attacks()
-    {
-        const string Activity = @",""Activity"":\{([^{}]|\{([^{}]|\{[^{}]*\})*\})*\}";
-        var page = ReadPage(RunAsPartAndCollect(journal => Regex.Replace(journal, Activity, "")));
-
-        Assert.Contains("attacks and checks were not counted", page, StringComparison.Ordinal);
-        Assert.DoesNotMatch("never acted|tampers? with", page);
-    }
-
     private static string ReadPage(string folder) => File.ReadAllText(Path.Combine(folder, "report.html"));
 
-    private string RunAsPartAndCollect(Func<string, string> changeJournal)
+    private string RunAsPartAndCollect()
     {
         var parts = study.NewFolder();
         var collected = study.NewFolder();
         Assert.Equal(0, Run(parts, "--part", "1/1").ExitCode);
-        var journal = Path.Combine(parts, "part-1-of-1", "journal.ndjson");
-        File.WriteAllText(journal, changeJournal(File.ReadAllText(journal)));
         var result = InProcessCli.RunReal("collect", parts, "--output", collected);
         Assert.True(result.ExitCode == 0, result.Error);
         return collected;

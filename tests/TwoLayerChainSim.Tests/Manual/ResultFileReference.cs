@@ -26,8 +26,8 @@ internal static class ResultFileReference
             + "comments"),
         ("manifest.json", "the status, the failed runs and the hash of each file"),
         ("timing.json",
-            "when, where and on which [engine](../evidence/speed.md#engines) the study ran; the only file that differs "
-            + "between repeats"),
+            "when, where and on which [engine](../evidence/speed.md#engines) the study ran, and the hashes of its PNG "
+            + "files; the only file that differs between repeats"),
         ("datapackage.json",
             "the meaning, type and unit of every metric and column (a Frictionless Data Package), except those of "
             + "`points.csv` and `results.csv`"),

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Scenarios;
+using TwoLayerChainSim.Scenarios.Resolving;
 using TwoLayerChainSim.Studies.Grids;
 using TwoLayerChainSim.Studies.Tables;
 
@@ -43,7 +44,7 @@ internal sealed class Legend(ImmutableArray<Variant> variants)
                 // In result files, a variant's id takes the place of the scheme's name, hence the column name.
                 new("scheme", "string", "id of the variant in the other tables", variant => variant.Id),
                 new("name", "string", "its name", variant => variant.Name),
-                new("settings", "string", "the keys that it changes", variant => variant.RecordedSettings),
+                new("settings", "string", "the keys that it changes", variant => LocalPaths.Record(variant.Settings)),
             ],
             variants),
     ];

@@ -19,20 +19,22 @@ internal static class RejectionCaveat
         && !HasRaisedThreshold(point);
 
     /// <summary>Returns one caveat for each ground of rejection, the gravest first.</summary>
-    public static IEnumerable<StudyFinding> List(ImmutableArray<ObservedPoint> points) =>
+    /// <param name="searchesAttacks">True if the study also has attacked runs that are not among the points.</param>
+    public static IEnumerable<StudyFinding> List(ImmutableArray<ObservedPoint> points, bool searchesAttacks) =>
         from point in points
         where AppliesTo(point)
         orderby point.HonestRejections!.Share descending
         group point by point.HonestRejections!.Ground into failed
-        select new Caveat(CaveatKind.HonestRejected, Describe(failed.Key, [.. failed], points));
+        select new Caveat(CaveatKind.HonestRejected, Describe(failed.Key, [.. failed], points, searchesAttacks));
 
-    private static string Describe(RejectionGround ground, ObservedPoint[] failed, ImmutableArray<ObservedPoint> all)
+    private static string Describe(
+        RejectionGround ground, ObservedPoint[] failed, ImmutableArray<ObservedPoint> all, bool searchesAttacks)
     {
         var (reason, remedy) = Explain(ground, failed);
         var shares = Phrases.FormatRange(failed.Select(point => 100 * point.HonestRejections!.Share), format: "0");
 
         // Without the check, attackers would do more harm than the rejections do.
-        var needsCheck = failed.All(LacksMemory) || all.Any(IsAttacked);
+        var needsCheck = failed.All(LacksMemory) || searchesAttacks || all.Any(IsAttacked);
         var switches = needsCheck ? "" : $", or use {Phrases.Join(failed.Select(FindSwitch).Distinct())}";
         string Word(string subject) => $"The update check distorts {subject}: it rejects {shares} % of honest updates "
             + $"{reason}. {remedy}{switches}.";

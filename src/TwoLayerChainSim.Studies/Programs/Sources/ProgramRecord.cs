@@ -44,8 +44,10 @@ internal sealed class ProgramRecord
     /// <summary>Returns the item of <c>input-files</c> for a scenario's program, or null if there is none.</summary>
     public static string? FindItem(ResolvedScenario scenario)
     {
-        var name = GetItemName(scenario.Settings.World.Learning.Program);
-        return scenario.Settings.InputFiles.FirstOrDefault(item => RemoveHash(item) == name);
+        // A stored item may spell out the home folder.
+        var command = scenario.Settings.World.Learning.Program.ToString();
+        string[] names = [GetItemName(LocalPaths.Record(command)), GetItemName(command)];
+        return scenario.Settings.InputFiles.FirstOrDefault(item => names.Contains(RemoveHash(item)));
 
         static string RemoveHash(string item) => item.Split(' ', 2)[^1];
     }
@@ -64,8 +66,9 @@ internal sealed class ProgramRecord
         var overrides = new List<ScenarioOverride> { new(HashKey, program.Hash) };
         if (scenario.IsVaried(ProgramKey))
         {
-            var item = $"{program.Hash} {GetItemName(program.Command)}";
-            overrides.Add(InputFileRecord.CreateOverride(scenario.Settings.InputFiles.Union([item])));
+            var item = $"{program.Hash} {GetItemName(LocalPaths.Record(program.Command.ToString()))}";
+            var items = scenario.Settings.InputFiles.Select(LocalPaths.Record).Union([item]);
+            overrides.Add(InputFileRecord.CreateOverride(items));
         }
 
         // Make the program run in the folder in which its files were found.
@@ -130,11 +133,8 @@ internal sealed class ProgramRecord
     private static bool IsRecordedInItem(ResolvedScenario scenario) =>
         scenario.IsVaried(ProgramKey) && !scenario.IsVaried(HashKey);
 
-    private static string GetItemName(ProgramCommand command)
-    {
-        var text = string.Join(' ', LocalPaths.Record(command.Words, command.Folder));
-        return text[Math.Max(0, text.Length - MaximumCommandLength)..] + ItemSuffix;
-    }
+    private static string GetItemName(string command) =>
+        command[Math.Max(0, command.Length - MaximumCommandLength)..] + ItemSuffix;
 
     /// <summary>A command with the folder that holds its files, and the hash to record for it.</summary>
     private sealed record VerifiedProgram(ProgramCommand Command, string Hash);

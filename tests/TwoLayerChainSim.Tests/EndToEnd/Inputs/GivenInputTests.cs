@@ -205,7 +205,7 @@ public class GivenInputTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         var rows = ListRuns($"compare {scenario} --replications 6");
 
-        Assert.Equal(Enumerable.Repeat(6, 9), rows.Where(row => (string?)row!["study"] == study).Select(CountRuns));
+        Assert.Equal(Enumerable.Repeat(6, 6), rows.Where(row => (string?)row!["study"] == study).Select(CountRuns));
         Assert.All(rows.Where(row => $"{row!["study"]}".StartsWith("study-")), row => Assert.True(CountRuns(row) >= 6));
 
         static int CountRuns(JsonNode? row) => (int)row!["runs"]!;

@@ -73,7 +73,7 @@ public sealed class ProgramRecordTests : IDisposable
     }
 
     [PythonFact]
-    public void A_result_with_the_hash_of_earlier_releases_resumes_and_reruns()
+    public void A_result_with_the_hash_of_earlier_releases_reruns()
     {
         AssertDone(_folder.Study("run", "results", Small));
         byte[] namedFiles = [.. File.ReadAllBytes(Python.WithNumpy!), .. File.ReadAllBytes(_folder.PathOf("model.py"))];
@@ -84,7 +84,6 @@ public sealed class ProgramRecordTests : IDisposable
             _folder.PathOf("results/config.yaml"),
             Regex.Replace(config, "(?<=program-sha256: \")[0-9a-f]+", legacyHash));
 
-        AssertDone(_folder.Study("run", "results", [.. Small, "--resume"]));
         AssertDone(Rerun("run", "again"));
     }
 

@@ -44,6 +44,22 @@ public class CollectTests(TinyStudy study) : IClassFixture<TinyStudy>
     }
 
     [Fact]
+    public void Some_parts_of_another_commit_give_tables_because_nothing_can_resume_them()
+    {
+        var file = Write("s.yaml", Scenario);
+        Succeed("sweep", file, "--axis", "episodes=1,2,3,4", "--output", PathOf("parts"), "--part", "1/2");
+        var lines = File.ReadAllLines(PathOf("parts/part-1-of-2/journal.ndjson"));
+        var head = JsonNode.Parse(lines[0])!;
+        head["Build"]!["Commit"] = "11111111";
+        File.WriteAllLines(PathOf("parts/part-1-of-2/journal.ndjson"), [head.ToJsonString(), .. lines.Skip(1)]);
+
+        var answer = Succeed("collect", PathOf("parts"), "--output", PathOf("all"));
+
+        Assert.Contains("The study is incomplete", answer);
+        Assert.NotEmpty(ResultFolderCheck.Rows(PathOf("all/metrics.csv")));
+    }
+
+    [Fact]
     public void A_missing_input_file_is_named_and_then_found_beside_the_parts()
     {
         const string Table = "ms,a,b\na,0,80\nb,80,0";
@@ -62,9 +78,9 @@ public class CollectTests(TinyStudy study) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData("--devices 8,16 --target-accuracy 20%", "\"size\"", "No run trained with 16 devices")]
-    [InlineData("--sites 4,5 --devices 20", "-in-public-5g", "such as vanilla-plain-in-public-5g")]
-    public void Parts_of_a_build_that_planned_fewer_runs_are_collected(string lists, string added, string remark)
+    [InlineData("--devices 8,16 --target-accuracy 20%", "\"size\"")]
+    [InlineData("--sites 4,5 --devices 20", "-in-public-5g")]
+    public void Parts_of_a_build_that_planned_fewer_runs_are_collected(string lists, string added)
     {
         const string Brief = "--designs central,flchain --episodes 2 --replications 1 --set learning.model=softmax";
         Succeed([.. $"compare {lists} {Brief} --part 1/1".Split(' '), "--output", PathOf("parts")]);
@@ -79,8 +95,7 @@ public class CollectTests(TinyStudy study) : IClassFixture<TinyStudy>
 
         var answer = Succeed("collect", PathOf("parts"), "--output", PathOf("all"));
 
-        Assert.Contains($"The answer omits {lines.Length - 1 - kept.Length} runs", answer);
-        Assert.Contains(remark, answer);
+        Assert.Contains($"The tables have the numbers of {kept.Length} runs", answer);
         var runs = ResultFolderCheck.Rows(PathOf("all/metrics.csv")).DistinctBy(row => row["run_id"]);
         Assert.Equal(kept.Length, runs.Count());
         Assert.Empty(ResultFolderCheck.Problems(PathOf("all")));

@@ -3,7 +3,7 @@ using TwoLayerChainSim.Tests.EndToEnd.Programs;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
-/// <summary>No result file has the path of the working or home folder, even if the command has it.</summary>
+/// <summary>No result file has the path of the working or home folder, and each still finds its inputs.</summary>
 [Trait("Category", "EndToEnd")]
 [Trait("Category", "Linux")]
 public sealed class PrivatePathTests : IDisposable
@@ -58,7 +58,7 @@ public sealed class PrivatePathTests : IDisposable
     public void Parts_have_none_and_can_be_collected()
     {
         _home.Write("s.yaml", "replications: 2");
-        Run($"run HOME/s.yaml {Small} --network WORK/links.csv --part 1/1 --output WORK/parts");
+        Run($"run HOME/s.yaml {Small} --network HOME/links.csv --part 1/1 --output WORK/parts");
         Run("collect WORK/parts --output WORK/out");
 
         AssertNoPath();
@@ -77,7 +77,7 @@ public sealed class PrivatePathTests : IDisposable
     }
 
     [PythonTheory]
-    [InlineData("WORK")]
+    [InlineData(".")]
     [InlineData("HOME")]
     public void Rules_that_print_and_fail_leave_none(string place)
     {
@@ -95,6 +95,60 @@ public sealed class PrivatePathTests : IDisposable
         Assert.Contains("rule.py:5: UserWarning", log);
         Assert.Contains("'missing.txt'", log);
         AssertNoPath();
+    }
+
+    [Fact]
+    public void A_home_folder_that_is_a_link_is_left_out_too()
+    {
+        var link = Directory.CreateSymbolicLink(Path.Combine(_work.Folder, ".link"), _home.Folder);
+        _work.Environment["HOME"] = link.FullName;
+
+        Run($"plan --quick --sites 4 --data HOME/t.csv --label y {Small} --output out");
+
+        link.Delete();
+        Assert.Contains("~/t.csv", File.ReadAllText(Path.Combine(_work.Folder, "out", "recommended.yaml")));
+        AssertNoPath();
+    }
+
+    [PythonFact]
+    public void A_program_on_an_axis_leaves_none()
+    {
+        Run($"sweep --replications 1 {Small} --axis learning.program=[{Python.WithNumpy},HOME/rule.py],[] --output a");
+        Run("sweep a/config.yaml --output b");
+
+        AssertNoPath();
+    }
+
+    [PythonTheory]
+    [InlineData("WORK")]
+    [InlineData("HOME")]
+    public void Parts_that_start_in_different_folders_belong_to_one_study(string place)
+    {
+        _home.Environment["HOME"] = _home.Folder;
+        var command = $"run --replications 2 {Small} --set learning.program=[{Python.WithNumpy},{place}/rule.py]";
+
+        Run($"{command} --part 1/2 --output WORK/parts");
+        Assert.Equal(0, _home.Run(Split($"{command} --part 2/2 --output WORK/parts")).ExitCode);
+
+        Run("collect parts --output out");
+        Run("run out/config.yaml --output again");
+    }
+
+    [PythonTheory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void The_changed_program_of_a_variant_is_noticed_from_any_folder(bool spellsOutHome)
+    {
+        _home.Environment["HOME"] = _home.Folder;
+        var variant = $"Mine:scheme=two-layer,learning.program=[{Python.WithNumpy},HOME/rule.py]";
+        Run($"compare --quick --designs flchain {Small} --variant {variant} --output c");
+        var config = Path.Combine(_work.Folder, "c", "config.yaml");
+        File.WriteAllText(config, File.ReadAllText(config).Replace("~/", spellsOutHome ? $"{_home.Folder}/" : "~/"));
+        _home.Write("rule.py", Rule.Replace("careful", "changed"));
+
+        var rerun = _home.Run("compare", config, "--output", "d");
+
+        Assert.Contains("is not the program that produced the results", rerun.Error);
     }
 
     public void Dispose()

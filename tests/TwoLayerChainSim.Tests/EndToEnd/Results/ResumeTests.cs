@@ -108,9 +108,7 @@ public sealed class ResumeTests(ResumeTests.UndisturbedRun undisturbed) : IClass
         var older =
             File.ReadAllText(manifest).Replace("\"version\": \"", "\"version\": \"0.0.", StringComparison.Ordinal);
         File.WriteAllText(manifest, older);
-        var finished = CliRunner.Finish(Compare("undisturbed", "--resume"));
-        Assert.Equal(0, finished.ExitCode);
-        Assert.Contains("complete already, of version 0.0.", finished.Out, StringComparison.Ordinal);
+        Assert.Contains("finished it, and the numbers of this build can differ", Refused());
 
         string Refused(params string[] more)
         {

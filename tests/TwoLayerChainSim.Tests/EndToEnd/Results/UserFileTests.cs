@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Scenarios.Keys;
 using TwoLayerChainSim.Studies.Storage;
 using TwoLayerChainSim.Studies.Storage.Disk;
+using TwoLayerChainSim.Tests.Architecture;
 using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
@@ -34,12 +35,18 @@ public sealed class UserFileTests : IDisposable
     [Fact]
     public void New_replaces_its_schema_unless_the_user_has_changed_it()
     {
-        var path = PathOf(_cli.Write(ScenarioSchema.FileName, ScenarioSchema.ToJson().Replace("seed", "germ")));
+        var path = PathOf(_cli.Write(ScenarioSchema.FileName, ScenarioSchema.ToJson()));
         Assert.DoesNotContain("was kept", _cli.Run("new", "a").Error + _cli.Run("new", "b").Error);
         var written = File.ReadAllText(path);
-        Assert.DoesNotContain("\"germ\"", written);
+        Assert.Contains("SHA-256", written);
+        (string Name, string Mine)[] edits =
+        [
+            ("c", written.Replace("seed", "germ")),
+            ("d", """{"title": "Roads"}"""),
+            ("e", ScenarioSchema.ToJson().Replace("seed", "germ")),
+        ];
 
-        foreach (var (name, mine) in new[] { ("c", written.Replace("seed", "germ")), ("d", """{"title": "Roads"}""") })
+        foreach (var (name, mine) in edits)
         {
             File.WriteAllText(path, mine);
             Assert.Contains("your scenario.schema.json was kept", _cli.Run("new", name).Error);
@@ -64,6 +71,19 @@ public sealed class UserFileTests : IDisposable
         File.Move(summary, temporary);
         Assert.Equal(0, Resume().ExitCode);
         Assert.Equal("mine", File.ReadAllText(temporary));
+    }
+
+    [Fact]
+    public void A_picture_is_replaced_unless_the_user_has_changed_it()
+    {
+        var game = Path.Combine(SourceTree.Root, "topologies", "games", "contract.yaml");
+        Assert.Equal(0, _cli.Run("game", game, "--output", "out").ExitCode);
+        Assert.Equal(0, _cli.Run("game", game, "--output", "out", "--resume").ExitCode);
+        var picture = PathOf(_cli.Write("out/figures/choices.png", "mine"));
+
+        Assert.Contains("choices.png", _cli.Run("game", game, "--output", "out", "--resume").Error);
+
+        Assert.Equal("mine", File.ReadAllText(picture));
     }
 
     [Fact]

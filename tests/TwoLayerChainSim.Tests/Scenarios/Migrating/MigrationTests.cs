@@ -1,7 +1,10 @@
+using System.Text.RegularExpressions;
+using TwoLayerChainSim.Commands;
 using TwoLayerChainSim.Scenarios;
 using TwoLayerChainSim.Scenarios.Keys;
 using TwoLayerChainSim.Scenarios.Migrating;
 using TwoLayerChainSim.Scenarios.Options;
+using TwoLayerChainSim.Scenarios.Resolving;
 using TwoLayerChainSim.Tests.Architecture;
 
 namespace TwoLayerChainSim.Tests.Scenarios.Migrating;
@@ -35,6 +38,42 @@ public class MigrationTests
         Assert.StartsWith($"release {release} wrote this file, and the numbers of", message);
         Assert.DoesNotContain(Read(read.Scenario!.ToYaml()).Diagnostics, item => item.Problem.Contains("release"));
     }
+
+    [Theory]
+    [InlineData("axes", """["scheme=two-layer-hardened-v1,flchain"]""", "two-layer-hardened,flchain", "replaces")]
+    [InlineData("axes", """["network.outages=whole-episodes,detailed", "seed=1,2"]""", "seed=1,2", "is left out")]
+    [InlineData("variants", "{W: {network.outages: whole-episodes}}", "{\"W\": {}}", "is left out")]
+    public void A_removed_word_also_leaves_axes_and_variants(string key, string stored, string kept, string message)
+    {
+        var text = Regex.Replace(Load("revision-10"), $"(?m)^  {key}: .*", $"  {key}: {stored}");
+
+        var read = Read(text);
+
+        Assert.Contains(kept, read.Scenario!.ToYaml());
+        Assert.DoesNotMatch("hardened-v1|whole-episodes", read.Scenario.ToYaml());
+        Assert.Contains(read.Diagnostics, item => item.Problem.Contains(message));
+    }
+
+    [Theory]
+    [InlineData("v1", "any")]
+    [InlineData("v2", "0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef")]
+    public void The_hash_of_a_table_stays_only_if_its_rows_are_read_as_before(string rules, string expected)
+    {
+        var hash = string.Concat(Enumerable.Repeat("0123456789abcdef", 4));
+        var text = $"{StoredConfig.Signature}\n# Model revision 10.\n"
+            + $"learning: {{label: y, table-rules: {rules}, data-sha256: \"{hash}\"}}";
+        var diagnostics = new DiagnosticList();
+        var root = (SectionNode)YamlTree.Parse(text, "config.yaml", isFile: true, diagnostics, key: "")!;
+
+        var entries = Migration.Apply(root, text, "config.yaml", diagnostics).Root.Entries;
+
+        var stored = entries.FirstOrDefault(entry => entry.Key.Value == "learning.data-sha256").Value as TextNode;
+        Assert.Equal(expected, stored?.Value ?? "any");
+    }
+
+    [Fact]
+    public void Validation_of_a_plan_names_the_release_too() => Assert.Single(
+        DryRun.Check(Read(Load("unfinished-plan"))).Diagnostics, item => item.Problem.Contains("wrote this file"));
 
     [Fact]
     public void A_key_that_the_file_lacks_gets_todays_default_and_the_others_keep_their_values()

@@ -12,7 +12,7 @@ public class PaperVerdictTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("--seed 1", "^Under attack.* only two-layer checks.* radio limits", "not those of Fig. 5b")]
     [InlineData("--set compare.defence=same", "! [^!]*radio limits, vote processing", "two-layer checks")]
     [InlineData("--set two-layer.quality-check=none", "! [^!]*radio limits, vote processing", "two-layer checks")]
-    [InlineData("--set compare.answer=auto", "with no attack and only the paper's delays", "Traffic")]
+    [InlineData("--set compare.answer=paper", "with no attack and only the paper's delays", "Traffic")]
     [InlineData("--set compare.answer=deployment", "Design Episode Accuracy", "only the paper's delays")]
     [InlineData("--attackers 0", "^Without attackers.* episode with [^;]*malfunctioning site;", "Under attack")]
     [InlineData("--set delays=all", "not those of Fig. 5b", "devices per site")]

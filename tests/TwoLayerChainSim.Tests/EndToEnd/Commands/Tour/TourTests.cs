@@ -165,7 +165,7 @@ public class TourTests(TourTests.Tour tour, TinyStudy scratch, Chromium chromium
         Assert.Equal(ExitCodes.BadInput, result.ExitCode);
         Assert.DoesNotContain("rename", result.Error);
         Assert.Equal(
-            [true, false, true, true, true],
+            [true, false, true, true],
             File.ReadLines(Path.Combine(folder, "commands.txt")).Skip(1)
                 .Select(command => command.EndsWith(" --data 'no such.csv' --label y")));
         Assert.DoesNotContain("generated", result.Out);
