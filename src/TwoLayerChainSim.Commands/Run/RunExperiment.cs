@@ -112,7 +112,7 @@ internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scen
     /// <summary>Draws the metrics of <c>--metric</c>, and names the first figure. The score always has one.</summary>
     private ReportContent DrawAsked(StudyResults results, MetricTable table, Legend legend)
     {
-        Metric[] metrics = [.. AskedMetrics.List(Scenario, table).Except([table.Score.Metric])];
+        Metric[] metrics = [.. AskedMetrics.List(Scenario).Except([table.Score.Metric])];
         if (metrics.Length == 0)
         {
             return ReportContent.Empty;

@@ -88,7 +88,7 @@ internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scena
         var asksForBudgets = axes.Contains(Flag.Budget.Key) && Scenario.Settings.Sweep.Metrics.IsEmpty;
         var content = !asksForBudgets && LoadGrid.Find(study, swept, grid, table) is { } loads
             ? new LoadGridAnswer(loads, grid, labels, results.Observe(runs, Legend), targets).Build()
-            : report.Build(metrics, metric => AskedMetrics.GetReported(metric, table));
+            : report.Build(metrics, AskedMetrics.GetReported);
         if (asksForBudgets)
         {
             var observed = results.Observe(runs, Legend);

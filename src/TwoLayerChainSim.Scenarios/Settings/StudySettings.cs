@@ -41,7 +41,7 @@ internal enum CompareAnswer
 /// </summary>
 /// <remarks>
 /// In this file, an attribute gives a key's meaning, source ([P] marks a decision of this project), minimum and
-/// maximum. <c>Before</c> is the value that gives the results of the releases without the key.
+/// maximum.
 /// </remarks>
 internal sealed record CompareSettings
 {

@@ -47,19 +47,18 @@ internal static class AskedMetrics
     }
 
     /// <summary>Lists the metrics that open the answer of a comparison or a run. Both give the delay.</summary>
-    public static Metric[] ListOpening(ResolvedScenario scenario, MetricTable table) =>
-        [.. List(scenario, table).Except([Metrics.Delay])];
+    public static Metric[] ListOpening(ResolvedScenario scenario) => [.. List(scenario).Except([Metrics.Delay])];
 
     /// <summary>Lists the metrics that the user asked of a comparison or a run, as they are reported.</summary>
     /// <remarks>The metrics of a scenario with axes belong to its sweep.</remarks>
-    public static Metric[] List(ResolvedScenario scenario, MetricTable table)
+    public static Metric[] List(ResolvedScenario scenario)
     {
         if (scenario.Settings.Sweep is not { Axes.IsEmpty: true, Metrics.IsEmpty: false })
         {
             return [];
         }
 
-        return AddStorage(Resolve(scenario).Select(metric => GetReported(metric, table)));
+        return AddStorage(Resolve(scenario).Select(GetReported));
     }
 
     /// <summary>Puts the storage after the growth of the ledgers, which alone would pass for a disk's size.</summary>
@@ -72,13 +71,7 @@ internal static class AskedMetrics
     public static bool NeedsLedger(Metric metric) => metric == Metrics.LedgerBytes || metric == Metrics.Storage;
 
     /// <summary>Returns the metric that answers for a chosen one. The metric energy omits the sites.</summary>
-    /// <remarks>Runs of earlier releases lack the total, and a resumed study may have both kinds.</remarks>
-    public static Metric GetReported(Metric metric, MetricTable table)
-    {
-        int CountRows(Metric counted) => table.Rows.Count(row => row.Measurement.Metric == counted);
-        var hasTotal = metric == Metrics.Energy && CountRows(Metrics.TotalEnergy) == CountRows(metric);
-        return hasTotal ? Metrics.TotalEnergy : metric;
-    }
+    public static Metric GetReported(Metric metric) => metric == Metrics.Energy ? Metrics.TotalEnergy : metric;
 
     /// <summary>Stores the names of <c>--metric</c>, so that the result's config.yaml repeats them.</summary>
     /// <exception cref="InputException">A metric needs a target.</exception>

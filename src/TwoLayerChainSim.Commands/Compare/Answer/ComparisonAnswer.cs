@@ -33,9 +33,9 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
 
         var grid = _grids.Main;
         var delays = _grids.HasLists ? new GridDecision(grid, Metrics.Delay) : _grids.Delays!;
-        var chosen = AskedMetrics.ListOpening(results.Plan.Scenario, results.Studies[0].Table);
+        var chosen = AskedMetrics.ListOpening(results.Plan.Scenario);
         var tables = new ComparisonTable(results, own, chosen);
-        var asked = AskedMetrics.List(results.Plan.Scenario, results.Studies[0].Table);
+        var asked = AskedMetrics.List(results.Plan.Scenario);
         var (table, brief) = BuildTables(tables, own.Point, chosen, asked);
         var attacked = asked.Length == 0 ? DescribeAttackers() : string.Empty;
         var opensWithDelay = asked.FirstOrDefault() == Metrics.Delay && (chosen.Length > 0 || ListsAttackers);

@@ -21,7 +21,7 @@ internal sealed class RunAnswer(
     private const int AmountsPerSentence = 3;
 
     private readonly string _label = legend.Label(point.Run.Key.Scheme);
-    private readonly Metric[] _asked = AskedMetrics.ListOpening(point.Run.Scenario, table);
+    private readonly Metric[] _asked = AskedMetrics.ListOpening(point.Run.Scenario);
     private readonly (ResultTable Table, string Stalls)? _timeline = FaultTimeline.Build(point, means);
     private readonly OutageAnswer _outages = new(point);
 
@@ -84,7 +84,7 @@ internal sealed class RunAnswer(
         var isBackdoored = success - clean > point.Settings.Stress.MaxBackdoorSuccess;
         var marked = $"{EstimateText.Percent(success ?? 0)} of the marked images";
         var targets = SchemeScores.DescribeAsked(point.Run.Scenario, SchemeScores.Compute(table, legend));
-        var isTimeAsked = AskedMetrics.List(point.Run.Scenario, table).Contains(Metrics.Delay);
+        var isTimeAsked = AskedMetrics.List(point.Run.Scenario).Contains(Metrics.Delay);
         RunTopic[] asked =
         [
             new(DescribeDivergence()),

@@ -26,7 +26,7 @@ internal sealed class ComparisonCharts(ComparisonResult results, OptionalSection
     public (Figure[] Shown, Figure[] FilesOnly, Figure? Main) Draw(IEnumerable<Figure> scores)
     {
         var (shown, files, main) = DrawStudies(scores);
-        Figure[] asked = [.. AskedMetrics.List(results.Plan.Scenario, results.Studies[0].Table).SelectMany(DrawAsked)];
+        Figure[] asked = [.. AskedMetrics.List(results.Plan.Scenario).SelectMany(DrawAsked)];
 
         // The usual main figure already shows the delay and the score.
         string[] usual = [Metrics.Delay.Name, results.Score.Metric.Name];
