@@ -1,11 +1,11 @@
 # docker build -f deploy/kubernetes/Dockerfile -t twolayerchain:latest .
 # Add the Python packages that your model needs with, for example, --build-arg PIP_PACKAGES="torch scikit-learn".
-FROM mcr.microsoft.com/dotnet/sdk:10.0 AS build
+FROM mcr.microsoft.com/dotnet/sdk:11.0 AS build
 WORKDIR /source
 COPY . .
 RUN dotnet publish src/TwoLayerChainSim.Cli -c Release -o /app
 
-FROM mcr.microsoft.com/dotnet/runtime:10.0
+FROM mcr.microsoft.com/dotnet/runtime:11.0
 
 # study.yaml needs flock from util-linux.
 RUN apt-get update \

@@ -23,7 +23,7 @@ if [ "${1:-}" != --in-namespace ]; then
   [ "$(id -u)" = 0 ] || fail "run it as root, which a network namespace and slurmd need" 2
   if [ -z "${TWOLAYERCHAIN:-}" ]; then
     dotnet build -c Release -v q --nologo src/TwoLayerChainSim.Cli # The namespace cannot reach a package source.
-    export TWOLAYERCHAIN=$PWD/src/TwoLayerChainSim.Cli/bin/Release/net10.0/twolayerchain
+    export TWOLAYERCHAIN=$PWD/src/TwoLayerChainSim.Cli/bin/Release/net11.0/twolayerchain
   fi
   exec unshare --net --uts "$script" --in-namespace
 fi

@@ -47,7 +47,7 @@ internal sealed class CliRunner : IDisposable
     /// Path of the assembly to run: the built program, or the test assembly with its scripted experiment.
     /// </summary>
     public string Program { get; init; } = Path.Combine(
-        SourceTree.Root, "src", "TwoLayerChainSim.Cli", "bin", SourceTree.Configuration, "net10.0",
+        SourceTree.Root, "src", "TwoLayerChainSim.Cli", "bin", SourceTree.Configuration, "net11.0",
         "twolayerchain.dll");
 
     /// <summary>Calls the program and waits for its end.</summary>
