@@ -107,7 +107,7 @@ internal static class DigestBatch
     }
 
     /// <summary>Joins two consecutive 32-bit words of one lane's hash into a 64-bit word.</summary>
-    private static ulong JoinWords(Span<Vector256<uint>> state, int word, int lane) =>
+    private static ulong JoinWords(ReadOnlySpan<Vector256<uint>> state, int word, int lane) =>
         ((ulong)state[word][lane] << 32) | state[word + 1][lane];
 
     /// <summary>

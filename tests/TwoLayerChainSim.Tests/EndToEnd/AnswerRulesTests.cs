@@ -48,7 +48,7 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
 
         var brief = Ask(command, Timed, attack);
         var verbose = Ask($"{command} --verbose", Timed, attack);
-        var json = JsonDocument.Parse(Execute($"{command} --format json", Timed, attack)).RootElement;
+        var json = JsonElement.Parse(Execute($"{command} --format json", Timed, attack));
 
         var verdict = json.GetProperty("verdict").GetString()!;
         string[] caveats = [.. json.GetProperty("caveats").EnumerateArray().Select(caveat => caveat.GetString()!)];

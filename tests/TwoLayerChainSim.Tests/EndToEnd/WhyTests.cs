@@ -17,7 +17,7 @@ public class WhyTests(TinyStudy study) : IClassFixture<TinyStudy>
             InProcessCli.RunReal("why", study.Scenario, "--scheme", "flchain", "--episode", "2", "--format", "json");
 
         Assert.True(result.ExitCode == 0, result.Error);
-        var answer = JsonDocument.Parse(result.Out).RootElement;
+        var answer = JsonElement.Parse(result.Out);
         double[] Numbers(string table, string column) =>
             [
                 .. answer.GetProperty("tables").GetProperty(table).EnumerateArray()
@@ -55,8 +55,8 @@ public class WhyTests(TinyStudy study) : IClassFixture<TinyStudy>
     public void Only_the_removal_of_a_timed_outage_saves_its_time()
     {
         const string Question = "why --designs flchain --sites 4 --devices 8 --episodes 2 --episode 2 --format json";
-        static JsonElement Ask(string faults) => JsonDocument.Parse(
-            InProcessCli.RunAsTyped([.. Question.Split(' '), "--set", $"faults=[{faults}]"]).Out).RootElement;
+        static JsonElement Ask(string faults) => JsonElement.Parse(
+            InProcessCli.RunAsTyped([.. Question.Split(' '), "--set", $"faults=[{faults}]"]).Out);
 
         var stalled = Ask("{kind: mec-down, count: 2, start: 120 s, stop: 500 s}");
 
@@ -144,7 +144,7 @@ public class WhyTests(TinyStudy study) : IClassFixture<TinyStudy>
         var result = InProcessCli.RunReal("why", study.Scenario, "--scheme", scheme, "--set", setting, "--trace", path);
 
         Assert.True(result.ExitCode == 0, result.Error);
-        var events = JsonDocument.Parse(File.ReadAllText(path)).RootElement.GetProperty("traceEvents").EnumerateArray()
+        var events = JsonElement.Parse(File.ReadAllText(path)).GetProperty("traceEvents").EnumerateArray()
             .ToArray();
         var named = events.Where(one => Text(one, "name") == "thread_name").Select(Track).ToHashSet();
         var (open, arrows) = (new Dictionary<int, (decimal Begin, decimal End)>(), new Dictionary<int, decimal>());

@@ -74,7 +74,7 @@ public class SearchTests
     {
         var result = InProcessCli.RunAsTyped(["list", .. words.Split(' '), "--format", "json"]);
         Assert.True(result.ExitCode == 0, result.Error);
-        var matches = JsonDocument.Parse(result.Out).RootElement.EnumerateArray();
+        var matches = JsonElement.Parse(result.Out).EnumerateArray();
         return [.. matches.Select(match => match.GetProperty("options").GetString()!)];
     }
 }

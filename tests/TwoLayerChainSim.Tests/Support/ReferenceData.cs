@@ -7,8 +7,8 @@ namespace TwoLayerChainSim.Tests.Support;
 internal static class ReferenceData
 {
     /// <summary>The whole file, e.g. <c>Load("s5_bft.json")</c>.</summary>
-    public static JsonElement Load(string file) => JsonDocument
-        .Parse(File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "Data", file))).RootElement;
+    public static JsonElement Load(string file) => JsonElement
+        .Parse(File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "Data", file)));
 
     /// <summary>A vector in single precision; "NaN" and "Infinity" are strings.</summary>
     public static float[] Floats(JsonElement vector) => [.. vector.EnumerateArray().Select(value =>

@@ -33,7 +33,8 @@ internal sealed class NpzReader
                 : throw new DataFormatException(
                     $"{path}: test images are {testShape}, expected {trainShape} as the training images");
         }
-        catch (Exception failure) when (failure is InvalidDataException or EndOfStreamException)
+        catch (Exception failure) when (
+            failure is InvalidDataException or EndOfStreamException or NotSupportedException)
         {
             throw new DataFormatException($"{path}: the archive is damaged or cut off; download or save it again");
         }

@@ -136,7 +136,7 @@ public class StoredDataTests(TinyStudy study) : IClassFixture<TinyStudy>
     [MemberData(nameof(Parts))]
     public void The_config_of_a_part_runs_with_its_command(string part)
     {
-        var note = JsonDocument.Parse(File.ReadAllText(Path.Combine(Copy(part), "part.json"))).RootElement;
+        var note = JsonElement.Parse(File.ReadAllText(Path.Combine(Copy(part), "part.json")));
         var command = note.GetProperty("arguments")[0].GetString()!;
 
         var result = Run(command, PathOf($"{part}/config.yaml"), "--output", PathOf("again"));
@@ -205,7 +205,7 @@ public class StoredDataTests(TinyStudy study) : IClassFixture<TinyStudy>
     private static JsonElement[] ReadRuns(string folder) =>
     [
         .. File.ReadLines(Path.Combine(folder, "journal.ndjson")).Skip(1)
-            .Select(line => JsonDocument.Parse(line).RootElement),
+            .Select(line => JsonElement.Parse(line)),
     ];
 
     private static void AssertHasAllNumbers(string stored, string collected)

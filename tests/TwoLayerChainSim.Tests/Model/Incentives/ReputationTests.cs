@@ -8,8 +8,8 @@ namespace TwoLayerChainSim.Tests.Model.Incentives;
 /// <summary>Subjective logic against independently computed vectors.</summary>
 public class ReputationTests
 {
-    private static readonly JsonElement Reference = JsonDocument
-        .Parse(File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "Data", "kang_reputation.json"))).RootElement;
+    private static readonly JsonElement Reference = JsonElement
+        .Parse(File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "Data", "kang_reputation.json")));
 
     [Fact]
     public void An_opinion_follows_equation_6_and_its_reputation_equation_5()

@@ -181,6 +181,6 @@ public class CityTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var folder = scratch.NewFolder();
         var result = InProcessCli.RunAsTyped(["compare", file, "--format", "json", "--output", folder, .. options]);
         Assert.True(result.Out.Length > 0, result.Error);
-        return (JsonDocument.Parse(result.Out).RootElement, folder);
+        return (JsonElement.Parse(result.Out), folder);
     }
 }

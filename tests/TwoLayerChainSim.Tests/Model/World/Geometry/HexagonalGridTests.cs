@@ -25,6 +25,6 @@ public class HexagonalGridTests
         var distances =
             Enumerable.Range(0, 37).Select(cell => HexagonalGrid.Centre(cell, 1).DistanceMetres(default)).ToArray();
 
-        Assert.True(distances[start..end].Min() > distances[..start].Max() - 1e-9);
+        Assert.True(distances.Take(start..end).Min() > distances.Take(start).Max() - 1e-9);
     }
 }

@@ -8,9 +8,8 @@ namespace TwoLayerChainSim.Tests.Model.World.Wireless;
 /// </summary>
 public class UrbanMicroReferenceTests
 {
-    private static readonly JsonElement[] Rows = [.. JsonDocument
-        .Parse(File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "Data", "urban_micro.json")))
-        .RootElement.EnumerateArray()];
+    private static readonly JsonElement[] Rows = [.. JsonElement
+        .Parse(File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "Data", "urban_micro.json"))).EnumerateArray()];
 
     public static TheoryData<string> Ids => [.. Rows.Select(row => row.GetProperty("id").GetString()!)];
 
