@@ -6,6 +6,7 @@ using TwoLayerChainSim.Scenarios.Files.Inputs;
 using TwoLayerChainSim.Studies.Running;
 using TwoLayerChainSim.Studies.Storage;
 using TwoLayerChainSim.Studies.Tables;
+using Xunit.Runner.InProc.SystemConsole;
 
 namespace TwoLayerChainSim.Tests.Cli;
 
@@ -17,10 +18,18 @@ namespace TwoLayerChainSim.Tests.Cli;
 /// </summary>
 internal sealed class ScriptedProgram : IExperimentRunner
 {
+    /// <summary>The environment variable that makes this assembly the program. Without it, the tests run.</summary>
+    public const string Variable = "TLC_SCRIPTED";
+
     private const int CleanupSeconds = 3;
 
     public static async Task<int> Main(string[] args)
     {
+        if (Environment.GetEnvironmentVariable(Variable) is null)
+        {
+            return await ConsoleRunner.Run(args);
+        }
+
         CultureInfo.CurrentCulture = CultureInfo.InvariantCulture;
         return await CommandHost.RunAsync(args, new ScriptedProgram(), Terminal.OfProcess);
     }

@@ -30,7 +30,7 @@ public class SimSharpProcessTests
         }
 
         new SimSharpProcess("waits", Wait).Start(world);
-        world.Simulator.Run();
+        world.Simulator.Run(cancellation: TestContext.Current.CancellationToken);
 
         Assert.Equal([(120_000_000_000, 120), (120_500_000_000, 120.5)], times);
     }
@@ -55,7 +55,7 @@ public class SimSharpProcessTests
         }
 
         new SimSharpProcess("crew", StartUsers).Start(world);
-        world.Simulator.Run();
+        world.Simulator.Run(cancellation: TestContext.Current.CancellationToken);
 
         Assert.Equal([0.0, 3.0, 6.0], starts);
     }

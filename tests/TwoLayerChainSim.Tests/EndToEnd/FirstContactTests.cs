@@ -36,7 +36,7 @@ public sealed class FirstContactTests : IDisposable
     /// <summary>
     /// Lines of a terminal end with CR LF; .NET itself sends two codes that switch the keypad when it finds a terminal.
     /// </summary>
-    [ProgramFact("script")]
+    [ProgramFact("script --version")]
     public void On_a_terminal_of_80_columns_nothing_is_wider_and_there_are_no_colours()
     {
         _cli.Environment["NO_COLOR"] = "1";

@@ -14,7 +14,7 @@ public sealed class KubernetesJobTests
     private const string Locks = "/proc/locks";
     private const string PartFolder = "results/parts/part-1-of-20";
 
-    [ProgramFact("flock", "--shared", "--no-fork", Locks, "true")]
+    [ProgramFact($"flock --shared --no-fork {Locks} true")]
     public async Task A_second_pod_for_an_index_waits_for_the_first_and_does_not_fail_the_job()
     {
         // The study is too long to finish, so the first pod has the part's folder until it is stopped.

@@ -115,7 +115,7 @@ public class PlayerTests(TinyStudy study) : IClassFixture<TinyStudy>
     }
 
     /// <summary>A page is opened through xdg-open, which a script that records its argument replaces here.</summary>
-    [ProgramFact("script")]
+    [ProgramFact("script --version")]
     [Trait("Category", "Linux")]
     [Trait("Category", "LongManual")]
     public void Only_a_user_at_a_desktop_who_names_no_file_gets_a_browser()

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Runtime.CompilerServices;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
@@ -6,14 +7,14 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 [AttributeUsage(AttributeTargets.Method)]
 internal sealed class ProgramFactAttribute : FactAttribute
 {
-    /// <summary>A test that needs a program.</summary>
-    /// <param name="program">Its name.</param>
-    /// <param name="trial">Arguments with which it must end with 0.</param>
-    public ProgramFactAttribute(string program, params string[] trial)
+    /// <param name="trial">A command that must end with 0. Spaces separate its words.</param>
+    public ProgramFactAttribute(string trial, [CallerFilePath] string? file = null, [CallerLineNumber] int line = -1)
+        : base(file, line)
     {
-        if (!Works(program, trial.Length > 0 ? trial : ["--version"]))
+        var words = trial.Split(' ');
+        if (!Works(words[0], words[1..]))
         {
-            Skip = $"needs '{string.Join(' ', trial.Prepend(program))}', which does not work here";
+            Skip = $"needs '{trial}', which does not work here";
         }
     }
 

@@ -44,7 +44,8 @@ public sealed class ToolPackageTests : IDisposable
         using (var page = new ExploreProcess(
             _cli.StartProgram(Path.Combine(_cli.Folder, "tool", "twolayerchain"), ["explore"])))
         {
-            Assert.Contains("loadResults", await page.Client.GetStringAsync(page.Address));
+            Assert.Contains(
+                "loadResults", await page.Client.GetStringAsync(page.Address, TestContext.Current.CancellationToken));
             Assert.Contains("<svg", await page.ReadFirstAsync("delay", "sites=2"));
         }
 

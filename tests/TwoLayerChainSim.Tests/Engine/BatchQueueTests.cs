@@ -60,7 +60,7 @@ public class BatchQueueTests
             queue.Leave(served[1]);
             Assert.Equal(1, queue.Count);
         });
-        simulator.Run();
+        simulator.Run(cancellation: TestContext.Current.CancellationToken);
         Assert.Equal([[0, 1], [0, 1]], served);
     }
 

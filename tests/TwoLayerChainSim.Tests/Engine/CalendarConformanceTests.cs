@@ -118,7 +118,7 @@ public class CalendarConformanceTests
         simulator.After(new SimDuration(Century), () => simulator.After(new SimDuration(1), Record));
         simulator.After(new SimDuration(5), Record);
 
-        simulator.Run();
+        simulator.Run(cancellation: TestContext.Current.CancellationToken);
 
         Assert.Equal([5, Century + 1, 2 * Century], times);
     }

@@ -13,7 +13,7 @@ public class MonitorTests
         simulator.After(SimDuration.FromSeconds(1), () => monitor.Set(5));
         simulator.After(SimDuration.FromSeconds(4), () => monitor.Add(-5));
         simulator.After(SimDuration.FromSeconds(10), () => { });
-        simulator.Run();
+        simulator.Run(cancellation: TestContext.Current.CancellationToken);
         Assert.Equal(17, monitor.Integral, 12);
         Assert.Equal(1.7, monitor.Mean, 12);
         Assert.Equal(5, monitor.Maximum);

@@ -21,7 +21,7 @@ public class SimulatorTests
             await simulator.Until(new(4_000_000_000));
             seen.Add(simulator.Now.TotalSeconds);
         });
-        simulator.Run();
+        simulator.Run(cancellation: TestContext.Current.CancellationToken);
         Assert.Equal([1.5, 1.5, 4], seen);
     }
 
@@ -36,7 +36,7 @@ public class SimulatorTests
             ends.Length,
             (part, own) => own.After(Seconds(part), () => ends[part] = own.Now.TotalSeconds),
             threads));
-        simulator.Run();
+        simulator.Run(cancellation: TestContext.Current.CancellationToken);
         Assert.Equal(Enumerable.Range(3, ends.Length).Select(second => (double)second), ends);
         Assert.Equal((3, 1 + ends.Length), (simulator.Now.TotalSeconds, simulator.ExecutedEvents));
     }
@@ -66,7 +66,7 @@ public class SimulatorTests
             }
         }
 
-        simulator.Run();
+        simulator.Run(cancellation: TestContext.Current.CancellationToken);
         Assert.Equal([0, 3], ends);
     }
 
@@ -77,7 +77,7 @@ public class SimulatorTests
         var executed = 0;
         simulator.After(Seconds(1), () => executed++);
         simulator.After(Seconds(1.000000001), () => executed++);
-        simulator.Run(until: new(1_000_000_000));
+        simulator.Run(until: new(1_000_000_000), cancellation: TestContext.Current.CancellationToken);
         Assert.Equal(1, executed);
     }
 
@@ -90,7 +90,8 @@ public class SimulatorTests
             await simulator.Delay(Seconds(2));
             throw new InvalidOperationException("boom");
         });
-        var exception = Assert.Throws<SimulationException>(() => simulator.Run());
+        var exception = Assert.Throws<SimulationException>(
+            () => simulator.Run(cancellation: TestContext.Current.CancellationToken));
         Assert.Contains("2 s", exception.Message, StringComparison.Ordinal);
         Assert.Contains("boom", exception.Message, StringComparison.Ordinal);
     }
@@ -110,7 +111,7 @@ public class SimulatorTests
             });
         }
 
-        simulator.Run();
+        simulator.Run(cancellation: TestContext.Current.CancellationToken);
         Assert.Equal(["a3", "b3"], order);
     }
 
@@ -120,7 +121,7 @@ public class SimulatorTests
         var simulator = new Simulator(limits: new() { EventsPerInstant = 100 });
         void Again() => simulator.After(SimDuration.Zero, Again);
         Again();
-        Assert.Throws<SimulationException>(() => simulator.Run());
+        Assert.Throws<SimulationException>(() => simulator.Run(cancellation: TestContext.Current.CancellationToken));
     }
 
     [Fact]
@@ -129,7 +130,7 @@ public class SimulatorTests
         var simulator = new Simulator(limits: new() { Events = 100 });
         void Again() => simulator.After(Seconds(1), Again);
         Again();
-        Assert.Throws<SimulationException>(() => simulator.Run());
+        Assert.Throws<SimulationException>(() => simulator.Run(cancellation: TestContext.Current.CancellationToken));
     }
 
     [Fact]
@@ -171,7 +172,7 @@ public class SimulatorTests
             last = simulator.Spawn(async () => await before);
         }
 
-        simulator.Run();
+        simulator.Run(cancellation: TestContext.Current.CancellationToken);
         Assert.True(last.IsCompleted);
     }
 
@@ -191,7 +192,7 @@ public class SimulatorTests
 
             allocated = GC.GetAllocatedBytesForCurrentThread() - before;
         });
-        simulator.Run();
+        simulator.Run(cancellation: TestContext.Current.CancellationToken);
         Assert.InRange(allocated, 0, 1_000);
     }
 

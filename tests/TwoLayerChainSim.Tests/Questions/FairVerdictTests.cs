@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Tests.Architecture;
-using Xunit.Abstractions;
 using static TwoLayerChainSim.Tests.EndToEnd.RandomQuestion;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;

@@ -31,7 +31,8 @@ public class PlantedCauseTests
                 .Where(resource => resource.What!.StartsWith(kind, StringComparison.Ordinal)).Take(replication + 1)
                 .Last();
             var explanation =
-                new Explainer(scenario, replication, new ResourceChange(planted, factor)).Explain(1, 1, default);
+                new Explainer(scenario, replication, new ResourceChange(planted, factor))
+                    .Explain(1, 1, TestContext.Current.CancellationToken);
             var before = plain.Episodes[0].Report.Delay.Total;
             var lost = explanation.Episode.Delay.Total - before;
             if (lost < before.Scale(Matters))

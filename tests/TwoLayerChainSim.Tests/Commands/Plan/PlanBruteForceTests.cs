@@ -12,7 +12,6 @@ using TwoLayerChainSim.Studies.Grids;
 using TwoLayerChainSim.Studies.Running;
 using TwoLayerChainSim.Studies.Storage;
 using TwoLayerChainSim.Tests.Studies.Measurements;
-using Xunit.Abstractions;
 
 namespace TwoLayerChainSim.Tests.Commands.Plan;
 

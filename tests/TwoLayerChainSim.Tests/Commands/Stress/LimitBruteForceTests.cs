@@ -1,7 +1,6 @@
 using TwoLayerChainSim.Commands.Stress.Limits;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Scenarios.Settings;
-using Xunit.Abstractions;
 
 namespace TwoLayerChainSim.Tests.Commands.Stress;
 

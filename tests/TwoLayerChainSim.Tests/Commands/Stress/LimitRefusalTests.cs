@@ -9,7 +9,6 @@ using TwoLayerChainSim.Studies.Statistics;
 using TwoLayerChainSim.Studies.Storage;
 using TwoLayerChainSim.Tests.Cli;
 using TwoLayerChainSim.Tests.EndToEnd;
-using Xunit.Abstractions;
 
 namespace TwoLayerChainSim.Tests.Commands.Stress;
 

@@ -13,7 +13,8 @@ public class SwarmGateTests
     [Fact]
     public void Every_scenario_ends_with_a_verdict_that_its_faults_allow()
     {
-        var report = new SwarmCampaign(new() { Scenarios = Scenarios, Seed = 2022, RepeatOneIn = 100 }).Run();
+        var report = new SwarmCampaign(new() { Scenarios = Scenarios, Seed = 2022, RepeatOneIn = 100 })
+            .Run(stop: TestContext.Current.CancellationToken);
         Assert.True(
             report.Failures.IsEmpty, string.Join("\n\n", report.Failures.Select(failure => failure.ToString())));
         Assert.True(report.UnknownShare < 0.05, $"{report.UnknownShare:P1} of the scenarios tested nothing");

@@ -104,7 +104,7 @@ public class SwarmRunnerTests
         };
         CampaignOptions options =
             new() { Scenarios = 20, RepeatOneIn = 1, Threads = 1, ProtocolOverride = planted, Protocols = ["pbft"] };
-        var report = new SwarmCampaign(options).Run();
+        var report = new SwarmCampaign(options).Run(stop: TestContext.Current.CancellationToken);
         Assert.Contains(
             report.Failures, failure => failure.Result.Signature == "determinism: two runs of one record differ");
     }
@@ -137,7 +137,8 @@ public class SwarmRunnerTests
     [Fact]
     public void More_byzantine_replicas_than_tolerated_cause_a_detected_violation()
     {
-        var report = new SwarmCampaign(new() { Scenarios = 4000, Seed = 5, Protocols = ["pbft"] }).Run();
+        var report = new SwarmCampaign(new() { Scenarios = 4000, Seed = 5, Protocols = ["pbft"] })
+            .Run(stop: TestContext.Current.CancellationToken);
         Assert.True(report.Count(SwarmVerdict.BrokenAsExpected) > 0, "no violation was noticed above the bound");
     }
 

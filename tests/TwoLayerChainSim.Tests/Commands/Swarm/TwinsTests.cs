@@ -39,7 +39,8 @@ public class TwinsTests
     [Trait("Category", "Soak")]
     public void No_sampled_schedule_breaks_a_protocol(string protocol)
     {
-        var report = new TwinsCampaign(ConsensusCatalog.FindCommittee(protocol)).Run(4, SampleEvery, 2);
+        var report = new TwinsCampaign(ConsensusCatalog.FindCommittee(protocol))
+            .Run(4, SampleEvery, 2, stop: TestContext.Current.CancellationToken);
         Assert.True(report.FirstBroken is null, $"{report.FirstBroken}");
         Assert.Equal((1_502_936 + SampleEvery - 1) / SampleEvery, report.Schedules);
         Assert.True(report.AllDecided > report.Schedules / 2, $"{report}");
@@ -51,7 +52,8 @@ public class TwinsTests
     {
         var pbft = ConsensusCatalog.FindCommittee("pbft");
         var report =
-            new TwinsCampaign(pbft with { Quorum = n => 2 * BftQuorum.Faults(n) }, pbft).Run(4, SampleEvery, 2);
+            new TwinsCampaign(pbft with { Quorum = n => 2 * BftQuorum.Faults(n) }, pbft)
+                .Run(4, SampleEvery, 2, stop: TestContext.Current.CancellationToken);
         Assert.True(report.Broken > 0, "the planted bug was not found");
     }
 

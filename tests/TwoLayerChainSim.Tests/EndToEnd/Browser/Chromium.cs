@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using PuppeteerSharp;
 using TwoLayerChainSim.Studies.Programs.Processes;
 using TwoLayerChainSim.Tests.Support;
@@ -31,9 +32,9 @@ public sealed class Chromium : IAsyncLifetime
     /// <summary>The reason for skipping a browser test; null if it runs.</summary>
     internal static string? SkipReason => ExecutablePath is null && !OptionalTool.IsRequired ? Missing : null;
 
-    public Task InitializeAsync() => Task.CompletedTask;
+    public ValueTask InitializeAsync() => ValueTask.CompletedTask;
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         if (_browser is { IsValueCreated: true, Value.IsCompletedSuccessfully: true })
         {
@@ -68,12 +69,14 @@ public sealed class Chromium : IAsyncLifetime
 [AttributeUsage(AttributeTargets.Method)]
 internal sealed class BrowserFactAttribute : FactAttribute
 {
-    public BrowserFactAttribute() => Skip = Chromium.SkipReason;
+    public BrowserFactAttribute([CallerFilePath] string? file = null, [CallerLineNumber] int line = -1)
+        : base(file, line) => Skip = Chromium.SkipReason;
 }
 
 /// <inheritdoc cref="BrowserFactAttribute"/>
 [AttributeUsage(AttributeTargets.Method)]
 internal sealed class BrowserTheoryAttribute : TheoryAttribute
 {
-    public BrowserTheoryAttribute() => Skip = Chromium.SkipReason;
+    public BrowserTheoryAttribute([CallerFilePath] string? file = null, [CallerLineNumber] int line = -1)
+        : base(file, line) => Skip = Chromium.SkipReason;
 }

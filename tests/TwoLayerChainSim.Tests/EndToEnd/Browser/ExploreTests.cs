@@ -129,7 +129,7 @@ public sealed class ExploreTests(Chromium chromium) : IClassFixture<Chromium>, I
             return (int)response.StatusCode;
         }
 
-        using var own = await server.Client.GetAsync(server.Address);
+        using var own = await server.Client.GetAsync(server.Address, TestContext.Current.CancellationToken);
         Assert.StartsWith("default-src 'none'", own.Headers.GetValues("Content-Security-Policy").Single());
         Assert.Equal(200, await AskAsync(server.Address, "Origin", $"http://127.0.0.1:{port}"));
         Assert.Equal(403, await AskAsync($"http://127.0.0.1:{port}/results"));
@@ -163,7 +163,7 @@ public sealed class ExploreTests(Chromium chromium) : IClassFixture<Chromium>, I
         Assert.Contains("choose another port", _cli.Run("explore", "--port", $"{port}").Error);
     }
 
-    [ProgramFact("script")]
+    [ProgramFact("script --version")]
     [Trait("Category", "Linux")]
     public async Task The_browser_gets_a_single_use_address_and_is_out_of_the_reach_of_the_terminal()
     {
@@ -223,7 +223,8 @@ public sealed class ExploreTests(Chromium chromium) : IClassFixture<Chromium>, I
     {
         using var server = Start();
         await using var first =
-            server.ReadAsync(Large).Where(part => part.Id is "answer" or "shards").GetAsyncEnumerator();
+            server.ReadAsync(Large).Where(part => part.Id is "answer" or "shards")
+                .GetAsyncEnumerator(TestContext.Current.CancellationToken);
         await first.MoveNextAsync();
         Assert.Matches(Undecided, first.Current.Html);
 
@@ -243,7 +244,7 @@ public sealed class ExploreTests(Chromium chromium) : IClassFixture<Chromium>, I
         for (var before = TimeSpan.MinValue; server.Process.TotalProcessorTime > before + TimeSpan.FromSeconds(0.05);)
         {
             before = server.Process.TotalProcessorTime;
-            await Task.Delay(1000);
+            await Task.Delay(1000, TestContext.Current.CancellationToken);
         }
 
         // A job that had gone on would have cached all replications, and its first answer would name the winner.
@@ -280,7 +281,7 @@ public sealed class ExploreTests(Chromium chromium) : IClassFixture<Chromium>, I
         if (!OperatingSystem.IsWindows())
         {
             _cli.Execute("sh", "-c", $"kill {server.Process.Id}");
-            await server.Process.WaitForExitAsync();
+            await server.Process.WaitForExitAsync(TestContext.Current.CancellationToken);
             Assert.Equal(0, server.Process.ExitCode);
         }
 

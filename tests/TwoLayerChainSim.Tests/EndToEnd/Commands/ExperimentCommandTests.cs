@@ -8,7 +8,11 @@ namespace TwoLayerChainSim.Tests.Cli;
 [Trait("Category", "Linux")]
 public sealed class ExperimentCommandTests : IDisposable
 {
-    private readonly CliRunner _cli = new() { Program = typeof(ScriptedProgram).Assembly.Location };
+    private readonly CliRunner _cli = new()
+    {
+        Program = typeof(ScriptedProgram).Assembly.Location,
+        Environment = { [ScriptedProgram.Variable] = "1" },
+    };
 
     [Fact]
     public void Data_goes_to_standard_output_and_the_result_folder_is_the_last_line_of_standard_error()

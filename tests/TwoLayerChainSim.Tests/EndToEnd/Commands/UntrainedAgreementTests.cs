@@ -2,7 +2,6 @@ using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Studies.Grids;
 using TwoLayerChainSim.Tests.Architecture;
-using Xunit.Abstractions;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 

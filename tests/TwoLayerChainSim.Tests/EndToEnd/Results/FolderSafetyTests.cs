@@ -146,7 +146,7 @@ public class FolderSafetyTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Fact]
     public void A_folder_without_a_name_is_bad_input() => Assert.Equal(2, Run(" ").ExitCode);
 
-    [ProgramFact("unshare", "-rm", "mount", "-t", "tmpfs", "tmpfs", "/mnt")]
+    [ProgramFact("unshare -rm mount -t tmpfs tmpfs /mnt")]
     public void A_full_disk_is_explained_in_one_line_and_keeps_what_was_finished_for_later()
     {
         using var cli = new CliRunner();
@@ -164,7 +164,7 @@ public class FolderSafetyTests(TinyStudy study) : IClassFixture<TinyStudy>
             ResultFolderCheck.Hashes(study.Baseline), ResultFolderCheck.Hashes(Path.Combine(cli.Folder, "whole")));
     }
 
-    [ProgramFact("unshare", "-rm", "mount", "-t", "tmpfs", "tmpfs", "/mnt")]
+    [ProgramFact("unshare -rm mount -t tmpfs tmpfs /mnt")]
     public void A_read_only_disk_is_explained_in_one_line()
     {
         using var cli = new CliRunner();

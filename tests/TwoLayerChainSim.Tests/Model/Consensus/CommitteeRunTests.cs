@@ -80,7 +80,7 @@ public class CommitteeRunTests
             await run.Finished;
             seen.Add(simulator.Now);
         });
-        simulator.Run();
+        simulator.Run(cancellation: TestContext.Current.CancellationToken);
         Assert.Equal([new(10_300_000_000), new(10_300_000_000)], seen);
     }
 

@@ -44,7 +44,7 @@ public class FaultyFromTests
             await run.Finished;
             finished = simulator.Now;
         });
-        simulator.Run();
+        simulator.Run(cancellation: TestContext.Current.CancellationToken);
         Assert.Equal((ConsensusStatus.Decided, begin), (run.Outcome.Status, finished));
     }
 

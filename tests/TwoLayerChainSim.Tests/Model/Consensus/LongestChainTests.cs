@@ -53,7 +53,7 @@ public class LongestChainTests
         chain.Start([.. Enumerable.Repeat(SimTime.Zero, 10)]);
         for (var second = 1; second <= 40; second++)
         {
-            simulator.Run(SimTime.Zero + SimDuration.FromSeconds(second));
+            simulator.Run(SimTime.Zero + SimDuration.FromSeconds(second), TestContext.Current.CancellationToken);
             var (main, stale, underWay) = chain.Count();
             Assert.Equal(chain.Blocks.Count, main + stale + underWay);
         }
@@ -104,9 +104,9 @@ public class LongestChainTests
             }
 
             chain.Start([.. Enumerable.Repeat(SimTime.Zero, 5)]);
-            simulator.Run(SimTime.Zero + SimDuration.FromSeconds(30));
+            simulator.Run(SimTime.Zero + SimDuration.FromSeconds(30), TestContext.Current.CancellationToken);
             chain.Stop();
-            simulator.Run();
+            simulator.Run(cancellation: TestContext.Current.CancellationToken);
             Assert.Equal(Enumerable.Range(0, 30), chain.Tip.Chain().SelectMany(block => block.Items).Order());
             var main = chain.Tip.Chain().ToHashSet();
             orphaned += chain.Blocks.Where(block => !main.Contains(block)).Sum(block => block.Items.Length);
@@ -126,7 +126,7 @@ public class LongestChainTests
             chain.Submit(0);
             var settling =
                 chain.Settle([.. Enumerable.Repeat(SimTime.Zero, 5)], confirmations: seed % 3, blocksMax: 1_000);
-            simulator.Run();
+            simulator.Run(cancellation: TestContext.Current.CancellationToken);
             var block = await settling;
             Assert.Equal(0, Assert.Single(block!.Items));
             Assert.Contains(block, chain.Tip.Chain());

@@ -96,7 +96,7 @@ public class PowRaceTests
         PowOutcome? outcome = null;
         simulator.Spawn(async () => outcome =
             await round.Run(_ => Task.FromResult(Now(simulator, 50)), attemptsMax: 3));
-        simulator.Run();
+        simulator.Run(cancellation: TestContext.Current.CancellationToken);
         Assert.Equal((3, 3, false), (outcome!.Attempts.Length, outcome.Forks, outcome.IsDecided));
     }
 

@@ -46,7 +46,7 @@ public class ReducedBftTests
         };
         var simulator = new Simulator();
         var run = CommitteeRun.Start(simulator, committee.Options, wiring);
-        simulator.Run();
+        simulator.Run(cancellation: TestContext.Current.CancellationToken);
         Assert.Equal("1 3 4 6", string.Join(' ', run.Committee.Members));
         Assert.All(
             run.Outcome.Decisions[0].VoteCertificate.Signers, signer => Assert.Contains(signer, (int[])[1, 3, 4, 6]));

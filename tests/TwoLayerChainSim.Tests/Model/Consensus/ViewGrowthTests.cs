@@ -57,7 +57,7 @@ public class ViewGrowthTests
             await run.Finished;
             ended = simulator.Now;
         });
-        simulator.Run();
+        simulator.Run(cancellation: TestContext.Current.CancellationToken);
         Assert.Equal((ConsensusStatus.Stalled, "no decision in time"), (run.Outcome.Status, run.Outcome.Reason));
         Assert.Equal(7, (ended - SimTime.Zero).TotalSeconds);
     }

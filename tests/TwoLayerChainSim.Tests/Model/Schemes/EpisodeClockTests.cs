@@ -42,7 +42,7 @@ public class EpisodeClockTests
         simulator.After(Seconds(3), () => clock.Finish(Stage.Upload));
         simulator.After(Seconds(7), clock.Restart);
         simulator.After(Seconds(9), () => clock.Finish(Stage.Train));
-        simulator.Run();
+        simulator.Run(cancellation: TestContext.Current.CancellationToken);
         var parts = clock.Parts();
         Assert.Equal(Seconds(7), parts.Restarts);
         Assert.Equal(Seconds(2), parts.Train);

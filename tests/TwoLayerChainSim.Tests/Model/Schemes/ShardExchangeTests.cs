@@ -32,7 +32,7 @@ public class ShardExchangeTests
         var (exchange, shards) = Exchange(world);
         GlobalModel[] models = [GlobalModel.Of(2, [1, 2]), GlobalModel.Of(2, [3, 6])];
         var ends = Synchronise(world, exchange, shards, models, episode: 2);
-        world.Simulator.Run();
+        world.Simulator.Run(cancellation: TestContext.Current.CancellationToken);
         Assert.All(ends, end => Assert.Equal([2, 4], end.Model!.Parameters!));
     }
 
@@ -43,7 +43,7 @@ public class ShardExchangeTests
         var (exchange, shards) = Exchange(world);
         var ends = Synchronise(
             world, exchange, shards, [GlobalModel.Of(2, [1]), GlobalModel.Of(2, [3])], episode: 2, secondLate: 10);
-        world.Simulator.Run();
+        world.Simulator.Run(cancellation: TestContext.Current.CancellationToken);
 
         // The late shard starts at 10 s; its model needs 2 t and its transfer over 1 Gbit/s, storing 1 t.
         var transfer = ChainOptions.ModelBits(shards[0].Learning.ParameterCount) / 1e9;
@@ -57,7 +57,7 @@ public class ShardExchangeTests
         var (exchange, shards) = Exchange(world);
         GlobalModel[] models = [GlobalModel.Of(1, [1]), GlobalModel.Of(1, [3])];
         var ends = Synchronise(world, exchange, shards, models, episode: 3);
-        world.Simulator.Run();
+        world.Simulator.Run(cancellation: TestContext.Current.CancellationToken);
         Assert.Equal(models, ends.Select(end => end.Model));
         Assert.All(ends, end => Assert.Equal(SimTime.Zero, end.At));
     }

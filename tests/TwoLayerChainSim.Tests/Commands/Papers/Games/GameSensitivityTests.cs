@@ -130,7 +130,7 @@ public class GameSensitivityTests
     [Fact]
     public void The_cases_cover_every_key_and_every_choice()
     {
-        var changed = Changes.Select(row => $"{row[0]} {row[1]}").ToArray();
+        var changed = Changes.Select(row => $"{row.Data.Item1} {row.Data.Item2}").ToArray();
         var missing =
             from game in GameCatalog.All
             from key in GameCatalog.GetKeys(game).Select(key => (key.Path, Key: key))

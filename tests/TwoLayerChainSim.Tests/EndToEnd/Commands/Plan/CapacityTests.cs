@@ -2,7 +2,6 @@ using System.Text.RegularExpressions;
 using TwoLayerChainSim.Commands.Plan.Advice;
 using TwoLayerChainSim.Studies.Tables;
 using TwoLayerChainSim.Tests.Cli;
-using Xunit.Abstractions;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 

@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using TwoLayerChainSim.Engine;
-using Xunit.Abstractions;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Runtime.CompilerServices;
 using TwoLayerChainSim.Tests.Architecture;
 
 namespace TwoLayerChainSim.Tests.EndToEnd.Programs;
@@ -110,7 +111,7 @@ public class FlowerAppTests
     [AttributeUsage(AttributeTargets.Method)]
     private sealed class FlowerTheoryAttribute : TheoryAttribute
     {
-        public FlowerTheoryAttribute() => Skip =
-            Interpreter is null ? "needs a Python with flwr, e.g. in TLC_PYTHON" : null;
+        public FlowerTheoryAttribute([CallerFilePath] string? file = null, [CallerLineNumber] int line = -1)
+            : base(file, line) => Skip = Interpreter is null ? "needs a Python with flwr, e.g. in TLC_PYTHON" : null;
     }
 }

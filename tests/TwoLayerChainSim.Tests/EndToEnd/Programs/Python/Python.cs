@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
+using System.Runtime.CompilerServices;
 using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.EndToEnd.Programs;
@@ -69,12 +70,16 @@ internal static class Python
 [AttributeUsage(AttributeTargets.Method)]
 internal sealed class PythonFactAttribute : FactAttribute
 {
-    public PythonFactAttribute(string modules = "numpy") => Skip = Python.GetSkipReason(modules);
+    public PythonFactAttribute(
+        string modules = "numpy", [CallerFilePath] string? file = null, [CallerLineNumber] int line = -1)
+        : base(file, line) => Skip = Python.GetSkipReason(modules);
 }
 
 /// <inheritdoc cref="PythonFactAttribute"/>
 [AttributeUsage(AttributeTargets.Method)]
 internal sealed class PythonTheoryAttribute : TheoryAttribute
 {
-    public PythonTheoryAttribute(string modules = "numpy") => Skip = Python.GetSkipReason(modules);
+    public PythonTheoryAttribute(
+        string modules = "numpy", [CallerFilePath] string? file = null, [CallerLineNumber] int line = -1)
+        : base(file, line) => Skip = Python.GetSkipReason(modules);
 }

@@ -115,7 +115,7 @@ public class SubmissionValidatorTests
             await inbox.Closed;
             closedAt = simulator.Now;
         });
-        simulator.Run();
+        simulator.Run(cancellation: TestContext.Current.CancellationToken);
         Assert.Equal(5, closedAt.TotalSeconds);
         Assert.Equal(SimDuration.FromSeconds(5), inbox.VerificationTime);
         Assert.Equal((2, 3), (validator.Valid.Length, validator.Count(SubmissionVerdict.BadSignature)));
@@ -136,7 +136,7 @@ public class SubmissionValidatorTests
             (closedAt, missing) = (simulator.Now, inbox.Missing);
             await inbox.Receive(Signed(1));
         });
-        simulator.Run();
+        simulator.Run(cancellation: TestContext.Current.CancellationToken);
         Assert.Equal((10, 1), (closedAt.TotalSeconds, missing));
         Assert.Equal((1, 1), (validator.Valid.Length, validator.Count(SubmissionVerdict.Late)));
     }

@@ -125,7 +125,7 @@ public class LoadLawTests
         network.Send(0, 1, 1_000_000, log, 0);
         network.Send(0, 2, 1_000_000, log, 1);
         network.Send(0, 2, 4_000, log, 2);
-        simulator.Run();
+        simulator.Run(cancellation: TestContext.Current.CancellationToken);
         Assert.Equal([(2, 0.004), (0, 1), (1, 2)], arrivals);
         Assert.Equal(2, network.SendingTimes().Max().TotalSeconds);
     }

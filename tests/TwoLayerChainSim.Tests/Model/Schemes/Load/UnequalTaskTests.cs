@@ -125,7 +125,7 @@ public class UnequalTaskTests
 
         Submit(task: 1, atSeconds: 0, bits: 80_000_000);
         Submit(task: 0, atSeconds: 1, bits: 32_000);
-        world.Simulator.Run();
+        world.Simulator.Run(cancellation: TestContext.Current.CancellationToken);
 
         // The block takes 80 Mbit / 10 Mbit/s, three phases of 50 ms, and 100 ms of storing. One second had passed.
         var wait = episodes[0].Counts.ChainWait!;

@@ -3,7 +3,6 @@ using MathNet.Numerics.LinearAlgebra;
 using TwoLayerChainSim.Model.Ledger;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.Learning;
-using Xunit.Abstractions;
 
 namespace TwoLayerChainSim.Tests.Model.Schemes.Privacy;
 

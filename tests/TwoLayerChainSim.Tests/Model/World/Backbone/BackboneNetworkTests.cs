@@ -17,7 +17,7 @@ public class BackboneNetworkTests
         var probe = new BackboneProbe(BackboneProbe.Line(4, 1e6, BackboneProbe.Fixed(7)));
 
         probe.Network.Send(0, 3, 1000, probe, 1);
-        probe.Simulator.Run();
+        probe.Simulator.Run(cancellation: TestContext.Current.CancellationToken);
 
         Assert.Equal(new SimTime(3 * 1_000_007), probe.TimeOf(1));
     }
@@ -34,7 +34,7 @@ public class BackboneNetworkTests
             probe.Network.Send(0, 3, 8000 / packets, probe, i);
         }
 
-        probe.Simulator.Run();
+        probe.Simulator.Run(cancellation: TestContext.Current.CancellationToken);
 
         Assert.Equal(new SimTime((packets + 2) * (8_000_000L / packets)), probe.Delivered[^1].At);
     }
@@ -49,7 +49,7 @@ public class BackboneNetworkTests
             probe.Network.Send(0, 1, 1000, probe, i);
         }
 
-        probe.Simulator.Run();
+        probe.Simulator.Run(cancellation: TestContext.Current.CancellationToken);
 
         Assert.Equal(
             Enumerable.Range(1, 10).Select(i => 1_000_000_000 + (i * 1_000_000L)),
@@ -63,7 +63,7 @@ public class BackboneNetworkTests
 
         probe.Network.Send(0, 1, 1000, probe, 1);
         probe.Network.Send(1, 0, 1000, probe, 2);
-        probe.Simulator.Run();
+        probe.Simulator.Run(cancellation: TestContext.Current.CancellationToken);
 
         Assert.Equal(probe.TimeOf(1), probe.TimeOf(2));
     }
@@ -89,7 +89,7 @@ public class BackboneNetworkTests
 
         probe.Network.Send(1, 1, 1000, probe, 1);
         Assert.Empty(probe.Delivered);
-        probe.Simulator.Run();
+        probe.Simulator.Run(cancellation: TestContext.Current.CancellationToken);
 
         Assert.Equal(SimTime.Zero, probe.TimeOf(1));
     }
@@ -118,8 +118,8 @@ public class BackboneNetworkTests
 
         plain.Network.Send(0, 2, 1000, plain, 1);
         mirrored.Network.Send(2, 0, 1000, mirrored, 1);
-        plain.Simulator.Run();
-        mirrored.Simulator.Run();
+        plain.Simulator.Run(cancellation: TestContext.Current.CancellationToken);
+        mirrored.Simulator.Run(cancellation: TestContext.Current.CancellationToken);
 
         Assert.Equal(plain.Delivered, mirrored.Delivered);
     }
@@ -172,7 +172,7 @@ public class BackboneNetworkTests
             probe.Network.Send(0, 1, 1, probe, i);
         }
 
-        probe.Simulator.Run();
+        probe.Simulator.Run(cancellation: TestContext.Current.CancellationToken);
 
         // Losses until 4000 successes of probability 3/4: mean 1333, deviation 42; 4.9 deviations are 207.
         Assert.InRange(probe.Delivered.Sum(entry => (int)entry.At.TotalSeconds), 1333 - 207, 1333 + 207);
@@ -202,7 +202,7 @@ public class BackboneNetworkTests
         network.Send(0, 2, 10_000_000, probe, 1);
         network.Send(0, 2, 10_000_000, probe, 2);
         network.Send(2, 0, 10_000_000, probe, 3);
-        probe.Simulator.Run();
+        probe.Simulator.Run(cancellation: TestContext.Current.CancellationToken);
 
         Assert.Equal(
             [first, second, first], ((long[])[1, 2, 3]).Select(id => Math.Round(probe.TimeOf(id).TotalSeconds, 9)));

@@ -26,7 +26,7 @@ public class D2dNetworkTests : IReceiver, IEventHandler
         var network = Network(D2dScene.At((0, 0), (20, 0), (50, 0), (200, 0)), AtOnce);
 
         network.Broadcast(0, Size, this, 0);
-        _simulator.Run();
+        _simulator.Run(cancellation: TestContext.Current.CancellationToken);
 
         Assert.Equal([1, 2], _received.Select(entry => entry.Receiver).Order());
         Assert.All(_received, entry => AssertTime(SecondsTo50Metres, entry.At));
@@ -56,7 +56,7 @@ public class D2dNetworkTests : IReceiver, IEventHandler
         var network = Network(D2dScene.At((0, 0), (50, 0), (0, 50), (-50, 0)), new());
 
         network.Broadcast(0, Size, this, 0);
-        _simulator.Run();
+        _simulator.Run(cancellation: TestContext.Current.CancellationToken);
 
         Assert.Equal(3, _received.Select(entry => entry.At).Distinct().Count());
         Assert.All(
@@ -70,7 +70,7 @@ public class D2dNetworkTests : IReceiver, IEventHandler
 
         network.Broadcast(0, Size, this, 0);
         network.Broadcast(1, Size, this, 0);
-        _simulator.Run();
+        _simulator.Run(cancellation: TestContext.Current.CancellationToken);
 
         AssertTime(SecondsTo50Metres, _received[0].At);
         AssertTime(2 * SecondsTo50Metres, _received[1].At);
@@ -82,7 +82,7 @@ public class D2dNetworkTests : IReceiver, IEventHandler
         var network = Network(D2dScene.At((0, 0), (20, 0), (50, 0)), AtOnce);
 
         network.Send(0, 1, Size, this, 0);
-        _simulator.Run();
+        _simulator.Run(cancellation: TestContext.Current.CancellationToken);
 
         Assert.Equal(1, _received.Single().Receiver);
         AssertTime(0.05111855850789796, _received.Single().At);
@@ -109,7 +109,7 @@ public class D2dNetworkTests : IReceiver, IEventHandler
 
         cellular.Upload(0, 100_000_000, this, 7);
         network.Broadcast(0, Size, this, 0);
-        _simulator.Run();
+        _simulator.Run(cancellation: TestContext.Current.CancellationToken);
 
         var expected = SecondsTo50Metres + ((100_000_000 - (SecondsTo50Metres * during)) / after);
         AssertTime(expected, _received.Single(entry => entry.Receiver == 7).At);
@@ -126,10 +126,10 @@ public class D2dNetworkTests : IReceiver, IEventHandler
             network.Broadcast(device, 1000 * (device + 1), this, 0);
         }
 
-        _simulator.Run();
+        _simulator.Run(cancellation: TestContext.Current.CancellationToken);
         var start = _simulator.Now;
         cellular.Upload(0, Size, this, 77);
-        _simulator.Run();
+        _simulator.Run(cancellation: TestContext.Current.CancellationToken);
 
         var link = cellular.UplinkPath(0).Links[0];
         var end = _received.Single(entry => entry.Receiver == 77).At - start;

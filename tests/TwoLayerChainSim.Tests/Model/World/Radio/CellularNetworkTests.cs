@@ -22,7 +22,7 @@ public class CellularNetworkTests : IReceiver, IEventHandler
         var network = new CellularNetwork(_simulator, DevicesAt(500), options, new RandomStreams(1, 0));
 
         network.Upload(0, Size, this, 0);
-        _simulator.Run();
+        _simulator.Run(cancellation: TestContext.Current.CancellationToken);
 
         AssertTime(0.15973971728213354, _received.Single().At);
     }
@@ -34,7 +34,7 @@ public class CellularNetworkTests : IReceiver, IEventHandler
         var network = new CellularNetwork(_simulator, DevicesAt(500), options, new RandomStreams(1, 0));
 
         network.Download(0, Size, this, 0);
-        _simulator.Run();
+        _simulator.Run(cancellation: TestContext.Current.CancellationToken);
 
         AssertTime(0.011536121989885018, _received.Single().At);
     }
@@ -48,7 +48,7 @@ public class CellularNetworkTests : IReceiver, IEventHandler
 
         network.Upload(0, Size, this, 0);
         network.Upload(1, Size, this, 1);
-        _simulator.Run();
+        _simulator.Run(cancellation: TestContext.Current.CancellationToken);
 
         AssertTime(0.08121758849456884, _received[0].At);
         AssertTime(0.15973971728213354, _received[1].At);
@@ -61,7 +61,7 @@ public class CellularNetworkTests : IReceiver, IEventHandler
         var network = new CellularNetwork(_simulator, DevicesAt(200, 500, 100), options, new RandomStreams(1, 0));
 
         network.Distribute(0, [0, 1, 2], Size, this, 0);
-        _simulator.Run();
+        _simulator.Run(cancellation: TestContext.Current.CancellationToken);
 
         Assert.Equal([0, 1, 2], _received.Select(entry => entry.Receiver));
         Assert.All(_received, entry => AssertTime(0.011536121989885018, entry.At));
@@ -79,7 +79,7 @@ public class CellularNetworkTests : IReceiver, IEventHandler
         var network = new CellularNetwork(_simulator, DevicesAt(200, 500), options, new RandomStreams(1, 0));
 
         network.Distribute(0, [0, 1], Size, this, 0);
-        _simulator.Run();
+        _simulator.Run(cancellation: TestContext.Current.CancellationToken);
 
         AssertTime(0.006775652852618217, _received[0].At);
         AssertTime(0.006775652852618217 + 0.011536121989885018, _received[1].At);

@@ -113,7 +113,8 @@ public class RadioChannelFadingTests
         var probe = new ChannelProbe(Options with { Fading = FadingMode.None });
         probe.StartAt(default, 0, ChannelProbe.Path(snr: 1e-15), 1_000_000, 0);
 
-        Assert.Throws<InvariantException>(() => probe.Simulator.Run());
+        Assert.Throws<InvariantException>(
+            () => probe.Simulator.Run(cancellation: TestContext.Current.CancellationToken));
     }
 
     /// <summary>Times of transfers over links 0, 1, ..., each alone on a channel of its own.</summary>

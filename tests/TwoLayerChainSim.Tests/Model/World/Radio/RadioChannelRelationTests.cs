@@ -26,8 +26,8 @@ public class RadioChannelRelationTests
         probes[0].StartAt(default, 0, ChannelProbe.Path(snr: 100, 1e6), 999_999, 1);
         probes[1].StartAt(default, 0, ChannelProbe.Path(snr: 100, 2e6), 999_999, 1);
 
-        probes[0].Simulator.Run();
-        probes[1].Simulator.Run();
+        probes[0].Simulator.Run(cancellation: TestContext.Current.CancellationToken);
+        probes[1].Simulator.Run(cancellation: TestContext.Current.CancellationToken);
 
         Assert.InRange(probes[0].TimeOf(1).Nanoseconds - (2 * probes[1].TimeOf(1).Nanoseconds), -1, 1);
     }
@@ -61,7 +61,7 @@ public class RadioChannelRelationTests
         foreach (var probe in new[] { fresh, used })
         {
             probe.StartAt(new(3_000_000_000), 0, ChannelProbe.Path(snr: 10, key: 3), 1_000_000, 1);
-            probe.Simulator.Run();
+            probe.Simulator.Run(cancellation: TestContext.Current.CancellationToken);
         }
 
         Assert.Equal(fresh.TimeOf(1), used.TimeOf(1));
@@ -78,7 +78,7 @@ public class RadioChannelRelationTests
         }
 
         probe.StartAt(SimDuration.FromSeconds(1e6), 0, ChannelProbe.Path(30), 1, 50);
-        probe.Simulator.Run();
+        probe.Simulator.Run(cancellation: TestContext.Current.CancellationToken);
 
         var busySeconds = probe.Ended[49].At.TotalSeconds;
         Assert.InRange(busySeconds, 30, 120);
@@ -110,7 +110,7 @@ public class RadioChannelRelationTests
             ends.Add(probe.Simulator.Now);
         });
 
-        probe.Simulator.Run();
+        probe.Simulator.Run(cancellation: TestContext.Current.CancellationToken);
 
         Assert.Equal([new(1_000_000_000), new SimTime(1_500_000_000)], ends);
     }

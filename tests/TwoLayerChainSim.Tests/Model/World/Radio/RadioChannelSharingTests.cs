@@ -18,7 +18,7 @@ public class RadioChannelSharingTests
         var probe = new ChannelProbe(Constant);
 
         probe.StartAt(new(5), 0, ChannelProbe.Path(snr: 7), sizeBits: 3_000_000, token: 1);
-        probe.Simulator.Run();
+        probe.Simulator.Run(cancellation: TestContext.Current.CancellationToken);
 
         // 1 MHz · log2(8) = 3 Mbit/s
         Assert.Equal(new SimTime(1_000_000_005), probe.TimeOf(1));
@@ -32,7 +32,7 @@ public class RadioChannelSharingTests
         probe.StartAt(default, 0, ChannelProbe.Path(snr: 3), 1_000_000, 1);
         probe.StartAt(default, 1, ChannelProbe.Path(snr: 3), 2_000_000, 2);
 
-        probe.Simulator.Run();
+        probe.Simulator.Run(cancellation: TestContext.Current.CancellationToken);
 
         var first = 1 / (0.5 * Math.Log2(7));
         Assert.Equal(SimDuration.FromSeconds(first).Nanoseconds, probe.TimeOf(1).Nanoseconds);
@@ -48,7 +48,7 @@ public class RadioChannelSharingTests
             probe.StartAt(default, 0, ChannelProbe.Path(snr: 1), 1_000_000, token);
         }
 
-        probe.Simulator.Run();
+        probe.Simulator.Run(cancellation: TestContext.Current.CancellationToken);
 
         Assert.Equal([(3, new SimTime(1_000_000_000)), (1, new(2_000_000_000)), (2, new(3_000_000_000))], probe.Ended);
     }
@@ -62,7 +62,7 @@ public class RadioChannelSharingTests
         probe.StartAt(default, int.MaxValue - 1, ChannelProbe.Path(snr: 1), 1_000_000, 1);
         var before = GC.GetAllocatedBytesForCurrentThread();
 
-        probe.Simulator.Run();
+        probe.Simulator.Run(cancellation: TestContext.Current.CancellationToken);
 
         Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, 20_000);
         Assert.Equal(1, probe.Airtime[int.MaxValue - 1].TotalSeconds);
@@ -76,7 +76,7 @@ public class RadioChannelSharingTests
         probe.StartAt(default, 3, ChannelProbe.Path(snr: 3), 1_000_000, 2);
         probe.StartAt(new(5), 7, ChannelProbe.Path(snr: 1), 1_000_000, 3);
 
-        probe.Simulator.Run();
+        probe.Simulator.Run(cancellation: TestContext.Current.CancellationToken);
 
         Assert.Equal([(1, new SimTime(1_000_000_000)), (2, new(1_500_000_000)), (3, new(2_500_000_000))], probe.Ended);
         Assert.Equal(2, probe.Airtime[7].TotalSeconds);
@@ -92,7 +92,7 @@ public class RadioChannelSharingTests
             probe.StartAt(new(sender), sender, ChannelProbe.Path(snr: 1), 1_000_000, sender);
         }
 
-        probe.Simulator.Run();
+        probe.Simulator.Run(cancellation: TestContext.Current.CancellationToken);
 
         Assert.Equal(
             Enumerable.Range(0, 50).Select(i => (long)i + 1_000_000_000), probe.Ended.Select(e => e.At.Nanoseconds));
@@ -105,7 +105,7 @@ public class RadioChannelSharingTests
         var path = new RadioPath([new(1, 15e6), new(2, 1e6), new(3, 7e6)]);
 
         probe.StartAt(default, 0, path, 2_000_000, 1);
-        probe.Simulator.Run();
+        probe.Simulator.Run(cancellation: TestContext.Current.CancellationToken);
 
         Assert.Equal(new SimTime(2_000_000_000), probe.TimeOf(1));
     }
@@ -176,7 +176,7 @@ public class RadioChannelSharingTests
         probe.Simulator.After(new(250_000_000), () => probe.Channel.Lend(0.5));
         probe.Simulator.After(new(500_000_000), () => probe.Channel.Lend(-0.5));
 
-        probe.Simulator.Run();
+        probe.Simulator.Run(cancellation: TestContext.Current.CancellationToken);
 
         var seconds = 0.5 + ((2 - 0.5 - (0.25 * 0.5 * Math.Log2(7))) / 2);
         Assert.InRange(probe.TimeOf(1).Nanoseconds, (seconds * 1e9) - 2, (seconds * 1e9) + 2);

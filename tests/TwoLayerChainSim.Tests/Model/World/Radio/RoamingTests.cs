@@ -32,7 +32,7 @@ public class RoamingTests : IReceiver, IEventHandler
 
         var network = Create(fading);
         network.Upload(0, (long)Enumerable.Range(0, 900).Sum(metres => Rate(metres) / 20), this, 0);
-        _simulator.Run();
+        _simulator.Run(cancellation: TestContext.Current.CancellationToken);
 
         Assert.InRange(_seconds[0], 44, 46);
         Assert.Equal(1, network.Handovers(0));
@@ -44,7 +44,7 @@ public class RoamingTests : IReceiver, IEventHandler
     {
         var network = Create(FadingMode.None);
         network.Distribute(0, [0, 1], 10_000_000_000, this, 0);
-        _simulator.Run();
+        _simulator.Run(cancellation: TestContext.Current.CancellationToken);
 
         Assert.InRange(_seconds[1], 27, _seconds[0] - 3);
         Assert.InRange(_seconds[0], 40, 50);
@@ -88,7 +88,7 @@ public class RoamingTests : IReceiver, IEventHandler
         var bits = (long)Enumerable.Range(2, 10).Sum(second => Rate(20 * second));
 
         _simulator.After(SimDuration.FromSeconds(2), () => network.Broadcast(0, bits, this, 0));
-        _simulator.Run();
+        _simulator.Run(cancellation: TestContext.Current.CancellationToken);
 
         Assert.Equal(10, network.Airtime(0).TotalSeconds, tolerance: 0.01);
         Assert.Equal([1], _seconds.Keys);
@@ -102,7 +102,7 @@ public class RoamingTests : IReceiver, IEventHandler
         network.Distribute(0, [0, 1], 100_000_000_000, this, 0);
         _simulator.After(
             SimDuration.FromSeconds(40), () => unsent = network.AbortDistribution(0, new HashSet<IReceiver> { this }));
-        _simulator.Run();
+        _simulator.Run(cancellation: TestContext.Current.CancellationToken);
 
         Assert.Empty(_seconds);
         Assert.InRange(100e9 + network.Roaming!.CountCopiedBits([0, 1]) - unsent, 10e9, 20e9);

@@ -68,7 +68,7 @@ public class SlowRadioTests
             probe.StartAt(new(sender), sender, path, 100_000_000 + (5_000_000 * sender), sender);
         }
 
-        probe.Simulator.Run();
+        probe.Simulator.Run(cancellation: TestContext.Current.CancellationToken);
 
         Assert.True(probe.Ended[0].At.TotalSeconds > 3_600);
         Assert.InRange(probe.Simulator.ExecutedEvents, 0, 9 * 450);
@@ -80,7 +80,8 @@ public class SlowRadioTests
         var probe = new ChannelProbe(Options);
         probe.StartAt(default, 0, ChannelProbe.Path(snr: 1e-15), 1_000_000, 0);
 
-        Assert.Throws<InvariantException>(() => probe.Simulator.Run());
+        Assert.Throws<InvariantException>(
+            () => probe.Simulator.Run(cancellation: TestContext.Current.CancellationToken));
     }
 
     private static double Seconds(RadioPath path)

@@ -16,7 +16,7 @@ public class WirelessReferenceTests
         .Parse(File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "Data", "wireless.json")))
         .EnumerateArray()];
 
-    public static IEnumerable<object[]> Links => new TheoryData<string, PathLoss, double, bool>
+    public static IEnumerable<ITheoryDataRow> Links => new TheoryData<string, PathLoss, double, bool>
     {
         { "BS->UE macro 200m", PathLoss.MacroCell, 200, true },
         { "UE->BS macro 200m", PathLoss.MacroCell, 200, true },

@@ -44,7 +44,7 @@ public sealed class MisreadFilesTests : IDisposable
     [InlineData("<network xmlns=\"http://sndlib.zib.de/network\"/>", "TopoHub")]
     [InlineData("?SNDlib native format; type: network; version: 1.0\nNODES (", "TopoHub")]
     public void A_refused_network_names_its_cause(string text, string expected) =>
-        Assert.Contains(expected, Record.Exception(() => ReadLinks(text)).Message);
+        Assert.Contains(expected, Record.Exception(() => ReadLinks(text))?.Message);
 
     [Theory]
     [InlineData("from to rate_mbps delay_ms\nP Q 8 3\nQ R 5", ":3: assumed that the last cells are missing")]
@@ -249,7 +249,7 @@ public sealed class MisreadFilesTests : IDisposable
     [InlineData("n/a,Mbits/sec\n5,Mbits/sec", ":1: bandwidth is 'n/a'")]
     [InlineData("time,rate,unit\n0,n/a,Mbps\n1,5,Mbps", ":2: rate is 'n/a'")]
     public void A_missing_first_rate_is_named(string text, string expected) =>
-        Assert.Contains(expected, Record.Exception(() => DeviceTraceTable.ReadFile(Write("log", text))).Message);
+        Assert.Contains(expected, Record.Exception(() => DeviceTraceTable.ReadFile(Write("log", text)))?.Message);
 
     [Fact]
     public void Speed_tests_without_ids_are_one_device_each()
