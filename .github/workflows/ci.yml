@@ -30,13 +30,16 @@ jobs:
         run: |
           apt-get update -qq
           DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends \
-            ca-certificates curl git libicu72 procps
+            ca-certificates curl git libatomic1 libicu72 procps
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
       - uses: actions/setup-dotnet@v5
         with:
           global-json-file: global.json
+      - uses: actions/setup-node@v5
+        with:
+          node-version-file: .ci/package.json
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none

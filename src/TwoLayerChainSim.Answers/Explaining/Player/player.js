@@ -230,7 +230,7 @@ function listViews() {
  */
 function createChoice({ data, box }, index) {
   const choice = createButton(data.label, () => {
-    setShown(box.hidden);
+    setShown(Boolean(box.hidden));
     chosen = undefined;
     show(now);
   });
