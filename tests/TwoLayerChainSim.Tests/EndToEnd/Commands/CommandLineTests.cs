@@ -72,7 +72,7 @@ public class CommandLineTests
     [InlineData("Must be one of: 'table' 'json' 'csv'", "list", "--format", "yaml")]
     [InlineData("allowed: a whole number from 1 to 1024", "run", "--threads", "1,5")]
     [InlineData("write --set key=value", "run", "--set", "seed")]
-    [InlineData("Required argument missing", "collect")]
+    [InlineData("Required argument 'folders' missing", "collect")]
     [InlineData("validate needs a scenario file, or a table", "validate")]
     [InlineData("give one of them", "run", "--resume", "--force", "--output", "results")]
     [InlineData("--resume needs --output DIR", "run", "--resume")]

@@ -98,7 +98,7 @@ public class TourTests(TourTests.Tour tour, TinyStudy scratch, Chromium chromium
         Assert.Equal((8, 2), (rows.Count(), headlines.Count()));
         Assert.All(rows.Concat(headlines).Concat(phrases), text => Assert.Contains(text, printed));
         Assert.Equal(
-            "10 2022 30 0.86 50 3 3 12 8 4 12",
+            "11 2022 30 0.86 50 3 3 12 8 4 12",
             string.Join(' ', Regex.Matches(prose, @"(?<=\s)\d+(\.\d+)?").Select(number => number.Value)));
         Assert.InRange(Flatten(prose).Split(' ').Length, 1, 1000);
         Assert.InRange(Flatten(Readme).Split(' ').Length, 1, 1050);
