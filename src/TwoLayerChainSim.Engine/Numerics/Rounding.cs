@@ -21,4 +21,8 @@ internal static class Rounding
     /// <param name="product">At least 0.</param>
     public static int Nearest(double product) =>
         (int)Math.Round(product * (1 + Tolerance), MidpointRounding.AwayFromZero);
+
+    /// <summary>Converts a number as it was typed. A cast keeps the binary error, by which 0.3 is less.</summary>
+    public static decimal ToDecimal(double number) => decimal.Parse(
+        number.ToString("G15", CultureInfo.InvariantCulture), NumberStyles.Float, CultureInfo.InvariantCulture);
 }

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Engine.Numerics;
 using TwoLayerChainSim.Model.Incentives.Contracts;
 using TwoLayerChainSim.Model.Incentives.Payments;
 
@@ -14,7 +15,7 @@ internal sealed class BudgetPool(IIncentive pricing, IncentiveContext context, b
 
     /// <summary>All amounts are in micro-tokens, so that the sums are exact.</summary>
     private readonly double _budget = context.Budget is { } tokens
-        ? (double)Math.Floor((decimal)tokens * Tokens.MicroPerToken)
+        ? (double)Math.Floor(Rounding.ToDecimal(tokens) * Tokens.MicroPerToken)
         : double.PositiveInfinity;
 
     private readonly double _blockReward =

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Engine.Numerics;
 using TwoLayerChainSim.Engine.Settings;
 
 namespace TwoLayerChainSim.Scenarios.Keys;
@@ -96,7 +97,7 @@ internal sealed class Dimension
         return (
             from unit in Units
             where symbol is null || unit.Symbol == symbol
-            let amount = (decimal)value / (decimal)unit.ToSi("1", defaultTimeUnitSeconds)
+            let amount = Rounding.ToDecimal(value) / Rounding.ToDecimal(unit.ToSi("1", defaultTimeUnitSeconds))
             let text = FormattableString.Invariant($"{amount:0.############} {unit.Symbol}")
             orderby text.Length
             select text).First();

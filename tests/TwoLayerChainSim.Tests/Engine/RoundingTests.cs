@@ -23,4 +23,11 @@ public class RoundingTests
     [Fact]
     public void A_tiny_share_is_rounded_up_to_one() =>
         Assert.Equal((0, 0, 1), (Rounding.Down(1e-15), Rounding.Nearest(1e-15), Rounding.Up(1e-15)));
+
+    [Theory]
+    [InlineData(0.3, "0.3")]
+    [InlineData(228 * 0.01, "2.28")]
+    [InlineData(1e-6, "0.000001")]
+    public void A_decimal_has_no_binary_error(double number, string expected) =>
+        Assert.Equal(expected, FormattableString.Invariant($"{Rounding.ToDecimal(number)}"));
 }

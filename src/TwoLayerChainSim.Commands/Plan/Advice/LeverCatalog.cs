@@ -119,7 +119,7 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLi
         var numbers =
             from exponent in Enumerable.Range(-6, 20)
             from digits in RoundDigits
-            let number = (double)(digits * (decimal)Math.Pow(10, exponent))
+            let number = (double)(digits * Rounding.ToDecimal(Math.Pow(10, exponent)))
             where number >= low && number <= high
             select number;
         return start < end ? numbers : numbers.Reverse();

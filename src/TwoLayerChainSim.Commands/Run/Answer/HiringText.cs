@@ -2,6 +2,7 @@ using TwoLayerChainSim.Answers;
 using TwoLayerChainSim.Answers.Findings;
 using TwoLayerChainSim.Answers.Findings.Caveats;
 using TwoLayerChainSim.Answers.Formatting;
+using TwoLayerChainSim.Engine.Numerics;
 using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Incentives.Shapley;
 using TwoLayerChainSim.Model.Incentives.Stackelberg;
@@ -85,8 +86,8 @@ internal sealed class HiringText(PayDecision decision, ObservedPoint point)
     /// <summary>Rounds up to three digits, so that the amount suffices.</summary>
     private static string FormatBudget(double tokens)
     {
-        var step = (decimal)Math.Pow(10, Math.Floor(Math.Log10(tokens)) - 2);
-        return NumberText.FormatShortest((double)(step * Math.Ceiling((decimal)tokens / step)));
+        var step = Rounding.ToDecimal(Math.Pow(10, Math.Floor(Math.Log10(tokens)) - 2));
+        return NumberText.FormatShortest((double)(step * Math.Ceiling(Rounding.ToDecimal(tokens) / step)));
     }
 
     private string CountHired() => decision.Hired == 0 ? "nobody" : Phrases.CountMean(decision.Hired, "device");

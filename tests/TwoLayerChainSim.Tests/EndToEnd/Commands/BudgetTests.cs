@@ -35,6 +35,13 @@ public class BudgetTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.All(budgets, budget => Assert.InRange(sweep.Measure("payment", ("budget", $"{budget}")), 0, budget));
     }
 
+    [Fact]
+    public void An_offered_budget_has_three_digits() => Assert.Matches(
+        @"budget=\d\.\d\d?,\d\.\d\d?,enough",
+        Ask("run --attackers 1 --backhaul 200Mbit/s --compromised 10% --designs undefended --devices 25 --episodes 5 "
+            + "--incentive contract --model-size 40kB --non-iid --replications 1 --set learning.mode=timing-only "
+            + "--sites 5 --validators 1").Text);
+
     /// <summary>At one deadline, the price of a sample grows with the square of a device's samples.</summary>
     [Fact]
     public void Cheapest_first_hires_by_rising_price_per_sample()

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Answers.Figures.Drawing;
 using TwoLayerChainSim.Answers.Formatting;
+using TwoLayerChainSim.Engine.Numerics;
 using TwoLayerChainSim.Studies.Results;
 
 namespace TwoLayerChainSim.Commands.Compare.Answer.Figures;
@@ -61,7 +62,7 @@ internal sealed class AskedFigures(Metric metric, Legend legend)
     private Figure DrawSeries(ResultGrid grid, GridAxis condition, PointResult[] points)
     {
         var scale = condition == ComparisonGrids.Attackers ? 100 : 1;
-        double Locate(PlannedRun run) => (double)(scale * (decimal)condition.Locate!(run));
+        double Locate(PlannedRun run) => (double)(scale * Rounding.ToDecimal(condition.Locate!(run)));
 
         // A variant with a size of its own has the same position in every point.
         Curve[] curves =

@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Engine.Numerics;
+
 namespace TwoLayerChainSim.Commands.Compare.Answer.Figures;
 
 /// <summary>The figure of each design's final accuracy against the listed shares of attackers.</summary>
@@ -17,7 +19,8 @@ internal static class AttackerFigure
         }
 
         var percentages = results.Shares
-            .Select(share => (double)(100 * (decimal)share.Result.Points[0].Settings.World.Attacks.MaliciousFraction));
+            .Select(share => share.Result.Points[0].Settings.World.Attacks.MaliciousFraction)
+            .Select(fraction => (double)(100 * Rounding.ToDecimal(fraction)));
         var curves =
             from share in byShare.Zip(percentages, (figure, percent) => (figure.Curves, Percent: percent))
             from curve in share.Curves
