@@ -22,7 +22,7 @@ internal static class Rounding
     public static int Nearest(double product) =>
         (int)Math.Round(product * (1 + Tolerance), MidpointRounding.AwayFromZero);
 
-    /// <summary>Converts a number as it was typed. A cast keeps the binary error, by which 0.3 is less.</summary>
+    /// <summary>Converts a number with 15 digits, as it was typed. A cast would turn 0.3 into just under 0.3.</summary>
     public static decimal ToDecimal(double number) => decimal.Parse(
         number.ToString("G15", CultureInfo.InvariantCulture), NumberStyles.Float, CultureInfo.InvariantCulture);
 }

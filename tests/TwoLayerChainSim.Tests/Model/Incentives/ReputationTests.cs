@@ -2,14 +2,14 @@ using System.Text.Json;
 using FsCheck;
 using FsCheck.Fluent;
 using TwoLayerChainSim.Model.Incentives;
+using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Model.Incentives;
 
 /// <summary>Subjective logic against independently computed vectors.</summary>
 public class ReputationTests
 {
-    private static readonly JsonElement Reference = JsonElement
-        .Parse(File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "Data", "kang_reputation.json")));
+    private static readonly JsonElement Reference = ReferenceData.Load("kang_reputation.json");
 
     [Fact]
     public void An_opinion_follows_equation_6_and_its_reputation_equation_5()

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using TwoLayerChainSim.Model.World.Wireless;
+using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.Model.World.Wireless;
 
@@ -8,8 +9,7 @@ namespace TwoLayerChainSim.Tests.Model.World.Wireless;
 /// </summary>
 public class UrbanMicroReferenceTests
 {
-    private static readonly JsonElement[] Rows = [.. JsonElement
-        .Parse(File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "Data", "urban_micro.json"))).EnumerateArray()];
+    private static readonly JsonElement[] Rows = [.. ReferenceData.Load("urban_micro.json").EnumerateArray()];
 
     public static TheoryData<string> Ids => [.. Rows.Select(row => row.GetProperty("id").GetString()!)];
 

@@ -12,9 +12,7 @@ public class WirelessReferenceTests
     /// <summary>The reference means 100 m between antennas at heights of 10 and 1.5 m.</summary>
     private static readonly double Ground = Math.Sqrt((100 * 100) - (8.5 * 8.5));
 
-    private static readonly JsonElement[] Rows = [.. JsonElement
-        .Parse(File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "Data", "wireless.json")))
-        .EnumerateArray()];
+    private static readonly JsonElement[] Rows = [.. ReferenceData.Load("wireless.json").EnumerateArray()];
 
     public static IEnumerable<ITheoryDataRow> Links => new TheoryData<string, PathLoss, double, bool>
     {
