@@ -5,8 +5,6 @@ episodes: 8
 network: {mec-nodes: 5, devices-per-mec: 6}
 learning: {program: [python, my_attack.py]}
 attacks:
-  malicious-fraction: 0        # stress finds the number; for run and compare, add --attackers 20%
-  malfunctioning-mec-nodes: 0
   knowledge: task              # the attackers see all honest updates; with cell, only those of their site
 compare:
   designs: [flchain-robust]

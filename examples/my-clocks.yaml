@@ -6,7 +6,9 @@ episodes: 4
 replications: 5
 device-table: always   # for figures/allocation.png
 network: {mec-nodes: 4, devices-per-mec: 20}
-attacks: {malicious-fraction: 0, malfunctioning-mec-nodes: 0}
+learning:
+  parameters: 1663370         # times for the convolutional network of McMahan et al. 2017
+  operations: 12273152
 compare:
   target-accuracy: [0.8]
   variants:

@@ -5,8 +5,7 @@ scheme: flchain
 episodes: 20
 replications: 4
 network: {mec-nodes: 4, devices-per-mec: 10}
-learning: {partition: dirichlet}
-attacks: {malicious-fraction: 0, malfunctioning-mec-nodes: 0}
+learning: {partition: dirichlet, operations: 12273152, parameters: 1663370}
 compare:
   target-accuracy: [0.8]
   variants:

@@ -26,9 +26,12 @@ stress:
   schemes: [two-layer, flchain, blockfl-bft, smart-contract, vanilla-plain]
 
 compare:
+  designs: []
+  defence: same               # every design gets the update check of two-layer
   variants:
     Two-layer hardened:       # any scenario can use it: --variant two-layer-hardened
       scheme: two-layer
+      two-layer.cross-chain: aggregate
       aggregation.cell-rule: median     # the median of each cell's updates, so that a cell still sends one result
       aggregation.rule: median          # the median of the cells' results
     Hierarchical FedAvg: {scheme: vanilla-plain, aggregation.at-edge: true}

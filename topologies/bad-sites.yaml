@@ -12,6 +12,7 @@ network: {mec-nodes: 10, devices-per-mec: 4}
 learning: {model: softmax, learning-rate: 0.3, samples-per-device: 50, validation-samples: 50}
 aggregation: {check: reference}
 attacks:
+  malicious-votes: true
   malicious-mec-nodes: 1
   malicious-fraction: 0.025
   placement: together         # the malicious phones are in the cells of the malicious nodes ...
@@ -26,7 +27,10 @@ compare:
     Two-layer: {scheme: two-layer}
     FLchain: {scheme: flchain}
     Two-layer tuned:
-      {scheme: two-layer, two-layer.lmuc-committee: 3, compression.bits: 8, aggregation: {cell-rule: fedavg, rule: median}}
+      scheme: two-layer
+      two-layer: {cross-chain: aggregate, lmuc-committee: 3}
+      compression.bits: 8
+      aggregation: {cell-rule: fedavg, rule: median}
     FLchain tuned: {scheme: flchain-edge, compression.bits: 8, aggregation: {cell-rule: fedavg, rule: median}}
 
 sweep:

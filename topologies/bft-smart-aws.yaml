@@ -17,10 +17,6 @@ backbone:
   regions: [us-west-2, eu-west-1, sa-east-1, ap-southeast-2]
   rate: 1000 Gbit/s
 
-attacks:
-  malicious-fraction: 0
-  malfunctioning-mec-nodes: 0
-
 learning:
   mode: timing-only
 

@@ -23,10 +23,13 @@ learning:
   model: softmax
 
 attacks:
+  malicious-votes: true       # the attackers also vote for their updates
   malicious-fraction: 0.06    # 3 of the 48 devices flip their labels
   malfunctioning-mec-nodes: 1 # in each episode, drawn anew
 
 compare:
+  designs: []                 # the figures of the paper, in place of a plain comparison
+  defence: same               # every design gets the update check of two-layer
   accuracy-schemes: [two-layer, flchain, vanilla-plain]
   delay-schemes: [two-layer, flchain, vanilla-plain]
   delay-devices: [6]

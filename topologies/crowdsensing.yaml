@@ -15,7 +15,6 @@ network:
 
 attacks:
   malicious-fraction: 0.1
-  malfunctioning-mec-nodes: 0
 
 crowdsensing:
   loss-per-value: 4           # eta xi; the other numbers of the mechanism are those of the paper
@@ -32,6 +31,8 @@ payment-game:
   first-q2: 0.3
 
 compare:
+  designs: []                 # the figures of the paper, in place of a plain comparison
+  defence: same               # every design gets the update check of two-layer
   accuracy-schemes: [crowdsensing, flchain, vanilla-plain]
   delay-schemes: [crowdsensing, flchain, vanilla-plain]
   delay-devices: [2, 5, 10, 20, 40]

@@ -11,9 +11,12 @@ scheme: flchain
 
 attacks:
   malicious-fraction: 0.3
-  malfunctioning-mec-nodes: 0
   target-from: 7
   target-to: 1
+
+network:
+  mec-nodes: 3
+  devices-per-mec: 10
 
 sweep:
   axes:

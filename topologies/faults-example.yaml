@@ -20,9 +20,10 @@ learning:
 
 attacks:
   malicious-fraction: 0.2
-  malfunctioning-mec-nodes: 0
 
 compare:
+  designs: []                 # the figures of the paper, in place of a plain comparison
+  defence: same               # every design gets the update check of two-layer
   accuracy-schemes: [flchain, two-layer]
   delay-schemes: [flchain, two-layer]
   delay-devices: [5]

@@ -22,6 +22,8 @@ attacks:
   malfunctioning-mec-nodes: 1 # in each episode, drawn anew
 
 compare:
+  designs: []                 # the figures of the paper, in place of a plain comparison
+  defence: same               # every design gets the update check of two-layer
   accuracy-schemes: [vanilla-ideal, two-layer, flchain, blockfl-pow, blockfl-bft]
   delay-schemes: [two-layer, flchain, blockfl-pow, blockfl-bft, vanilla-ideal]
   delay-devices: [2, 5, 10, 20, 30, 50]
@@ -33,8 +35,7 @@ compare:
   warm-up: 2                  # the first episodes are not typical: nobody has a reputation yet
   paper-episodes: 10          # one figure of accuracy ...
   stated-delays: true         # ... and one of delay under the paper's conditions ...
-  edge: metro-5g              # ... and everything else with measured links, phones and model,
-  partition: dirichlet        # and with non-IID data
+  partition: dirichlet        # ... and everything else with all delays and non-IID data
   what-if:                    # two of the alternatives with which compare --assumptions finds the lead gone
     updates of 8 bits: {compression.bits: 8}
     10 Gbit/s between sites: {backbone.rate: 10 Gbit/s}
@@ -48,10 +49,17 @@ compare:
     Central robust: {scheme: central-robust}
 
   studies:                    # its columns: the largest city in two networks, and a small attack
-    public 5G: {environment: public-5g, episodes: 3}
-    multicast: {environment: metro-5g, episodes: 3}
+    public 5G:                # with the convolutional network of FedAvg, 6.65 MB
+      environment: public-5g
+      episodes: 3
+      learning: {parameters: 1663370, operations: 12273152}
+    multicast:
+      environment: metro-5g
+      episodes: 3
+      learning: {parameters: 1663370, operations: 12273152}
     one bad site:             # the server's MEC node lets one phone of 49 send -500 times its update
       metric: accuracy
+      environment: metro-5g
       episodes: 10
       network: {mec-nodes: 7, devices-per-mec: 7}
       learning: {model: softmax, learning-rate: 0.3, samples-per-device: 50, validation-samples: 10}
@@ -62,4 +70,5 @@ compare:
         label-attack: none
         update-attack: sign-reversal
         update-strength: 500
+        malicious-votes: true
         malfunctioning-mec-nodes: 0

@@ -4,11 +4,16 @@ name: flchain-to-two-layer
 description: Which of two-layer's choices make it faster than FLchain in a large city, and what do the others cost?
 environment: metro-5g
 learning:
+  parameters: 1663370         # times for the convolutional network of McMahan et al. 2017
+  operations: 12273152
   mode: timing-only
 attacks:
   malicious-fraction: 0.3
-  malfunctioning-mec-nodes: 0
+two-layer:
+  cross-chain: aggregate      # each site sends one mean, as in two-layer-averaged
 compare:
+  designs: []                 # the figures of the paper, in place of a plain comparison
+  defence: same               # every design gets the update check of two-layer
   city-sites: [100]
   delay-devices: [20]
   delay-replications: 3

@@ -13,15 +13,15 @@ network:
   mec-nodes: 4
   devices-per-mec: 10
 
-attacks:
-  malicious-fraction: 0
-  malfunctioning-mec-nodes: 0
-
 # Each site is a shard of its own.
 gmuc:
   shards: 4                 # equal to network.mec-nodes, and at most 100
   shard-mec-nodes: 1
   strategy: cooperation
+
+learning:
+  parameters: 25557032        # times for ResNet-50 on images of 224 x 224 pixels
+  operations: 4089000000
 
 sweep:
   axes:

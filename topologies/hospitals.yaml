@@ -14,15 +14,14 @@ backbone:
   rate: 1 Gbit/s              # each hospital's line
 
 learning:
+  parameters: 25557032        # times for ResNet-50 on images of 224 x 224 pixels
+  operations: 4089000000
   mode: timing-only
   samples-per-device: 5000
   local-epochs: 1
 
-attacks:
-  malicious-fraction: 0
-  malfunctioning-mec-nodes: 0
-
 compare:
+  designs: []                 # the figures of the paper, in place of a plain comparison
   delay-devices: [1]          # as network.devices-per-mec
   delay-episodes: 8           # each validator leads once
   delay-replications: 10

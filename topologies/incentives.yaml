@@ -16,6 +16,8 @@ network:
   devices-per-mec: 10
 
 learning:
+  parameters: 1663370         # times for the convolutional network of McMahan et al. 2017
+  operations: 12273152
   partition: quantity-skew      # devices have unequal numbers of samples
 
 devices:
@@ -27,4 +29,3 @@ contract:
 
 attacks:
   malicious-fraction: 0.2
-  malfunctioning-mec-nodes: 0

@@ -13,11 +13,9 @@ network:
   devices-per-mec: 5
 
 learning:
+  parameters: 1663370         # times for the convolutional network of McMahan et al. 2017
+  operations: 12273152
   partition: dirichlet        # each device has more of some classes
-
-attacks:
-  malicious-fraction: 0
-  malfunctioning-mec-nodes: 0
 
 privacy:
   probe: true

@@ -10,6 +10,13 @@ map:
   x: backbone.rate=20 Mbit/s,100 Mbit/s,500 Mbit/s,1 Gbit/s,10 Gbit/s
   y: network.devices-per-mec=5,10,20,40
 
+learning:
+  parameters: 1663370         # times for the convolutional network of McMahan et al. 2017
+  operations: 12273152
+
+two-layer:
+  cross-chain: aggregate      # each site sends one mean, as in two-layer-averaged
+
 compare:
   variants:
     Two-layer:                # certified uplink, and D2D at the rate of Wi-Fi Direct
@@ -24,7 +31,3 @@ network:
 
 gmuc:
   shard-mec-nodes: 4
-
-attacks:                      # recovery from attacks would hide the costs of the designs themselves
-  malicious-fraction: 0
-  malfunctioning-mec-nodes: 0

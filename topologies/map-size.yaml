@@ -22,6 +22,5 @@ learning:
   samples-per-device: 100
   train-samples: 100000
 
-attacks:                      # their recovery would hide the costs of the designs themselves
-  malicious-fraction: 0
-  malfunctioning-mec-nodes: 0
+two-layer:
+  cross-chain: aggregate      # each site sends one mean, as in two-layer-averaged

@@ -17,14 +17,11 @@ radio:
   contention: fifo            # one after the other: shares of a thousand would change a thousand times
 
 two-layer:
+  cross-chain: aggregate      # each site sends one mean, as in two-layer-averaged
   selected-devices: 10        # of each cell, by reputation
 
 consensus:
   processing: 0 t             # votes of a thousand MEC nodes are sampled in rounds instead of one by one
-
-attacks:
-  malicious-fraction: 0
-  malfunctioning-mec-nodes: 0
 
 learning:
   mode: timing-only

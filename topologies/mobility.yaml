@@ -24,8 +24,7 @@ learning:
   test-samples: 1000
 
 attacks:
-  malfunctioning-mec-nodes: 0
-  malicious-votes: false      # they poison their data only: stalled committees would hide what speed costs
+  malicious-fraction: 0.3
 
 movement:
   model: random-waypoint

@@ -9,8 +9,16 @@ replications: 4
 learning:
   validation-samples: 10      # clean samples per site for the update check; 50 would train a good model by themselves
 
+network:
+  mec-nodes: 3
+  devices-per-mec: 10
+
+attacks:
+  malicious-fraction: 0.3
+  malfunctioning-mec-nodes: 1
+
 compare:
-  defence: own
+  designs: []                 # the figures of the paper, in place of a plain comparison
   accuracy-schemes: [vanilla-ideal, two-layer, flchain, blockfl-bft]
   delay-replications: 0       # the studies below replace the built-in curves of delay
   warm-up: 2                  # in the city, nobody has a reputation at first
@@ -29,6 +37,7 @@ compare:
       episodes: 3
       replications: 5
       network: {mec-nodes: 100, devices-per-mec: 20}
+      learning: {parameters: 1663370, operations: 12273152}
       attacks: {malfunctioning-mec-nodes: 0}
       compare: {defence: same}
     multicast:
@@ -36,6 +45,7 @@ compare:
       episodes: 3
       replications: 2
       network: {mec-nodes: 100, devices-per-mec: 20}
+      learning: {parameters: 1663370, operations: 12273152}
       attacks: {malfunctioning-mec-nodes: 0}
       compare: {defence: same}
     a compromised site:       # that of the server; it lets one phone of 49 send -500 times its update
@@ -45,7 +55,7 @@ compare:
       network: {mec-nodes: 7, devices-per-mec: 7}
       learning: {model: softmax, learning-rate: 0.3, samples-per-device: 50, partition: dirichlet}
       attacks: {malicious-mec-nodes: 1, malicious-fraction: 0.02, placement: together, malfunctioning-mec-nodes: 0,
-        label-attack: none, update-attack: sign-reversal, update-strength: 500}
+        label-attack: none, update-attack: sign-reversal, update-strength: 500, malicious-votes: true}
       compare: {defence: same}
     another compromised site:
       metric: accuracy
@@ -54,7 +64,7 @@ compare:
       network: {mec-nodes: 7, devices-per-mec: 7}
       learning: {model: softmax, learning-rate: 0.3, samples-per-device: 50, partition: dirichlet}
       attacks: {malicious-mec-nodes: 1, malicious-fraction: 0.02, placement: spare-server, malfunctioning-mec-nodes: 0,
-        label-attack: none, update-attack: sign-reversal, update-strength: 500}
+        label-attack: none, update-attack: sign-reversal, update-strength: 500, malicious-votes: true}
       compare: {defence: same}
 
     Fig. 5b:                  # only the delays that the paper states; a task uses 3 of 12 sites
@@ -63,7 +73,6 @@ compare:
       replications: 40
       episodes: 2
       delays: stated
-      two-layer.cross-chain: published
       learning.mode: timing-only
       flchain.transfer: separate
       network.mec-nodes: 12
@@ -87,7 +96,6 @@ compare:
       replications: 4
       episodes: 1
       delays: stated
-      two-layer.cross-chain: published
       learning.mode: timing-only
       flchain.transfer: separate
       network.mec-nodes: 12
@@ -100,7 +108,6 @@ compare:
       replications: 4
       episodes: 1
       delays: stated
-      two-layer.cross-chain: published
       learning.mode: timing-only
       flchain.transfer: block
       network.mec-nodes: 12
@@ -113,7 +120,6 @@ compare:
       replications: 4
       episodes: 1
       delays: stated
-      two-layer.cross-chain: published
       learning.mode: timing-only
       flchain.transfer: separate
       attacks: {malicious-fraction: 0, malfunctioning-mec-nodes: 0}

@@ -5,14 +5,20 @@ description: Accuracy by episode and delay by devices, as in Fig. 5 of Feng et a
 environment: feng2022         # with 30 % attackers and one malfunctioning site: Fig. 5a
 episodes: 10
 replications: 4
-two-layer:
-  cross-chain: published      # the sites exchange every update
 learning:
   validation-samples: 10      # clean samples per site for the update check; 50 would train a good model by themselves
 
+network:
+  mec-nodes: 3
+  devices-per-mec: 10
+
+attacks:
+  malicious-fraction: 0.3
+  malfunctioning-mec-nodes: 1
+
 compare:
+  designs: []                 # the figures of the paper, in place of a plain comparison
   answer: paper               # the verdict is about Fig. 5
-  defence: own
   accuracy-schemes: [vanilla-ideal, two-layer, flchain, blockfl-bft]
   delay-replications: 0       # the studies below replace the built-in curves of delay
 

@@ -4,6 +4,7 @@
 name: plan-backhaul
 description: Minimum number of shards for 6 tasks on 12 sites with slow links
 episodes: 5                   # many short runs say more than few long ones; the first one of each task is the warm-up
+environment: feng2022
 
 plan:
   vary: ["gmuc.shards=1,2,3,4,6"]
@@ -30,7 +31,3 @@ backbone:
 learning:
   mode: timing-only
   hidden-units: 256           # 203,530 parameters: the updates of a cell are 26 Mbit
-
-attacks:                      # their recovery would hide what sharing costs
-  malicious-fraction: 0
-  malfunctioning-mec-nodes: 0

@@ -29,7 +29,3 @@ backbone:
 
 learning:
   mode: timing-only
-
-attacks:                      # their recovery would hide what sharing costs
-  malicious-fraction: 0
-  malfunctioning-mec-nodes: 0

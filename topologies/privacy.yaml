@@ -11,6 +11,14 @@ privacy:
   noise: gaussian
   clip: 2
 
+network:
+  mec-nodes: 3
+  devices-per-mec: 10
+
+attacks:
+  malicious-fraction: 0.3
+  malfunctioning-mec-nodes: 1
+
 sweep:
   axes:
     - privacy.epsilon=10,30,100,300,1000,1000000

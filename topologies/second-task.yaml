@@ -16,9 +16,9 @@ load:
 
 attacks:
   malicious-fraction: 0.3
-  malfunctioning-mec-nodes: 0
 
 compare:
+  defence: same               # every design gets the update check of two-layer
   target-accuracy: [0.8]
   delay-replications: 0
   variants:

@@ -15,10 +15,13 @@ network:
 
 attacks:
   malicious-fraction: 0.2
-  malfunctioning-mec-nodes: 0
   label-attack: none
   update-attack: sign-reversal
   update-strength: 10
+
+learning:
+  parameters: 1663370         # times for the convolutional network of McMahan et al. 2017
+  operations: 12273152
 
 compare:
   variants:

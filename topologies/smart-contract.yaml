@@ -33,10 +33,6 @@ learning:
 consensus:
   block-header: 600 B         # as in Ethereum
 
-attacks:
-  malicious-fraction: 0
-  malfunctioning-mec-nodes: 0
-
 compare:
   variants:
     Smart contract: {scheme: smart-contract}

@@ -20,7 +20,12 @@ learning:
   test-samples: 2000
 
 attacks:
-  malfunctioning-mec-nodes: 0 # in the figure of accuracy against malicious devices
+  malicious-fraction: 0.3
+  malicious-votes: true
+
+compare:
+  designs: []                 # consensus trials, in place of the search for limits
+  defence: same               # every design gets the update check of two-layer
 
 stress:
   byzantine-mec-nodes: [0, 1, 2, 3, 4, 5]

@@ -5,6 +5,7 @@ description: A round of federated learning with the models on Hyperledger Fabric
 scheme: flchain
 episodes: 1
 replications: 1               # nothing is random
+environment: feng2022
 
 network:
   mec-nodes: 4                # the leader sends to all at once, so their number does not matter
@@ -44,7 +45,3 @@ devices:
   cpu-min: 6 GHz
   cpu-max: 6 GHz
   cycles-per-operation: 31.5
-
-attacks:
-  malicious-fraction: 0
-  malfunctioning-mec-nodes: 0

@@ -4,6 +4,7 @@ description: Transaction latency of Hyperledger Fabric's block cutter
 scheme: flchain               # one chain among the MEC nodes
 episodes: 1
 replications: 1               # arrivals and links are deterministic
+environment: feng2022
 
 load:
   tasks: 1                    # the block cutter needs load.tasks above 0
@@ -42,7 +43,3 @@ devices:
   cpu-min: 1 GHz
   cpu-max: 1 GHz
   cycles-per-operation: 100
-
-attacks:
-  malicious-fraction: 0
-  malfunctioning-mec-nodes: 0

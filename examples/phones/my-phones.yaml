@@ -9,9 +9,9 @@ network:
   devices-per-mec: 10
 devices:
   trace-file: phones.csv       # each device draws one trace
-attacks:
-  malicious-fraction: 0
-  malfunctioning-mec-nodes: 0
+learning:
+  parameters: 1663370         # times for the convolutional network of McMahan et al. 2017
+  operations: 12273152
 compare:
   designs: [two-layer, flchain, central]
   target-accuracy: [0.8]

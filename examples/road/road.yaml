@@ -16,7 +16,6 @@ learning:
   mode: timing-only
   parameters: 500000          # a dense model of 2 MB trains in seconds, so the radio decides the delay
   operations: 500000
-attacks: {malicious-fraction: 0, malfunctioning-mec-nodes: 0}
 
 sweep:
   axes:

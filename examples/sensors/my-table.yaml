@@ -10,8 +10,5 @@ learning:
   device-column: machine
   site-column: plant
   ignore: []                   # columns that the model must not see
-attacks:
-  malicious-fraction: 0
-  malfunctioning-mec-nodes: 0
 compare:
   designs: [two-layer, flchain, blockfl-pow, vanilla-plain]

@@ -5,6 +5,7 @@ description: A contract on a local Ethereum node, with IPFS as its store
 scheme: smart-contract
 episodes: 11
 replications: 20
+environment: feng2022
 
 smart-contract:
   block-lead: 0 s             # anvil takes every transaction that it has
@@ -37,7 +38,3 @@ learning:
   operations: 1000000
   samples-per-device: 100
   local-epochs: 5
-
-attacks:
-  malicious-fraction: 0
-  malfunctioning-mec-nodes: 0

@@ -247,7 +247,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
             .. PaymentCaveats.ListOfBudgets(points),
             .. TraceText.List(points),
             .. Findings.Any(finding => finding.Id == TransactionText.Id) ? [] : TransactionText.List(points),
-            .. AdditionText.List(points, Findings),
+            .. AdditionText.List(points),
             .. SetupText.ListIncentive(points, Findings),
             .. StudyFinding.FromSetting("faults", FaultTimeline.Describe(points)),
             .. Findings.Any(one => one.Id == ValidatorText.Id) ? [] : ValidatorText.List(points),

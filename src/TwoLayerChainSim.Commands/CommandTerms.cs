@@ -16,7 +16,7 @@ internal enum ListUse
     Axes,
 }
 
-/// <summary>The ways in which a command treats a question differently from the other commands.</summary>
+/// <summary>The ways in which commands differ. None of them changes the deployment.</summary>
 internal sealed record CommandTerms
 {
     /// <summary>The terms of a command that simulates nothing but its file, or has its own use for designs.</summary>
@@ -26,19 +26,7 @@ internal sealed record CommandTerms
 
     public static CommandTerms Sweep { get; } = new() { Lists = ListUse.Axes };
 
-    public static CommandTerms Run { get; } = new()
-    {
-        DesignsKey = DesignNames.Key,
-        NamesDefaultEnvironment = true,
-        TextWithoutFlags = """
-            name: built-in
-            description: A small run of the two-layer scheme
-            episodes: 8
-            replications: 1
-            network: {mec-nodes: 4, devices-per-mec: 5}
-            learning: {samples-per-device: 200, validation-samples: 200, train-samples: 4800, test-samples: 1000}
-            """,
-    };
+    public static CommandTerms Run { get; } = new() { DesignsKey = DesignNames.Key };
 
     public static CommandTerms Why { get; } = new() { NeedsOnlyTimes = true };
 
@@ -52,16 +40,10 @@ internal sealed record CommandTerms
     public static CommandTerms Map { get; } = new() { DesignsKey = "map.between", OmitsTimeToAccuracy = true };
 
     public static CommandTerms Plan { get; } =
-        new() { Text = "name: plan", DesignsKey = DesignNames.Key, Plans = true, OmitsTimeToAccuracy = true };
+        new() { Name = "plan", DesignsKey = DesignNames.Key, Plans = true, OmitsTimeToAccuracy = true };
 
-    /// <summary>The scenario of a question without a file.</summary>
-    public string Text { get; init; } = ScenarioTemplate.Write("question");
-
-    /// <summary>The scenario of a question with neither file nor flags; null for <see cref="Text"/>.</summary>
-    public string? TextWithoutFlags { get; init; }
-
-    /// <summary>True if a note says that a scenario without an environment has that of the paper.</summary>
-    public bool NamesDefaultEnvironment { get; init; }
+    /// <summary>The name of the study of a question without a file.</summary>
+    public string Name { get; init; } = "question";
 
     /// <summary>True if <c>TrainingNeed</c> decides for each design whether it trains.</summary>
     public bool NeedsOnlyTimes { get; init; }
@@ -79,6 +61,6 @@ internal sealed record CommandTerms
     /// <summary>True if a study with baselines gets the episodes of <see cref="BaselineLength"/>.</summary>
     public bool SettlesBaselines { get; init; }
 
-    /// <summary>True if the sizes are an <see cref="OperatorQuestion"/>, which has assumptions of its own.</summary>
+    /// <summary>True if an <see cref="OperatorQuestion"/> chooses what the command searches.</summary>
     public bool Plans { get; init; }
 }

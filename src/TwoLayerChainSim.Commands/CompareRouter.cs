@@ -3,6 +3,7 @@ using TwoLayerChainSim.Commands.Compare.Studies;
 using TwoLayerChainSim.Commands.Pipeline;
 using TwoLayerChainSim.Commands.Sweep;
 using TwoLayerChainSim.Scenarios.Files.Inputs;
+using TwoLayerChainSim.Scenarios.Settings;
 
 namespace TwoLayerChainSim.Commands;
 
@@ -43,7 +44,8 @@ internal static class CompareRouter
         var comparison = Comparison.Create(asked);
         return new CompareExperiment(comparison)
         {
-            HasLostPaperVerdict = PaperStudies.IsOnlySubject(scenario) && !new PaperStudies(comparison).StandsAlone,
+            HasLostPaperVerdict = scenario.Settings.Compare.Answer == CompareAnswer.Paper
+                && !new PaperStudies(comparison).StandsAlone,
         };
     }
 }

@@ -13,9 +13,36 @@ internal sealed class DesignFlags(Question question, CommandTerms terms, Scenari
 
     public void Apply()
     {
+        RemoveFormerDesign();
         var given = Draft;
         ApplyDesigns();
+        RecordOnlyDesign();
         WarnOfReplacedKeys(given);
+    }
+
+    /// <summary>Removes the keys of a file's built-in design, which the newly named designs would inherit.</summary>
+    private void RemoveFormerDesign()
+    {
+        var design = DesignNames.Identify(Draft);
+        var isOfFile = Draft.Settings.Compare.Designs.FirstOrDefault() == design && !question.Sets(DesignNames.Key);
+        if (question.NamedDesigns.Length > 0 && isOfFile && DesignNames.FindVariant(design) is { } former)
+        {
+            var keys = former.Changes.Select(change => change.Key.Path);
+            foreach (var key in keys.Except(Draft.Settings.Compare.Overrides).Where(key => !question.Names(key)))
+            {
+                layers.Unset(key);
+            }
+        }
+    }
+
+    /// <summary>Stores the name of a command's built-in design, because the key scheme keeps only its keys.</summary>
+    private void RecordOnlyDesign()
+    {
+        if (terms.DesignsKey == DesignNames.Key && question.Designs is [var only]
+            && DesignNames.FindVariant(only) is not null)
+        {
+            flags.SetKeys(Flag.Designs.Option, (Flag.Designs.Key, $"[{only}]"));
+        }
     }
 
     private void ApplyDesigns()
@@ -41,7 +68,7 @@ internal sealed class DesignFlags(Question question, CommandTerms terms, Scenari
             var hasValidName = parsed.Value.Yaml != "[]";
             layers.Set(hasValidName ? keys.Skip(1).Select(key => parsed with { Key = ScenarioKeys.Get(key) }) : []);
             WarnOfDroppedVariants();
-            flags.SetKeys(Flag.Designs.Option, (Variant.Key, "{}"));
+            flags.Reset(Variant.Key);
         }
     }
 
@@ -54,14 +81,14 @@ internal sealed class DesignFlags(Question question, CommandTerms terms, Scenari
             flags.SetKeys(Flag.Designs.Option, (StressSettings.SchemesKey, "[]"));
         }
 
-        VariantReader.Replace(layers, question.AllVariants);
+        layers.Set([VariantReader.ReadTyped(layers, question.AllVariants)]);
         var (scheme, variants) = (Draft.Settings.Scheme, Draft.Settings.Compare.Variants);
         if (terms.DesignsKey == DesignNames.Key && !variants.IsEmpty)
         {
-            layers.Set(variants[^1].Changes.Select(change => change with { Layer = ValueLayer.Option }));
+            layers.Set(variants[^1].Changes);
             layers.Unset(Variant.Key);
         }
-        else if (designs.Length > 0 && !designs.Contains(scheme) && !Draft.IsChosen(DesignNames.Key))
+        else if (designs.Length > 0 && !designs.Contains(scheme) && !Draft.IsSet(DesignNames.Key))
         {
             foreach (var variant in variants.Where(variant => !variant.Sets(DesignNames.Key)))
             {
@@ -104,7 +131,7 @@ internal sealed class DesignFlags(Question question, CommandTerms terms, Scenari
         var hasDesigns = Draft.Settings.Compare.HasDesigns;
         return terms.DesignsKey switch
         {
-            CompareSettings.DesignsKey when hasDesigns => [Flag.Designs.Key, .. ofFigures.Where(Draft.IsWritten)],
+            CompareSettings.DesignsKey when hasDesigns => [Flag.Designs.Key, .. ofFigures.Where(Draft.IsSet)],
             CompareSettings.DesignsKey => ofFigures,
             StressSettings.SchemesKey when hasDesigns && !question.Sets(Flag.Designs.Key) =>
                 [StressSettings.SchemesKey, Flag.Designs.Key],

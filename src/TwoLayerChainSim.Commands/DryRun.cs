@@ -90,7 +90,7 @@ internal static class DryRun
 
     /// <summary>Returns true if the user set a key in a command's section.</summary>
     private static bool SetsKeyOf(ResolvedScenario scenario, string command) =>
-        scenario.Values.Any(value => value.Key.Section == command && scenario.IsChosen(value.Key.Path));
+        scenario.Values.Any(value => value.Key.Section == command && scenario.IsSet(value.Key.Path));
 
     /// <summary>Plans and prepares one study, and returns its errors or warnings.</summary>
     /// <param name="runs">The list to which the runs of a valid study are added.</param>

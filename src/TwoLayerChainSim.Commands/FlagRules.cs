@@ -1,5 +1,9 @@
+using TwoLayerChainSim.Commands.Plan.Questions;
+using TwoLayerChainSim.Scenarios.Deriving;
 using TwoLayerChainSim.Scenarios.Files.Inputs;
+using TwoLayerChainSim.Scenarios.Keys;
 using TwoLayerChainSim.Scenarios.Options;
+using TwoLayerChainSim.Scenarios.Settings;
 using TwoLayerChainSim.Studies.Tables;
 
 namespace TwoLayerChainSim.Commands;
@@ -10,13 +14,11 @@ internal static class FlagRules
     /// <exception cref="InputException">The question has such a combination.</exception>
     public static void Check(Question question, CommandTerms terms)
     {
-        // Plan keeps its sizes in keys of its own, and a scenario's other values never contradicted them.
         // Crashed sites are added to the other faults.
-        var flags = Flag.All.Remove(Flag.Crashed)
-            .Where(flag => !terms.Plans || flag.IsLiteral || flag.Form == FlagForm.Word);
-        foreach (var flag in flags.Where(question.Has))
+        foreach (var flag in Flag.All.Where(question.Has))
         {
-            if (flag.Keys.FirstOrDefault(question.Sets) is { } key)
+            string?[] keys = [.. flag == Flag.Crashed ? [] : flag.Keys, flag.Shorthand, flag.PlanKey];
+            if (keys.OfType<string>().FirstOrDefault(question.Sets) is { } key)
             {
                 throw new InputException($"{flag.Option} and --set {key} set the same key; keep one");
             }
@@ -47,7 +49,66 @@ internal static class FlagRules
         }
     }
 
-    public static void WarnOfOmittedTarget(Question question, CommandTerms terms, ScenarioLayers layers)
+    /// <exception cref="InputException">The file of the question is invalid, or leaves no link to its rate.</exception>
+    public static void CheckNetwork(Question question, ResolvedScenario draft)
+    {
+        var namesLinks = question.Has(Flag.Network) || question.Has(Flag.Backhaul);
+        if (namesLinks && BackboneFile.CountUnratedLinks(draft) == 0 && question.Has(Flag.Backhaul))
+        {
+            throw new InputException(
+                $"--backhaul has no effect, because {Path.GetFileName(draft.Settings.World.BackboneFile)} gives every "
+                + "link its own rate; remove the rates from the file, or leave the option out");
+        }
+    }
+
+    /// <summary>Warns of the values that the study does not take as they were given.</summary>
+    public static void Warn(Question question, CommandTerms terms, ScenarioLayers layers)
+    {
+        var draft = layers.Draft;
+        void Add(ValueOrigin origin, string problem) =>
+            layers.Diagnostics.Add(new(Severity.Warning, origin, Key: "", problem));
+
+        if (question.MayHaveSeparators)
+        {
+            Add(new(Flag.Devices.Option), "this is a list of sizes; write a single number without commas");
+        }
+
+        foreach (var problem in ListRoundings(question, terms, draft))
+        {
+            Add(draft.FindOrigin([Shorthands.Devices, CompareSettings.AxesKey]), problem);
+        }
+
+        var attackers = draft[Shorthands.Attackers];
+        var hasOneValue = attackers.IsSet && question.Attackers.Length < 2 && !draft.HasAxis(Flag.Attackers.Key);
+        if (hasOneValue && draft[Flag.Attackers.Key].Origin != attackers.Origin && draft.IsSet(Shorthands.Compromised))
+        {
+            Add(attackers.Origin, "raised to one malicious device for each compromised site");
+        }
+
+        WarnOfOmittedTarget(question, terms, layers);
+    }
+
+    /// <remarks>If a study varies the size, only its answer can say how the devices were rounded.</remarks>
+    private static IEnumerable<string> ListRoundings(Question question, CommandTerms terms, ResolvedScenario draft)
+    {
+        var sizeFlags = Flag.All.Where(flag => flag.ChangesSize);
+        var isVaried = sizeFlags.Any(flag => draft.HasAxis(flag.Key)) || PlanAssumptions.SeeksSites(draft)
+            || (terms.Lists == ListUse.Axes && sizeFlags.Any(flag => question.ListValues(flag).Length > 1));
+        var world = draft.Settings.World;
+        if (isVaried || world.DeviceFile is not null || !draft.IsSet(Shorthands.Devices))
+        {
+            return [];
+        }
+
+        int[] listed = terms.Lists == ListUse.Comparison ? ComparedLists.ListTotals(draft) : [];
+        return
+            from total in listed.DefaultIfEmpty(draft.Settings.TotalDevices)
+            let rounded = SizeValues.CountPerCell(world, total) * world.Tasks * world.CellsPerTask
+            where rounded != total && total != world.Learning.Table?.DeviceCount
+            select $"{total} is rounded up to {rounded}, so that all sites are equal";
+    }
+
+    private static void WarnOfOmittedTarget(Question question, CommandTerms terms, ScenarioLayers layers)
     {
         if (!terms.OmitsTimeToAccuracy || !question.Has(Flag.TargetAccuracy) || !layers.Draft.Trains)
         {

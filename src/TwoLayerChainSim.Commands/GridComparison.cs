@@ -29,38 +29,6 @@ internal static class GridComparison
         return question.Has(Flag.Transactions) ? question.With(Flag.Transactions, string.Join(',', loads)) : question;
     }
 
-    /// <summary>Compares only the scenario's own design, unless the user has listed designs.</summary>
-    public static void AssumeOneDesign(ScenarioLayers layers)
-    {
-        if (!layers.Draft[Flag.Designs.Key].IsGiven)
-        {
-            layers.Set(Flag.Designs.Set($"[{layers.Draft.Settings.Scheme}]") with { SetBy = Setter.Assumption });
-        }
-    }
-
-    /// <summary>Stores the lists of the options, so that the result's config.yaml repeats them.</summary>
-    public static void StoreAxes(ScenarioLayers layers, OptionLists lists)
-    {
-        var axes = lists.AppendTo(lists.RemoveReplaced(Axis.FromSweep(layers.Draft, Key)), layers.Draft);
-        var options = lists.Flags.Select(flag => flag.Option).DefaultIfEmpty("--set");
-        var stored = ScenarioOverride.OfList(Key, axes.Select(SweepStudy.FormatAxis), string.Join(", ", options));
-        var isOnlyLoad = axes.Length == 1 && lists.Flags.Contains(Flag.Transactions);
-        layers.Set(isOnlyLoad ? stored with { Replaced = layers.Draft[Key] } : stored);
-    }
-
-    /// <summary>Moves the axis that <c>--transactions</c> implied to the file's load, if that was edited.</summary>
-    public static void FollowEditedLoad(ScenarioLayers layers)
-    {
-        var draft = layers.Draft;
-        var load = NumberText.FormatShortest(draft.Settings.World.Transactions.Total);
-        if (draft[Key].ImpliedBy == Flag.Transactions && Axis.FromSweep(draft, Key) is [var axis]
-            && !axis.Values.Contains(load))
-        {
-            var moved = SweepStudy.FormatAxis(axis with { Values = ["0", load] });
-            layers.Imply(Flag.Transactions, [(Key, ScenarioOverride.OfList(Key, [moved]).Value)]);
-        }
-    }
-
     /// <exception cref="InputException">An axis or a point is invalid.</exception>
     public static SweepStudy Create(ResolvedScenario scenario)
     {
@@ -76,16 +44,16 @@ internal static class GridComparison
             axes = axes.Add(Axis.FromList("incentive", scenario, "compare.incentives"));
         }
 
-        var adapted = ApplyPartition(MoveToEdge(scenario));
+        var adapted = ApplyPartition(scenario);
         var grid = new Study(ApplyDefence(adapted), axes.Add(ChooseDesigns(scenario)), settings.Replications);
-        return new SweepStudy(scenario, grid, AddedCheck.CreateControl(grid, adapted), RepeatInPublicNetwork(grid));
+        return new SweepStudy(scenario, grid, RepeatInPublicNetwork(grid));
     }
 
     /// <summary>Warns of the keys that ask for more than the axes.</summary>
     public static ScenarioDiagnostic[] ListWarnings(ResolvedScenario scenario)
     {
         bool IsAsked(string key) =>
-            scenario.IsChosen(key) && !scenario.HasDefault(key) && scenario[key].Source.Flag != Flag.Quick;
+            scenario.IsSet(key) && !scenario.HasDefault(key) && scenario[key].Origin.Source != QuickLimits.Option;
 
         // The probe still runs, but only --metric shows what it finds.
         string[] probe = scenario.Settings.Sweep.Metrics.IsEmpty ? ["privacy.probe"] : [];
@@ -120,7 +88,7 @@ internal static class GridComparison
     private static Axis ChooseDesigns(ResolvedScenario scenario)
     {
         var key = scenario.Trains ? "compare.accuracy-schemes" : "compare.delay-schemes";
-        var isPlain = scenario.Settings.Compare.HasDesigns && !scenario.IsChosen(key);
+        var isPlain = scenario.Settings.Compare.HasDesigns && !scenario.IsSet(key);
         return Axis.FromDesigns(scenario, isPlain ? CompareSettings.DesignsKey : key);
     }
 }

@@ -1,9 +1,8 @@
 using TwoLayerChainSim.Commands.Compare.Studies;
 using TwoLayerChainSim.Commands.Plan.Questions;
-using TwoLayerChainSim.Model.Learning;
-using TwoLayerChainSim.Scenarios.Environments;
 using TwoLayerChainSim.Scenarios.Files.Inputs;
 using TwoLayerChainSim.Scenarios.Files.Training;
+using TwoLayerChainSim.Scenarios.Keys;
 using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Scenarios.Resolving;
 using TwoLayerChainSim.Scenarios.Settings;
@@ -12,8 +11,8 @@ namespace TwoLayerChainSim.Commands;
 
 /// <summary>The one way from a question to its scenario.</summary>
 /// <remarks>
-/// The layers are the defaults, the environment, the command's assumptions, the file and the flags; a later one wins.
-/// Sizes are derived from their values, and the result is validated last.
+/// The options are laid over the file. The command then chooses only what it searches, the length and number of its
+/// runs, and whether they train.
 /// </remarks>
 internal sealed class QuestionResolver
 {
@@ -34,7 +33,7 @@ internal sealed class QuestionResolver
         var diagnostics = new DiagnosticList();
         var text = question.File is { } file
             ? ScenarioText.LoadOrShipped(file, isGame: false, diagnostics)
-            : terms.Text;
+            : $"name: {terms.Name}";
         if (text is null)
         {
             return new ScenarioReadResult(Scenario: null, [.. diagnostics.Sorted()]);
@@ -43,55 +42,23 @@ internal sealed class QuestionResolver
         question = TakeFlagsOfOnlyVariant(question, terms, text);
         FlagRules.Check(question, terms);
         question = terms.Lists == ListUse.Comparison ? GridComparison.AddZeroLoad(question) : question;
-        var hasFlags = !question.Flags.IsEmpty
-            || question.Keys.Any(one => one is { Key: DataFiles.LabelKey, Value: not ("" or "none") });
-        var setsRate = question.Has(Flag.Backhaul);
-        var draft = OpenWithoutFlags(question, text);
-        question = SavedOptions.Restore(question, draft, isComparison: terms.Lists == ListUse.Comparison);
-        var lists = FindListsForAxes(question, terms, draft.Settings);
-        if (terms.Lists == ListUse.Comparison && (lists is not null || draft.Settings.Compare.Incentives.Length > 1))
-        {
-            lists = FindListsForAxes(SavedOptions.RestoreLists(question, draft), terms, draft.Settings);
-        }
-
+        var lists = terms.Lists == ListUse.Refused ? null : FindLists(question, text);
+        var asked = question;
         question = lists?.RemoveLists() ?? question;
         question = terms.Plans ? PlanFlags.MoveToKeys(question) : question;
-        var isBare = question.File is null && !hasFlags;
-        var layers = Open(question, isBare ? terms.TextWithoutFlags ?? text : text, diagnostics);
-        if ((hasFlags || terms.Plans) && !layers.CheckValues())
+
+        var layers = Open(question, text, diagnostics);
+        var resolver = new QuestionResolver(question, terms, layers);
+        if (!diagnostics.HasErrors && resolver.ApplyOptions(lists))
         {
-            return new ScenarioReadResult(Scenario: null, [.. diagnostics.Sorted()]);
+            resolver.ChooseStudy(mostDevices: asked.Devices.DefaultIfEmpty().Max());
+            FlagRules.Warn(asked, terms, layers);
+            FlagRules.CheckNetwork(question, layers.Draft);
+            return layers.Validate();
         }
 
-        new QuestionResolver(question, terms, layers).Derive();
-        FlagRules.WarnOfOmittedTarget(question, terms, layers);
-        if (lists is not null && terms.Lists == ListUse.Comparison)
-        {
-            GridComparison.StoreAxes(layers, lists);
-        }
-
-        if (terms.NamesDefaultEnvironment && draft.Stored is null && !layers.Draft.IsWritten(Flag.Environment.Key))
-        {
-            diagnostics.Add(NoteDefaultEnvironment(question));
-        }
-
-        var read = layers.Validate();
-        return setsRate && read.Scenario is { } scenario && BackboneFile.CountUnratedLinks(scenario) == 0
-            ? throw new InputException(
-                $"--backhaul has no effect, because {Path.GetFileName(scenario.Settings.World.BackboneFile)} gives "
-                + "every link its own rate; remove the rates from the file, or leave the option out")
-            : read;
-    }
-
-    private static ScenarioDiagnostic NoteDefaultEnvironment(Question question)
-    {
-        var (paper, measured) = (EnvironmentCatalog.Feng2022.Name, EnvironmentCatalog.Metro.Name);
-        var text = question.File is null
-            ? $"this runs in {paper}; with --sites or --episodes, in {measured}"
-            : $"no environment is set, so this is {paper}, the paper's world; --environment {measured} has measured "
-                + "links and devices";
-        var origin = new ValueOrigin(question.File ?? ValueOrigin.BuiltInQuestion);
-        return new ScenarioDiagnostic(Severity.Warning, origin, Key: "", text) { IsNote = true };
+        layers.CheckValues();
+        return question.Flags.IsEmpty ? layers.Validate() : new(Scenario: null, [.. diagnostics.Sorted()]);
     }
 
     private static ScenarioLayers Open(Question question, string text, DiagnosticList diagnostics)
@@ -102,10 +69,6 @@ internal sealed class QuestionResolver
         return ScenarioReader.OpenText(text, name, folder, question.LiteralKeys, diagnostics);
     }
 
-    /// <remarks>Errors are reported when the question itself is resolved.</remarks>
-    private static ResolvedScenario OpenWithoutFlags(Question question, string text) =>
-        Open(new OptionLists(question, hasSeveralTasks: true).RemoveLists(), text, new DiagnosticList()).Draft;
-
     /// <summary>Treats the flags of a variant as options, if the command takes only one design.</summary>
     private static Question TakeFlagsOfOnlyVariant(Question question, CommandTerms terms, string text)
     {
@@ -115,103 +78,105 @@ internal sealed class QuestionResolver
         }
 
         // Errors are reported when the question itself is resolved.
-        var layers = Open(question, text, new DiagnosticList());
-        VariantReader.Replace(layers, question.Variants);
-        var variant = layers.Draft.Settings.Compare.Variants.LastOrDefault();
-        var file = variant?.Changes.FirstOrDefault(one => variant.HasNetworkFlag && one.Key.Path == Flag.Network.Key);
-        question = file is null ? question : question.With(Flag.Network, file.Value.Text);
-        return question.WithFlags(variant?.Flags ?? []);
+        var variants = VariantReader.ReadTyped(Open(question, text, new DiagnosticList()), question.Variants);
+        return question.WithFlags(variants.Value.Variants.LastOrDefault()?.Flags ?? []);
     }
 
-    /// <summary>Returns the lists of a question; null if they do not become axes.</summary>
-    private static OptionLists? FindListsForAxes(Question question, CommandTerms terms, ScenarioSettings given)
+    private static OptionLists FindLists(Question question, string text)
     {
-        if (terms.Lists == ListUse.Refused || question.Flags.IsEmpty)
+        if (question.TaskSizes.Length < 2)
         {
-            return null;
+            return new OptionLists(question, hasSeveralTasks: false);
         }
 
+        // Errors are reported when the question itself is resolved.
         var single = new OptionLists(question, hasSeveralTasks: true).RemoveLists();
-        var lists = new OptionLists(question, hasSeveralTasks: (single.Tasks ?? given.World.Load.Tasks) > 1);
-        var needsGrid = lists.NeedsGrid(given.Compare.Incentives.Length > 1) || !given.Compare.Axes.IsEmpty;
-        return terms.Lists == ListUse.Axes || needsGrid ? lists : null;
+        var tasks = single.Tasks ?? Open(single, text, new DiagnosticList()).Draft.Settings.World.Load.Tasks;
+        return new OptionLists(question, hasSeveralTasks: tasks > 1);
     }
 
-    private void Derive()
+    /// <summary>Sets the keys of the options, which a file records.</summary>
+    /// <returns>False if a value is invalid.</returns>
+    private bool ApplyOptions(OptionLists? lists)
     {
-        _layers.Withdraw(
-            [.. _question.Flags.Keys, .. _question.Varied],
-            stays: key => (_terms.Plans || _terms == CommandTerms.Stress) && _question.Transactions > 0
-                && LoadAssumptions.IsOfShortStudy(key));
-        GridComparison.FollowEditedLoad(_layers);
-        RecordOverrides();
-        _flags.AssumeLeaders();
-        if (_terms == CommandTerms.Stress)
+        _flags.RestorePublished();
+        _flags.ApplyFlags();
+        ReopenSizesOfTable();
+        if (lists is not null && _terms.Lists == ListUse.Comparison)
         {
-            LoadAssumptions.TrainForStress(_layers);
-        }
-        else if (_terms.Plans)
-        {
-            PlanAssumptions.WithdrawStored(_layers);
-        }
-        else
-        {
-            LoadAssumptions.AssumeShortStudy(_layers, _question, isComparison: _terms.Lists == ListUse.Comparison);
+            ComparedLists.Store(_layers, lists);
         }
 
-        if (_question.Varied.Contains(Flag.Budget) && _terms.Lists == ListUse.Comparison)
+        RecordOverrides();
+        if (!Draft.Settings.Compare.HasDesigns && _question.Has(Flag.Episodes) && !Draft.Trains)
         {
-            GridComparison.AssumeOneDesign(_layers);
+            _flags.SetKeys(Flag.Episodes.Option, (ComparisonTerms.DelayEpisodesKey, $"{Draft.Settings.Episodes}"));
+        }
+
+        if (_terms.ReplicationsKey is { } key && _question.Keys.Any(set => set.Option == "--replications"))
+        {
+            _flags.SetKeys("--replications", (key, $"{Draft.Settings.Replications}"));
+        }
+
+        if (!_layers.CheckValues())
+        {
+            return false;
         }
 
         new DesignFlags(_question, _terms, _layers, _flags).Apply();
-        _flags.ApplyTable(_terms.Plans);
-        ExpandNetworksOfVariants();
+        FileStudies.YieldToOptions(_question, _layers);
+        if (_question.IsQuick)
+        {
+            QuickLimits.Apply(_question, _layers, _terms);
+        }
+
+        return true;
+    }
+
+    /// <summary>Lays the command's choices over the keys that are auto. A rerun makes them again.</summary>
+    /// <param name="mostDevices">The largest total of a list of devices.</param>
+    private void ChooseStudy(int mostDevices)
+    {
         if (_terms.Plans)
         {
             new OperatorQuestion(_question, _layers).Apply();
-        }
-        else if (!_question.Flags.IsEmpty || !_question.Varied.IsEmpty)
-        {
-            _flags.ApplyFlags();
-            ShardVariants.Expand(_layers, _question.ShardList);
-            KeepTotalsInVariants();
-            AdaptComparison();
+            return;
         }
 
-        if (_terms.ReplicationsKey is { } key
-            && Draft[ScenarioSettings.ReplicationsKey].Source.Flag == Flag.Replications)
+        if (_terms.Lists == ListUse.Comparison)
         {
-            _flags.SetKeys(Flag.Replications.Option, (key, $"{Draft.Settings.Replications}"));
+            ComparedLists.Expand(_layers);
+        }
+        else if (_question.Varied.Contains(Flag.Devices))
+        {
+            // That size decides whether the study can train.
+            _layers.Imply(Shorthands.Devices, Shorthands.Devices, mostDevices);
         }
 
-        if (_terms.SettlesBaselines)
-        {
-            AssumeLengthOfBaselines();
-        }
-
-        if (_question.IsQuick)
-        {
-            QuickLimits.Apply(_layers, _terms);
-        }
-
-        if (_terms.NeedsOnlyTimes && Draft.Trains)
-        {
-            _layers.Set(TrainingNeed.Defer(Draft));
-        }
+        new RunChoices(_layers, _terms).Apply();
     }
 
-    /// <summary>Lengthens a comparison with baselines, unless an option or a file has its episodes.</summary>
-    private void AssumeLengthOfBaselines()
+    /// <summary>Lets the columns that options name decide the size, in place of a file's.</summary>
+    private void ReopenSizesOfTable()
     {
-        // Without a file, a written value may be that of the template.
-        var key = Flag.Episodes.Key;
-        var isGiven = _question.File is null
-            ? _question.Has(Flag.Episodes) || _question.Sets(key)
-            : Draft.IsWritten(key);
-        if (!isGiven && BaselineLength.Choose(Draft) is { } episodes)
+        if (_question.File is null || Draft.Settings.World.Learning.Table is not { } table)
         {
-            _layers.Set(new ScenarioOverride(key, $"{episodes}", "the baselines") { SetBy = Setter.Assumption });
+            return;
+        }
+
+        // A rerun may name the folder of the sites' files again, but not the label.
+        var siteKey = table.HasFileSites ? DataFiles.LabelKey : DataFiles.SiteKey;
+        var namesSites = !table.Sites.IsEmpty && _question.Sets(siteKey);
+        var namesDevices = table.DeviceCount > 0 && _question.Sets(DataFiles.DeviceKey);
+        if (namesSites && !_question.Names(Flag.Sites.Key))
+        {
+            _layers.Unset(Flag.Sites.Key);
+        }
+
+        if (namesDevices && !_question.Names(Flag.Devices.Key))
+        {
+            _layers.Unset(Flag.Devices.Key);
+            _layers.Unset(Shorthands.Devices);
         }
     }
 
@@ -223,16 +188,15 @@ internal sealed class QuestionResolver
             AddOverride(Flag.Voters.Key, Flag.Voters.Option);
         }
 
-        var setsDefence = _question.Has(Flag.AsPublished) || _question.Sets(Flag.AsPublished.Key);
         var hasTradeOff = !Draft.Settings.Compare.TradeOff.IsEmpty;
-        if (setsDefence && hasTradeOff)
+        if (hasTradeOff && _question.Names(Flag.AsPublished.Key))
         {
             AddOverride(Flag.AsPublished.Key, Flag.AsPublished.Option);
         }
 
         if (_question.Sets(ScenarioSettings.ReplicationsKey) && (hasTradeOff || PaperStudies.IsOnlySubject(Draft)))
         {
-            AddOverride(ScenarioSettings.ReplicationsKey, Flag.Replications.Option);
+            AddOverride(ScenarioSettings.ReplicationsKey, "--replications");
         }
     }
 
@@ -240,65 +204,5 @@ internal sealed class QuestionResolver
     {
         var keys = Draft.Settings.Compare.Overrides.Union([key]);
         _layers.Set(ScenarioOverride.OfList(CompareSettings.OverridesKey, keys, option));
-    }
-
-    private void ExpandNetworksOfVariants()
-    {
-        foreach (var listed in Draft.Values.Where(one => one.Value.Variants.Any(variant => variant.HasNetworkFlag)))
-        {
-            _flags.RequireValidValues();
-            var variants = listed.Value.Variants.Select(variant => FlagAxes.ExpandNetwork(variant, _question, Draft));
-            _layers.Set([listed with { Value = Variant.ToValue([.. variants]) }]);
-        }
-    }
-
-    private void KeepTotalsInVariants()
-    {
-        var listed = Draft[Variant.Key];
-        var variants = listed.Value.Variants.Select(variant => FlagAxes.KeepTotals(variant, _question, Draft));
-        _layers.Set([listed with { Value = Variant.ToValue([.. variants]) }]);
-    }
-
-    /// <summary>Keeps a file's section <c>compare</c> from replacing what the flags say.</summary>
-    private void AdaptComparison()
-    {
-        var (world, compare) = (Draft.Settings.World, Draft.Settings.Compare);
-        if (_question.Has(Flag.Environment) && Draft.Settings.Environment == ComparisonTerms.PaperEnvironment)
-        {
-            _flags.SetKeys(Flag.Environment.Option, ("compare.edge", ComparisonTerms.PaperEnvironment));
-        }
-
-        if (_question.Has(Flag.Episodes) && !compare.HasDesigns && !Draft.Trains)
-        {
-            _flags.SetKeys(Flag.Episodes.Option, ("compare.delay-episodes", $"{Draft.Settings.Episodes}"));
-        }
-
-        if (_question.Attackers.Length == 1)
-        {
-            _flags.Reset(CompareSettings.SharesKey);
-        }
-
-        if (_question.Attackers is [{ IsShare: false, Value: > 0 } count, ..] && _question.Devices.Length > 1)
-        {
-            _flags.SetKeys(Flag.Attackers.Option, (CompareSettings.DelayAttackersKey, $"{count.Value:0}"));
-        }
-        else if (_question.Has(Flag.Attackers))
-        {
-            _flags.Reset(CompareSettings.DelayAttackersKey);
-        }
-
-        if (_question.MayHaveSeparators)
-        {
-            _flags.Warn(Flag.Devices, "this is a list of sizes; write a single number without commas");
-        }
-
-        if (compare.HasDesigns && Draft.Trains && !_question.Sets(TrainingNeed.ModeKey) && !_terms.NeedsOnlyTimes
-            && world.Learning.Data == ImageOrigin.Generated
-            && ScenarioWork.SamplesNeeded(world) > ScenarioWork.MaxGeneratedSamples)
-        {
-            _flags.Warn(Flag.Devices, $"{world.DeviceCount} devices are too many to train, so only delays are "
-                + "simulated; to train, lower learning.samples-per-device");
-            _flags.SetKeys(Flag.Devices.Option, (TrainingNeed.ModeKey, "timing-only"));
-        }
     }
 }

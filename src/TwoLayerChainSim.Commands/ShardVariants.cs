@@ -16,7 +16,7 @@ internal static class ShardVariants
             return;
         }
 
-        var (compare, before) = (layers.Draft.Settings.Compare, layers.Draft[Variant.Key]);
+        var (compare, listed) = (layers.Draft.Settings.Compare, layers.Draft[Variant.Key]);
         if (!compare.TradeOff.IsEmpty)
         {
             throw Reject("this scenario compares fixed pairs of designs; give one number, or leave the scenario out");
@@ -25,10 +25,9 @@ internal static class ShardVariants
         if (compare.Variants.IsEmpty)
         {
             var key = compare.HasDesigns ? CompareSettings.DesignsKey : "compare.delay-schemes";
-            VariantReader.Replace(layers, Axis.FromList(DesignNames.Key, layers.Draft, key).Values);
+            listed = VariantReader.ReadTyped(layers, Axis.FromList(DesignNames.Key, layers.Draft, key).Values);
         }
 
-        var listed = layers.Draft[Variant.Key];
         List<Variant> variants = [];
         foreach (var design in listed.Value.Variants)
         {
@@ -49,14 +48,15 @@ internal static class ShardVariants
             throw Reject($"the list gives {variants.Count} curves, and the limit is {Variant.MaxCount}; use sweep");
         }
 
-        var source = new Provenance(ValueLayer.Option, Setter.User, Flag.Shards, before);
-        layers.Set([listed with { Value = Variant.ToValue(variants), Source = source }]);
+        var stated = layers.Draft[Variant.Key].Stated;
+        layers.Set([listed with { Value = Variant.ToValue(variants), Stated = stated, Overlay = Overlay.Implied }]);
     }
 
     private static bool TakesShards(Variant design, ResolvedScenario scenario)
     {
         var layers = ScenarioLayers.CreateEmpty(scenario.Stored);
-        layers.Set(scenario.Values.Concat(design.Changes));
+        layers.Set(scenario.Values);
+        layers.Set(design.Changes);
         return layers.Draft.Settings.HasAreaShards && !design.Sets(Flag.Shards.Key);
     }
 

@@ -12,6 +12,8 @@ internal static class BuiltInVariants
     public const string TwoLayerRobustId = "two-layer-robust";
     public const string TwoLayerTunedId = "two-layer-tuned";
     public const string CentralRobustId = "central-robust";
+    public const string TwoLayerAveragedId = "two-layer-averaged";
+    public const string FlChainCheckedId = "flchain-checked";
 
     private const string FlChainRobustId = "flchain-robust";
     private const string HardenedId = "two-layer-hardened";
@@ -25,7 +27,7 @@ internal static class BuiltInVariants
               FLchain hardened: {scheme: flchain, aggregation: {check: reference, rule: median}}
               Two-layer robust:
                 scheme: two-layer
-                two-layer.lmuc-committee: 3
+                two-layer: {cross-chain: aggregate, lmuc-committee: 3}
                 compression.bits: 8
                 aggregation: {cell-rule: median, rule: median}
               FLchain robust:
@@ -36,6 +38,8 @@ internal static class BuiltInVariants
                 scheme: vanilla-plain
                 compression.bits: 8
                 aggregation: {at-edge: true, check: reference, cell-rule: median, rule: median}
+              Two-layer averaged: {scheme: two-layer, two-layer.cross-chain: aggregate}
+              FLchain checked: {scheme: flchain, aggregation.check: reference}
             """),
     ]);
 

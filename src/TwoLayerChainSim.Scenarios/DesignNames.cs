@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Model.Schemes.BlockFl;
+using TwoLayerChainSim.Model.Schemes.TwoLayer;
 using TwoLayerChainSim.Model.Schemes.Vanilla;
 using TwoLayerChainSim.Scenarios.Keys;
 using TwoLayerChainSim.Scenarios.Options;
@@ -18,6 +19,10 @@ internal static class DesignNames
         ["blockfl"] = BlockFlPow.Entry.Name,
         ["central"] = VanillaFl.Plain.Name,
     };
+
+    /// <summary>The keys that tell the built-in variants from their schemes.</summary>
+    private static readonly string[] NamingKeys =
+        ["aggregation.rule", "aggregation.check", TwoLayerOptions.CrossChainKey];
 
     /// <summary>Returns whether the choices of a key are the schemes.</summary>
     public static bool AreChoicesOf(ScenarioKey key) => key.IsChoice(BlockFlPow.Entry.Name);
@@ -40,18 +45,22 @@ internal static class DesignNames
         FindVariant(id)?.Changes.First(change => change.Key.Path == Key).Value.Text ?? id;
 
     /// <summary>Returns the id of the built-in variant that a scenario amounts to, or else its scheme.</summary>
-    public static string Identify(ResolvedScenario scenario) =>
-        (scenario.HasDefault("aggregation.rule") ? [] : BuiltInVariants.All)
-            .Where(variant => variant.Sets("aggregation.rule"))
+    public static string Identify(ResolvedScenario scenario)
+    {
+        string[] changed = [.. NamingKeys.Where(key => !scenario.HasDefault(key))];
+        if (changed.Length == 0)
+        {
+            return scenario.Settings.Scheme;
+        }
+
+        // With other voters, the robust two-layer design would otherwise match the hardened one.
+        return BuiltInVariants.All.Where(variant => changed.Any(variant.Sets))
             .Where(variant => variant.Changes.All(change =>
                 scenario[change.Key.Path].Value.Yaml == change.Value.Yaml
-                || (change.Key.Path == Flag.Voters.Key && KeepsNameWithChosenVoters(variant.Id, scenario))))
+                || (change.Key.Path == Flag.Voters.Key && variant.Id == BuiltInVariants.TwoLayerRobustId)))
             .MaxBy(variant => variant.Changes.Length)?.Id
-        ?? scenario.Settings.Scheme;
-
-    /// <remarks>With other voters, the robust two-layer design would otherwise match the hardened one.</remarks>
-    private static bool KeepsNameWithChosenVoters(string id, ResolvedScenario scenario) =>
-        id == BuiltInVariants.TwoLayerRobustId && scenario.IsChosen(Flag.Voters.Key);
+            ?? scenario.Settings.Scheme;
+    }
 
     private static string? FindScheme(string name) =>
         new[] { name, name.ToLowerInvariant() }.FirstOrDefault(ScenarioKeys.Get(Key).IsChoice)

@@ -9,7 +9,6 @@ using TwoLayerChainSim.Model.World;
 using TwoLayerChainSim.Scenarios.Keys;
 using TwoLayerChainSim.Scenarios.Migrating;
 using TwoLayerChainSim.Scenarios.Options;
-using TwoLayerChainSim.Scenarios.Resolving;
 using TwoLayerChainSim.Scenarios.Settings;
 
 namespace TwoLayerChainSim.Scenarios;
@@ -81,11 +80,12 @@ internal sealed class ResolvedScenario
     }
 
     /// <summary>
-    /// The SHA-256 of the keys that <see cref="ToYaml"/> writes and of their values in SI units, in lower-case
-    /// hexadecimal. It does not depend on whether a value came from a file, an option or a default.
+    /// The SHA-256 of the values that runs use, in SI units, in lower-case hexadecimal. It does not depend on whether a
+    /// value is stated or derived.
     /// </summary>
     public string ConfigHash => field ??= Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(
-        string.Concat(Portable.Select(value => $"{value.Key.Path}={value.Value.SiText(value.Key)}\n")))));
+        string.Concat(Portable.Where(value => !value.Key.IsShorthand)
+            .Select(value => $"{value.Key.Path}={value.Value.SiText(value.Key)}\n")))));
 
     /// <summary>The first 12 digits of the hash, which prefix the ids of runs.</summary>
     public string Configuration => ConfigHash[..12];
@@ -114,11 +114,8 @@ internal sealed class ResolvedScenario
     /// <summary>Returns whether the scheme reads a key, and the key's condition holds.</summary>
     public bool Uses(string key) => SchemeCatalog.Find(Settings.Scheme).Reads(key) && this[key].Key.When.HoldsIn(this);
 
-    /// <inheritdoc cref="ResolvedValue.IsWritten"/>
-    public bool IsWritten(string key) => this[key].IsWritten;
-
-    /// <summary>Returns whether the user chose a key's value, now or when the study was stored.</summary>
-    public bool IsChosen(string key) => this[key].SetBy == Setter.User;
+    /// <inheritdoc cref="ResolvedValue.IsSet"/>
+    public bool IsSet(string key) => this[key].IsSet;
 
     /// <summary>Applies overrides and validates the resulting scenario.</summary>
     public ScenarioReadResult With(params IEnumerable<ScenarioOverride> overrides) => WithChanges([], overrides);
@@ -129,9 +126,9 @@ internal sealed class ResolvedScenario
         IEnumerable<ResolvedValue> changes, IEnumerable<ScenarioOverride> overrides,
         Action<ScenarioLayers>? derive = null)
     {
-        // Treat the values as if the user had written them, and read the scenario again.
         var layers = ScenarioLayers.CreateEmpty(Stored);
-        layers.Set(Values.Concat(changes));
+        layers.Set(Values);
+        layers.Set(changes);
         layers.Set(overrides);
         derive?.Invoke(layers);
         var read = layers.Validate();
@@ -146,10 +143,7 @@ internal sealed class ResolvedScenario
             : read with { Scenario = changed };
     }
 
-    /// <summary>
-    /// Applies the defaults and rules of the built-in model, such as an environment's model size, which naming a
-    /// program turns off.
-    /// </summary>
+    /// <summary>Applies the rules of the built-in model, which naming a program turns off.</summary>
     private ScenarioReadResult ResolveAsWithoutProgram()
     {
         var index = ScenarioKeys.IndexOf("learning.program");
@@ -164,43 +158,41 @@ internal sealed class ResolvedScenario
     /// </summary>
     public ResolvedScenario WithProgramFacts(ProgramFacts program) => new(Values, program, Stored);
 
-    /// <summary>Returns the place of the first of some keys that the user wrote. A default has no place.</summary>
+    public ResolvedScenario WithStored(StoredConfig? stored) => stored is null ? this : new(Values, _program, stored);
+
+    /// <summary>Returns the place of the first of some keys that has one. A default has no place.</summary>
     public ValueOrigin FindOrigin(IEnumerable<string> keys) =>
-        keys.Where(IsWritten).Select(key => this[key].Origin).FirstOrDefault(ValueOrigin.Default);
+        keys.Select(key => this[key].Origin).FirstOrDefault(place => place != ValueOrigin.Default, ValueOrigin.Default);
 
-    /// <summary>
-    /// Returns whether another scenario differs in a default that depends on other keys, and that both leave unset.
-    /// </summary>
-    public bool HasOtherDefaultsThan(ResolvedScenario other) => DependentDefaults.Keys.Any(key =>
-        !IsWritten(key) && !other.IsWritten(key) && this[key].Value.Yaml != other[key].Value.Yaml);
-
-    /// <summary>
-    /// Returns the text of config.yaml: every key except folders. Reading and writing it again gives the same text.
-    /// </summary>
-    /// <param name="mayMoveDefaults">
-    /// True if the study may change keys on which defaults depend. Such defaults are then written as comments, because
-    /// values would stay fixed in a rerun. Variants, what-ifs, studies and <c>compare.edge</c> imply it.
-    /// </param>
-    public string ToYaml(bool mayMoveDefaults = false)
+    /// <summary>Returns the text of config.yaml: every key except folders, as the scenario states it.</summary>
+    /// <remarks>A comment gives the value that runs use, if that is another.</remarks>
+    public string ToYaml()
     {
-        var yaml = new StringBuilder(ChosenKeys.WriteComments(Portable) + StoredConfig.Head);
+        var yaml = new StringBuilder(StoredConfig.Head);
         var section = "";
-        var compare = Settings.Compare;
-        mayMoveDefaults |= compare.HasEdge || Values.Any(value => !value.Value.Variants.IsEmpty);
-        foreach (var (key, value, _) in Portable)
+        foreach (var value in Portable)
         {
+            var key = value.Key;
             if (key.Section != section)
             {
                 section = key.Section;
                 yaml.Append(section).Append(":\n");
             }
 
-            var isCommentedOut = this[key.Path].SetBy == Setter.Derivation
-                || (mayMoveDefaults && !IsWritten(key.Path) && DependentDefaults.Keys.Contains(key.Path));
-            yaml.Append(section.Length == 0 ? "" : "  ").Append(isCommentedOut ? "# " : "")
-                .Append(key.Leaf).Append(": ").Append(value.RecordedYaml).Append('\n');
+            var stated = (value.Stated ?? GetDefault(key)).RecordedYaml;
+            yaml.Append(section.Length == 0 ? "" : "  ").Append(key.Leaf).Append(": ").Append(stated);
+            if (stated != value.Value.RecordedYaml && !key.IsShorthand)
+            {
+                yaml.Append(StoredConfig.UsedValuePrefix).Append(value.Value.RecordedYaml);
+            }
+
+            yaml.Append('\n');
         }
 
         return yaml.ToString();
     }
+
+    /// <summary>Returns the value that stands for an omitted key.</summary>
+    public static ScenarioValue GetDefault(ScenarioKey key) =>
+        key.IsAuto ? ScenarioValue.Auto : Default[key.Path].Value;
 }

@@ -68,6 +68,7 @@ internal sealed class DiagnosticList
     private const int Limit = 100;
 
     private readonly List<ScenarioDiagnostic> _items = [];
+    private readonly HashSet<ScenarioDiagnostic> _seen = [];
     private readonly HashSet<string> _renamed = [];
     private readonly Dictionary<Severity, int> _counts = new() { [Severity.Error] = 0, [Severity.Warning] = 0 };
 
@@ -97,8 +98,14 @@ internal sealed class DiagnosticList
         }
     }
 
+    /// <summary>Adds a diagnostic once, however often its value is parsed.</summary>
     public void Add(ScenarioDiagnostic diagnostic)
     {
+        if (!_seen.Add(diagnostic))
+        {
+            return;
+        }
+
         _counts[diagnostic.Severity]++;
         if (_counts[diagnostic.Severity] <= Limit)
         {

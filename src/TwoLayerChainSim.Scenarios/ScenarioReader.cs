@@ -9,13 +9,7 @@ namespace TwoLayerChainSim.Scenarios;
 /// <param name="Option">The command-line option that gave the value, for messages.</param>
 internal readonly record struct ScenarioOverride(string Key, string Value, string Option = "--set")
 {
-    public Setter SetBy { get; init; }
-
-    /// <summary>Null for the layer of the step that binds the value.</summary>
-    public ValueLayer? Layer { get; init; }
-
-    /// <inheritdoc cref="Provenance.Replaced"/>
-    public ResolvedValue? Replaced { get; init; }
+    public Overlay Overlay { get; init; }
 
     /// <summary>Splits a <c>key=value</c>.</summary>
     public static ScenarioOverride Parse(string pair) => new(pair.Split('=', 2)[0], pair.Split('=', 2)[1]);
@@ -67,13 +61,11 @@ internal static class ScenarioReader
     public static ScenarioLayers OpenText(
         string text, string file, string folder, IEnumerable<ScenarioOverride> overrides, DiagnosticList diagnostics)
     {
-        var layer = file == ValueOrigin.BuiltInQuestion ? ValueLayer.Template : ValueLayer.File;
-        var binder = new KeyBinder(ScenarioKeys.Table, diagnostics) { Layer = layer };
+        var binder = new KeyBinder(ScenarioKeys.Table, diagnostics);
         var root = YamlTree.Parse(text, file, isFile: true, diagnostics);
         if (root is SectionNode section)
         {
-            (section, text) = Migration.Apply(section, text, file, diagnostics);
-            binder.BindDocument(section, folder);
+            Migration.Bind(binder, section, text, file, folder, diagnostics);
         }
         else if (!diagnostics.HasErrors)
         {
@@ -84,24 +76,8 @@ internal static class ScenarioReader
                 allowed: "keys such as 'name: my-study' (an empty scenario is written {})");
         }
 
-        var stored = StoredConfig.Find(text, keys: binder.Written.Count(value => value is not null));
-        if ((stored is not null || ChosenKeys.HasMarks(text)) && !diagnostics.HasErrors)
-        {
-            var lines = new ScenarioLayers(binder, diagnostics, stored).Draft;
-            var getSource = ChosenKeys.Restore(text, lines);
-            binder.BindSources(getSource);
-
-            // As lines, these defaults would not follow an option such as --environment.
-            var open = DependentDefaults.Keys.Where(key => getSource(key).SetBy == Setter.Default);
-            foreach (var key in open)
-            {
-                binder.Unbind(key);
-            }
-        }
-
-        binder.Layer = ValueLayer.Option;
         binder.BindOverrides(overrides);
         binder.BindName(file);
-        return new ScenarioLayers(binder, diagnostics, stored);
+        return new ScenarioLayers(binder, diagnostics, StoredConfig.Find(text));
     }
 }

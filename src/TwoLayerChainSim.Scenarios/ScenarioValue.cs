@@ -1,6 +1,5 @@
-using TwoLayerChainSim.Scenarios.Environments;
+using TwoLayerChainSim.Scenarios.Deriving;
 using TwoLayerChainSim.Scenarios.Keys;
-using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Scenarios.Resolving;
 using TwoLayerChainSim.Scenarios.Settings;
 
@@ -16,6 +15,9 @@ namespace TwoLayerChainSim.Scenarios;
 /// <param name="Items">The items of a list as text, with faults written in SI units; empty for other values.</param>
 internal sealed record ScenarioValue(string Yaml, string Text, double Number, ImmutableArray<string> Items)
 {
+    /// <summary>The value that leaves a key to <see cref="AutoValues"/>, as if it were omitted.</summary>
+    public static ScenarioValue Auto { get; } = new(AutoKeys.Word, AutoKeys.Word, Number: 0, Items: []);
+
     /// <summary>The faults, if the value is a list of faults; otherwise empty.</summary>
     public ImmutableArray<ScenarioFault> Faults { get; init; } = [];
 
@@ -55,35 +57,4 @@ internal sealed record ScenarioValue(string Yaml, string Text, double Number, Im
         KeyKind.FaultList => string.Join("; ", Items), // These items are already in SI units.
         _ => RecordedYaml,
     };
-}
-
-/// <summary>A key with its value and the origin of that value.</summary>
-/// <param name="Origin">A location in a file, a command-line option, or the default.</param>
-internal sealed record ResolvedValue(ScenarioKey Key, ScenarioValue Value, ValueOrigin Origin)
-{
-    /// <summary>The environment's entry that supplied the value; null if the value has another source.</summary>
-    public EnvironmentValue? Environment { get; init; }
-
-    public Provenance Source { get; init; } = Provenance.Default;
-
-    public Setter SetBy { get => Source.SetBy; init => Source = Source with { SetBy = value }; }
-
-    public ValueLayer Layer { get => Source.Layer; init => Source = Source with { Layer = value }; }
-
-    /// <summary>True if the value stays when other keys change. A config.yaml also writes its defaults.</summary>
-    public bool IsWritten => Layer != ValueLayer.Default;
-
-    public bool IsFromFile => IsWritten && !IsOverride;
-
-    /// <summary>True if an option, a point or a command set the value.</summary>
-    public bool IsOverride => Layer >= ValueLayer.Option;
-
-    /// <summary>True if the user chose the value, and not the template.</summary>
-    public bool IsGiven => SetBy == Setter.User && Layer != ValueLayer.Template;
-
-    /// <summary>True if the user chose the value for this call, and not in a stored study.</summary>
-    public bool IsNewlyChosen => SetBy == Setter.User && Layer != ValueLayer.Stored;
-
-    /// <summary>The option whose next use withdraws the value; null for none.</summary>
-    public Flag? ImpliedBy => Source.Replaced is null ? null : Source.Flag;
 }

@@ -20,18 +20,19 @@ internal static class ScenarioWriter
         orderby section.Key is not ""
         select (section.Key is "" ? "" : $"{section.Key}:\n") + string.Concat(section));
 
-    /// <summary>Formats the written keys, except the hashes of files, which belong to one particular result.</summary>
+    /// <summary>Formats the stated keys, except the hashes of files, which belong to one particular result.</summary>
     /// <param name="locate">Returns the path to write for the full path of a key's file, folder or program.</param>
     public static string Format(
         IEnumerable<ResolvedValue> values, Func<ScenarioKey, string, string> locate, Func<string, string> comment)
     {
         return Format(
             from value in values
-            where value.IsWritten && value.Key.Path != InputFiles.Key
-            select (value.Key.Path, FormatValue(value), comment(value.Key.Path)));
+            where value.Stated is not null && value.Key.Path != InputFiles.Key
+            select (value.Key.Path, FormatValue(value with { Value = value.Stated! }), comment(value.Key.Path)));
 
         string FormatValue(ResolvedValue one) => one.Key.Kind switch
         {
+            _ when one.Value == ScenarioValue.Auto => one.Value.Yaml,
             KeyKind.File or KeyKind.Folder when one.Value.Text != "none" => Quote(locate(one.Key, one.Value.Text)),
             KeyKind.Command => $"[{string.Join(", ", one.Value.Items.Select(word => Quote(LocateWord(one, word))))}]",
             KeyKind.Variants => FormatMapping(one.Value.Variants.Select(

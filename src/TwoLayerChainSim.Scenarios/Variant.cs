@@ -23,9 +23,6 @@ internal sealed partial record Variant(string Id, string Name, ImmutableArray<Re
     /// <summary>The flags that the variant sets, by name. Their keys depend on the point of the study.</summary>
     public ImmutableArray<ScenarioOverride> Flags { get; init; } = [];
 
-    /// <summary>True if the flag <c>network</c> named its file, so that the question adds that flag's keys.</summary>
-    public bool HasNetworkFlag { get; init; }
-
     /// <summary>The name as a YAML text.</summary>
     public string QuotedName { get; init; } = Name;
 

@@ -1,5 +1,4 @@
 using TwoLayerChainSim.Answers.Findings;
-using TwoLayerChainSim.Answers.Findings.Caveats;
 using TwoLayerChainSim.Engine.Causes;
 using TwoLayerChainSim.Scenarios;
 using TwoLayerChainSim.Scenarios.Resolving;
@@ -64,11 +63,10 @@ internal static class ExplanationAnswer
             verdict += $" It would take {Seconds(saving.Time.TotalSeconds)} less {saving.Condition}.";
         }
 
-        var caveat = new Caveat(CaveatKind.OneEpisode, "This is one episode of one run; others can have other causes.");
         var table = explanations.Count > 1 ? BuildDesignTable(explanations) : BuildSavingTable(first);
         var points = explanations.Zip(scenarios, Observe).ToImmutableArray();
         return new StudyAnswer(verdict, table) { ShowsExplanation = true }
-            .With([caveat, .. UnusedMechanisms.ListWarnings(points), .. DataText.List(points, results: [], notes: [])])
+            .With([.. UnusedMechanisms.ListWarnings(points), .. DataText.List(points, results: [], notes: [])])
             .Complete(points, tables: []);
     }
 

@@ -16,7 +16,6 @@ internal static class OwnRuleText
 {
     private const string Id = "own-rules";
     private const string FreeScoring = "Scoring models in your rules takes no simulated time.";
-    private const string OneProfile = "The energy of a slower clock rests on one phone's power profile (Pixel 3a).";
 
     public static IEnumerable<StudyFinding> ListFindings(
         ImmutableArray<ObservedPoint> points, IEnumerable<ReplicationResult> results)
@@ -37,7 +36,6 @@ internal static class OwnRuleText
             .. StudyFinding.From(Id, Importance.Setup, Describe(points)),
             .. StudyFinding.From(Id, Importance.Setup, trainsAndRules ? processes : ""),
             .. StudyFinding.From(Id, Importance.Setup, scoresInAggregate ? FreeScoring : ""),
-            .. Caveat.From(CaveatKind.OneProfile, points.Any(RestsOnOnePhone) ? OneProfile : ""),
             .. StudyFinding.From(Id, Importance.Setup, results.Any(run => run.Printed is not null) ? printed : ""),
         ];
     }
@@ -47,9 +45,6 @@ internal static class OwnRuleText
         HasReputations(point) && !point.Settings.OwnRules.HasFlag(RuleKinds.Selection)
             ? point.Settings.Schemes.TwoLayer.SelectionThreshold
             : null;
-
-    private static bool RestsOnOnePhone(ObservedPoint point) => point.Settings
-        is { HasOwnAllocation: true, World.Devices: { Power: PowerModel.Measured, EnergyCoefficient: 0 } };
 
     private static ProgramFacts? GetProgram(ObservedPoint point) => point.Settings.World.Learning.ProgramFacts;
 

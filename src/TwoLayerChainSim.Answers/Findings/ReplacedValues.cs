@@ -27,7 +27,7 @@ internal static class ReplacedValues
         ResolvedScenario scenario, IReadOnlyList<ObservedStudy> studies) =>
         List(scenario, key =>
             from study in studies
-            where key != Flag.Episodes.Key || study.Base.Trains
+            where (key != Flag.Episodes.Key || study.Base.Trains) && !IsAttackOfPaper(scenario, key)
             select (study.Name, study.Base));
 
     public static IEnumerable<StudyFinding> ListOfDesigns(
@@ -41,6 +41,11 @@ internal static class ReplacedValues
             select (legend.Label(design.Run.Key.Scheme), design.Run.Scenario));
     }
 
+    /// <summary>Returns true for the attack of the paper's Fig. 5a, which its other figures never had.</summary>
+    private static bool IsAttackOfPaper(ResolvedScenario scenario, string key) =>
+        scenario.Settings.Environment == "feng2022" && scenario[key].Stated is { } stated
+        && (key, stated.Number) is ("attacks.malicious-fraction", 0.3) or ("attacks.malfunctioning-mec-nodes", 1);
+
     /// <param name="listPlaces">Returns the studies or designs that may have a value of their own for a key.</param>
     private static IEnumerable<StudyFinding> List(
         ResolvedScenario scenario, Func<string, IEnumerable<(string Name, ResolvedScenario Scenario)>> listPlaces)
@@ -48,10 +53,7 @@ internal static class ReplacedValues
         var sentences =
             from chosen in scenario.Values
             let key = chosen.Key.Path
-            where chosen.SetBy == Setter.User
-
-            // A file may repeat a default only to show it, but an option asks for it.
-            where chosen.IsOverride || !scenario.HasDefault(key)
+            where chosen is { IsSet: true, Key.IsShorthand: false }
             where !LayoutKeys.Contains(key) && !CommandSections.Contains(chosen.Key.Section)
             orderby Flag.All.Any(flag => flag.Key == key) descending
             select Describe(chosen, listPlaces(key).Select(place => (place.Name, place.Scenario[key])));

@@ -7,7 +7,6 @@ using TwoLayerChainSim.Model.Schemes.World;
 using TwoLayerChainSim.Model.World;
 using TwoLayerChainSim.Model.World.Geometry;
 using TwoLayerChainSim.Scenarios;
-using TwoLayerChainSim.Scenarios.Environments;
 using TwoLayerChainSim.Scenarios.Files.Inputs;
 using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Scenarios.Resolving;
@@ -263,29 +262,16 @@ internal static class SetupText
         {
             var id when BuiltInVariants.IsTuned(id) => BuiltInVariants.TunedText,
             var id when BuiltInVariants.IsRobust(id) && points.All(one => one.Settings.World.HasOwnAggregation) =>
-                DescribeLostProtections(point) ?? "Robust designs check updates and send them in 8 bits.",
-            var id when BuiltInVariants.IsRobust(id) => DescribeLostProtections(point) ?? BuiltInVariants.RobustText,
+                DescribeLostCheck(point) ?? "Robust designs check updates and send them in 8 bits.",
+            var id when BuiltInVariants.IsRobust(id) => DescribeLostCheck(point) ?? BuiltInVariants.RobustText,
             _ => string.Concat(point.Settings.Compare.Variants.Where(variant => variant.Name == point.Label)
                 .Select(BuiltInVariants.Describe)),
         })
         .Distinct();
 
-    /// <summary>Names the protections of a robust design that other keys switch off; null if it has all.</summary>
-    private static string? DescribeLostProtections(ObservedPoint point)
-    {
-        List<string> lost = [];
-        if (point.Settings.Check == QualityCheck.None)
-        {
-            lost.Add("its update check");
-        }
-
-        if (!point.Run.Scenario.Uses("aggregation.cell-rule"))
-        {
-            lost.Add("its median at each site");
-        }
-
-        return lost.Count == 0 ? null : $"{point.Label} runs without {Phrases.Join(lost)}.";
-    }
+    /// <summary>Says if another key switches off the update check of a robust design; otherwise null.</summary>
+    private static string? DescribeLostCheck(ObservedPoint point) =>
+        point.Settings.Check == QualityCheck.None ? $"{point.Label} runs without its update check." : null;
 
     /// <summary>Says if a built-in variant of two-layer ran with its own number of voters.</summary>
     public static IEnumerable<StudyFinding> ListOwnVoters(ImmutableArray<ObservedPoint> points)
@@ -334,12 +320,6 @@ internal static class SetupText
     {
         var learning = settings.World.Learning;
         var model = learning.SizeOfModel();
-        var ofEnvironment = EnvironmentCatalog.Find(settings.Environment).Find("learning.operations");
-        if (ofEnvironment?.Value == $"{model.OperationCount}")
-        {
-            return "convolutional ";
-        }
-
         var isOfProgram = learning.Parameters == 0 && learning.ProgramModel is not null;
         var isDense = learning.Operations == 0 && !isOfProgram && model.OperationCount <= model.ParameterCount;
         return isDense ? "dense " : string.Empty;

@@ -1,6 +1,5 @@
 using TwoLayerChainSim.Answers.Findings.Failures;
 using TwoLayerChainSim.Model.Consensus;
-using TwoLayerChainSim.Scenarios;
 using TwoLayerChainSim.Scenarios.Keys;
 using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Studies.Grids;
@@ -39,14 +38,11 @@ internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
     /// <summary>Says which asked numbers of devices were not simulated as they are; empty if all were.</summary>
     public string DescribeRounding()
     {
-        var common = _axes.SelectMany(axis => axis.Fixed).Select(ScenarioOverride.Parse)
-            .Where(total => total.Key == Flag.Devices.Name).Select(total => total.Value).FirstOrDefault("");
         string[] changes =
         [
             .. from run in runs
-               let asked = CsvNumbers.TryParse(GetValue(run.Key, Flag.Devices.Name)) ?? CsvNumbers.TryParse(common)
-               where asked is not null
-               group run.Scenario.Settings.World.DeviceCount by asked into totals
+               where run.Scenario.IsSet(Shorthands.Devices)
+               group run.Scenario.Settings.World.DeviceCount by run.Scenario.Settings.TotalDevices into totals
                where totals.Any(total => total != totals.Key)
                select $"{totals.Key} became {Phrases.Join(totals.Distinct().Select(total => $"{total}"), "or")}",
         ];

@@ -1,7 +1,6 @@
 using TwoLayerChainSim.Answers.Findings.Caveats;
 using TwoLayerChainSim.Model.Schemes.World.Transactions;
 using TwoLayerChainSim.Scenarios;
-using TwoLayerChainSim.Scenarios.Environments;
 using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Studies.Statistics;
 
@@ -44,9 +43,7 @@ internal static class TransactionText
             + DescribeRelays(worlds) + DescribeIdleWorkers(loaded);
         var hasFaults = worlds.Any(world => world.Faults.Faults.Any(fault => !fault.IsNothing));
         var warmUp = hasFaults ? " Times are measured after the last start or end of a fault." : string.Empty;
-        var model = DescribeReplacedModel(loaded);
-        var brief = $"Checking a transaction takes {cost}.{model}";
-        return [new(Id, Importance.Setup, text + warmUp + model) { Brief = brief }];
+        return [new(Id, Importance.Setup, text + warmUp) { Brief = $"Checking a transaction takes {cost}." }];
     }
 
     /// <summary>Gives the rate and the latency of a total load that some runs carried; otherwise empty.</summary>
@@ -71,13 +68,6 @@ internal static class TransactionText
     {
         TransactionReport[] all = [.. points.SelectMany(runs => runs)];
         return $"{DescribeTemporaryFault(all)} {DescribeLatencyError(points)}".Trim();
-    }
-
-    private static string DescribeReplacedModel(ResolvedScenario[] scenarios)
-    {
-        var models = scenarios.Select(EnvironmentModel.FindReplaced);
-        var options = Phrases.FindCommon(models.Select(model => model?.Options ?? string.Empty));
-        return string.IsNullOrEmpty(options) ? string.Empty : $" For the environment's model, add {options}.";
     }
 
     private static string DescribeTemporaryFault(TransactionReport[] runs)

@@ -102,7 +102,7 @@ internal static class UnusedMechanisms
         string[] dropped =
         [
             .. from one in DroppedByBaselines
-               where point.Scheme.IsBaseline && scenario.IsChosen(one.Key) && !scenario.HasDefault(one.Key)
+               where point.Scheme.IsBaseline && scenario.IsSet(one.Key) && !scenario.HasDefault(one.Key)
                select one.Name,
         ];
         if (dropped.Length > 0)
@@ -110,7 +110,7 @@ internal static class UnusedMechanisms
             yield return new(Phrases.Join(dropped), "a baseline only trains and averages");
         }
 
-        if (point.Scheme == PooledData.Entry && scenario.IsChosen(Flag.Traces.Key))
+        if (point.Scheme == PooledData.Entry && scenario.IsSet(Flag.Traces.Key))
         {
             yield return new("devices' traces", "the data are at the server already");
         }

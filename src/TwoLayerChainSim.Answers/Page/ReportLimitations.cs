@@ -1,7 +1,9 @@
 using TwoLayerChainSim.Answers.Findings;
+using TwoLayerChainSim.Answers.Verdicts;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Schemes.BladeFl;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
+using TwoLayerChainSim.Scenarios;
 using TwoLayerChainSim.Studies.Grids;
 
 namespace TwoLayerChainSim.Answers.Page;
@@ -9,6 +11,9 @@ namespace TwoLayerChainSim.Answers.Page;
 /// <summary>Limitations of a study that follow from its runs and results, such as too few replications.</summary>
 internal static class ReportLimitations
 {
+    /// <summary>The difference up to which scores count as equal.</summary>
+    private const double MinGap = GridVerdict.SimilarScores / 100;
+
     /// <summary>Names the designs in which attackers copy updates that nobody sends them in time.</summary>
     public static string DescribeOverhearing(IEnumerable<ObservedPoint> points)
     {
@@ -27,22 +32,36 @@ internal static class ReportLimitations
                 && point.Run.Scenario.FewerVoters is null);
     }
 
+    /// <summary>Returns whether only some designs use clean reference data, in their check or their rule.</summary>
+    public static bool HaveUnequalChecks(IEnumerable<PlannedRun> runs) =>
+        SelectExposed(runs).DistinctBy(UsesCleanData).Count() > 1;
+
     /// <summary>
-    /// Returns a caveat if only some of the compared schemes use clean reference data (validation samples), in their
-    /// update check or their aggregation rule. Such data give a scheme an advantage that is not due to its design.
+    /// Returns a caveat if attacked designs differ in their scores, and only some use clean reference data (validation
+    /// samples). Such data give a scheme an advantage that is not due to its design.
     /// </summary>
-    public static IEnumerable<string> DescribeUnequalChecks(IEnumerable<PlannedRun> runs, Legend legend)
+    /// <param name="findScore">Gives a run's final score; null if it has none.</param>
+    public static IEnumerable<string> DescribeUnequalChecks(
+        IEnumerable<PlannedRun> runs, Legend legend, Func<PlannedRun, double?> findScore)
     {
-        // Idealised schemes that ignore attacks need no defence and are left out.
-        var designsByUseOfCleanData = runs.Where(run => run.ReportsScores && !run.IsAside)
-            .Where(run => !SchemeCatalog.Find(run.Scenario.Settings.Scheme).IgnoresAttacks)
-            .Select(run => (Label: legend.Label(run.Key.Scheme), run.Scenario.Settings.UsesValidationSets))
-            .Distinct()
-            .ToLookup(design => design.UsesValidationSets, design => design.Label);
-        if (designsByUseOfCleanData.Count < 2)
+        PlannedRun[] attacked = [.. SelectExposed(runs).Where(run => CountAttackers(run) != (0, 0))];
+        bool HasGap(IEnumerable<PlannedRun> equallyAttacked)
+        {
+            var scores = equallyAttacked.ToLookup(UsesCleanData, findScore);
+            return scores[true].Average() - scores[false].Average() is < -MinGap or > MinGap;
+        }
+
+        // The row of the checked FLchain already shows what the check is worth.
+        if (!HaveUnequalChecks(attacked) || attacked.Any(run => run.Design == BuiltInVariants.FlChainCheckedId)
+            || !attacked.GroupBy(CountAttackers).Any(HasGap))
         {
             return [];
         }
+
+        var designsByUseOfCleanData = attacked
+            .Select(run => (Label: legend.Label(run.Key.Scheme), UsesCleanData: UsesCleanData(run)))
+            .Distinct()
+            .ToLookup(design => design.UsesCleanData, design => design.Label);
 
         // A sweep over the check has the same design on both sides.
         string[] withData = [.. designsByUseOfCleanData[true]], without = [.. designsByUseOfCleanData[false]];
@@ -67,5 +86,17 @@ internal static class ReportLimitations
         {
             yield return "Some planned replications gave no value; means over the others may be biased.";
         }
+    }
+
+    /// <remarks>Idealised schemes that ignore attacks need no defence.</remarks>
+    private static IEnumerable<PlannedRun> SelectExposed(IEnumerable<PlannedRun> runs) => runs.Where(run =>
+        run.ReportsScores && !run.IsAside && !SchemeCatalog.Find(run.Scenario.Settings.Scheme).IgnoresAttacks);
+
+    private static bool UsesCleanData(PlannedRun run) => run.Scenario.Settings.UsesValidationSets;
+
+    private static (double Devices, int Sites) CountAttackers(PlannedRun run)
+    {
+        var attacks = run.Scenario.Settings.World.Attacks;
+        return (attacks.MaliciousFraction, attacks.MaliciousMecNodes);
     }
 }

@@ -176,7 +176,7 @@ internal static class SchemeScores
 
     /// <summary>Gives the times to every target if the user chose the targets, and otherwise nothing.</summary>
     public static IEnumerable<string> DescribeAsked(ResolvedScenario scenario, ImmutableArray<SchemeScore> scores) =>
-        scenario.IsChosen(CompareSettings.TargetsKey) ? DescribeTargets(scores) : [];
+        scenario.IsSet(CompareSettings.TargetsKey) ? DescribeTargets(scores) : [];
 
     private static bool HasPanels(ImmutableArray<SchemeScore> scores) =>
         scores.DistinctBy(score => score.Panel).Count() > 1;

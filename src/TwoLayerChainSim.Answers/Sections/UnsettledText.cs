@@ -1,6 +1,5 @@
 using TwoLayerChainSim.Answers.Findings;
 using TwoLayerChainSim.Answers.Findings.Caveats;
-using TwoLayerChainSim.Studies.Statistics;
 
 namespace TwoLayerChainSim.Answers.Sections;
 
@@ -20,20 +19,12 @@ internal static class UnsettledText
         }
 
         var advice = advise?.Invoke(unsettled.AdvisedEpisodes) ?? $"try --episodes {unsettled.AdvisedEpisodes}";
-
-        // A score that only grows changes no winner, so graver caveats come first.
-        var mayReverse = unsettled.Rival is not null || unsettled.Rising.Status.HasFailed();
-        var kind = unsettled.HasTrend && mayReverse ? CaveatKind.Unsettled : CaveatKind.ShortTraining;
-        return [new Caveat(kind, Phrases.Capitalise($"{opening}{Describe(unsettled, name)}; {advice}."))];
+        var text = Phrases.Capitalise($"{opening}{Describe(unsettled, name)}; {advice}.");
+        return [new Caveat(CaveatKind.Unsettled, text)];
     }
 
     private static string Describe(UnsettledTraining unsettled, Func<RunKey, string> name)
     {
-        if (!unsettled.HasTrend)
-        {
-            return "one episode cannot show whether the accuracy has settled";
-        }
-
         if (unsettled.IsEarlyWin)
         {
             return "learning alone is faster per episode, so its lead may not last";
@@ -41,9 +32,7 @@ internal static class UnsettledText
 
         if (unsettled.Rival is not { } rival)
         {
-            return unsettled.Rising.Status == DesignStatus.LearnedNothing
-                ? $"learning may only have begun with {name(unsettled.Rising.Run)}"
-                : "the accuracy still rises";
+            return $"learning may only have begun with {name(unsettled.Rising.Run)}";
         }
 
         var rows = rival.IsOfOwnRows ? " on a site's own data" : "";

@@ -71,21 +71,6 @@ internal static class GridAnswer
         return [new("amounts", Importance.Setup, text) { Brief = scope }];
     }
 
-    /// <summary>Gives the scores without the added check where they are lowest; empty without such runs.</summary>
-    public static string DescribeAddedCheck(ResultGrid grid, IEnumerable<PointResult> repeated, LearningScore score)
-    {
-        var worst = repeated.Where(point => point.Measure(score.Metric).Length > 0)
-            .MinBy(point => point.Measure(score.Metric).Min(design => design.Mean));
-        if (worst is null)
-        {
-            return string.Empty;
-        }
-
-        var range = Phrases.FormatRange(worst.Measure(score.Metric).Select(design => design.Mean), format: "0.000");
-        return $"Without two-layer's update check, which compare adds, the {score.Name} of "
-            + $"{Phrases.JoinFirst(worst.Designs.Select(grid.NameDesign))} is {range}{grid.Locate(worst)}.";
-    }
-
     /// <summary>Makes the first text the verdict, and the others its explanation.</summary>
     public static StudyAnswer Compose(ResultTable? table, IEnumerable<string> texts)
     {

@@ -127,18 +127,12 @@ internal sealed class GridVerdict(GridDecision decision)
         var claim = $"{NameWinner(first[^1])} {_words.Verb} {Best}{LimitToWorking(first)}{Locate(first)}";
         if (ranges.Length == 1)
         {
-            var lead = DescribeLead(first[0], first[0].RunnerUp!);
-            return first.All(ranked => AveragingWin.Find(decision, ranked) is not null)
-                ? $"{claim}{lead}, but {AveragingText.Cause}"
-                : $"{claim}{NameAveraging(first)}{lead}.";
+            return $"{claim}{DescribeLead(first[0], first[0].RunnerUp!)}.";
         }
 
-        var others = ranges.Skip(1)
-            .Select(range => $", and {NameWinner(range[^1])}{Locate(range)}{NameAveraging(range)}");
-        return $"{claim}{NameAveraging(first)}{string.Concat(others)}.";
+        var others = ranges.Skip(1).Select(range => $", and {NameWinner(range[^1])}{Locate(range)}");
+        return $"{claim}{string.Concat(others)}.";
     }
-
-    private string NameAveraging(RankedPoint[] range) => AveragingText.Remark(decision, range);
 
     /// <summary>Returns a phrase such as ", 3 % ahead of FLchain"; empty for a list, whose leads differ.</summary>
     private string DescribeLead(RankedPoint ranked, DesignResult rival)
@@ -196,7 +190,7 @@ internal sealed class GridVerdict(GridDecision decision)
 
         var doubt = Phrases.DescribeDoubt(last.Ranking.Replications, "it");
         var verb = _words.Verb == "is" ? "seems to be" : "seems to have";
-        return $"{decision.Name(last.Point, close[0].Id)} {verb} {Best}{place}{NameAveraging(points)}"
+        return $"{decision.Name(last.Point, close[0].Id)} {verb} {Best}{place}"
             + $"{DescribeLead(last, last.Leaders[1])}, but {doubt}.";
     }
 

@@ -6,13 +6,12 @@ using TwoLayerChainSim.Studies.Statistics;
 
 namespace TwoLayerChainSim.Answers.Verdicts;
 
-/// <summary>The delays in the <see cref="PublicNetwork"/>, which are a caveat if they change the verdict.</summary>
+/// <summary>The delays in the <see cref="PublicNetwork"/>, which are a caveat if they reverse the verdict.</summary>
 internal static class PublicNetworkText
 {
     private enum Effect
     {
         None,
-        OtherTimes,
 
         /// <summary>A tie gets a winner, or a winner loses its lead.</summary>
         OtherOutcome,
@@ -32,13 +31,10 @@ internal static class PublicNetworkText
             where rivals.Length > 1 && own.Outcome != RankOutcome.Failed
             select Describe(delays, own.Point, repeated.Rank(Metrics.Delay, rivals));
         return effects.OrderByDescending(point => point.Effect).Select((point, index) =>
-            index == 0 && point.Effect != Effect.None
-                ? new Caveat(GetKind(point.Effect), point.Text)
+            index == 0 && point.Effect == Effect.Reversal
+                ? new Caveat(CaveatKind.OtherWinner, point.Text)
                 : new StudyFinding("public-network", Importance.Detail, point.Text));
     }
-
-    private static CaveatKind GetKind(Effect effect) =>
-        effect == Effect.Reversal ? CaveatKind.NetworkReversal : CaveatKind.PublicNetwork;
 
     private static (Effect Effect, string Text) Describe(GridDecision delays, PointResult point, Ranking ranking)
     {
@@ -65,9 +61,7 @@ internal static class PublicNetworkText
             return (ranking.Winner is null ? Effect.OtherOutcome : Effect.Reversal, Compose("the answer changes"));
         }
 
-        return shown.Any(design => PublicNetwork.IsNotable(design.Mean / baseline.Find(design.Id).Mean))
-            ? (Effect.OtherTimes, Compose("the times change"))
-            : (Effect.None, Compose("the answer holds"));
+        return (Effect.None, Compose("the answer holds"));
     }
 
     private static bool HasOtherOutcome(Ranking ranking, Ranking baseline)

@@ -13,9 +13,6 @@ namespace TwoLayerChainSim.Answers.Verdicts;
 /// <summary>The times at which the designs of a grid reach the accuracies that the user chose.</summary>
 internal sealed class TargetAnswer(ResultGrid grid, LearningScore score)
 {
-    /// <summary>The suffix of the headings for the runs of <see cref="AddedCheck"/>.</summary>
-    public const string Unchecked = " without check";
-
     private const string WithoutTraining =
         "Nothing is trained, so there is no time to the target accuracy. It needs --set learning.mode=real.";
 
@@ -24,14 +21,14 @@ internal sealed class TargetAnswer(ResultGrid grid, LearningScore score)
 
     public bool HasTimes => _results.Length > 0;
 
-    public string FirstHeading => FormatHeading(_results[0], suffix: string.Empty);
+    public string FirstHeading => FormatHeading(_results[0]);
 
     private GridDecision Delays => field ??= new(grid, Metrics.Delay);
 
     /// <summary>Returns the caveat that a chosen target needs training, if no run trains.</summary>
     public static IEnumerable<StudyFinding> CheckTraining(ResolvedScenario scenario, IEnumerable<PlannedRun> runs)
     {
-        var isUnanswered = scenario.IsChosen(CompareSettings.TargetsKey) && !runs.Any(run => run.ReportsScores);
+        var isUnanswered = scenario.IsSet(CompareSettings.TargetsKey) && !runs.Any(run => run.ReportsScores);
         return isUnanswered ? Caveat.From(CaveatKind.LeftOut, WithoutTraining) : [];
     }
 
@@ -85,29 +82,27 @@ internal sealed class TargetAnswer(ResultGrid grid, LearningScore score)
     public IEnumerable<(string Heading, string Text)> ListCells(RunKey run) =>
         from result in _results
         where result.Run.Key.Point == run.Point
-        select (FormatHeading(result, suffix: ""), FormatCell(result));
+        select (FormatHeading(result), FormatCell(result));
 
-    /// <param name="suffix">The words that tell these results from others in the same table.</param>
-    public void AddTo(GridTable table, string suffix = "")
+    public void AddTo(GridTable table)
     {
         foreach (var result in _results)
         {
-            table.AddText(FormatHeading(result, suffix), result.Run, FormatCell(result));
+            table.AddText(FormatHeading(result), result.Run, FormatCell(result));
         }
     }
 
     private static IEnumerable<TargetResult> ListResults(ResultGrid grid, LearningScore score) =>
         from point in grid.Points
         from run in point.Designs
-        where run.Scenario.IsChosen(CompareSettings.TargetsKey) && !run.Scenario.Settings.IsBaseline
+        where run.Scenario.IsSet(CompareSettings.TargetsKey) && !run.Scenario.Settings.IsBaseline
         from target in run.Scenario.Settings.Compare.TargetAccuracy.Index()
         let tasks = point.ListTimes(point.GetId(run), AccuracyTarget.Create(position: target.Index + 1, score))
         where tasks.Length > 0
         let slowest = tasks.MaxBy(times => times.Median ?? double.PositiveInfinity)
         select new TargetResult(point, run, target.Item, slowest, HasSeveralTasks: tasks.Length > 1);
 
-    private static string FormatHeading(TargetResult result, string suffix) =>
-        $"Time to {CsvNumbers.Text(result.Target)}{suffix} (s)";
+    private static string FormatHeading(TargetResult result) => $"Time to {CsvNumbers.Text(result.Target)} (s)";
 
     private static string FormatCell(TargetResult result)
     {
@@ -161,7 +156,7 @@ internal sealed class TargetAnswer(ResultGrid grid, LearningScore score)
     /// <summary>Names the fastest designs of each condition or, for one design, the fastest condition.</summary>
     private string DescribeFirst(double target)
     {
-        TargetResult[] all = [.. _results.Where(result => result.Target == target)];
+        TargetResult[] all = [.. _results.Where(result => result.Target == target && !AccuracyControl.Is(result.Run))];
         var reached = all.Where(result => result.IsReached).ToLookup(result => result.Point);
         if (reached.Count == 0)
         {
@@ -187,11 +182,11 @@ internal sealed class TargetAnswer(ResultGrid grid, LearningScore score)
             : IsLeadConfirmed(first, all);
         var (singular, plural) = isConfirmed ? ("reaches", "reach") : ("seems to reach", "seem to reach");
         var claim = $"{Phrases.JoinFirst(names)} {(names.Length == 1 ? singular : plural)} {NameTarget(target)}"
-            + (all.Length > 1 ? " soonest" : string.Empty) + Qualify(first);
+            + (all.Length > 1 ? " soonest" : string.Empty) + Locate(first);
         if (ranges.Count > 1)
         {
             claim += string.Concat(
-                ranges.Skip(1).Select(range => $", and {Phrases.JoinFirst(ListNames(range))}{Qualify(range)}"));
+                ranges.Skip(1).Select(range => $", and {Phrases.JoinFirst(ListNames(range))}{Locate(range)}"));
         }
         else if (first.DistinctBy(result => result.Point).Count() == 1)
         {
@@ -239,15 +234,7 @@ internal sealed class TargetAnswer(ResultGrid grid, LearningScore score)
 
     private string[] ListNames(TargetResult[] range) => [.. range.Select(Name).Distinct()];
 
-    /// <summary>Says where some designs lead, and whether our averaging is the cause.</summary>
-    private string Qualify(TargetResult[] range)
-    {
-        var points = range.Select(result => result.Point).ToHashSet();
-        var averaging = EdgeAveraging.IsOurDefault(range[0].Run.Scenario)
-            ? AveragingText.Remark(Delays, Delays.Points.Where(ranked => points.Contains(ranked.Point)))
-            : string.Empty;
-        return averaging + grid.Locate(points);
-    }
+    private string Locate(TargetResult[] range) => grid.Locate(range.Select(result => result.Point).ToHashSet());
 
     private string DescribePoint(IGrouping<PointResult, TargetResult> results)
     {

@@ -1,7 +1,6 @@
 using TwoLayerChainSim.Commands;
 using TwoLayerChainSim.Commands.Pipeline;
 using TwoLayerChainSim.Commands.Sweep;
-using TwoLayerChainSim.Studies.Grids;
 
 namespace TwoLayerChainSim.Cli.Commands;
 
@@ -21,14 +20,6 @@ internal sealed class MapCommand(Terminal terminal, Interruption interruption, I
             + "--replications 3",
         [.. QuestionOptions.All, .. SharedOptions.MapOptions.Select(entry => entry.Option)]);
 
-    protected override Experiment CreateExperiment(ResolvedScenario scenario, Question question, ParseResult parsed)
-    {
-        string[] keys = [.. ((string[])["map.x", "map.y"]).Where(key => !scenario.HasDefault(key))];
-        Axis[] axes = [.. keys.Select(key => Axis.Parse(scenario[key].Value.Text, scenario[key].Origin, key))];
-        return new MapExperiment(scenario.Changed(
-            from pair in keys.Zip(axes)
-            let totals = FlagAxes.KeepTotals(pair.Second, question, scenario, axes).Suffix[pair.Second.Suffix.Length..]
-            where totals.Length > 0
-            select new ScenarioOverride(pair.First, scenario[pair.First].Value.Text + totals)));
-    }
+    protected override Experiment CreateExperiment(ResolvedScenario scenario, Question question, ParseResult parsed) =>
+        new MapExperiment(scenario);
 }

@@ -113,7 +113,7 @@ internal sealed class NewCommand(Terminal terminal) : ICliCommand
     /// <summary>Returns whether the name is a valid study name, and prints the errors if it is not.</summary>
     private static bool ValidateName(string name)
     {
-        var read = ScenarioReader.ReadText(ScenarioTemplate.Write(name), $"{name}.yaml");
+        var read = ScenarioReader.ReadText($"name: {name}", $"{name}.yaml");
         ScenarioSource.PrintDiagnostics(read.Scenario is null ? read.Diagnostics : []);
         return read.Scenario is not null;
     }
@@ -144,12 +144,12 @@ internal sealed class NewCommand(Terminal terminal) : ICliCommand
 
         // The examples do not exist yet, so no scenario that names them can be resolved.
         List<(string File, string Text)> files = [];
-        var values = SampleShares.Fit(scenario, [scenario]).Values;
+        var values = ScenarioTemplate.AddStarters(SampleShares.Fit(scenario, [scenario]));
         void AddExample(string file, string example, string key, ImmutableArray<string> items)
         {
             files.Add((file, ReadExample(example)));
             var list = new ScenarioValue($"[{string.Join(", ", items)}]", Text: "", Number: 0, items);
-            var added = new ResolvedValue(ScenarioKeys.Get(key), list, new(file)) { Source = new(ValueLayer.Option) };
+            var added = ResolvedValue.State(ScenarioKeys.Get(key), list, new(file));
             values = values.SetItem(ScenarioKeys.IndexOf(key), added);
         }
 
@@ -167,8 +167,7 @@ internal sealed class NewCommand(Terminal terminal) : ICliCommand
         // A relative path must not leave the folder of its scenario.
         static string Locate(ScenarioKey key, string path) =>
             Path.GetRelativePath(".", path) is not ['.', '.', ..] and var relative ? relative : path;
-        var keys = ScenarioWriter.Format(values, Locate, ScenarioTemplate.GetComment)
-            + ScenarioTemplate.WriteMarks(values);
+        var keys = ScenarioWriter.Format(values, Locate, ScenarioTemplate.GetComment);
         files.Insert(0, (scenarioFile, ScenarioTemplate.WriteHead(name, command) + keys));
         return Save(files, $"{command} compare {scenarioFile}");
     }

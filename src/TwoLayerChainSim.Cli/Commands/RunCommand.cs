@@ -18,7 +18,7 @@ internal sealed class RunCommand(Terminal terminal, Interruption interruption, I
     public override CommandTerms Terms => CommandTerms.Run;
 
     protected override string FileRemark =>
-        "If no option describes the deployment either, 4 sites with 5 devices each in feng2022, under attack";
+        "If no option describes the deployment either, 4 sites with 10 devices each";
 
     public override Command Create() => Create(
         name: "run",

@@ -66,7 +66,7 @@ internal sealed class ShowConfigCommand(Terminal terminal) : ICliCommand
 
         // An environment's values, like the defaults, cite a source; a value that the user set does not.
         var origin = resolved.Environment is null ? $"{resolved.Origin}" : "environment";
-        var source = resolved.IsWritten ? "" : resolved.Environment?.Source ?? key.Source;
+        var source = resolved.Origin != ValueOrigin.Default ? "" : resolved.Environment?.Source ?? key.Source;
         return [key.Path, text, siText, remark is null ? origin : $"{origin}; {remark}", source];
     }
 

@@ -34,7 +34,7 @@ internal sealed class SweepCommand(Terminal terminal, Interruption interruption,
             given = given.RemoveAll(axis => axis.Key == DesignNames.Key && question.Designs.Length > 0);
         }
 
-        var axes = lists.AppendTo(given, scenario);
+        var axes = lists.AppendTo(given);
         if (axes.IsEmpty && Axis.FromSweep(scenario).IsEmpty)
         {
             axes = SavedLists.ListAxes(scenario);

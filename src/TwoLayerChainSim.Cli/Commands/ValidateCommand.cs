@@ -34,7 +34,7 @@ internal sealed class ValidateCommand(Terminal terminal) : ICliCommand
             ?? throw new InputException(
                 "validate needs a scenario file, or a table in --data, --network or --traces");
         var read = ScenarioSource.Read(scenarioFile, parsed);
-        if (scenarioFile is null && !question.Sets(Flag.Devices.Key) && read.Scenario is { } own)
+        if (scenarioFile is null && !question.Names(Flag.Devices.Key) && read.Scenario is { } own)
         {
             read = read with { Scenario = SampleShares.FitDevicesToTable(own) };
         }
@@ -104,7 +104,7 @@ internal sealed class ValidateCommand(Terminal terminal) : ICliCommand
         ScenarioSource.PrintDiagnostics(result.Diagnostics);
         if (result.Scenario is { } scenario)
         {
-            var written = scenario.Values.Count(value => value.IsWritten);
+            var written = scenario.Values.Count(value => value.Stated is not null);
             var defaults = scenario.Values.Length - written;
             var keys = scenarioFile is null ? "" : $", {written} keys written, {defaults} defaults";
             terminal.Out.WriteLine($"{file}: valid{keys}");

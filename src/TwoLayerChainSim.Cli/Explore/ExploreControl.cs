@@ -66,9 +66,9 @@ internal sealed record ExploreControl(
         var designs = !compare.Variants.IsEmpty ? [] : compare.HasDesigns ? compare.Designs : compare.DelaySchemes;
         string[] offered =
         [
-            TwoLayerScheme.Entry.Name, "two-layer-robust", FlChainScheme.Entry.Name, "flchain-robust",
-            FlChainScheme.EdgeAveraging.Name, BlockFlPow.Entry.Name, BladeFlScheme.Entry.Name, VanillaFl.Plain.Name,
-            BuiltInVariants.CentralRobustId,
+            TwoLayerScheme.Entry.Name, BuiltInVariants.TwoLayerAveragedId, "two-layer-robust", FlChainScheme.Entry.Name,
+            BuiltInVariants.FlChainCheckedId, "flchain-robust", FlChainScheme.EdgeAveraging.Name, BlockFlPow.Entry.Name,
+            BladeFlScheme.Entry.Name, VanillaFl.Plain.Name, BuiltInVariants.CentralRobustId,
         ];
         return
         [
@@ -96,8 +96,8 @@ internal sealed record ExploreControl(
                 ("stackelberg", "Stackelberg prices"), ("contract", "Reputation contract"),
                 ("combined", "Both, each paying")),
             CreateList(
-                CheckId, "Update check", "compare.defence", ("same", "In every design"),
-                ("own", "Only its own"), ("none", "None")),
+                CheckId, "Update check", "compare.defence", ("own", "Only its own"),
+                ("same", "In every design"), ("none", "None")),
             new(PublishedId, "As published", ControlKind.Switch, TwoLayerOptions.CrossChainKey,
                 isAsPublished ? On : string.Empty, [(On, Flag.AsPublished.Description)]),
             new("designs", compare.Variants.IsEmpty ? "Designs" : "Designs, in place of the scenario's variants",

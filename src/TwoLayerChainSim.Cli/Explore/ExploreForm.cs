@@ -21,7 +21,7 @@ internal sealed class ExploreForm
     private static readonly string[] FurtherStudyKeys =
     [
         CityStudy.SitesKey, CompareSettings.StudiesKey, CompareSettings.TradeOffKey, CompareSettings.DelayNodesKey,
-        "compare.what-if", "compare.paper-episodes", "compare.stated-delays", "compare.edge", "compare.incentives",
+        "compare.what-if", "compare.paper-episodes", "compare.stated-delays", "compare.incentives",
         "compare.malicious-validators", CompareSettings.SharesKey, "plan.vary", "plan.targets", "plan.devices",
         "plan.sites", "plan.deadline", "plan.model-size", CompareSettings.AxesKey,
     ];
@@ -36,8 +36,9 @@ internal sealed class ExploreForm
         Presets = question.File is null ? ExplorePresets.All : [];
         var given = Resolve(question, CommandTerms.Common);
         string[] untimed = given.Settings.Compare.DelayReplications == 0 ? ["compare.delay-replications"] : [];
-        question = FurtherStudyKeys.Concat(untimed).Where(key => !given.HasDefault(key))
-            .Aggregate(question, (asked, key) => asked.With(new(key, ResolvedScenario.Default[key].Value.Yaml)));
+        question = FurtherStudyKeys.Concat(untimed).Where(given.IsSet)
+            .Select(key => new ScenarioOverride(key, ResolvedScenario.GetDefault(given[key].Key).Yaml))
+            .Aggregate(question, (asked, reset) => asked.With(reset));
 
         // The sliders give devices per site and a share of attackers, which must hold when the sites change.
         question = new[] { Flag.Devices, Flag.Attackers }.Where(question.Has)
@@ -50,8 +51,8 @@ internal sealed class ExploreForm
 
         // The paper's curves need over a thousand runs, so a file without designs gets a plain comparison.
         string[] designs = [given.Settings.Scheme, TwoLayerScheme.Entry.Name, FlChainScheme.Entry.Name];
-        var lacksDesigns = !given.Settings.Compare.HasDesigns && !given.IsChosen("compare.delay-schemes")
-            && !given.IsChosen("compare.accuracy-schemes");
+        var lacksDesigns = !given.Settings.Compare.HasDesigns && !given.IsSet("compare.delay-schemes")
+            && !given.IsSet("compare.accuracy-schemes");
         _start = lacksDesigns ? SetDesigns(question, string.Join(',', designs.Distinct())) : question;
         Base = Resolve(_start, CommandTerms.Common);
         _model = ModelControls.Create(Base);
@@ -85,7 +86,7 @@ internal sealed class ExploreForm
         return new("compare", text, SampleShares.Fit(scenario, [scenario]));
     }
 
-    /// <summary>Asks how many shards suit the first design that has any. Plan takes a file as it is.</summary>
+    /// <summary>Asks how many shards suit the first design that has any.</summary>
     /// <param name="designs">One run of each compared design.</param>
     /// <exception cref="InputException">The deployment has no plan.</exception>
     public ShownCommand AskShards(Dictionary<string, string> values, IEnumerable<PlannedRun> designs)
@@ -94,19 +95,16 @@ internal sealed class ExploreForm
             ?? throw new InputException("Only two-layer and FLchain have shards.");
         var (id, deployment) = (design.Key.Scheme, Ask(values, trains: false));
         var index = design.Scenario.Settings.Compare.Variants.Select(variant => variant.Id).ToList().IndexOf(id);
-        var plan = deployment.File is null ? new Question()
-            : deployment.Without(Flag.Shards.Key).Without(Flag.Designs.Key);
-        plan = plan with { Variants = [deployment.Variants.ElementAtOrDefault(index) ?? id] };
-        if (plan.File is not null)
+        var plan = deployment.Without(Flag.Shards.Key).Without(Flag.Designs.Key) with
         {
-            return new("plan", ShellText.Format(["plan", .. plan.ToArguments()]), Resolve(plan, CommandTerms.Plan));
+            Variants = [deployment.Variants.ElementAtOrDefault(index) ?? id],
+        };
+        if (plan.File is null && !plan.Names(Flag.Devices.Key))
+        {
+            plan = plan.With(new(Flag.Devices.Key, $"{design.Scenario.Settings.World.DevicesPerMec}"));
         }
 
-        var saved = Resolve(deployment, CommandTerms.Compare).Values;
-        var file = ScenarioWriter.Format(saved, (_, path) => path, _ => "") + ScenarioTemplate.WriteMarks(saved);
-        var text = $"{ShellText.Format(["new", "mine", .. deployment.ToArguments()])} && "
-            + ShellText.Format(["plan", "mine.yaml", .. plan.ToArguments()]);
-        return new("plan", text, Resolve(plan, CommandTerms.Plan with { Text = file }));
+        return new("plan", ShellText.Format(["plan", .. plan.ToArguments()]), Resolve(plan, CommandTerms.Plan));
     }
 
     private static Question SetDesigns(Question question, string names) =>
@@ -126,7 +124,7 @@ internal sealed class ExploreForm
 
         return check.Value == "own"
             ? question.With(Flag.AsPublished, "true")
-            : question.With(check).With(EdgeAveraging.Off);
+            : question.With(check).With(new(TwoLayerOptions.CrossChainKey, "published"));
     }
 
     private Question Ask(Dictionary<string, string> values, bool trains)
@@ -156,6 +154,6 @@ internal sealed class ExploreForm
             question = question.With(new("learning.mode", trains ? "real" : "timing-only"));
         }
 
-        return _model?.Apply(question, Resolve(question, CommandTerms.Compare), values) ?? question;
+        return _model?.Apply(question, values) ?? question;
     }
 }

@@ -79,7 +79,7 @@ internal static class ExplorePage
 
     public static string WriteCommand(ShownCommand question)
     {
-        var yaml = ReportPage.ToDataUrl("text/yaml", question.Scenario.ToYaml(mayMoveDefaults: true));
+        var yaml = ReportPage.ToDataUrl("text/yaml", question.Scenario.ToYaml());
         return new Html().Add($"<p><code>{question.Text}</code>")
             .Add($"<a download=\"{question.Name}.yaml\" href=\"{yaml}\">Scenario</a></p>").ToString();
     }

@@ -17,23 +17,25 @@ internal static class ExplorePresets
     [
         ("sites", "12"), ("devices", "10"), ("shards", "1"), ("voters", "all"), ("attackers", "30%"),
         ("compromised", "0"), ("rate", "200 Mbit/s"), ("network", "public-5g"), (ModelControls.SizeId, "1 MB"),
-        (ModelControls.TypeId, ModelControls.Dense), ("incentive", "none"), ("check", "same"),
-        (ExploreControl.PublishedId, ""), ("designs", "two-layer,flchain,vanilla-plain"),
+        (ModelControls.TypeId, ModelControls.Dense), ("incentive", "none"), ("check", "own"),
+        (ExploreControl.PublishedId, ""), ("designs", "two-layer-averaged,flchain,vanilla-plain"),
     ];
 
     /// <summary>A city in which training takes little of an episode, so that the sliders matter.</summary>
-    public static string Opening { get; } = ChangeCity(("rate", "50 Mbit/s"), ("check", "own"));
+    public static string Opening { get; } =
+        ChangeCity(("rate", "50 Mbit/s"), ("designs", "two-layer,two-layer-averaged,flchain,vanilla-plain"));
 
     public static (string Name, string Values)[] All { get; } =
     [
         ("The paper", ChangeCity(
-            ("devices", "5"), ("network", PaperSetting), ("check", "own"), ("rate", "1 Gbit/s"),
+            ("devices", "5"), ("network", PaperSetting), ("rate", "1 Gbit/s"),
             (ModelControls.SizeId, "100 kB"), (ExploreControl.PublishedId, ExploreControl.On),
             ("designs", "two-layer,flchain"))),
-        ("Two-layer wins", ChangeCity(("devices", "15"), ("network", "metro-5g"))),
-        ("Two-layer loses", ChangeCity(("devices", "15"))),
+        ("Slow backhaul", Opening),
+        ("Two-layer wins", ChangeCity(("devices", "15"), ("network", "metro-5g"), ("check", "same"))),
+        ("Two-layer loses", ChangeCity(("devices", "15"), ("check", "same"))),
         ("One compromised site", ChangeCity(
-            ("sites", "8"), ("devices", "5"), ("attackers", "0%"), ("compromised", "1"),
+            ("sites", "8"), ("devices", "5"), ("attackers", "0%"), ("compromised", "1"), ("check", "same"),
             ("designs", "two-layer,two-layer-robust,flchain,flchain-robust"))),
     ];
 

@@ -1,15 +1,11 @@
 using TwoLayerChainSim.Model.Learning;
-using TwoLayerChainSim.Scenarios.Environments;
 using TwoLayerChainSim.Scenarios.Resolving;
 using TwoLayerChainSim.Studies.Programs.Sources;
 
 namespace TwoLayerChainSim.Cli.Explore;
 
 /// <summary>The controls for the size and the type of the model for which the times are.</summary>
-/// <remarks>
-/// The type fixes the operations per parameter, so a larger model always trains longer. The model stays when the
-/// network changes, although each environment has a model of its own.
-/// </remarks>
+/// <remarks>The type fixes the operations per parameter, so a larger model always trains longer.</remarks>
 internal sealed class ModelControls
 {
     public const string SizeId = "model";
@@ -22,14 +18,14 @@ internal sealed class ModelControls
 
     private static readonly int[] Sizes = [25_000, 75_000, 250_000, 750_000, 2_500_000, 7_500_000, 25_000_000];
 
-    private static readonly double ConvolutionalOperations =
-        ReadMetroValue(OperationsKey) / ReadMetroValue(Flag.Parameters.Key);
+    /// <summary>The operations per parameter of the network for digits by McMahan et al. 2017.</summary>
+    private const double ConvolutionalOperations = 12_273_152.0 / 1_663_370;
 
     private readonly IModelSize _own;
     private readonly bool _hasWrittenOperations;
 
     private ModelControls(ResolvedScenario scenario) => (_own, _hasWrittenOperations) =
-        (scenario.Settings.World.Learning.SizeOfModel(), scenario.IsWritten(OperationsKey));
+        (scenario.Settings.World.Learning.SizeOfModel(), scenario.IsSet(OperationsKey));
 
     public ExploreControl Size => new(
         SizeId, "Model size", ControlKind.Slider, Flag.ModelSize.Key, ScenarioWork.FormatModelSize(_own.ParameterCount),
@@ -54,19 +50,16 @@ internal sealed class ModelControls
 
     /// <summary>Returns null if the scenario has no single size, or only its program knows it.</summary>
     public static ModelControls? Create(ResolvedScenario scenario) => scenario.Settings.World.Load.HasUnequalTasks
-        || (scenario.IsWritten(ProgramRecord.ProgramKey) && scenario.Settings.World.Learning.Parameters == 0)
+        || (scenario.IsSet(ProgramRecord.ProgramKey) && scenario.Settings.World.Learning.Parameters == 0)
         ? null
         : new(scenario);
 
     /// <summary>Returns the question with the chosen model.</summary>
-    /// <param name="scenario">The scenario of the question, whose environment may have set another model.</param>
-    public Question Apply(Question question, ResolvedScenario scenario, Dictionary<string, string> values)
+    public Question Apply(Question question, Dictionary<string, string> values)
     {
-        var current = scenario.Settings.World.Learning.SizeOfModel();
         var (size, type) = (values[SizeId], values[TypeId]);
         var isOwnSize = size == Size.Initial;
-        if (isOwnSize && type == InitialType
-            && (current.ParameterCount, current.OperationCount) == (_own.ParameterCount, _own.OperationCount))
+        if (isOwnSize && type == InitialType)
         {
             return question;
         }
@@ -81,7 +74,4 @@ internal sealed class ModelControls
             ? question.With(new(OperationsKey, $"{(long)Math.Round(perParameter * question.Parameters!.Value)}"))
             : question;
     }
-
-    private static double ReadMetroValue(string key) =>
-        double.Parse(EnvironmentCatalog.Metro.Find(key)!.Value, CultureInfo.InvariantCulture);
 }

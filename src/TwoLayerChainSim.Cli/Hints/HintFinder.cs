@@ -180,7 +180,11 @@ internal sealed class HintFinder(Command command, TypedOption[] others)
     private TypedOption[] AddNeeds(TypedOption[] options, IEnumerable<Term> terms)
     {
         var present = options.Select(option => option.Subject);
-        return [.. options, .. terms.SelectMany(ListNeeds).ExceptBy(present, need => need.Subject)];
+        options = [.. options, .. terms.SelectMany(ListNeeds).ExceptBy(present, need => need.Subject)];
+
+        // The default radio was fitted without fading, and refuses it.
+        var fades = options.Any(option => option.Subject == "radio.fading" && option.Value != "radio.fading=none");
+        return fades ? [.. options, TermForms.Write("radio.rate-model", "shannon")] : options;
     }
 
     private IEnumerable<TypedOption> ListNeeds(Term term)
@@ -227,7 +231,7 @@ internal sealed class HintFinder(Command command, TypedOption[] others)
             var scenario = ScenarioChanges.RequireValid(QuestionResolver.Resolve(question, terms));
             var axes = options.Where(option => option.Name == AxisOption)
                 .Select(option => Axis.Parse(option.Value!, new(AxisOption)).RequireVariable());
-            var all = new OptionLists(question, hasSeveralTasks: true).AppendTo(axes, scenario);
+            var all = new OptionLists(question, hasSeveralTasks: true).AppendTo(axes);
             string[] designs = [.. question.Designs.DefaultIfEmpty(scenario.Settings.Scheme)];
             if (all.All(axis => axis.Key != DesignNames.Key))
             {

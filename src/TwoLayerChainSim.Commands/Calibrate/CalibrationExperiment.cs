@@ -36,7 +36,7 @@ internal sealed class CalibrationExperiment(ResolvedScenario scenario, MeasuredF
     public override (string Yaml, string RunIdPrefix) Identify(ResolvedScenario recorded, Preparation prepared)
     {
         var comment = options.FormatComment(FileHash.Compute(File.ReadAllBytes(file.Path)));
-        var yaml = StudyFacts.FormatConfig(recorded, comment, runs: null);
+        var yaml = StudyFacts.FormatConfig(recorded, comment);
         return (yaml, FileHash.Compute(Encoding.UTF8.GetBytes(yaml))[..recorded.Configuration.Length]);
     }
 

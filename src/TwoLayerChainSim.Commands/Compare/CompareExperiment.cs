@@ -28,7 +28,7 @@ internal sealed class CompareExperiment(Comparison comparison) : Experiment(comp
     public override IEnumerable<PlannedRun[]> ListFirstBatches(IReadOnlyList<PlannedRun> runs)
     {
         var own = comparison.Studies
-            .Where(study => study.Kind is StudyKind.Accuracy or StudyKind.Deployment or StudyKind.Averaging)
+            .Where(study => study.Kind is StudyKind.Accuracy or StudyKind.Deployment)
             .SelectMany(study => study.Runs, (_, run) => run.Key).ToHashSet();
         return runs.GroupBy(run => (IsRepeat: run.Key.Replication > 0, IsOther: !own.Contains(run.Key)))
             .OrderBy(batch => batch.Key).SkipLast(1).Select(batch => batch.ToArray());

@@ -39,7 +39,7 @@ internal sealed class ReviewExperiment(ResolvedScenario scenario) : Experiment(C
     }
 
     public override (string Yaml, string RunIdPrefix) Identify(ResolvedScenario recorded, Preparation prepared) =>
-        (StudyFacts.FormatConfig(recorded, "# Run with compare --assumptions\n", runs: null), recorded.Configuration);
+        (StudyFacts.FormatConfig(recorded, "# Run with compare --assumptions\n"), recorded.Configuration);
 
     public override bool Run(StudyRunner runner, Preparation prepared)
     {

@@ -85,7 +85,7 @@ internal static class VerdictTables
             ShowsExplanation = true,
             Findings =
             [
-                .. Caveat.From(CaveatKind.MissingFigure, missing),
+                .. Caveat.From(CaveatKind.LeftOut, missing),
                 .. Caveat.From(CaveatKind.ChangedVerdict, runs.SelectMany(record.Changes)),
                 .. Caveat.From(CaveatKind.PaperFigure, runs.SelectMany(run => run.Result.Caveats)),
             ],

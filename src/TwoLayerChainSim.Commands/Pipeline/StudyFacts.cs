@@ -1,4 +1,3 @@
-using TwoLayerChainSim.Answers.Page;
 using TwoLayerChainSim.Model.Schemes.FlChain;
 using TwoLayerChainSim.Model.World;
 using TwoLayerChainSim.Scenarios.Files.Inputs;
@@ -39,14 +38,8 @@ internal static class StudyFacts
 
     /// <summary>Returns the text of config.yaml, which repeats the study.</summary>
     /// <param name="comments">The comment lines that record the command and its options.</param>
-    /// <param name="runs">All runs of the study; null for a search that derives further scenarios.</param>
-    public static string FormatConfig(ResolvedScenario scenario, string comments, IEnumerable<PlannedRun>? runs)
-    {
-        var points = runs?.Select(run => run.Scenario).Distinct().ToArray();
-        var mayMoveDefaults = points?.Any(scenario.HasOtherDefaultsThan) ?? true;
-        comments += points is null ? string.Empty : ResultBasis.WritePointsComment(scenario, points);
-        return UserExtensions.ConfigComment + comments + scenario.ToYaml(mayMoveDefaults);
-    }
+    public static string FormatConfig(ResolvedScenario scenario, string comments) =>
+        UserExtensions.ConfigComment + comments + scenario.ToYaml();
 
     /// <summary>Collects the title, the data sets, and the notes and limitations that the scenario implies.</summary>
     public static ExperimentFacts Collect(
@@ -55,18 +48,14 @@ internal static class StudyFacts
             Title = scenario.Settings.Description is { Length: > 0 } description ? description : scenario.Name,
             DataSet = string.Join(", ", data.Select(source => source.Name).Distinct()),
             DataSetSha256 = string.Join(", ", data.Select(source => source.Sha256)),
-            Notes =
-                [
-                    .. LearningPrograms.ListNotes(runs), .. ListNotes(scenario.Settings),
-                    .. ReportLimitations.DescribeUnequalChecks(runs, new(scenario.Settings.Compare.Variants)),
-                ],
+            Notes = [.. LearningPrograms.ListNotes(runs), .. ListNotes(scenario.Settings)],
             Limitations = [.. ListLimitations([.. runs.Select(run => run.Scenario).Distinct()])],
         };
 
     private static IEnumerable<string> ListLimitations(ResolvedScenario[] points)
     {
         var isIsolated = points.Where(point => point.Settings.World is { IsWired: false, MeasuredRates: null })
-            .ToLookup(point => point.HasDefault("radio.neighbour-load"));
+            .ToLookup(point => point.Settings.World.Radio.NeighbourLoad == 0);
         string[] radio = !isIsolated.Contains(true) ? []
             : isIsolated.Contains(false) ? ["Cells interfere only in the runs with radio.neighbour-load."]
             : ["Cells do not interfere with each other."];

@@ -24,14 +24,7 @@ internal sealed class StudyReport(
     private readonly IReadOnlyList<PlannedRun> _runs = prepared.Runs;
     private readonly ExperimentFacts _facts = StudyFacts.Collect(scenario, prepared.Runs, prepared.Data);
     private readonly string[] _dataNotes = [.. prepared.Data.Select(data => data.Images.Note).Distinct()];
-
-    /// <summary>The ended runs without the controls of averaging, which must not change an exit code.</summary>
-    private readonly ReplicationResult[] _ended =
-    [
-        .. folder.Results().Where(result => result.HasEnded)
-            .ExceptBy(prepared.Runs.Where(EdgeAveraging.IsControl).Select(run => run.Key), result => result.Run),
-    ];
-
+    private readonly ReplicationResult[] _ended = [.. folder.Results().Where(result => result.HasEnded)];
 
     private readonly string[] _loadWarnings =
         [.. prepared.Factories.Values.Select(factory => factory.HeavyLoadWarning).OfType<string>().Distinct()];
@@ -44,6 +37,9 @@ internal sealed class StudyReport(
         .. prepared.Runs.Where(run => !run.IsAside).DistinctBy(run => run.Scenario)
             .Select(run => (run.Scenario, prepared.Factories[run.Scenario].World)),
     ];
+
+    private ILookup<RunKey, ReplicationResult> Finished =>
+        field ??= _ended.Where(result => result.IsFinished).ToLookup(result => result.Run);
 
     private LedgerVerdicts Ledgers => field ??=
         new(_ended, experiment.ExpectsVerdicts ? scenario.Settings.Verdicts : null)
@@ -150,7 +146,7 @@ internal sealed class StudyReport(
     {
         var unequalChecks = ReportLimitations.DescribeUnequalChecks(
             _runs.Where(run => content.Answer.Points.IsEmpty && !analysis.Controls.Contains(run.Key.Scheme)),
-            experiment.Legend);
+            experiment.Legend, FindScore);
         var described = content.Answer.Points.IsEmpty ? points : content.Answer.Points;
         var untrained = SetupText.DescribeUntrainedRuns(content.Answer.Findings, described, _runs);
         var answer = content.Answer.With(
@@ -165,6 +161,9 @@ internal sealed class StudyReport(
         ]);
         return answer.Complete(points, tables).Reword(Vocabulary);
     }
+
+    private double? FindScore(PlannedRun run) => Finished[run.Key]
+        .Average(result => Measurement.GetFinal(result.Measurements, LearningScore.Choose(run.Scenario).Metric));
 
     private IEnumerable<StudyFinding> DescribeLedgers(Verdict verdict, ImmutableArray<ObservedPoint> points)
     {

@@ -45,7 +45,7 @@ internal sealed class PlanSession
     {
         _study = study;
         _clock = clock;
-        _candidates = LoadScreen.Apply(study, study.Candidates());
+        _candidates = CrowdedSites.Apply(study, LoadScreen.Apply(study, study.Candidates()));
         var indexes = Enumerable.Range(0, _candidates.Length);
         _tried = [.. indexes.Where(i => _candidates[i].Verdict != PlanVerdict.LeftOut)];
         _searched = _tried.Length;
@@ -76,8 +76,7 @@ internal sealed class PlanSession
     /// <summary>The result before any run.</summary>
     public PlanResult Beforehand => PlanResult.Create(_study, new PlanState(_candidates, Runs: 0));
 
-    /// <summary>The most runs of the search. Its close calls must leave some for a <see cref="SiteScan"/>.</summary>
-    private int SearchRuns => _budget.Runs - _reserved - (_study.SeeksSites ? _budget.Runs / 4 : 0);
+    private int SearchRuns => _budget.Runs - _reserved;
 
     /// <summary>Predicts the work on each candidate, from the scores of a few runs that are not kept.</summary>
     /// <param name="limit">The limit on the estimated time of those runs.</param>
@@ -144,7 +143,6 @@ internal sealed class PlanSession
                 .Select(run => _study.Targets.Select(target => target.Score(run)).ToImmutableArray()),
             SearchRuns)
         {
-            ScansInOrder = _study.SeeksSites,
             HasWideMargin = k => MayUseMargin(k) && DeadlineMargin.IsWide(_study.Targets, runs.EnumerateFrom(k, 0)),
         };
         runs.Sampled += _forecast.Add;
@@ -153,7 +151,7 @@ internal sealed class PlanSession
         var analysis = new OperatorAnalysis(_study, variations, onEarlyResult);
         if (_study.SeeksCapacity && analysis.FindCapacity(Beforehand.State) is { } capacity)
         {
-            return Conclude(capacity, analysis, variations);
+            return Conclude(capacity, variations);
         }
 
         if (_study.Survey != SurveyKind.None)
@@ -161,15 +159,15 @@ internal sealed class PlanSession
             var surveyed = Survey(runs, variations, () => Snapshot(runs, search), ReportEarlyResult);
             if (!_study.HasTargets)
             {
-                return Conclude(analysis.Analyse(Recommend(surveyed)), analysis, variations);
+                return Conclude(analysis.Analyse(Recommend(surveyed)), variations);
             }
 
             ReportEarlyResult(surveyed);
         }
 
-        if (_study.IsQuick)
+        if (_study.IsQuick || _study.SeeksSites)
         {
-            // The snapshot recognises the likely answer by its runs.
+            // The snapshot recognises the likely answer by its runs. A scan of the sites confirms its own answer.
             _ = search.FindLikely();
         }
         else
@@ -190,15 +188,15 @@ internal sealed class PlanSession
         var searched = Snapshot(runs, search);
         if (_study.SeeksSites)
         {
-            searched = new SiteScan(_study, _budget, _reserved, ReportProgress).Complete(searched);
+            var scan = new SiteScan(_study, _budget, _reserved, ReportProgress);
+            searched = scan.Complete(searched, runs, _tried.Select(i => _candidates[i].Key));
         }
 
-        return Conclude(analysis.Analyse(searched), analysis, variations);
+        return Conclude(analysis.Analyse(searched), variations);
 
         void EnsureRuns(int candidates, int minimum)
         {
-            // More sites than the answer needs are slow to simulate, and no table shows them.
-            for (var k = 0; k < Math.Min(candidates, _searched) && !_study.SeeksSites; k++)
+            for (var k = 0; k < Math.Min(candidates, _searched); k++)
             {
                 runs.Ensure(k, minimum);
             }
@@ -211,17 +209,10 @@ internal sealed class PlanSession
 
     private bool MayUseMargin(int k) => DeadlineMargin.AppliesTo(_study, _candidates[_tried[k]]);
 
-    private PlanResult Conclude(PlanResult result, OperatorAnalysis analysis, VariationRuns variations)
+    private PlanResult Conclude(PlanResult result, VariationRuns variations)
     {
         var bottleneck = _study.HasTotalLoad ? null : Bottleneck.Find(_study, result, variations);
         var failures = FailureAnalysis.Find(_study, result, variations);
-
-        // These runs come last, so that they take none from the advice.
-        result = result with
-        {
-            SecondsWithEnvironmentModel = analysis.TimeEnvironmentModel(result),
-            MissAsPublished = analysis.FindMissAsPublished(result),
-        };
         var state = result.State with
         {
             Runs = _budget.Used,

@@ -33,7 +33,7 @@ internal static class RecommendedScenario
         ScenarioOverride[] changes =
         [
             new("name", "recommended"), new("replications", $"{Math.Max(1, runs)}"),
-            new(Flag.Designs.Key, $"[{design}, {ChooseRival(design)}]"), Flag.AsPublished.Set("own"),
+            new(Flag.Designs.Key, $"[{design}, {ChooseRival(design)}]"),
             .. world.Load is { Tasks: > 0 } load && load.TaskCells == world.MecNodes
                 ? [new(FlagTranslator.TaskCellsKey, "0")]
                 : Array.Empty<ScenarioOverride>(),
@@ -49,7 +49,7 @@ internal static class RecommendedScenario
             // They also lack a warm-up. One more episode precedes the crashes of --crashed.
             changes = [.. changes, Flag.Episodes.Set(LongOperation.CountTimed(planned.Settings.Episodes) + 1)];
         }
-        else if (study.HasTotalLoad && !planned.IsChosen(Flag.Episodes.Key))
+        else if (study.HasTotalLoad && !planned.IsSet(Flag.Episodes.Key))
         {
             changes = [.. changes, Flag.Episodes.Set(EpisodesUnderLoad)];
         }

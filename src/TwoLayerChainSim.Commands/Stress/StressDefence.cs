@@ -1,8 +1,10 @@
+using TwoLayerChainSim.Scenarios.Keys;
+using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Scenarios.Settings;
 
 namespace TwoLayerChainSim.Commands.Stress;
 
-/// <summary>The rule by which the command <c>stress</c> gives all designs the same check of updates.</summary>
+/// <summary>The terms on which the command <c>stress</c> attacks all designs.</summary>
 internal static class StressDefence
 {
     private const string DefenceKey = "compare.defence";
@@ -13,12 +15,25 @@ internal static class StressDefence
     public static bool IsRemovedBy(Variant variant) => variant.Changes.Any(
         change => change is { Key.Path: CommonCheck or TwoLayerCheck, Value.Text: "none" });
 
+    /// <summary>Keeps the numbers of attackers, but leaves their attack and their accomplices to a search.</summary>
+    public static ResolvedScenario DropCollusion(ResolvedScenario scenario)
+    {
+        if (!scenario.IsSet(Shorthands.Compromised))
+        {
+            return scenario;
+        }
+
+        string[] counts = [Flag.Attackers.Key, Flag.Compromised.Key];
+        var changes = counts.Select(key => new ScenarioOverride(key, scenario[key].Value.Yaml))
+            .Append(new(Shorthands.Compromised, "0"));
+        return scenario.Changed(changes.Select(change => change with { Overlay = Overlay.Implied }));
+    }
+
     /// <summary>Applies <c>compare.defence</c> to the checks that the user has not set.</summary>
-    /// <remarks>The config.yaml of a result folder sets every key, so its checks stay.</remarks>
     public static ResolvedScenario Apply(ResolvedScenario scenario)
     {
-        ResolvedScenario SetIfDefault(string key, string check) => !scenario.IsWritten(key)
-            ? scenario.Changed(new ScenarioOverride(key, check, Option: DefenceKey) { SetBy = Setter.Derivation })
+        ResolvedScenario SetIfDefault(string key, string check) => !scenario.IsSet(key)
+            ? scenario.Changed(new ScenarioOverride(key, check, Option: DefenceKey) { Overlay = Overlay.Chosen })
             : scenario;
 
         return scenario.Settings.Compare.Defence switch

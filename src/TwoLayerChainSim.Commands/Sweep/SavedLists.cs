@@ -9,11 +9,10 @@ internal static class SavedLists
     /// <summary>Returns the axes of a sweep that has none of its own; empty if the file has no list.</summary>
     public static ImmutableArray<Axis> ListAxes(ResolvedScenario scenario)
     {
-        // The variants in a file without marks are a complete sweep, whose rows must stay.
+        // Variants beside the curves of a comparison are a complete sweep.
         var hasVariants = !scenario.Settings.Compare.Variants.IsEmpty;
-        var hasMarks = scenario.Values.Any(value => value.ImpliedBy is not null) && scenario.Stored is null;
         var lists = Read(scenario);
-        if (lists.IsEmpty || (hasVariants && !hasMarks))
+        if (lists.IsEmpty || (hasVariants && scenario.Settings.Compare.Axes.IsEmpty))
         {
             return [];
         }
@@ -46,7 +45,7 @@ internal static class SavedLists
         List<Axis> axes = [.. Axis.FromSweep(scenario, CompareSettings.AxesKey)];
         void Add(Flag flag, string key, Func<double, string> format)
         {
-            if (scenario.IsChosen(key) && scenario[key].Value.Items.Length > 1)
+            if (scenario.IsSet(key) && scenario[key].Value.Items.Length > 1)
             {
                 var values = scenario[key].Value.Items.Select(item => double.Parse(item, CultureInfo.InvariantCulture));
                 var text = $"{flag.Name}={string.Join(',', values.Select(format))}";
@@ -56,7 +55,7 @@ internal static class SavedLists
 
         var cells = world.Tasks * world.CellsPerTask;
         Add(Flag.Devices, CompareSettings.SizesKey, perCell => $"{perCell * cells:0}");
-        if (axes.Count > 0 && scenario.IsChosen(CompareSettings.DelayAttackersKey))
+        if (axes.Count > 0 && scenario.IsSet(CompareSettings.DelayAttackersKey))
         {
             var count = scenario[CompareSettings.DelayAttackersKey].Value.Yaml;
             axes[^1] = axes[^1] with { Fixed = [$"{Flag.Attackers.Name}={count}"] };

@@ -61,20 +61,15 @@ internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scena
         var own = runs.Select(run => run.Key).ToHashSet();
         var table = new MetricTable(all.SweptKeys, all.Rows.Where(row => own.Contains(row.Run))) { Score = all.Score };
         var (axes, labels) = (swept.Keys, swept.Labels);
-        string[] controls = [EdgeAveraging.PublishedSuffix, EdgeAveraging.AveragedSuffix];
-        var grid = Fill(suffix: string.Empty) with
-        {
-            AveragingControls = [.. controls.SelectMany(suffix => Fill(suffix).Points)],
-        };
+        var grid = Fill(suffix: string.Empty);
         var variesAttack = study.Axes.SelectMany(axis => axis.Keys)
             .Any(key => Flag.GetKey(key).StartsWith("attacks.", StringComparison.Ordinal));
-        var asksForAttack = variesAttack || (axes is [DesignNames.Key] && Scenario.IsChosen(Flag.Attackers.Key)
-            && Scenario.Settings.World.Attacks.MaliciousFraction > 0);
+        var comparesDesigns = axes is [DesignNames.Key] || (study.IsComparison && OpeningMetrics.Length == 0);
+        var asksForAttack = variesAttack || (comparesDesigns && Scenario.Settings.World.Attacks.MaliciousFraction > 0);
         var targets = new TargetAnswer(grid, table.Score);
         var report = new SweepReport(swept, grid, table, curves)
         {
             Targets = targets,
-            Unchecked = Fill(AddedCheck.Suffix),
             Validators = Validators,
             Asked = Scenario.Settings.Sweep.Metrics.IsEmpty ? [] : [.. study.DrawnMetrics],
             OpensWithScore = asksForAttack && Scenario.Settings.Sweep.Metrics.IsEmpty,
@@ -87,7 +82,7 @@ internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scena
             : study.DrawnMetrics;
         var asksForBudgets = axes.Contains(Flag.Budget.Key) && Scenario.Settings.Sweep.Metrics.IsEmpty;
         var content = !asksForBudgets && LoadGrid.Find(study, swept, grid, table) is { } loads
-            ? new LoadGridAnswer(loads, grid, labels, results.Observe(runs, Legend), targets).Build()
+            ? new LoadGridAnswer(loads, labels, results.Observe(runs, Legend), targets).Build()
             : report.Build(metrics, AskedMetrics.GetReported);
         if (asksForBudgets)
         {
@@ -101,7 +96,6 @@ internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scena
             .With(ThresholdCaveats.List(runs, table, axes))
             .With(StudyFinding.From("design", Importance.Setup, design))
             .With(StudyFinding.FromSetting("rounding", labels.DescribeRounding()))
-            .With(PaymentCaveats.CheckCurrencies(runs, study.DrawnMetrics))
             .With(PaymentCaveats.CheckBudgets(runs, table, axes));
     }
 }

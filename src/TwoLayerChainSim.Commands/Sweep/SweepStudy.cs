@@ -24,21 +24,13 @@ internal sealed class SweepStudy
     }
 
     /// <summary>Creates the sweep of a comparison, whose scenario already has the axes.</summary>
-    /// <param name="control">The study of <see cref="AddedCheck"/>; null for none.</param>
     /// <param name="inPublic">The study of <see cref="PublicNetwork"/>; null for none.</param>
-    public SweepStudy(ResolvedScenario scenario, Study grid, Study? control, Study? inPublic)
+    public SweepStudy(ResolvedScenario scenario, Study grid, Study? inPublic)
     {
         (Scenario, Axes, IsComparison) = (scenario, grid.Axes, true);
         DrawnMetrics = AskedMetrics.Resolve(scenario);
-        var controls = DrawnMetrics.Any(LearningScore.IsScore) ? control?.PlanRuns() : null;
         var repeats = DrawnMetrics.Contains(Metrics.Delay) ? inPublic?.PlanRuns() : null;
-        var hasCost = DrawnMetrics.Any(metric => MetricRanking.GetScale(metric).IsCost);
-        var ofAveraging = hasCost ? EdgeAveraging.CreateControls(grid) : [];
-        Runs =
-        [
-            .. SkipNeedlessTraining(grid).PlanRuns(), .. controls ?? [], .. repeats ?? [],
-            .. ofAveraging.SelectMany(study => study.PlanRuns()),
-        ];
+        Runs = [.. SkipNeedlessTraining(grid).PlanRuns(), .. repeats ?? []];
     }
 
     public bool IsComparison { get; }
@@ -57,7 +49,7 @@ internal sealed class SweepStudy
         $"{axis.Key}={string.Join(',', ListPortableValues(axis))}{axis.Suffix}";
 
     private Study SkipNeedlessTraining(Study study) =>
-        Scenario.IsChosen(CompareSettings.TargetsKey) ? study : study.SkipNeedlessTraining(DrawnMetrics);
+        Scenario.IsSet(CompareSettings.TargetsKey) ? study : study.SkipNeedlessTraining(DrawnMetrics);
 
     private static ImmutableArray<Axis> AddVariants(ResolvedScenario scenario, ImmutableArray<Axis> axes)
     {

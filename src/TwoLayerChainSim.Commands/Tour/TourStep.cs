@@ -27,7 +27,7 @@ internal sealed record TourStep(string Folder, string Question, ImmutableArray<s
         },
         new(
             "shards", "2. How many shards does the global chain (GMUC) need?",
-            "plan --sites 32 --devices 320 --model-size 2MB --backhaul 100Mbit/s --compromised 10% --as-published")
+            "plan --sites 32 --devices 320 --model-size 2MB --backhaul 100Mbit/s --compromised 10%")
         {
             Trains = false,
         },
@@ -35,10 +35,10 @@ internal sealed record TourStep(string Folder, string Question, ImmutableArray<s
         // With the default of 300 clean samples, the sites could train a good model without any device.
         new(
             "attackers", "3. What do malicious devices do?",
-            "compare --environment feng2022 --devices 20 --attackers 0,20%,40%,60% --as-published --replications 3 "
+            "compare --environment feng2022 --devices 20 --attackers 0,20%,40%,60% --replications 3 "
                 + "--set learning.validation-samples=10")
         {
-            Heading = "3. What if devices train on wrong labels and cast false votes?",
+            Heading = "3. What if devices train on wrong labels?",
         },
         new("incentives", "4. Who works how fast, and who is paid?", "run incentives")
         {

@@ -137,7 +137,10 @@ public sealed record LearningOptions
         "[P]", 1, 1e6)]
     public int SamplesPerDevice { get; init; } = 300;
 
-    [Setting("Samples that each MEC node keeps for the update check", "[P] as many as a device holds", 1, 1e6)]
+    [Setting(
+        "Samples that each MEC node keeps for the update check; of a table, auto is a tenth of a site's rows, from "
+            + "100 to 300",
+        "[P] as many as a device holds", 1, 1e6)]
     public int ValidationSamples { get; init; } = 300;
 
     [Setting("Where the samples for the update check come from", "[P] the best case for the check",

@@ -1,5 +1,4 @@
 using TwoLayerChainSim.Engine.Settings;
-using TwoLayerChainSim.Scenarios.Options;
 
 namespace TwoLayerChainSim.Scenarios.Environments;
 
@@ -11,22 +10,26 @@ internal static class EnvironmentCatalog
 
     private const string MeasuredSource = "Measurements of 2017 to 2024, cited with each value";
 
-    private static readonly ImmutableArray<EnvironmentValue> FiveGAccess =
+    private static readonly EnvironmentValue PracticalRadio =
+        new("radio.rate-model", "practical", "Fitted to LTE in ns-3.37");
+
+    private static readonly ImmutableArray<EnvironmentValue> FiveG =
     [
+        PracticalRadio,
+        new("radio.uplink-bandwidth", "60 MHz", "[P] in public-5g a median of 56 Mbit/s; Narayanan 2021 measured 72"),
+        new("radio.downlink-bandwidth", "100 MHz", "[P] in public-5g a median of 141 Mbit/s; Narayanan 2021: 118"),
+        new("radio.neighbour-load", "0.4", "[P] tuned"),
         new("radio.access-mean", "8.9 ms", "Narayanan 2021: half of a round trip of 17.7 ms to servers within 60 km"),
         new("radio.access-deviation", "2.3 ms", "Narayanan 2021"),
     ];
 
-    private static readonly ImmutableArray<EnvironmentValue> TunedFiveG =
+    private static readonly ImmutableArray<EnvironmentValue> RuralLte =
     [
-        // A source that begins with "gives" names the measured data rate that the bandwidth was chosen to yield.
-        new("radio.uplink-bandwidth", "12.5 MHz", "gives 72 Mbit/s: Narayanan 2021, 5G NSA, low band"),
-        new("radio.downlink-bandwidth", "10.7 MHz", "gives 118 Mbit/s: Narayanan 2021, 5G NSA, low band"),
-        .. FiveGAccess,
-    ];
-
-    private static readonly ImmutableArray<EnvironmentValue> RuralDelays =
-    [
+        PracticalRadio,
+        new("radio.uplink-bandwidth", "10 MHz", "[P] in public-lte a mean of 5.5 Mbit/s; Opensignal 2019: 4.5"),
+        new("radio.downlink-bandwidth", "10 MHz", "[P] in public-lte a mean of 18 Mbit/s; Opensignal 2019: 15"),
+        new("radio.neighbour-load", "0.3", "[P] tuned"),
+        new("network.cell-radius", "1000 m", "[P] rural sites are 1732 m apart"),
         new("backbone.delay-mean", "4 ms", "Narayanan 2021: a server 320 km away answers 8 ms later than one near by"),
         new("backbone.delay-deviation", "1.5 ms", "[P] a guess"),
         new("radio.access-mean", "11.1 ms", "Narayanan 2021, LTE: half of a round trip of 22.2 ms"),
@@ -35,7 +38,6 @@ internal static class EnvironmentCatalog
 
     private static readonly ImmutableArray<EnvironmentValue> OrdinaryApp =
     [
-        new("radio.rate-model", "practical", "Fitted to LTE in ns-3.37"),
         new("radio.downlink", "unicast", "Android, MbmsErrors: multicast needs middleware and an authorised app"),
         new("d2d.enabled", "false", "[P] we found no cellular sidelink for apps"),
         new("network.placement", "uniform", "[P] an app's users are anywhere in the cell"),
@@ -66,10 +68,7 @@ internal static class EnvironmentCatalog
         // reference as for its own update.
         new("two-layer.reference-trainer", "mec-node",
             "[P] the samples are its own; a device would take as long as for training"),
-        new("backbone.port", "shared", "[P] a server has one network card; a router of backbone.file has one per link")
-        {
-            Unless = ["backbone.file"],
-        },
+        new("backbone.port", "shared", "[P] a server has one network card; a router of backbone.file has one per link"),
         new("blockfl.mining-rate", "0 Hz", "[P] an operator tunes the difficulty to the blocks and the training time"),
         new("blockfl.wait", "50 ms", "Kim 2020, Sec. IV; miners wait for the updates in any case"),
     ];
@@ -84,10 +83,7 @@ internal static class EnvironmentCatalog
     private static readonly ImmutableArray<string> OtherDelays =
         ["backbone.delay-mean", "backbone.delay-deviation", "backbone.file", "backbone.round-trips"];
 
-    private static readonly ImmutableArray<string> OtherModels =
-        ["learning.model", "learning.hidden-units", "learning.program", Flag.TaskSizesKey];
-
-    /// <summary>Servers with one GPU each that train ResNet-50.</summary>
+    /// <summary>Servers with one GPU each.</summary>
     private static readonly ImmutableArray<EnvironmentValue> Accelerators =
     [
         new("devices.cycles-per-operation", "0.001", "[P] so that 1 GHz stands for 1 TFLOP/s"),
@@ -107,12 +103,7 @@ internal static class EnvironmentCatalog
         new("devices.consensus-cpu", "0 Hz", "[P] signatures take their measured time with any GPU"),
         new("devices.power", "accelerator", "NVIDIA A100 SXM: 400 W at its power limit, about 60 W when idle"),
         new("devices.energy-coefficient", "0", "Selects that power"),
-        new("learning.parameters", "25557032", "torchvision: ResNet-50") { Unless = OtherModels },
-        new("learning.operations", "4089000000", "torchvision: ResNet-50 on images of 224 x 224 pixels")
-        {
-            Unless = [.. OtherModels, "learning.parameters"],
-        },
-    ];
+        ];
 
     /// <summary>The values of the mobile environments that do not depend on the location.</summary>
     private static readonly ImmutableArray<EnvironmentValue> CommonValues =
@@ -127,16 +118,6 @@ internal static class EnvironmentCatalog
             Unless = ["devices.cpu-min", "devices.cpu-max", "devices.cpu-shares"],
         },
         new("devices.consensus-cpu", "1.17 GHz", "Yang 2021 (FLASH): the mean of these phones"),
-        new("movement.churn", "0.08", "Bonawitz 2019: 6 to 10 % of the devices drop out"),
-        new("learning.parameters", "1663370", "McMahan 2017: the convolutional network for digits")
-        {
-            Unless = OtherModels,
-        },
-        new("learning.operations", "12273152", "Own count of that network")
-        {
-            Unless = [.. OtherModels, "learning.parameters"],
-        },
-
         // This value is a multiple of consensus.processing.
         new("consensus.device-processing", "2.8", "lib25519 2024: 0.24 ms on a Cortex-A72 at 1.8 GHz"),
         new("d2d.link-choice", "faster", "[P] a 1 MHz channel is slow for a large model"),
@@ -146,40 +127,36 @@ internal static class EnvironmentCatalog
     ];
 
     /// <summary>
-    /// The default environment. It sets no key, because the keys' own defaults are the values of Feng et al. 2022 or,
-    /// where the paper gives none, of this project.
+    /// The paper's world. It sets no key, because the keys' ordinary values are those of Feng et al. 2022 or, where the
+    /// paper gives none, of this project.
     /// </summary>
     public static EnvironmentEntry Feng2022 { get; } = new(
         "feng2022",
-        "The values of Feng et al., with this project's defaults for the rest: 0.2 s between MEC nodes, "
-            + "25,450 parameters",
+        "The values of Feng et al., with this project's defaults for the rest: 0.2 s between MEC nodes",
         "Feng 2022, Simulation setting; [P]");
 
-    /// <summary>The city environment, from which the other measured environments differ in a few values.</summary>
+    /// <summary>The default environment, from which the other measured environments differ in a few values.</summary>
     public static EnvironmentEntry Metro { get; } = new(
         "metro-5g",
-        "Edge sites in one city, 5G whose operator offers multicast and D2D, phones that train a convolutional network",
+        "Edge sites in one city, 5G whose operator offers multicast and D2D, and phones of measured speeds",
         MeasuredSource,
         [
             .. LinksInCity,
-            .. TunedFiveG,
+            .. FiveG,
             .. PhoneToPhone,
             .. CommonValues,
         ]);
 
     public static EnvironmentEntry PublicCity { get; } = new(
         "public-5g",
-        "5G as an ordinary app gets it: busy neighbouring cells, no multicast and no D2D; otherwise like metro-5g",
+        "5G as an ordinary app gets it: anywhere in the cell, no multicast and no D2D; otherwise like metro-5g",
         MeasuredSource,
         [
-            new("radio.uplink-bandwidth", "60 MHz", "[P] tuned: a median of 56 Mbit/s; Narayanan 2021 measured 72"),
-            new("radio.downlink-bandwidth", "100 MHz", "[P] tuned: a median of 141 Mbit/s; Narayanan 2021: 118"),
             new("radio.device-power", "26 dBm", "3GPP TS 38.101-3, Table 6.2B.1.1-1: power class 2 in band n41"),
-            new("radio.neighbour-load", "0.4", "[P] tuned"),
             new("network.cell-radius", "289 m", "[P] urban sites are 500 m apart"),
             .. OrdinaryApp,
             .. LinksInCity,
-            .. FiveGAccess,
+            .. FiveG,
             .. PhoneToPhone,
             .. CommonValues,
         ]);
@@ -192,11 +169,7 @@ internal static class EnvironmentCatalog
             "rural-lte", "Edge sites some 300 km apart, LTE with a slow uplink; otherwise like metro-5g",
             MeasuredSource,
             [
-                .. RuralDelays,
-                new("radio.uplink-bandwidth", "0.43 MHz",
-                    "gives 4.5 Mbit/s: Opensignal 2019, rural USA, 3.7 to 5.4 Mbit/s"),
-                new("radio.downlink-bandwidth", "1.04 MHz",
-                    "gives 15 Mbit/s: Opensignal 2019, rural USA, 12 to 20 Mbit/s"),
+                .. RuralLte,
                 .. PhoneToPhone,
                 .. CommonValues,
             ]),
@@ -210,7 +183,7 @@ internal static class EnvironmentCatalog
                 {
                     Unless = OtherDelays,
                 },
-                .. TunedFiveG,
+                .. FiveG,
                 .. PhoneToPhone,
                 .. CommonValues,
             ]),
@@ -221,6 +194,7 @@ internal static class EnvironmentCatalog
 
                 // "The table" is IBM's table of latencies, which gives only two digits.
                 new("backbone.delay-deviation", "0.01 ms", "[P] a guess; the table has two digits"),
+                PracticalRadio,
                 new("radio.access-mean", "7 ms", "Rischke 2021: 95 % of the packets take 4 to 10 ms"),
                 new("radio.access-deviation", "1.5 ms", "Rischke 2021"),
                 new("d2d.delay-mean", "5 ms", "[P] a guess from Wi-Fi 6: 99 % below 10 ms"),
@@ -228,7 +202,7 @@ internal static class EnvironmentCatalog
                 .. CommonValues,
             ]),
         new(
-            CrossSiloName, "Organisations in Europe, such as hospitals, whose GPUs are on cables and train ResNet-50",
+            CrossSiloName, "Organisations in Europe, such as hospitals, whose GPUs are on cables",
             MeasuredSource,
             [
                 new("network.wired-rate", "10 Gbit/s", "[P] usual Ethernet of a server"),
@@ -248,15 +222,11 @@ internal static class EnvironmentCatalog
         PublicCity,
         new(
             "public-lte",
-            "LTE as an ordinary app gets it: large cells, no multicast and no D2D; otherwise like rural-lte",
+            "LTE as an ordinary app gets it: anywhere in the cell, no multicast and no D2D; otherwise like rural-lte",
             MeasuredSource,
             [
-                new("radio.uplink-bandwidth", "10 MHz", "[P] tuned: a mean of 5.5 Mbit/s; Opensignal 2019: 4.5"),
-                new("radio.downlink-bandwidth", "10 MHz", "[P] tuned: a mean of 18 Mbit/s; Opensignal 2019: 15"),
-                new("radio.neighbour-load", "0.3", "[P] tuned"),
-                new("network.cell-radius", "1000 m", "[P] rural sites are 1732 m apart"),
                 .. OrdinaryApp,
-                .. RuralDelays,
+                .. RuralLte,
                 .. PhoneToPhone,
                 .. CommonValues,
             ]),

@@ -30,7 +30,8 @@ internal static class KeyDocument
 
         The key `environment` sets several keys to [measured values and the protocols of a real implementation](#environments);
         the scenario's own values override them.
-        The defaults in the other tables are those of `feng2022`, the default environment.
+        A default of `auto` [follows from other keys](../docs/reference/studies.md#defaults), such as the environment. The value in
+        brackets applies if nothing else decides it, as in the environment `feng2022`.
 
         Files here: [classroom.yaml](classroom.yaml), two layers to watch in the player;
         [feng2022.yaml](feng2022.yaml), the paper's study; [flchain-to-two-layer.yaml](flchain-to-two-layer.yaml), one
@@ -96,7 +97,7 @@ internal static class KeyDocument
                 text.Append("| key | default | allowed | meaning | source |\n|---|---|---|---|---|\n");
             }
 
-            var defaultValue = key.Default.Length == 0 ? "" : $"`{key.Default}`";
+            var defaultValue = key.DefaultText.Length == 0 ? "" : $"`{key.DefaultText}`";
             text.Append(FormatRow($"`{key.Path}`", defaultValue, key.Allowed, key.Description, key.Source));
         }
 
@@ -131,8 +132,8 @@ internal static class KeyDocument
 
         text.Append("""
 
-            Keys that `rural-lte`, `wide-area` and `campus` do not name here are as in `metro-5g`, but `campus` keeps the default of
-            `radio.uplink-bandwidth`, `radio.downlink-bandwidth` and `d2d.range`, which nobody measured there.
+            Keys that `rural-lte`, `wide-area` and `campus` do not name here are as in `metro-5g`, but `campus` keeps the ordinary
+            bandwidths, `radio.neighbour-load` and `d2d.range`, which nobody measured there.
             `cross-silo` has no phones. It takes only the backbone's delays and the settings of the implementation, such as
             `network.overheads`, from `metro-5g`.
 

@@ -40,8 +40,23 @@ internal sealed record ScenarioKey
 
     public required KeyKind Kind { get; init; }
 
-    /// <summary>Default, as it would be written in a scenario file.</summary>
+    /// <summary>The ordinary value, as it would be written in a scenario file.</summary>
     public required string Default { get; init; }
+
+    /// <summary>True if the key is one of the <see cref="AutoKeys"/>.</summary>
+    public bool IsAuto { get; init; }
+
+    /// <summary>The default for documents, with the ordinary value that auto falls back to.</summary>
+    public string DefaultText
+    {
+        get
+        {
+            var showsOrdinary = !IsShorthand && Default.Length > 0;
+            return IsAuto ? AutoKeys.Word + (showsOrdinary ? $" ({Default})" : "") : Default;
+        }
+    }
+
+    public bool IsShorthand => Shorthands.Keys.Contains(Path);
 
     public required string Description { get; init; }
 

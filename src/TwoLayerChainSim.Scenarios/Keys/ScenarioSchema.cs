@@ -46,8 +46,12 @@ internal static class ScenarioSchema
     private static JsonObject DescribeProperty(ScenarioKey key)
     {
         var words = key.Choices.Select(choice => $"\n- {choice.Name}: {choice.Description}");
-        var defaultText = key.Default.Length == 0 ? "" : $" Default: {key.Default}.";
+        var defaultText = key.DefaultText.Length == 0 ? "" : $" Default: {key.DefaultText}.";
         var property = DescribeValue(key);
+        if (key.IsAuto)
+        {
+            property = DescribeEither(property, new() { ["const"] = AutoKeys.Word });
+        }
         property["description"] =
             $"{key.Description}.{defaultText} Allowed: {key.Allowed}. Source: {key.Source}{string.Concat(words)}";
         return property;

@@ -1,13 +1,12 @@
 using System.Text.RegularExpressions;
 using TwoLayerChainSim.Scenarios.Files.Training;
 using TwoLayerChainSim.Scenarios.Keys;
-using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Scenarios.Resolving;
 
 namespace TwoLayerChainSim.Scenarios.Migrating;
 
 /// <summary>Rewrites a config.yaml of another release, so that no later step needs to know of releases.</summary>
-/// <remarks>A value that the file has keeps its meaning. A key that it lacks gets today's default.</remarks>
+/// <remarks>The file keeps describing the same deployment, also where a default has changed.</remarks>
 internal sealed partial class Migration
 {
     private const string AxisComment = "# Swept ";
@@ -18,10 +17,6 @@ internal sealed partial class Migration
 
     private static readonly Version FirstWithTodaysTableRules = new(0, 8, 0);
 
-    /// <summary>The keys that --transactions assumed in 0.10.0, whose marks name no option.</summary>
-    private static readonly string[] LoadKeys =
-        ["consensus.entry-processing", "gmuc.batch-count", "gmuc.batch-time", "transactions.arrivals"];
-
     /// <summary>The keys with their sections as prefixes. The nodes keep their lines, for error messages.</summary>
     private readonly List<(TextNode Key, ScenarioNode Value)> _entries;
     private readonly ValueOrigin _origin;
@@ -30,47 +25,31 @@ internal sealed partial class Migration
 
     private bool HasTable => FindText(DataFiles.LabelKey) is not (null or "none");
 
-    /// <summary>Returns a scenario's keys, and the text with its comments, as this release would write them.</summary>
-    public static (SectionNode Root, string Text) Apply(
-        SectionNode root, string text, string file, DiagnosticList diagnostics)
+    /// <summary>Binds a scenario's keys as this release would have written them.</summary>
+    public static void Bind(
+        KeyBinder binder, SectionNode root, string text, string file, string folder, DiagnosticList diagnostics)
     {
         var release = FindRelease(text);
-        if (release == ToolVersion.Text)
-        {
-            return (root, text);
-        }
-
         var migration = new Migration(root, file);
-        if (StoredConfig.Find(text, keys: migration._entries.Count) is { } stored)
+        var stored = release == ToolVersion.Text ? null : StoredConfig.Find(text, keys: migration._entries.Count);
+
+        // A file that has lost its comments is of this release if it has the newest keys.
+        if (stored is not null && migration.Find(Shorthands.Devices) is null)
         {
-            var version = Version.TryParse(release, out var written) ? written : Version.Parse(ToolVersion.Text);
-            migration.DropHashOfOtherTableRules(version);
-            migration.KeepClassesByPosition();
-            if (version < FirstWithSweepKeys)
-            {
-                migration.MoveSweepToKeys(stored);
-            }
-
-            var removal = migration.RemoveWords();
-            text = migration.RewriteMarks(text);
-
-            // A file that has lost its comments may also be of this release.
-            if (release is not null || removal.HasFoundAny)
-            {
-                diagnostics.Add(new(Severity.Warning, migration._origin, Key: "", DescribeWriter(release, removal)));
-            }
+            migration.Rewrite(stored, release, diagnostics);
+            binder.BindDocument(root with { Entries = [.. migration._entries] }, folder);
+            FormerDefaults.ReopenKeys(binder, stored, diagnostics);
+            return;
         }
-        else if (text.Contains(StoredConfig.AttackSignature, StringComparison.Ordinal)
+
+        if (text.Contains(StoredConfig.AttackSignature, StringComparison.Ordinal)
             && migration.FindText("attacks.label-attack") == "targeted")
         {
             migration.KeepClassesByPosition();
-        }
-        else
-        {
-            return (root, text);
+            root = root with { Entries = [.. migration._entries] };
         }
 
-        return (root with { Entries = [.. migration._entries] }, text);
+        binder.BindDocument(root, folder);
     }
 
     /// <summary>Returns the release that wrote a config.yaml; null if the text has no such head.</summary>
@@ -97,7 +76,7 @@ internal sealed partial class Migration
 
     private static string DescribeWriter(string? release, WordRemoval removal) =>
         $"{(release is null ? "an earlier release" : $"release {release}")} wrote this file, and the numbers of "
-        + $"{ToolVersion.Text} can differ from its results; keys that it lacks have today's defaults"
+        + $"{ToolVersion.Text} can differ from its results"
         + $"{string.Concat(removal.Changes.Select(change => $"; {change}"))} (see CHANGELOG.md)";
 
     private static IEnumerable<(TextNode Key, ScenarioNode Value)> Flatten(SectionNode root) =>
@@ -105,6 +84,58 @@ internal sealed partial class Migration
             ? section.Entries.Select(
                 inner => (inner.Key with { Value = $"{entry.Key.Value}.{inner.Key.Value}" }, inner.Value))
             : [entry]);
+
+    private void Rewrite(StoredConfig stored, string? release, DiagnosticList diagnostics)
+    {
+        var version = Version.TryParse(release, out var written) ? written : Version.Parse(ToolVersion.Text);
+        DropHashOfOtherTableRules(version);
+        KeepClassesByPosition();
+        if (version < FirstWithSweepKeys)
+        {
+            MoveSweepToKeys(stored);
+        }
+
+        MoveToEdge();
+        KeepFormerDefaults(diagnostics);
+        Array.ForEach(FormerDefaults.ListSearchedKeys(stored), Remove);
+        diagnostics.Add(new(Severity.Warning, _origin, Key: "", DescribeWriter(release, RemoveWords())));
+    }
+
+    /// <summary>Up to 0.11.0, a comparison without incentives ran in compare.edge in place of feng2022.</summary>
+    private void MoveToEdge()
+    {
+        var wasMoved = FindText("environment") == "feng2022" && FindText("incentive") == "none";
+        if (wasMoved && Find("compare.edge") is { } edge)
+        {
+            Set("environment", edge);
+        }
+    }
+
+    private void KeepFormerDefaults(DiagnosticList diagnostics)
+    {
+        // The trial of public-5g is added again if the radio allows it.
+        if (Find("compare.what-if") is SectionNode { Entries: [{ Key.Value: "public-5g" }] })
+        {
+            Remove("compare.what-if");
+        }
+
+        var varied = _entries.Where(entry => ScenarioKeys.IsKey(entry.Key.Value))
+            .Where(entry => ScenarioKeys.Get(entry.Key.Value).Section is "compare" or "sweep" or "map" or "plan")
+            .SelectMany(entry => ListWords(entry.Value)).ToHashSet();
+        var former = FormerDefaults.List(FindText("environment"), isStated: key => Find(key) is not null, varied);
+        foreach (var (key, value) in former.ToArray())
+        {
+            Set(key, YamlTree.ParseValue(value, _origin.Source, diagnostics, key)!);
+        }
+    }
+
+    /// <summary>Lists the keys of variants and axes, among the other words of a value.</summary>
+    private static IEnumerable<string> ListWords(ScenarioNode node) => node switch
+    {
+        SectionNode section => section.Entries.SelectMany(entry => ListWords(entry.Value).Append(entry.Key.Value)),
+        ListNode list => list.Items.SelectMany(ListWords),
+        _ => ((TextNode)node).Value.Split('=', '+'),
+    };
 
     private WordRemoval RemoveWords()
     {
@@ -145,24 +176,6 @@ internal sealed partial class Migration
         SetList("sweep.metrics", [.. stored.FindComments(MetricComment)]);
     }
 
-    /// <summary>Gives the marks of assumed keys their values, which they lack up to 0.10.0.</summary>
-    private string RewriteMarks(string text)
-    {
-        var lines = text.Split('\n');
-        return AssumptionMark().Replace(text, mark =>
-        {
-            var key = mark.Groups[1].Value;
-            if (Find(key) is not { Origin.Line: > 0 } node)
-            {
-                return mark.Value;
-            }
-
-            var option = LoadKeys.Contains(key) ? $" by {Flag.Transactions.Option}" : "";
-            var value = lines[node.Origin.Line - 1][(node.Origin.Column - 1)..].Trim();
-            return $"# Assumed{option}: {key}={value}";
-        });
-    }
-
     private ScenarioNode? Find(string key) => _entries.Find(entry => entry.Key.Value == key).Value;
 
     private string? FindText(string key) => (Find(key) as TextNode)?.Value;
@@ -190,7 +203,4 @@ internal sealed partial class Migration
 
     [GeneratedRegex(@"^# Model revision ([0-9]{1,6})\.", RegexOptions.Multiline)]
     private static partial Regex RevisionComment();
-
-    [GeneratedRegex(@"^# The (\S+) was assumed\.", RegexOptions.Multiline)]
-    private static partial Regex AssumptionMark();
 }

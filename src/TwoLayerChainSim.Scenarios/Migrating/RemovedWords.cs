@@ -27,6 +27,7 @@ internal static class RemovedWords
            {
                Successor = "two-layer-hardened",
            },
+        new("compare.edge", Choice: null, "give its value to the key environment"),
         new("consensus.fidelity", Choice: null, "delete it, because it had no effect"),
         new("learning.table-rules", Choice: null, "delete it, and drop any unwanted column with --ignore")
         {

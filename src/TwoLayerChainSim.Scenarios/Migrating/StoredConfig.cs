@@ -13,6 +13,9 @@ internal sealed record StoredConfig(ImmutableArray<string> Comments)
     /// <summary>The start of the comment with the version of the simulator.</summary>
     public const string VersionPrefix = "# Written by TwoLayerChainSim ";
 
+    /// <summary>The start of the comment with the value that runs use in place of the stated one.</summary>
+    public const string UsedValuePrefix = "  # = ";
+
     /// <summary>More keys than a person writes, and fewer than any config.yaml has.</summary>
     private const int MaxHandwrittenKeys = 200;
 

@@ -7,8 +7,6 @@ internal sealed class WordRemoval
 {
     private readonly List<string> _changes = [];
 
-    public bool HasFoundAny { get; private set; }
-
     /// <summary>The removals that can change results, as clauses.</summary>
     public IEnumerable<string> Changes => _changes.Distinct();
 
@@ -74,7 +72,6 @@ internal sealed class WordRemoval
             return value;
         }
 
-        HasFoundAny = true;
         if (word.Successor is not null)
         {
             _changes.Add($"{word.Successor} replaces {value} in {key}");

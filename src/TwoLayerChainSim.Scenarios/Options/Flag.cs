@@ -34,7 +34,7 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
     public const string TaskSizesKey = "load.parameters";
 
     public static Flag Sites { get; } = new("sites", "network.mec-nodes", "n", "Number of sites, each with a MEC node")
-    { ChangesSize = true };
+    { ChangesSize = true, PlanKey = "plan.sites" };
 
     public static Flag Devices { get; } = new(
         "devices", "network.devices-per-mec", "n",
@@ -43,21 +43,23 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
         Alias = "clients",
         Form = FlagForm.LargeNumber,
         ChangesSize = true,
+        Shorthand = Shorthands.Devices,
+        PlanKey = "plan.devices",
     };
 
     public static Flag Environment { get; } =
-        new("environment", "environment", "name", "Links, devices and model, such as public-5g; see list environment")
+        new("environment", "environment", "name", "Links and devices, such as public-5g; see list environment")
         { IsLiteral = true };
 
     public static Flag ModelSize { get; } = new(
         "model-size", "learning.parameters", "size",
         "Such as 5MB, or --parameters, also for training time. The model counts as dense; for others, see list "
             + "resnet. With --tasks, one per task")
-    { Form = FlagForm.Bytes };
+    { Form = FlagForm.Bytes, PlanKey = "plan.model-size" };
 
     public static Flag Parameters { get; } =
         new("parameters", ModelSize.Key, "n", "The same in parameters of 4 bytes, such as 1.6M")
-        { Form = FlagForm.Parameters };
+        { Form = FlagForm.Parameters, PlanKey = ModelSize.PlanKey };
 
     public static Flag Shards { get; } =
         new("shards", "gmuc.shards", "n", "Shards of two-layer and FLchain, or a list to compare");
@@ -88,13 +90,14 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
     public static Flag Attackers { get; } = new(
         "attackers", "attacks.malicious-fraction", "share|n",
         "Malicious devices, such as 20% or 3")
-    { Form = FlagForm.Amount };
+    { Form = FlagForm.Amount, Shorthand = Shorthands.Attackers };
 
     public static Flag Attack { get; } = new(
         "attack", AttackSuite.UpdateKey, "name",
         "Their attack: sign-flip, free-rider, backdoor, ...; see list attack")
     {
         FurtherKeys = [AttackSuite.LabelKey],
+        Shorthand = Shorthands.Attack,
         Form = FlagForm.Word,
         HasOwnWarning = true,
     };
@@ -102,12 +105,12 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
     public static Flag Compromised { get; } = new(
         "compromised", "attacks.malicious-mec-nodes", "share|n",
         "Sites that each collude with one poisoning device. Plan only computes their risk")
-    { Form = FlagForm.Amount };
+    { Form = FlagForm.Amount, Shorthand = Shorthands.Compromised };
 
     public static Flag Crashed { get; } = new(
         "crashed", "faults", "share|n",
         "Sites that fail after the first episode and stay down. The server's site is chosen first, then validators")
-    { Form = FlagForm.Amount };
+    { Form = FlagForm.Amount, Shorthand = Shorthands.Crashed };
 
     public static Flag Budget { get; } =
         new("budget", "budget", "n|enough", "Tokens per episode and task that the incentive may pay")
@@ -141,7 +144,7 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
         "designs", CompareSettings.DesignsKey, "a,b", "Such as two-layer,flchain-robust,central-robust");
 
     public static Flag AsPublished { get; } = new(
-        "as-published", "compare.defence", "", "Own defences only, and two-layer sends every update")
+        "as-published", "compare.defence", "", "Removes a file's site averaging and added check")
     { Form = FlagForm.Switch };
 
     public static ImmutableArray<Flag> All { get; } =
@@ -150,12 +153,6 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
         Attackers, Attack, Compromised, Crashed, Budget, NonIid, Network, Backhaul, Traces, Episodes, TargetAccuracy,
         Designs, AsPublished,
     ];
-
-    /// <summary>An option that is no part of a deployment, but whose values commands must recognise.</summary>
-    public static Flag Quick { get; } = new("quick", Key: "", Placeholder: "", Description: "");
-
-    /// <inheritdoc cref="Quick"/>
-    public static Flag Replications { get; } = new("replications", "replications", "n", Description: "");
 
     /// <summary>The flags that take a list in a study. Of lists of equal length, the first is the x axis.</summary>
     public static ImmutableArray<Flag> Listable { get; } =
@@ -186,18 +183,17 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
 
     public bool ChangesSize { get; private init; }
 
-    /// <summary>True if it refers to the whole deployment, so that its keys change with the size.</summary>
-    public bool IsTotal => Form == FlagForm.Amount || this == Devices;
+    /// <summary>The key that holds its text, from which its <see cref="Keys"/> follow; null if it sets those.</summary>
+    public string? Shorthand { get; private init; }
+
+    /// <summary>The key of the section <c>plan</c> that says the same, and that it resets; null for none.</summary>
+    public string? PlanKey { get; private init; }
 
     /// <summary>True if one warning stands for all of its keys that cannot act.</summary>
     public bool HasOwnWarning { get; private init; }
 
     /// <summary>Returns whether a name is that of a flag that takes a share or a count.</summary>
     public static bool IsAmount(string name) => Find(name)?.Form == FlagForm.Amount;
-
-    public static Flag? FindOption(string option) => option is ['-', '-', .. var name]
-        ? All.Append(Quick).Append(Replications).FirstOrDefault(flag => flag.Name == name)
-        : null;
 
     public static Flag? Find(string name) => All.FirstOrDefault(flag => flag.Name == name);
 
@@ -209,12 +205,13 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
             return DesignNames.Key;
         }
 
-        name = All.FirstOrDefault(flag => flag.Alias == name)?.Name ?? name;
+        name = All.FirstOrDefault(flag => flag.Alias == name || flag.Shorthand == name)?.Name ?? name;
         return Find(name) is { IsLiteral: true } literal ? literal.Key : name;
     }
 
     /// <summary>Returns the flag of a name that needs a translation into keys; null for any other name.</summary>
-    public static Flag? FindTranslated(string name) => ScenarioKeys.IsKey(Rename(name)) ? null : Find(name);
+    public static Flag? FindTranslated(string name) =>
+        Find(name) is { } flag && (flag.Shorthand is not null || !ScenarioKeys.IsKey(Rename(name))) ? flag : null;
 
     /// <summary>Returns the main key of such a flag, and any other name as it is.</summary>
     public static string GetKey(string name) => FindTranslated(name)?.Key ?? name;

@@ -31,9 +31,6 @@ internal sealed partial record Question
     /// <summary>The flags whose lists became axes.</summary>
     public ImmutableArray<Flag> Varied { get; init; } = [];
 
-    /// <summary>True if axes replace its size, so that only the answer can say how devices were rounded.</summary>
-    public bool HasVariedSize => Varied.Any(flag => flag.ChangesSize);
-
     public bool IsQuick { get; init; }
 
     /// <summary>All values that need no translation.</summary>
@@ -166,6 +163,11 @@ internal sealed partial record Question
     }
 
     public string? GetWord(Flag flag) => Has(flag) ? ParseWord(flag, Flags[flag], flag.ValueKey) : null;
+
+    /// <summary>Returns whether any option or flag is about a key.</summary>
+    public bool Names(string key) => Sets(key)
+        || Shorthands.ListReplaced(key).Any(Sets)
+        || Flag.All.Any(flag => flag.Keys.Contains(key) && Has(flag));
 
     public bool Sets(string key) => Keys.Any(one => ScenarioKeys.GetCurrentName(one.Key) == key);
 

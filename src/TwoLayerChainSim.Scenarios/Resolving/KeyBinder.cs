@@ -1,6 +1,5 @@
 using TwoLayerChainSim.Scenarios.Keys;
 using TwoLayerChainSim.Scenarios.Migrating;
-using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Scenarios.Settings;
 using TwoLayerChainSim.Scenarios.Words;
 
@@ -11,7 +10,10 @@ namespace TwoLayerChainSim.Scenarios.Resolving;
 /// <param name="Known">The value from an earlier parse; null if the node still has to be parsed.</param>
 internal sealed record WrittenValue(ScenarioNode Node, ValueOrigin Origin, string? Folder, ScenarioValue? Known = null)
 {
-    public required Provenance Source { get; init; }
+    public Overlay Overlay { get; init; }
+
+    /// <summary>What the scenario states beneath an overlay; null for nothing.</summary>
+    public WrittenValue? Beneath { get; init; }
 }
 
 /// <summary>
@@ -22,8 +24,8 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
 {
     private readonly WrittenValue?[] _written = new WrittenValue?[table.Keys.Length];
 
-    /// <summary>The layer of the values that are bound next.</summary>
-    public ValueLayer Layer { get; set; } = ValueLayer.File;
+    /// <summary>The values that leave when an override chooses another environment.</summary>
+    private readonly HashSet<WrittenValue?> _ofEnvironment = new(ReferenceEqualityComparer.Instance);
 
     /// <summary>The further names that a message about an unknown key may suggest.</summary>
     public IEnumerable<string> OtherNames { get; init; } = [];
@@ -34,41 +36,28 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
     /// <summary>The written value of each key, in table order; null for a key that is not set.</summary>
     public IReadOnlyList<WrittenValue?> Written => _written;
 
-    /// <summary>
-    /// Binds the non-default values of a resolved scenario, so that they can be resolved again with changes.
-    /// </summary>
+    /// <summary>Binds what resolved values state, and their overlays, so that they can be resolved again.</summary>
     public void BindResolved(IEnumerable<ResolvedValue> values)
     {
-        foreach (var resolved in values.Where(value => value.IsWritten))
+        var bound = values.Where(value => value.Stated is not null || value.Overlay != Overlay.None).ToArray();
+        foreach (var value in bound)
         {
-            var (key, value, origin) = resolved;
-
-            // A quoted text needs Parse, because ParseValue would treat the quotes as characters of the text.
-            var isQuoted = value.Yaml.StartsWith('"');
-            var node = isQuoted
-                ? YamlTree.Parse(value.Yaml, origin.Source, isFile: false, diagnostics)
-                : YamlTree.ParseValue(value.Yaml, origin.Source, diagnostics, key.Path);
-
-            // Paths and variants depend on the folder of their file, so they are not parsed again.
-            var known = key.Kind is KeyKind.File or KeyKind.Folder or KeyKind.Variants ? value : null;
-            var folder = value.Folder.Length > 0 ? value.Folder : null;
-            _written[table.IndexOf(key.Path)] = new(node!, origin, folder, known) { Source = resolved.Source };
-        }
-    }
-
-    /// <summary>Replaces the provenance of the keys that are bound so far.</summary>
-    public void BindSources(Func<string, Provenance> getSource)
-    {
-        foreach (var (index, key) in table.Keys.Index())
-        {
-            if (_written[index] is { } written)
+            var stated = value.Stated is null ? null : Rewrite(value, value.Stated);
+            if (stated is not null && value.Stated != ScenarioValue.Auto)
             {
-                _written[index] = written with { Source = getSource(key.Path) };
+                UnbindReplaced(value.Key.Path, isKept: twin => bound.Any(other => other.Key.Path == twin));
             }
+
+            _written[table.IndexOf(value.Key.Path)] = value.Overlay == Overlay.None
+                ? stated
+                : Rewrite(value, value.Value) with { Overlay = value.Overlay, Beneath = stated };
         }
     }
 
     public void Unbind(string key) => _written[table.IndexOf(key)] = null;
+
+    /// <summary>Lets the present value of a key hold only as long as the present environment.</summary>
+    public void TieToEnvironment(string key) => _ofEnvironment.Add(_written[table.IndexOf(key)]);
 
     /// <summary>Names an unnamed study after its file, if the file name is a valid name.</summary>
     public void BindName(string file)
@@ -78,7 +67,7 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
         if (NameRule.IsName(name))
         {
             var node = new TextNode(name, IsPlain: true, origin);
-            _written[table.IndexOf("name")] ??= new(node, origin, Folder: null) { Source = new(ValueLayer.File) };
+            _written[table.IndexOf("name")] ??= new(node, origin, Folder: null);
         }
     }
 
@@ -117,6 +106,10 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
         foreach (var change in overrides.OrderBy(change => change.Key != "incentive"))
         {
             var (path, value, option) = change;
+            if (path == "environment" && _ofEnvironment.Count > 0)
+            {
+                LeaveEnvironment(next: value);
+            }
 
             // A heading such as "[Nm]" is no list.
             var index = table.IndexOf(path);
@@ -126,10 +119,40 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
             if (node is not null)
             {
                 var key = new TextNode(path, IsPlain: true, new ValueOrigin(option));
-                var source = new Provenance(
-                    change.Layer ?? Layer, change.SetBy, Flag.FindOption(option), change.Replaced);
-                Bind(path, key, node, seen, folder: null, source);
+                Bind(path, key, node, seen, folder: null, change.Overlay);
             }
+        }
+    }
+
+    private void LeaveEnvironment(string next)
+    {
+        if ((_written[table.IndexOf("environment")]?.Node as TextNode)?.Value == next)
+        {
+            return;
+        }
+
+        for (var index = 0; index < _written.Length; index++)
+        {
+            _written[index] = _ofEnvironment.Contains(_written[index]) ? null : _written[index];
+        }
+    }
+
+    private WrittenValue Rewrite(ResolvedValue resolved, ScenarioValue value)
+    {
+        // A value in the unit t follows a change of time-unit. All others keep their meaning, and paths their folder.
+        var (key, _, origin) = resolved;
+        var mayUseTimeUnit = key.Kind == KeyKind.FaultList
+            || (key.Kind == KeyKind.Quantity && value.Yaml.EndsWith(" t", StringComparison.Ordinal));
+        return mayUseTimeUnit
+            ? new(YamlTree.ParseValue(value.Yaml, origin.Source, diagnostics, key.Path)!, origin, Folder: null)
+            : new(new TextNode(value.Text, IsPlain: true, origin), origin, Folder: null, value);
+    }
+
+    private void UnbindReplaced(string key, Predicate<string> isKept)
+    {
+        foreach (var other in Shorthands.ListReplaced(key).Where(other => table.IndexOf(other) >= 0 && !isKept(other)))
+        {
+            Unbind(other);
         }
     }
 
@@ -157,9 +180,8 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
 
     private void Bind(
         string path, TextNode key, ScenarioNode value, Dictionary<string, ValueOrigin> seen, string? folder,
-        Provenance? source = null)
+        Overlay overlay = Overlay.None)
     {
-        source ??= new(Layer);
         if (RenamedWords.Find(path, known => table.IndexOf(known) >= 0) is { } renamed)
         {
             diagnostics.WarnRenamed(key.Origin, path, renamed);
@@ -177,20 +199,44 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
         }
         else if (CheckUnique(path, key, seen))
         {
-            _written[index] = new(value, value.Origin, folder) { Source = source };
-            if (path == DesignNames.Key && value is TextNode name && DesignNames.FindVariant(name.Value) is { } variant)
+            var written = new WrittenValue(value, value.Origin, folder);
+            if (overlay == Overlay.None)
             {
-                // Other keys of the same source take precedence, wherever they stand.
-                BindResolved(variant.Changes.Where(change => !seen.ContainsKey(change.Key.Path))
-                    .Where(change => !OverridesDesigns(change.Key.Path))
-                    .Select(change => change with { Origin = value.Origin, Source = new(source.Layer) }));
+                State(path, written, seen);
+                return;
             }
+
+            var earlier = _written[index];
+            var beneath = earlier is { Overlay: Overlay.None } ? earlier : earlier?.Beneath;
+            _written[index] = written with { Overlay = overlay, Beneath = beneath };
         }
     }
 
-    private bool OverridesDesigns(string key) => OuterOverrides.Contains(key)
-        || (_written[table.IndexOf(CompareSettings.OverridesKey)]?.Node is ListNode list
-            && list.Items.OfType<TextNode>().Any(item => item.Value == key));
+    /// <param name="seen">The keys of the same source so far, which take precedence over side effects.</param>
+    private void State(string path, WrittenValue written, Dictionary<string, ValueOrigin> seen)
+    {
+        _written[table.IndexOf(path)] = written;
+        if (written.Node is not TextNode { Value: not AutoKeys.Word } text)
+        {
+            return;
+        }
+
+        UnbindReplaced(path, isKept: seen.ContainsKey);
+        if (path == DesignNames.Key && DesignNames.FindVariant(text.Value) is { } variant)
+        {
+            BindResolved(variant.Changes.Where(change => !seen.ContainsKey(change.Key.Path))
+                .Where(change => !OverridesDesigns(change.Key.Path))
+                .Select(change => change with { Origin = written.Origin }));
+        }
+    }
+
+    private bool OverridesDesigns(string key)
+    {
+        var overrides = _written[table.IndexOf(CompareSettings.OverridesKey)];
+        var listed = overrides?.Known?.Items
+            ?? (overrides?.Node as ListNode)?.Items.OfType<TextNode>().Select(item => item.Value) ?? [];
+        return OuterOverrides.Concat(listed).Contains(key);
+    }
 
     private bool CheckUnique(string path, TextNode key, Dictionary<string, ValueOrigin> seen)
     {

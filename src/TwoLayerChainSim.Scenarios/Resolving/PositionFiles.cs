@@ -47,7 +47,9 @@ internal static class PositionFiles
         exception is GraphMlException or FormatException or IOException or UnauthorizedAccessException;
 
     /// <summary>Returns true if a value of <c>backbone.file</c> names a valid list of sites.</summary>
-    public static bool IsSiteList(ScenarioValue file) => TryRead(file, ReadNetwork)?.Sites is not null;
+    public static bool IsSiteList(ScenarioValue file) => TryReadNetwork(file)?.Sites is not null;
+
+    public static NetworkFile? TryReadNetwork(ScenarioValue file) => TryRead(file, ReadNetwork);
 
     /// <summary>Returns the world with its list of devices, and with their mean number per cell.</summary>
     /// <param name="file">The value of <c>network.device-file</c>.</param>

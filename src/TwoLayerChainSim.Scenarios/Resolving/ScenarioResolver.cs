@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using TwoLayerChainSim.Scenarios.Deriving;
 using TwoLayerChainSim.Scenarios.Keys;
 using TwoLayerChainSim.Scenarios.Settings;
 using TwoLayerChainSim.Scenarios.Validation;
@@ -26,10 +27,8 @@ internal static class ScenarioResolver
     public static ScenarioReadResult Resolve(IReadOnlyList<WrittenValue?> written, DiagnosticList diagnostics)
     {
         var failed = new HashSet<string>();
-        var defaults = new ScenarioDefaults(ScenarioKeys.Table, written);
-        var values = ParseValues(ScenarioKeys.All, written, diagnostics, failed, defaults);
-
-        var scenario = DependentDefaults.Apply(new ResolvedScenario(values));
+        var values = ParseValues(ScenarioKeys.All, written, diagnostics, failed);
+        var scenario = AutoValues.Derive(values, diagnostics, failed);
         new ScenarioRules(scenario, failed, diagnostics).Check();
         new NetworkRules(scenario, failed, diagnostics).Check();
         new NameRules(scenario, failed, diagnostics).Check();
@@ -44,34 +43,24 @@ internal static class ScenarioResolver
     /// <summary>Parses the value of each key. A key that is omitted or invalid gets its default.</summary>
     /// <param name="written">The written value of each key; null for a key that is not set.</param>
     /// <param name="failed">The set to which the invalid keys are added.</param>
-    /// <param name="defaults">The values of omitted keys; null for the keys' own defaults.</param>
     public static ImmutableArray<ResolvedValue> ParseValues(
         ImmutableArray<ScenarioKey> keys, IReadOnlyList<WrittenValue?> written, DiagnosticList diagnostics,
-        HashSet<string> failed, ScenarioDefaults? defaults = null)
+        HashSet<string> failed)
     {
         var parser = new ValueParser(diagnostics);
         var values = ImmutableArray.CreateBuilder<ResolvedValue>(keys.Length);
         ImmutableArray<string> columns = [];
         foreach (var (key, given) in keys.Zip(written))
         {
-            var alreadyParsed = given?.Known;
-            var value = given is null ? null : alreadyParsed ?? parser.Parse(key, given.Node, given.Folder);
-            if (given is not null && value is null)
-            {
-                failed.Add(key.Path);
-            }
-
-            value ??= ParseDefault(parser, key, defaults?.GetText(key) ?? key.Default);
+            var resolved = Resolve(parser, key, given, failed);
+            var value = resolved.Value;
             if (value.FileName.Length > 0 && !value.Columns.SequenceEqual(columns))
             {
                 value = value with { Columns = columns };
+                resolved = resolved with { Value = value, Stated = value };
             }
 
-            values.Add(new ResolvedValue(key, value, given?.Origin ?? ValueOrigin.Default)
-            {
-                Environment = given is null ? defaults?.FindEnvironmentValue(key) : null,
-                Source = given?.Source ?? Provenance.Default,
-            });
+            values.Add(resolved);
 
             // Later keys need the time unit to convert delays written in t, and the input files to check hashes.
             if (key.Path == "time-unit")
@@ -91,8 +80,44 @@ internal static class ScenarioResolver
         return values.MoveToImmutable();
     }
 
-    private static ScenarioValue ParseDefault(ValueParser parser, ScenarioKey key, string text) => Defaults.GetOrAdd(
+    /// <summary>Parses the ordinary value of a key, or that of an environment.</summary>
+    public static ScenarioValue ParseDefault(ValueParser parser, ScenarioKey key, string text) => Defaults.GetOrAdd(
         (key.Path, key.Kind, text, parser.TimeUnitSeconds),
         _ => parser.Parse(key, YamlTree.ParseValue(text, "default", new DiagnosticList(), key.Path)!, folder: null)
             ?? throw new InvalidOperationException($"The default '{text}' of {key.Path} is not valid."));
+
+    private static ResolvedValue Resolve(
+        ValueParser parser, ScenarioKey key, WrittenValue? written, HashSet<string> failed)
+    {
+        var ordinary = ParseDefault(parser, key, key.Default);
+        if (written is null)
+        {
+            return new ResolvedValue(key, ordinary, ValueOrigin.Default);
+        }
+
+        var value = written.Known ?? parser.Parse(key, written.Node, written.Folder);
+        if (value is null)
+        {
+            failed.Add(key.Path);
+            return new ResolvedValue(key, ordinary, written.Origin);
+        }
+
+        if (value == ScenarioValue.Auto)
+        {
+            return new ResolvedValue(key, ordinary, ValueOrigin.Default);
+        }
+
+        if (written.Overlay == Overlay.None)
+        {
+            var isSet = key.IsAuto || (value.Yaml != ordinary.Yaml && value.SiText(key) != ordinary.SiText(key));
+            return new ResolvedValue(key, value, written.Origin) { Stated = value, IsSet = isSet };
+        }
+
+        return new ResolvedValue(key, value, written.Origin)
+        {
+            Stated = Resolve(parser, key, written.Beneath, failed).Stated,
+            IsSet = written.Overlay == Overlay.Implied,
+            Overlay = written.Overlay,
+        };
+    }
 }

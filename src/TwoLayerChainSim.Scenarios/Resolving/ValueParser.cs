@@ -28,6 +28,11 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
     /// <param name="folder">Folder to which paths are relative; null when the value does not come from a file.</param>
     public ScenarioValue? Parse(ScenarioKey key, ScenarioNode node, string? folder)
     {
+        if (key.IsAuto && node is TextNode word && word.Value.Equals(AutoKeys.Word, StringComparison.OrdinalIgnoreCase))
+        {
+            return ScenarioValue.Auto;
+        }
+
         // Variants are named sets of changed keys. This nested mapping has a reader of its own.
         if (key.Kind == KeyKind.Variants)
         {
@@ -221,7 +226,7 @@ internal sealed partial class ValueParser(DiagnosticList diagnostics)
     private ScenarioValue? ParseList(ScenarioKey key, ListNode list)
     {
         // Variants may take the place of stress.schemes. Those of --variant are not known yet, so stress checks that.
-        var mayBeEmpty = key.Default == "[]" || key.Path == StressSettings.SchemesKey;
+        var mayBeEmpty = key.Default == "[]" || key.Path is StressSettings.SchemesKey or CompareSettings.DesignsKey;
         if (list.Items.Length > ListLimit || (list.Items.IsEmpty && !mayBeEmpty))
         {
             return Reject(key, list, list.Items.Length == 0 ? "empty" : $"more than {ListLimit} items");

@@ -21,13 +21,13 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
 
     private bool NamesDesigns => key.Path is Variant.Key or CompareSettings.TradeOffKey;
 
-    /// <summary>Replaces the variants of a scenario by those of the command line.</summary>
+    /// <summary>Returns the variants of the command line, as the value that replaces those of a scenario.</summary>
     /// <remarks>
     /// A scenario that runs the attack suite, a fixed set of attacks, keeps its variants. The variants of the command
     /// line are added after them, unless <c>stress.schemes</c> is empty. One with the same id replaces the scenario's.
     /// </remarks>
     /// <param name="texts">Each <c>NAME: key=value, ...</c>, a scheme, or an existing or a built-in variant.</param>
-    public static void Replace(ScenarioLayers layers, IEnumerable<string> texts)
+    public static ResolvedValue ReadTyped(ScenarioLayers layers, IEnumerable<string> texts)
     {
         var (scenario, diagnostics) = (layers.Draft, layers.Diagnostics);
         var origin = new ValueOrigin(Option);
@@ -55,7 +55,7 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
             var definition = scheme is null ? text : $"{scheme.Style.Label}: scheme={scheme.Name}";
             if (known is not null)
             {
-                reader.Add(new(known.Name, IsPlain: false, origin), known.Changes, known.Flags, known.HasNetworkFlag);
+                reader.Add(new(known.Name, IsPlain: false, origin), known.Changes, known.Flags);
             }
             else if (NameAndChanges().Match(definition) is { Success: true, Groups: var parts })
             {
@@ -76,8 +76,7 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
             }
         }
 
-        var value = Variant.ToValue(reader._variants);
-        layers.Set([new ResolvedValue(existing.Key, value, origin) { Source = new(ValueLayer.Option) }]);
+        return ResolvedValue.State(existing.Key, Variant.ToValue(reader._variants), origin);
     }
 
     /// <summary>Reads a mapping from variant names to key changes; returns null after an error was reported.</summary>
@@ -111,9 +110,7 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
                     changes.Origin, key.Path, $"found {changes.Quoted}", "keys such as {scheme: flchain}");
             }
 
-            var hasNetworkFlag = changes is SectionNode written
-                && written.Entries.Any(entry => entry.Key.Value == Flag.Network.Name && entry.Value is TextNode);
-            Add(name, ParseChanges(binder), [.. flags], hasNetworkFlag);
+            Add(name, ParseChanges(binder), [.. flags]);
         }
 
         return Variant.ToValue(_variants);
@@ -175,14 +172,13 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
             .ToLookup(change => Flag.FindTranslated(change.Key) is not null);
         var binder = CreateBinder();
         binder.BindOverrides(isFlag[false]);
-        Add(name, ParseChanges(binder), [.. isFlag[true]], pairs.Any(pair => pair[0] == Flag.Network.Name));
+        Add(name, ParseChanges(binder), [.. isFlag[true]]);
     }
 
     private KeyBinder CreateBinder() => new(ScenarioKeys.Table, diagnostics)
     {
         OtherNames = Flag.All.Select(flag => flag.Name),
         OuterOverrides = Overrides,
-        Layer = ValueLayer.Point,
     };
 
     private void CheckFlags(Variant variant)
@@ -201,9 +197,7 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
         }
     }
 
-    private void Add(
-        TextNode name, ImmutableArray<ResolvedValue> changes, ImmutableArray<ScenarioOverride> flags,
-        bool hasNetworkFlag)
+    private void Add(TextNode name, ImmutableArray<ResolvedValue> changes, ImmutableArray<ScenarioOverride> flags)
     {
         // The problem completes the message "the name '<name>' ...".
         var problem = name.Value switch
@@ -225,12 +219,7 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
         if (parser.Parse(key with { Kind = KeyKind.Text }, name, folder: null) is { } text)
         {
             var id = Variant.CreateId(FindUnchangedScheme(text.Text, changes) ?? text.Text, _variants);
-            var variant = new Variant(id, text.Text, changes)
-            {
-                Flags = flags,
-                HasNetworkFlag = hasNetworkFlag,
-                QuotedName = text.Yaml,
-            };
+            var variant = new Variant(id, text.Text, changes) { Flags = flags, QuotedName = text.Yaml };
             CheckFlags(variant);
             _variants.Add(variant);
         }
@@ -256,7 +245,7 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
             }
             else if (parser.Parse(changed, written!.Node, written.Folder) is { } value)
             {
-                changes.Add(new(changed, value, written.Origin) { Source = written.Source });
+                changes.Add(ResolvedValue.State(changed, value, written.Origin));
             }
         }
 

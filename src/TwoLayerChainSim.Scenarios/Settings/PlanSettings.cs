@@ -10,16 +10,15 @@ internal sealed record PlanSettings
     /// <summary>The size of the smallest chain that tolerates one Byzantine member.</summary>
     public const int MinSites = 4;
 
-    // This key and the next four form an operator's question. The planner then tries several numbers of shards and
-    // assumes values for keys that the user has not set. Without such a question, plan.vary lists what to try.
+    // This key and the next four form an operator's question. The planner then tries several numbers of shards.
+    // Without such a question, plan.vary lists what to try.
     [Setting(
-        "Devices to plan for; plan then varies the shards and assumes what the scenario leaves open; 0 to ask "
-            + "with plan.vary",
+        "Devices to plan for; 0 for those of the deployment, or to ask with plan.vary and plan.targets",
         "[P]", 0, 10_000_000)]
     public int Devices { get; init; }
 
     [Setting(
-        "Edge sites that serve these devices; 0 for network.mec-nodes if written, else one per node of backbone.file",
+        "Edge sites that serve these devices; 0 for network.mec-nodes",
         "[P]", 0, 1000)]
     public int Sites { get; init; }
 
@@ -31,11 +30,8 @@ internal sealed record PlanSettings
         "[P]", 0, 1000)]
     public int Outages { get; init; }
 
-    // The model's size is written in bytes and stored in bits. With 0, the size is that of the model that the user
-    // chose with the key environment or in the section learning. If the user chose none, 100 kB is assumed.
-    [Setting(
-        "Size of their model; 0 for that of a written environment or section learning, else 100 kB", "[P]", "0 B",
-        "4 GB", Unit = "B")]
+    // The model's size is written in bytes and stored in bits.
+    [Setting("Size of their model; 0 for that of the section learning", "[P]", "0 B", "4 GB", Unit = "B")]
     public long ModelSizeBits { get; init; }
 
     [Setting("Keys the planner may change, each as key=a,b,c; at equal cost the earlier value wins",

@@ -70,10 +70,31 @@ internal sealed record ScenarioSettings
     public ulong Seed { get; init; } = 1;
 
     [EnvironmentSetting(
-        "Preset of measured values for links, radio, processors and the model, which also switches from the papers' "
-        + "protocols to those of a real implementation; a scenario can override each key",
+        "Preset of measured values for links, radio and processors, and of the protocols of a real implementation; a "
+        + "scenario can override each key",
         "[P]")]
-    public string Environment { get; init; } = EnvironmentCatalog.Feng2022.Name;
+    public string Environment { get; init; } = EnvironmentCatalog.Metro.Name;
+
+    [Setting("Devices at all sites together, as in --devices; it gives network.devices-per-mec", "[P]", 1, 1e7)]
+    public int TotalDevices { get; init; } = 40;
+
+    [Setting("Malicious devices, such as 20% or 3, as in --attackers; it gives attacks.malicious-fraction", "[P]",
+        Form = TextForm.Line)]
+    public string Attackers { get; init; } = "0";
+
+    [Setting("Name of their attack, as in --attack; it gives the keys of the section attacks", "[P]",
+        Form = TextForm.Line)]
+    public string Attack { get; init; } = "label-flip";
+
+    [Setting(
+        "Sites that each collude with one poisoning device, such as 10% or 2, as in --compromised; it gives "
+        + "attacks.malicious-mec-nodes and their attack",
+        "[P]", Form = TextForm.Line)]
+    public string Compromised { get; init; } = "0";
+
+    [Setting("Sites that fail after the first episode, such as 10% or 2, as in --crashed; it adds a fault", "[P]",
+        Form = TextForm.Line)]
+    public string Crashed { get; init; } = "0";
 
     [Setting("Length of the time unit t: the time one node takes to store a block",
         "Feng 2022, Simulation setting (t); [P] 0.1 s", "1 us", "1 h")]
@@ -85,10 +106,10 @@ internal sealed record ScenarioSettings
 
     [Setting("Training episodes (global updates) per run",
         "[P] Feng 2022, Fig. 5a shows convergence, the length is not in the text", 1, 100_000)]
-    public int Episodes { get; init; } = 30;
+    public int Episodes { get; init; } = 8;
 
-    [Setting("Independent runs of each scheme that trains", "[P] least number with a useful 95 % interval", 1, 10_000)]
-    public int Replications { get; init; } = 5;
+    [Setting("Independent runs of each scheme that trains", "[P] more give narrower intervals", 1, 10_000)]
+    public int Replications { get; init; } = 4;
 
     [SchemeSetting("Scheme to simulate, unless a study varies it", "Feng 2022, Fig. 5")]
     public string Scheme { get; init; } = TwoLayerScheme.Entry.Name;
@@ -239,7 +260,11 @@ internal sealed record ScenarioSettings
     private bool MayHaveOwnDefence => HasOwnCode
         && (HasOwnRules || World.HasOwnAggregation || World.Learning.ProgramFacts is not { HasOnlyRules: true });
 
-    internal static ImmutableArray<Setting> All { get; } = Setting.Discover(new ScenarioSettings());
+    internal static ImmutableArray<Setting> All { get; } =
+    [
+        .. from setting in Setting.Discover(new ScenarioSettings())
+           select setting with { Key = setting.Key with { IsAuto = AutoKeys.Contains(setting.Key.Path) } },
+    ];
 
     /// <summary>Builds the settings from the resolved values of a scenario.</summary>
     /// <param name="values">A value for each of <see cref="All"/>.</param>

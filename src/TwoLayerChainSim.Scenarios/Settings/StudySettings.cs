@@ -7,7 +7,6 @@ using TwoLayerChainSim.Model.Schemes.BlockFl;
 using TwoLayerChainSim.Model.Schemes.FlChain;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
 using TwoLayerChainSim.Model.Schemes.Vanilla;
-using TwoLayerChainSim.Scenarios.Environments;
 
 namespace TwoLayerChainSim.Scenarios.Settings;
 
@@ -61,7 +60,8 @@ internal sealed record CompareSettings
         "Schemes of a plain comparison, which has one figure and times the scenario around its own size; [] draws the "
             + "figures of Feng et al.",
         "[P]")]
-    public ImmutableArray<string> Designs { get; init; } = [];
+    public ImmutableArray<string> Designs { get; init; } =
+        [TwoLayerScheme.Entry.Name, FlChainScheme.Entry.Name, BlockFlPow.Entry.Name, VanillaFl.Plain.Name];
 
     [SchemeSetting("Schemes in the accuracy figure", "Feng 2022, Fig. 5a")]
     public ImmutableArray<string> AccuracySchemes { get; init; } =
@@ -80,7 +80,7 @@ internal sealed record CompareSettings
     public ImmutableArray<string> Incentives { get; init; } = ["none"];
 
     [Setting("How the compared schemes check updates before using them", "[P]")]
-    public CompareDefence Defence { get; init; } = CompareDefence.Same;
+    public CompareDefence Defence { get; init; } = CompareDefence.Own;
 
     [Setting(
         "Accuracies such as 80% for which each training run reports time_to_accuracy; if set, so does the answer",
@@ -134,13 +134,7 @@ internal sealed record CompareSettings
         "Named curves that replace the lists of schemes in compare, sweep, stress, map and why", "[P]")]
     public ImmutableArray<Variant> Variants { get; init; } = [];
 
-    // This key selects a measured edge environment, such as metro-5g. The "paper's conditions", here and below, are the
-    // setup of Feng et al. 2022, which includes the environment feng2022.
-    [EnvironmentSetting(
-        "Environment that compare uses in place of feng2022; the figure of stated delays then keeps the "
-            + "paper's conditions", "[P]")]
-    public string Edge { get; init; } = EnvironmentCatalog.Feng2022.Name;
-
+    // The "paper's conditions", here and below, are the setup of Feng et al. 2022 in the environment feng2022.
     [Setting(
         "Split of the training data that compare uses in place of iid; the paper's conditions keep learning.partition",
         "[P]")]
@@ -148,7 +142,8 @@ internal sealed record CompareSettings
 
     [Setting(
         "Maximum episodes of an extra accuracy figure under the paper's conditions, in which each design has only its "
-            + "own defence; 0 for no such figure", "Feng 2022, Fig. 5a", 0, 10_000)]
+            + "own defence; the stated delays then have those conditions too; 0 for no such figure",
+        "Feng 2022, Fig. 5a", 0, 10_000)]
     public int PaperEpisodes { get; init; }
 
     [Setting(
@@ -176,8 +171,7 @@ internal sealed record CompareSettings
     public ImmutableArray<double> MaliciousFractions { get; init; } = [];
 
     [Setting(
-        "Options or keys with several values, each as sites=4,8; every combination is compared, in place of the "
-            + "other studies",
+        "Options or keys with several values, each as sites=4,8; they are compared as the lists of options are",
         "[P]")]
     public ImmutableArray<string> Axes { get; init; } = [];
 
@@ -196,8 +190,8 @@ internal sealed record CompareSettings
     public bool CanAddMecNodes(WorldOptions world) =>
         world.Load.Tasks == 0 && DelayMecNodes >= world.Shards * world.ShardSize;
 
-    /// <summary>Whether <see cref="Edge"/> names an environment other than the paper's.</summary>
-    public bool HasEdge => Edge != EnvironmentCatalog.Feng2022.Name;
+    /// <summary>True if the figures of the paper have its conditions, beside those of the deployment.</summary>
+    public bool RepeatsPaper => PaperEpisodes > 0;
 }
 
 /// <summary>The settings of the command <c>sweep</c>: the keys to vary and the metrics to plot.</summary>

@@ -26,7 +26,7 @@ internal static class PrivacyConflicts
 
     /// <summary>Returns the conflict of a whole study. Timing runs that a command adds ignore the probe.</summary>
     public static SettingConflict? FindInStudy(ResolvedScenario study) =>
-        study.Settings.World.Privacy.Probe && !study.Trains && study.IsChosen("learning.mode")
+        study.Settings.World.Privacy.Probe && !study.Trains && study.IsSet("learning.mode")
             ? new([Probe], "without training, updates have no content", "false, or learning.mode real")
             : null;
 }

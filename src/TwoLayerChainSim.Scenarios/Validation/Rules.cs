@@ -49,8 +49,10 @@ internal abstract class Rules(ResolvedScenario scenario, IReadOnlySet<string> fa
     /// <summary>Returns whether any of the keys has an invalid value.</summary>
     protected bool HaveFailed(params IEnumerable<string> keys) => failed.Overlaps(keys);
 
-    /// <summary>Returns whether the user set the key, in a file or on the command line.</summary>
-    protected bool IsWritten(string key) => scenario.IsWritten(key);
+    /// <inheritdoc cref="ResolvedValue.IsSet"/>
+    protected bool IsSet(string key) => scenario.IsSet(key);
+
+    protected bool IsStated(string key) => scenario[key].Stated is not null;
 
     /// <summary>Returns the numeric value of a key in SI units.</summary>
     protected double Number(string key) => scenario[key].Value.Number;

@@ -9,6 +9,7 @@ using TwoLayerChainSim.Model.Learning.Privacy;
 using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.FlChain;
+using TwoLayerChainSim.Scenarios.Keys;
 using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Scenarios.Resolving;
 
@@ -33,6 +34,7 @@ internal sealed class ScenarioRules(ResolvedScenario scenario, IReadOnlySet<stri
 
     public override void Check()
     {
+        CheckTwins();
         CheckUpperLimits();
         CheckOptionalRate("devices.hash-rate", "to derive it");
         CheckLearning();
@@ -40,6 +42,14 @@ internal sealed class ScenarioRules(ResolvedScenario scenario, IReadOnlySet<stri
         CheckIncentives();
         WarnOfDefences();
         WarnOfPrivacy();
+    }
+
+    private void CheckTwins()
+    {
+        foreach (var (shorthand, key) in Shorthands.Twins.Where(pair => IsStated(pair.Shorthand)))
+        {
+            Demand(!IsStated(key), key, $"{shorthand} says that too", "only one of them; the other may be auto");
+        }
     }
 
     private void WarnOfPrivacy()
@@ -81,10 +91,8 @@ internal sealed class ScenarioRules(ResolvedScenario scenario, IReadOnlySet<stri
         const string Train = "learning.train-samples";
         var needed = ScenarioWork.SamplesNeeded(World);
         var generated = World.Learning.Data == ImageOrigin.Generated;
-        var allowedSamples = needed > ScenarioWork.MaxGeneratedSamples
-            ? "learning.mode timing-only, which needs none, or fewer samples per device: "
-                + $"{ScenarioWork.MaxGeneratedSamples} in all"
-            : $"at least {needed:R}, or fewer samples per device";
+        var allowedSamples = "learning.mode timing-only, which needs none, or fewer samples per device: "
+            + $"{ScenarioWork.MaxGeneratedSamples} in all";
         Demand(
             !generated || World.Learning.Mode != LearningMode.Real || needed <= Number(Train), Train,
             $"devices and validation need {needed:R} samples, each used once", allowedSamples,

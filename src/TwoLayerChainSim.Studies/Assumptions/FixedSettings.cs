@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Scenarios.Files.Inputs;
 using TwoLayerChainSim.Scenarios.Files.Training;
+using TwoLayerChainSim.Scenarios.Keys;
 using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Scenarios.Settings;
 
@@ -26,6 +27,7 @@ internal static class FixedSettings
         ]),
         ("says what a command compares, measures or searches",
         [
+            .. Shorthands.Keys,
             "scheme", "incentive", "delays", "time-unit", "compare.accuracy-schemes", "compare.partition",
             "compare.paper-episodes", "compare.delay-schemes", "compare.warm-up", "compare.city-sites",
             CompareSettings.SharesKey, CompareSettings.OverridesKey,
@@ -33,7 +35,7 @@ internal static class FixedSettings
             "compare.trade-off", CompareSettings.DelayAttackersKey,
             "compare.incentives", CompareSettings.TargetsKey, "compare.delay-replications", "compare.delay-episodes",
             "compare.delay-devices", "compare.delay-mec-nodes", "compare.stated-delays", "compare.variants",
-            "compare.edge", "compare.what-if", "compare.axes", "compare.answer",
+            "compare.what-if", "compare.axes", "compare.answer",
             "sweep.axes", "sweep.metrics", "map.x", "map.y", "map.between", "map.by",
             "plan.devices", "plan.sites", "plan.deadline", "plan.outages", "plan.model-size", "plan.vary",
             "plan.prices", "plan.targets", "plan.byzantine-mec-nodes", "plan.runs", "plan.confirm",

@@ -90,7 +90,7 @@ internal static class AskedMetrics
     private static void RequireTarget(ResolvedScenario scenario, IEnumerable<string> names)
     {
         var timed = names.FirstOrDefault(name => FindTimedScore(name) is not null);
-        if (timed is not null && !scenario.IsChosen(CompareSettings.TargetsKey))
+        if (timed is not null && !scenario.IsSet(CompareSettings.TargetsKey))
         {
             throw new InputException($"the metric {timed} needs a target; add {Flag.TargetAccuracy.Option} 85%");
         }

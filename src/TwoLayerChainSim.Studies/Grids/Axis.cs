@@ -31,7 +31,6 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
         {
             Source = list.Length == 0 ? $"{origin}" : $"{origin}: {list}",
             Fixed = [.. parts[1..]],
-            Layer = ValueLayer.Point,
         };
         var keyCount = axis.Keys.Length;
         if (axis.Values.FirstOrDefault(value => axis.SplitValue(value).Length != keyCount) is { } invalid)
@@ -123,7 +122,7 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
     public static ImmutableArray<Axis> FromSweep(ResolvedScenario scenario, string key = "sweep.axes") =>
         [.. scenario[key].Value.Items.Select(axis => Parse(axis, scenario[key].Origin, key).RequireVariable())];
 
-    public ScenarioOverride Set(string key, string value) => new(key, value, Source) { Layer = Layer };
+    public ScenarioOverride Set(string key, string value) => new(key, value, Source);
 
     /// <summary>Returns whether the axis varies a flag or one of its keys.</summary>
     public bool Sets(Flag flag) => Keys.Select(Flag.GetKey).Any(flag.Keys.Contains);
@@ -149,9 +148,6 @@ internal sealed partial record Axis(string Key, ImmutableArray<string> Values)
 
     /// <summary>The place where the user wrote the values, for messages.</summary>
     public string Source { get; init; } = "--axis";
-
-    /// <summary>The layer of its values. An axis that a command builds belongs to the command.</summary>
-    private ValueLayer Layer { get; init; } = ValueLayer.Command;
 
     /// <summary>
     /// A second axis that replaces this one in result tables: its key is the column's name, and its values correspond

@@ -22,11 +22,12 @@ internal static class IncentiveAxes
     /// <exception cref="InputException">A study has <c>--budget</c>, but no incentive that pays.</exception>
     public static void RequirePayer(ResolvedScenario scenario, IEnumerable<ResolvedScenario> points)
     {
-        if (scenario[Flag.Budget.Key].Source.Flag == Flag.Budget
+        if (scenario.IsSet(Flag.Budget.Key)
             && !points.Append(scenario).Any(point => IncentiveCatalog.Pays(point.Settings.Incentive)))
         {
             throw new InputException(
-                $"{Flag.Budget.Option}: nobody is paid; add --incentive with joint, stackelberg, contract or combined");
+                $"{scenario[Flag.Budget.Key].Origin}: nobody is paid; add --incentive with joint, stackelberg, "
+                + "contract or combined");
         }
     }
 

@@ -23,27 +23,21 @@ internal static class PublicNetwork
     /// <summary>Returns false if the scenario has another environment, cables or a radio of its own.</summary>
     public static bool CanReplaceRadio(ResolvedScenario scenario) =>
         scenario.Settings.Environment == EnvironmentCatalog.Metro.Name && !scenario.Settings.World.IsWired
-        && !(scenario.IsChosen("d2d.enabled") && scenario.Settings.World.D2d.Enabled)
+        && !(scenario.IsSet("d2d.enabled") && scenario.Settings.World.D2d.Enabled)
         && EnvironmentCatalog.PublicCity.Values.Select(value => scenario[value.Key])
-            .All(value => value.Key.Section != "radio" || !value.IsWritten);
+            .All(value => value.Key.Section != "radio" || !value.IsSet);
 
     public static bool IsNotable(double ratio) => ratio is > NotableRatio or < 1 / NotableRatio;
 
-    /// <summary>Adds the network if the template chose the environment.</summary>
-    /// <remarks>As a what-if, it is stored. An option that chooses the environment removes it again.</remarks>
+    /// <summary>Adds the network as a what-if, if the environment and the what-ifs are auto.</summary>
     public static ResolvedScenario AddWhatIf(ResolvedScenario question)
     {
-        if (question[Key].IsOverride && question[WhatIfKey].Layer == ValueLayer.Stored
-            && question.Settings.Compare.WhatIf is [var only] && only.Name == Name)
-        {
-            return question.Changed(new ScenarioOverride(WhatIfKey, "{}"));
-        }
-
         var designs = question.Settings.Compare.Variants.Select(question.WithVariant).DefaultIfEmpty(question);
-        var applies = !question.IsWritten(WhatIfKey)
-            && designs.All(design => design[Key].Layer == ValueLayer.Template && CanRepeat(design));
+        var applies = question.Settings.Compare.HasDesigns && !question.IsSet(WhatIfKey)
+            && designs.All(design => !design.IsSet(Key) && CanRepeat(design));
         var whatIf = $"{{{Name}: {{{Key}: {Name}, replications: {question.Settings.Replications}}}}}";
-        return applies ? question.Changed(new ScenarioOverride(WhatIfKey, whatIf)) : question;
+        var added = new ScenarioOverride(WhatIfKey, whatIf) { Overlay = Overlay.Chosen };
+        return applies ? question.Changed(added) : question;
     }
 
     /// <summary>Applies that what-if to a study with a list; null if it is missing, or has nothing to rank.</summary>

@@ -21,8 +21,15 @@ internal static class ScenarioChanges
     public static ResolvedScenario WithVariant(this ResolvedScenario scenario, Variant variant) =>
         RequireValid(FlagAxes.Resolve(scenario, variant, values: []));
 
-    /// <summary>Returns true if the key's value in a run comes from a variant, a what-if or an axis.</summary>
-    public static bool IsVaried(this ResolvedScenario scenario, string key) => scenario[key].Layer == ValueLayer.Point;
+    /// <summary>Returns true if a key has the value that a variant or a what-if gives it, or is on an axis.</summary>
+    public static bool IsVaried(this ResolvedScenario scenario, string key)
+    {
+        var (own, axes) = (scenario[key], AxisKeys.Select(list => scenario[list].Value));
+        var names = axes.SelectMany(list => list.Items.Add(list.Text))
+            .SelectMany(axis => axis.Split('=')[0].Split('+'));
+        return names.Any(name => Flag.GetKeys(name.Trim()).Contains(key))
+            || scenario.ListVariantChanges().Any(set => set.Key.Path == key && set.Value.Yaml == own.Value.Yaml);
+    }
 
     /// <summary>Returns true if a sweep or a comparison lists values of a key, or of its option.</summary>
     public static bool HasAxis(this ResolvedScenario scenario, string key) =>

@@ -201,9 +201,8 @@ internal sealed record Study(ResolvedScenario Base, ImmutableArray<Axis> Axes, i
         var varied = values.SelectMany(value => Flag.GetKeys(value.Key));
         if (variant?.Keys.Where(change => varied.Contains(change.Key)).ToArray() is [var clash, ..])
         {
-            var message = "this study varies the key itself; " + (clash.Origin.Source == Flag.Network.Option
-                ? $"add {Flag.Sites.Option}, so that the variant '{variant.Name}' does not take all sites of its file"
-                : $"remove it from the variant '{variant.Name}', or sweep another key");
+            var message =
+                $"this study varies the key itself; remove it from the variant '{variant.Name}', or sweep another key";
             return new ScenarioReadResult(
                 Scenario: null, [new ScenarioDiagnostic(Severity.Error, clash.Origin, clash.Key, message)]);
         }

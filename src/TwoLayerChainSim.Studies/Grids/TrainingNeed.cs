@@ -22,8 +22,6 @@ internal static class TrainingNeed
     /// <summary>With a third of attackers, votes stall until enough are excluded, so every verdict matters.</summary>
     public const double MaxTestedAttackers = 0.3;
 
-    private const string SamplesKey = "learning.train-samples";
-
     /// <summary>The sections whose keys can change the verdicts of the update check, or their consequences.</summary>
     private static readonly string[] LearningSections =
         ["learning", "aggregation", "privacy", "compression", "attacks", "reputation"];
@@ -31,9 +29,9 @@ internal static class TrainingNeed
     /// <summary>The keys of those sections that may have any value in the tested range.</summary>
     private static readonly string[] FreeKeys =
     [
-        ModeKey, Flag.Parameters.Key, "learning.operations", SamplesKey, "learning.test-samples",
+        ModeKey, Flag.Parameters.Key, "learning.operations", "learning.train-samples", "learning.test-samples",
         "learning.deadline", "aggregation.check", "aggregation.failover", "aggregation.at-edge", Flag.Attackers.Key,
-        ScenarioSettings.MalfunctionsKey,
+        ScenarioSettings.MalfunctionsKey, AttackSuite.VotesKey,
     ];
 
     /// <summary>Switches training off for good.</summary>
@@ -41,17 +39,17 @@ internal static class TrainingNeed
 
     /// <summary>Returns the value that switches a scenario's training off until <see cref="Decide"/>.</summary>
     public static ScenarioOverride Defer(ResolvedScenario scenario) => scenario.Trains
-        ? new(ModeKey, "timing-only", "only times are needed") { Replaced = scenario[ModeKey] }
+        ? new(ModeKey, "timing-only", "only times are needed") { Overlay = Overlay.Provisional }
         : Off;
 
     /// <summary>Returns whether the user has asked for training, which the point has not got.</summary>
-    public static bool IsStillAsked(ResolvedScenario point) => FindDeferredMode(point)?.SetBy == Setter.User;
+    public static bool IsStillAsked(ResolvedScenario point) => IsDeferred(point) && point[ModeKey].Stated is not null;
 
     /// <summary>Returns a deferred point with training if it needs that and can have it; else the point.</summary>
     /// <param name="isFree">Tells the scenarios that train anyway, so that their times cost nothing.</param>
     public static ResolvedScenario Decide(ResolvedScenario point, Func<ResolvedScenario, bool>? isFree = null)
     {
-        if (FindDeferredMode(point) is null)
+        if (!IsDeferred(point))
         {
             return point;
         }
@@ -80,11 +78,15 @@ internal static class TrainingNeed
 
     /// <summary>Returns whether a run draws the verdicts of its check outside the range that tests cover.</summary>
     public static bool AssumesExclusions(ResolvedScenario scenario) =>
-        !scenario.Trains && scenario.Settings.Check != QualityCheck.None && !IsTested(scenario);
+        !scenario.Trains && scenario.Settings.Check != QualityCheck.None && MayExclude(scenario.Settings)
+        && !IsTested(scenario);
 
-    /// <summary>Returns the mode that <see cref="Defer"/> has replaced; null if it has not.</summary>
-    private static ResolvedValue? FindDeferredMode(ResolvedScenario point) =>
-        point[ModeKey].Source is { Flag: null } source ? source.Replaced : null;
+    /// <remarks>A check also excludes honest devices if their data differ or the model has stopped learning.</remarks>
+    private static bool MayExclude(ScenarioSettings settings) =>
+        settings.World.Attacks.MaliciousFraction > 0 || settings.HasUnequalData
+        || settings.Episodes > MaxTestedEpisodes;
+
+    private static bool IsDeferred(ResolvedScenario point) => point[ModeKey].Overlay == Overlay.Provisional;
 
     /// <summary>Returns whether tests show that the times with and without training agree within 3 %.</summary>
     private static bool IsTested(ResolvedScenario scenario) =>
@@ -106,18 +108,7 @@ internal static class TrainingNeed
             return null;
         }
 
-        List<ScenarioOverride> changes = [new(ModeKey, "real")];
-        var world = point.Settings.World;
-        var needed = ScenarioWork.SamplesNeeded(world);
-
-        // A number that the user set was meant for the user's own size.
-        if (world.Learning.Data == ImageOrigin.Generated && point.IsWritten(SamplesKey)
-            && needed > world.Learning.TrainSamples)
-        {
-            changes.Add(new(SamplesKey, NumberText.FormatShortest(needed)));
-        }
-
-        var trained = point.With(changes).Scenario;
+        var trained = point.With(new ScenarioOverride(ModeKey, "real")).Scenario;
         return trained is not null && SuitsData(trained.Settings.World) && WorkLimits.FitsMemory(trained)
             ? trained
             : null;

@@ -4,7 +4,7 @@ namespace TwoLayerChainSim.Studies.Measurements;
 
 /// <summary>The evidence that more episodes could change a verdict on accuracy.</summary>
 /// <param name="Rising">The curve that still rises.</param>
-/// <param name="Rival">The curve on which it gains; null if the verdict is on this curve alone.</param>
+/// <param name="Rival">The curve on which it gains; null if the verdict is that this curve learned nothing.</param>
 internal sealed record UnsettledTraining(LearningCurve Rising, LearningCurve? Rival)
 {
     private const double Margin = Ranking.DefaultMargin / 100;
@@ -18,21 +18,19 @@ internal sealed record UnsettledTraining(LearningCurve Rising, LearningCurve? Ri
     private const int LongerFactor = 3;
     private const int MinAdvisedEpisodes = 30;
 
-    /// <summary>False after a single episode, which cannot show whether a curve has settled.</summary>
-    public bool HasTrend => Rising.Episodes > 1;
-
     /// <summary>True if no trend shows it, but the rival is a baseline that wins before its usual length.</summary>
     public bool IsEarlyWin { get; init; }
 
     public int AdvisedEpisodes => Math.Max(MinAdvisedEpisodes, LongerFactor * Rising.Episodes);
 
-    /// <summary>Returns the first gap that still closes, or else null. A sole curve only has to rise.</summary>
+    /// <summary>Returns the first gap that still closes, or a model that may have begun to learn; else null.</summary>
     /// <param name="contests">The sets of curves that a verdict compares, the most important first.</param>
     public static UnsettledTraining? Find(params LearningCurve[][] contests)
     {
-        // A study that varies the episodes shows their effect itself.
+        // A study that varies the episodes shows their effect itself. A single episode shows no trend.
         var lengths = contests.SelectMany(curves => curves).Where(CanImprove).DistinctBy(curve => curve.Episodes);
-        return lengths.Count() == 1 ? contests.SelectMany(List).FirstOrDefault() : null;
+        var hasOneTrend = lengths.ToArray() is [{ Episodes: > 1 }];
+        return hasOneTrend ? contests.SelectMany(List).FirstOrDefault() : null;
     }
 
     /// <summary>A model that only guesses may have just begun to learn. Other failures do not pass with time.</summary>
@@ -43,9 +41,9 @@ internal sealed record UnsettledTraining(LearningCurve Rising, LearningCurve? Ri
     private static IEnumerable<UnsettledTraining> List(LearningCurve[] contest)
     {
         LearningCurve[] curves = [.. contest.Where(CanImprove)];
-        if (contest.Length == 1 && curves.Any(only => Rises(only, Math.Max(Margin, only.TestError))))
+        if (contest is [{ Status: DesignStatus.LearnedNothing } only] && Rises(only, Math.Max(Margin, only.TestError)))
         {
-            yield return new(curves[0], Rival: null);
+            yield return new(only, Rival: null);
         }
 
         var best = curves.OrderBy(curve => curve.IsBaseline).ThenByDescending(curve => curve.Final).FirstOrDefault();
@@ -82,7 +80,7 @@ internal sealed record UnsettledTraining(LearningCurve Rising, LearningCurve? Ri
 
         // Curves that have only just met may still cross.
         var wasBehind = gap + closed > least && gap >= -least;
-        var closes = curve.Episodes == 1 || closed > Math.Max(Margin / 2, MinClosedShare * gap);
+        var closes = closed > Math.Max(Margin / 2, MinClosedShare * gap);
 
         // A gap that counts for the verdict is threatened by a smaller rise.
         return wasBehind && closes && Rises(curve, gap > least ? Margin : least);
@@ -91,6 +89,6 @@ internal sealed record UnsettledTraining(LearningCurve Rising, LearningCurve? Ri
     private static bool Rises(LearningCurve curve, double least)
     {
         var (rise, error) = curve.MeasureLateChange();
-        return curve.Episodes == 1 || rise > Math.Max(least, MinErrors * error);
+        return rise > Math.Max(least, MinErrors * error);
     }
 }

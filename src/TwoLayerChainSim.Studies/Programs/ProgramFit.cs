@@ -24,23 +24,18 @@ internal static class ProgramFit
     public static ResolvedScenario AdaptDefaults(ResolvedScenario scenario, ProgramFacts facts)
     {
         List<ScenarioOverride> changes = [];
-        if (facts.Data is { Owners.IsEmpty: false } && !scenario.IsWritten(PartitionKey))
+        if (facts.Data is { Owners.IsEmpty: false } && !scenario.IsSet(PartitionKey))
         {
             changes.Add(new(PartitionKey, "natural"));
         }
 
-        var own = InformedAttacks.OfProgram.Name;
-        var hasOtherAttack =
-            scenario.IsChosen(AttackSuite.UpdateKey) && scenario.Settings.World.Attacks.UpdateAttack != own;
-        if (facts.Attacks && !hasOtherAttack)
+        if (facts.Attacks && !scenario.IsSet(AttackSuite.UpdateKey))
         {
-            ScenarioOverride[] attack =
-                [new(AttackSuite.UpdateKey, own, ProgramKey), new(AttackSuite.LabelKey, "none", ProgramKey)];
-            changes.AddRange(
-                attack.Where(one => !scenario.IsChosen(one.Key)).Select(one => one with { SetBy = Setter.Derivation }));
+            changes.Add(new(AttackSuite.UpdateKey, InformedAttacks.OfProgram.Name, ProgramKey));
         }
 
-        return changes.Count == 0 ? scenario : scenario.Changed(changes);
+        var chosen = changes.Select(change => change with { Overlay = Overlay.Chosen });
+        return changes.Count == 0 ? scenario : scenario.Changed(chosen);
     }
 
     /// <summary>Checks that the scenario agrees with the program on aggregation and the source of the data.</summary>

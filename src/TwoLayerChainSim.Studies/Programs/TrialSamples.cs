@@ -15,7 +15,7 @@ internal static class TrialSamples
         var train = data.Train;
         var learning = scenario.Settings.World.Learning;
         var isNatural = learning.Partition == PartitionKind.Natural
-            || !scenario.IsWritten("learning.partition");
+            || !scenario.IsSet("learning.partition");
         if (isNatural && !data.Owners.IsEmpty)
         {
             var owners = Enumerable.Range(0, train.Count).GroupBy(sample => data.Owners[sample])

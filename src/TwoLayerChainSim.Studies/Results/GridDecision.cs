@@ -105,7 +105,8 @@ internal sealed class GridDecision
 
     private DesignResult[] Measure(PointResult point)
     {
-        var results = point.Measure(Metric).Where(design => point.Has(design.Id) && point.CanHave(design.Id, Metric));
+        var results = point.Measure(Metric).Where(design => point.Has(design.Id) && point.CanHave(design.Id, Metric))
+            .Where(design => point.Competes(design.Id, Metric));
 
         // A design that failed is never the best, but it can have the lowest value of a count.
         if (MetricRanking.IsLessBetter(Metric) is null)

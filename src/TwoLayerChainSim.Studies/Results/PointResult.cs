@@ -46,6 +46,10 @@ internal sealed class PointResult
 
     public ScenarioSettings GetSettings(string design) => GetScenario(design).Settings;
 
+    /// <summary>Returns false for the <see cref="AccuracyControl"/> in time, traffic and energy.</summary>
+    public bool Competes(string design, Metric metric) =>
+        !MetricRanking.GetScale(metric).IsCost || !AccuracyControl.Is(GetRun(design));
+
     /// <summary>Returns the id of the built-in variant that a design amounts to, or else its scheme.</summary>
     public string Identify(string design) => DesignNames.Identify(GetScenario(design));
 

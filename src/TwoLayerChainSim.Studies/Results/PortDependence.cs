@@ -18,7 +18,7 @@ internal sealed record PortDependence(string Winner, string Rate)
 
         var (winner, rival) = (ranking.Contenders[0], ranking.Contenders[1]);
         var scenario = point.GetScenario(rival.Id);
-        var isAssumed = !scenario.IsChosen(Flag.Backhaul.Key) && scenario.HasDefault(Flag.Network.Key)
+        var isAssumed = !scenario.IsSet(Flag.Backhaul.Key) && scenario.HasDefault(Flag.Network.Key)
             && scenario["backbone.port"].Value.Text == "shared";
         var saving = point.FindMean(rival.Id, DelayStage.Exchange.Metric)
             - (point.FindMean(winner.Id, DelayStage.Exchange.Metric) ?? 0);

@@ -29,9 +29,6 @@ internal sealed record ResultGrid(Func<PlannedRun, string> NameDesign)
     /// <summary>The ids of the schemes and variants that kept a ledger.</summary>
     public IReadOnlySet<string> Blockchains { get; init; } = new HashSet<string>();
 
-    /// <summary>The results of <see cref="EdgeAveraging.CreateControls"/> at some of the points.</summary>
-    public PointResult[] AveragingControls { get; init; } = [];
-
     /// <summary>Returns a text that is equal for points with the same conditions.</summary>
     /// <param name="ignored">A condition in which they may differ.</param>
     public string Identify(PointResult point, GridAxis? ignored = null) =>

@@ -15,7 +15,7 @@ namespace TwoLayerChainSim.Studies.Running;
 internal static class PortableScenario
 {
     private static readonly string[] AlwaysWritten =
-        [Flag.Environment.Key, DesignNames.Key, Flag.Sites.Key, Flag.Devices.Key, Flag.Shards.Key];
+        [Flag.Environment.Key, DesignNames.Key, Flag.Sites.Key, Flag.Devices.Key, Flag.Shards.Key, Flag.Episodes.Key];
 
     /// <summary>Writes the fewest keys with which <c>run</c> repeats one point of a study.</summary>
     public static void WriteDeployment(ResultFolder folder, string name, string headline, ResolvedScenario point)
@@ -28,7 +28,8 @@ internal static class PortableScenario
                 || one.Key.Path is CompareSettings.DesignsKey or "compare.defence" or "compare.capped-committee"
                 || (isNamedByVoters && one.Key.Path == CompareSettings.OverridesKey))
             .Where(one => hasVoters || one.Key.Path != Flag.Voters.Key)
-            .Select(one => one with { Origin = new ValueOrigin(name), Layer = ValueLayer.Command });
+            .Where(one => !one.Key.IsShorthand)
+            .Select(one => one with { Origin = new ValueOrigin(name) });
 
         // A program's attack would replace the defaults of these keys.
         string[] attackKeys = point.Settings.World.Learning.ProgramFacts is { Attacks: true }
@@ -36,7 +37,7 @@ internal static class PortableScenario
             : [];
         string[] kept = [.. AlwaysWritten, .. attackKeys, .. TargetedClasses.ListDecidingKeys(point)];
         bool IsKept(string key) => kept.Contains(key) || (isNamedByVoters && key == Flag.Voters.Key);
-        var reduced = ChosenKeys.Reduce([.. wanted], IsKept);
+        var reduced = ScenarioReduction.Reduce(wanted, IsKept);
         Write(folder, name, headline, reduced.Values, ScenarioTemplate.GetComment);
     }
 

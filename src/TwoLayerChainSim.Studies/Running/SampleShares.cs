@@ -31,7 +31,7 @@ internal static class SampleShares
     {
         var largest = points.Distinct()
             .Where(point => point is { Trains: true, Settings.World.Learning.Data: ImageOrigin.Idx })
-            .Where(point => !point.IsChosen(Key) && point.Settings.World.Learning.Table is null)
+            .Where(point => !point.IsSet(Key) && point.Settings.World.Learning.Table is null)
             .MaxBy(point => ScenarioWork.SamplesNeeded(point.Settings.World));
         if (largest is null)
         {
@@ -39,10 +39,10 @@ internal static class SampleShares
         }
 
         var world = largest.Settings.World;
-        var reserved = scenario.IsChosen(ValidationKey) ? world.MecNodes * world.Learning.ValidationSamples : 0;
+        var reserved = scenario.IsSet(ValidationKey) ? world.MecNodes * world.Learning.ValidationSamples : 0;
         var factor = (Preparation.LoadData(largest).Images.Train.Count - reserved)
             / (ScenarioWork.SamplesNeeded(world) - reserved);
-        var shares = new[] { Key, ValidationKey }.Where(key => !scenario.IsChosen(key))
+        var shares = new[] { Key, ValidationKey }.Where(key => !scenario.IsSet(key))
             .ToDictionary(key => key, key => Rounding.Down(factor * largest[key].Value.Number));
         return factor >= 1 || shares.Values.Min() < 1
             ? scenario

@@ -1,7 +1,5 @@
-using System.Text;
 using TwoLayerChainSim.Scenarios.Keys;
 using TwoLayerChainSim.Scenarios.Migrating;
-using TwoLayerChainSim.Studies.Storage.Disk;
 
 namespace TwoLayerChainSim.Studies.Storage;
 
@@ -18,8 +16,6 @@ internal static class ResultBasis
     private const string SweptKeysKey = "keys that the verb sweeps";
 
     private const string Absent = "absent";
-
-    private const string PointsComment = "# Hash of the varied values ";
 
     private static readonly string[] SweepKeys = ["sweep.axes", "sweep.metrics"];
 
@@ -43,54 +39,21 @@ internal static class ResultBasis
             .Split(", ", StringSplitOptions.RemoveEmptyEntries).Select(ScenarioKeys.GetCurrentName),
     ];
 
-    /// <summary>Writes the comment of config.yaml that identifies the values which a study's points change.</summary>
-    public static string WritePointsComment(ResolvedScenario scenario, IEnumerable<ResolvedScenario> points)
-    {
-        IEnumerable<string> ListChanges(ResolvedScenario point) =>
-            from pair in point.Values.Zip(scenario.Values)
-            let key = pair.First.Key
-            where pair.First.Value.Yaml != pair.Second.Value.Yaml
-            where key.Kind != KeyKind.Folder && !RecordedKeys.Contains(key.Path)
-            select $"{key.Path}={pair.First.Value.SiText(key)}";
-        var text = string.Join('\n', points.Select(point => string.Join(',', ListChanges(point))).Distinct());
-        return $"{PointsComment}{FileHash.Compute(Encoding.UTF8.GetBytes(text))[..12]}\n";
-    }
-
     /// <summary>Describes each key that has another value now, such as "seed was 9, is 1".</summary>
     public static IReadOnlyList<string> DescribeDifferences(string earlierBasis, string basis)
     {
-        var earlier = ReadEntries(earlierBasis, marksDefaults: true);
-        var current = ReadEntries(basis, marksDefaults: true);
-        string[] differences =
+        var (earlier, current) = (ReadEntries(earlierBasis), ReadEntries(basis));
+        return
         [
             .. from key in earlier.Keys.Union(current.Keys)
                let earlierValue = earlier.GetValueOrDefault(key, Absent)
                let value = current.GetValueOrDefault(key, Absent)
                where earlierValue != value
-               select $"{key} was {earlierValue}, is {value}",
+               select $"{key} was {Describe(earlierValue)}, is {Describe(value)}",
         ];
-        return differences.Length > 0 ? differences : DescribeOtherChoices(earlierBasis, basis);
-    }
 
-    /// <summary>Describes the keys of equal value that only one of two studies may replace in its runs.</summary>
-    private static string[] DescribeOtherChoices(string earlierBasis, string basis)
-    {
-        // A search that does not know its points in advance has no such comment.
-        static string? FindPoints(string text) => StoredConfig.Find(text)?.FindComments(PointsComment).FirstOrDefault();
-        if (FindPoints(basis) is { } points && points == FindPoints(earlierBasis))
-        {
-            return [];
-        }
-
-        // No command replaces a key outside the sections, so an added --seed 1 changes nothing.
-        static IEnumerable<string> ListChosen(string text) =>
-            StoredConfig.Find(text) is { } stored ? ChosenKeys.Read(stored).Where(key => key.Contains('.')) : [];
-        var (earlier, current) = (ListChosen(earlierBasis), ListChosen(basis));
-        return
-        [
-            .. earlier.Except(current).Select(key => $"{key} was set, is left to the command"),
-            .. current.Except(earlier).Select(key => $"{key} was left to the command, is set"),
-        ];
+        static string Describe(string value) =>
+            value.Split(StoredConfig.UsedValuePrefix) is [var stated, var used] ? $"{stated} ({used})" : value;
     }
 
     /// <summary>
@@ -99,9 +62,11 @@ internal static class ResultBasis
     /// </summary>
     public static bool HasSameSettings(string storedYaml, ResolvedScenario scenario)
     {
+        // Each command chooses for itself what is auto.
+        static string? GetStated(string? value) => value?.Split(StoredConfig.UsedValuePrefix)[0];
         var stored = ReadEntries(storedYaml);
-        return ReadEntries(scenario.ToYaml())
-            .All(entry => RecordedKeys.Contains(entry.Key) || stored.GetValueOrDefault(entry.Key) == entry.Value);
+        return ReadEntries(scenario.ToYaml()).All(entry => RecordedKeys.Contains(entry.Key)
+            || GetStated(stored.GetValueOrDefault(entry.Key)) == GetStated(entry.Value));
     }
 
     /// <summary>Returns the stored axes and metrics of a sweep, which options may have added to its scenario.</summary>
@@ -115,8 +80,7 @@ internal static class ResultBasis
     /// It needs only three forms of line: "section:", a list item "- ...", and "key: value", which is indented inside
     /// a section.
     /// </remarks>
-    /// <param name="marksDefaults">True to tell a default that is written as a comment from the same value.</param>
-    private static Dictionary<string, string> ReadEntries(string basis, bool marksDefaults = false)
+    private static Dictionary<string, string> ReadEntries(string basis)
     {
         var entries = new Dictionary<string, string>();
         var section = string.Empty;
@@ -132,11 +96,7 @@ internal static class ResultBasis
             }
             else if (line.Split(": ", 2) is [var name, var value] && name.Length > 0)
             {
-                var isInSection = name[0] == ' ';
-                var leaf = name.TrimStart(' ', '#');
-                var isDefault = name.TrimStart().StartsWith('#') && (isInSection || ScenarioKeys.IsKey(leaf));
-                var key = isInSection ? $"{section}.{leaf}" : isDefault ? leaf : name;
-                entries[key] = isDefault && marksDefaults ? $"{value} by default" : value;
+                entries[name[0] == ' ' ? $"{section}.{name.Trim()}" : name] = value;
             }
         }
 

@@ -16,7 +16,9 @@ internal sealed class IgnoredFlags(ResolvedScenario scenario, IReadOnlyList<Reso
         where problem is not null
         select new ScenarioDiagnostic(Severity.Warning, new(flag.Option), Key: "", problem);
 
-    private static bool Sets(Flag flag, ResolvedScenario point, string key) => point[key].Source.Flag == flag;
+    private static bool Sets(Flag flag, ResolvedScenario point, string key) =>
+        point[key].Origin.Source == flag.Option
+        || (flag.Shorthand is { } named && point.IsSet(named) && point[key].Origin == point[named].Origin);
 
     private static bool Reads(ResolvedScenario point, string key) =>
         SchemeCatalog.Find(point.Settings.Scheme).Reads(key);
@@ -75,7 +77,7 @@ internal sealed class IgnoredFlags(ResolvedScenario scenario, IReadOnlyList<Reso
 
     private string? FindProblemOfConsensus()
     {
-        var amongDevices = points.Where(point => Reads(point, DeviceProtocolKey) && !point.IsChosen(DeviceProtocolKey));
+        var amongDevices = points.Where(point => Reads(point, DeviceProtocolKey) && !point.IsSet(DeviceProtocolKey));
         if (amongDevices.Any())
         {
             return $"has no effect on {NameDesigns(amongDevices)}, where the devices vote; set {DeviceProtocolKey}";

@@ -2,6 +2,7 @@ using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Schemes.Crowdsensing;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
+using TwoLayerChainSim.Scenarios.Deriving;
 using TwoLayerChainSim.Scenarios.Files.Inputs;
 using TwoLayerChainSim.Scenarios.Files.Training;
 using TwoLayerChainSim.Scenarios.Keys;
@@ -42,9 +43,6 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
         "attacks.update-strength", "stackelberg.rho",
     ];
 
-    /// <summary>The values of <c>attacks.update-attack</c> that pass on what false labels have taught.</summary>
-    private static readonly string[] AttacksThroughLabels = ["none", "within-bounds", "model-replacement"];
-
     /// <summary>The points that run consensus trials, which use two-layer's committees whatever the scheme.</summary>
     public IReadOnlySet<ResolvedScenario> TrialPoints { get; init; } = ImmutableHashSet<ResolvedScenario>.Empty;
 
@@ -55,22 +53,20 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
     public bool SearchesAttacks { get; init; }
 
     private bool NamesBuiltInAttack =>
-        scenario.IsChosen(AttackSuite.UpdateKey) && scenario[AttackSuite.UpdateKey].Value.Text != "program";
+        scenario.IsSet(AttackSuite.UpdateKey) && scenario[AttackSuite.UpdateKey].Value.Text != "program";
 
     /// <summary>The points that have each value that the user set. A command's own changes do not count.</summary>
-    /// <remarks>
-    /// A variant that repeats the user's value has that value too. Automatic leaders suit any design.
-    /// </remarks>
+    /// <remarks>A variant that repeats the user's value has that value too.</remarks>
     private ILookup<(string Key, ValueOrigin Origin), ResolvedScenario> Uses => field ??= (
         from point in points
         from own in point.Values
         let given = scenario[own.Key.Path]
-        let value = own.Origin != given.Origin && given.IsNewlyChosen
+        let value = own.Origin != given.Origin && given.IsSet
             && own.Value.Yaml == given.Value.Yaml
             ? given
             : own
-        where value.IsNewlyChosen && value.Source.Flag is not { HasOwnWarning: true }
-            && value is not { Key.Path: ChainOptions.LeaderKey, Value.Text: "auto" }
+        where value is { IsSet: true, Stated: not null, Key.IsShorthand: false }
+            && FindFlag(value) is not { HasOwnWarning: true }
             && !(point.Settings.HasOwnCode && KeysOfOwnRules.Contains(value.Key.Path))
             && (value.Origin == given.Origin || point.IsVaried(value.Key.Path))
         select (Value: (value.Key.Path, value.Origin), Point: point)).ToLookup(use => use.Value, use => use.Point);
@@ -82,30 +78,12 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
             .Where(warning => !IsBuiltIn(warning.Origin))
             .Concat(new IgnoredFlags(scenario, [.. points.Except(TrialPoints)]).List());
 
-    /// <summary>Warns if the user chose an attack on updates, and the attackers also flip labels unasked.</summary>
-    public IEnumerable<ScenarioDiagnostic> ListUnaskedAttack()
-    {
-        const string LabelKey = AttackSuite.LabelKey;
-        var warnings =
-            from use in Uses
-            where use.Key.Key == AttackSuite.UpdateKey && !IsBuiltIn(use.Key.Origin) && !SearchesAttacks
-            from point in use
-            where point.Trains && (!point.IsChosen(LabelKey) || IsBuiltIn(point[LabelKey].Origin))
-            let attacks = point.Settings.World.Attacks
-            where attacks is { MaliciousFraction: > 0, LabelAttack: "flip", RidesFree: false, AsksProgram: false }
-            where !AttacksThroughLabels.Contains(attacks.UpdateAttack)
-            let problem = "the attackers also flip their labels; to run this attack alone, set "
-                + $"{LabelKey}=none, or name it with {Flag.Attack.Option}"
-            select new ScenarioDiagnostic(Severity.Warning, use.Key.Origin, use.Key.Key, problem);
-        return warnings.Take(1);
-    }
-
     /// <summary>Warns of each value of the command line that an axis replaces at every point.</summary>
     /// <remarks>A value that a flag derives, such as the devices per site, is derived again at each point.</remarks>
     private IEnumerable<ScenarioDiagnostic> ListReplacedByAxis() =>
         from given in scenario.Values
         let key = given.Key.Path
-        where given.Origin.Source == "--set" || given.Source.Flag is { IsLiteral: true }
+        where given.Origin.Source == "--set" || FindFlag(given) is { IsLiteral: true }
         where points.Count > 0 && points.All(
             point => point[key].Origin.Source == "--axis" && point[key].Value.Yaml != given.Value.Yaml)
         select CreateWarning(scenario, key, "has no effect, because --axis gives it other values");
@@ -122,9 +100,9 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
     /// <summary>Warns of each attack that the user named for a search that tries all of its own.</summary>
     private IEnumerable<ScenarioDiagnostic> ListReplacedBySearch() =>
         from key in AttackSuite.NamingKeys.Add(AttackSuite.StrengthKey)
-        where SearchesAttacks && scenario[key].IsNewlyChosen
+        where SearchesAttacks && scenario[key].IsSet
         where key != AttackSuite.StrengthKey || (!scenario.HasDefault(key) && NamesBuiltInAttack)
-        where scenario[key].Source.Flag != Flag.Compromised
+        where scenario[key].Stated is not null || scenario.IsSet(Shorthands.Attack)
         select CreateWarning(
             scenario, key, "has no effect on the limits, because stress tries its own attacks; for one, use compare");
 
@@ -132,7 +110,7 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
     {
         const string Problem = "has no effect on the search for limits; for the consensus trials, add "
             + $"--set \"{CompareSettings.DesignsKey}=[]\"";
-        return StressSettings.KeysOfTrials.Where(key => SearchesAttacks && scenario[key].IsNewlyChosen)
+        return StressSettings.KeysOfTrials.Where(key => SearchesAttacks && scenario[key].IsSet)
             .Select(key => CreateWarning(scenario, key, Problem));
     }
 
@@ -150,8 +128,6 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
         where !use.Any(point => Reads(point, key)) && use.Key.Origin.Source != Flag.Tasks.Option
 
         where !use.Any(point => RepeatsReadProtocol(point, key))
-        // Every other scheme already exchanges its updates as published.
-        where key != TwoLayerOptions.CrossChainKey || use.Any(point => point[key].Value.Text != "published")
         let schemes = use.Select(point => SchemeCatalog.Find(point.Settings.Scheme)).Distinct().ToArray()
         let problem = (use.Key.Origin == scenario[key].Origin ? DescribeOverride(key) : null)
             ?? $"has no effect on {string.Join(", ", schemes.Select(scheme => scheme.Name))}; {Advise(key, schemes)}"
@@ -160,7 +136,7 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
     /// <summary>Returns whether a key repeats the protocol in use, as in a file from <c>new --consensus</c>.</summary>
     private bool RepeatsReadProtocol(ResolvedScenario point, string key) => Flag.Consensus.Keys.Contains(key)
         && Flag.Consensus.Keys.Any(other => Reads(point, other))
-        && Flag.Consensus.Keys.All(other => point.IsChosen(other) && point[other].Value.Text == point[key].Value.Text);
+        && Flag.Consensus.Keys.All(other => point[other].Value.Text == point[key].Value.Text);
 
     /// <summary>Names the design that reads a key but sets it itself; null if there is none.</summary>
     private string? DescribeOverride(string key) =>
@@ -178,8 +154,7 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
         // Keys of the section compare shape the study, so their conditions are about the scenario as it was given.
         where !(use.Key.Key.StartsWith("compare.", StringComparison.Ordinal) && condition.HoldsIn(scenario))
         where !IsBuiltIn(use.Key.Origin) && !IsLeftToSearch(use.Key.Key)
-        // A file from new --attack states the usual strength, even for an attack on labels.
-        where use.Key.Key != AttackSuite.StrengthKey || use.Any(point => !point.HasDefault(use.Key.Key))
+        where use.Any(point => !point.HasDefault(use.Key.Key))
         where readers.Any() && !readers.Any(point => condition.Clauses.All(clause => Holds(clause, point)))
 
         // If each clause holds somewhere, but never all at once, the first is named.
@@ -201,7 +176,7 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
         var problem = learning.ProgramFacts is null
             ? "has no effect unless learning.program has only rules"
             : "has no effect here: learning.program controls its own training";
-        return TrainingKeys.Where(key => scenario[key].IsNewlyChosen)
+        return TrainingKeys.Where(key => scenario[key].IsSet)
             .Select(key => CreateWarning(scenario, key, problem));
     }
 
@@ -215,6 +190,7 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
             point.Settings.Scheme == CrowdsensingFl.Entry.Name && point.Settings.Incentive != NoIncentive.Entry.Name);
         var keepsOneQueue = points.Any(point => Reads(point, "gmuc.chains") && point.Settings
             is { HasAreaShards: false, World: { Load.Tasks: > 0, Shards: > 1, Gmuc.Chains: ChainMembers.Area } });
+        var planned = settings.Plan.Devices;
         var lacksNodes = HasDelayCurves && compare.DelayMecNodes > 0 && !compare.CanAddMecNodes(settings.World);
         (string Key, bool IsUnusable, string Problem)[] rules =
         [
@@ -225,11 +201,16 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
             (Flag.Traces.Key, settings.World.DeviceTraces is { HasRates: true } && !settings.World.IsWired
                     && points.All(point => point.Settings.World.MeasuredRates is null),
                 "its rates have no effect, because delays is stated; set delays=all"),
-            (Flag.Backhaul.Key, scenario.IsWritten(Flag.Backhaul.Key) && points.All(HasOnlyRatedLinks),
+            (Flag.Backhaul.Key, scenario.IsSet(Flag.Backhaul.Key) && points.All(HasOnlyRatedLinks),
                 "has no effect, because the network file gives every link its own rate; backbone.link-changes changes "
                     + "single links"),
             ("learning.validation-source", points.All(LacksCleanSamples) && points.Any(point => point.Trains),
                 "has no effect, because no update check or rule reads clean samples; set aggregation.check=reference"),
+            (Flag.Sites.PlanKey!, IsOverruled(Flag.Sites, world => world.MecNodes != settings.Plan.Sites),
+                $"has no effect, because {Flag.Sites.Key} has another number; delete one of them"),
+            (Flag.Devices.PlanKey!,
+                IsOverruled(Flag.Devices, world => world.DevicesPerMec != SizeValues.CountPerCell(world, planned)),
+                $"has no effect, because {Flag.Devices.Key} gives another total; delete one of them"),
             ("consensus.leader", points.All(HasOneValidator), "has no effect, because the only validator always leads"),
             ("incentive", paysCrowdsensing,
                 "has no effect on crowdsensing, where devices do not learn and are paid for data"),
@@ -241,9 +222,15 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
                 "has no effect with load.tasks, or below the MEC nodes of the shards; the curves of delay have "
                     + $"{settings.World.MecNodes} nodes"),
         ];
-        return rules.Where(rule => rule.IsUnusable && scenario[rule.Key].IsNewlyChosen)
+        return rules.Where(rule => rule.IsUnusable && scenario[rule.Key].IsSet)
             .Select(rule => CreateWarning(scenario, rule.Key, rule.Problem));
     }
+
+    private bool IsOverruled(Flag flag, Func<WorldOptions, bool> differs) =>
+        scenario[flag.Key].Stated is not null && points.Count > 0 && points.All(point => differs(point.Settings.World));
+
+    private static Flag? FindFlag(ResolvedValue value) =>
+        Flag.All.FirstOrDefault(flag => flag.Option == value.Origin.Source);
 
     private static KeyCondition GetCondition(string key)
     {
@@ -264,8 +251,8 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
         point.Settings is { UsesValidationSets: false, IsBuiltIn: true };
 
     /// <summary>Returns whether a value is from a built-in scenario, which the user has not written.</summary>
-    private static bool IsBuiltIn(ValueOrigin origin) => !File.Exists(origin.Source)
-        && (origin.Source == ValueOrigin.BuiltInQuestion || ShippedScenario.All.Any(one => one.Name == origin.Source));
+    private static bool IsBuiltIn(ValueOrigin origin) =>
+        !File.Exists(origin.Source) && ShippedScenario.All.Any(one => one.Name == origin.Source);
 
     private static ScenarioDiagnostic CreateWarning(ResolvedScenario scenario, string key, string problem) =>
         new(Severity.Warning, scenario[key].Origin, key, problem);

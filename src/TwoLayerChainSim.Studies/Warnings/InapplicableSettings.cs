@@ -36,7 +36,6 @@ internal static class InapplicableSettings
             .. UpdateCountWarnings.Collect(runs.Where(run => run.ReportsScores).Select(run => run.Scenario).Distinct()),
             .. ignored.ListUnread(),
             .. ignored.ListInactive(),
-            .. ignored.ListUnaskedAttack(),
         ];
     }
 

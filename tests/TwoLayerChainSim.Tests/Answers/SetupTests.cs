@@ -28,10 +28,10 @@ public class SetupTests
 
     [Theory]
     [InlineData("33.3 % of devices tamper with their labels (flip); 1 of 3 sites malfunctions in each episode")]
+    [InlineData("% of devices falsify their updates (absolute);", "attacks.update-attack=absolute")]
     [InlineData(
-        "% of devices falsify their updates (absolute);", "attacks.label-attack=none",
+        "their labels (flip) and falsify their updates (absolute);", "attacks.label-attack=flip",
         "attacks.update-attack=absolute")]
-    [InlineData("their labels (flip) and falsify their updates (absolute);", "attacks.update-attack=absolute")]
     [InlineData("no device tampers with its labels;", "attacks.label-attack=none")]
     [InlineData("no site malfunctions;", "attacks.malfunction-strength=0")]
     [InlineData("; no update is checked.", "aggregation.rule=median")]

@@ -59,33 +59,21 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
         var setup = json.GetProperty("setup").GetString()!;
         Assert.Contains(setup, verbose, StringComparison.Ordinal);
         Assert.All(
-            ["4 sites × 3 devices", "feng2022", "2 compromised sites (colluding)", "31.4 kB"],
+            ["4 sites × 3 devices", "metro-5g", "2 compromised sites (colluding)", "31.4 kB"],
             fact => Assert.All([brief.Split("Simulated:")[1], setup], text => Assert.Contains(fact, text)));
         Assert.All(caveats, caveat => Assert.Contains(caveat, verbose, StringComparison.Ordinal));
-    }
-
-    [Theory]
-    [InlineData(Compare)]
-    [InlineData("stress")]
-    [InlineData("stress --set stress.suite=v2 --set stress.attacks=[sybils] --set stress.partitions=[iid]")]
-    public void An_added_filter_is_named_with_the_setting_that_removes_it(string command)
-    {
-        Assert.Matches(
-            "! Unlike in the papers, [^!]*the central server[^!]* checks? updates. Add --as-published",
-            Ask(command, Trained));
-        Assert.DoesNotContain("Unlike", Ask($"{command} --as-published", Trained), StringComparison.Ordinal);
     }
 
     [Fact]
     public void The_settings_that_an_answer_names_remove_all_its_additions()
     {
-        var yaml = Trained.Replace("compare: {", "compare: {edge: campus, partition: dirichlet, ");
-        var named = Regex.Matches(Ask($"{Compare} --verbose", yaml), @"(?:\(off with|\. Add) ([^ )]+)");
+        var yaml = Trained.Replace("compare: {", "compare: {partition: dirichlet, ");
+        var named = Regex.Matches(Ask($"{Compare} --verbose", yaml), @"\(off with ([^ )]+)");
 
         var without = Ask($"{Compare} --verbose", yaml, [.. named.Select(setting => setting.Groups[1].Value)]);
 
-        Assert.Equal(3, named.Count);
-        Assert.DoesNotMatch("Added:|Unlike", without);
+        Assert.Single(named);
+        Assert.DoesNotContain("Added:", without);
     }
 
     [Theory]
@@ -191,7 +179,7 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
         expected,
         Ask(
             "run", Timed, "scheme=smart-contract", "smart-contract.scorers=3", "network.devices-per-mec=3",
-            "expect.verdicts=[safe-and-live, no-progress]", attack),
+            "expect.verdicts=[safe-and-live, no-progress]", "attacks.malicious-votes=true", attack),
         StringComparison.Ordinal);
 
     /// <summary>Three devices and their MEC node vote. Of 12 devices 3 collude: (3 × 9 + 1) / 220 = 13 %.</summary>
@@ -199,7 +187,9 @@ public partial class AnswerRulesTests(TinyStudy scratch) : IClassFixture<TinyStu
     [Fact]
     public void The_risk_of_colluding_devices_is_that_of_a_random_cell() => Assert.Matches(
         "stalled (4[4-9]|5[0-9]) of 400 local votes",
-        Ask(Run, Timed, "scheme=two-layer", "attacks.malicious-fraction=0.25", "replications=100", "episodes=1"));
+        Ask(
+            Run, Timed, "scheme=two-layer", "attacks.malicious-fraction=0.25", "attacks.malicious-votes=true",
+            "replications=100", "episodes=1"));
 
     [Theory]
     [InlineData(3, true)]

@@ -7,20 +7,13 @@ public class AsPublishedTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     private const string Timed = "--sites 4 --devices 40 --model-size 1MB --episodes 1 --replications 1 "
         + "--set learning.mode=timing-only --set movement.churn=0";
 
-    private const string OurChoice = "two-layer's sites average";
-
     /// <summary>Each of 4 sites sends to 3 others. Votes and headers add less than a megabyte.</summary>
     [Theory]
-    [InlineData("--as-published", 10, false)]
-    [InlineData("--set compare.defence=own", 1, true)]
-    [InlineData("--as-published --set two-layer.cross-chain=aggregate", 1, false)]
-    public void The_option_sends_the_updates_of_each_site(string options, int modelsPerSite, bool isOurChoice)
-    {
-        var reply = Ask($"run {Timed} {options}");
-
-        Assert.InRange(MeasureMegabytes(reply) - (4 * 3 * modelsPerSite), 0, 1);
-        Assert.Equal(isOurChoice, reply.Text.Contains(OurChoice, StringComparison.Ordinal));
-    }
+    [InlineData("", 10)]
+    [InlineData(" --designs two-layer-averaged", 1)]
+    [InlineData($" --as-published {OptionSets.Averaging}", 1)]
+    public void A_site_sends_every_update_unless_it_is_asked_to_average(string options, int modelsPerSite) =>
+        Assert.InRange(MeasureMegabytes(Ask($"run {Timed}{options}")) - (4 * 3 * modelsPerSite), 0, 1);
 
     [Fact]
     public void The_robust_and_tuned_forms_keep_their_results_and_no_design_is_warned()
@@ -48,7 +41,7 @@ public class AsPublishedTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     public void The_studies_of_the_paper_send_updates_unless_the_user_chose_means()
     {
         const string Command = "compare --set compare.paper-episodes=1 --set compare.delay-replications=0 "
-            + "--set compare.accuracy-schemes=[two-layer] --set compare.edge=metro-5g";
+            + "--set compare.accuracy-schemes=[two-layer] --set environment=metro-5g";
         double MeasureStated(CommandReply reply) => reply.ReadRows("metrics.csv")
             .Where(row => row["metric"] == "bytes_backbone" && row["study"] == "if-feng2022.fig5a")
             .Average(row => double.Parse(row["value"]));

@@ -12,7 +12,8 @@ public class BuiltInVariantTests
     {
         var result = InProcessCli.RunAsTyped("why", SampleStudy.Resolve("samples/timed.yaml"), "--variant", variant);
 
-        Assert.Contains(said, result.Out, StringComparison.Ordinal);
-        Assert.DoesNotContain(unsaid, result.Out, StringComparison.Ordinal);
+        var text = result.Out.ReplaceLineEndings(" ");
+        Assert.Contains(said, text, StringComparison.Ordinal);
+        Assert.DoesNotContain(unsaid, text, StringComparison.Ordinal);
     }
 }

@@ -15,17 +15,17 @@ public class DisplacedDeviceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.DoesNotContain("stopped", reply.Text);
     }
 
-    /// <summary>The new cell may first have to serve its own devices.</summary>
+    /// <summary>The downloads begin after 87.6 s. The new cell may first have to serve its own devices.</summary>
     [Fact]
     public void Each_device_repeats_its_download_at_its_own_best_site() => Assert.InRange(
-        Fail("blockfl-pow", "87.6s").Measure("delay") / Fail("blockfl-pow", "0s").Measure("delay"), 0.95, 1.15);
+        Fail("blockfl-pow", "87.7s").Measure("delay") / Fail("blockfl-pow", "0s").Measure("delay"), 0.95, 1.15);
 
     [Fact]
     public void Voters_leave_a_site_that_fails_after_their_download() =>
         Assert.Equal(16, Fail("blockfl-bft", "100s").Measure("updates_aggregated"));
 
     private CommandReply Fail(string design, string start) => Ask(
-        $"--designs {design} --episodes 1 --set movement.churn=0 "
+        $"--designs {design} --episodes 1 {OptionSets.LargeModel} "
         + $"--set faults=[{{kind:~mec-down,nodes:~[0],start:~{start}}}]");
 
     private CommandReply Ask(string options) => CommandReply.Ask(

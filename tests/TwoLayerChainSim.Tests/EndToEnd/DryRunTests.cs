@@ -19,7 +19,7 @@ public class DryRunTests
 
         Assert.InRange(result.Out.Count('\n'), 5, 12);
         Assert.Contains("No devices.csv", result.Error);
-        Assert.Equal(1 + 26, InProcessCli.RunAsTyped([.. command, "--format", "csv"]).Out.Count('\n'));
+        Assert.Equal(1 + 24, InProcessCli.RunAsTyped([.. command, "--format", "csv"]).Out.Count('\n'));
     }
 
     [Fact]

@@ -25,9 +25,9 @@ public class FaultsExampleTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.True(Value("delay_gmuc", 4) > 2 * Value("delay_gmuc", 1), "lost messages in episode 4");
         Assert.True(Value("delay_train", 6) > 2 * Value("delay_train", 1), "slow devices in episode 6");
 
-        // Of 8 episodes its MEC node is down in 2, and in one its committee gives up.
+        // Of 8 episodes its MEC node is down in 2.
         Assert.Equal(
-            "5",
+            "6",
             ResultFolderCheck.Rows(Path.Combine(folder, "verdicts.csv"))
                 .Single(row => row["ledger"] == "lmuc-1")["blocks"]);
     }

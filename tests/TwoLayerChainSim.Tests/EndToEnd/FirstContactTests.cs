@@ -19,18 +19,19 @@ public sealed class FirstContactTests : IDisposable
 
         Assert.Equal(0, result.ExitCode);
         var folder = result.Error.TrimEnd('\n').Split('\n')[^1];
-        Assert.Equal(Path.Combine(_cli.Folder, "output", "built-in"), Path.GetDirectoryName(folder));
+        Assert.Equal(Path.Combine(_cli.Folder, "output", "question"), Path.GetDirectoryName(folder));
         Assert.Empty(ResultFolderCheck.Problems(folder));
         string[] files =
             ["config.yaml", "figures/fig5a.svg", "manifest.json", "metrics.csv", "report.html", "summary.csv"];
         Assert.All(files, file => Assert.True(File.Exists(Path.Combine(folder, file)), file));
         Assert.Equal(
-            Path.Combine("output", "built-in", Path.GetFileName(folder)) + "\n",
-            File.ReadAllText(Path.Combine(_cli.Folder, "output", "built-in", "latest")));
+            Path.Combine("output", "question", Path.GetFileName(folder)) + "\n",
+            File.ReadAllText(Path.Combine(_cli.Folder, "output", "question", "latest")));
         Assert.Equal(["output"], Directory.EnumerateFileSystemEntries(_cli.Folder).Select(Path.GetFileName));
         Assert.DoesNotContain('\u001b', result.Out + result.Error);
-        Assert.Contains("All 5 ledgers are safe and live", result.Out, StringComparison.Ordinal);
-        Assert.Equal(8, result.Out.Split('\n').Count(line => line.TrimStart() is [>= '1' and <= '8', ' ', ..]));
+        Assert.StartsWith("Two-layer reaches an accuracy of 0.8", result.Out, StringComparison.Ordinal);
+        var ledgers = ResultFolderCheck.Rows(Path.Combine(folder, "verdicts.csv"));
+        Assert.Equal(4 * 5, ledgers.Count); // Each run has four local chains and the global one.
     }
 
     /// <summary>

@@ -1,3 +1,5 @@
+using static TwoLayerChainSim.Tests.EndToEnd.StatedOptions;
+
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>Miner 0 finds a block at 9.8 s. Its copies would arrive at 15.8, 21.8 and 27.8 s.</summary>
@@ -22,6 +24,6 @@ public class MinedBlockOutageTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     private CommandReply Run(string faults, string policy = "restart") => CommandReply.Ask(
         "run --designs blockfl-pow --sites 4 --devices 16 --model-size 1MB --episodes 1 --backhaul 20Mbit/s "
             + "--replications 1 --set learning.mode=timing-only --set gmuc.block-content=updates "
-            + $"--set consensus.fork-policy={policy} --set faults=[{faults}]",
+            + $"--set consensus.fork-policy={policy} --set faults=[{faults}] {NarrowRadio} --set movement.churn=0.08",
         scratch.NewFolder());
 }

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Tests.Cli;
+using static TwoLayerChainSim.Tests.EndToEnd.StatedOptions;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
@@ -11,17 +12,16 @@ public class NetworkAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     private const string Plan = "plan --sites 8 --devices 320 --parameters 1.6M --quick --verbose";
 
     [Theory]
-    [InlineData(Compare, "the times change: FLchain", "--environment metro-5g")]
     [InlineData(
-        $"compare --sites 8 --devices 160 --backhaul 100Mbit/s --designs two-layer,flchain {Timed} --verbose",
+        $"compare --sites 8 --devices 160 --backhaul 100Mbit/s --designs two-layer-averaged,flchain {Timed} "
+            + $"{LargeModel} --verbose",
         "the answer changes: FLchain", "--environment metro-5g")]
-    [InlineData(Compare, "In public-5g", "--set radio.fading=ergodic")]
+    [InlineData($"{Compare} --verbose", "In public-5g", "--set radio.rate-model=shannon")]
     [InlineData(Plan, "! With public-5g", "--environment metro-5g")]
     [InlineData($"{Plan} --deadline 80s", "or D2D), no option is fast enough", "--environment public-5g")]
     [InlineData($"run {Timed} --verbose", "Gbit/s per site", "--set delays=stated")]
     [InlineData($"run {Timed} --verbose", "cells with multicast; D2D unused", "--environment public-lte")]
-    [InlineData($"run {Timed} --set radio.uplink-bandwidth=5MHz", "upper bound", "--set radio.rate-model=practical")]
-    [InlineData($"run {Timed} --environment wide-area", "114 Mbit/s", "--set backbone.tcp-window=4MiB")]
+    [InlineData($"run {Timed} {LargeModel} --environment wide-area", "114 Mbit/s", "--set backbone.tcp-window=4MiB")]
     public void A_statement_appears_until_the_user_decides(string command, string statement, string decision)
     {
         Assert.Contains(statement, Ask(command));
@@ -44,7 +44,7 @@ public class NetworkAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData("10.028,50", 200, "^An episode([^!]|! Unlike in the paper)*$")]
+    [InlineData("10.028,50", 200, "^An episode[^!]*$")]
     [InlineData("10.028,50", 10, "! The trace is too short")]
     [InlineData("10.1,50", 2000, "50 % of the positions are out of reach")]
     [InlineData("300,50", 200, "cells lie on a grid, because the trace is in metres")]
@@ -56,7 +56,7 @@ public class NetworkAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         File.WriteAllLines(cars, ["time,id,x,y", .. "abc".Select(id => $"0,{id},10,50\n{seconds},{id},{end}")]);
 
         Assert.Matches(pattern, Ask(
-            $"run --sites 3 --devices 3 {Timed} --set movement.model=trace",
+            $"run --sites 3 --devices 3 {Timed} {LargeModel} --set movement.model=trace",
             "--set", $"backbone.file={sites}", "--set", $"movement.trace-file={cars}"));
     }
 

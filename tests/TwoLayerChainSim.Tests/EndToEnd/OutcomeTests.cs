@@ -56,7 +56,7 @@ public class OutcomeTests(TinyStudy study) : IClassFixture<TinyStudy>
     {
         var (result, folder) = Run(
             "run", "--replications", "2", "--set", "scheme=blockfl-bft", "--set", "learning.mode=timing-only", "--set",
-            "episodes=1",
+            "episodes=1", "--set", "attacks.malicious-votes=true",
             "--set", "attacks.malicious-fraction=0.5", "--set", "attacks.malfunctioning-mec-nodes=0");
 
         Assert.Equal(0, result.ExitCode);
@@ -105,8 +105,7 @@ public class OutcomeTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Fact]
     public async Task Progress_ends_at_all_of_the_work_with_several_shards()
     {
-        var scenario = ScenarioReader.ReadText(
-            TinyStudy.Yaml + "gmuc: {shards: 2}\nattacks: {malfunctioning-mec-nodes: 0}\n", "shards.yaml").Scenario;
+        var scenario = ScenarioReader.ReadText(WithoutMalfunction + "gmuc: {shards: 2}\n", "shards.yaml").Scenario;
         var shares = new SharesOfWork();
 
         await new StudyPipeline(TimeProvider.System).RunAsync(
@@ -147,8 +146,8 @@ public class OutcomeTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Fact]
     public void A_captured_committee_is_live_and_said_to_be_captured()
     {
-        var (result, _) =
-            RunWithFault("{kind: collude, on: mec-nodes, count: 3}", "--set", "learning.mode=timing-only");
+        var (result, _) = RunWithFault(
+            "{kind: collude, on: mec-nodes, count: 3}", "--set", "learning.mode=timing-only", "--attackers", "0");
 
         Assert.Equal(0, result.ExitCode);
         Assert.Matches(@"captured by\s+a\s+coalition: \d+ of the decisions", result.Out);
@@ -214,11 +213,12 @@ public class OutcomeTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.Empty(ResultFolderCheck.Problems(folder));
     }
 
+    private static string WithoutMalfunction => TinyStudy.Yaml.Replace(", malfunctioning-mec-nodes: 1", "");
+
     private (CliResult Result, string Folder) RunWithFault(string fault, params string[] more)
     {
         var scenario = Path.Combine(study.NewFolder(), "faulty.yaml");
-        File.WriteAllText(
-            scenario, TinyStudy.Yaml + $"attacks: {{malfunctioning-mec-nodes: 0}}\nfaults:\n  - {fault}\n");
+        File.WriteAllText(scenario, WithoutMalfunction + $"faults:\n  - {fault}\n");
         var folder = study.NewFolder();
         return (InProcessCli.RunReal(
             ["run", scenario, "--replications", "1", "--progress", "off", "--output", folder, .. more]), folder);

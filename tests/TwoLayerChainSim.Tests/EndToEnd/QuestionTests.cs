@@ -94,7 +94,7 @@ public class QuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         var (_, folder) = Ask("run --sites 5 --devices 25 --episodes 1", scratch.Scenario);
 
-        Assert.Contains("train-samples: 600\n", File.ReadAllText(Path.Combine(folder, "config.yaml")));
+        Assert.Contains("train-samples: 400  # = 600\n", File.ReadAllText(Path.Combine(folder, "config.yaml")));
     }
 
     [Theory]

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using TwoLayerChainSim.Tests.Cli;
+using static TwoLayerChainSim.Tests.EndToEnd.StatedOptions;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
@@ -20,12 +21,10 @@ public class SameDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var (plan, folder) = Ask($"plan {Flags} --verbose");
         var advised = Find(plan, "shard: an episode takes");
 
-        Assert.Equal(Find(Ask($"run {Flags} --episodes 1 --set learning.mode=timing-only").Text, "takes"),
-            Find(plan, "4 voters per site. If all 12 vote, an episode takes"));
-        Assert.Contains("Unlike run, plan assumes up to 4 voters, chains that never give up and 1 episode.", plan);
+        var ofRun = Find(Ask($"run {Flags} --episodes 1 --set learning.mode=timing-only").Text, "takes");
+        Assert.Equal(advised, ofRun, tolerance: 0.5);
         Assert.Equal(advised, Find(Ask("run", $"{folder}/recommended.yaml").Text, "takes"), tolerance: 0.5);
         Assert.Equal(advised, Find(Ask("compare", $"{folder}/recommended.yaml").Text, " Two-layer"), tolerance: 0.5);
-        Assert.DoesNotContain("assumes up to 4 voters", Ask($"plan {Flags} --voters 4 --quick --verbose").Text);
     }
 
     [Theory]
@@ -94,7 +93,7 @@ public class SameDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     [Fact]
     public void A_plan_with_attackers_times_as_many_episodes_as_run() => Assert.Contains(
-        "\nepisodes: 8\n",
+        "\nepisodes: auto  # = 8\n",
         File.ReadAllText($"{Ask("plan --sites 4 --devices 16 --attackers 25% --quick").Folder}/config.yaml"));
 
     [Fact]
@@ -148,10 +147,10 @@ public class SameDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("compare --designs crowdsensing,flchain", "^An episode of FLchain .* do not train")]
     [InlineData("compare --designs central,flchain-edge --compromised 1", "^The central .* captured.*An episode")]
     [InlineData(
-        "sweep --devices 12 --scheme blade-fl --axis blade-fl.block-time=1s,60s", "1 s,.* stopped.* 1 s stopped")]
+        $"sweep --devices 12 {LargeModel} {NarrowRadio} --scheme blade-fl --axis blade-fl.block-time=1s,60s",
+        "1 s,.* stopped.* 1 s stopped")]
     [InlineData("run --parameters 1663370 --verbose", "dense model of 6.65 MB, trained in up to 12 s")]
-    [InlineData(
-        "run --designs flchain-tuned --verbose", "^An episode of FLchain tuned .* convolutional model of 6.65 MB")]
+    [InlineData("run --designs flchain-tuned --verbose", "^An episode of FLchain tuned .* dense model of 102 kB")]
     public void The_answer_says_what_happened(string command, string pattern) =>
         Assert.Matches(pattern, Ask($"{command} {Timed}").Text);
 

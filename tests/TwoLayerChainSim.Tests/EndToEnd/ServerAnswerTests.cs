@@ -37,7 +37,8 @@ public class ServerAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         var reply = Ask(
             $"run --devices 12 {Timed} --designs central --crashed 2 --set backbone.server-site=F "
-                + "--set faults=[{kind:~slow-device,count:~1,factor:~2}] --verbose --network",
+                + "--set faults=[{kind:~slow-device,count:~1,factor:~2}] --set backbone.sites=spread "
+                + "--verbose --network",
             Line);
 
         Assert.Contains("Nothing is aggregated without the server at site 5 (F).", reply.Text);
@@ -55,8 +56,8 @@ public class ServerAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Theory]
     [InlineData("--network~", "", "D")]
     [InlineData("--network~", " --set backbone.server-site=C", "C")]
-    [InlineData("--set~backbone.file=", " --sites 6", "A")]
-    [InlineData("--set~backbone.file=", " --sites 6 --set backbone.server-site=best-connected", "D")]
+    [InlineData("--set~backbone.file=", " --sites 6", "D")]
+    [InlineData("--set~backbone.file=", " --sites 6 --set backbone.server-site=A", "A")]
     public void Run_and_plan_put_the_server_at_the_same_site(string network, string options, string site)
     {
         var file = $"{network}{Line}".Split('~');

@@ -7,13 +7,16 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 public class ShortAnswerTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
     [Theory]
-    [InlineData("^FLchain seems to be the fastest blockchain, ", "compare")]
-    [InlineData("^a and b are equally fast to within 1 %", "compare", "--variant", "a:", "--variant", "b:")]
+    [InlineData("^All blockchains are too close to rank in accuracy", "compare")]
+    [InlineData(
+        @"^a and b reach the same accuracy\. a and b are equally fast to within 1 %", "compare",
+        "--variant", "a:", "--variant", "b:")]
     [InlineData("^In two-layer, poisoning", "compare", "--incentive", "none,stackelberg")]
-    [InlineData(@"^Two-layer reaches an accuracy of 0\.\d\d\. An episode takes [\d.]+ s", "run")]
+    [InlineData(@"^Two-layer reaches an accuracy of 0\.\d\d after \d+ episodes?\.", "run")]
     [InlineData("^An episode .* with 12 devices instead of 8", "sweep", "--axis", "network.devices-per-mec=2,3")]
     [InlineData(
-        @"^No design holds against \d+ %", "stress", "--set", "stress.trials=3", "--set", "stress.replications=1")]
+        @"^FLchain and the central server hold up to \d+ % malicious devices", "stress",
+        "--set", "stress.trials=3", "--set", "stress.replications=1")]
     [InlineData(
         "^Use ", "plan", "--set", "plan.vary=['network.devices-per-mec=2,3']",
         "--set", "plan.targets=['delay p50 <= 100 s']")]

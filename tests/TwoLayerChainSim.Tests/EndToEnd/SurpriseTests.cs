@@ -8,7 +8,8 @@ public class SurpriseTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 {
     private const string Timed = "--episodes 2 --replications 2 --set learning.mode=timing-only";
     private const string Queues = "--set backbone.transfer=store-and-forward";
-    private const string Shards = $"run --devices 80 --model-size 2MB --shards 2 --designs flchain {Timed}";
+    private const string TwoShards = $"run --devices 80 --model-size 2MB --shards 2 --designs flchain {Timed}";
+    private const string Shards = $"{TwoShards} --set backbone.sites=spread";
 
     /// <summary>Two towns whose names alternate in the alphabet, with one slow link between them.</summary>
     private string[] Towns
@@ -25,21 +26,19 @@ public class SurpriseTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
-    public void Shards_that_follow_the_names_are_pointed_out()
+    public void Shards_that_follow_the_links_are_faster_than_those_that_follow_the_names()
     {
-        var (byNames, byLinks) = (Ask(Shards, Towns), Ask($"{Shards} --set backbone.sites=by-links", Towns));
+        var byNames = Ask(Shards, Towns);
+        var byLinks = Ask(TwoShards, Towns);
 
-        Assert.Matches("The shards follow the order of the sites' names.*backbone.sites=by-links", byNames.Text);
         Assert.True(byLinks.Measure("delay") < byNames.Measure("delay") / 5);
-        Assert.DoesNotContain("sites' names", byLinks.Text);
-        Assert.DoesNotContain("sites' names", Ask(Shards.Replace(" --shards 2", ""), Towns).Text);
     }
 
     [Theory]
-    [InlineData($"{Shards} --seed 1 {Queues}")]
+    [InlineData($"{Shards} --seed 3 {Queues} --set consensus.view-timeout=1s")]
     [InlineData($"{Shards} {Queues} --seed 2 --set flchain.consensus=hotstuff --set consensus.view-timeout=1s")]
     [InlineData($"{Shards} --seed 3 --tasks 2 --set consensus.view-timeout=1s")]
-    public void A_healthy_chain_behind_other_traffic_names_a_timeout_that_is_enough(string command) =>
+    public void An_impatient_chain_behind_other_traffic_names_a_timeout_that_is_enough(string command) =>
         AssertAdviceWorks(command, "consensus.view-timeout", Towns);
 
     [Theory]
@@ -48,26 +47,16 @@ public class SurpriseTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         "consensus.view-timeout")]
     [InlineData("--designs two-layer --set radio.access-mean=2s --set d2d.enabled=false",
         "two-layer.lmuc-view-timeout")]
-    public void A_healthy_chain_on_long_links_names_a_timeout_that_is_enough(string options, string key) =>
+    public void An_impatient_chain_on_long_links_names_a_timeout_that_is_enough(string options, string key) =>
         AssertAdviceWorks($"run --sites 4 --devices 16 --model-size 1kB {Timed} {options}", key);
 
     [Fact]
     public void A_chain_without_a_quorum_does_not_blame_its_timeout() => Assert.DoesNotMatch(
         "too short|without any fault", Ask($"run --sites 4 --devices 8 --designs flchain --crashed 2 {Timed}").Text);
 
-    [Fact]
-    public void Run_notes_the_environment_that_nobody_chose()
-    {
-        const string Run = "run --dry-run";
-
-        Assert.Matches("note: .*feng2022.*metro-5g", Ask(Run).Result.Error);
-        Assert.Matches("note: .*feng2022.*metro-5g", Ask(Run, scratch.Scenario).Result.Error);
-        Assert.DoesNotContain("note:", Ask($"{Run} --episodes 8").Result.Error);
-        Assert.DoesNotContain("note:", Ask($"{Run} --environment feng2022", scratch.Scenario).Result.Error);
-    }
-
     private void AssertAdviceWorks(string command, string key, params string[] network)
     {
+        command += " --set consensus.patience=2";
         var stalled = Ask(command, network).Text;
         var advice = Regex.Match(stalled, $@"gave up blocks without any fault.*? Add (--set {key}=\d+s)\.");
         Assert.True(advice.Success, stalled);

@@ -12,6 +12,8 @@ public sealed class TinyStudy : IDisposable
     public const string Yaml = """
         name: tiny
         description: A study for tests
+        environment: feng2022
+        attacks: {malicious-fraction: 0.3, malfunctioning-mec-nodes: 1}
         episodes: 2
         replications: 2
         network:
@@ -24,6 +26,7 @@ public sealed class TinyStudy : IDisposable
           samples-per-device: 20
           validation-samples: 20
         compare:
+          designs: []
           delay-replications: 2
           delay-devices: [2, 3]
 

@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using TwoLayerChainSim.Tests.Cli;
 using TwoLayerChainSim.Tests.Support;
+using static TwoLayerChainSim.Tests.EndToEnd.StatedOptions;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
@@ -54,7 +55,8 @@ public class WhyTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Fact]
     public void Only_the_removal_of_a_timed_outage_saves_its_time()
     {
-        const string Question = "why --designs flchain --sites 4 --devices 8 --episodes 2 --episode 2 --format json";
+        const string Question =
+            $"why --designs flchain --sites 4 --devices 8 {LargeModel} --episodes 2 --episode 2 --format json";
         static JsonElement Ask(string faults) => JsonElement.Parse(
             InProcessCli.RunAsTyped([.. Question.Split(' '), "--set", $"faults=[{faults}]"]).Out);
 

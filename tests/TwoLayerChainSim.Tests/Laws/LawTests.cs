@@ -40,7 +40,8 @@ public class LawTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     /// <summary>A new design or option changes what the seeds draw, but not these questions.</summary>
     [Theory]
     [InlineData("An_update_on_probation", "--attackers 60% --incentive contract --set contract.reputation-min=0")]
-    [InlineData("Only_attackers_propose", "--attackers 70% --set two-layer.lmuc-consensus=pow")]
+    [InlineData("Only_attackers_propose",
+        "--attackers 70% --set attacks.malicious-votes=true --set two-layer.lmuc-consensus=pow")]
     [InlineData("An_elected", "--set consensus.leader=elected --set two-layer.lmuc-consensus=rbft-reduced")]
     [InlineData("Late_devices", "--incentive deadline --set collection.drop-out=0.3")]
     [InlineData("Rejections", "--designs flchain-edge --compromised 1")]
@@ -66,7 +67,8 @@ public class LawTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         "--devices 4 --model-size 400kB --attackers 70% --set two-layer.uplink=certified "
             + "--set attacks.detected-first=0")]
     [InlineData("Whoever_trains", $"--designs flchain --environment cross-silo {Outage}")]
-    [InlineData("Whoever_trains", "--designs blockfl-bft --environment public-5g --model-size 4MB --devices 8")]
+    [InlineData("Whoever_trains",
+        "--designs blockfl-bft --environment public-5g --model-size 4MB --devices 8 --set movement.churn=0.08")]
     [InlineData("The_keepers", "--designs blockfl-pow --environment feng2022")]
     [InlineData("Only_the_next", "--designs flchain --set flchain.mode=asynchronous")]
     [InlineData("Nobody_waits_for_a_drop", "--designs flchain --set flchain.mode=asynchronous")]

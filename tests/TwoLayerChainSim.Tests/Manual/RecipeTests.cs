@@ -103,7 +103,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
             Regex.Replace(answer, @"\s+", " "));
         Assert.Equal(4, rows.Count());
         Assert.All(rows, row => Assert.Matches($@"(?m)^ {row[1]}  +{row[2]}[?*]* +[a-z ]+{row[3]} ", answer));
-        Assert.Matches("(?s)Two-layer +1 +overstated samples.* Two-layer robust +\\S+ +double votes", answer);
+        Assert.Matches("(?s)Two-layer +1 +overstated samples.* Two-layer robust +[\\d to?]+double votes", answer);
     }
 
     private static string Read(string page) => File.ReadAllText(Path.Combine(SourceTree.Root, page));

@@ -25,7 +25,7 @@ public class TutorialTests
         var results =
             CommandPage.AssertTranscriptIsTrue("tutorial.md", arguments => CommandPage.RunInFolder(cli, arguments));
 
-        Assert.Equal([0, 0, 0, 0, 0, 0, 0], results.Select(result => result.ExitCode));
+        Assert.Equal([0, 0, 0, 0, 0, 4, 0], results.Select(result => result.ExitCode));
         Assert.DoesNotContain(results, result => result.Error.Contains("warning"));
         var player = File.ReadAllText(Path.Combine(cli.Folder, "episode.html"));
         Assert.All(Sights, sight => Assert.Contains(sight, player));

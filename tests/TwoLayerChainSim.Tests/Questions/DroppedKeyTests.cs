@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Commands.Run;
 using TwoLayerChainSim.Scenarios.Files.Inputs;
 using TwoLayerChainSim.Scenarios.Keys;
+using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Studies.Running;
 using TwoLayerChainSim.Studies.Warnings;
 using TwoLayerChainSim.Tests.Model.Schemes;
@@ -90,7 +91,9 @@ public class DroppedKeyTests
     private static bool IsWarnedOf(string key, KeyContext context)
     {
         var read = context.Read();
+        var option = Flag.All.FirstOrDefault(flag => flag.Shorthand == key)?.Option;
         return InapplicableSettings.FindWarnings(read, [.. new RunExperiment(read.Scenario!).Runs])
-            .Any(warning => warning.Key == key && warning.Problem.Contains("no effect", StringComparison.Ordinal));
+            .Where(warning => warning.Key == key || warning.Origin.Source == option)
+            .Any(warning => warning.Problem.Contains("no effect", StringComparison.Ordinal));
     }
 }

@@ -11,7 +11,6 @@ public class FairVerdictTests(TinyStudy scratch, ITestOutputHelper output) : ICl
 {
     private const string LengthWarning = "! [^!]*try --episodes";
 
-    /// <summary>Every answer names the added check, so only a warning about its effect counts.</summary>
     private const string CheckWarning = "! The update check";
 
     private static readonly RandomQuestion Common = new(
@@ -55,7 +54,8 @@ public class FairVerdictTests(TinyStudy scratch, ITestOutputHelper output) : ICl
     {
         var question = Common.With(Digits).With(
             "--designs central", "--devices 8", "--episodes 3", "--replications 2",
-            "--set aggregation.reference-threshold=0.99");
+            "--set compare.defence=same", "--set aggregation.reference-threshold=0.99",
+            "--set aggregation.reference-memory=0");
 
         Assert.NotEqual(0, Check(question));
     }
@@ -95,7 +95,7 @@ public class FairVerdictTests(TinyStudy scratch, ITestOutputHelper output) : ICl
 
         var longer = Ask(question.With($"--episodes {3 * int.Parse(question.Find("--episodes")!)}"));
         var reversals = CountReversals(reply, claims, longer, LengthWarning);
-        return reversals + CountReversals(reply, claims, Ask(question.With("--as-published")), CheckWarning);
+        return reversals + CountReversals(reply, claims, Ask(question.With("--set compare.defence=own")), CheckWarning);
     }
 
     private int CountReversals(CommandReply reply, AccuracyClaim[] claims, CommandReply changed, string warning)

@@ -94,25 +94,13 @@ public class NamedChoiceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     public void A_conflict_is_named(string command, string message) =>
         Assert.Contains(message, Ask($"{command} --dry-run").Result.Error);
 
-    [Theory]
-    [InlineData("--set attacks.update-attack=noise", true)]
-    [InlineData("--axis attacks.update-attack=none,noise", true)]
-    [InlineData("--set attacks.update-attack=noise --set attacks.label-attack=flip", false)]
-    [InlineData("--attack noise", false)]
-    public void Label_flips_that_nobody_asked_for_are_named(string options, bool warns)
-    {
-        var reply = Ask($"sweep --attackers 0,20% {options} --dry-run");
-
-        Assert.Equal(warns, reply.Accepted.Error.Contains("attacks.label-attack=none"));
-    }
-
     [Fact]
     public void Targets_are_stored_as_the_users_choice()
     {
         var keys = Ask($"run --target-accuracy 50%,85% {Timed}").Keys;
 
         Assert.Equal("[0.5, 0.85]", keys[CompareSettings.TargetsKey]);
-        Assert.Contains(CompareSettings.TargetsKey, keys.Chosen);
+        Assert.False(keys.IsAuto(CompareSettings.TargetsKey));
     }
 
     private CommandReply Ask(string command) => CommandReply.Ask(command, scratch.NewFolder());

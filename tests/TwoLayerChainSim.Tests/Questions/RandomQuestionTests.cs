@@ -192,17 +192,15 @@ public class RandomQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         // Plan always lays out shards, so its counterpart is a run with --shards.
         var shards = $"--shards {question.Find("--shards") ?? "1"}";
         var sharded = question.With(shards);
-
         var ofFile = Ask($"plan --quick {shards}", file);
         var ofFlags = Ask($"plan --quick {sharded.Without("--replications")}");
-
-        CheckPlan(sharded.Timed, ofFile);
+        CheckPlan(AddAssumptions(sharded.Timed, ofFile), ofFile);
 
         // With this flag, plan only computes a risk, and no site attacks.
         CheckPlan(AddAssumptions(sharded.Without("--compromised"), ofFlags), ofFlags);
     }
 
-    /// <summary>Adds the values that a plan assumed, but never in place of one that the user chose.</summary>
+    /// <summary>Adds what a plan may choose: its runs' length and patience, training, and shards by area.</summary>
     private RandomQuestion AddAssumptions(RandomQuestion question, CommandReply plan)
     {
         if (plan.IsRefused)
@@ -210,7 +208,13 @@ public class RandomQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             return question;
         }
 
-        var open = plan.Keys.Assumed.Except(Run(question).Keys.Chosen);
+        string[] choices =
+        [
+            "episodes", "learning.mode", "consensus.patience", "gmuc.chains", "gmuc.shared-sending", "load.tasks",
+            "load.task-cells",
+        ];
+        var run = Run(question).Keys;
+        var open = choices.Where(key => plan.Keys[key] != run[key] && (run.IsAuto(key) || key == "load.tasks"));
         return open.Aggregate(question, (changed, key) => changed.WithKey(key, plan.Keys[key]));
     }
 
@@ -349,7 +353,7 @@ public class RandomQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         var run = Run(question);
         Assert.Equal(run.Keys["compare.defence"], compare.Keys["compare.defence"]);
-        var addsCheck = compare.Keys["compare.defence"] == "same" && !run.Keys.Chosen.Contains(CheckKey);
+        var addsCheck = compare.Keys["compare.defence"] == "same" && run.Keys[CheckKey] == "none";
         return addsCheck ? Run(question.WithKey(CheckKey, compare.Keys["two-layer.quality-check"])) : run;
     }
 

@@ -1,7 +1,5 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using TwoLayerChainSim.Scenarios.Environments;
-using TwoLayerChainSim.Tests.Architecture;
 using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
@@ -54,20 +52,6 @@ public class SearchTests
     {
         Assert.Contains("learning.operations", Search(word)[0]);
         Assert.Contains("docs/recipes.md", InProcessCli.RunAsTyped("list", word).Out);
-    }
-
-    [Theory]
-    [InlineData("metro-5g")]
-    [InlineData("cross-silo")]
-    public void The_recipe_has_the_model_of_an_environment(string name)
-    {
-        var environment = EnvironmentCatalog.Find(name);
-        var parameters = environment.Find("learning.parameters");
-        var operations = environment.Find("learning.operations");
-
-        Assert.Matches(
-            $@"as in `{name}` \|[^|]*\| {parameters?.Value} \| {operations?.Value} \|",
-            File.ReadAllText(Path.Combine(SourceTree.Root, "docs/recipes.md")));
     }
 
     private static string[] Search(string words)

@@ -44,7 +44,12 @@ internal sealed record UnchangedRows(
 
     private static bool IsAccuracy(Dictionary<string, string> row) => row["metric"] == "accuracy" && row["value"] != "";
 
-    /// <remarks>The id of a run is a hash of all its settings, so it always changes.</remarks>
+    /// <remarks>
+    /// The id of a run is a hash of all its settings, so it always changes. A count that appears with the value 0 is
+    /// no change either.
+    /// </remarks>
     private static IEnumerable<string> Format(IEnumerable<Dictionary<string, string>> rows) =>
-        rows.Select(row => string.Join(',', row.Where(cell => cell.Key != "run_id").Select(cell => cell.Value)));
+        from row in rows
+        where row["value"] != "0"
+        select string.Join(',', row.Where(cell => cell.Key != "run_id").Select(cell => cell.Value));
 }

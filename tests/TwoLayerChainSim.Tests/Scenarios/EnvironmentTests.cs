@@ -21,12 +21,13 @@ public class EnvironmentTests
     }
 
     [Fact]
-    public void Without_an_environment_the_keys_have_their_own_defaults()
+    public void Without_an_environment_the_keys_have_the_values_of_metro_5g()
     {
         var scenario = Read("{}");
 
-        Assert.Equal("feng2022", scenario["environment"].Value.Text);
-        Assert.Equal(0.2, scenario["backbone.delay-mean"].Value.Number);
+        Assert.Equal("metro-5g", scenario["environment"].Value.Text);
+        Assert.Equal(0.00079, scenario["backbone.delay-mean"].Value.Number);
+        Assert.Equal(0.2, Read("environment: feng2022")["backbone.delay-mean"].Value.Number);
     }
 
     [Fact]

@@ -84,7 +84,7 @@ public class FaultListTests
               - {name: a, kind: silent, count: 1}
               - {kind: delay-spike, fraction: 1, delay: 5}
               - {kind: loss, fraction: 1}
-              - {kind: mec-down, nodes: [3]}
+              - {kind: mec-down, nodes: [4]}
             """,
             "study.yaml");
         Assert.Null(scenario);
@@ -100,7 +100,7 @@ public class FaultListTests
                 "study.yaml:12:5: faults[10]: without kind", "study.yaml:13:30: faults[11].kind: duplicate key",
                 "study.yaml:15:12: faults[13].name: found 'a'", "study.yaml:16:45: faults[14].delay: found '5'",
                 "study.yaml:17:5: faults[15]: loss needs probability",
-                "study.yaml:18:29: faults[16].nodes: found 3",
+                "study.yaml:18:29: faults[16].nodes: found 4",
             ],
             diagnostics.Select(item => string.Join(
                 ':', item.ToString().Split([';', '(', ','])[0].TrimEnd().Split(':').Take(5)).TrimEnd()));
@@ -110,12 +110,12 @@ public class FaultListTests
 
     [Theory]
     [InlineData(
-        "{kind: crash, on: mec-nodes, nodes: [1, 3]}",
-        "nodes: found 3, which does not exist; allowed: 0 to 2 (MEC nodes)")]
-    [InlineData("{kind: mec-down, count: 4}", "count: found 4 of 3 MEC nodes; allowed: a whole number from 0 to 3")]
+        "{kind: crash, on: mec-nodes, nodes: [1, 4]}",
+        "nodes: found 4, which does not exist; allowed: 0 to 3 (MEC nodes)")]
+    [InlineData("{kind: mec-down, count: 5}", "count: found 5 of 4 MEC nodes; allowed: a whole number from 0 to 4")]
     [InlineData(
-        "{kind: slow-device, factor: 2, nodes: [30]}",
-        "nodes: found 30, which does not exist; allowed: 0 to 29 (devices)")]
+        "{kind: slow-device, factor: 2, nodes: [40]}",
+        "nodes: found 40, which does not exist; allowed: 0 to 39 (devices)")]
     public void A_missing_node_is_an_error_that_gives_the_range(string fault, string message)
     {
         var (scenario, diagnostics) = ScenarioReader.ReadText($"faults:\n  - {fault}", "study.yaml");
@@ -125,11 +125,12 @@ public class FaultListTests
 
     [Theory]
     [InlineData(
-        "{kind: crash, on: mec-nodes, count: 1}", "has no effect on blockfl-pow, blockfl-bft, where no such mec-nodes")]
+        "{kind: crash, on: mec-nodes, count: 1}",
+        "has no effect on blockfl-pow, blockfl-bft, vanilla-plain, where no such mec-nodes")]
     [InlineData(
         "{kind: crash, layer: local, count: 1}",
-        "has no effect on flchain, blockfl-pow, blockfl-bft, where no such validators")]
-    [InlineData("{kind: slow-device, count: 1, factor: 2, from-episode: 31}", "begins after the last episode, 30")]
+        "has no effect on flchain, blockfl-pow, blockfl-bft, vanilla-plain, where no such validators")]
+    [InlineData("{kind: slow-device, count: 1, factor: 2, from-episode: 9}", "begins after the last episode, 8")]
     public void A_fault_without_effect_is_a_warning(string fault, string message)
     {
         var (scenario, diagnostics) = ScenarioReader.ReadText(
@@ -146,9 +147,8 @@ public class FaultListTests
     {
         const string Faults = "{kind: silent, on: leaders, count: 1}, {kind: silent, on: best-reputed, count: 1}, "
             + "{kind: silent, on: malfunctioning-mec-nodes, count: 1}, {kind: silent, on: malicious-devices, count: 1}";
-        var scenario =
-            ScenarioReader.ReadText($"learning: {{mode: timing-only}}\nfaults: [{Faults}]", "study.yaml").Scenario!;
-        var warnings = FaultWarnings.Collect(scenario, scenario.Settings.NamedSchemes)
+        var scenario = Valid($"attacks: {{malicious-fraction: 0.3, malfunctioning-mec-nodes: 1}}\nfaults: [{Faults}]");
+        var warnings = FaultWarnings.Collect(scenario, ["two-layer", "flchain", "blockfl-pow", "blockfl-bft"])
             .Select(item => item.Message)
             .Where(message => message.Contains("has no effect on", StringComparison.Ordinal)).ToArray();
         Assert.Equal(

@@ -231,7 +231,7 @@ public class ScenarioReaderTests
     [Fact]
     public void A_changed_scenario_is_checked_and_keeps_the_other_origins()
     {
-        var scenario = ReadValid("time-unit: 50 ms\nepisodes: 3\nlearning: { mode: timing-only }");
+        var scenario = ReadValid("time-unit: 50 ms\nepisodes: 3\nenvironment: feng2022\nlearning.mode: timing-only");
 
         var changed = scenario.With(new ScenarioOverride("network.devices-per-mec", "20", "sweep")).Scenario!;
         var refused = scenario.With(new ScenarioOverride("network.devices-per-mec", "0", "sweep"));

@@ -28,10 +28,13 @@ public class ScenarioRoundTripTests
 
     /// <summary>Guards the property above: most of its random scenarios must be valid.</summary>
     [Fact]
-    public void Most_random_scenarios_are_valid() =>
-        Assert.InRange(
-            Gen.Sample(Scenarios(), 200).Count(yaml => ScenarioReader.ReadText(yaml, "s.yaml").Scenario is not null),
-            100, 200);
+    public void Most_random_scenarios_are_valid()
+    {
+        var errors = Gen.Sample(Scenarios(), 200).Select(yaml => ScenarioReader.ReadText(yaml, "s.yaml").Diagnostics)
+            .SelectMany(all => all.Where(item => item.Severity == Severity.Error).Take(1)).ToArray();
+
+        Assert.True(errors.Length <= 100, string.Join(", ", errors.CountBy(error => error.Key)));
+    }
 
     [Fact]
     public void The_hash_depends_on_every_value_and_not_on_its_origin()
@@ -94,12 +97,16 @@ public class ScenarioRoundTripTests
         var parts = key.Default.Split(' ');
         return key.Kind switch
         {
+            _ when key.Path is "attackers" or "compromised" or "crashed" => random.Next(2) == 0 ? "1" : "25%",
+            _ when key.Path == "attack" => "noise",
             KeyKind.Quantity => $"{Near(parts[0], random)} {parts[1]}",
             KeyKind.Number => Math.Clamp(
                     double.Parse(Near(key.Default, random), CultureInfo.InvariantCulture), Number(key.Minimum),
                     Number(key.Maximum))
                 .ToString("R", CultureInfo.InvariantCulture),
             KeyKind.Boolean => random.Next(2) == 0 ? "true" : "false",
+            KeyKind.Choice when key.Path is "radio.fading" or "radio.rate-model" =>
+                ResolvedScenario.Default[key.Path].Value.Yaml, // The default radio refuses fading.
             KeyKind.Name => "a-" + random.Next(100),
             KeyKind.Text or KeyKind.TextList when key.Section == "learning" => key.Default, // They need a table.
             KeyKind.Text => "\"a 'b' \\\"c\\\" \\\\ d # e: \u00fc\"",

@@ -11,10 +11,9 @@ public class ScenarioRulesTests
     [InlineData("network: { min-distance: 501 m }", "network.min-distance")]
     [InlineData("network: { cell-radius: 449 m, hot-spot-distance-max: 400 m }", "network.hot-spot-distance-max")]
     [InlineData("network: { hot-spot-radius: 5 m, device-spacing: 3 m }", "network.devices-per-mec")]
-    [InlineData("gmuc: { shard-mec-nodes: 4 }", "gmuc.shard-mec-nodes")]
-    [InlineData("attacks: { malfunctioning-mec-nodes: 4 }", "attacks.malfunctioning-mec-nodes")]
+    [InlineData("gmuc: { shard-mec-nodes: 5 }", "gmuc.shard-mec-nodes")]
+    [InlineData("attacks: { malfunctioning-mec-nodes: 5 }", "attacks.malfunctioning-mec-nodes")]
     [InlineData("attacks: { label-attack: targeted, target-to: 1 }", "attacks.target-to")]
-    [InlineData("learning: { train-samples: 9899 }", "learning.train-samples")]
     [InlineData("learning: { data: idx }", "learning.data-directory")]
     [InlineData("backbone: { delay-mean: 0 t, delay-deviation: 1 t }", "backbone.delay-deviation")]
     [InlineData("network: { mec-nodes: 1000, devices-per-mec: 8 }", "learning.train-samples")]
@@ -32,7 +31,7 @@ public class ScenarioRulesTests
     [InlineData(
         "learning: { partition: label-shards, samples-per-device: 4, shards-per-device: 5 }",
         "learning.shards-per-device")]
-    [InlineData("load: { tasks: 2, task-cells: 4 }", "load.task-cells")]
+    [InlineData("load: { tasks: 2, task-cells: 5 }", "load.task-cells")]
     [InlineData("load: { tasks: 2 }\ngmuc: { strategy: cooperation }", "gmuc.strategy")]
     [InlineData("load: { tasks: 2 }\ngmuc: { shard-mec-nodes: 2 }", "gmuc.shard-mec-nodes")]
     public void A_broken_rule_is_an_error_at_the_key_that_was_written(string yaml, string key)
@@ -60,15 +59,15 @@ public class ScenarioRulesTests
 
     /// <summary>An omitted key's default adapts to the written key that it would conflict with.</summary>
     [Theory]
-    [InlineData("network: { mec-nodes: 4 }", "learning.train-samples", 13_200)]
+    [InlineData("network: { mec-nodes: 3 }", "learning.train-samples", 10_000)]
     [InlineData("network: { cell-radius: 300 m }", "network.hot-spot-distance-max", 250)]
     [InlineData("network: { cell-radius: 60 m, devices-per-mec: 4 }", "network.min-distance", 30)]
     [InlineData("devices: { cpu-max: 0.5 GHz }", "devices.cpu-min", 0.5e9)]
     [InlineData("devices: { cpu-min: 4 GHz }", "devices.cpu-max", 4e9)]
     [InlineData("reputation: { success-probability-max: 0.5 }", "reputation.success-probability-min", 0.5)]
-    [InlineData("backbone: { delay-mean: 1 ms }", "backbone.delay-deviation", 0.5e-3)]
+    [InlineData("backbone: { delay-mean: 1 us }", "backbone.delay-deviation", 0.5e-6)]
     [InlineData("d2d: { delay-mean: 0 t }", "d2d.delay-deviation", 0)]
-    [InlineData("{}", "learning.train-samples", 10_000)]
+    [InlineData("{}", "learning.train-samples", 13_200)]
     public void A_default_follows_what_it_depends_on(string yaml, string key, double expected)
     {
         var scenario = ScenarioReader.ReadText(yaml, "study.yaml").Scenario!;
@@ -76,6 +75,14 @@ public class ScenarioRulesTests
         Assert.Equal(
             scenario.ConfigHash, ScenarioReader.ReadText(scenario.ToYaml(), "config.yaml").Scenario!.ConfigHash);
     }
+
+    [Theory]
+    [InlineData(13_199, 13_200)]
+    [InlineData(13_201, 13_201)]
+    public void Stated_samples_grow_to_what_the_devices_need(int stated, int used) => Assert.Equal(
+        used,
+        ScenarioReader.ReadText($"learning.train-samples: {stated}", "s.yaml").Scenario!["learning.train-samples"]
+            .Value.Number);
 
     [Fact]
     public void Too_many_samples_suggest_timing_only_mode() => Assert.Contains(
@@ -97,7 +104,7 @@ public class ScenarioRulesTests
             && item.Message.Contains(message, StringComparison.Ordinal));
 
     [Theory]
-    [InlineData("{}", 1)]
+    [InlineData("network: { mec-nodes: 3 }", 1)]
     [InlineData("network: { mec-nodes: 4, devices-per-mec: 5 }", 0)]
     [InlineData("network: { mec-nodes: 10, devices-per-mec: 2 }\ngmuc: { shard-mec-nodes: 3 }", 1)]
     public void A_shard_that_tolerates_no_fault_is_a_warning(string yaml, int warnings)

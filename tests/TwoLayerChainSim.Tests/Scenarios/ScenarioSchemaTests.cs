@@ -64,7 +64,8 @@ public class ScenarioSchemaTests
     [Fact]
     public void A_new_scenario_is_valid_and_conforms_to_the_schema()
     {
-        var text = ScenarioTemplate.Write("my-study");
+        var starters = ScenarioTemplate.AddStarters(ResolvedScenario.Default);
+        var text = ScenarioWriter.Format(starters, (_, path) => path, ScenarioTemplate.GetComment);
 
         Assert.Equal([], Errors(text));
         Assert.NotNull(ScenarioReader.ReadText(text, "my-study.yaml").Scenario);

@@ -22,7 +22,7 @@ public class DesignDefaultTests
     private static void AssertLearns(string scheme, string environment, params ScenarioOverride[] changes)
     {
         var scenario = ScenarioReader.ReadText(
-            ScenarioTemplate.Write("plain"), "plain.yaml",
+            "{}", "plain.yaml",
             [
                 new("scheme", scheme), new("environment", environment), new("episodes", "2"),
                 new("network.devices-per-mec", "3"), new("learning.mode", "timing-only"), .. changes,

@@ -113,6 +113,10 @@ internal static class KeyEffect
         var (key, value) = (current.Key, current.Value);
         return key.Kind switch
         {
+            _ when key.Path is "total-devices" or "plan.devices" => ["18"],
+            _ when key.Path == "attackers" => ["50%"],
+            _ when key.Path == "attack" => ["noise"],
+            _ when key.Path is "compromised" or "crashed" => ["1"],
             KeyKind.Quantity =>
                 [$"{Scaled(value, 1.3)} {key.Dimension!.SiUnit}", $"{Scaled(value, 0.7)} {key.Dimension.SiUnit}"],
             KeyKind.TextList when key.Path == "devices.cpu-shares" => ["[0.5 GHz=1, 2 GHz=3]"],

@@ -98,10 +98,10 @@ public class ResourceLimitTests
     }
 
     [Theory]
-    [InlineData("metro-5g", 0, 12, 0.95 * 12.5e6)]
-    [InlineData("rural-lte", 0, 1, 0.95 * 0.43e6)]
+    [InlineData("metro-5g", 0, 20, 20e6)]
+    [InlineData("rural-lte", 0, 10, 0.95 * 10e6)]
     [InlineData("campus", 0, 19, 19e6)]
-    [InlineData("metro-5g", 2, 6, 0.95 * 12.5e6 / 2)]
+    [InlineData("metro-5g", 4, 15, 0.95 * 60e6 / 4)]
     [InlineData("feng2022", 0, 20, 20e6)]
     public void D2d_channels_fit_into_the_uplink(string environment, int tasks, int channels, double totalHz)
     {
@@ -197,7 +197,12 @@ public class ResourceLimitTests
     public void Two_layer_validates_updates_while_it_waits_for_others()
     {
         // Here the radio is much slower than the validation, so only the work for the last update remains.
-        string[] slowRadio = [.. Large, .. SchemeRuns.Constant, "radio.downlink-bandwidth=1 MHz", "d2d.enabled=false"];
+        // Without interference, the votes take little time even in this narrow band.
+        string[] slowRadio =
+        [
+            .. Large, .. SchemeRuns.Constant, "radio.downlink-bandwidth=1 MHz", "d2d.enabled=false",
+            "radio.rate-model=shannon", "radio.neighbour-load=0",
+        ];
         var report = SchemeRuns.Run("two-layer", slowRadio).First;
 
         // Per parameter: 11 dot products of 2 operations for the check, 8 operations for the hash, 2 for the mean.

@@ -26,15 +26,11 @@ public class SensitivityTests
         ["plan.targets"] = "say what it asks for",
         ["plan.prices"] = "say what is cheap",
         ["plan.byzantine-mec-nodes"] = "says what one of its targets is about",
-        ["plan.devices"] = "is part of an operator's question; see OperatorPlanTests",
-        ["plan.sites"] = "is part of an operator's question; see OperatorPlanTests",
         ["plan.deadline"] = "is part of an operator's question; see OperatorPlanTests",
         ["plan.outages"] = "is part of an operator's question; see OperatorPlanTests",
-        ["plan.model-size"] = "is part of an operator's question; see OperatorPlanTests",
         ["plan.runs"] = "says when it gives up",
         ["plan.confirm"] = "says when it stops; see PlanOptionTests",
         ["compare.answer"] = "chooses the verdict; see PaperVerdictTests",
-        ["compare.edge"] = "chooses the environment of the compared runs; see WhatIfTests",
         ["compare.defence"] = "says which checks the compared schemes have; see ComparisonTermsTests",
         ["stress.suite"] = "chooses the study of stress; see AttackSuiteTests",
         ["stress.confirm"] = "says when the search stops; see StressLimitTests",
@@ -130,7 +126,7 @@ public class SensitivityTests
     public void A_key_without_effect_would_be_noticed()
     {
         // The canary: a run against itself, and keys that cannot change a number.
-        var context = SensitivityContexts.Of("seed").With("plan.deadline=1 s", "plan.model-size=1 MB");
+        var context = SensitivityContexts.Of("seed").With("plan.deadline=1 s");
         Assert.Equal(KeyEffect.Numbers(context), KeyEffect.Numbers(context, "seed", "1"));
         Assert.All(WithoutEffect.Keys, path => Assert.All(
             KeyEffect.Alternatives(path, context),

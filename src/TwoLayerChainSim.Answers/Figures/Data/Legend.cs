@@ -12,15 +12,7 @@ internal sealed class Legend(ImmutableArray<Variant> variants)
     /// <summary>Dash patterns: alternating lengths of dashes and gaps in points. The empty one is solid.</summary>
     private static readonly string[] Dashes = ["", "5 2.5", "6 2 1.5 2", "9 2", "1.5 2.5"];
 
-    /// <summary>Colours that no scheme has, with a contrast of 3:1 on the light and the dark page.</summary>
-    private static readonly string[] SpareColors = ["#7B52D3", "#A07800", "#808080"];
-
-    /// <summary>The ends of the ids and of the labels of designs that are only timed with a change.</summary>
-    private static readonly (string Suffix, string Words)[] Controls =
-    [
-        (PublicNetwork.Suffix, $"in {PublicNetwork.Name}"), (EdgeAveraging.PublishedSuffix, "as published"),
-        (EdgeAveraging.AveragedSuffix, "with averaging"),
-    ];
+    private static readonly string[] SpareColors = [SchemeStyle.Violet, SchemeStyle.Ochre, SchemeStyle.Grey];
 
     private readonly string[] _colors = ChooseColors(variants);
 
@@ -53,17 +45,10 @@ internal sealed class Legend(ImmutableArray<Variant> variants)
     public PlotStyle Style(string id)
     {
         var index = IndexOf(id);
-        if (index < 0 && id.EndsWith(AddedCheck.Suffix, StringComparison.Ordinal))
+        if (index < 0 && id.EndsWith(PublicNetwork.Suffix, StringComparison.Ordinal))
         {
-            var style = Style(id[..^AddedCheck.Suffix.Length]);
-            return style with { Label = $"{style.Label} without the added check", Dash = "1 2", IsOpen = true };
-        }
-
-        if (index < 0 && Array.Find(Controls, control => id.EndsWith(control.Suffix, StringComparison.Ordinal))
-            is ({ } suffix, var words))
-        {
-            var style = Style(id[..^suffix.Length]);
-            return style with { Label = $"{style.Label} {words}" };
+            var style = Style(id[..^PublicNetwork.Suffix.Length]);
+            return style with { Label = $"{style.Label} in {PublicNetwork.Name}" };
         }
 
         if (index < 0)
@@ -119,7 +104,12 @@ internal sealed class Legend(ImmutableArray<Variant> variants)
             .. variants.SelectMany(variant => variant.Changes.Where(one => one.Key.Path == DesignNames.Key).Take(1))
                 .Select(scheme => scheme.Value.Text),
         ];
-        string[] colors = [.. schemes.Select(SchemeStyle.GetFamilyColor)];
+        string[] colors =
+        [
+            .. variants.Zip(schemes, (variant, scheme) =>
+                SchemeStyle.FindOwnColor(DesignNames.RemoveLimitPrefix(variant.Id))
+                ?? SchemeStyle.GetFamilyColor(scheme)),
+        ];
         if (schemes.Length < variants.Length || colors.Distinct().Count() < 2)
         {
             return [.. variants.Select((_, index) => SchemeStyle.Colors[index % SchemeStyle.Colors.Count])];
@@ -129,7 +119,7 @@ internal sealed class Legend(ImmutableArray<Variant> variants)
             .Where(index => DesignNames.FindVariant(DesignNames.RemoveLimitPrefix(variants[index].Id)) is null)
             .GroupBy(index => schemes[index])
             .SelectMany(family => family.Skip(1));
-        string[] unused = [.. SpareColors, .. SchemeStyle.Colors.Except(colors)];
+        string[] unused = [.. SpareColors.Concat(SchemeStyle.Colors).Except(colors)];
         foreach (var (index, color) in repeated.Zip(unused))
         {
             colors[index] = color;

@@ -2,6 +2,7 @@ using TwoLayerChainSim.Engine.Randomness;
 using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Model.Schemes.FlChain;
+using TwoLayerChainSim.Model.Schemes.TwoLayer;
 using TwoLayerChainSim.Scenarios;
 
 namespace TwoLayerChainSim.Answers.Figures.Data;
@@ -20,10 +21,23 @@ internal static class SchemeStyle
     /// <summary>Colour of grid lines.</summary>
     public const string Grid = "#D9D9D9";
 
+    /// <summary>Colours that no scheme has, with a contrast of 3:1 on the light and the dark page.</summary>
+    public const string Violet = "#7B52D3", Ochre = "#A07800", Grey = "#808080";
+
+    /// <summary>The built-in variants that are often drawn beside their scheme, and so need other colours.</summary>
+    private static readonly (string Scheme, string Name, PlotStyle Style)[] Companions =
+    [
+        (TwoLayerScheme.Entry.Name, BuiltInVariants.TwoLayerAveragedId,
+            new("Two-layer averaged", Violet, Dash: "9 2", Marker.Circle, IsOpen: true)),
+        (FlChainScheme.Entry.Name, BuiltInVariants.FlChainCheckedId,
+            new("FLchain checked", Ochre, Dash: "3 3", Marker.Diamond, IsOpen: true)),
+    ];
+
     /// <summary>The fixed styles, in display order.</summary>
     private static readonly (string Name, PlotStyle Style)[] Known =
     [
-        .. SchemeCatalog.Entries.Select(entry => (entry.Name, entry.Style)),
+        .. SchemeCatalog.Entries.SelectMany(entry => Companions.Where(design => design.Scheme == entry.Name)
+            .Select(design => (design.Name, design.Style)).Prepend((entry.Name, entry.Style))),
 
         // The command "stress" plots the probability that a committee fails, for a random shard and for the whole GMUC.
         //   no suffix:    the simulated probability
@@ -79,6 +93,10 @@ internal static class SchemeStyle
         var index = Array.FindIndex(Known, known => known.Name == scheme);
         return index < 0 ? Known.Length : index;
     }
+
+    /// <summary>Returns the colour of a built-in variant that has its own; otherwise null.</summary>
+    public static string? FindOwnColor(string id) =>
+        Companions.Where(design => design.Name == id).Select(design => design.Style.Color).FirstOrDefault();
 
     /// <summary>Returns the colour of a scheme's variants. Edge averaging is a form of FLchain.</summary>
     public static string GetFamilyColor(string scheme) =>

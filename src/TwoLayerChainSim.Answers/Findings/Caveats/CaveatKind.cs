@@ -12,7 +12,6 @@ internal enum CaveatKind
 
     // Results that are missing, or whose runs did not work.
     LeftOut,
-    MissingFigure,
     NoLearning,
     LedgerProblems,
 
@@ -30,8 +29,6 @@ internal enum CaveatKind
     // Conditions that reverse the verdict, and then a chain that attackers took over.
     OtherWinner,
     Reversal,
-    NeedsAveraging,
-    NetworkReversal,
     CapturedBlocks,
     FewSites,
     FixedShards,
@@ -65,7 +62,6 @@ internal enum CaveatKind
     Backdoor,
     LoneUpdate,
     CompromisedSite,
-    LocalChains,
     Tolerance,
     Capture,
     Failures,
@@ -81,26 +77,22 @@ internal enum CaveatKind
     // A cost beyond its limit.
     Overspending,
 
-    // A design that is not the published one, and unequal terms.
-    Unpublished,
+    // Unequal terms.
     UnequalTrust,
     LessWork,
     TooCostly,
-    Currency,
     UncheckedUpdates,
     UnequalBaselines,
     UnequalClasses,
     TaskWindow,
 
     // Our own choices.
-    ShardsByNames,
     ReferenceData,
     AssumedPort,
 
     // Conditions under which the answer differs.
     UnprotectedModel,
     Overhearing,
-    PublicNetwork,
     TcpWindow,
     Assumption,
     RealLimit,
@@ -108,13 +100,9 @@ internal enum CaveatKind
 
     // Questions that the runs leave open.
     NotTried,
-    WorldsFailed,
-    WinnerDependsOnSeed,
     CloseCall,
     Inconclusive,
     OpenCandidate,
-    OpenFields,
-    Tie,
     CoverageGap,
 
     // The scope of the answer.
@@ -123,18 +111,10 @@ internal enum CaveatKind
     AccuracyNotSimulated,
     ScopeOfLimits,
     UntouchedChains,
-    FewReplications,
-    WeakProbe,
-    OneEpisode,
-    ParetoByMeans,
     IncentiveBaseline,
     IdleBudget,
     LateUpdates,
-    ShortTraining,
-    ShannonBound,
     CloseSites,
     UnnamedDrops,
-    OneProfile,
-    FitRemark,
     PaperFigure,
 }

@@ -1,7 +1,4 @@
 using TwoLayerChainSim.Model.Schemes.World;
-using TwoLayerChainSim.Model.Schemes.World.Shards;
-using TwoLayerChainSim.Model.World;
-using TwoLayerChainSim.Model.World.Geometry;
 using TwoLayerChainSim.Scenarios;
 using TwoLayerChainSim.Scenarios.Resolving;
 
@@ -29,9 +26,7 @@ internal static class NetworkCaveats
         return
         [
             .. FindFirst(CaveatKind.TcpWindow, DescribeWindow),
-            .. FindFirst(CaveatKind.ShannonBound, DescribeShannonBound),
             .. FindFirst(CaveatKind.CloseSites, DescribeCloseSites),
-            .. FindFirst(CaveatKind.ShardsByNames, DescribeShardsByNames),
         ];
     }
 
@@ -57,38 +52,6 @@ internal static class NetworkCaveats
             ? string.Empty
             : $"With Linux's default TCP window, one connection carries as little as {slowest / 1e6:0} Mbit/s "
                 + "between these sites; try --set backbone.tcp-window=4MiB.";
-    }
-
-    private static string DescribeShardsByNames(ResolvedScenario scenario, WorldOptions world)
-    {
-        if (world.Shards == 1 || !scenario.HasNetworkOfLinks || !scenario.Settings.HasAreaShards)
-        {
-            return string.Empty;
-        }
-
-        var graph = world.BackboneGraph!;
-        var followsNames = world.Sites.Rule is SiteRule.First or SiteRule.All
-            || (world.Sites.Rule == SiteRule.Spread && !SiteLayout.HasPositions(graph));
-        HashSet<string> ListShards(MecSites sites)
-        {
-            var hosts = sites.In(graph, world.MecNodes, new RandomStreams(scenario.Seed, 0));
-            var areas = ShardLayout.ListAreas(world.Shards, world.MecNodes);
-            return [.. areas.Select(area => string.Join(' ', area.Select(site => hosts[site]).Order()))];
-        }
-
-        return followsNames && !ListShards(world.Sites).SetEquals(ListShards(new MecSites(SiteRule.ByLinks)))
-            ? "The shards follow the order of the sites' names, which can be far slower than shards of well-linked "
-                + "sites; try --set backbone.sites=by-links."
-            : string.Empty;
-    }
-
-    private static string DescribeShannonBound(ResolvedScenario scenario, WorldOptions world)
-    {
-        return world is { IsWired: false, MeasuredRates: null, Radio.RateModel: RateModel.Shannon }
-            && (scenario.IsChosen("radio.uplink-bandwidth") || scenario.IsChosen("radio.downlink-bandwidth"))
-            ? "Shannon's formula is an upper bound: LTE cells of your bandwidth are 3 to 10 times slower. "
-                + "Set radio.rate-model=practical and radio.neighbour-load."
-            : string.Empty;
     }
 
     private static string DescribeCloseSites(ResolvedScenario scenario, WorldOptions world)

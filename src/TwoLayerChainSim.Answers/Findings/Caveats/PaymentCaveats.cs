@@ -5,23 +5,9 @@ using static TwoLayerChainSim.Studies.Grids.IncentiveAxes;
 
 namespace TwoLayerChainSim.Answers.Findings.Caveats;
 
-/// <summary>The caveats of studies that compare payments or vary a budget.</summary>
+/// <summary>The caveats of studies that set or vary a budget.</summary>
 internal static class PaymentCaveats
 {
-    /// <summary>Returns a caveat if a report shows the tokens of several incentives.</summary>
-    /// <remarks>No exchange rate follows from the settings: the contract's rewards ignore the simulated work.</remarks>
-    public static IEnumerable<StudyFinding> CheckCurrencies(IEnumerable<PlannedRun> runs, IEnumerable<Metric> shown)
-    {
-        var paying = runs.Select(run => run.Scenario.Settings.Incentive).Where(IncentiveCatalog.Pays).Distinct();
-        if (paying.Count() > 1 && shown.Any(metric => metric.Unit == Metrics.Payment.Unit))
-        {
-            yield return new Caveat(
-                CaveatKind.Currency,
-                "Each incentive has its own currency, so do not compare or rank their tokens. The metric payment_ratio "
-                    + "can be compared; see docs/model/incentives.md.");
-        }
-    }
-
     /// <summary>Returns a caveat for each swept budget whose values all give the same payments.</summary>
     public static IEnumerable<StudyFinding> CheckBudgets(
         IReadOnlyList<PlannedRun> runs, MetricTable table, string[] axes)

@@ -7,16 +7,7 @@ namespace TwoLayerChainSim.Answers.Findings.Caveats;
 /// <summary>The statement that an update check kept most honest updates out of a model, with the way out.</summary>
 internal static class RejectionCaveat
 {
-    public const string MemoryOption = $"--set {QualityOptions.MemoryKey}=1";
-
     public static bool AppliesTo(ObservedPoint point) => point.HonestRejections is { Share: > 0.5 };
-
-    /// <summary>Returns whether honest updates failed in a way that the check's memory would prevent.</summary>
-    public static bool LacksMemory(ObservedPoint point) =>
-        point.HonestRejections is { Ground: RejectionGround.AgainstReference }
-        && point.Settings.World is { Privacy.Group: 0, Aggregation.Quality.ReferenceMemory: < 1 }
-        && point.Settings.Episodes > ReferenceMemory.WaitingEpisodes
-        && !HasRaisedThreshold(point);
 
     /// <summary>Returns one caveat for each ground of rejection, the gravest first.</summary>
     /// <param name="searchesAttacks">True if the study also has attacked runs that are not among the points.</param>
@@ -34,7 +25,7 @@ internal static class RejectionCaveat
         var shares = Phrases.FormatRange(failed.Select(point => 100 * point.HonestRejections!.Share), format: "0");
 
         // Without the check, attackers would do more harm than the rejections do.
-        var needsCheck = failed.All(LacksMemory) || searchesAttacks || all.Any(IsAttacked);
+        var needsCheck = searchesAttacks || all.Any(IsAttacked);
         var switches = needsCheck ? "" : $", or use {Phrases.Join(failed.Select(FindSwitch).Distinct())}";
         string Word(string subject) => $"The update check distorts {subject}: it rejects {shares} % of honest updates "
             + $"{reason}. {remedy}{switches}.";
@@ -61,7 +52,7 @@ internal static class RejectionCaveat
             return $"Lower aggregation.reference-threshold to {usual}";
         }
 
-        return failed.Any(LacksMemory) ? $"Use {MemoryOption}" : "Raise learning.validation-samples";
+        return "Raise learning.validation-samples";
     }
 
     private static (string Reason, string Remedy) Explain(

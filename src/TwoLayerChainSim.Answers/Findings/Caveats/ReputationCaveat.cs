@@ -35,10 +35,6 @@ internal static class ReputationCaveat
         || point.MalfunctioningNodes > 0
         || point.Counts.SelectMany(run => run.Votes ?? []).Any(votes => votes.Captured > 0);
 
-    /// <summary>Beside forged verdicts, a few rejections by the check itself do not explain the exclusions.</summary>
-    private static bool NeedsMemory(ObservedPoint point) => RejectionCaveat.LacksMemory(point)
-        && (!MayHaveForgedVerdicts(point) || 100 * point.HonestRejections!.Share >= WarningPercentage / 2);
-
     private static string DescribeHonest(ObservedPoint[] affected, ImmutableArray<ObservedPoint> points)
     {
         if (affected.Length == 0)
@@ -49,10 +45,7 @@ internal static class ReputationCaveat
         var atEnd = affected.SelectMany(ListRuns).Select(run => ToPercentage(run.Honest.KeptOut, run));
         var text = $"Reputations kept out up to {affected.Max(FindPeak):0} % of the honest devices"
             + $"{Locate(affected, points)}, and {Phrases.FormatRange(atEnd, format: "0")} % at the end.";
-        var advice = affected.Any(NeedsMemory)
-            ? $"To keep more in, try {RejectionCaveat.MemoryOption}."
-            : SuggestSwitch(affected);
-        var advised = $"{text} {advice}".TrimEnd();
+        var advised = $"{text} {SuggestSwitch(affected)}".TrimEnd();
         return advised.Length <= Caveat.MaxLength ? advised : text;
     }
 

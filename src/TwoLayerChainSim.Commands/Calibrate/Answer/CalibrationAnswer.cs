@@ -58,8 +58,7 @@ internal sealed class CalibrationAnswer(
         ],
         new StudyAnswer(Headline, DisplayTable) { ShowsExplanation = true }.With(
         [
-            .. Caveat.From(CaveatKind.FitQuality, ListCaveats(scenario)),
-            .. Caveat.From(CaveatKind.FitRemark, remarks),
+            .. Caveat.From(CaveatKind.FitQuality, ListCaveats(scenario).Concat(remarks)),
             new StudyFinding(
                 "calibrated-file", Importance.Detail,
                 $"The result folder has the scenario as {CalibratedScenario.FileName}."),

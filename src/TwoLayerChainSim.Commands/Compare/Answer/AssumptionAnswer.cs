@@ -38,7 +38,7 @@ internal sealed class AssumptionAnswer(ImmutableArray<AssumptionReview> reviews,
             .. StudyFinding.FromSetting("sizes", DescribeOtherSizes()),
             .. StudyFinding.From("reversal", Importance.Detail, reversals.Select(DescribeReversal)),
             .. Caveat.From(CaveatKind.NotTried, failures),
-            .. Caveat.From(CaveatKind.Tie, ties),
+            .. Caveat.From(CaveatKind.CloseCall, ties),
             .. Caveat.From(CaveatKind.LessWork, reversals.Select(DescribeLessWork)),
             .. StudyFinding.From("not-valid", Importance.Detail, invalid),
         ];

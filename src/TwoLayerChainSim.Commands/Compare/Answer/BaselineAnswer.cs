@@ -59,7 +59,8 @@ internal sealed class BaselineAnswer(ComparisonResult results, PointResult point
     /// <summary>Says what the fastest blockchain costs beyond a central server; empty unless both worked.</summary>
     public string DescribeCosts()
     {
-        var isChain = point.Rank(Metrics.Delay).Contenders.ToLookup(design => results.Blockchains.Contains(design.Id));
+        var isChain = point.Rank(Metrics.Delay).Contenders.Where(design => point.Competes(design.Id, Metrics.Delay))
+            .ToLookup(design => results.Blockchains.Contains(design.Id));
         if ((isChain[true].FirstOrDefault(), isChain[false].FirstOrDefault()) is not ({ } chain, { } server))
         {
             return string.Empty;

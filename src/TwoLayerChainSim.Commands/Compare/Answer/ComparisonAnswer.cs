@@ -7,7 +7,6 @@ using TwoLayerChainSim.Answers.Sections;
 using TwoLayerChainSim.Answers.Verdicts;
 using TwoLayerChainSim.Commands.Compare.Answer.Tables;
 using TwoLayerChainSim.Commands.Compare.Decisions;
-using TwoLayerChainSim.Commands.Compare.Studies;
 using TwoLayerChainSim.Model.Incentives;
 using TwoLayerChainSim.Scenarios.Settings;
 using TwoLayerChainSim.Studies.Results;
@@ -21,6 +20,12 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
     private readonly ComparisonGrids _grids = results.Grids;
 
     private bool ListsAttackers => results.Shares.Length > 0;
+
+    private bool HasAskedMetrics => AskedMetrics.List(results.Plan.Scenario).Length > 0;
+
+    /// <summary>True if attackers make accuracy the first question, and the user has asked no other.</summary>
+    private bool OpensWithScore => results.Plan.Scenario.Settings.World.Attacks.MaliciousFraction > 0
+        && results.Trained is not null && !HasAskedMetrics;
 
     /// <summary>Builds the verdict and its table; null if no run gave a result.</summary>
     /// <param name="tolerance">The sentences on how many validators tolerate malicious ones.</param>
@@ -46,15 +51,6 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
             TargetedRecall.Describe(trained), .. DescribeDesigns(delays, isFirst: chosen.Length == 0),
         ];
         var answer = GridAnswer.Compose(table, sentences);
-        var opening = chosen.Length == 0 || opensWithDelay ? delays : new GridDecision(grid, chosen[0]);
-        var averaging = AveragingText.ListCaveats(opening, delays);
-
-        // A lead in time reverses nothing in an answer that shows only scores.
-        if (ListsAttackers && asked.Length == 0 && grid.Conditions.Length == 1)
-        {
-            averaging = Caveat.From(CaveatKind.Assumption, averaging.Select(caveat => caveat.Text));
-        }
-
         return answer with
         {
             BriefTable = brief,
@@ -65,7 +61,6 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
             Findings =
             [
                 .. DescribeListedSizes(),
-                .. averaging,
                 .. RankingCaveats.List(delays),
                 .. BaselineAnswer.Create(results)?.ListReversal() ?? [],
                 .. Caveat.From(CaveatKind.IncentiveBaseline, DescribeMissingBaseline()),
@@ -165,7 +160,7 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
         select $"In {energy.Name(point, total.Id)}, the sites spend {EstimateText.Percent(share)} of that energy, on "
             + "checking updates and any consensus.";
 
-    /// <summary>Describes delay and accuracy. A list of attackers opens with accuracy.</summary>
+    /// <summary>Describes delay and accuracy. With attackers, accuracy comes first.</summary>
     private IEnumerable<string> DescribeDesigns(GridDecision delays, bool isFirst)
     {
         var baselines = BaselineAnswer.Create(results);
@@ -173,12 +168,10 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
         var costs = GridWords.Place(baselines?.DescribeCosts() ?? string.Empty, _grids.LocateOwn());
         var trained = results.IsTrainedApart ? _grids.Create([]) : _grids.Main;
         var scores = new GridDecision(trained, results.Score.Metric);
-        var repeated = _grids.ListPoints(StudyKind.WithoutAddedCheck);
-        var check = GridAnswer.DescribeAddedCheck(trained, repeated, results.Score);
         if (ListsAttackers)
         {
             var placed = GridWords.Place(alone, _grids.LocateOwn());
-            return [.. DescribeScores(scores), placed, check, .. DescribeDelays(delays, isFirst: false), costs];
+            return [.. DescribeScores(scores), placed, .. DescribeDelays(delays, isFirst: false), costs];
         }
 
         // If the working designs learn alike, the comparison with the baselines says all about accuracy.
@@ -187,22 +180,26 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
         string[] learning = [.. isCovered ? [] : DescribeScores(scores)];
         if (_grids.HasLists)
         {
-            return [.. times, GridWords.Place(alone, _grids.LocateOwn()), costs, .. learning, check];
+            var placed = GridWords.Place(alone, _grids.LocateOwn());
+            return OpensWithScore
+                ? [placed, string.Join(' ', learning.Take(1).Concat(times.Take(1))), .. times.Skip(1), costs,
+                    .. learning.Skip(1)]
+                : [.. times, placed, costs, .. learning];
         }
 
         if (!isFirst)
         {
-            return [alone, .. times, costs, .. learning, check];
+            return [alone, .. times, costs, .. learning];
         }
 
         // A design that learns better than the others matters more than one that is faster.
         var hasBestLearner = scores.Points.Any(point => point.Outcome == RankOutcome.Winner
             || (point.Outcome == RankOutcome.Unconfirmed
                 && point.Ranking.ComputeLead(point.Leaders[0].Id) >= GridVerdict.SimilarScores));
-        string[] opening = hasBestLearner
-            ? [.. learning.Take(1), .. AveragingText.ShortenAfter(scores, delays, times)]
+        string[] opening = (hasBestLearner && !HasAskedMetrics) || OpensWithScore
+            ? [.. learning.Take(1), .. times]
             : [.. times, .. learning.Take(1)];
-        return [alone, string.Join(' ', opening).Trim(), costs, .. learning.Skip(1), check];
+        return [alone, string.Join(' ', opening).Trim(), costs, .. learning.Skip(1)];
     }
 
     private IEnumerable<string> DescribeScores(GridDecision scores)
@@ -217,9 +214,9 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
         var isDueToCheck = scores.Points.All(point => point is { Outcome: RankOutcome.Tie, RunnerUp: null })
             && results.Settings.Defence == CompareDefence.Same
             && !results.Legend.HasVariants
-            && !ReportLimitations.DescribeUnequalChecks(results.Trained!.Designs, results.Legend).Any();
+            && !ReportLimitations.HaveUnequalChecks(results.Trained!.Designs);
         return GridAnswer.Describe(scores, isFirst: true, isDueToCheck ? "With the same update check, " : string.Empty)
-            .Append(scores.Points.Length == 1 ? DescribeRace(scores.Quoted.Ranking) : string.Empty);
+            .Append(scores.Points.Length == 1 ? DescribeRace(scores.Quoted) : string.Empty);
     }
 
     /// <summary>Gives the price of a blockchain if there is one to give, and ranks the designs that it omits.</summary>
@@ -254,12 +251,11 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
             return UnsettledText.List(unsettled, Name);
         }
 
-        // Without baselines, the verdict is about the most attackers. A gap that closes only with fewer matters less.
+        // Without baselines, the verdict is about the most attackers. A gap that closes only with fewer leaves it.
         var most = results.Shares[^1].Result;
-        var findings = UnsettledText.List(unsettled, Name, $"with {percent} attackers, ");
         var concernsVerdict = study == most || study.Points[0].Baselines.Length > 0
             || UnsettledTraining.Find(most.Curves.Read(most.Runs)) is { Rival: not null };
-        return concernsVerdict ? findings : Caveat.From(CaveatKind.ShortTraining, findings.Select(one => one.Text));
+        return concernsVerdict ? UnsettledText.List(unsettled, Name, $"with {percent} attackers, ") : [];
     }
 
     /// <summary>
@@ -284,17 +280,19 @@ internal sealed class ComparisonAnswer(ComparisonResult results)
 
     /// <summary>Says which rival first reaches the lowest target; empty for equal rivals or several tasks.</summary>
     /// <remarks>A target that the user chose has a sentence of its own.</remarks>
-    private string DescribeRace(Ranking ranking)
+    private string DescribeRace(RankedPoint ranked)
     {
+        var ranking = ranked.Ranking;
         var (all, rivals) = (results.Scores, ranking.Contenders);
         if (ranking.ComputeLead(rivals[0].Id, rivals[^1].Id) <= Ranking.DefaultMargin
-            || results.Plan.Scenario.IsChosen(CompareSettings.TargetsKey)
+            || results.Plan.Scenario.IsSet(CompareSettings.TargetsKey)
             || all.DistinctBy(score => score.Panel).Count() != 1)
         {
             return string.Empty;
         }
 
-        var first = all.FirstOrDefault(score => rivals.Any(rival => rival.Id == score.Scheme));
+        var first = all.FirstOrDefault(score =>
+            rivals.Any(rival => rival.Id == score.Scheme && ranked.Point.Competes(rival.Id, Metrics.Delay)));
         return first?.Times.Median is { } seconds
             ? $"{first.Label} reaches {first.Target} first, after {EstimateText.WithUnit(seconds, "s")}."
             : $"None reaches the target of {all[0].Target} in most runs.";

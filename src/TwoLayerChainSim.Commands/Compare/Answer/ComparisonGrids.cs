@@ -57,7 +57,6 @@ internal sealed class ComparisonGrids
             Conditions = conditions,
             Choices = _results.ListsShards ? [Count("shard", world => world.Shards)] : [],
             Blockchains = _results.Blockchains,
-            AveragingControls = ListPoints(StudyKind.Averaging, StudyKind.AveragingBySize),
         };
 
     /// <summary>Returns the results of a comparison of incentives, with a point for each incentive.</summary>

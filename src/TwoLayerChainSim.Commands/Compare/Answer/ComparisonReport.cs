@@ -168,8 +168,8 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
     private IEnumerable<StudyFinding> ListUntrainedSizes(PointResult trained)
     {
         var scenario = results.Plan.Scenario;
-        var listsSizes = scenario.IsChosen(CompareSettings.SizesKey) && results.Settings.DelayDevices.Length > 1;
-        if (!listsSizes || !scenario.IsChosen(CompareSettings.TargetsKey))
+        var listsSizes = scenario.IsSet(CompareSettings.SizesKey) && results.Settings.DelayDevices.Length > 1;
+        if (!listsSizes || !scenario.IsSet(CompareSettings.TargetsKey))
         {
             return [];
         }
@@ -195,7 +195,8 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
         if (results.Trained is { } trained && (hasTradeOff || results.IsTrainedApart))
         {
             var decision = new GridDecision(results.Grids.Create([trained]), results.Score.Metric);
-            var unequal = ReportLimitations.DescribeUnequalChecks(result.Runs, results.Legend);
+            var unequal = ReportLimitations.DescribeUnequalChecks(
+                result.Runs, results.Legend, run => trained.FindMean(run.Design, results.Score.Metric));
             scores = scores.With(Caveat.From(CaveatKind.UnequalChecks, unequal)) with
             {
                 Verdict = new GridVerdict(decision) { Opening = $"Trained on {trained.DescribeSize()}, " }.Describe(),

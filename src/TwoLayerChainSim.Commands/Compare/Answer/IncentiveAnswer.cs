@@ -118,7 +118,6 @@ internal sealed class IncentiveAnswer(IncentiveDecision decision, Legend legend)
 
     private StudyAnswer DescribeFront()
     {
-        const string Scope = "Only means are compared; the report has all options with their intervals.";
         string Label(IncentiveOption option) => IncentiveFigure.GetStyle(option, decision, legend).Label;
         var criteria = Phrases.Join(decision.Objectives.Select(PlainNames.NameMetric));
         var verdict = decision.Front switch
@@ -134,7 +133,7 @@ internal sealed class IncentiveAnswer(IncentiveDecision decision, Legend legend)
         {
             Note = beaten.Any() ? $"Other options beat the last {Phrases.Count([beaten.Count()], "row")}." : "",
         };
-        return new StudyAnswer(verdict, table).With(new Caveat(CaveatKind.ParetoByMeans, Scope));
+        return new StudyAnswer(verdict, table);
     }
 
     private ResultTable BuildTable(string title, IEnumerable<IncentiveOption> rows, Func<IncentiveOption, string> name)

@@ -1,5 +1,4 @@
 using TwoLayerChainSim.Answers.Findings;
-using TwoLayerChainSim.Answers.Findings.Caveats;
 using TwoLayerChainSim.Answers.Formatting;
 using TwoLayerChainSim.Answers.Page;
 using TwoLayerChainSim.Commands.Compare.Answer.Figures;
@@ -61,7 +60,6 @@ internal sealed class LeakageAnswer(PointResult point, LearningScore score, Lege
             FigureId = figures.FirstOrDefault()?.Id,
             Findings =
             [
-                new Caveat(CaveatKind.WeakProbe, "A stronger attack may learn more than this probe."),
                 .. usual.Answer.Findings.Union([ComparisonTable.ReceiversMeaning]),
                 .. StudyFinding.From("ranking", Importance.Detail, ranking),
             ],

@@ -177,12 +177,12 @@ internal sealed class PaperAnswer(ComparisonResult results)
         }
 
         var hasMalfunction = scenario.Settings.World.Attacks.MalfunctioningMecNodes > 0;
-        if (hasMalfunction && !scenario.IsChosen("attacks.malfunction-strength"))
+        if (hasMalfunction && !scenario.IsSet("attacks.malfunction-strength"))
         {
             choices.Add("a faulty site adds strong noise");
         }
 
-        if (ListUnsettled().Any(finding => finding is Caveat { Kind: CaveatKind.Unsettled }))
+        if (ListUnsettled().Any())
         {
             choices.Add($"training stops early, after {Phrases.Count([scenario.Settings.Episodes], "episode")}");
         }

@@ -8,7 +8,6 @@ using TwoLayerChainSim.Commands.Compare.Answer.Figures;
 using TwoLayerChainSim.Commands.Compare.Answer.Tables;
 using TwoLayerChainSim.Commands.Compare.Decisions;
 using TwoLayerChainSim.Commands.Compare.Studies;
-using TwoLayerChainSim.Model.Schemes.TwoLayer;
 using TwoLayerChainSim.Studies.Results;
 using TwoLayerChainSim.Studies.Tables;
 
@@ -76,7 +75,6 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
             Findings =
             [
                 .. StudyFinding.From("seen-by", Importance.Detail, DescribeExposure()),
-                .. Caveat.From(CaveatKind.LocalChains, DescribeLocalChains()),
                 .. StudyFinding.From(
                     StudyAnswer.SetupId, Importance.Setup, SetupText.Describe(Observe(Timed[0])).Text,
                     warmUp > 0 ? $"Timed from episode {warmUp + 1} on." : ""),
@@ -276,21 +274,5 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
                select $"{count} in {_legend.Label(id)}",
         ];
         return counts.Length == 0 ? "" : $"Devices and sites that receive a raw update: {Phrases.Join(counts)}.";
-    }
-
-    /// <summary>Names the costs of local chains that the table does not show.</summary>
-    private string DescribeLocalChains()
-    {
-        var point = Timed[0].Points[0];
-        if (_designs.FirstOrDefault(id => point.GetSettings(id).Scheme == TwoLayerScheme.Entry.Name) is not { } design)
-        {
-            return string.Empty;
-        }
-
-        var runs = Timed[0].Runs.Select(run => run.Key).Where(run => run.Scheme == design).ToHashSet();
-        var stalled = results.Ledgers.Count(row => runs.Contains(row.Run) && row.Verdict.Stalls > 0) / runs.Count;
-        return stalled > 1
-            ? $"In {_legend.Label(design)}, about {stalled} chains stall at least once, which the times may hide."
-            : string.Empty;
     }
 }

@@ -26,7 +26,8 @@ internal sealed class WhatIfAnswer(ComparisonResult results)
                where point.Designs.Length > 1
                select new WhatIfResult(result.Study.Name, result.Metric, point.Rank(result.Metric))
                {
-                   Rivals = point.Rank(result.Metric, results.SelectRivals(point)),
+                   Rivals = point.Rank(
+                       result.Metric, results.SelectRivals(point).Where(id => point.Competes(id, result.Metric))),
                },
         ];
         WhatIfResult[] onDelay = [.. whatIfs.Where(whatIf => whatIf.Metric == Metrics.Delay)];
@@ -107,7 +108,7 @@ internal sealed class WhatIfAnswer(ComparisonResult results)
         {
             var text = $"The winner{place} may depend on the seed: "
                 + $"{Label(best.Id)} is ahead in {CountWins(baseline)}, which does not confirm it.";
-            yield return new Caveat(CaveatKind.WinnerDependsOnSeed, text);
+            yield return new Caveat(CaveatKind.CloseCall, text);
         }
 
         if (winner is not null)

@@ -35,7 +35,7 @@ internal sealed class WorldAnswer(WorldSearch search, Legend legend)
                 + $"{failed[0].Result.Problem}.";
         content = content with
         {
-            Answer = content.Answer.With(Caveat.From(CaveatKind.WorldsFailed, failures)),
+            Answer = content.Answer.With(Caveat.From(CaveatKind.NotTried, failures)),
             Tables = content.Tables with { Exact = [.. content.Tables.Exact, BuildCsvTable()] },
         };
         if (_wins.Length == 0)

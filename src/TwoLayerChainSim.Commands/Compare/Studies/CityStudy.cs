@@ -1,6 +1,5 @@
 using TwoLayerChainSim.Model.Schemes.FlChain;
 using TwoLayerChainSim.Scenarios.Files.Inputs;
-using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Scenarios.Settings;
 
 namespace TwoLayerChainSim.Commands.Compare.Studies;
@@ -16,30 +15,11 @@ internal static class CityStudy
     private const string DevicesKey = "compare.city-devices";
 
     /// <summary>The keys that must have their default, because they lay out the deployment in another way.</summary>
-    private static readonly string[] LayoutKeys =
+    public static readonly string[] LayoutKeys =
         ["network.device-file", "movement.trace-file", "gmuc.shards", "load.tasks"];
-
-    /// <summary>The keys with which a user asks about a deployment other than the city.</summary>
-    private static readonly string[] OwnDeploymentKeys =
-    [
-        .. LayoutKeys, "network.mec-nodes", "network.devices-per-mec", "gmuc.shard-mec-nodes", "backbone.file",
-        "compare.delay-devices", "compare.delay-mec-nodes", "incentive",
-    ];
 
     public static bool IsPlanned(ResolvedScenario scenario) =>
         scenario.Settings.Compare is { CitySites.IsEmpty: false, DelayReplications: > 0, Incentives.Length: < 2 };
-
-    /// <summary>Removes the city of a scenario file if the command line describes a deployment of its own.</summary>
-    public static ResolvedScenario YieldToOptions(ResolvedScenario scenario)
-    {
-        var isFromFile = scenario[SitesKey].IsFromFile || scenario[SitesKey].Source.Flag == Flag.Quick;
-        var yields = isFromFile && !scenario.Settings.Compare.CitySites.IsEmpty && HasOwnDeployment(scenario);
-        return scenario.Changed(yields ? [new(SitesKey, "[]")] : []);
-    }
-
-    public static bool HasOwnDeployment(ResolvedScenario scenario) => OwnDeploymentKeys.Any(key =>
-        scenario[key].IsOverride
-        || (scenario[Variant.Key].IsOverride && scenario.Settings.Compare.Variants.Any(one => one.Sets(key))));
 
     /// <summary>Creates the study. Its axes are the designs and the sites.</summary>
     /// <exception cref="InputException">The scenario has a layout that cannot grow by sites.</exception>

@@ -69,8 +69,7 @@ internal sealed class Comparison(ResolvedScenario scenario, ImmutableArray<Named
 
     private static bool IsSideStudy(StudyKind kind) => kind is StudyKind.Delay or StudyKind.StatedDelay
         or StudyKind.City or StudyKind.Malfunctions or StudyKind.PaperAccuracy or StudyKind.WhatIf or StudyKind.Listed
-        or StudyKind.WithoutAddedCheck or StudyKind.ListedTotal or StudyKind.PublicSizes
-        or StudyKind.AveragingBySize;
+        or StudyKind.ListedTotal or StudyKind.PublicSizes;
 
     private PlannedRun[] PlanRuns()
     {

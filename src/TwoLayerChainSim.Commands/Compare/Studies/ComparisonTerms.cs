@@ -1,7 +1,6 @@
 using TwoLayerChainSim.Engine.Numerics;
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Learning.Quality;
-using TwoLayerChainSim.Model.Schemes.TwoLayer;
 using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Scenarios.Settings;
 
@@ -17,7 +16,6 @@ internal static class ComparisonTerms
     public const string EnvironmentKey = "environment";
     public const string PaperEnvironment = "feng2022";
 
-    private const string CrossChainKey = TwoLayerOptions.CrossChainKey;
     private const string DerivedOrigin = "derived";
 
     /// <summary>The episodes of the curves of delay that cannot train, if the command chose the length.</summary>
@@ -33,7 +31,6 @@ internal static class ComparisonTerms
     public static ResolvedScenario DeriveKeys(ResolvedScenario scenario)
     {
         var mayTrain = TrainingNeed.MayTrain(scenario);
-        scenario = TradeOffStudies.YieldToOptions(CityStudy.YieldToOptions(scenario));
         var settings = scenario.Settings;
         var derived = new Dictionary<string, string>();
         if (settings.Compare.HasDesigns)
@@ -50,7 +47,7 @@ internal static class ComparisonTerms
             derived[DelayEpisodesKey] = $"{CountTimedEpisodes(scenario, mayTrain)}";
             derived[SizesKey] = FormatSizes(ListSizesAround(scenario));
         }
-        else if (scenario.IsWritten(DevicesKey))
+        else if (scenario.IsSet(DevicesKey))
         {
             derived[SizesKey] = FormatSizes(settings.Compare.DelayDevices.Append(settings.World.DevicesPerMec));
         }
@@ -66,8 +63,8 @@ internal static class ComparisonTerms
 
         return scenario.Changed(
             from entry in derived
-            where IsOpen(scenario, entry.Key)
-            select new ScenarioOverride(entry.Key, entry.Value, DerivedOrigin) { SetBy = Setter.Derivation });
+            where !scenario.IsSet(entry.Key)
+            select new ScenarioOverride(entry.Key, entry.Value, DerivedOrigin) { Overlay = Overlay.Chosen });
     }
 
     /// <summary>Returns whether the study of accuracy has a baseline. The keys need not be derived yet.</summary>
@@ -80,7 +77,7 @@ internal static class ComparisonTerms
                 .Any(change => change.Key.Path == DesignNames.Key && Baselines.Contains(change.Value.Text));
         }
 
-        return compare.HasDesigns && !scenario.IsWritten("compare.accuracy-schemes")
+        return compare.HasDesigns && !scenario.IsSet("compare.accuracy-schemes")
             ? AddsBaselines(scenario.Settings) || compare.Designs.Intersect(Baselines).Any()
             : compare.AccuracySchemes.Intersect(Baselines).Any();
     }
@@ -97,29 +94,10 @@ internal static class ComparisonTerms
             : scenario;
     }
 
-    /// <summary>
-    /// Replaces the paper's environment by the edge network environment that <c>compare.edge</c> names. A scenario with
-    /// an incentive keeps its environment, because its deadlines would not suit other speeds.
-    /// </summary>
-    public static ResolvedScenario MoveToEdge(ResolvedScenario scenario) =>
-        scenario.Settings is { Compare.HasEdge: true, Incentive: "none" }
-            && scenario[EnvironmentKey].Value.Text == PaperEnvironment
-            ? scenario.Changed(new ScenarioOverride(EnvironmentKey, scenario.Settings.Compare.Edge, "compare.edge"))
-            : scenario;
-
-    /// <summary>
-    /// Applies the conditions of the paper's Fig. 5b: no attackers, two-layer sends every update, and FLchain sends the
-    /// decided model to every MEC node.
-    /// </summary>
-    public static ResolvedScenario ApplyPaperConditions(ResolvedScenario scenario) =>
-        ApplyPaperExchange(scenario).Changed(
-            new(EnvironmentKey, PaperEnvironment), new("attacks.malicious-fraction", "0"),
-            new("flchain.transfer", "separate"));
-
-    /// <summary>Lets the sites of two-layer exchange every update, unless the user has said what they send.</summary>
-    public static ResolvedScenario ApplyPaperExchange(ResolvedScenario scenario) => scenario.IsChosen(CrossChainKey)
-        ? scenario
-        : scenario.Changed(new ScenarioOverride(CrossChainKey, "published", "the paper") { SetBy = Setter.Assumption });
+    /// <summary>Applies the conditions of Fig. 5b: no attackers, and FLchain sends the model to every site.</summary>
+    public static ResolvedScenario ApplyPaperConditions(ResolvedScenario scenario) => scenario.Changed(
+        new(EnvironmentKey, PaperEnvironment), new("attacks.malicious-fraction", "0"),
+        new("flchain.transfer", "separate"));
 
     /// <summary>
     /// Applies <c>compare.defence</c>: no update check, two-layer's check in every design, or each design's own.
@@ -139,17 +117,10 @@ internal static class ComparisonTerms
         };
     }
 
-    /// <remarks>The config.yaml of a grid or of another command has a line for each default of this section.</remarks>
-    private static bool IsOpen(ResolvedScenario scenario, string key)
-    {
-        var isStoredDefault = scenario[key].SetBy == Setter.Default && scenario.Settings.Compare.HasDesigns;
-        return !scenario.IsWritten(key) || isStoredDefault || scenario[key].Source.Flag == Flag.Quick;
-    }
-
     /// <summary>Returns whether a file that trains says nothing about the length of its curves of delay.</summary>
     private static bool LeavesCurvesOpen(ResolvedScenario scenario) => scenario.Trains
-        && scenario.Settings.Compare is { HasEdge: false, StatedDelays: false, WarmUp: 0, CitySites.IsEmpty: true }
-        && IsOpen(scenario, DelayEpisodesKey);
+        && scenario.Settings.Compare is { StatedDelays: false, WarmUp: 0, CitySites.IsEmpty: true }
+        && !scenario.IsSet(DelayEpisodesKey);
 
     private static bool AddsBaselines(ScenarioSettings settings) =>
         settings is { World.Learning.Table: not null, HasOwnCode: false, Compare.Incentives.Length: < 2 };
@@ -157,7 +128,7 @@ internal static class ComparisonTerms
     /// <remarks>Drawn verdicts do not change while training settles, but a fault may begin late.</remarks>
     private static int CountTimedEpisodes(ResolvedScenario scenario, bool mayTrain)
     {
-        var isBrief = scenario[Flag.Episodes.Key].SetBy == Setter.Assumption && scenario.Settings.Faults.IsEmpty
+        var isBrief = !scenario.IsSet(Flag.Episodes.Key) && scenario.Settings.Faults.IsEmpty
             && HasBaselines(scenario) && !mayTrain;
         return Math.Min(scenario.Settings.Episodes, isBrief ? BriefEpisodes : CompareSettings.MaxDelayEpisodes);
     }

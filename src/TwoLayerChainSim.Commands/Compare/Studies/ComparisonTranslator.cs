@@ -15,13 +15,15 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
     /// <summary>Default maximum of replications for a what-if, enough to see whether the winner changes.</summary>
     private const int WhatIfReplications = 3;
 
+    private const int PaperSites = 3;
+
     private readonly CompareSettings _compare = scenario.Settings.Compare;
     private readonly Axis _trained = Axis.FromDesigns(scenario, "compare.accuracy-schemes");
 
     /// <summary>True if the scenario has a city, and no size of its own.</summary>
-    /// <remarks>A scenario with a city may write the default size, so only another size counts.</remarks>
-    public bool IsAboutCity => CityStudy.IsPlanned(scenario)
-        && scenario.HasDefault("network.mec-nodes") && scenario.HasDefault(DevicesKey);
+    /// <remarks>A scenario with a city may train the three sites of the paper, so only another size counts.</remarks>
+    public bool IsAboutCity => CityStudy.IsPlanned(scenario) && scenario.HasDefault(DevicesKey)
+        && (!scenario.IsSet(Flag.Sites.Key) || scenario.Settings.World.MecNodes == PaperSites);
 
     /// <summary>True if the verdict on delay is about the deployment that trains.</summary>
     private bool HasTrainedVerdict => scenario.Trains && !IsAboutCity;
@@ -32,7 +34,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
             .Any(design => design.Settings is { HasUnequalData: true } or { HasOwnCode: true });
 
     /// <summary>The compared scenario before <c>compare.defence</c>, which a what-if may still change.</summary>
-    private ResolvedScenario Adapted => field ??= ApplyPartition(MoveToEdge(scenario));
+    private ResolvedScenario Adapted => field ??= ApplyPartition(scenario);
 
     private ResolvedScenario Defended => field ??= ApplyDefence(Adapted);
 
@@ -156,21 +158,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
         }
 
         studies.AddRange(_compare.WhatIf.Select(CreateWhatIf));
-        studies.AddRange(isTimed && !IsAboutCity ? CreateAveragingControls() : []);
         return studies;
-    }
-
-    private IEnumerable<NamedStudy> CreateAveragingControls()
-    {
-        var point = DeferTraining(FindVerdictPoint(TimesByTraining));
-        var own = EdgeAveraging.CreateControls(point with { Base = ApplyDefence(point.Base) });
-        var delays = SelectDelays(Defended, "all");
-        var sizes = delays.Axes[1].Values.Except([$"{scenario.Settings.World.DevicesPerMec}"]);
-        var bySize = ListsSizes(scenario) && sizes.Any()
-            ? EdgeAveraging.CreateControls(delays with { Axes = delays.Axes.SetItem(1, delays.Axes[1].Only(sizes)) })
-            : [];
-        return own.Select(study => CreateTimed(StudyKind.Averaging, study))
-            .Concat(bySize.Select(study => CreateTimed(StudyKind.AveragingBySize, study)));
     }
 
     /// <summary>Lists the studies of <c>compare.studies</c>.</summary>
@@ -207,7 +195,6 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
     {
         var own = scenario.Settings.World.Attacks.MaliciousFraction;
         var axis = Axis.FromList(Flag.Attackers.Key, scenario, CompareSettings.SharesKey);
-        var trained = PaperStudies.JudgesOwnAccuracy(Defended) ? ApplyPaperExchange(Defended) : Defended;
         foreach (var share in _compare.MaliciousFractions.Prepend(own).Distinct())
         {
             ImmutableArray<Axis> axes = [_trained];
@@ -217,19 +204,14 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
             }
 
             var kind = share == own ? StudyKind.Accuracy : StudyKind.OtherShare;
-            var grid = CreateAccuracyStudy(trained, axes);
-            yield return new(kind, Metrics.Accuracy, grid);
-            if (AddedCheck.CreateControl(grid, Adapted) is { } control)
-            {
-                yield return new(StudyKind.WithoutAddedCheck, Metrics.Accuracy, control);
-            }
+            yield return new(kind, Metrics.Accuracy, CreateAccuracyStudy(Defended, axes));
         }
     }
 
     private NamedStudy CreateStatedDelay()
     {
         const int Factor = 10, SufficientReplications = 40;
-        var grid = SelectDelays(_compare.HasEdge ? ApplyPaperConditions(scenario) : Defended, "stated");
+        var grid = SelectDelays(_compare.RepeatsPaper ? ApplyPaperConditions(scenario) : Defended, "stated");
         if (!_compare.TradeOff.IsEmpty)
         {
             // These runs judge the paper's claim. They are cheap, and BlockFL varies by a quarter between them.
@@ -247,7 +229,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
         var designs = grid.Axes[0];
         if (scenario.Trains && (_compare.WhatIf.IsEmpty || TimesByTraining))
         {
-            var hasOwnList = scenario["compare.delay-schemes"].SetBy != Setter.Default;
+            var hasOwnList = _compare.HasDesigns || scenario.IsSet("compare.delay-schemes");
             designs = designs.Only(hasOwnList ? designs.Values.Except(_trained.Values) : []);
         }
 
@@ -258,9 +240,13 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
     private static Study TimeDeployment(ResolvedScenario own, bool isBrief)
     {
         var delays = SelectDelays(own, "all");
-        var (designs, sizes) = (Axis.FromDesigns(own, "compare.delay-schemes"), delays.Axes[1]);
+        var (designs, sizes) = (ListTimedDesigns(own), delays.Axes[1]);
         var size = $"{own.Settings.World.DevicesPerMec}";
         Study SelectSize(string value) => delays with { Axes = delays.Axes.SetItem(1, sizes.Only([value])) };
+
+        // A total of devices gives a variant with other sites or tasks another number per site.
+        bool HasOwnSize(Variant variant) => variant.Sets(DevicesKey)
+            || own.WithVariant(variant).Settings.World.DevicesPerMec != own.Settings.World.DevicesPerMec;
 
         // Delays beside those of training runs need their length, and a fault may begin in any episode.
         var replications = Math.Min(delays.Replications, Math.Max(own.Settings.Replications, WhatIfReplications));
@@ -270,7 +256,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
         var isTimedAlready = study.Base.ConfigHash == delays.Base.ConfigHash
             && study.WarmUpEpisodes == delays.WarmUpEpisodes
             && sizes.Values.Contains(size)
-            && !designs.Variants.Any(variant => variant.Sets(DevicesKey));
+            && !designs.Variants.Any(HasOwnSize);
         return isTimedAlready ? SelectSize(size) : study with { Purpose = RunPurpose.Deployment };
     }
 
@@ -284,8 +270,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
             return null;
         }
 
-        var paper = ApplyPaperExchange(scenario)
-            .Changed(new(EnvironmentKey, PaperEnvironment, Key), new("episodes", $"{episodes}", Key));
+        var paper = scenario.Changed(new(EnvironmentKey, PaperEnvironment, Key), new("episodes", $"{episodes}", Key));
         var grid = CreateAccuracyStudy(paper, _trained) with { Purpose = RunPurpose.PaperAccuracy };
         return new(StudyKind.PaperAccuracy, Metrics.Accuracy, grid);
     }

@@ -1,4 +1,4 @@
-using TwoLayerChainSim.Scenarios.Options;
+using TwoLayerChainSim.Scenarios.Deriving;
 
 namespace TwoLayerChainSim.Commands.Compare.Studies;
 
@@ -16,16 +16,19 @@ internal static class ListedTotals
             yield break;
         }
 
-        var variants = scenario.Settings.Compare.Variants;
-        var totals = variants.Select(ListTotals).FirstOrDefault(list => IsSourceOfSizes(list, scenario), []);
+        var totals = ComparedLists.ListTotals(scenario).Distinct().Order().ToArray();
+        var worlds = scenario.Settings.Compare.Variants.Where(_ => totals.Length > 1)
+            .ToDictionary(variant => variant.Id, variant => scenario.WithVariant(variant).Settings.World);
+        if (worlds.Values.All(world => CountCells(world) == CountCells(scenario.Settings.World)))
+        {
+            yield break;
+        }
+
         foreach (var total in totals)
         {
             foreach (var variant in designs.Variants)
             {
-                // Only a flag keeps the total, as it does for a single number of devices.
-                var keepsTotal = variant.Flags.Any(flag => Flag.Find(flag.Key)?.ChangesSize == true);
-                var divided = keepsTotal ? scenario.WithVariant(variants.First(one => one.Id == variant.Id)) : scenario;
-                var size = $"{FlagTranslator.CountPerCell(divided.Settings.World, total)}";
+                var size = $"{SizeValues.CountPerCell(worlds[variant.Id], total)}";
                 if (FlagAxes.Resolve(scenario, variant, [new(sizes.Key, size)]).Scenario is not null)
                 {
                     var axes = delays.Axes.SetItem(0, designs.Only([variant.Id])).SetItem(1, sizes.Only([size]));
@@ -36,11 +39,5 @@ internal static class ListedTotals
         }
     }
 
-    private static int[] ListTotals(Variant variant) =>
-        [.. new Question().WithFlags(variant.Flags).Devices.Distinct().Order()];
-
-    /// <summary>Returns whether the scenario's sizes per site follow from a list of totals.</summary>
-    private static bool IsSourceOfSizes(int[] totals, ResolvedScenario scenario) => totals.Length > 1
-        && totals.Select(total => FlagTranslator.CountPerCell(scenario.Settings.World, total)).ToHashSet()
-            .SetEquals(scenario.Settings.Compare.DelayDevices);
+    private static int CountCells(WorldOptions world) => world.Tasks * world.CellsPerTask;
 }

@@ -9,9 +9,6 @@ internal enum StudyKind
     /// <summary>The same with another share of malicious devices.</summary>
     OtherShare,
 
-    /// <summary>Either of these without the update check that the comparison adds.</summary>
-    WithoutAddedCheck,
-
     /// <summary>Training with another listed number of devices; see <see cref="TrainedSizes"/>.</summary>
     OtherSize,
 
@@ -56,12 +53,6 @@ internal enum StudyKind
 
     /// <summary>The smallest and the largest listed size in the public network, unless a what-if has them.</summary>
     PublicSizes,
-
-    /// <summary>A control of <see cref="EdgeAveraging"/> in the scenario's own deployment.</summary>
-    Averaging,
-
-    /// <summary>The same at the other listed sizes.</summary>
-    AveragingBySize,
 
     /// <summary>An entry of <c>compare.studies</c>.</summary>
     Listed,

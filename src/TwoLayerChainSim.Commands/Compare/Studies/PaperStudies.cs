@@ -1,5 +1,4 @@
 using TwoLayerChainSim.Commands.Compare.Answer.Figures;
-using TwoLayerChainSim.Model.Schemes.TwoLayer;
 using TwoLayerChainSim.Scenarios.Settings;
 
 namespace TwoLayerChainSim.Commands.Compare.Studies;
@@ -9,14 +8,7 @@ namespace TwoLayerChainSim.Commands.Compare.Studies;
 internal sealed class PaperStudies
 {
     /// <summary>The conditions that Fig. 5b fixes, and that its verdict does not name.</summary>
-    private static readonly string[] FixedKeys = ["delays", "flchain.transfer"];
-
-    /// <summary>The keys with which the command line asks for another answer than the paper's.</summary>
-    private static readonly string[] ReplacingKeys =
-    [
-        TwoLayerOptions.CrossChainKey, CompareSettings.StudiesKey, CompareSettings.TradeOffKey,
-        "compare.delay-replications",
-    ];
+    public static readonly string[] FixedKeys = ["delays", "flchain.transfer"];
 
     public PaperStudies(Comparison comparison)
     {
@@ -46,22 +38,13 @@ internal sealed class PaperStudies
 
     /// <summary>Returns whether Fig. 5 is all that a scenario compares, as in the scenario <c>paper</c>.</summary>
     public static bool IsOnlySubject(ResolvedScenario scenario) =>
-        scenario.Settings.Compare is { Answer: CompareAnswer.Paper, Studies.IsEmpty: false }
-        && !ReplacingKeys.Any(key => scenario[key].IsOverride);
+        scenario.Settings.Compare is { Answer: CompareAnswer.Paper, Studies.IsEmpty: false };
 
-    /// <summary>Returns whether the command line lists attackers, or sets a condition that Fig. 5b fixes.</summary>
-    public static bool IsContradictedByOptions(ResolvedScenario scenario)
-    {
-        bool IsTyped(string key) => scenario[key].IsOverride;
-        return FixedKeys.Any(IsTyped)
-            || (IsTyped(CompareSettings.SharesKey) && scenario.Settings.Compare.MaliciousFractions.Length > 1);
-    }
-
-    /// <summary>Lists the conditions of Fig. 5b that the command line sets, but that some of its runs lack.</summary>
+    /// <summary>Lists the conditions of Fig. 5b that the scenario sets, but that some of its runs lack.</summary>
     public static string[] ListIgnoredKeys(ResolvedScenario scenario, PlannedRun[] runs) =>
     [
         .. from key in FixedKeys
-           where scenario[key].IsOverride
+           where scenario[key].Stated is not null
            where runs.Any(run => run.Scenario[key].Value.Text != scenario[key].Value.Text)
            select key,
     ];

@@ -26,10 +26,17 @@ internal static class TimingStudies
         // The paper's curves have too many runs and devices to train, and a file's own may have too.
         var work = (long)compare.DelayReplications * (compare.WarmUp + compare.DelayEpisodes);
         var ofVerdict = (long)scenario.Settings.Replications * scenario.Settings.Episodes;
-        var isAffordable = compare.HasDesigns || (!compare.HasEdge && work <= Math.Max(CheapEpisodes, ofVerdict));
+        var isAffordable = compare.HasDesigns || (!compare.RepeatsPaper && work <= Math.Max(CheapEpisodes, ofVerdict));
         var mode = isAffordable ? TrainingNeed.Defer(scenario) : TrainingNeed.Off;
         var timed = scenario.Changed([mode, new("episodes", episodes), .. changes]);
         return new Study(timed, axes, compare.DelayReplications) { WarmUpEpisodes = compare.WarmUp };
+    }
+
+    /// <summary>Returns the designs of the studies of delay. The training runs time the control.</summary>
+    public static Axis ListTimedDesigns(ResolvedScenario scenario)
+    {
+        var designs = Axis.FromDesigns(scenario, "compare.delay-schemes");
+        return designs.Only(designs.Values.Where(design => !AccuracyControl.Is(scenario, design)));
     }
 
     /// <summary>Creates the study of delay by devices per MEC node.</summary>
@@ -37,7 +44,7 @@ internal static class TimingStudies
     {
         var (compare, world) = (scenario.Settings.Compare, scenario.Settings.World);
         List<ScenarioOverride> changes = [];
-        var followsVerdict = compare.HasDesigns || scenario[DelayEpisodesKey].SetBy == Setter.Derivation;
+        var followsVerdict = compare.HasDesigns || scenario[DelayEpisodesKey].Overlay == Overlay.Chosen;
         if (!followsVerdict)
         {
             changes.Add(new(ScenarioSettings.MalfunctionsKey, "0"));
@@ -45,13 +52,14 @@ internal static class TimingStudies
 
         if (compare.CanAddMecNodes(world))
         {
+            changes.Add(new(DevicesKey, $"{world.DevicesPerMec}", CompareSettings.DelayNodesKey));
             changes.Add(new("network.mec-nodes", $"{compare.DelayMecNodes}", CompareSettings.DelayNodesKey));
             changes.Add(new("gmuc.shard-mec-nodes", $"{world.ShardSize}", CompareSettings.DelayNodesKey));
         }
 
         ImmutableArray<Axis> axes =
         [
-            Axis.FromDesigns(scenario, "compare.delay-schemes").WithoutFlag(Flag.Devices),
+            ListTimedDesigns(scenario).WithoutFlag(Flag.Devices),
             Axis.FromList(DevicesKey, scenario, SizesKey) with
             {
                 Fixed = compare.DelayAttackers > 0 ? [$"{Flag.Attackers.Name}={compare.DelayAttackers}"] : [],
@@ -88,7 +96,7 @@ internal static class TimingStudies
 
     /// <summary>Returns whether the user listed the sizes of a plain comparison.</summary>
     public static bool ListsSizes(ResolvedScenario scenario) =>
-        scenario.Settings.Compare is { HasDesigns: true, DelayDevices.IsEmpty: false } && scenario.IsChosen(SizesKey);
+        scenario.Settings.Compare is { HasDesigns: true, DelayDevices.IsEmpty: false } && scenario.IsSet(SizesKey);
 
     public static NamedStudy CreateTimed(StudyKind kind, Study grid) => new(kind, Metrics.Delay, grid, IsTooCostly);
 
@@ -96,7 +104,7 @@ internal static class TimingStudies
     public static bool IsTooCostly(PlannedRun run)
     {
         var (compare, world) = (run.Scenario.Settings.Compare, run.Scenario.Settings.World);
-        var areSizesDerived = run.Scenario[SizesKey].SetBy == Setter.Derivation;
+        var areSizesDerived = !run.Scenario.IsSet(SizesKey);
         var listed = areSizesDerived ? new CompareSettings().DelayDevices : compare.DelayDevices;
         if (world.DevicesPerMec <= listed.Max() && run.Purpose != RunPurpose.City)
         {

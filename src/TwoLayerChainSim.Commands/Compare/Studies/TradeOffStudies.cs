@@ -9,34 +9,6 @@ internal static class TradeOffStudies
 {
     private const string Key = CompareSettings.TradeOffKey;
 
-    /// <summary>The keys with which a user asks about other designs, networks or data than the table has.</summary>
-    private static readonly string[] OwnQuestionKeys =
-    [
-        Variant.Key, CompareSettings.StudiesKey, CompareSettings.DesignsKey, "compare.delay-schemes", "compare.edge",
-        ComparisonTerms.EnvironmentKey, "d2d.enabled", "network.wired-rate", "learning.program", "device-rules",
-
-        // Smaller data may not suffice for the size of a column.
-        "learning.train-samples", "learning.samples-per-device",
-    ];
-
-    /// <summary>Removes a file's table or Fig. 5b if the command line asks a question of its own.</summary>
-    public static ResolvedScenario YieldToOptions(ResolvedScenario scenario)
-    {
-        var hasLostCity = scenario[CityStudy.SitesKey].IsOverride && !CityStudy.IsPlanned(scenario);
-        var hasTable = !scenario.Settings.Compare.TradeOff.IsEmpty && scenario[Key].IsFromFile;
-        var isOnlyPaper = PaperStudies.IsOnlySubject(scenario);
-        var yields = (hasTable || isOnlyPaper) && (hasLostCity
-            || (isOnlyPaper && PaperStudies.IsContradictedByOptions(scenario))
-            || scenario.Settings.Compare.Incentives.Length > 1
-            || (scenario.Settings.Compare.DelayReplications == 0 && (CityStudy.HasOwnDeployment(scenario)
-                || scenario["compare.delay-replications"].IsOverride || !scenario.Trains))
-            || scenario.Values.Where(value => value.IsOverride && value.SetBy == Setter.User)
-                .Any(value => value.Key.Section == "radio" || OwnQuestionKeys.Contains(value.Key.Path)));
-        string[] keys = yields ? [Key, CompareSettings.StudiesKey] : [];
-        return scenario.Changed(
-            keys.Where(key => scenario[key].IsFromFile).Select(key => new ScenarioOverride(key, "{}")));
-    }
-
     public static bool IsColumn(CompareSettings compare, Variant entry) =>
         !compare.TradeOff.IsEmpty && !entry.Sets(CompareSettings.DesignsKey) && !entry.Sets(SweepStudy.AxesKey);
 

@@ -13,7 +13,7 @@ internal static class TrainedSizes
     public static List<NamedStudy> Create(ResolvedScenario scenario, NamedStudy[] studies)
     {
         var own = Array.Find(studies, study => study.Kind == StudyKind.Accuracy);
-        if (own is null || !scenario.IsChosen(CompareSettings.TargetsKey) || !TimingStudies.ListsSizes(scenario))
+        if (own is null || !scenario.IsSet(CompareSettings.TargetsKey) || !TimingStudies.ListsSizes(scenario))
         {
             return [];
         }

@@ -24,7 +24,6 @@ internal sealed class FashionMnist() : Reproduction(
           test-samples: 2000
           local-epochs: 1
           dirichlet-alpha: 0.1
-        attacks: { malfunctioning-mec-nodes: 0 }
         """;
 
     private static readonly string[] Rules = "fedavg, median, trimmed-mean, multi-krum".Split(", ");

@@ -22,7 +22,6 @@ internal sealed record RaftMeasurement(
         network: {devices-per-mec: 1}
         devices: {cycles-per-operation: 25000}
         learning: {mode: timing-only, parameters: 25}
-        attacks: {malicious-fraction: 0, malfunctioning-mec-nodes: 0}
         backbone: {port: shared, delay-mean: 0 ms, delay-deviation: 0 ms}
         transactions: {size: 4000 B, arrivals: even, cross-shard: 0}
         gmuc: {consensus: raft, chains: area, batch-count: 1, batch-time: 0 s}

@@ -20,7 +20,6 @@ internal sealed record TcpNetwork(
         radio: {access-mean: 0 ms, access-deviation: 0 ms}
         learning: {mode: timing-only, operations: 1}
         aggregation: {at-edge: true, check: none}
-        attacks: {malicious-fraction: 0, malfunctioning-mec-nodes: 0}
         consensus: {store: 0 ms}
         """;
 

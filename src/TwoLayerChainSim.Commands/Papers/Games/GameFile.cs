@@ -30,7 +30,7 @@ internal sealed record GameFile(
     {
         var suspects = keys.Select(key => Values.First(entry => entry.Key.Path == key)).ToArray();
         var (faultyKey, value, origin) =
-            suspects.FirstOrDefault(suspect => suspect.IsWritten) ?? suspects[0];
+            suspects.FirstOrDefault(suspect => suspect.Stated is not null) ?? suspects[0];
         Diagnostics.Error(
             origin == ValueOrigin.Default ? Origin : origin, KeyPrefix + faultyKey.Path, $"found '{value.Yaml}'",
             allowed);

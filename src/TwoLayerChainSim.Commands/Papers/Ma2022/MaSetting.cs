@@ -20,7 +20,6 @@ internal static class MaSetting
           shards-per-device: 4
           local-epochs: 1
         radio: { fading: none }
-        attacks: { malicious-fraction: 0, malfunctioning-mec-nodes: 0 }
         """;
 
     /// <summary>Returns the note on how the scenario differs from the paper's.</summary>

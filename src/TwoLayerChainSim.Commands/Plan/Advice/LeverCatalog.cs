@@ -1,5 +1,7 @@
 using TwoLayerChainSim.Commands.Plan.Questions;
+using TwoLayerChainSim.Commands.Plan.Search;
 using TwoLayerChainSim.Engine.Numerics;
+using TwoLayerChainSim.Model.Schemes.TwoLayer;
 using TwoLayerChainSim.Scenarios.Files.Inputs;
 using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Scenarios.Resolving;
@@ -16,6 +18,7 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLi
 {
     public const string OtherChainName = "other-chain";
     public const string DevicesName = "devices";
+    public const string ModelName = "model-size";
 
     private const string CompressionName = "compression";
     private const string SamplingName = "sampling";
@@ -33,6 +36,7 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLi
     private static readonly PlanVariation ElectedLeader =
         new("elected-leader", "a leader that stays in office", [new("consensus.leader", "elected")]);
 
+    private static readonly int[] VoterCounts = [64, 32, 16, 8, 4];
     private static readonly int[] UpdateBits = [16, 12, 8, 6, 4, 3, 2];
     private static readonly double[] AwaitedShares = [0.98, 0.95, 0.9, 0.8, 0.7, 0.6, 0.5, 0.4, 0.3, MinTimelyShare];
 
@@ -50,9 +54,9 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLi
     /// </remarks>
     public IEnumerable<PlanLever> ListRemedies() =>
     [
-        CreateElectedLeader(), CreateShorterTimeout(), CreateOtherChain(), CreateEdgeAveraging(), FewerValidators,
-        CreateFasterBackhaul(), CreateCutOff(), CreateCompression(), CreateSampling(), CreateSmallerModel(),
-        CreateLessTraining(), CreateFastestShare(), _world.IsWired ? CreateFasterCables() : CreateMoreSpectrum(),
+        .. ListChangesOfChains(), CreateFasterBackhaul(), CreateCutOff(), CreateCompression(), CreateSampling(),
+        CreateSmallerModel(), CreateLessTraining(), CreateFastestShare(),
+        _world.IsWired ? CreateFasterCables() : CreateMoreSpectrum(),
     ];
 
     /// <summary>True with secure aggregation, which needs its design and nearly all members of each group.</summary>
@@ -80,15 +84,16 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLi
 
     /// <summary>Creates the lever of models that are up to <paramref name="maxFactor"/> times as large.</summary>
     public PlanLever CreateLargerModel(double maxFactor) => new(
-        "model-size", [.. ListWholeNumbers(start: maxFactor * Parameters, end: Parameters).Select(CreateModelStep)]);
+        ModelName, [.. ListWholeNumbers(start: maxFactor * Parameters, end: Parameters).Select(CreateModelStep)]);
 
     /// <summary>Creates the lever of up to four times as many devices.</summary>
-    public PlanLever CreateMoreDevices() => CreateDevices(4 * _world.DevicesPerMec, above: _world.DevicesPerMec);
+    public PlanLever CreateMoreDevices() =>
+        CreateDevices(CrowdedSites.LimitDevices(scenario, 4 * _world.DevicesPerMec), above: _world.DevicesPerMec);
 
     /// <summary>Creates a lever of devices per site and task. It has no steps for a list of devices.</summary>
     public PlanLever CreateDevices(int most, int above)
     {
-        var counts = _world.DeviceFile is null ? ListWholeNumbers(start: most, end: above) : [];
+        var counts = _world.DeviceFile is null && most > above ? ListWholeNumbers(start: most, end: above) : [];
         return new PlanLever(DevicesName, [.. counts.Select(CreateDeviceStep)]);
     }
 
@@ -103,8 +108,7 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLi
     /// <summary>Lists the remedies that need no new hardware, and with which all devices still take part.</summary>
     public IEnumerable<PlanLever> ListSoftwareChanges() =>
     [
-        CreateElectedLeader(), CreateShorterTimeout(), CreateOtherChain(), CreateEdgeAveraging(), FewerValidators,
-        CreateCompression(),
+        .. ListChangesOfChains(), CreateCompression(),
         .. _world.Load.Parameters.IsEmpty ? [CreateSmallerModel()] : Array.Empty<PlanLever>(), CreateLessTraining(),
     ];
 
@@ -146,6 +150,32 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLi
 
     private static PlanVariation CreateSamplingStep(double share) =>
         CreateStep("collection.sample", share, Invariant($"{share:0.## %} of the devices per episode"));
+
+    /// <summary>Lists the remedies that change only how the chains work, and so leave the model as it is.</summary>
+    private IEnumerable<PlanLever> ListChangesOfChains() =>
+    [
+        CreateElectedLeader(), CreateShorterTimeout(), CreateSiteAveraging(), CreateOtherChain(), CreateEdgeAveraging(),
+        FewerValidators, CreateFewerVoters(),
+    ];
+
+    private PlanLever CreateSiteAveraging()
+    {
+        var step = PlanVariation.SendMeans(scenario.Settings);
+        var isVaried = PlanStudy.IsVaried(scenario, "scheme")
+            || PlanStudy.IsVaried(scenario, TwoLayerOptions.CrossChainKey);
+        return new PlanLever(PlanVariation.AveragedDesign, step is null || isVaried ? [] : [step])
+        {
+            AffectsLearning = false,
+        };
+    }
+
+    private PlanLever CreateFewerVoters()
+    {
+        var current = PlanStudy.IsVaried(scenario, Flag.Voters.Key) ? 0 : CrowdedSites.CountVoters(scenario);
+        var steps = VoterCounts.Where(voters => voters < current)
+            .Select(voters => CreateStep(Flag.Voters.Key, voters, $"{voters} voters per site"));
+        return new PlanLever("voters", [.. steps]) { AffectsLearning = false };
+    }
 
     private PlanLever CreateCompression() => new(
         CompressionName, [.. UpdateBits.Where(bits => bits < _world.Compression.Bits).Select(CreateCompressionStep)]);
@@ -318,7 +348,7 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLi
     }
 
     private PlanLever CreateSmallerModel() =>
-        new("model-size", [.. ListWholeNumbersBelow(Parameters, maxDivisor: 100).Select(CreateModelStep)]);
+        new(ModelName, [.. ListWholeNumbersBelow(Parameters, maxDivisor: 100).Select(CreateModelStep)]);
 
     /// <summary>Creates a step to a model of another size, with the same training work per parameter.</summary>
     private PlanVariation CreateModelStep(double parameters)

@@ -1,8 +1,6 @@
 using TwoLayerChainSim.Commands.Plan.Questions;
 using TwoLayerChainSim.Commands.Plan.Results;
 using TwoLayerChainSim.Commands.Plan.Search;
-using TwoLayerChainSim.Scenarios.Environments;
-using TwoLayerChainSim.Studies.Grids.Forecasts;
 
 namespace TwoLayerChainSim.Commands.Plan.Advice;
 
@@ -19,9 +17,6 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
 
     /// <summary>The ratio to the lowest delay up to which a cheaper candidate counts as equally fast.</summary>
     private const double EquallyFastRatio = 1.05;
-
-    /// <summary>The estimated seconds for the runs in which all vote, unless a single one takes longer.</summary>
-    private const double VotingSeconds = 5;
 
     /// <summary>The runs per step of the headroom if the deadline is far away.</summary>
     private const int WideMarginRuns = 2;
@@ -88,7 +83,6 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
 
         if (study.Survey != SurveyKind.Layouts)
         {
-            result = result with { SecondsWithAllVoting = TimeAllVoting(judged) };
             result = result with { Assumptions = CreateSensitivity(best).Assumptions([best], judged) };
         }
 
@@ -101,51 +95,6 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
         return result with { Doubling = CreateAdvisor(doubled).FindFirstChanges(capacity.Curve[^1].Samples, isCheap) };
     }
 
-    /// <summary>Times the advice once with the model that the assumed one replaces.</summary>
-    /// <returns>Null if none was replaced, or if the run would take too long or does not work.</returns>
-    public double? TimeEnvironmentModel(PlanResult result)
-    {
-        // Under a load, the work of a run grows with the length of its episodes.
-        if (study.HasTotalLoad || (result.Judged ?? result.Chosen) is not { } chosen
-            || EnvironmentModel.FindReplaced(study.Scenario) is not { } model)
-        {
-            return null;
-        }
-
-        var variation = PlanVariation.Restore(model);
-        if (EstimateWork(chosen, variation) > MaxSideRunSeconds)
-        {
-            return null;
-        }
-
-        var run = runs.Repeat(chosen, variation, chosen, count: 1).FirstOrDefault();
-        return run is null || run.Delays.IsEmpty || run.Status.HasFailed() ? null : run.MeanSeconds;
-    }
-
-    /// <summary>Finds the deadline that the advice misses most without our averaging at the sites.</summary>
-    /// <returns>Null if it misses none or has no such averaging, or if the runs would take too long.</returns>
-    public MissedDeadline? FindMissAsPublished(PlanResult result)
-    {
-        var variation = PlanVariation.SendUpdates;
-        if (!study.IsOperatorQuestion || !study.HasTargets || result.State.Best is null
-            || (result.Judged ?? result.Chosen) is not { } advice
-            || !EdgeAveraging.IsOurDefault(study.ScenarioOf(advice))
-            || EstimateWork(advice, variation) > MaxSideRunSeconds
-            || runs.SimulatePairs(advice, variation, advice) is not var (changed, baseline))
-        {
-            return null;
-        }
-
-        // The ratio of the mean episodes would not do, because unequal tasks slow down unequally.
-        var misses =
-            from target in study.Targets
-            where target.Name.EndsWith(OperatorQuestion.DeadlineQuantity, StringComparison.Ordinal)
-            let seconds = target.Measure(advice.Samples) * target.Measure(changed) / target.Measure(baseline)
-            where seconds > target.LimitSeconds
-            select new MissedDeadline(target, seconds);
-        return misses.MaxBy(miss => miss.Seconds / miss.Deadline.LimitSeconds);
-    }
-
     private ShardResult AnalyseShards(ShardResult result)
     {
         if (result.State.Best is not { } best || study.HasTotalLoad)
@@ -153,9 +102,7 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
             return result;
         }
 
-        var secondsWithAllVoting = TimeAllVoting(best);
-        var inPublicNetwork = TimePublicNetwork(result.Survey, best);
-        return result with { SecondsWithAllVoting = secondsWithAllVoting, InPublicNetwork = inPublicNetwork };
+        return result with { InPublicNetwork = TimePublicNetwork(result.Survey, best) };
     }
 
     private LayoutResult AnalyseLayouts(LayoutResult result, PlanCandidate[] ran)
@@ -185,7 +132,6 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
         var estimate = IsClearlyLate(result.State, ran) && !study.SeeksSites ? fewer.Estimate(ran) : null;
 
         var judged = ApplyOutage(chosen, outage);
-        var secondsWithAllVoting = best is null ? null : TimeAllVoting(judged);
         var rivals =
             study.SeeksSites ? [.. result.State.Candidates.Where(row => row.Verdict != PlanVerdict.LeftOut)] : ran;
         var assumptions = CreateSensitivity(chosen, isRough: chosen.Trial?.RestsOnMargin == true)
@@ -194,7 +140,6 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
         return result with
         {
             Judged = judged,
-            SecondsWithAllVoting = secondsWithAllVoting,
             Assumptions = assumptions,
             Advice = advice,
             FewerDevices = fewer.Confirm(estimate),
@@ -249,32 +194,6 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
         return new(scenario, study.Targets, (variation, first) => runs.Enumerate(chosen, variation, first), levers);
     }
 
-    /// <summary>Times the advice with all devices voting, in the state and the replications of its runs.</summary>
-    /// <returns>Null if all vote anyway, or if the runs would take too long.</returns>
-    private double? TimeAllVoting(PlanCandidate best)
-    {
-        if (study.HasTotalLoad || study.ScenarioOf(best).FewerVoters is null)
-        {
-            return null;
-        }
-
-        // The messages of a vote grow with the square of the voters.
-        var work = EstimateWork(best, PlanVariation.AllVoting);
-        var count = work > MaxSideRunSeconds ? 0 : (int)Math.Clamp(VotingSeconds / work, 1, SurveyDecision.FirstRuns);
-        var pairs = best.ChooseRuns(count)
-            .Zip(count == 0 ? [] : runs.Repeat(best, PlanVariation.AllVoting, best, count))
-            .Where(pair => !pair.First.Delays.IsEmpty && !pair.Second.Delays.IsEmpty).ToArray();
-        var own = study.HasTargets ? Deadline.Measure(best.Samples) : best.MeanSeconds;
-        var ratio = pairs.Sum(pair => pair.Second.MeanSeconds) / pairs.Sum(pair => pair.First.MeanSeconds);
-        return pairs.Length == 0 ? null : own * ratio;
-    }
-
-    /// <summary>Estimates the seconds of computing for a changed run; infinite if the change is invalid.</summary>
-    private double EstimateWork(PlanCandidate candidate, PlanVariation variation) =>
-        study.ScenarioOf(candidate).With(variation.Changes).Scenario is { } changed
-            ? WorkEstimate.EstimateRun(changed).Seconds
-            : double.PositiveInfinity;
-
     /// <summary>Repeats a finished survey in a public network, with one run per safe candidate.</summary>
     private AssumptionEffect? TimePublicNetwork(SurveyDecision survey, PlanCandidate best)
     {
@@ -327,9 +246,10 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
         if (chosen.Verdict == PlanVerdict.Answer)
         {
             // Confirming the largest model is a close call, which would take most runs of a plan with a wide margin.
+            // The fewest sites leave little room anyway.
             return outage is null && chosen.Trial!.RestsOnMargin
                 ? advisor.FindHeadroom([.. chosen.Samples.Take(WideMarginRuns)], confirmsModel: false)
-                : advisor.FindHeadroom(outage?.Samples ?? chosen.Samples, confirmsModel: true);
+                : advisor.FindHeadroom(outage?.Samples ?? chosen.Samples, confirmsModel: !study.SeeksSites);
         }
 
         return NeedsRemedies(chosen) ? advisor.AdviseOnMissedDeadline(chosen.Samples) : new PlanAdvice();

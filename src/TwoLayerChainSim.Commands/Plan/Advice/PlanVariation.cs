@@ -2,7 +2,6 @@ using TwoLayerChainSim.Commands.Plan.Questions;
 using TwoLayerChainSim.Commands.Plan.Search;
 using TwoLayerChainSim.Model.Learning.Aggregation;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
-using TwoLayerChainSim.Scenarios.Environments;
 using TwoLayerChainSim.Scenarios.Files.Inputs;
 using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Scenarios.Resolving;
@@ -18,6 +17,9 @@ namespace TwoLayerChainSim.Commands.Plan.Advice;
 internal sealed record PlanVariation(string Name, string Words, params ImmutableArray<ScenarioOverride> Changes)
 {
     public const string Column = "variation";
+
+    /// <summary>The design that <see cref="SendMeans"/> gives.</summary>
+    public const string AveragedDesign = "two-layer-averaged";
 
     private const string LoadKey = "radio.neighbour-load";
 
@@ -91,19 +93,13 @@ internal sealed record PlanVariation(string Name, string Words, params Immutable
 
     public static PlanVariation Unchanged { get; } = new("unchanged", "no change");
 
-    public static PlanVariation AllVoting { get; } = new("all-voters", "all devices voting", Flag.Voters.Set("all"));
-
-    public static PlanVariation SendUpdates { get; } = new("as-published", "every update sent", EdgeAveraging.Off);
-
-    public static PlanVariation Restore(EnvironmentModel model) =>
-        new("environment-model", $"the model of {model.Environment}", model.Changes);
-
     /// <summary>Returns the change to one mean per site; null unless it leaves two-layer's model the same.</summary>
     public static PlanVariation? SendMeans(ScenarioSettings settings) =>
         settings.Scheme == TwoLayerScheme.Entry.Name && !settings.Schemes.TwoLayer.SendsMeans(settings.World)
             && settings.World.Aggregation is { TakesOnlyMeans: true, Mixing: UpdateMixing.None }
             && !settings.HasOwnRules
-            ? new("means", "one averaged update per site", [new(TwoLayerOptions.CrossChainKey, "aggregate")])
+            ? new(AveragedDesign, $"one mean per site ({AveragedDesign})",
+                [new(TwoLayerOptions.CrossChainKey, "aggregate")])
             : null;
 
     /// <summary>Returns the change that leaves only one task with the smallest model.</summary>

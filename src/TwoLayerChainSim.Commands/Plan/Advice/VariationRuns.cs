@@ -56,13 +56,6 @@ internal sealed class VariationRuns(PlanStudy study, PlanBudget budget, Action o
     /// <returns>Null if the change is invalid, its runs do not work, or the plan must stop.</returns>
     /// <remarks>The runs are not stored, because the files of some plans have no column for variations.</remarks>
     public double? MeasureRatio(
-        PlanCandidate candidate, PlanVariation variation, PlanCandidate reference, bool isRough = false) =>
-        SimulatePairs(candidate, variation, reference, isRough) is var (changed, baseline)
-            ? changed.Sum(run => run.MeanSeconds) / baseline.Sum(run => run.MeanSeconds)
-            : null;
-
-    /// <summary>Makes the runs of <see cref="MeasureRatio"/>; null where that has no ratio.</summary>
-    public (PlanSample[] Changed, PlanSample[] Baseline)? SimulatePairs(
         PlanCandidate candidate, PlanVariation variation, PlanCandidate reference, bool isRough = false)
     {
         // Runs with sites down differ too much for one of them to suffice, even in a quick plan.
@@ -75,7 +68,9 @@ internal sealed class VariationRuns(PlanStudy study, PlanBudget budget, Action o
             .Select(result => PlanSample.FromResult(result))
             .Where(run => !run.Status.HasFailed())
             .SelectMany(run => isRough ? Correct(run, reference) : [run]).ToArray();
-        return changed.Length > 0 && changed.Length == baseline.Length ? (changed, baseline) : null;
+        return changed.Length > 0 && changed.Length == baseline.Length
+            ? changed.Sum(run => run.MeanSeconds) / baseline.Sum(run => run.MeanSeconds)
+            : null;
     }
 
     /// <summary>Makes some runs of a changed candidate without storing them, and returns them in order.</summary>

@@ -1,39 +1,14 @@
 using TwoLayerChainSim.Answers.Findings;
 using TwoLayerChainSim.Answers.Findings.Caveats;
-using TwoLayerChainSim.Answers.Formatting;
 using TwoLayerChainSim.Commands.Plan.Advice;
 using TwoLayerChainSim.Commands.Plan.Questions;
-using TwoLayerChainSim.Commands.Plan.Results;
 using TwoLayerChainSim.Commands.Plan.Search;
-using TwoLayerChainSim.Scenarios.Environments;
-using TwoLayerChainSim.Scenarios.Resolving;
 
 namespace TwoLayerChainSim.Commands.Plan.Answer;
 
 /// <summary>The limits of a plan's advice that an operator must know before acting on it.</summary>
 internal static class AdviceCaveats
 {
-    /// <summary>Says what the advice takes with the model of compare; nothing if it has that or the user's.</summary>
-    public static IEnumerable<StudyFinding> DescribeAssumedModel(PlanStudy study, PlanResult result)
-    {
-        // The assumptions of a load name the options that restore the model.
-        if (study.HasTotalLoad || EnvironmentModel.FindReplaced(study.Scenario) is not { } model)
-        {
-            return [];
-        }
-
-        const string Advice = "Give the size of yours with --model-size.";
-        var opening = $"With compare's model of {ScenarioWork.FormatModelSize(model.Parameters)}";
-        if (result.SecondsWithEnvironmentModel is not { } seconds)
-        {
-            return Caveat.From(CaveatKind.AssumedModel, $"{opening} ({model.Options}), it takes far longer. {Advice}");
-        }
-
-        var delay = EstimateText.WithUnit(seconds, "s", digits: 2);
-        var state = PlanWords.NameState(study, result.Judged) is { } sites ? $" with {sites}" : string.Empty;
-        return Caveat.From(CaveatKind.AssumedModel, $"{opening}, an episode takes about {delay}{state}. {Advice}");
-    }
-
     /// <param name="chosen">The candidate that the advice changes.</param>
     public static IEnumerable<StudyFinding> List(PlanStudy study, PlanCandidate chosen, PlanAdvice advice)
     {

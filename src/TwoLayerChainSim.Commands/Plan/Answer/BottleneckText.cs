@@ -42,19 +42,12 @@ internal static class BottleneckText
             var rate = links.Changes[0].Key == LinkChanges.Key ? links.Words : links.Changes[0].Value;
             yield return $"With {rate} between sites, 1 shard takes only {FormatDelay(study, candidate, ratio)}.";
         }
-    }
 
-    /// <summary>Warns that the shards are needed only because the sites send every update; otherwise empty.</summary>
-    public static string DescribeAveraging(PlanStudy study, Bottleneck? bottleneck)
-    {
-        if (bottleneck?.UnshardedWithMeans is not { } ratio || ratio > SurveyDecision.SimilarDelayRatio)
+        if (bottleneck.UnshardedWithMeans is { } ratioWithMeans and <= SurveyDecision.SimilarDelayRatio)
         {
-            return string.Empty;
+            yield return $"With one mean per site ({PlanVariation.AveragedDesign}), 1 shard takes only "
+                + $"{FormatDelay(study, candidate, ratioWithMeans)}.";
         }
-
-        var saving = ratio * SurveyDecision.SimilarDelayRatio < 1 ? "more" : "as much";
-        var delay = FormatDelay(study, bottleneck.Candidate, ratio);
-        return $"Averaging updates at each site saves {saving}: 1 shard then takes {delay}.";
     }
 
     /// <summary>Names the settings of the runs that confirmed the bottleneck.</summary>

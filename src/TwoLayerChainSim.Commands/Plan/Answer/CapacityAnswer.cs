@@ -107,12 +107,11 @@ internal sealed class CapacityAnswer : PlanAnswer
         var assumptions = _result.Assumptions.Select(effect => Findings.DescribeAssumption(effect));
         var answer = new StudyAnswer(DescribeVerdict(), Rounded)
         {
-            BriefTable = Brief,
+            BriefTable = Brief with { Note = DescribeLimitOfVoters() },
             Explanation = [IsConfirmed ? Confirmed : string.Empty, DescribeDoubling()],
             FigureId = Name,
             Findings =
             [
-                .. IsConfirmed ? Setup.DescribeAllVoting(_result.SecondsWithAllVoting) : [],
                 .. new SearchFindings(Study, _result).ListMissingConfirmation(),
                 .. AdviceCaveats.List(Study, _best, _result.Doubling),
                 .. Findings.ListForSurvey(assumptions),
@@ -143,8 +142,15 @@ internal sealed class CapacityAnswer : PlanAnswer
         // With an outage, the shards would be a fourth number. The table names them.
         var condition = NameOutage(Study) is { } outage && IsAboutShards(_best) ? outage : Names(_best) + Outage;
         var (opening, doubt) = (Phrases.Capitalise(claim), IsConfirmed ? string.Empty : Likely);
-        return ChooseFitting($"{opening} with {condition}{Setup.ModelSize}{doubt}.", $"{opening}{doubt}.");
+        return ChooseFitting($"{opening} with {condition}{doubt}.", $"{opening}{doubt}.");
     }
+
+    /// <summary>Explains a search that ended early because all devices vote; otherwise empty.</summary>
+    private string DescribeLimitOfVoters() =>
+        _capacity.IsAtLimit && CrowdedSites.CountVoters(Study.ScenarioOf(_best)) == CrowdedSites.MaxVoters
+            ? $"The search ends at {CrowdedSites.MaxVoters} voters per site, since more are slow to simulate. "
+                + "--devices checks a larger number, and --voters lets fewer vote."
+            : string.Empty;
 
     private string Advise(int devices, ImmutableArray<PlanSample> runs)
     {

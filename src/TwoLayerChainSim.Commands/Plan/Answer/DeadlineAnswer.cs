@@ -142,7 +142,6 @@ internal sealed class DeadlineAnswer : PlanAnswer
             .Take(SearchFindings.MaxSentences);
         return
         [
-            .. State.Best is null ? [] : Setup.DescribeAllVoting(_result.SecondsWithAllVoting),
             .. search.ListResults(),
             new("model", Importance.Detail, $"The delays are for {DescribeModel()}."),
             .. new AdviceText(Study, _result.Advice).ListFindings(),
@@ -223,10 +222,9 @@ internal sealed class DeadlineAnswer : PlanAnswer
     private string DescribeModel()
     {
         var world = Study.ScenarioOf(_chosen).Settings.World;
-        var kind = PlanAssumptions.HasAssumedModel(Study.Scenario) ? "an assumed model" : "a model";
         var size = ScenarioWork.FormatModelSize(ScenarioWork.Parameters(world.Learning));
         var trainingSeconds = _chosen.Samples.Average(run => run.TrainingSeconds);
-        var model = $"{kind} of {size} that trains in {Number(trainingSeconds)} s";
+        var model = $"a model of {size} that trains in {Number(trainingSeconds)} s";
         if (world.Tasks == 1)
         {
             return model;

@@ -4,6 +4,7 @@ using TwoLayerChainSim.Commands.Plan.Questions;
 using TwoLayerChainSim.Commands.Plan.Results;
 using TwoLayerChainSim.Commands.Plan.Search;
 using TwoLayerChainSim.Scenarios.Options;
+using TwoLayerChainSim.Scenarios.Resolving;
 using static TwoLayerChainSim.Commands.Plan.Answer.PlanWords;
 
 namespace TwoLayerChainSim.Commands.Plan.Answer;
@@ -13,12 +14,11 @@ namespace TwoLayerChainSim.Commands.Plan.Answer;
 internal sealed class DeadlineVerdict(PlanStudy study, DeadlineResult result, PlanCandidate chosen)
 {
     private readonly PlanState _state = result.State;
-    private readonly PlanSetup _setup = new(study, result);
     private readonly PlanDesign _design = new(study.ScenarioOf(chosen));
 
     public DeadlineOutcome Outcome { get; } = DeadlineDecision.Judge(study, result);
 
-    public string Text => $"{DescribeOutcome()} {DescribeWays()}".TrimEnd();
+    public string Text => $"{DescribeOutcome()} {DescribeWays()}{DescribeLargestModel()}".TrimEnd();
 
     /// <summary>If the plan varies the scheme, the names of the candidates include the design.</summary>
     private bool IsDesignVaried => PlanStudy.IsVaried(study.Scenario, DesignNames.Key);
@@ -36,17 +36,15 @@ internal sealed class DeadlineVerdict(PlanStudy study, DeadlineResult result, Pl
     private bool HasOtherTargets => study.Targets.Length > 1;
 
     /// <summary>Returns the first sentences of the verdict, which need no runs of remedies.</summary>
-    /// <remarks>If they are too long, they omit the model, which a warning names, and then the varied keys.</remarks>
-    public string DescribeOutcome() => ChooseFitting(
-        DescribeOutcome(Option, _setup.ModelSize),
-        DescribeOutcome(Option, model: string.Empty),
-        DescribeOutcome("the option of the table", model: string.Empty));
+    /// <remarks>If they are too long, they omit the varied keys.</remarks>
+    public string DescribeOutcome() =>
+        ChooseFitting(DescribeOutcome(Option), DescribeOutcome("the option of the table"));
 
     /// <summary>Names the option that also searches the shards; empty if they are chosen, or cannot be more.</summary>
     public string DescribeUntriedShards()
     {
         var most = ShardAxis.CountMost(study.Scenario, study.Scenario.Settings.World.MecNodes);
-        if (!HasFixedShards || most < 2 || study.Scenario.IsChosen(Flag.Shards.Key))
+        if (!HasFixedShards || most < 2 || study.Scenario.IsSet(Flag.Shards.Key))
         {
             return string.Empty;
         }
@@ -86,7 +84,7 @@ internal sealed class DeadlineVerdict(PlanStudy study, DeadlineResult result, Pl
         };
     }
 
-    private string DescribeOutcome(string option, string model)
+    private string DescribeOutcome(string option)
     {
         var deadline = NameDeadline(study);
         if (result.Outage is { MissesDeadline: true } outage)
@@ -95,13 +93,13 @@ internal sealed class DeadlineVerdict(PlanStudy study, DeadlineResult result, Pl
             var cause = outage.Samples.Any(run => run.IsOverloaded) ? "the transactions overload a chain, so " : "";
             return outage.StopsServer
                 ? $"{DescribeLostServer(study)} With all sites up, {deadline} is met{doubt}."
-                : $"With {outage.Variation.Words}, {cause}episodes miss {deadline}{model}. "
+                : $"With {outage.Variation.Words}, {cause}episodes miss {deadline}. "
                     + $"With all sites up, {option} meets it{doubt}.";
         }
 
-        var targets = (HasOtherTargets ? $"{deadline} and the other targets" : deadline) + model;
+        var targets = HasOtherTargets ? $"{deadline} and the other targets" : deadline;
         var success = $"{Phrases.Capitalise(option)} meets {targets}";
-        var miss = Phrases.Capitalise(DescribeMiss(deadline) + model);
+        var miss = Phrases.Capitalise(DescribeMiss(deadline));
         return Outcome switch
         {
             DeadlineOutcome.Met when chosen.SoleDesign is not null => $"{success}.",
@@ -161,6 +159,33 @@ internal sealed class DeadlineVerdict(PlanStudy study, DeadlineResult result, Pl
 
         return _state.HasRiskyCandidate ? " that is safe" : string.Empty;
     }
+
+    /// <summary>Says how large the model may be; empty if the user has given its size, or without headroom.</summary>
+    private string DescribeLargestModel()
+    {
+        var scenario = study.ScenarioOf(chosen);
+        var learning = scenario.Settings.World.Learning;
+        var isSizeGiven = learning.Parameters > 0 || scenario.Settings.Plan.ModelSizeBits > 0
+            || !learning.Program.IsNone;
+        var room = result.Advice.Headroom.FirstOrDefault(limit => limit.Lever.Name == LeverCatalog.ModelName);
+        if (isSizeGiven || room is null)
+        {
+            return string.Empty;
+        }
+
+        if (room.Status == LeverStatus.Insufficient)
+        {
+            return $"The model can hardly be larger than {FormatModelSize(scenario)}.";
+        }
+
+        // The first step is the largest that was tried, so the true limit may be higher.
+        var bound = room.StepIndex == 0 ? "at least" : "up to";
+        var about = room.Status == LeverStatus.Estimated && room.StepIndex > 0 ? "about " : string.Empty;
+        return $"Models of {bound} {about}{FormatModelSize(scenario.Changed(room.Step.Changes))} fit.";
+    }
+
+    private static string FormatModelSize(ResolvedScenario scenario) =>
+        ScenarioWork.FormatModelSize(ScenarioWork.Parameters(scenario.Settings.World.Learning));
 
     /// <summary>Says whether a change meets a missed deadline; empty if none was tried.</summary>
     private string DescribeWays()

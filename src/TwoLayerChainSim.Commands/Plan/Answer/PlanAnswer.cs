@@ -119,15 +119,11 @@ internal abstract class PlanAnswer(PlanStudy study, PlanResult result)
             .Append(BottleneckText.DescribeScenario(result))
             .Append(FailureText.Describe(result.Failures))
             .Where(sentence => sentence.Length > 0 && !verdict.Contains(sentence, StringComparison.Ordinal));
-        var gravest = Caveat.From(
-            CaveatKind.Reversal, Workforce, BottleneckText.DescribeAveraging(Study, result.Bottleneck));
-        answer = answer with { Findings = [.. gravest, .. answer.Findings] };
-        answer = answer.With(Setup.DescribeNeedForAveraging());
+        answer = answer with { Findings = [.. Caveat.From(CaveatKind.Reversal, Workforce), .. answer.Findings] };
         answer = answer.With(Caveat.From(CaveatKind.FewSites, Findings.DescribeFewSites()));
         answer = answer.With(Caveat.From(CaveatKind.TransferError, TransferMargin.Describe(Study, result)));
         answer = answer.With(load.ListFindings());
-        answer = answer.With(
-            State.Runs == 0 ? [Setup.DescribeDeployment()] : AdviceCaveats.DescribeAssumedModel(Study, result));
+        answer = answer.With(State.Runs == 0 ? [Setup.DescribeDeployment()] : []);
         var method = FailureText.DescribeMethod(result.Failures);
         answer = answer.With(StudyFinding.From("failures", Importance.Detail, method))
             .With(Caveat.From(CaveatKind.Failures, FailureText.DescribeStall(result)))

@@ -119,7 +119,7 @@ internal sealed class PlanFindings(PlanStudy study, PlanResult result)
         }
 
         const string Warning = "Shards do not protect the model: one compromised site can still poison it.";
-        var choice = scenario.IsChosen(DesignNames.Key) ? "the design" : Flag.Designs.Option;
+        var choice = scenario.IsSet(DesignNames.Key) ? "the design" : Flag.Designs.Option;
         var advice = $"To protect the model from a compromised site, try {choice} flchain-robust.";
         return [new Caveat(CaveatKind.UnprotectedModel, Warning), new("capture", Importance.Detail, advice)];
     }

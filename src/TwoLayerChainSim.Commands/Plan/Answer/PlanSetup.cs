@@ -1,15 +1,12 @@
 using TwoLayerChainSim.Answers.Findings;
-using TwoLayerChainSim.Answers.Findings.Caveats;
 using TwoLayerChainSim.Answers.Formatting;
 using TwoLayerChainSim.Commands.Plan.Questions;
 using TwoLayerChainSim.Commands.Plan.Results;
 using TwoLayerChainSim.Commands.Plan.Search;
-using TwoLayerChainSim.Scenarios.Options;
-using TwoLayerChainSim.Scenarios.Resolving;
 
 namespace TwoLayerChainSim.Commands.Plan.Answer;
 
-/// <summary>The words on the conditions of a plan's advice: its voters, its model and its other assumptions.</summary>
+/// <summary>The words on the conditions of a plan's advice: its design, its accepted risk and its runs.</summary>
 internal sealed class PlanSetup(PlanStudy study, PlanResult result)
 {
     private static readonly string MarginNote = $"The confidence rests on {DeadlineMargin.Runs} runs below half the "
@@ -17,48 +14,7 @@ internal sealed class PlanSetup(PlanStudy study, PlanResult result)
 
     private readonly PlanState _state = result.State;
 
-    /// <summary>The clause of the headline on the model; empty if the user chose one.</summary>
-    public string ModelSize => PlanAssumptions.HasAssumedModel(Scenario) ? " for an assumed small model" : string.Empty;
-
     private ResolvedScenario Scenario => field ??= study.ScenarioOf(result.Chosen ?? _state.Candidates[0]);
-
-    /// <summary>Warns that only some devices vote; nothing if all do.</summary>
-    /// <param name="seconds">The delay of the advice if all devices vote; null if that was not timed.</param>
-    public IEnumerable<StudyFinding> DescribeAllVoting(double? seconds)
-    {
-        if (Scenario.FewerVoters is not { } voters)
-        {
-            return [];
-        }
-
-        var world = Scenario.Settings.World;
-        var devices = world.DeviceFile is null ? $"{world.DevicesPerMec}" : "devices";
-        if (WorkforceText.Qualify(result.Chosen?.Samples ?? []).Length > 0)
-        {
-            devices = "working devices";
-        }
-
-        var isLate = study.HasTargets && seconds > Scenario.Settings.Plan.Deadline.TotalSeconds;
-        var delay = DescribeDelayWithAllVoting(seconds) + (isLate ? ", which misses the deadline" : string.Empty);
-        var text = $"This is for {Phrases.Count([voters], "voter")} per site. If all {devices} vote, {delay}.";
-        return [new Caveat(isLate ? CaveatKind.Reversal : CaveatKind.Assumption, text)];
-    }
-
-    /// <summary>Warns if the advice meets its deadline only with our averaging at the sites.</summary>
-    public IEnumerable<StudyFinding> DescribeNeedForAveraging()
-    {
-        if (result.MissAsPublished is not { } miss)
-        {
-            return [];
-        }
-
-        var model = miss.Deadline.Task is { } task
-            && Scenario.Settings.World.Load.FindParameters(task) is { } parameters
-            ? $" for the model of {ScenarioWork.FormatModelSize(parameters)}"
-            : string.Empty;
-        return Caveat.From(CaveatKind.NeedsAveraging, "The advice needs sites that average their updates, unlike in "
-            + $"the paper. With every update sent, {DescribeDelay(miss.Seconds)}{model}.");
-    }
 
     /// <summary>Lists what is known before any run: the left-out candidates, and the study's remarks.</summary>
     public IEnumerable<string> ListKnown()
@@ -106,12 +62,6 @@ internal sealed class PlanSetup(PlanStudy study, PlanResult result)
             brief.Add($"Design: {design}.");
         }
 
-        string[] differences = study.IsOperatorQuestion ? [.. PlanAssumptions.ListDifferences(Scenario)] : [];
-        if (differences.Length > 0)
-        {
-            full.Add($"Unlike run, plan assumes {Phrases.Join(differences)}.");
-        }
-
         if (study.AcceptedRisk is { } accepted)
         {
             var compromised = Scenario.Settings.Plan.ByzantineMecNodes;
@@ -123,7 +73,7 @@ internal sealed class PlanSetup(PlanStudy study, PlanResult result)
             Add($"Accepted risk: {PlanWords.FormatLimit(accepted)}.", isInBrief: _state.HasRiskyCandidate);
         }
 
-        if (_state.Best?.Trial?.RestsOnMargin == true)
+        if (_state.Best?.Trial?.RestsOnMargin == true || result is CapacityResult { Capacity.RestsOnMargin: true })
         {
             full.Add(MarginNote);
         }
@@ -161,28 +111,6 @@ internal sealed class PlanSetup(PlanStudy study, PlanResult result)
                 brief.Add(sentence);
             }
         }
-    }
-
-    private string DescribeDelayWithAllVoting(double? measured)
-    {
-        if (measured is not { } seconds)
-        {
-            var hint = PlanWords.HintUnlessChosen(study, Flag.Voters.Key, "; --voters all times that");
-            return $"an episode can take far longer{hint}";
-        }
-
-        return DescribeDelay(seconds);
-    }
-
-    private string DescribeDelay(double seconds)
-    {
-        if (!study.HasTargets)
-        {
-            return $"an episode takes {EstimateText.WithUnit(seconds, "s")}";
-        }
-
-        var delay = $"95 % of episodes take up to about {EstimateText.WithUnit(seconds, "s", digits: 2)}";
-        return PlanWords.NameState(study, result.Judged) is { } state ? $"{delay} with {state}" : delay;
     }
 
     private string DescribeRuns()

@@ -154,7 +154,7 @@ internal static partial class PlanWords
 
     /// <summary>Returns a hint with an option; empty if the user has set its key, which cannot be set twice.</summary>
     public static string HintUnlessChosen(PlanStudy study, string key, string hint) =>
-        study.Scenario.IsChosen(key) ? string.Empty : hint;
+        study.Scenario.IsSet(key) ? string.Empty : hint;
 
     /// <summary>Names the sites that risks count, such as "2 compromised sites and 1 failed site".</summary>
     public static string CountFaultySites(params ChainSafety[] safeties) =>

@@ -20,7 +20,6 @@ internal sealed class ShardAnswer(PlanStudy study, ShardResult result) : PlanAns
 
     private readonly SurveyDecision _survey = result.Survey;
     private readonly AssumptionEffect? _inPublicNetwork = result.InPublicNetwork;
-    private readonly double? _secondsWithAllVoting = result.SecondsWithAllVoting;
 
     protected override ReportContent Build(Func<ImmutableArray<Figure>> drawCandidates)
     {
@@ -39,9 +38,7 @@ internal sealed class ShardAnswer(PlanStudy study, ShardResult result) : PlanAns
 
     private StudyAnswer BuildAdvice(PlanCandidate best)
     {
-        var answer = Study.HasTotalLoad
-            ? new StudyAnswer(DescribeCarrier(best))
-            : new StudyAnswer(DescribeAdvice(best)).With(Setup.DescribeAllVoting(_secondsWithAllVoting));
+        var answer = new StudyAnswer(Study.HasTotalLoad ? DescribeCarrier(best) : DescribeAdvice(best));
         var kind = _survey.Runs == 1 ? CaveatKind.Unconfirmed : CaveatKind.CloseCall;
         return answer.With(Caveat.From(kind, DescribeDoubt()));
     }
@@ -128,7 +125,7 @@ internal sealed class ShardAnswer(PlanStudy study, ShardResult result) : PlanAns
         if (fastest is null || _survey.Safe.Contains(fastest)
             || GetMean(best) <= SurveyDecision.SimilarDelayRatio * GetMean(fastest))
         {
-            return $"Use {Names(best)}: an episode takes {FormatDelay(best)}{Setup.ModelSize}. "
+            return $"Use {Names(best)}: an episode takes {FormatDelay(best)}. "
                 + DescribeMoreShards(best, more, fastest);
         }
 

@@ -76,6 +76,12 @@ internal sealed class SiteAnswer(PlanStudy study, PlanState state, PlanCandidate
             return $"The rest is for {PlanWords.Names(chosen)}, about the fastest that was tried.";
         }
 
+        if (_rows.All(row => row.Sites >= chosen.Sites)
+            && state.Candidates.Any(row => row.Reason == PlanReason.Crowded))
+        {
+            return "With fewer sites, even the vote within a site ends too late.";
+        }
+
         if (state.Candidates.Any(row => row.Sites < chosen.Sites))
         {
             var close = ListCloseCalls(state, chosen);

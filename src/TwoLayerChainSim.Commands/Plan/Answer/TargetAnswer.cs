@@ -35,12 +35,12 @@ internal sealed class TargetAnswer(PlanStudy study, PlanResult result, SurveyDec
         if (State.Answer is not null)
         {
             var soFar = isAnyOpen ? " so far" : string.Empty;
-            return $"Use {option}: the cheapest option{soFar} that meets every target{Setup.ModelSize}.";
+            return $"Use {option}: the cheapest option{soFar} that meets every target.";
         }
 
         if (State.Best is not null)
         {
-            return $"Every target is met with {option}{Setup.ModelSize}{SoFar}.";
+            return $"Every target is met with {option}{SoFar}.";
         }
 
         if (State.Runs == 0 && !isAnyOpen)
@@ -48,6 +48,6 @@ internal sealed class TargetAnswer(PlanStudy study, PlanResult result, SurveyDec
             return $"No candidate meets all targets ({DescribeReason(State.Candidates[0])}).";
         }
 
-        return $"No candidate meets all targets{Setup.ModelSize}{(isAnyOpen ? SoFar : string.Empty)}.";
+        return $"No candidate meets all targets{(isAnyOpen ? SoFar : string.Empty)}.";
     }
 }

@@ -25,7 +25,7 @@ internal sealed class ExclusionTest(ImmutableArray<PlanTarget> targets)
     {
         var settings = point.Settings;
         var mayTrain = (long)settings.World.DeviceCount * settings.Episodes <= MaxTrainedWork
-            && point[TrainingNeed.ModeKey].SetBy == Setter.Assumption
+            && point[TrainingNeed.ModeKey].Overlay == Overlay.Chosen
             && settings.Plan.Targets.Any(target => !PlanTarget.IsCaptureLimit(target));
         return mayTrain && AppliesTo(point) ? TrainingNeed.Train(point) : null;
     }

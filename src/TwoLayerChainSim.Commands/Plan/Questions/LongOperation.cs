@@ -56,7 +56,7 @@ internal static class LongOperation
             timed = rotation * Rounding.Up((double)timed / rotation);
         }
 
-        var episodes = Flag.Episodes.Set(timed + (timed / TimedPerWarmUp)) with { SetBy = Setter.Assumption };
+        var episodes = Flag.Episodes.Set(timed + (timed / TimedPerWarmUp)) with { Overlay = Overlay.Chosen };
         var longer = run.Scenario.With(episodes).Scenario ?? run.Scenario;
         return run with { Scenario = longer, Size = WorkEstimate.EstimateRun(longer) };
     }

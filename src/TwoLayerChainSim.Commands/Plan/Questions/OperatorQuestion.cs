@@ -1,18 +1,25 @@
+using TwoLayerChainSim.Scenarios.Deriving;
 using TwoLayerChainSim.Scenarios.Files.Inputs;
+using TwoLayerChainSim.Scenarios.Files.Training;
+using TwoLayerChainSim.Scenarios.Keys;
 using TwoLayerChainSim.Scenarios.Options;
+using TwoLayerChainSim.Scenarios.Resolving;
 using TwoLayerChainSim.Scenarios.Settings;
 
 namespace TwoLayerChainSim.Commands.Plan.Questions;
 
 /// <summary>The question of how many shards a deployment needs, and whether it meets a deadline.</summary>
 /// <remarks>
-/// With <c>plan.devices</c>, the <see cref="PlanAssumptions"/> fill what the user left open. Without it, the scenario's
-/// own deployment is planned as it is.
+/// With a deadline, the plan seeks the sites or the devices if they are auto. All that it adds is an overlay, so the
+/// stored scenario asks the same question again.
 /// </remarks>
 internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
 {
     public const string Example = "plan --sites 20 --model-size 2MB --environment public-lte --deadline 1min";
 
+    private const string Origin = PlanAssumptions.Origin;
+    private const string DevicesKey = "plan.devices";
+    private const string SitesKey = "plan.sites";
     private const string TargetsKey = "plan.targets";
     private const string VaryKey = "plan.vary";
     public const string DeadlineQuantity = "delay p95";
@@ -26,6 +33,8 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
     private WorldOptions World => Draft.Settings.World;
 
     private bool HasDeadline => Plan.Deadline > SimDuration.Zero;
+
+    private bool HasDevices => Plan.Devices > 0 || Draft.IsSet(Flag.Devices.Key) || World.DeviceFile is not null;
 
     /// <summary>Returns whether the scenario sets any part of an operator's question.</summary>
     public static bool IsAsked(ResolvedScenario scenario)
@@ -44,207 +53,178 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
             return read;
         }
 
-        return asked.WithChanges([], [], layers => new OperatorQuestion(new Question(), layers).Expand());
+        return asked.WithChanges([], [], layers => new OperatorQuestion(new() { File = "" }, layers).Expand());
     }
 
-    /// <summary>Applies the flags, and expands the question if there is one.</summary>
+    /// <summary>Applies the flags of a plan, and expands the question unless the scenario has targets.</summary>
     public void Apply()
     {
-        _flags.ChooseConsensus();
-        new AttackFlags(question, layers, _flags).ChooseAttack();
-        var hasOwnAxes = !Plan.Vary.IsEmpty && Draft[VaryKey].Source.Flag != Flag.Backhaul;
-        var hasOwnPlan = hasOwnAxes || !Plan.Targets.IsEmpty;
-        var lacksDevices = LacksDevices(hasOwnPlan);
-
-        // Neither the risk of compromised sites nor the shards for a load depend on the devices.
-        if (lacksDevices && !HasDeadline && !question.Has(Flag.Compromised) && question.Transactions is not > 0)
+        if (question.Has(Flag.Shards))
         {
-            throw new InputException(DescribeMissingQuestion());
+            ListShards();
         }
 
-        if (IsAsked(Draft) || !hasOwnPlan)
+        if (IsAsked(Draft) || Plan.Targets.All(PlanTarget.IsCaptureLimit))
         {
-            Expand(lacksDevices);
+            RequireQuestion();
+            Expand();
         }
         else
         {
-            _flags.ApplyLearning(World.DeviceCount);
-            _flags.OfferTransactions();
-            _flags.Crash();
-        }
-
-        if (question.Has(Flag.Shards) && !PlanAssumptions.SeeksSites(Draft))
-        {
-            ApplyShards();
-        }
-
-        if (question.Compromised is { } compromised)
-        {
-            LimitRisk(compromised);
+            LimitRisk(Plan.Targets, TakeCompromised());
         }
     }
 
     /// <summary>Replaces any axis of shards by the number or the list of the flag.</summary>
-    private void ApplyShards()
+    private void ListShards()
     {
         var flag = Flag.Shards;
         var others = Plan.Vary.Where(axis => Flag.GetKey(axis.Split('=', '+')[0].Trim()) != flag.Key);
         var listed = $"{flag.Key}={string.Join(',', question.ShardList.Order())}";
-        if (question.Shards is { } only)
-        {
-            layers.Set(flag.Set(only), ScenarioOverride.OfList(VaryKey, others.DefaultIfEmpty(listed), flag.Option));
-            return;
-        }
-
-        if (question.Sets(flag.Key))
-        {
-            throw new InputException($"{flag.Option} and --set {flag.Key} set the same key; keep one");
-        }
-
         var design = new PlanDesign(Draft);
-        if (!design.HasShards && !PlanStudy.IsVaried(Draft, DesignNames.Key))
+        if (question.Shards is null && !design.HasShards && !PlanStudy.IsVaried(Draft, DesignNames.Key))
         {
             throw new InputException($"{flag.Option}: {design.Name} has no shards to compare; leave the option out");
         }
 
-        layers.Set(ScenarioOverride.OfList(VaryKey, others.Append(listed), flag.Option));
+        var axes = question.Shards is null ? others.Append(listed) : others.DefaultIfEmpty(listed);
+        layers.Set(ScenarioOverride.OfList(VaryKey, axes, flag.Option));
     }
 
-    private bool LacksDevices(bool hasOwnPlan)
+    private void RequireQuestion()
     {
-        var hasDeployment = question.File is not null || Draft.Settings.Compare.HasDesigns;
-        if (hasDeployment || Plan.Devices != 0)
+        // Neither the risk of compromised sites nor the shards for a load depend on the devices.
+        var hasSubject = question.File is not null || HasDevices || HasDeadline
+            || Draft.IsSet(Shorthands.Compromised) || World.Transactions.Total > 0;
+        if (hasSubject)
         {
-            return false;
+            return;
         }
 
-        return IsAsked(Draft) ? World.DeviceFile is null : !hasOwnPlan;
+        throw new InputException(IsAsked(Draft) || Draft.IsSet(Flag.Sites.Key)
+            ? "plan also needs the number of devices (--devices), or a deadline for which it finds the most devices "
+                + "that fit (--deadline 1min)"
+            : $"plan needs a scenario file or a question, such as: twolayerchain {Example}");
     }
 
-    private string DescribeMissingQuestion()
+    private void Expand()
     {
-        if (!IsAsked(Draft) && World.BackboneFile is null)
+        var compromised = TakeCompromised();
+        TakeSizes();
+        var hasSites = Plan.Sites > 0;
+
+        // A file is a deployment, so its open sizes are searched only if the other size and a deadline ask for that.
+        var seeksOtherSize = HasDeadline && hasSites != HasDevices && (hasSites || Plan.Devices > 0);
+        var isAsItIs = Plan.Devices == 0 && (HasDevices || (question.File is not null && !seeksOtherSize));
+        if (!hasSites && (isAsItIs || (question.File is not null && !HasDeadline)))
         {
-            return $"plan needs a scenario file or a question, such as: twolayerchain {Example}";
+            layers.Imply(Flag.Sites.Key, SitesKey, World.MecNodes);
         }
 
-        return "plan also needs the number of devices (--devices), or a deadline for which it finds the most "
-            + "devices that fit (--deadline 1min)";
-    }
-
-    private void Expand(bool lacksDevices = false)
-    {
-        const string Origin = PlanAssumptions.Origin;
-        if (!Draft.Settings.Compare.HasDesigns && DeviceFile.Load(Draft) is { } list)
-        {
-            layers.Assume(Origin, ("plan.devices", $"{list.Devices.Length}"));
-        }
-
-        var isAsItIs = Plan.Devices == 0 && !lacksDevices;
-        if (!isAsItIs || question.Has(Flag.Network))
-        {
-            _flags.AssumeNetwork(Origin);
-            PlanAssumptions.AssumeSites(question, layers);
-        }
-
-        _flags.OfferTransactions();
-        _flags.SizeTasks();
-        var sites = ChooseSites(isAsItIs);
-        if (Plan.ModelSizeBits > 0)
-        {
-            Derive("plan.model-size", Flag.Parameters.Key, Question.CountParameters(Plan.ModelSizeBits));
-        }
-
-        _flags.Crash();
+        var sites = ChooseSites(compromised);
         if (isAsItIs)
         {
-            KeepDeployment(sites);
+            _flags.ShardByArea(Origin);
         }
         else
         {
             DivideDevices();
-            _flags.RequireValidValues();
-            _flags.ApplyLearning(CountDevices());
-            PlanAssumptions.Apply(question, layers);
         }
 
-        var runs = lacksDevices || PlanAssumptions.SeeksSites(Draft) ? "2000" : "800";
-        layers.Assume(Origin, ("learning.mode", "timing-only"), ("plan.runs", runs));
+        _flags.RequireValidValues();
+        PlanAssumptions.Apply(layers);
+        var seeksSize = PlanAssumptions.SeeksCapacity(Draft) || PlanAssumptions.SeeksSites(Draft);
+        layers.Choose(Origin, ("learning.mode", "timing-only"), ("plan.runs", seeksSize ? "2000" : "800"));
         if (Plan.Vary.IsEmpty)
         {
-            var axis = ShardAxis.WriteDefault(Draft, sites);
-            layers.Set(ScenarioOverride.OfList(VaryKey, [axis], Origin) with { SetBy = Setter.Assumption });
+            ChooseAxis(ShardAxis.WriteDefault(Draft, sites));
         }
 
-        string[] ofTasks = [.. AssignDeadlines()];
-        var targets = ListTargets(Draft).Concat(ofTasks);
-        Derive("plan.deadline", TargetsKey, ScenarioOverride.OfList(TargetsKey, targets).Value);
+        if (AssignDeadlines().ToArray() is [_, ..] ofTasks)
+        {
+            layers.Set(ScenarioOverride.OfList(TargetsKey, Plan.Targets.Union(ofTasks), Question.Deadline.Option));
+        }
+
+        LimitRisk(ListTargets(Draft), compromised);
     }
 
-    /// <summary>Sets the sites to plan for. If the plan seeks the fewest, they are the most that it tries.</summary>
-    private int ChooseSites(bool isAsItIs)
+    /// <summary>Takes the compromised sites out of the runs, because a plan only computes their risk.</summary>
+    private Amount? TakeCompromised()
     {
-        // The candidates of a stored search do not suit a changed question.
-        if (Draft[Flag.Sites.Key].SetBy == Setter.Assumption && (Plan.Sites > 0 || !question.Flags.IsEmpty))
+        const string Key = Shorthands.Compromised;
+        if (!Draft.IsSet(Key))
         {
-            layers.Unset(Flag.Sites.Key);
-            layers.Unset(VaryKey);
-            if (Draft[Flag.Shards.Key].SetBy == Setter.Assumption)
-            {
-                layers.Unset(Flag.Shards.Key);
-            }
+            return null;
         }
 
-        if (CountSites(isAsItIs) == 0 && SiteAxis.CanSearch(Draft))
-        {
-            var axis = new SiteAxis(question, Draft);
-            layers.Assume(PlanAssumptions.Origin, (Flag.Sites.Key, $"{axis.MostSites}"));
-            layers.Set(ScenarioOverride.OfList(VaryKey, [axis.Write()], "plan") with { SetBy = Setter.Assumption });
+        var amount = Amount.Parse(Flag.Compromised, Draft[Key].Value.Text);
+        layers.Imply(Key, Key, 0);
+        layers.Imply(Key, CompromisedSites.Key, 0);
+        return amount;
+    }
 
-            // A stored question tells by this assumption that the user has listed no shards, so that any may be tried.
-            if (!question.Has(Flag.Shards))
-            {
-                layers.Assume(PlanAssumptions.Origin, (Flag.Shards.Key, "1"));
-            }
+    /// <summary>Gives the keys of the section <c>plan</c> the sizes that the scenario has in other keys.</summary>
+    private void TakeSizes()
+    {
+        if (Plan.Sites == 0 && Draft.IsSet(Flag.Sites.Key))
+        {
+            layers.Imply(Flag.Sites.Key, SitesKey, World.MecNodes);
         }
 
-        var sites = CountSites(isAsItIs);
+        if (Plan.Devices == 0 && FindTotal() is var (cause, total))
+        {
+            layers.Imply(cause, DevicesKey, total);
+        }
+
+        if (Plan.ModelSizeBits > 0)
+        {
+            layers.Imply("plan.model-size", Flag.Parameters.Key, Question.CountParameters(Plan.ModelSizeBits));
+        }
+        else if (Draft.IsSet(Flag.Parameters.Key))
+        {
+            var bits = ChainOptions.ModelBits(World.Learning.Parameters);
+            layers.Imply(Flag.Parameters.Key, "plan.model-size", $"{bits} bit");
+        }
+    }
+
+    private (string Cause, int Devices)? FindTotal()
+    {
+        if (Draft.IsSet(Shorthands.Devices))
+        {
+            return (Shorthands.Devices, Draft.Settings.TotalDevices);
+        }
+
+        if (DeviceFile.Load(Draft) is { } list)
+        {
+            return (PositionFiles.DeviceKey, list.Devices.Length);
+        }
+
+        var ofTable = World.Learning.Table?.DeviceCount ?? 0;
+        return ofTable > 0 && Draft[Flag.Devices.Key].Stated is null ? (DataFiles.DeviceKey, ofTable) : null;
+    }
+
+    /// <summary>Returns the sites to plan for. If the plan seeks the fewest, they are the most that it tries.</summary>
+    private int ChooseSites(Amount? compromised)
+    {
+        var sites = Plan.Sites;
+        if (sites > 0)
+        {
+            layers.Imply(SitesKey, Flag.Sites.Key, sites);
+        }
+        else if (SiteAxis.CanSearch(Draft))
+        {
+            var axis = new SiteAxis(Draft, compromised);
+            sites = axis.MostSites;
+            layers.Choose(Origin, (Flag.Sites.Key, $"{sites}"));
+            ChooseAxis(axis.Write());
+        }
+
         OperatorRules.Validate(Draft, sites);
-        if (!PlanAssumptions.SeeksSites(Draft))
-        {
-            Derive("plan.sites", Flag.Sites.Key, sites);
-        }
-
         return sites;
     }
 
-    /// <summary>Returns the number of sites to plan for; 0 if the user must still give one.</summary>
-    private int CountSites(bool isAsItIs)
-    {
-        if (Plan.Sites > 0)
-        {
-            return Plan.Sites;
-        }
-
-        if (isAsItIs || Draft.IsWritten(Flag.Sites.Key))
-        {
-            return World.MecNodes;
-        }
-
-        return World.BackboneFile is null ? 0 : BackboneFile.CountSites(Draft);
-    }
-
-    private void KeepDeployment(int sites)
-    {
-        Derive(Flag.Sites.Key, "plan.sites", sites);
-        if (question.Has(Flag.Tasks))
-        {
-            layers.Assume(PlanAssumptions.Origin, (FlagTranslator.TaskCellsKey, "0"));
-        }
-
-        _flags.ShardByArea(PlanAssumptions.Origin);
-        _flags.ApplyLearning(World.DeviceCount);
-    }
+    private void ChooseAxis(string axis) =>
+        layers.Set(ScenarioOverride.OfList(VaryKey, [axis], Origin) with { Overlay = Overlay.Chosen });
 
     /// <summary>Returns a target for each task if <c>--deadline</c> is a list. A shorter list repeats.</summary>
     private IEnumerable<string> AssignDeadlines()
@@ -272,73 +252,63 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
 
     private void DivideDevices()
     {
-        layers.Assume(PlanAssumptions.Origin, [.. FlagTranslator.AreaShards, (Flag.Tasks.Key, "1")]);
-        if (PlanAssumptions.SeeksSites(Draft))
+        const string CellsKey = FlagTranslator.TaskCellsKey;
+        layers.Choose(Origin, [.. FlagTranslator.AreaShards, (Flag.Tasks.Key, "1")]);
+        if (World.Load.Tasks < 2 || !Draft.IsSet(CellsKey))
         {
-            Derive("plan.sites", FlagTranslator.TaskCellsKey, 0);
-            Derive("plan.devices", Flag.Devices.Key, FlagTranslator.CountPerCell(World, Plan.Devices));
-            return;
+            layers.Imply(SitesKey, CellsKey, 0);
         }
 
-        var hasOwnCells = World.Load.Tasks > 1 && Draft.IsWritten(FlagTranslator.TaskCellsKey);
-        Derive("plan.sites", FlagTranslator.TaskCellsKey, hasOwnCells ? World.Load.TaskCells : World.MecNodes);
-        if (Plan.Devices == 0 || PlanAssumptions.HasStoredDevices(Draft))
+        if (Plan.Devices == 0)
         {
-            AssumeDevices();
+            ChooseDevices();
         }
 
         if (World.DeviceFile is null)
         {
-            Derive("plan.devices", Flag.Devices.Key, _flags.DivideDevices(Plan.Devices));
+            layers.Imply(DevicesKey, Flag.Devices.Key, SizeValues.DivideDevices(World, Plan.Devices));
         }
     }
 
-    /// <summary>Assumes the default devices or, to start a search for the capacity, one per site and task.</summary>
-    private void AssumeDevices()
+    /// <summary>Chooses the default devices or, to start a search for the capacity, one per site and task.</summary>
+    private void ChooseDevices()
     {
-        if (HasDeadline && question.Attackers.Any(one => one is { IsShare: false, Value: > 0 }))
+        var attackers = Amount.Parse(Flag.Attackers, Draft.Settings.Attackers);
+        if (HasDeadline && attackers is { IsShare: false, Value: > 0 })
         {
             throw new InputException(
                 $"{Flag.Attackers.Option}: without --devices, plan varies the devices, so give a share, such as 10%");
         }
 
         var cells = Math.Max(World.MecNodes, World.Tasks * World.CellsPerTask);
-        var perCell = HasDeadline ? 1 : World.DevicesPerMec;
-        layers.Unset("plan.devices");
-        layers.Assume(PlanAssumptions.Origin, ("plan.devices", $"{(long)cells * perCell}"));
+        layers.Choose(Origin, (DevicesKey, $"{(long)cells * (HasDeadline ? 1 : World.DevicesPerMec)}"));
     }
 
-    /// <summary>Counts the simulated devices, which rounding can make more than <c>plan.devices</c>.</summary>
-    private int CountDevices() =>
-        World.DeviceFile is not null || PlanAssumptions.SeeksSites(Draft) ? Plan.Devices : World.DeviceCount;
-
-    /// <summary>Sets a value with the origin of its source, so that an error points to what the user wrote.</summary>
-    private void Derive(string source, string key, object value) => layers.Set(new ScenarioOverride(
-        key, $"{value}", Draft.IsWritten(source) ? $"{Draft[source].Origin}" : PlanAssumptions.Origin));
-
-    private void LimitRisk(Amount compromised)
+    /// <summary>Lays some targets over those of the scenario, with a limit on the risk of compromised sites.</summary>
+    private void LimitRisk(IEnumerable<string> targets, Amount? compromised)
     {
-        var option = Flag.Compromised.Option;
-        var sites = World.MecNodes;
-        if (PlanStudy.IsVaried(Draft, Flag.Sites.Key))
+        if (compromised is { } amount)
         {
-            if (compromised.IsShare)
-            {
-                throw new InputException($"{option}: {VaryKey} varies the sites, so give a number, not a share");
-            }
-
-            sites = PlanStudy.ListCandidates(Draft).Max(one => one.Settings.World.MecNodes);
+            var count = amount.ToCount(CountMostSites(amount));
+            layers.Imply(Shorthands.Compromised, CompromisedSites.Key, count);
+            targets = count > 0 ? CompromisedSites.LimitRisk(targets) : targets;
         }
 
-        var count = compromised.ToCount(sites);
-        var targets = count > 0 ? CompromisedSites.LimitRisk(Plan.Targets) : Plan.Targets;
-        layers.Set(new(CompromisedSites.Key, $"{count}", option), ScenarioOverride.OfList(TargetsKey, targets, option));
+        var cause = HasDeadline ? Question.Deadline.Key : TargetsKey;
+        layers.Imply(cause, TargetsKey, ScenarioOverride.OfList(TargetsKey, targets).Value);
+    }
 
-        // The attacking sites of a file count as compromised, so they cannot be more than the flag says.
-        if (World.Attacks.MaliciousMecNodes > count && !Draft[Flag.Compromised.Key].IsOverride)
+    private int CountMostSites(Amount compromised)
+    {
+        if (!PlanStudy.IsVaried(Draft, Flag.Sites.Key))
         {
-            layers.Set(Flag.Compromised.Set(count));
+            return World.MecNodes;
         }
+
+        return compromised.IsShare
+            ? throw new InputException(
+                $"{Flag.Compromised.Option}: {VaryKey} varies the sites, so give a number, not a share")
+            : PlanStudy.ListCandidates(Draft).Max(one => one.Settings.World.MecNodes);
     }
 
     /// <summary>Lists the deadline first, then the user's own targets and the accepted risk.</summary>
@@ -352,12 +322,7 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
         }
 
         var hasAttackers = CompromisedSites.AreDeclared(scenario.Settings)
-            || (plan.ByzantineMecNodes > 0 && scenario[CompromisedSites.Key].IsNewlyChosen);
-        if (hasAttackers && scenario.ConsensusKey is not null)
-        {
-            targets = CompromisedSites.LimitRisk(targets);
-        }
-
-        return targets;
+            || (plan.ByzantineMecNodes > 0 && scenario.IsSet(CompromisedSites.Key));
+        return hasAttackers && scenario.ConsensusKey is not null ? CompromisedSites.LimitRisk(targets) : targets;
     }
 }

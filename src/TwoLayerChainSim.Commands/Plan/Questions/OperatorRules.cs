@@ -16,7 +16,7 @@ internal static class OperatorRules
         ScenarioDiagnostic[] errors =
         [
             .. from problem in ListProblems(scenario, sites)
-               let origin = scenario.IsWritten(problem.Key) ? scenario[problem.Key].Origin : new ValueOrigin("plan")
+               let origin = scenario.IsSet(problem.Key) ? scenario[problem.Key].Origin : new ValueOrigin("plan")
                select new ScenarioDiagnostic(Severity.Error, origin, problem.Key, problem.Text),
         ];
         if (errors.Length > 0)
@@ -99,7 +99,7 @@ internal static class OperatorRules
     {
         var devices = scenario.Settings.Plan.Devices;
         var listed = scenario.Settings.World.DeviceList?.Devices.Length;
-        if (devices == 0 || listed == devices || PlanAssumptions.HasStoredDevices(scenario))
+        if (devices == 0 || listed == devices)
         {
             return null;
         }

@@ -43,7 +43,7 @@ internal sealed class PlanDesign(ResolvedScenario scenario)
     public ScenarioOverride[] KeepCheckAgainstAttackers()
     {
         const string Key = "aggregation.check";
-        var isNeeded = scenario.Settings.World.Attacks.MaliciousFraction > 0 && ChecksUpdates && !scenario.IsChosen(Key)
+        var isNeeded = scenario.Settings.World.Attacks.MaliciousFraction > 0 && ChecksUpdates && !scenario.IsSet(Key)
             && FindOtherChain() is { ChecksUpdates: false };
         return isNeeded ? [new(Key, KeyChoice.Word($"{scenario.Settings.Check}"))] : [];
     }

@@ -8,7 +8,7 @@ namespace TwoLayerChainSim.Commands.Plan.Questions;
 
 /// <summary>The first candidates of a plan that seeks the fewest sites: by sites, and then by shards.</summary>
 /// <remarks>A <see cref="SiteScan"/> adds the pairs between these steps.</remarks>
-internal sealed class SiteAxis(Question question, ResolvedScenario draft)
+internal sealed class SiteAxis(ResolvedScenario draft, Amount? compromised)
 {
     /// <summary>The most sites that are tried, unless the devices need far more.</summary>
     private const int UsualLimit = 200;
@@ -24,16 +24,17 @@ internal sealed class SiteAxis(Question question, ResolvedScenario draft)
 
     /// <summary>Returns whether a question without sites has nothing else to choose, and nothing to place.</summary>
     public static bool CanSearch(ResolvedScenario draft) =>
-        draft.Settings is { Plan: { Devices: > 0, Vary.IsEmpty: true } plan, World: { DeviceFile: null } world }
+        draft.Settings is { Plan: { Devices: > 0 } plan, World: { DeviceFile: null } world }
+        && (plan.Vary.IsEmpty || ListAskedShards(draft).Length > 0)
         && plan.Deadline > SimDuration.Zero && !world.Load.HasUnequalTasks
-        && (!draft.IsWritten(FlagTranslator.TaskCellsKey) || draft[FlagTranslator.TaskCellsKey].Value.Number == 0);
+        && (!draft.IsSet(FlagTranslator.TaskCellsKey) || draft[FlagTranslator.TaskCellsKey].Value.Number == 0);
 
     /// <summary>Lists every pair that the question of some steps allows, the cheapest first.</summary>
     public static IEnumerable<SitePair> ListAllPairs(ResolvedScenario scenario, SitePair[] steps)
     {
         var (devices, tasks) = (scenario.Settings.Plan.Devices, scenario.Settings.World.Tasks);
         var (fewest, most) = (steps.Min(step => step.Sites), scenario.Settings.World.MecNodes);
-        var isAnyAllowed = scenario[Flag.Shards.Key].SetBy == Setter.Assumption;
+        var isAnyAllowed = ListAskedShards(scenario).Length == 0;
         return
             from sites in Enumerable.Range(fewest, most - fewest + 1)
             from shards in Enumerable.Range(1, ShardAxis.CountMost(scenario, sites))
@@ -57,13 +58,21 @@ internal sealed class SiteAxis(Question question, ResolvedScenario draft)
         if (candidates.Length == 0)
         {
             throw Question.Reject(
-                Flag.Shards, question.Flags[Flag.Shards],
+                Flag.Shards, string.Join(',', ListAskedShards(draft)),
                 $"at most {ShardAxis.CountMost(draft, MostSites)} for this design and these devices");
         }
 
-        // The validators, which crash first, depend on the sites.
-        var crashed = question.Crashed is { } amount ? $" with {Flag.Crashed.Name}={amount.Text}" : string.Empty;
-        return $"{Flag.Sites.Key}+{Flag.Devices.Key}+{Flag.Shards.Key}={string.Join(',', candidates)}{crashed}";
+        return $"{Flag.Sites.Key}+{Flag.Devices.Key}+{Flag.Shards.Key}={string.Join(',', candidates)}";
+    }
+
+    /// <summary>Returns the numbers of shards, if those are all that the scenario states as its axes.</summary>
+    private static int[] ListAskedShards(ResolvedScenario scenario)
+    {
+        var vary = scenario["plan.vary"];
+        var axis = vary.Stated?.Items is [var only] ? Axis.Parse(only, vary.Origin, "plan.vary") : null;
+        return axis?.Key == Flag.Shards.Key
+            ? new Question().With(Flag.Shards, string.Join(',', axis.Values)).ShardList
+            : [];
     }
 
     private static int Divide(int total, int parts) => Rounding.Up((double)total / parts);
@@ -76,9 +85,10 @@ internal sealed class SiteAxis(Question question, ResolvedScenario draft)
     /// <summary>Returns the sites that the devices need, and that a chain needs to tolerate its faults.</summary>
     private int CountFewestSites()
     {
-        var down = draft.Settings.Plan.Outages + CountSites(Flag.Crashed, question.Crashed);
+        var crashed = Amount.Parse(Flag.Crashed, draft.Settings.Crashed);
+        var down = draft.Settings.Plan.Outages + CountSites(Flag.Crashed, crashed);
         var declared = CompromisedSites.AreDeclared(draft.Settings) ? CompromisedSites.Count(draft.Settings) : 0;
-        var faulty = down + Math.Max(declared, CountSites(Flag.Compromised, question.Compromised));
+        var faulty = down + Math.Max(declared, CountSites(Flag.Compromised, compromised));
         var forFaults = draft.ConsensusKey is null ? faulty + 1 : ShardAxis.CountFewestMembers(draft, faulty);
         return Math.Max(forFaults, Divide(_devices, CapacitySearch.MaxDevicesPerSite));
     }
@@ -95,8 +105,9 @@ internal sealed class SiteAxis(Question question, ResolvedScenario draft)
         return reduced.Append(fewest).Union(forShards).Where(sites => sites >= fewest && sites <= MostSites).Order();
     }
 
-    private IEnumerable<int> ListAllShards() =>
-        (question.Has(Flag.Shards) ? question.ShardList : ShardCounts.Union(ShardAxis.ListForLoad(draft))).Order();
+    private IEnumerable<int> ListAllShards() => ListAskedShards(draft) is [_, ..] asked
+        ? asked.Order()
+        : ShardCounts.Union(ShardAxis.ListForLoad(draft)).Order();
 
     private IEnumerable<int> ListShards(int sites) =>
         ListAllShards().Where(shards => shards <= ShardAxis.CountMost(draft, sites));

@@ -15,7 +15,4 @@ internal sealed record CapacityResult(PlanState State, Capacity Capacity) : Plan
     public PlanAdvice Doubling { get; init; } = new();
 
     public ImmutableArray<AssumptionEffect> Assumptions { get; init; } = [];
-
-    /// <summary>The deadline's quantile if all devices vote; null if that was not timed.</summary>
-    public double? SecondsWithAllVoting { get; init; }
 }

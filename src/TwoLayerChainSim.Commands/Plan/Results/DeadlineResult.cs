@@ -22,7 +22,4 @@ internal sealed record DeadlineResult(PlanState State, SurveyDecision? Shards) :
 
     /// <summary>The devices that would fit if the deadline is missed; null if it is not, or if none fit.</summary>
     public Capacity? FewerDevices { get; init; }
-
-    /// <summary>The deadline's quantile if all devices vote; null if that was not timed.</summary>
-    public double? SecondsWithAllVoting { get; init; }
 }

@@ -22,12 +22,6 @@ internal abstract record PlanResult(PlanState State)
     /// <summary>Null without a network of links, or without a working advice.</summary>
     public WorstFailures? Failures { get; init; }
 
-    /// <summary>The mean delay of the advice with the environment's model; null if that was not timed.</summary>
-    public double? SecondsWithEnvironmentModel { get; init; }
-
-    /// <summary>The deadline that the advice misses without averaging at the sites; null if none is known.</summary>
-    public MissedDeadline? MissAsPublished { get; init; }
-
     /// <summary>Creates the result of the question that a study asks, before any further analysis.</summary>
     /// <remarks>
     /// Only a search that succeeds makes a <see cref="CapacityResult"/>. Until then, and if no devices fit, the
@@ -79,6 +73,3 @@ internal abstract record PlanResult(PlanState State)
 
 /// <summary>The cheapest candidate that meets the targets of <c>plan.targets</c>.</summary>
 internal sealed record TargetResult(PlanState State) : PlanResult(State);
-
-/// <param name="Seconds">The estimate of the delay that the deadline limits.</param>
-internal sealed record MissedDeadline(PlanTarget Deadline, double Seconds);

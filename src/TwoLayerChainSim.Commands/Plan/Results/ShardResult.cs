@@ -8,7 +8,4 @@ internal sealed record ShardResult(PlanState State, SurveyDecision Survey) : Pla
 {
     /// <summary>The advice and its delay in a public network; null if that was not timed.</summary>
     public AssumptionEffect? InPublicNetwork { get; init; }
-
-    /// <summary>The mean delay of the advice if all devices vote; null if that was not timed.</summary>
-    public double? SecondsWithAllVoting { get; init; }
 }

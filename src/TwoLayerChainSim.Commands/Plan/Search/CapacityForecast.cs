@@ -24,7 +24,7 @@ internal sealed class CapacityForecast(PlanStudy study, PlanCandidate candidate)
     /// <returns>Null if even the fewest devices are late.</returns>
     public (int Runs, double Seconds)? Predict()
     {
-        var limit = CapacitySearch.MaxDevicesPerSite / study.Scenario.Settings.World.Tasks;
+        var limit = CapacitySearch.CountMostPerCell(study.Scenario);
         PlannedRun? near = null;
         var next = Plan(perSite: 1);
         for (var perSite = 2; next is not null && IsOnTime(next); perSite *= 2)

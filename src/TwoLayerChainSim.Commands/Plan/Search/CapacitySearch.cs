@@ -15,6 +15,9 @@ internal sealed record Capacity(PlanCandidate Candidate, LeverResult Result)
     /// <summary>The candidate with twice the devices and the outage, to show their limit; null if not run.</summary>
     public PlanCandidate? Doubled { get; init; }
 
+    /// <summary>True if a <see cref="DeadlineMargin"/> confirmed the number.</summary>
+    public bool RestsOnMargin { get; init; }
+
     /// <summary>True if no larger number was tried.</summary>
     public bool IsAtLimit => Result.StepIndex == 0;
 }
@@ -29,8 +32,8 @@ internal sealed class CapacitySearch(PlanStudy study, VariationRuns runs, int? m
     /// <summary>The ratio of delays up to which a cheaper candidate counts as equally fast.</summary>
     private const double SameDelayRatio = 1.01;
 
-    private readonly PlanLever _lever = new LeverCatalog(study.Scenario)
-        .CreateDevices(maxPerCell ?? (MaxDevicesPerSite / study.Scenario.Settings.World.Tasks), above: 0);
+    private readonly PlanLever _lever =
+        new LeverCatalog(study.Scenario).CreateDevices(maxPerCell ?? CountMostPerCell(study.Scenario), above: 0);
 
     private bool HasOutages => study.Scenario.Settings.Plan.Outages > 0;
 
@@ -38,6 +41,10 @@ internal sealed class CapacitySearch(PlanStudy study, VariationRuns runs, int? m
     private int FirstRuns => HasOutages ? PlanSensitivity.OutageRuns : LeverSearch.ScreeningRuns;
 
     private int Last => _lever.Steps.Length - 1;
+
+    /// <summary>Returns the most devices per site and task that a search for the capacity tries.</summary>
+    public static int CountMostPerCell(ResolvedScenario scenario) =>
+        CrowdedSites.LimitDevices(scenario, MaxDevicesPerSite / scenario.Settings.World.Tasks);
 
     /// <summary>Chooses the cheapest candidate that serves the most devices, and estimates their number.</summary>
     /// <returns>Null if even the fewest devices are late, or if the plan must stop.</returns>
@@ -67,6 +74,13 @@ internal sealed class CapacitySearch(PlanStudy study, VariationRuns runs, int? m
         if (estimate is not var (candidate, guess) || study.IsQuick)
         {
             return estimate;
+        }
+
+        // At the limit of the search, runs are the most costly, and the deadline can be far away.
+        if (estimate.IsAtLimit && DeadlineMargin.AppliesTo(study, Deploy(estimate))
+            && DeadlineMargin.IsWide(study.Targets, guess.Samples.OrderBy(run => run.Replication)))
+        {
+            return new(candidate, guess with { Status = LeverStatus.Confirmed }) { RestsOnMargin = true };
         }
 
         var result = CreateSearch(candidate, guess.Step).ConfirmMildest(guess);

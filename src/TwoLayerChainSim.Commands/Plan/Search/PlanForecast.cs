@@ -41,7 +41,7 @@ internal sealed class PlanForecast(
     /// <summary>Tells the candidates that a <see cref="DeadlineMargin"/> may confirm.</summary>
     public Predicate<int> MayUseMargin { get; init; } = _ => false;
 
-    /// <inheritdoc cref="PlanSearch.ScansInOrder"/>
+    /// <summary>True in a search for sites, whose runs are about those of a search that skips no step.</summary>
     public bool ScansInOrder { get; init; }
 
     public void Add(int candidate, PlanSample run)

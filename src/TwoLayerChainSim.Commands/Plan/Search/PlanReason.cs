@@ -16,6 +16,9 @@ internal enum PlanReason
     /// </summary>
     Impossible,
 
+    /// <summary>A site's devices do not even agree on a block in time; see <see cref="CrowdedSites"/>.</summary>
+    Crowded,
+
     NoDecision,
     CommitteeTooSmall,
     TooRisky,

@@ -2,17 +2,17 @@ using TwoLayerChainSim.Commands.Plan.Questions;
 
 namespace TwoLayerChainSim.Commands.Plan.Search;
 
-/// <summary>The search among the pairs of sites and shards between the steps of a <see cref="SiteAxis"/>.</summary>
+/// <summary>The search among all pairs of sites and shards, beside the steps of a <see cref="SiteAxis"/>.</summary>
 /// <remarks>
-/// There can be thousands of pairs. The scan takes those that are cheaper than the best step, and skips each that the
-/// runs of another pair show to be late. The others get a first look. Pairs with equal sites share their random draws,
-/// so that look ranks them, and only the most promising one is tested.
+/// There can be thousands of pairs. The scan starts at the fewest sites, and skips each pair that the runs of another
+/// show to be late. The others get a first look. Pairs with equal sites share their random draws, so that look ranks
+/// them, and only the most promising one is tested.
 /// </remarks>
 /// <param name="reserved">The runs of the budget that the scan must leave.</param>
 /// <param name="onRun">Called after each run.</param>
 internal sealed class SiteScan(PlanStudy study, PlanBudget budget, int reserved, Action onRun)
 {
-    /// <summary>The probability of a false verdict on a pair. It equals that of the likeliest step.</summary>
+    /// <summary>The probability of a false verdict on a pair.</summary>
     private const double Error = 0.025;
 
     /// <summary>The runs after which a pair that has not passed is too close to call.</summary>
@@ -29,7 +29,7 @@ internal sealed class SiteScan(PlanStudy study, PlanBudget budget, int reserved,
     private const double HopelessRisk = 10;
 
     private readonly Dictionary<SitePair, PlanCandidate> _rows = [];
-    private readonly Dictionary<RunKey, PlanRuns> _runs = [];
+    private readonly Dictionary<RunKey, (PlanRuns Runs, int Position)> _runs = [];
 
     /// <summary>The fastest run of each pair whose runs were all late.</summary>
     private readonly Dictionary<SitePair, PlanSample> _lateRuns = [];
@@ -42,54 +42,76 @@ internal sealed class SiteScan(PlanStudy study, PlanBudget budget, int reserved,
 
     private bool HasRuns => budget.IsOpen && budget.Left > reserved;
 
-    /// <summary>Adds the pairs before the best step, and moves the answer to the first good one.</summary>
-    /// <param name="steps">The state after the search among the steps.</param>
-    public PlanState Complete(PlanState steps)
+    /// <summary>True once the remaining runs are needed to confirm a step, in place of a cheaper pair.</summary>
+    private bool IsShortOfRuns => !study.IsQuick && budget.Left <= reserved + (budget.Runs / 4);
+
+    /// <summary>Adds the pairs between the steps, and makes the first good pair or step the answer.</summary>
+    /// <param name="steps">The state after the search for a likely step.</param>
+    /// <param name="stepRuns">The runs of that search.</param>
+    /// <param name="stepKeys">The steps, in the order of their positions in those runs.</param>
+    public PlanState Complete(PlanState steps, PlanRuns stepRuns, IEnumerable<RunKey> stepKeys)
     {
+        foreach (var (position, key) in stepKeys.Index())
+        {
+            _runs[key] = (stepRuns, position);
+        }
+
         foreach (var step in steps.Candidates)
         {
             Store(step);
         }
 
-        var end = steps.Best ?? steps.Open.FirstOrDefault(step => step.Samples.Count == 0);
-        var cheaper = SiteAxis.ListAllPairs(study.Scenario, [.. _rows.Keys])
+        // A quick plan confirms nothing, so only a pair before the likely step can replace that.
+        var end = study.IsQuick ? steps.Best ?? steps.Open.FirstOrDefault(step => step.Samples.Count == 0) : null;
+        var all = SiteAxis.ListAllPairs(study.Scenario, [.. _rows.Keys])
             .TakeWhile(pair => end is null || pair.IsCheaperThan(SitePair.Of(end)));
-        foreach (var pairs in cheaper.GroupBy(pair => pair.Sites))
+        int? untried = null;
+        foreach (var pairs in all.GroupBy(pair => pair.Sites))
         {
-            if (LookAt(pairs) is not { } contenders)
+            if (untried is null && IsShortOfRuns && pairs.Any(IsNew))
             {
-                return Conclude(steps with { UntriedSites = pairs.Key }, found: null);
+                untried = pairs.Key;
             }
 
-            if (FindGood(contenders) is { } found)
+            var contenders = LookAt(untried is null ? pairs : pairs.Where(_rows.ContainsKey));
+            if (untried is not null)
             {
-                return Conclude(steps, found);
+                contenders?.RemoveAll(row => MeasureShare(row) > ClearShare);
             }
 
-            if (contenders.Count > 0 && !HasRuns)
+            if (contenders is not null && FindGood(contenders) is { } found)
             {
-                return Conclude(steps with { UntriedSites = pairs.Key }, found: null);
+                return Conclude(steps with { UntriedSites = untried < pairs.Key ? untried : null }, found);
+            }
+
+            if (contenders is null || (contenders.Count > 0 && !HasRuns))
+            {
+                return Conclude(steps with { UntriedSites = untried ?? pairs.Key }, found: null);
             }
         }
 
-        return Conclude(steps, found: null);
+        return Conclude(steps with { UntriedSites = untried }, found: null);
     }
 
-    /// <summary>Adds the new pairs of one number of sites.</summary>
+    private bool IsNew(SitePair pair) => !_rows.ContainsKey(pair) && !IsRuledOut(pair)
+        && !_rows.Values.Any(row => row.Sites == pair.Sites && row.Reason == PlanReason.Crowded);
+
+    /// <summary>Gives the new pairs and the open steps of one number of sites their first look.</summary>
     /// <returns>Those that their first runs do not refuse; null if the runs have ended.</returns>
     private List<PlanCandidate>? LookAt(IEnumerable<SitePair> pairs)
     {
         List<PlanCandidate> contenders = [];
         foreach (var pair in pairs)
         {
-            if (!_rows.ContainsKey(pair) && !IsRuledOut(pair))
+            var step = _rows.GetValueOrDefault(pair);
+            if (IsNew(pair) || (step?.Verdict == PlanVerdict.Open && !study.IsQuick))
             {
                 if (!HasRuns)
                 {
                     return null;
                 }
 
-                var row = study.AddCandidate(SiteAxis.WriteValue(study.Scenario, pair));
+                var row = step ?? Add(pair);
                 row = Store(row.Verdict == PlanVerdict.Open ? Test(row, first: 0, FirstRuns) : row);
                 if (row is { Verdict: PlanVerdict.Open, Samples.Count: > 0 } && (row.LooksGood || !study.IsQuick))
                 {
@@ -106,10 +128,19 @@ internal sealed class SiteScan(PlanStudy study, PlanBudget budget, int reserved,
         return contenders;
     }
 
+    private PlanCandidate Add(SitePair pair)
+    {
+        var row = study.AddCandidate(SiteAxis.WriteValue(study.Scenario, pair));
+        var isFirst = row.Verdict == PlanVerdict.Open && _rows.Keys.All(other => other.Sites != pair.Sites);
+        return isFirst && CrowdedSites.AreLate(study, row) ? row.LeaveOutFor(PlanReason.Crowded) : row;
+    }
+
     /// <summary>Tests pairs with equal sites, the most promising first; null if none meets the targets.</summary>
     private PlanCandidate? FindGood(List<PlanCandidate> contenders)
     {
-        foreach (var contender in contenders.OrderBy(row => Math.Max(ClearShare, MeasureShare(row))))
+        // If the first choice fails, the call is close. The fastest pair then decides it for all the others.
+        var firstChoice = contenders.OrderBy(row => Math.Max(ClearShare, MeasureShare(row))).Take(1);
+        foreach (var contender in firstChoice.UnionBy(contenders.OrderBy(MeasureShare), row => row.Key))
         {
             var row = Store(FindFasterMiss(contender) is { } miss ? Follow(contender, miss) : Confirm(contender));
             if (row.Verdict == PlanVerdict.Answer || (study.IsQuick && row.LooksGood))
@@ -188,7 +219,8 @@ internal sealed class SiteScan(PlanStudy study, PlanBudget budget, int reserved,
 
         var looksGood = trial.Runs > 0 && trial.Bets.All(bet => bet.LooksMet);
         row = row with { Samples = samples, Trial = trial, LooksGood = looksGood };
-        row = row with { HasFailed = _runs[row.Key].HasFailed(candidate: 0) };
+        var (runs, position) = OpenRuns(row);
+        row = row with { HasFailed = runs.HasFailed(position) };
         return trial.Meets switch
         {
             true => row with { Verdict = PlanVerdict.Answer },
@@ -197,15 +229,22 @@ internal sealed class SiteScan(PlanStudy study, PlanBudget budget, int reserved,
         };
     }
 
-    private IEnumerable<PlanSample> Enumerate(PlanCandidate row, int first)
+    private (PlanRuns Runs, int Position) OpenRuns(PlanCandidate row)
     {
-        if (!_runs.TryGetValue(row.Key, out var runs))
+        if (!_runs.TryGetValue(row.Key, out var opened))
         {
-            _runs[row.Key] = runs = new PlanRuns([study.GetPoint(row)], study.Runner, study.Measure, budget);
+            var runs = new PlanRuns([study.GetPoint(row)], study.Runner, study.Measure, budget);
             runs.Sampled += (_, _) => onRun();
+            _runs[row.Key] = opened = (runs, 0);
         }
 
-        using var samples = runs.EnumerateFrom(candidate: 0, first).GetEnumerator();
+        return opened;
+    }
+
+    private IEnumerable<PlanSample> Enumerate(PlanCandidate row, int first)
+    {
+        var (runs, position) = OpenRuns(row);
+        using var samples = runs.EnumerateFrom(position, first).GetEnumerator();
         while (HasRuns && samples.MoveNext())
         {
             yield return samples.Current;
@@ -236,7 +275,7 @@ internal sealed class SiteScan(PlanStudy study, PlanBudget budget, int reserved,
     private bool IsRuledOut(SitePair pair) => _lateRuns.Any(
         late => pair.BoundSeconds(late.Key, late.Value, _hasSteadyChains) > LateShare * study.Deadline.LimitSeconds);
 
-    /// <param name="found">The pair that replaces the best step; null for none.</param>
+    /// <param name="found">The answer; null for none.</param>
     private PlanState Conclude(PlanState steps, PlanCandidate? found)
     {
         var rows = _rows.Values.OrderBy(row => (row.Sites, row.Shards)).Select(Judge);
@@ -245,7 +284,7 @@ internal sealed class SiteScan(PlanStudy study, PlanBudget budget, int reserved,
         PlanCandidate Judge(PlanCandidate row)
         {
             // A miss is not certain while some pair is too close to call.
-            if (row is { Reason: PlanReason.TooClose, IsOutranked: false } && (found ?? steps.Best) is null)
+            if (row is { Reason: PlanReason.TooClose, IsOutranked: false } && found is null)
             {
                 return row with { Verdict = PlanVerdict.Open, Reason = PlanReason.None };
             }

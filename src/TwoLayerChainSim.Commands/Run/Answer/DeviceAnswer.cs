@@ -25,7 +25,7 @@ internal sealed class DeviceAnswer(
     public bool IsPaid => (_decision is not null || point.Settings.HasOwnReward) && !point.Status.HasFailed();
 
     public bool AreAttackersAsked => point.Counts.Any(run => run.MaliciousDevices > 0) && !point.IsAttackedOnlyBySites()
-        && (point.Run.Scenario.IsChosen(Flag.Attackers.Key) || point.Settings.HasOwnJudgement);
+        && (point.Run.Scenario.IsSet(Flag.Attackers.Key) || point.Settings.HasOwnJudgement);
 
     private bool HasOwnRules => point.Settings.HasOwnJudgement || point.Settings.HasOwnAllocation;
 
@@ -88,7 +88,7 @@ internal sealed class DeviceAnswer(
             return usual;
         }
 
-        var isIncentiveChosen = point.Run.Scenario.IsChosen("incentive");
+        var isIncentiveChosen = point.Run.Scenario.IsSet("incentive");
         if (point.IsAttackedOnlyBySites() && !isIncentiveChosen)
         {
             return usual.With(StudyFinding.From("reputation", Importance.Detail, _exclusion.Describe()));

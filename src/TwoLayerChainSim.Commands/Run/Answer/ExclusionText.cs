@@ -113,7 +113,7 @@ internal sealed class ExclusionText(ObservedPoint point)
     {
         string Join(Func<(string Key, string Value), string> select) => string.Join('+', Thresholds.Select(select));
         var scenario = point.Run.Scenario;
-        if (Thresholds.Length > 0 && (scenario.IsChosen(Flag.Attackers.Key) || scenario.IsChosen("incentive")))
+        if (Thresholds.Length > 0 && (scenario.IsSet(Flag.Attackers.Key) || scenario.IsSet("incentive")))
         {
             var axis = $"{Join(one => one.Key)}={Join(one => one.Value)},{Join(_ => "0")}";
             yield return FollowUp.CreateSweep(scenario, "with and without reputations", axis);

@@ -40,7 +40,7 @@ internal sealed class PayText(PayDecision decision, ObservedPoint point)
 
         const string Fact = "All get the same price because their work is equal";
         var canVary = point.Settings.World.Learning.Table is null && !point.ProgramLoadsOwnData
-            && !point.Run.Scenario.IsChosen("learning.partition");
+            && !point.Run.Scenario.IsSet("learning.partition");
         return canVary ? $"{Fact}; vary it with --set learning.partition=quantity-skew." : $"{Fact}.";
     }
 

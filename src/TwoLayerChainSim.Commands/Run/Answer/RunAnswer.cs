@@ -153,14 +153,20 @@ internal sealed class RunAnswer(
         return isNamed ? string.Empty : $"The design is {_label}.";
     }
 
-    private string DescribeAccuracy() => Score is null || point.Status.HasFailed()
-        ? DescribeFinalScore()
-        : $"{_label} reaches {table.Score.WithArticle} of {Score:0.00}.";
+    private string DescribeAccuracy()
+    {
+        // The headline has room for the episode or for the recall of an attacked class, which matters more.
+        var when = DescribeRecall().Length == 0 ? $" after {CountEpisodes()}" : string.Empty;
+        return Score is null || point.Status.HasFailed()
+            ? DescribeFinalScore()
+            : $"{_label} reaches {table.Score.WithArticle} of {Score:0.00}{when}.";
+    }
 
     private string DescribeFinalScore() => Score is { } score
-        ? $"The final {table.Score.Name} is {EstimateText.Significant(score, digits: 3)}, after "
-            + $"{Phrases.Count([table.Rows.Max(row => row.Measurement.Episode) ?? 0], "episode")}."
+        ? $"The final {table.Score.Name} is {EstimateText.Significant(score, digits: 3)}, after {CountEpisodes()}."
         : string.Empty;
+
+    private string CountEpisodes() => Phrases.Count([table.Rows.Max(row => row.Measurement.Episode) ?? 0], "episode");
 
     private string DescribeRecall() => TargetedRecall.Find(point) is { } target && GetMean(target.Metric) is { } recall
         ? $"The attacked {target.Class} has a recall of {recall:0.00}."

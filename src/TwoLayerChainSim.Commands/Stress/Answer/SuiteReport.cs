@@ -45,7 +45,7 @@ internal sealed class SuiteReport(SuitePlan suite, SuiteDecision decision, Legen
             .. Caveat.From(CaveatKind.UnequalBaselines, DescribeUnequalBaselines()),
             .. Caveat.From(CaveatKind.NoLearning, DescribeWeakBaselines()),
             .. Caveat.From(CaveatKind.UntouchedChains, DescribeUntouchedChains()),
-            .. Caveat.From(CaveatKind.FewReplications, DescribeUncertainty()),
+            .. Caveat.From(CaveatKind.Inconclusive, DescribeUncertainty()),
             .. StudyFinding.FromSetting("suite", DescribeSuite()),
             .. StudyFinding.From("breaking-points", Importance.Detail, Attacked.Select(ListBreakingPoints)),
         ];

@@ -23,12 +23,12 @@ internal sealed record ChosenAttackKeys(ResolvedScenario System, bool IsOfSites,
     {
         get
         {
-            if (!System.IsChosen(AttackSuite.PlacementKey))
+            if (!IsStated(AttackSuite.PlacementKey))
             {
                 return false;
             }
 
-            // --compromised brings this placement.
+            // A saved deployment with compromised sites has this placement.
             if (Attacks.Placement == AttackerPlacement.WithSites)
             {
                 return !HasGivenSites;
@@ -91,7 +91,7 @@ internal sealed record ChosenAttackKeys(ResolvedScenario System, bool IsOfSites,
     private static string? FindValue(SuiteAttack attack, string key) => attack.Settings.Select(ScenarioOverride.Parse)
         .Where(setting => setting.Key == key).Select(setting => setting.Value).LastOrDefault();
 
-    private bool Keeps(string key, SuiteAttack attack) => System.IsChosen(key) && key switch
+    private bool Keeps(string key, SuiteAttack attack) => IsStated(key) && key switch
     {
         AttackSuite.IdentitiesKey => true,
         AttackSuite.PlacementKey => KeepsPlacement,
@@ -100,11 +100,14 @@ internal sealed record ChosenAttackKeys(ResolvedScenario System, bool IsOfSites,
     };
 
     /// <summary>A strength belongs to the scenario's attack on updates, or to all if it names none.</summary>
-    /// <remarks>The search replaces a built-in attack, and so its strength, which <c>new</c> always writes.</remarks>
+    /// <remarks>The search replaces a built-in attack, and so its strength.</remarks>
     private bool IsStrengthMeantFor(SuiteAttack attack) =>
-        System[AttackSuite.UpdateKey].SetBy == Setter.Default
+        System[AttackSuite.UpdateKey].IsOpen
         || (Attacks.UpdateAttack == InformedAttacks.OfProgram.Name
             && FindValue(attack, AttackSuite.UpdateKey) == Attacks.UpdateAttack);
+
+    /// <remarks>Each of the keys is auto unless it is stated.</remarks>
+    private bool IsStated(string key) => System[key].Stated is not null;
 
     private string FormatSetting(string key) => $"{key}={System[key].Value.Yaml}";
 }

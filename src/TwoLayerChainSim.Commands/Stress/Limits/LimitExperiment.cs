@@ -47,7 +47,7 @@ internal sealed class LimitExperiment : Experiment
 
     /// <summary>The search derives further scenarios, whose attackers can move defaults.</summary>
     public override (string Yaml, string RunIdPrefix) Identify(ResolvedScenario recorded, Preparation prepared) =>
-        (StudyFacts.FormatConfig(recorded, comments: string.Empty, runs: null), recorded.Configuration);
+        (StudyFacts.FormatConfig(recorded, comments: string.Empty), recorded.Configuration);
 
     public override bool Run(StudyRunner runner, Preparation prepared)
     {

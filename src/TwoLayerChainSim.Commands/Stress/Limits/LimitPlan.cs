@@ -98,12 +98,12 @@ internal sealed class LimitPlan
         return ChainSafety.Compute(plain.Settings, world);
     }
 
-    /// <remarks>The list that the command new writes into every file is meant for compare.</remarks>
+    /// <remarks>The default list of designs is meant for compare.</remarks>
     private static Axis? FindChosenDesigns(ResolvedScenario scenario) => scenario.Settings switch
     {
         { Compare.Variants.IsEmpty: false } => Axis.FromVariants(scenario),
-        var own when scenario.IsChosen(StressSettings.SchemesKey) => new(DesignNames.Key, own.Stress.Schemes),
-        _ when scenario[Flag.Designs.Key].Value.Yaml == ScenarioTemplate.Designs => null,
+        var own when scenario.IsSet(StressSettings.SchemesKey) => new(DesignNames.Key, own.Stress.Schemes),
+        _ when scenario.HasDefault(Flag.Designs.Key) => null,
         var own => new(DesignNames.Key, own.Compare.Designs),
     };
 
@@ -164,7 +164,7 @@ internal sealed class LimitPlan
     /// <summary>Lists the questions about one design. One about attackers that are not given has no counts.</summary>
     private IEnumerable<LimitQuestion> Ask(PlannedRun row)
     {
-        var (own, settings) = (CoverLateAttack(row.Scenario), row.Scenario.Settings);
+        var (own, settings) = (CoverLateAttack(StressDefence.DropCollusion(row.Scenario)), row.Scenario.Settings);
         var trained = IsModelSmall ? SmallModel.Apply(_introduce(own)) : _introduce(own);
         var timed = own.Changed(new ScenarioOverride("learning.mode", "timing-only", AttackSuite.Key));
 

@@ -199,12 +199,10 @@ internal sealed record LimitQuestion(
     private string[] ListSettings(SuiteAttack attack)
     {
         var faults = System.Settings.Faults.Select(one => one.Yaml).Append(attack.Fault).OfType<string>();
-        var votesHonestly = System.Trains && SchemeCatalog.Find(System.Settings.Scheme).Reads(AttackSuite.VotesKey);
-        string[] settings =
-        [
-            $"{AttackSuite.VotesKey}={(votesHonestly ? "false" : "true")}", $"faults=[{string.Join(", ", faults)}]",
-            .. attack.Settings,
-        ];
+        string[] votes = SchemeCatalog.Find(System.Settings.Scheme).Reads(AttackSuite.VotesKey)
+            ? [$"{AttackSuite.VotesKey}={(System.Trains ? "false" : "true")}"]
+            : [];
+        string[] settings = [.. votes, $"faults=[{string.Join(", ", faults)}]", .. attack.Settings];
         return Chosen.Apply(settings, attack);
     }
 

@@ -13,7 +13,7 @@ internal static class SmallModel
     public static ResolvedScenario Suite => LazySuite.Value;
 
     public static bool CanReplace(ResolvedScenario design) =>
-        design.Trains && !design.IsChosen("learning.model") && !design.IsChosen("learning.hidden-units")
+        design.Trains && !design.IsSet("learning.model") && !design.IsSet("learning.hidden-units")
         && design.Settings.World.Learning is { Table: null, Profile.HasUnequalClasses: false };
 
     /// <summary>Replaces the keys that the user left open. Transfers and training take as long as before.</summary>
@@ -22,7 +22,7 @@ internal static class SmallModel
         var small = design.Changed(
             from value in Suite.Values
             let key = value.Key.Path
-            where value.Key.Section == "learning" && Suite.IsChosen(key) && !design.IsChosen(key)
+            where value.Key.Section == "learning" && Suite.IsSet(key) && !design.IsSet(key)
             select Assume(key, value.Value.Yaml));
 
         // Each of the fewer samples stands for several of the deployment.
@@ -38,5 +38,5 @@ internal static class SmallModel
         (double)learning.SamplesPerDevice * learning.Training.LocalEpochs;
 
     private static ScenarioOverride Assume(string key, string value) =>
-        new(key, value, AttackSuite.Key) { SetBy = Setter.Assumption };
+        new(key, value, AttackSuite.Key) { Overlay = Overlay.Chosen };
 }

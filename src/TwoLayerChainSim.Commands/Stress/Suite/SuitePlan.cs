@@ -88,8 +88,8 @@ internal sealed class SuitePlan
     ];
 
     private static ResolvedScenario ApplyDefaults(ResolvedScenario scenario) =>
-        AttackSuite.Defaults.Where(change => !scenario.IsWritten(change.Key))
-            .Aggregate(scenario, (changed, change) => changed.Changed(change));
+        AttackSuite.Defaults.Where(change => !scenario.IsSet(change.Key))
+            .Aggregate(scenario, (changed, change) => changed.Changed(change with { Overlay = Overlay.Chosen }));
 
     private static void Validate(ResolvedScenario scenario)
     {
@@ -134,10 +134,11 @@ internal sealed class SuitePlan
     private IEnumerable<AttackSeries> PlanSeries(IGrouping<ScenarioOverride?, SuiteAttack> attacks)
     {
         // The attacked system has no malfunctioning MEC nodes, so that each result shows one attack alone.
-        var system = Scenario.Changed(new ScenarioOverride(ScenarioSettings.MalfunctionsKey, "0", AttackSuite.Key));
+        var system = StressDefence.DropCollusion(Scenario)
+            .Changed(new ScenarioOverride(ScenarioSettings.MalfunctionsKey, "0", AttackSuite.Key));
 
         // A user's own value replaces a precondition, but attacks on the chain never train.
-        if (attacks.Key is { } precondition && (precondition == WithoutTraining || !system.IsChosen(precondition.Key)))
+        if (attacks.Key is { } precondition && (precondition == WithoutTraining || !system.IsSet(precondition.Key)))
         {
             system = system.Changed(precondition);
         }

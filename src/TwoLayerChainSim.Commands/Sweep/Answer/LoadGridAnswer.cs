@@ -5,19 +5,15 @@ using TwoLayerChainSim.Answers.Formatting;
 using TwoLayerChainSim.Answers.Page;
 using TwoLayerChainSim.Answers.Verdicts;
 using TwoLayerChainSim.Model.Schemes.World.Transactions;
-using TwoLayerChainSim.Studies.Results;
 
 namespace TwoLayerChainSim.Commands.Sweep.Answer;
 
 /// <summary>The verdict and the table of a <see cref="LoadGrid"/>.</summary>
 internal sealed class LoadGridAnswer(
-    LoadGrid grid, ResultGrid results, SweepLabels labels, ImmutableArray<ObservedPoint> observed, TargetAnswer targets)
+    LoadGrid grid, SweepLabels labels, ImmutableArray<ObservedPoint> observed, TargetAnswer targets)
 {
     /// <summary>The most series that get a sentence. The table has all.</summary>
     private const int MaxSentences = 3;
-
-    private readonly GridDecision _latencies = new(results, LoadMetrics.ConfirmationLatency);
-    private readonly GridDecision _delays = new(results, Metrics.Delay);
 
     public ReportContent Build()
     {
@@ -34,7 +30,6 @@ internal sealed class LoadGridAnswer(
             Findings =
             [
                 .. Caveat.From(CaveatKind.OverloadedChain, DescribeBottlenecks()),
-                .. AveragingText.ListCaveats(_latencies, _delays),
                 .. Caveat.From(CaveatKind.Unsettled, DescribeUncertainty()),
                 .. TransactionText.ListAssumptions(grid.Points.Select(point => point.Scenario)),
             ],
@@ -91,18 +86,7 @@ internal sealed class LoadGridAnswer(
         var latency = TransactionText.FormatSeconds(fewest.Collect(LoadMetrics.ConfirmationLatency)!.Mean);
         var carries = fewest.Shards == 1 ? "carries" : "carry";
         var fewer = overloaded is null ? "" : ", and fewer are overloaded";
-        return $"{place}{CountShards(fewest)} {carries} {load} at a latency of {latency}{NameAveraging(fewest)}"
-            + $"{fewer}.";
-    }
-
-    /// <remarks>An overloaded rival has no latency, so only the episodes show a lead over it.</remarks>
-    private string NameAveraging(LoadPoint point)
-    {
-        bool IsLedByPoint(RankedPoint ranked) =>
-            ranked.Point.GetRun(ranked.Ranking.Designs[0].Id).Key.Point == point.Key.Point;
-        return new[] { _latencies, _delays }
-            .Select(decision => AveragingText.Remark(decision, decision.Points.Where(IsLedByPoint)))
-            .FirstOrDefault(remark => remark.Length > 0, string.Empty);
+        return $"{place}{CountShards(fewest)} {carries} {load} at a latency of {latency}{fewer}.";
     }
 
     /// <summary>Names the limits of the overloaded points. If they differ, each comes with its last point.</summary>

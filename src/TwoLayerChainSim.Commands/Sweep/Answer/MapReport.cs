@@ -4,7 +4,6 @@ using TwoLayerChainSim.Answers.Findings.Caveats;
 using TwoLayerChainSim.Answers.Formatting;
 using TwoLayerChainSim.Answers.Page;
 using TwoLayerChainSim.Answers.Sections;
-using TwoLayerChainSim.Answers.Verdicts;
 using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Scenarios.Settings;
@@ -75,14 +74,13 @@ internal sealed class MapReport
                     + $"and ahead by more than {Ranking.DefaultMargin} %; they are blank.";
             var finding = open == 0
                 ? new StudyFinding("certainty", Importance.Detail, certainty)
-                : new Caveat(CaveatKind.OpenFields, certainty);
+                : new Caveat(CaveatKind.CloseCall, certainty);
             var answer = new StudyAnswer(wins.FirstOrDefault(certainty))
             {
                 Explanation = [.. wins.Skip(1), .. DescribeDiscountedLeads()],
                 ShowsExplanation = true,
             };
-            return new ReportContent([Figure], answer.With(finding))
-                .With(PaymentCaveats.CheckCurrencies(_study.Runs, [_goal.Metric]));
+            return new ReportContent([Figure], answer.With(finding));
         }
     }
 
@@ -207,7 +205,7 @@ internal sealed class MapReport
 
         // For example: "Two-layer is fastest where devices is at least 10, by 0.5 to 2.0 s, because ...".
         var winner = GetStyle(won[0].Best.Name).Label;
-        return $"{winner} {_goal.WinnerPhrase} {region}{NameAveraging(won)}, by {range}{unit}{DescribeReason(won)}.";
+        return $"{winner} {_goal.WinnerPhrase} {region}, by {range}{unit}{DescribeReason(won)}.";
 
         MapAxis WithUnit(MapAxis axis, Axis source)
         {
@@ -217,15 +215,6 @@ internal sealed class MapReport
                 : Labels.FormatWord(source.Key, place));
             return axis with { Places = [.. places] };
         }
-    }
-
-    private string NameAveraging(Victory[] won)
-    {
-        bool Averages(Rival rival) =>
-            EdgeAveraging.IsOurDefault(_study.Runs.First(run => run.Key == rival.Runs[0].Key).Scenario);
-        var mayDecide = MetricRanking.GetScale(_goal.Metric).IsCost
-            && won.Any(victory => Averages(victory.Best) && !Averages(victory.Next));
-        return mayDecide ? AveragingText.UntestedRemark : string.Empty;
     }
 
     /// <summary>

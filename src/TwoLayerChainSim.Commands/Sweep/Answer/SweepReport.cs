@@ -24,9 +24,6 @@ internal sealed class SweepReport(SweptGrid swept, ResultGrid grid, MetricTable 
     /// <summary>Says how to get a number of episodes, if <c>--episodes</c> does not reach the runs.</summary>
     public Func<int, string>? AdviseEpisodes { get; init; }
 
-    /// <summary>The results of <see cref="AddedCheck"/>, which only the table and one sentence show.</summary>
-    public ResultGrid Unchecked { get; init; } = grid with { Points = [] };
-
     /// <summary>True if the score of the model opens the answer, whatever the order of the metrics.</summary>
     public bool OpensWithScore { get; init; }
 
@@ -81,7 +78,6 @@ internal sealed class SweepReport(SweptGrid swept, ResultGrid grid, MetricTable 
         [
             .. GridAnswer.Describe(decisions[0], isFirst: true),
             grid.Conditions.Length == 0 ? new GridVerdict(decisions[0]).DescribeCause() : string.Empty,
-            GridAnswer.DescribeAddedCheck(grid, Unchecked.Points, table.Score),
             .. AmountText.IsAmount(metrics[0]) ? rates : [],
             .. further,
             .. rates,
@@ -110,7 +106,6 @@ internal sealed class SweepReport(SweptGrid swept, ResultGrid grid, MetricTable 
         var scores = decisions.Where(decision => LearningScore.IsScore(decision.Metric)).Take(1);
         return (answer with { FigureId = Swept.GetFigureId(metrics[0], swept.Keys[0]) })
             .With(GridAnswer.ListAmounts(grid, amounts))
-            .With(AveragingText.ListCaveats(decisions))
             .With(decisions.Where(decision => decision.Metric == Metrics.Delay).SelectMany(RankingCaveats.List))
             .With(scores.SelectMany(ListUnsettled));
     }
@@ -157,7 +152,7 @@ internal sealed class SweepReport(SweptGrid swept, ResultGrid grid, MetricTable 
     private (ResultTable Full, ResultTable Brief) BuildTables(Metric[] metrics, TargetedRecall? recall = null)
     {
         var column = ChooseColumnAxis(metrics.Length);
-        var hasSeveralResults = metrics.Length + Unchecked.Points.Length > 1 || Targets is { HasTimes: true };
+        var hasSeveralResults = metrics.Length > 1 || Targets is { HasTimes: true };
         var namesResults = column is not null && hasSeveralResults;
         GridAxis[] rows = [.. swept.Keys.Where(key => key != column).Select(GetRowAxis)];
         var cells = new GridTable(rows, column is null ? null : swept.GetAxis(column), namesResults);
@@ -174,21 +169,14 @@ internal sealed class SweepReport(SweptGrid swept, ResultGrid grid, MetricTable 
         // A long table loses its last rows, so the targets come first if they are rows.
         if (column is not null)
         {
-            AddTargets(cells);
+            Targets?.AddTo(cells);
         }
 
-        var score = recall?.Metric ?? metrics.FirstOrDefault(LearningScore.IsScore, table.Score.Metric);
-        var title = recall is null ? Swept.Title(score) : Phrases.Capitalise(recall.Name);
         var hasIntervals = metrics.Length <= MaxMetricsWithIntervals;
         foreach (var metric in metrics)
         {
             var name = metric == recall?.Metric ? recall.Name : PlainNames.NameMetric(metric);
             cells.AddMeans(name, metric, grid, hasIntervals, swept.Planned);
-            if (metric == score)
-            {
-                cells.AddMeans(AddedCheckText.NameScore(title), score, Unchecked, hasIntervals);
-            }
-
             if (Asked.Length > 0)
             {
                 cells.AddRates(metric, grid);
@@ -197,22 +185,13 @@ internal sealed class SweepReport(SweptGrid swept, ResultGrid grid, MetricTable 
 
         if (column is null)
         {
-            AddTargets(cells);
+            Targets?.AddTo(cells);
         }
 
         var briefTitle = metrics.Length == 1 && column is not null && Targets is not { HasTimes: true }
             ? NameOnly(metrics[0])
             : string.Empty;
         return (cells.Build("sweep", DescribeNumbers(metrics)), cells.BuildBrief(briefTitle));
-    }
-
-    private void AddTargets(GridTable cells)
-    {
-        if (Targets is not null)
-        {
-            Targets.AddTo(cells);
-            new TargetAnswer(Unchecked, table.Score).AddTo(cells, TargetAnswer.Unchecked);
-        }
     }
 
     /// <remarks>The equal points of a design without validators share one row.</remarks>

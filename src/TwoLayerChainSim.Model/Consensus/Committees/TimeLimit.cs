@@ -20,7 +20,8 @@ internal static class TimeLimit
         void ExtendOrExpire()
         {
             var waited = simulator.Now - startedAt;
-            if (options.WaitsWithQuorum && waited < options.AllTimeouts && mayStillDecide())
+            var mayWait = options.WaitsWithQuorum && options.HasVoterLeft?.Invoke() != true;
+            if (mayWait && waited < options.AllTimeouts && mayStillDecide())
             {
                 // The limit doubles, because the views' timeouts may grow as fast.
                 simulator.After(SimDuration.Min(waited, options.AllTimeouts - waited), ExtendOrExpire);

@@ -24,6 +24,8 @@ internal sealed class VoteRecord(int member, Digest wanted) : ICommitteeObserver
     /// <summary>The time at which the member first saw its value proposed.</summary>
     private SimTime? _proposed;
 
+    private bool _hasHeardOthers;
+
     /// <summary>
     /// Indices of the replicas blamed for the missing decision. Empty until <see cref="AssignBlame"/> is called.
     /// </summary>
@@ -43,6 +45,7 @@ internal sealed class VoteRecord(int member, Digest wanted) : ICommitteeObserver
     {
         if (receiver == member)
         {
+            _hasHeardOthers |= message.From != member;
             RecordMessage(now, message);
         }
     }
@@ -51,7 +54,8 @@ internal sealed class VoteRecord(int member, Digest wanted) : ICommitteeObserver
     /// <remarks>
     /// If votes are broadcast and the value was proposed in time, every voter that did not support it is blamed.
     /// Otherwise only leaders are blamed: those that proposed another value, and the first leader if it did not support
-    /// the value. A member that is not among the voters blames nobody.
+    /// the value. A member that is not among the voters blames nobody. Nor does one that heard from nobody,
+    /// because its own link may be the cause.
     /// </remarks>
     /// <param name="voters">Indices of the voting replicas.</param>
     /// <param name="latestProposal">The latest proposal time that left the voters enough time to vote.</param>
@@ -60,7 +64,8 @@ internal sealed class VoteRecord(int member, Digest wanted) : ICommitteeObserver
     {
         // A missing vote proves something only if the member receives all votes and the voter had time to vote.
         var hasSeenAllVotes = protocol.VotesGoToAll && _proposed <= latestProposal;
-        Blamed = voters.Contains(member) ? [.. voters.Where(voter => voter != member && IsToBlame(voter))] : [];
+        var canJudge = voters.Contains(member) && _hasHeardOthers;
+        Blamed = canJudge ? [.. voters.Where(voter => voter != member && IsToBlame(voter))] : [];
 
         bool IsToBlame(int voter) => hasSeenAllVotes
             ? !_supporters.Contains(voter)

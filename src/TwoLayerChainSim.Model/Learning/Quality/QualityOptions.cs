@@ -42,7 +42,7 @@ public sealed record QualityOptions
         "Weight of a device's earlier updates in the reference check; 1 keeps honest devices in when the model "
             + "converges, and 0 judges each update alone",
         "[P]", 0, 1, When = "aggregation.check=reference or two-layer.quality-check=reference and privacy.group=0")]
-    public double ReferenceMemory { get; init; }
+    public double ReferenceMemory { get; init; } = 1;
 
     [Setting("Maximum norm of an accepted update, as a multiple of the reference's", "[P]", 0.01, 1000,
         When = "aggregation.check=reference or two-layer.quality-check=reference and learning.mode=real")]

@@ -89,6 +89,7 @@ internal class Chain(
             wiring = ApplyFaults(episode, request, members, faults);
         }
 
+        request = request with { Options = HealthyCommittee.ExtendLimits(world, request, wiring) };
         _consensusRunsByEpisode[episode.Number] = _consensusRunsByEpisode.GetValueOrDefault(episode.Number) + 1;
         var startedAt = world.Simulator.Now;
         var consensus = RunConsensus(request, wiring, members);

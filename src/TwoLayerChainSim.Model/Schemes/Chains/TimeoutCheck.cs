@@ -9,10 +9,8 @@ internal static class TimeoutCheck
     public static void NoteIfShort(
         Episode episode, bool isLocal, CommitteeOptions committee, CommitteeWiring wiring, ConsensusOutcome outcome)
     {
-        // Honest voters of a local chain may also disagree, if they move or a site gives them a wrong reference.
-        var options = episode.World.Options;
-        var mayDisagree = isLocal && (options.Movement.Moves
-            || options.Attacks is not { MaliciousFraction: 0, MalfunctioningMecNodes: 0, MaliciousMecNodes: 0 });
+        // Honest voters of a local chain also fail to agree if they move out of its cell.
+        var mayDisagree = isLocal && episode.World.Options.Movement.Moves;
         var hasTimedOut = outcome.Status == ConsensusStatus.Stalled && outcome.Messages < committee.MessagesMax;
         if (hasTimedOut && !mayDisagree && !wiring.HasFaults)
         {

@@ -9,8 +9,16 @@ internal sealed class CellAirtimes(SimulatedWorld world, int cell)
 
     private ChannelOptions Channel => field ??= _radio.Channel(_radio.UplinkBandwidthHz, _radio.Contention);
 
-    public double EstimateUpload(int device) => 1 / Channel.UseRates(world.Measured?.Rates?.Uplinks)
-        .ComputeMeanRate(world.Cellular.UplinkPath(device, cell), _radio.UplinkBandwidthHz);
+    public double EstimateUpload(int device) => EstimateUplinkUse(device, senders: 1);
+
+    /// <summary>Returns the time of the whole uplink that a device's bit takes while some devices send.</summary>
+    /// <remarks>With equal shares, their powers add up, so the band carries more than it does for one.</remarks>
+    public double EstimateUplinkUse(int device, int senders)
+    {
+        var shares = _radio.Contention == Contention.EqualShare ? senders : 1;
+        return 1 / (shares * Channel.UseRates(world.Measured?.Rates?.Uplinks)
+            .ComputeMeanRate(world.Cellular.UplinkPath(device, cell), _radio.UplinkBandwidthHz / shares));
+    }
 
     /// <summary>Returns the time until all of some devices have a bit.</summary>
     public double EstimateDownload(ImmutableArray<int> devices)

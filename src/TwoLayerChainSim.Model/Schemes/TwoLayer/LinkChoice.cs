@@ -17,7 +17,7 @@ internal sealed class LinkChoice
 {
     private readonly Simulator _simulator;
     private readonly Dictionary<int, D2dLink> _d2dLinkByDevice = [];
-    private readonly Dictionary<int, double> _uplinkSecondsPerBitByDevice;
+    private readonly CellAirtimes _airtimes;
     private readonly double _downlinkSecondsPerBit;
     private readonly double _d2dLatency;
     private readonly double _cellularLatency;
@@ -29,6 +29,9 @@ internal sealed class LinkChoice
     /// The time at which each turn set will be free. A turn set is a group of devices that take turns on a D2D channel.
     /// </summary>
     private readonly double[] _turnSetFreeAt;
+
+    /// <summary>The devices that have chosen the uplink since it was last free, and so share its band.</summary>
+    private readonly HashSet<int> _uploaders = [];
 
     private double _uplinkFreeAt;
     private double _downlinkFreeAt;
@@ -46,9 +49,8 @@ internal sealed class LinkChoice
         _turnSetFreeAt = new double[schedule.Group.Members.Length];
 
         var channel = radio.Channel(radio.UplinkBandwidthHz, radio.Contention);
-        var airtimes = new CellAirtimes(world, cell);
-        _uplinkSecondsPerBitByDevice = selection.Selected.ToDictionary(device => device, airtimes.EstimateUpload);
-        _downlinkSecondsPerBit = airtimes.EstimateDownload(voters);
+        _airtimes = new CellAirtimes(world, cell);
+        _downlinkSecondsPerBit = _airtimes.EstimateDownload(voters);
 
         var group = schedule.Group;
         int[] voterIndices = [.. voters.Select(voter => group.Members.IndexOf(voter))];
@@ -77,15 +79,22 @@ internal sealed class LinkChoice
     {
         var now = (_simulator.Now - SimTime.Zero).TotalSeconds;
         var uplinkStart = Math.Max(now, _uplinkFreeAt);
-        var uploadTime = sizeBits * _uplinkSecondsPerBitByDevice[device];
+        if (_uplinkFreeAt <= now)
+        {
+            _uploaders.Clear();
+        }
+
+        var senders = _uploaders.Count + (_uploaders.Contains(device) ? 0 : 1);
+        var uploadTime = sizeBits * _airtimes.EstimateUplinkUse(device, senders);
+        var uploadEnd = Math.Max(uplinkStart + uploadTime, now + (sizeBits * _airtimes.EstimateUpload(device)));
         var downloadTime = sizeBits * _downlinkSecondsPerBit;
-        var cellularEnd = Math.Max(uplinkStart + uploadTime, _downlinkFreeAt) + downloadTime;
+        var cellularEnd = Math.Max(uploadEnd, _downlinkFreeAt) + downloadTime;
         if (_d2dLinkByDevice.TryGetValue(device, out var link))
         {
             var broadcastTime = sizeBits * link.SecondsPerBit;
             var broadcastEnd = Math.Max(now, _turnSetFreeAt[link.TurnSet]) + broadcastTime;
             var uplinkTimeWithD2d = (isForMec ? uploadTime : 0) + (_borrowedShare * broadcastTime);
-            var d2dEnd = Math.Max(broadcastEnd, uplinkStart + uplinkTimeWithD2d);
+            var d2dEnd = Math.Max(Math.Max(broadcastEnd, uplinkStart + uplinkTimeWithD2d), isForMec ? uploadEnd : 0);
 
             // Over the base station, the slower of upload and download limits the cell's throughput. If D2D occupied
             // the uplink for longer than that, it would lower the throughput. D2D is then not chosen, even if this one
@@ -101,6 +110,7 @@ internal sealed class LinkChoice
 
         _uplinkFreeAt = uplinkStart + uploadTime;
         _downlinkFreeAt = cellularEnd;
+        _uploaders.Add(device);
         return false;
     }
 

@@ -132,7 +132,7 @@ public sealed record ChainOptions
         typeof(LeaderOrder),
         "Which MEC node starts as the leader of each decision: one of these rules, or the name of its backbone "
             + "node; a chain without that node takes its first", "[P]", Name = "leader")]
-    public string LeaderName { get; init; } = "turns";
+    public string LeaderName { get; init; } = "auto";
 
     /// <summary>The leader rule that <see cref="LeaderName"/> selects. A named node counts as a fixed leader.</summary>
     public LeaderOrder Leader
@@ -177,7 +177,8 @@ public sealed record ChainOptions
 
     [Setting(
         "A committee gives up for the episode after this multiple of its first timeout; 0 leaves only "
-            + "consensus.views-max; auto is 2, but under faults a chain of sites waits while it has a quorum",
+            + "consensus.views-max; auto is 2, but a committee without faults waits until it decides, and a chain of "
+            + "sites while it has a quorum",
         "[P] 2 is the shortest in which a second leader can propose", 0, 1e6, Name = "patience", Unset = "auto")]
     public double? FixedPatience { get; init; }
 

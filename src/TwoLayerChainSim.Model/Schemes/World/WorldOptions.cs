@@ -22,8 +22,8 @@ public sealed record WorldOptions
     public SimDuration TimeUnit { get; init; } = DelayDistribution.UsualUnit;
 
     [Section("network")]
-    [Setting("MEC nodes, each with its base station", "Feng 2022, Simulation results (Fig. 5a)", 1, 1000)]
-    public int MecNodes { get; init; } = 3;
+    [Setting("MEC nodes, each with its base station", "[P] the fewest that tolerate a Byzantine one", 1, 1000)]
+    public int MecNodes { get; init; } = 4;
 
     [Section("network")]
     [Setting("Devices per MEC node", "Feng 2022, Simulation results (Fig. 5a)", 1, 10_000,

@@ -7,7 +7,10 @@ internal readonly record struct TimedTransfer(int Device, SimTime RequestedAt, S
 }
 
 /// <summary>The measured links between all devices and their sites.</summary>
-internal sealed record CellularRates(MeasuredLinks Uplinks, MeasuredLinks Downlinks);
+internal sealed record CellularRates(MeasuredLinks Uplinks, MeasuredLinks Downlinks)
+{
+    public bool IsDown(int device, SimTime time) => Uplinks.IsDown(device, time) || Downlinks.IsDown(device, time);
+}
 
 /// <summary>The measured uplinks or downlinks of all devices, and the time that each has spent on them.</summary>
 /// <remarks>Cells may be simulated in parallel, so all state is kept by device.</remarks>
@@ -38,6 +41,10 @@ internal sealed class MeasuredLinks(
 
     /// <summary>Returns the same without the device's outages.</summary>
     public double GetWorkingRate(int device) => factor * GetCurve(device).MeanWhilePositive;
+
+    /// <summary>Returns true if a device's rate is zero at a time.</summary>
+    public bool IsDown(int device, SimTime time) =>
+        GetCurve(device).FindWaitUntilPositive(replays[device].ToTraceTime(time)) != 0;
 
     /// <summary>Returns the part of its rate that a sender gets with a share of the bandwidth.</summary>
     public double ToShare(double shareHz) => shareHz / bandHz;

@@ -217,7 +217,7 @@ internal static class BackboneFile
     private static string? WarnOfAssumedDelays(ResolvedScenario scenario, BackboneImport import)
     {
         var assumed = import.Notes.DefaultedDelays;
-        if (assumed == 0 || scenario.IsChosen("backbone.delay-mean"))
+        if (assumed == 0 || scenario.IsSet("backbone.delay-mean"))
         {
             return null;
         }

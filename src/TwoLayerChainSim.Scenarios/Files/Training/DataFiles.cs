@@ -63,7 +63,7 @@ internal sealed class DataFiles
         }
 
         var namesDevices = table.DeviceCount > 0;
-        var usesAll = namesDevices || getValue(SamplesKey).SetBy != Setter.User;
+        var usesAll = namesDevices || !getValue(SamplesKey).IsSet;
         var devices = namesDevices ? table.DeviceCount : Math.Max(1, world.DeviceCount);
         learning = learning with
         {

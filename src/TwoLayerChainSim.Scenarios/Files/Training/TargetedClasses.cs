@@ -18,7 +18,7 @@ internal static class TargetedClasses
     {
         if (HasOtherNumbers(world) && !world.Attacks.TargetsByPosition)
         {
-            world = ConvertLabels(world, isChosen: key => getValue(key).SetBy == Setter.User);
+            world = ConvertLabels(world, isChosen: key => getValue(key).IsSet);
         }
 
         var attacks = world.Attacks;
@@ -28,7 +28,7 @@ internal static class TargetedClasses
         }
 
         int Fit(string key, int label, int other) =>
-            getValue(key).SetBy == Setter.User || profile.Classes.Contains(label)
+            getValue(key).IsSet || profile.Classes.Contains(label)
                 ? label
                 : profile.Classes.LastOrDefault(one => one != other, label);
 
@@ -44,12 +44,12 @@ internal static class TargetedClasses
         var world = scenario.Settings.World;
         var classes = world.Learning.Profile.ClassesByRarity;
         var (from, to) = (world.Attacks.TargetFrom, world.Attacks.TargetTo);
-        if (classes.Length > 1 && !scenario.IsChosen(FromKey))
+        if (classes.Length > 1 && !scenario.IsSet(FromKey))
         {
-            from = classes.First(label => !scenario.IsChosen(ToKey) || label != to);
+            from = classes.First(label => !scenario.IsSet(ToKey) || label != to);
         }
 
-        if (classes.Length > 1 && !scenario.IsChosen(ToKey))
+        if (classes.Length > 1 && !scenario.IsSet(ToKey))
         {
             to = classes.Last(label => label != from);
         }
@@ -103,7 +103,7 @@ internal static class TargetedClasses
     ];
 
     private static string[] ListChosenKeys(ResolvedScenario scenario) =>
-        Array.FindAll([FromKey, ToKey], scenario.IsChosen);
+        Array.FindAll([FromKey, ToKey], scenario.IsSet);
 
     private static string DescribeAllowed(WorldOptions world, int classCount)
     {

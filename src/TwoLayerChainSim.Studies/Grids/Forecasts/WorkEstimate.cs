@@ -275,5 +275,5 @@ internal static class WorkLimits
         runs.Select(run => quantity(run.Size)).DefaultIfEmpty().Max();
 
     private static bool IsWrittenCount(ResolvedValue value) =>
-        value.IsWritten && value.Key.Kind is KeyKind.Whole or KeyKind.WholeList;
+        value.Stated is not null && value.Key.Kind is KeyKind.Whole or KeyKind.WholeList;
 }

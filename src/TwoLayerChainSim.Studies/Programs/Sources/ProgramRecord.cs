@@ -73,7 +73,8 @@ internal sealed class ProgramRecord
 
         // Make the program run in the folder in which its files were found.
         var setting = scenario[ProgramKey];
-        var located = setting with { Value = setting.Value with { Folder = program.Command.Folder } };
+        var command = setting.Value with { Folder = program.Command.Folder };
+        var located = setting with { Value = command, Stated = setting.Stated is null ? null : command };
         var recorded = scenario.WithChanges(changes: [located], overrides);
         return recorded.Scenario ?? throw new InputException(recorded.Diagnostics);
     }

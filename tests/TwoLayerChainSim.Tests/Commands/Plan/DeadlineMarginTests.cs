@@ -36,7 +36,8 @@ public class DeadlineMarginTests
     [InlineData(false, 3000, "faults: [{kind: mec-down, count: 1}]")]
     public void Faults_and_cheap_runs_keep_the_trial(bool applies, int devices, string keys)
     {
-        var read = ScenarioReader.ReadText($"plan: {{devices: {devices}, sites: 4, deadline: 1 h}}\n{keys}", "q.yaml");
+        var read = ScenarioReader.ReadText(
+            $"plan: {{devices: {devices}, sites: 4, deadline: 1 h}}\n{keys}", "q.yaml");
         var study = new PlanStudy(OperatorQuestion.Expand(read).Scenario!);
 
         Assert.Equal(applies, DeadlineMargin.AppliesTo(study, study.Candidates()[0]));

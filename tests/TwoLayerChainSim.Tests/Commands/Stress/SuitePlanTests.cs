@@ -180,17 +180,18 @@ public class SuitePlanTests
     }
 
     [Theory]
-    [InlineData("v2", "seed=1", "reference", "reference")]
-    [InlineData("none", "seed=1", "reference", "reference")]
-    [InlineData("none", "two-layer.quality-check=cosine", "cosine", "cosine")]
-    [InlineData("none", "aggregation.check=none", "none", "reference")]
-    [InlineData("none", "compare.defence=own", "none", "reference")]
-    [InlineData("none", "compare.defence=none", "none", "none")]
-    public void All_designs_get_the_same_check_unless_the_user_sets_one(
-        string suite, string setting, string commonCheck, string twoLayerCheck)
+    [InlineData("v2", "own", "seed=1", "none", "reference")]
+    [InlineData("v2", "same", "seed=1", "reference", "reference")]
+    [InlineData("none", "same", "seed=1", "reference", "reference")]
+    [InlineData("none", "same", "two-layer.quality-check=cosine", "cosine", "cosine")]
+    [InlineData("none", "own", "seed=1", "none", "reference")]
+    [InlineData("none", "own", "aggregation.check=cosine", "cosine", "reference")]
+    [InlineData("none", "none", "seed=1", "none", "none")]
+    public void The_defence_decides_the_checks_of_all_runs(
+        string suite, string defence, string setting, string commonCheck, string twoLayerCheck)
     {
-        var experiment =
-            StressExperiment.Create(ReadSuite($"stress.suite={suite}", "stress.byzantine-mec-nodes=[0]", setting));
+        var experiment = StressExperiment.Create(ReadSuite(
+            $"stress.suite={suite}", "stress.byzantine-mec-nodes=[0]", $"compare.defence={defence}", setting));
 
         // The scenario of the experiment becomes config.yaml, so it must have the checks too.
         Assert.All(experiment.Runs.Select(run => run.Scenario).Append(experiment.Scenario), scenario =>
@@ -201,5 +202,5 @@ public class SuitePlanTests
     }
 
     private static ScenarioReadResult Replace(ResolvedScenario scenario, string[] variants) =>
-        scenario.WithChanges([], [], layers => VariantReader.Replace(layers, variants));
+        scenario.WithChanges([], [], layers => layers.Set([VariantReader.ReadTyped(layers, variants)]));
 }

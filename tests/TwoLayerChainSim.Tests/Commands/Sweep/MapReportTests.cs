@@ -21,7 +21,7 @@ public class MapReportTests
 
         Assert.Equal(
             [
-                "Two-layer is fastest where devices-per-mec is at most 3 (with averaging at its sites), by 0.39 to "
+                "Two-layer is fastest where devices-per-mec is at most 3, by 0.39 to "
                     + "1.4 s, because FLchain, the next best, "
                     + "is 1.4 s slower in the stage Global chain.",
                 "FLchain is fastest where devices-per-mec is 4 and mec-nodes is 3, by 0.61 s, because Two-layer, the "

@@ -28,8 +28,9 @@ public sealed class ExplorePresetTests : IDisposable
 
     [Theory]
     [Trait("Category", "LongFindings")]
-    [InlineData("Two-layer wins", "^Two-layer is the fastest blockchain")]
-    [InlineData("Two-layer loses", "^FLchain is the fastest blockchain, .* two-layer")]
+    [InlineData("Slow backhaul", "Two-layer averaged is the fastest blockchain")]
+    [InlineData("Two-layer wins", "Two-layer averaged is the fastest blockchain")]
+    [InlineData("Two-layer loses", "FLchain is the fastest blockchain, .* two-layer")]
     [InlineData("One compromised site", @"^Two-layer and FLchain learned nothing.* robust[^0-9]*[0-9.]+ s\s*0\.8")]
     public Task Every_other_preset_shows_its_finding(string name, string verdict) =>
         A_preset_shows_its_finding_without_a_further_click(name, verdict);
@@ -47,11 +48,11 @@ public sealed class ExplorePresetTests : IDisposable
             return double.Parse(Regex.Match(answer, @"takes ([\d.]+) s").Groups[1].Value, CultureInfo.InvariantCulture);
         }
 
-        var twoLayer = await TimeAsync("two-layer", "shards", "1");
+        var twoLayer = await TimeAsync("two-layer-averaged", "shards", "1");
         var flChain = await TimeAsync("flchain", "shards", "1");
 
-        Assert.InRange(await TimeAsync("two-layer", "voters", "3") / twoLayer, 0, 0.8);
-        Assert.InRange(await TimeAsync("two-layer", "network", "metro-5g") / twoLayer, 0, 0.8);
+        Assert.InRange(await TimeAsync("two-layer-averaged", "voters", "3") / twoLayer, 0, 0.8);
+        Assert.InRange(await TimeAsync("two-layer-averaged", "network", "metro-5g") / twoLayer, 0, 0.8);
         Assert.InRange(await TimeAsync("flchain", "shards", "3") / flChain, 0, 0.6);
         Assert.InRange(await TimeAsync("flchain", "rate", "1 Gbit/s") / flChain, 0, 0.4);
     }
@@ -98,13 +99,19 @@ public sealed class ExplorePresetTests : IDisposable
     public void The_switch_and_the_update_check_both_act(
         bool startsPublished, string query, bool isPublished, string defence)
     {
-        var form = new ExploreForm(startsPublished ? new Question().With(Flag.AsPublished, "true") : new Question());
+        var question = new Question { File = Path.Combine(_cli.Folder, "averaged.yaml") };
+        File.WriteAllText(question.File, "two-layer.cross-chain: aggregate");
+        var form = new ExploreForm(startsPublished ? question.With(Flag.AsPublished, "true") : question);
 
         var scenario = form.AskComparison(form.ReadValues(HttpUtility.ParseQueryString(query))!, false).Scenario;
 
         Assert.Equal(isPublished, scenario["two-layer.cross-chain"].Value.Text == "published");
         Assert.Equal(defence, scenario["compare.defence"].Value.Text);
     }
+
+    [Fact]
+    public void The_page_opens_with_a_named_preset() => Assert.Contains(
+        new ExploreForm(new Question()).StartValues, ExplorePresets.All.Select(preset => preset.Values));
 
     [Fact]
     public void Every_preset_works_with_several_tasks()

@@ -13,7 +13,8 @@ public class LedgerPageTests(TinyStudy study, Chromium chromium) : IClassFixture
         var network = study.PathOf("hostile.csv");
         File.WriteAllLines(network, ["from,to,rate", .. Sites.Skip(1).Select(site => $"{Sites[0]},{site},1Gbit/s")]);
         var run = CommandReply.Ask(
-            $"{LedgerFileTests.Small} --replications 1 --attackers 60% --incentive contract --network",
+            $"{LedgerFileTests.Small} --replications 1 --attackers 60% --incentive contract "
+                + "--set attacks.malicious-votes=true --network",
             study.NewFolder(), network);
         var blocks = run.ReadRows("blocks.csv");
         await using var page = await chromium.OpenAsync(run.GetPath("report.html"));

@@ -31,13 +31,13 @@ public class AmountTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("run --metric ledger_bytes --verbose", "kB of ledger growth and .* MB of storage .* counts digests")]
     [InlineData("run --metric accuracy,forks",
         "^These runs did not measure accuracy. It needs .* Forks per episode: 0")]
-    [InlineData("compare --designs central,two-layer,flchain --metric disk",
-        @"^Two-layer has the lowest storage .* ahead of FLchain.* Per day .* The central server has no")]
+    [InlineData("compare --designs central,two-layer-averaged,flchain --metric disk",
+        @"^Two-layer averaged has the lowest storage .* ahead of FLchain.* Per day .* The central server has no")]
     [InlineData("compare --designs central,flchain --metric ledger_bytes",
         "^The ledger growth per episode of FLchain .* The storage per episode .* counts digests")]
     [InlineData("compare --metric disk,traffic,energy", "Per day .* Per participating .* omits idle servers")]
-    [InlineData("sweep --axis scheme=central,two-layer,flchain --metric disk --verbose",
-        "Two-layer has the lowest storage.* Per 1,000 episodes, storage is [1-9][^ ]* GB to")]
+    [InlineData("sweep --axis scheme=central,two-layer-averaged,flchain --metric disk --verbose",
+        "Two-layer averaged has the lowest storage.* Per 1,000 episodes, storage is [1-9][^ ]* GB to")]
     [InlineData("sweep --axis scheme=central,two-layer,flchain --metric ledger_bytes",
         "^(Two-layer|FLchain) has the lowest ledger growth.* and storage is .* counts digests")]
     public void An_answer_says_what_an_amount_covers(string command, string pattern) =>

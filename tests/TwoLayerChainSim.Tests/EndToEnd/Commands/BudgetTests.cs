@@ -9,7 +9,8 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 [Trait("Category", "EndToEnd")]
 public class BudgetTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 {
-    private const string Timed = "--set learning.mode=timing-only --replications 1 --episodes 1";
+    private const string Once = "--set learning.mode=timing-only --replications 1 --episodes 1";
+    private const string Timed = $"{Once} {OptionSets.LargeModel}";
     private const string Unequal = "--set learning.partition=quantity-skew";
     private const string Priced = $"run {Timed} --incentive stackelberg {Unequal} --designs flchain";
 
@@ -23,11 +24,11 @@ public class BudgetTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData($"--incentive combined {Unequal}")]
     public void The_bill_stays_within_each_budget_and_the_named_one_hires_all(string options)
     {
-        var all = Ask($"run {Timed} {options} --budget enough --verbose");
+        var all = Ask($"run {Once} {options} --budget enough --verbose");
         var enough = double.Parse(Regex.Match(all.Text, @"about ([\d.]+) tokens hire all").Groups[1].Value);
         double[] budgets = [.. Enumerable.Range(1, 20).Select(step => Math.Round(enough * step / 20, 6))];
 
-        var sweep = Ask($"sweep {Timed} {options} --budget {string.Join(',', budgets)}");
+        var sweep = Ask($"sweep {Once} {options} --budget {string.Join(',', budgets)}");
 
         double[] hired = [.. budgets.Select(budget => sweep.Measure("devices_selected", ("budget", $"{budget}")))];
         Assert.InRange(hired.Distinct().Count(), 5, 20);
@@ -57,7 +58,7 @@ public class BudgetTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Fact]
     public void The_game_hires_other_devices_in_each_episode_until_no_idle_one_fits()
     {
-        var question = $"{Priced} --set stackelberg.deadline=200s --set movement.churn=0";
+        var question = $"{Priced} --set stackelberg.deadline=200s";
         var prices = ReadPayments(Ask($"{question} --budget enough"));
 
         var episodes = ReadPayments(Ask($"{question.Replace("--episodes 1", "--episodes 60")} --budget 1"))
@@ -76,7 +77,7 @@ public class BudgetTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         string[] budgets = ["2", "2.4", "2.5", "4", "5"];
 
         var reply =
-            Ask($"compare {Timed} --incentive joint --set movement.churn=0 --budget {string.Join(',', budgets)}");
+            Ask($"compare {Timed} --incentive joint --budget {string.Join(',', budgets)}");
 
         var hired = budgets.Select(budget => reply.Measure("devices_selected", ("budget", budget)));
         Assert.Equal([4, 5, 6, 10, 12], hired);
@@ -87,7 +88,7 @@ public class BudgetTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         string[] rewards = ["0", "0.01", "0.04", "0.1", "0.22", "0.25", "0.5", "1"];
 
-        var reply = Ask($"sweep {Timed} --incentive joint --budget 3 --set movement.churn=0 "
+        var reply = Ask($"sweep {Timed} --incentive joint --budget 3 "
             + $"--axis contract.block-reward={string.Join(',', rewards)}");
 
         double[] hired =
@@ -102,7 +103,7 @@ public class BudgetTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     public void Under_secure_aggregation_a_budget_hires_only_groups_that_can_be_unmasked(string options, int hired)
     {
         var reply = Ask($"run --incentive stackelberg {options} --set learning.mode=timing-only "
-            + "--set movement.churn=0 --replications 1");
+            + $"{OptionSets.LargeModel} --replications 1");
 
         Assert.Equal(hired, reply.Measure("devices_selected"));
         Assert.Equal(8 * hired, reply.ReadRows("devices.csv").Count(row => row["update"] == "used"));
@@ -208,7 +209,8 @@ public class BudgetTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     public void A_budget_hires_no_group_that_has_too_few_members_to_be_unmasked()
     {
         var updates = Ask("run --designs central --incentive stackelberg --budget 2.1 --set privacy.group=5 "
-                + "--set learning.deadline=60s --set learning.mode=timing-only --replications 3")
+                + "--set learning.deadline=60s --set learning.mode=timing-only --replications 3 "
+                + OptionSets.LargeModel)
             .ReadRows("devices.csv").Where(row => row["selected"] == "1").ToArray();
 
         Assert.NotEmpty(updates);

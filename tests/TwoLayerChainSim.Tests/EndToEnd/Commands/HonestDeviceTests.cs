@@ -8,6 +8,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 public class HonestDeviceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 {
     private const string Memory = "--set aggregation.reference-memory=1";
+    private const string NoMemory = "--set aggregation.reference-memory=0";
 
     private const string Reversers = "--attackers 25% --attack sign-flip --set attacks.malicious-votes=false";
 
@@ -18,15 +19,13 @@ public class HonestDeviceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Theory]
     [InlineData("")]
     [InlineData(Reversers)]
-    public void The_advice_keeps_honest_devices_in_and_the_check_on(string attack)
+    public void The_memory_keeps_honest_devices_in(string attack)
     {
         var question = $"run {Table} {attack} --episodes 60 --replications 1";
-        var before = Ask(question);
+        var before = Ask($"{question} {NoMemory}");
 
         var after = Ask($"{question} {Memory}");
 
-        Assert.Equal(Memory, Regex.Match(before.Text, @"! [^!]*honest[^!]*?(--set \S+)\. ").Groups[1].Value);
-        Assert.DoesNotMatch("check=none|reference-threshold", before.Text);
         Assert.True(Average(before, "excluded_honest", after: 30) > 0.4);
         Assert.InRange(Average(after, "excluded_honest", after: 30), 0, 0.1);
     }
@@ -35,7 +34,7 @@ public class HonestDeviceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     public void Under_a_small_budget_a_device_that_is_hired_alone_can_pass_its_probation()
     {
         var reply = Ask($"run {Table.Replace("--sites 1", "--sites 4")} {Memory} --episodes 100 --replications 4 "
-            + "--incentive stackelberg --set stackelberg.rho=1e5 --budget 1");
+            + "--incentive stackelberg --set stackelberg.rho=1e5 --budget 1 --set learning.validation-samples=300");
 
         var devices = reply.ReadRows("devices.csv");
         var passed = devices.Index().Where(row => row.Item["update"] == "probation").ToArray();
@@ -46,14 +45,13 @@ public class HonestDeviceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
-    public void The_memory_is_not_advised_where_a_lying_site_excludes_the_devices()
+    public void The_answer_says_that_a_lying_site_excludes_honest_devices()
     {
         var text = Ask("run --non-iid --episodes 12 --replications 2 --set learning.model=softmax "
             + "--set learning.test-samples=500 --set attacks.lying-mec-nodes=true "
             + "--set attacks.malfunctioning-mec-nodes=1").Text;
 
         Assert.Contains("Reputations kept out", text);
-        Assert.DoesNotContain(Memory, text);
     }
 
     [Fact]
@@ -76,7 +74,7 @@ public class HonestDeviceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         var question = $"run {Table} {attack} --episodes 100 --replications 4 --seed 101";
 
-        var (without, with) = (Ask(question), Ask($"{question} {Memory}"));
+        var (without, with) = (Ask($"{question} {NoMemory}"), Ask($"{question} {Memory}"));
 
         Assert.InRange(Average(with, "excluded_honest", after: 50), 0, 0.07);
         Assert.True(Average(with, "balanced_accuracy", 90) > Average(without, "balanced_accuracy", 90) - 0.005);

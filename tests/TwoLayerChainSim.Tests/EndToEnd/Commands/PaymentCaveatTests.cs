@@ -4,18 +4,10 @@ using TwoLayerChainSim.Tests.Studies.Measurements;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
-/// <summary>The caveats on currencies and budgets, in the answers of the commands that show payments.</summary>
+/// <summary>The caveats on budgets, in the answers of the commands that show payments.</summary>
 [Trait("Category", "EndToEnd")]
 public class PaymentCaveatTests : ResultScratch
 {
-    [Theory]
-    [InlineData("compare --incentive stackelberg,contract", false)] // It ranks multiples of the cost of work.
-    [InlineData("sweep --axis incentive=none,contract --metric payment", false)]
-    [InlineData("sweep --axis incentive=stackelberg,combined --metric payment", true)]
-    [InlineData("sweep --axis incentive=stackelberg,combined --metric delay", false)]
-    public void Tokens_of_several_incentives_have_a_caveat(string command, bool hasCaveat) =>
-        Assert.Equal(hasCaveat, Ask(command).Contains("its own currency", StringComparison.Ordinal));
-
     [Theory]
     [InlineData("stackelberg", "stackelberg.budget=150,300", true)]
     [InlineData("stackelberg", "stackelberg.budget=150,300 --axis network.devices-per-mec=4,6", true)]

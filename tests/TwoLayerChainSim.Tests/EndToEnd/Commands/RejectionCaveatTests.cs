@@ -31,7 +31,7 @@ public class RejectionCaveatTests(TinyStudy study) : IClassFixture<TinyStudy>
         Every_command_names_the_check_first(command);
 
     [Theory]
-    [InlineData($"compare --designs central,local {Tight}", "as too long")]
+    [InlineData($"compare --designs central,local --set compare.defence=same {Tight}", "as too long")]
     [InlineData($"run --designs two-layer-robust {Tight}", "as too long")]
     [InlineData("run --set aggregation.reference-threshold=0.99", "for their direction")]
     [InlineData("run --set two-layer.quality-check=roni --set learning.partition=label-shards", "Replace roni")]
@@ -44,7 +44,7 @@ public class RejectionCaveatTests(TinyStudy study) : IClassFixture<TinyStudy>
         var advice = Regex.Match(text, $@"{Cause} .*{reason}.*?, or use (--as-published|--set \S+=none)\.");
         Assert.True(advice.Success, text);
 
-        var rest = Regex.Replace(command, @" --set (aggregation.check|two-layer.quality-check)=\w+", "");
+        var rest = Regex.Replace(command, @" --set (aggregation.check|\S+quality-check|compare.defence)=\w+", "");
         Assert.DoesNotContain(Cause, Execute($"{rest} {Sized} {advice.Groups[1]}"));
     }
 
@@ -71,9 +71,10 @@ public class RejectionCaveatTests(TinyStudy study) : IClassFixture<TinyStudy>
     public void Designs_with_the_added_check_learn_under_DP_SGD()
     {
         var text = Execute(
-            $"compare {Sized} --designs two-layer,central --set privacy.noise=dp-sgd --set privacy.epsilon=4");
+            $"compare {Sized} --designs two-layer,central --set privacy.noise=dp-sgd --set privacy.epsilon=4 "
+            + "--set aggregation.check=reference");
 
-        Assert.Contains("the central server checks updates", text);
+        Assert.Contains("Central server", text);
         Assert.DoesNotMatch($"{Cause}|no update|learned nothing|stopped", text);
     }
 

@@ -1,5 +1,3 @@
-using TwoLayerChainSim.Scenarios;
-
 namespace TwoLayerChainSim.Tests.Cli;
 
 /// <summary>What the terminal says before a run concerns that run, and its advice works.</summary>
@@ -44,11 +42,11 @@ public sealed class RemarkTests : IDisposable
     [InlineData("run --scheme flchain --set gmuc.consensus=raft", "on flchain; set flchain.consensus instead")]
     [InlineData("run --set aggregation.check=roni", "on two-layer; set two-layer.quality-check instead")]
     [InlineData("run --scheme blade-fl --set d2d.enabled=false", "on blade-fl; it acts in two-layer")]
-    [InlineData("run --scheme flchain --set aggregation.norm-bound=2", "here, only where")]
+    [InlineData("run --scheme flchain --set aggregation.norm-bound=3", "here, only where")]
     [InlineData("sweep --axis flchain.consensus=pbft,raft", "on two-layer; set gmuc.consensus instead")]
     [InlineData("compare --variant A:flchain.consensus=raft --variant B:scheme=flchain", "on two-layer")]
     [InlineData("compare --set gmuc.consensus=raft", null)]
-    [InlineData("compare --designs flchain --set two-layer.quality-check=cosine", null)]
+    [InlineData("compare --designs flchain --set compare.defence=same --set two-layer.quality-check=cosine", null)]
     [InlineData("compare feng2022 --designs two-layer", null)] // The command itself sets keys of FLchain.
     public void A_key_that_no_design_reads_is_named_with_the_one_that_acts(string command, string? warning)
     {
@@ -68,7 +66,7 @@ public sealed class RemarkTests : IDisposable
 
     [Fact]
     public void The_four_MEC_nodes_that_a_warning_asks_for_are_accepted() => Assert.Equal("", Remarks(
-        "run", Scenario(ScenarioTemplate.Write("mine")), "--set",
+        "run", Scenario("name: mine"), "--set",
         "network.mec-nodes=4"));
 
     [Theory]

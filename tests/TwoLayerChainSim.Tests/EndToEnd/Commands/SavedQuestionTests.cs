@@ -163,10 +163,10 @@ public class SavedQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
-    public void An_edited_line_counts_as_chosen()
+    public void An_added_line_outlasts_the_option_that_would_derive_it()
     {
         var file = Save($"{Timed} --compromised 1");
-        File.WriteAllText(file, File.ReadAllText(file).Replace("update-strength: 500", "update-strength: 7"));
+        File.AppendAllText(file, "\nattacks: {update-strength: 7}\n");
 
         var keys = Ask("run --compromised 0", file).Keys;
 
@@ -174,14 +174,14 @@ public class SavedQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData("total: 5", "total: 40")]
-    [InlineData("axes: [\"transactions=0,5", "axes: [\"transactions=0,40")]
-    public void An_edited_load_is_compared(string old, string edit)
+    [InlineData("total: 5", "total: 40", "0,5,40")]
+    [InlineData("transactions=0,5", "transactions=0,40", "0,40,5")]
+    public void An_edited_load_is_compared(string old, string edit, string loads)
     {
         var file = Save("--devices 8 --transactions 5");
         File.WriteAllText(file, File.ReadAllText(file).Replace(old, edit));
 
-        Assert.Equal(Summarise(Ask("compare --devices 8 --transactions 40")), Summarise(Ask("compare", file)));
+        Assert.Equal(Summarise(Ask($"compare --devices 8 --transactions {loads}")), Summarise(Ask("compare", file)));
     }
 
     [Fact]
@@ -214,8 +214,8 @@ public class SavedQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Theory]
     [InlineData("\n", "\r\n", true)]
     [InlineData("\n", "\r", true)]
-    [InlineData("# Default:", "#", false)]
-    [InlineData("environment: metro-5g", "environment: rural-lte", false)]
+    [InlineData("environment: auto", "environment: metro-5g", false)]
+    [InlineData("environment: auto", "environment: rural-lte", false)]
     public void Only_an_open_environment_is_repeated_in_the_public_network(string old, string edit, bool isRepeated)
     {
         var file = Save($"{Timed} --designs two-layer,flchain");

@@ -2,6 +2,7 @@ using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Studies.Grids;
 using TwoLayerChainSim.Tests.Architecture;
+using static TwoLayerChainSim.Tests.EndToEnd.StatedOptions;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
@@ -10,7 +11,13 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 public class UntrainedAgreementTests(TinyStudy scratch, ITestOutputHelper output) : IClassFixture<TinyStudy>
 {
     /// <summary>Every update is copied to all voters here, so each excluded device shortens an episode.</summary>
-    private const string Sensitive = "--sites 1 --model-size 5MB --environment metro-5g";
+    private const string Sensitive = $"--sites 1 --model-size 5MB --environment metro-5g {NarrowRadio}";
+
+    /// <summary>Without memory, the check rejects many honest updates once the model has learned.</summary>
+    private const string Strict = "--set aggregation.reference-memory=0 --set learning.validation-samples=300";
+
+    private const string StrictAndKind = "--set learning.validation-samples=300 "
+        + "--variant Strict:scheme=two-layer,aggregation.reference-memory=0 --variant Kind:scheme=two-layer";
 
     private const string Assumed = "exclusions assumed (attacks.detected)";
 
@@ -46,12 +53,15 @@ public class UntrainedAgreementTests(TinyStudy scratch, ITestOutputHelper output
         Both_modes_keep_the_same_attackers_out(attack);
 
     [Theory]
-    [InlineData(0, TrainingNeed.MaxTestedEpisodes)]
-    [InlineData(TrainingNeed.MaxTestedAttackers, 2)]
-    [InlineData(TrainingNeed.MaxTestedAttackers, TrainingNeed.MaxTestedEpisodes)]
-    public void The_times_agree_at_the_ends_of_the_tested_range(double attackers, int episodes)
+    [InlineData(0, TrainingNeed.MaxTestedEpisodes, "false")]
+    [InlineData(TrainingNeed.MaxTestedAttackers, 2, "false")]
+    [InlineData(TrainingNeed.MaxTestedAttackers, 2, "true")]
+    [InlineData(TrainingNeed.MaxTestedAttackers, TrainingNeed.MaxTestedEpisodes, "false")]
+    [InlineData(TrainingNeed.MaxTestedAttackers, TrainingNeed.MaxTestedEpisodes, "true")]
+    public void The_times_agree_at_the_ends_of_the_tested_range(double attackers, int episodes, string falseVotes)
     {
-        var reply = SweepModes($"{Sensitive} --devices 20 --attackers {100 * attackers}% --episodes {episodes}");
+        var reply = SweepModes($"{Sensitive} --devices 20 --attackers {100 * attackers}% --episodes {episodes} "
+            + $"--set attacks.malicious-votes={falseVotes}");
 
         var (trained, untrained) = MeasureBoth(reply, "delay");
         Assert.InRange(untrained / trained, 0.97, 1.03);
@@ -61,7 +71,7 @@ public class UntrainedAgreementTests(TinyStudy scratch, ITestOutputHelper output
     [Fact]
     public void A_long_run_on_a_table_differs_without_training_and_says_so()
     {
-        var reply = SweepModes($"{Sensitive} {Table} --devices 20 --episodes 60 --replications 1");
+        var reply = SweepModes($"{Sensitive} {Table} {Strict} --devices 20 --episodes 60 --replications 1");
 
         var (trained, untrained) = MeasureBoth(reply, "delay");
         Assert.True(untrained > 1.1 * trained, $"{untrained} s against {trained} s");
@@ -174,9 +184,9 @@ public class UntrainedAgreementTests(TinyStudy scratch, ITestOutputHelper output
 
     /// <summary>Attackers are slowest before they are excluded, and free riders after it.</summary>
     [Theory]
-    [InlineData($"{Sensitive} --devices 20 --voters all --attackers 30% --episodes 10 --deadline 25s")]
+    [InlineData($"{Sensitive} --devices 20 --voters all --attackers 30% --episodes 10 --deadline 23s")]
     [InlineData("--sites 1 --devices 12 --model-size 1MB --attackers 5 --attack free-rider --episodes 20 "
-        + "--set collection.share=0.25 --deadline 2s")]
+        + $"--set collection.share=0.25 --set learning.mode=timing-only --deadline 1.6s {NarrowRadio}")]
     public void A_deadline_must_hold_before_and_after_exclusions(string question) =>
         Assert.Contains("Two-layer misses your", Ask($"plan {question} --quick").Text);
 
@@ -250,16 +260,16 @@ public class UntrainedAgreementTests(TinyStudy scratch, ITestOutputHelper output
     [InlineData("--attack targeted --set attacks.detected=0.99", false)]
     public void A_deadline_must_hold_without_assumed_exclusions(string attack, bool isMissed)
     {
-        var reply = Ask($"plan {Sensitive} --devices 20 --voters all --attackers 25% {attack} --deadline 27s --quick");
+        var reply = Ask($"plan {Sensitive} --devices 20 --voters all --attackers 25% {attack} --deadline 26s --quick");
 
-        Assert.Equal(isMissed, reply.Text.Contains("Two-layer misses your 27 s deadline"));
+        Assert.Equal(isMissed, reply.Text.Contains("Two-layer misses your 26 s deadline"));
     }
 
     [Fact]
     public void A_design_that_excludes_honest_devices_is_not_called_the_fastest()
     {
         var reply = Ask($"compare {Sensitive} {Table} --devices 12 --episodes 50 --replications 1 "
-            + "--variant Strict:scheme=two-layer --variant Kind:scheme=two-layer,aggregation.reference-memory=1");
+            + StrictAndKind);
 
         Assert.Matches(@"^Strict excluded \d\d % of the honest devices", reply.Text);
         Assert.Matches("The lead of Strict.* does not count", reply.Text);
@@ -272,7 +282,7 @@ public class UntrainedAgreementTests(TinyStudy scratch, ITestOutputHelper output
     {
         var reply = Ask($"compare --sites 4 --devices 32 {Table} --episodes 60 --designs two-layer,flchain "
             + "--environment rural-lte --model-size 1MB --backhaul 1Mbit/s --replications 2 "
-            + "--set compare.delay-devices=[8]");
+            + $"--set compare.delay-devices=[8] {Strict} {Averaged}");
 
         Assert.Matches(@"^Two-layer excluded many honest devices.* ! Two-layer excluded \d\d % of", reply.Text);
         Assert.DoesNotContain("does not count", reply.Text);
@@ -290,10 +300,10 @@ public class UntrainedAgreementTests(TinyStudy scratch, ITestOutputHelper output
     [Fact]
     public void An_undecided_plan_that_looks_good_seeks_no_fewer_devices()
     {
-        var reply = Ask($"plan {Sensitive} --devices 20 --voters all --attackers 25% --episodes 10 --deadline 28s "
+        var reply = Ask($"plan {Sensitive} --devices 20 --voters all --attackers 25% --episodes 10 --deadline 25s "
             + "--set plan.runs=60 --verbose");
 
-        Assert.Matches(@"^[^.]* meets your 28 s deadline so far \(not confirmed", reply.Text);
+        Assert.Matches(@"^[^.]* meets your 25 s deadline so far \(not confirmed", reply.Text);
         Assert.DoesNotContain("devices would fit", reply.Text);
     }
 
@@ -308,7 +318,7 @@ public class UntrainedAgreementTests(TinyStudy scratch, ITestOutputHelper output
     public void A_search_of_assumptions_discounts_a_lead_by_exclusions()
     {
         var reply = Ask($"compare {Sensitive} {Table} --devices 12 --episodes 50 --assumptions "
-            + "--variant Strict:scheme=two-layer --variant Kind:scheme=two-layer,aggregation.reference-memory=1");
+            + StrictAndKind);
 
         Assert.StartsWith("Strict is the fastest only without many of its honest", reply.Text);
     }
@@ -327,7 +337,7 @@ public class UntrainedAgreementTests(TinyStudy scratch, ITestOutputHelper output
         var sites = int.Parse(Pick("1", "2", "4"));
         string[] options =
         [
-            $"--sites {sites} --model-size 5MB --environment {Pick("metro-5g", "metro-5g", "feng2022")}",
+            $"--sites {sites} --model-size 5MB --environment {Pick("metro-5g", $"metro-5g {NarrowRadio}", "feng2022")}",
             $"--seed {seed} --replications {Pick("1", "2")}", data,
             attackers == "" ? "" : $"--attackers {attackers} --attack {Pick(attack, attack, "label-flip")}",
         ];

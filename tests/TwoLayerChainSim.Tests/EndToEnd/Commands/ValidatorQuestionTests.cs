@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using TwoLayerChainSim.Studies.Tables;
 using TwoLayerChainSim.Tests.Architecture;
 using TwoLayerChainSim.Tests.Cli;
+using static TwoLayerChainSim.Tests.EndToEnd.StatedOptions;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
@@ -53,7 +54,7 @@ public class ValidatorQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy
     public void A_list_shows_time_traffic_and_tolerance_side_by_side()
     {
         var (text, _, folder) = Ask(
-            $"compare {Timed} --validators 4,7,all --designs flchain-robust,central-robust --set movement.churn=0");
+            $"compare {Timed} --validators 4,7,all --designs flchain-robust,central-robust {LargeModel}");
 
         var table = ResultFolderCheck.Rows(Path.Combine(folder, "table.csv"));
         Assert.Equal(

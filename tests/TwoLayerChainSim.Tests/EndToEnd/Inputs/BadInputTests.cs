@@ -108,7 +108,7 @@ public class BadInputTests(TinyStudy study) : IClassFixture<TinyStudy>
         }
 
         var files = Directory.EnumerateFiles(folder).Select(Path.GetFileName).Order(StringComparer.Ordinal);
-        AssertRefused(folder, files, ["need 4800 samples, the training set has 2"], "run", "--data", folder);
+        AssertRefused(folder, files, ["need 13200 samples, the training set has 2"], "run", "--data", folder);
     }
 
     private static void AssertRefused(

@@ -52,14 +52,14 @@ public class ChosenKeyTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         AssertRepeats("stress", chosen);
 
         var resumed = InProcessCli.RunAsTyped([.. Stress.Split(' '), "--resume", "--output", chosen]);
-        Assert.Contains("learning.samples-per-device was set", resumed.Error);
+        Assert.Contains("learning.samples-per-device was", resumed.Error);
     }
 
     [Fact]
     public void An_edited_line_of_a_stored_file_is_chosen()
     {
         var file = Path.Combine(Ask(Stress), "config.yaml");
-        File.WriteAllText(file, File.ReadAllText(file).Replace("samples-per-device: 300", "samples-per-device: 20"));
+        File.WriteAllText(file, File.ReadAllText(file).Replace("samples-per-device: auto", "samples-per-device: 20"));
 
         Assert.Equal(
             ReadValues(Ask($"{Stress} --set learning.samples-per-device=20"), "accuracy"),
@@ -133,14 +133,14 @@ public class ChosenKeyTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData("sites=4", 0)]
-    [InlineData("compromised=1", 2)]
-    public void A_chosen_default_prevents_resuming_only_if_it_changes_a_run(string axis, int exitCode)
+    [InlineData("auto", 0)]
+    [InlineData("random", 2)]
+    public void Writing_out_a_default_does_not_prevent_resuming(string placement, int exitCode)
     {
-        var question = $"sweep {Timed} --devices 12 --axis {axis}";
+        var question = $"sweep {Timed} --devices 12 --axis compromised=1";
 
         var resumed = InProcessCli.RunAsTyped(
-            [.. question.Split(' '), "--set", "attacks.placement=random", "--resume", "--output", Ask(question)]);
+            [.. question.Split(' '), "--set", $"attacks.placement={placement}", "--resume", "--output", Ask(question)]);
 
         Assert.Equal(exitCode, resumed.ExitCode);
     }

@@ -27,7 +27,7 @@ public class GivenInputTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("plan --deadline 1h", "crash, count: 1, start: 9 h", "it begins after the last episode has ended")]
     public void A_fault_that_hits_nothing_is_named_with_its_cause(string command, string fault, string cause)
     {
-        var text = Ask($"{command} {Timed} --designs flchain {Inject(fault)}").Text;
+        var text = Ask($"{command} {Timed} {OptionSets.LargeModel} --designs flchain {Inject(fault)}").Text;
 
         Assert.Contains($"The fault {fault.Split(',')[0]} never acted in FLchain: {cause}", text);
         Assert.DoesNotMatch("No episode stalls|Faults:", text);
@@ -39,7 +39,7 @@ public class GivenInputTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         var outage = Inject("mec-down, count: 1, start: 100 s, stop: 200 s");
 
-        var text = Ask($"run {Timed} --designs flchain --set movement.churn=0 {outage}").Text;
+        var text = Ask($"run {Timed} --designs flchain {OptionSets.LargeModel} {outage}").Text;
 
         Assert.Matches(@"No episode stalls under the faults\..* 1 none .* 2 to 3 outage .* 4 none ", text);
         Assert.DoesNotContain("never acted", text);
@@ -62,7 +62,8 @@ public class GivenInputTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Fact]
     public void An_outage_that_only_reroutes_a_download_has_acted()
     {
-        const string Command = "run --sites 4 --devices 8 --episodes 1 --set learning.mode=timing-only";
+        const string Command =
+            $"run --sites 4 --devices 8 --episodes 1 --set learning.mode=timing-only {OptionSets.LargeModel}";
 
         var (up, down) = (Ask(Command), Ask($"{Command} {Inject("mec-down, count: 1, start: 1 s, stop: 1 h")}"));
 
@@ -73,7 +74,8 @@ public class GivenInputTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Fact]
     public void An_outage_from_the_episode_after_the_last_leaves_the_last_download_alone()
     {
-        const string Command = "run --sites 4 --devices 8 --episodes 1 --set learning.mode=timing-only";
+        const string Command =
+            $"run --sites 4 --devices 8 --episodes 1 --set learning.mode=timing-only {OptionSets.LargeModel}";
 
         var (up, down) = (Ask(Command), Ask($"{Command} {Inject("mec-down, count: 1, from-episode: 2")}"));
 
@@ -134,7 +136,7 @@ public class GivenInputTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData("compare --designs central,flchain", "^The central server reaches an accuracy of 0.5 .*same accuracy")]
+    [InlineData("compare --designs central,flchain", "^The central server seems to reach an accuracy of 0.5 soonest")]
     [InlineData("run --designs central", "Time to an accuracy of 0.5 \\(median\\): the central server [0-9.]+ s")]
     [InlineData("run --set learning.local-epochs=1 --non-iid --attackers 100%", "0 of 2 runs reach an accuracy of 0.5")]
     [InlineData("run --tasks 2", "Time to an accuracy of 0.5 \\(median of the slowest task\\): two-layer")]

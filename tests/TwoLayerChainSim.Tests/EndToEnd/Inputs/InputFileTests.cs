@@ -79,6 +79,7 @@ public sealed class InputFileTests : IDisposable
     public void An_overload_is_rejected_in_a_single_run_and_reported_in_a_sweep()
     {
         File.WriteAllText(PathOf("load.yaml"), """
+            environment: feng2022
             episodes: 2
             replications: 1
             scheme: flchain

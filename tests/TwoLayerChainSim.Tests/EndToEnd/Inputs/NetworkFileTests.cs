@@ -30,14 +30,15 @@ public class NetworkFileTests(TinyStudy study) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData("disconnected.graphml", ":6: the network is disconnected", "backbone.largest-component", "true")]
     [InlineData(
-        "missing-positions.graphml", ":9: node hub has no position", "backbone.missing-position",
+        "disconnected.graphml", ":6: the network is disconnected", "backbone.largest-component", "false", "true")]
+    [InlineData(
+        "missing-positions.graphml", ":9: node hub has no position", "backbone.missing-position", "refuse",
         "median-of-neighbours")]
     public void A_refusal_names_path_and_line_and_a_key_that_helps(
-        string file, string message, string key, string value)
+        string file, string message, string key, string strict, string value)
     {
-        var refused = Show(file);
+        var refused = Show(file, $"{key}={strict}");
         var helped = Show(file, $"{key}={value}");
 
         Assert.Equal((2, 0), (refused.ExitCode, helped.ExitCode));

@@ -57,6 +57,8 @@ public sealed class TargetedClassTests : IDisposable
     public void A_study_of_release_0_10_keeps_its_positions_in_every_later_rerun()
     {
         var released = Regex.Replace(Attack("from=1 to=3").Config, "# Written by .*", "# Model revision 9.");
+        released = Regex.Replace(released, @"(?m)^(total-devices|attackers|attack|compromised|crashed):.*\n", "");
+        released = Regex.Replace(released, @"(?<=: ).*  # = ", "");
 
         var rerun = Repeat(released.Replace("  targets-by-position: false\n", ""));
 
@@ -67,7 +69,7 @@ public sealed class TargetedClassTests : IDisposable
     public void An_attack_that_stress_saved_in_release_0_10_keeps_its_positions() => Assert.Contains(
         "class '2' as '3'",
         Repeat($"{StoredConfig.AttackSignature}\nepisodes: 1\nreplications: 1\nlearning:\n  label: y\n"
-            + "attacks:\n  label-attack: targeted\n  target-to: 2").Text);
+            + "attacks:\n  malicious-fraction: 0.3\n  label-attack: targeted\n  target-to: 2").Text);
 
     [Fact]
     public void Stress_relabels_the_rarest_class_as_the_commonest()

@@ -88,7 +88,7 @@ public class LedgerFileTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData("--attackers 80%")]
+    [InlineData("--attackers 80% --set attacks.malicious-votes=true")]
     [InlineData("--scheme flchain --compromised 3")]
     [InlineData("--scheme blockfl-pow --compromised 3")]
     public void Captured_blocks_are_those_that_the_metric_counts(string options)

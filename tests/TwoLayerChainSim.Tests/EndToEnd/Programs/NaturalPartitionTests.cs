@@ -21,8 +21,7 @@ public class NaturalPartitionTests
         using var study = new ToyStudy(Writers);
 
         Assert.Equal(0.2, study.RunToAccuracy(), 1e-6);
-        Assert.Contains(
-            "partition: natural", File.ReadAllText(study.PathOf("out/config.yaml")), StringComparison.Ordinal);
+        Assert.Contains("partition: auto  # = natural", File.ReadAllText(study.PathOf("out/config.yaml")));
         Assert.Equal(0, study.RunToAccuracy("learning.partition=iid"));
     }
 

@@ -59,7 +59,7 @@ public class DeviceTableTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Fact]
     public void A_study_beyond_the_limit_says_why_it_has_no_file()
     {
-        var scenario = SchemeRuns.Scenario("episodes=20000");
+        var scenario = SchemeRuns.Scenario("episodes=20000", "replications=5");
 
         Assert.Contains("1,200,000 rows", new RunExperiment(scenario).FindObstacleToDevices());
     }

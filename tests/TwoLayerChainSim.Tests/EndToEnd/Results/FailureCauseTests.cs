@@ -55,7 +55,7 @@ public class FailureCauseTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     public void A_malfunctioning_site_is_not_blamed_for_a_capture_by_devices() => Assert.StartsWith(
         "Two-layer was captured by attackers",
         Ask("run feng2022 --designs two-layer --replications 1 --episodes 4 --set attacks.malicious-fraction=0.8 "
-            + "--set attacks.whitewashing=true"));
+            + $"--set attacks.whitewashing=true {OptionSets.FalseVotes}"));
 
     [Fact]
     public void A_stopped_chain_has_a_way_out_but_no_time_per_episode()

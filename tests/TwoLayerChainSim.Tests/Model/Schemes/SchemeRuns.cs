@@ -18,6 +18,7 @@ namespace TwoLayerChainSim.Tests.Model.Schemes;
 /// Runs scenarios as users do. Settings are written <c>key=value</c>, the last one of a key counts; they replace those
 /// of a small world in which nobody misbehaves and nothing is trained; <see cref="Training"/> switches training on.
 /// </summary>
+/// <remarks>That world fixes the choices for which the tests' closed forms hold. The laws test the defaults.</remarks>
 internal static class SchemeRuns
 {
     private const string SmallWorld = """
@@ -42,6 +43,10 @@ internal static class SchemeRuns
         radio:
           access-mean: 0 t
           access-deviation: 0 t
+        two-layer: {cross-chain: aggregate}
+        aggregation: {reference-memory: 0}
+        consensus: {leader: turns}
+        backbone: {sites: first, server-site: "", largest-component: false, missing-position: refuse}
         """;
 
     private static readonly ConcurrentDictionary<(int Train, int Test, ulong Seed), Lazy<DigitData>> Generated = new();

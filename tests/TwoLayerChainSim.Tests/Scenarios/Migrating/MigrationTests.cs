@@ -1,15 +1,16 @@
 using System.Text.RegularExpressions;
 using TwoLayerChainSim.Commands;
+using TwoLayerChainSim.Commands.Plan.Questions;
 using TwoLayerChainSim.Scenarios;
 using TwoLayerChainSim.Scenarios.Keys;
 using TwoLayerChainSim.Scenarios.Migrating;
 using TwoLayerChainSim.Scenarios.Options;
-using TwoLayerChainSim.Scenarios.Resolving;
 using TwoLayerChainSim.Tests.Architecture;
+using TwoLayerChainSim.Tests.EndToEnd;
 
 namespace TwoLayerChainSim.Tests.Scenarios.Migrating;
 
-public class MigrationTests
+public class MigrationTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 {
     public static TheoryData<string, string?> Removed
     {
@@ -62,13 +63,9 @@ public class MigrationTests
         var hash = string.Concat(Enumerable.Repeat("0123456789abcdef", 4));
         var text = $"{StoredConfig.Signature}\n# Model revision 10.\n"
             + $"learning: {{label: y, table-rules: {rules}, data-sha256: \"{hash}\"}}";
-        var diagnostics = new DiagnosticList();
-        var root = (SectionNode)YamlTree.Parse(text, "config.yaml", isFile: true, diagnostics, key: "")!;
+        var draft = ScenarioReader.OpenText(text, "config.yaml", ".", [], new DiagnosticList()).Draft;
 
-        var entries = Migration.Apply(root, text, "config.yaml", diagnostics).Root.Entries;
-
-        var stored = entries.FirstOrDefault(entry => entry.Key.Value == "learning.data-sha256").Value as TextNode;
-        Assert.Equal(expected, stored?.Value ?? "any");
+        Assert.Equal(expected, draft["learning.data-sha256"].Value.Text);
     }
 
     [Fact]
@@ -98,17 +95,6 @@ public class MigrationTests
         Assert.Equal(["energy"], scenario["sweep.metrics"].Value.Items.AsEnumerable());
         Assert.NotEqual(typed["backbone.delay-mean"].Value.Yaml, scenario["backbone.delay-mean"].Value.Yaml);
         Assert.Equal(typed["backbone.delay-mean"].Value.Yaml, inCampus["backbone.delay-mean"].Value.Yaml);
-    }
-
-    [Fact]
-    public void An_assumed_key_of_release_0_10_stays_assumed()
-    {
-        var marks = "# The episodes was assumed.\n# The gmuc.batch-count was assumed.\n";
-
-        var scenario = Read(marks + Load("revision-9")).Scenario!;
-
-        Assert.Equal((Setter.Assumption, null), (scenario["episodes"].SetBy, scenario["episodes"].ImpliedBy));
-        Assert.Equal(Flag.Transactions, scenario["gmuc.batch-count"].ImpliedBy);
     }
 
     [Fact]
@@ -144,6 +130,82 @@ public class MigrationTests
         Assert.Contains(RemovedWords.Find(key, choice)!.Step, error.Problem);
         Assert.Contains(choice ?? key, File.ReadAllText(Path.Combine(SourceTree.Root, "CHANGELOG.md")));
     }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_file_of_metro_5g_keeps_its_deployment(bool hasComments)
+    {
+        const string Keys = "parameters|operations|churn|rate-model|neighbour-load|(up|down)link-bandwidth|cross-chain"
+            + "|malicious-votes|reference-memory|model|hidden-units|program";
+        var text = File.ReadAllText(Locate("metro-5g"));
+
+        var scenario = Read(hasComments ? Regex.Replace(text, $"(?m)^  (?=({Keys}):)", "  # ") : text).Scenario!;
+
+        string[] former =
+        [
+            "learning.parameters=1663370", "learning.operations=12273152", "movement.churn=0.08",
+            "radio.rate-model=shannon", "radio.neighbour-load=0", "radio.uplink-bandwidth=12.5 MHz",
+            "radio.downlink-bandwidth=10.7 MHz", "radio.fading=block", "two-layer.cross-chain=aggregate",
+            "attacks.malicious-votes=true", "aggregation.reference-memory=0",
+        ];
+        Assert.All(
+            former.Select(ScenarioOverride.Parse), kept => Assert.Equal(kept.Value, scenario[kept.Key].Value.Yaml));
+    }
+
+    [Theory]
+    [InlineData("backbone.delay-mean")]
+    [InlineData("radio.uplink-bandwidth")]
+    [InlineData("radio.rate-model")]
+    public void A_file_of_metro_5g_follows_another_environment(string key)
+    {
+        var typed = new Question().With(Flag.Environment, "rural-lte");
+        string Find(Question question) =>
+            QuestionResolver.Resolve(question, CommandTerms.Run).Scenario![key].Value.Yaml;
+
+        Assert.NotEqual(Find(typed), Find(new() { File = Locate("metro-5g") }));
+        Assert.Equal(Find(typed), Find(typed with { File = Locate("metro-5g") }));
+    }
+
+    [Theory]
+    [InlineData("metro-5g", "")]
+    [InlineData("rural-lte", "# Chosen radio.uplink-bandwidth\n")]
+    public void A_former_radio_stays_in_its_environment_or_if_it_was_chosen(string environment, string mark)
+    {
+        var text = mark + File.ReadAllText(Locate("metro-5g"));
+
+        var read = ScenarioReader.ReadText(text, "config.yaml", new ScenarioOverride("environment", environment));
+
+        Assert.Equal("12.5 MHz", read.Scenario!["radio.uplink-bandwidth"].Value.Yaml);
+    }
+
+    [Theory]
+    [InlineData("plan-for-sites", true)]
+    [InlineData("plan-for-devices", false)]
+    public void A_stored_plan_seeks_what_it_sought(string name, bool seeksSites)
+    {
+        var plan = QuestionResolver.Resolve(new Question { File = Locate(name) }, CommandTerms.Plan).Scenario!;
+
+        Assert.Equal(
+            (seeksSites, !seeksSites), (PlanAssumptions.SeeksSites(plan), PlanAssumptions.SeeksCapacity(plan)));
+    }
+
+    [Theory]
+    [InlineData("new-with-load", "1 compromised", "transactions", "0 50")]
+    [InlineData("new-with-lists", "4 to 8 sites", "scheme", "blockfl-pow flchain two-layer vanilla-plain")]
+    public void A_file_of_the_former_command_new_still_runs(string name, string stated, string column, string values)
+    {
+        const string Command = "compare --episodes 1 --replications 1 --set learning.mode=timing-only";
+
+        var reply = CommandReply.Ask(Command, scratch.NewFolder(), Locate(name));
+
+        Assert.True(reply.Text.Contains(stated), reply.Text);
+        Assert.Equal(values.Split(' '), reply.ReadRows("metrics.csv").Select(row => row[column]).Distinct().Order());
+    }
+
+    /// <summary>Returns the path of a file that the program wrote before each key had one default.</summary>
+    private static string Locate(string name) =>
+        Path.Combine(AppContext.BaseDirectory, "Scenarios", "Migrating", "Data", $"{name}.yaml");
 
     private static string Load(string stored) =>
         File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "Data", "released", stored, "config.yaml"));

@@ -9,6 +9,10 @@ namespace TwoLayerChainSim.Tests.Studies.Assumptions;
 
 public class AssumptionCatalogTests
 {
+    /// <summary>The default deployment, and the paper's, whose sites have a port for each link.</summary>
+    private static readonly ResolvedScenario[] Bases =
+        [ResolvedScenario.Default, ScenarioReader.ReadText("environment: feng2022", "paper.yaml").Scenario!];
+
     [Fact]
     public void Every_setting_declares_its_alternatives_or_why_it_has_none()
     {
@@ -29,11 +33,10 @@ public class AssumptionCatalogTests
         Assert.All(AssumptionCatalog.All, assumption =>
         {
             var key = ScenarioKeys.Get(assumption.Key);
-            var defaults = ResolvedScenario.Default;
             var isRelative = assumption.Factors.Length + assumption.Offsets.Length > 0;
 
             Assert.True(
-                isRelative ? SettingText.IsNumeric(key.Path) : assumption.ListAlternatives(defaults).Any(),
+                isRelative ? SettingText.IsNumeric(key.Path) : Bases.SelectMany(assumption.ListAlternatives).Any(),
                 key.Path);
             Assert.True(key.Kind != KeyKind.Choice || assumption.Values.All(key.IsChoice), key.Path);
         });
@@ -56,8 +59,9 @@ public class AssumptionCatalogTests
                 "small.yaml").Scenario!;
 
             // The range of processor speeds is inactive for another reason: it would replace the measured speeds.
+            // Fading is refused by this radio.
             var changes = AssumptionCatalog.All.Where(assumption => !assumption.Condition(scenario))
-                .Where(assumption => assumption.Key is not ("devices.cpu-min" or "devices.cpu-max"))
+                .Where(assumption => assumption.Key is not ("devices.cpu-min" or "devices.cpu-max" or "radio.fading"))
                 .SelectMany(assumption => assumption.ListAlternatives(scenario).Take(1))
                 .SelectMany(alternative => alternative.Changes);
 

@@ -148,11 +148,13 @@ public class WorkEstimateTests
         + TimingOnly, null)]
     [InlineData("run", "scheme: two-layer-capped\nnetwork: {mec-nodes: 999, devices-per-mec: 999, placement: uniform}"
         + TimingOnly, null)]
-    [InlineData("run", "network: { mec-nodes: 1000, devices-per-mec: 100 }" + TimingOnly, "events in one run")]
+    [InlineData("run", "episodes: 30\nnetwork: { mec-nodes: 1000, devices-per-mec: 100 }" + TimingOnly,
+        "events in one run")]
     [InlineData("run", "network: { mec-nodes: 300 }\nlearning: { model: mlp, hidden-units: 1000 }", "bytes of memory")]
     [InlineData("run", "compare: { delay-replications: 100000, delay-episodes: 10000 }", null)]
     [InlineData("compare", "episodes: 10000\nreplications: 10000", "events")]
-    [InlineData("compare", "network: { mec-nodes: 300, devices-per-mec: 100 }" + TimingOnly, "events")]
+    [InlineData("compare", "compare.designs: []\nnetwork: { mec-nodes: 300, devices-per-mec: 100 }" + TimingOnly,
+        "events")]
     [InlineData("compare", "learning: { local-epochs: 100 }\nreplications: 10000", "training steps")]
     [InlineData("stress", "network: { mec-nodes: 100, devices-per-mec: 2 }\nstress: { trials: 1000000 }", "events")]
     [InlineData("stress", "stress: { trials: 100000 }", null)]

@@ -52,12 +52,12 @@ public class UnsettledTrainingTests
         Assert.Equal(Slow, UnsettledTraining.Find([Slow, Draw("flat", _ => Slow.Final - 0.005)])?.Rising);
 
     [Fact]
-    public void A_sole_curve_is_named_if_it_rises_beyond_its_scatter_and_its_test_error()
+    public void A_sole_curve_that_rises_is_named_only_if_it_has_learned_nothing()
     {
-        Assert.Equal(new UnsettledTraining(Slow, Rival: null), UnsettledTraining.Find([Slow]));
-        Assert.Null(UnsettledTraining.Find([Flat]));
-        Assert.Null(UnsettledTraining.Find([Slow with { TestError = 0.06 }]));
-        Assert.Null(UnsettledTraining.Find([Draw("noisy", episode => episode is 5 or 8 ? 0.9 : 0.8)]));
+        var failed = Slow with { Status = DesignStatus.LearnedNothing };
+
+        Assert.Equal(new UnsettledTraining(failed, Rival: null), UnsettledTraining.Find([failed]));
+        Assert.Null(UnsettledTraining.Find([Slow]));
     }
 
     [Fact]
@@ -104,7 +104,7 @@ public class UnsettledTrainingTests
 
     [Fact]
     public void One_episode_shows_no_trend() =>
-        Assert.False(UnsettledTraining.Find([Draw("one", _ => 0.5, episodes: 1)])!.HasTrend);
+        Assert.Null(UnsettledTraining.Find([Draw("one", _ => 0.5, episodes: 1), Draw("two", _ => 0.9, episodes: 1)]));
 
     private static LearningCurve Draw(string design, Func<int, double> score, int episodes = 8) => new(
         new RunKey("study", design, [], replication: 0, seed: 1), [.. Enumerable.Range(1, episodes).Select(score)],

@@ -76,14 +76,14 @@ internal sealed class ComparisonCharts(ComparisonResult results, OptionalSection
         var stages = DrawStages(StudyKind.Delay, delay);
 
         // The overview has room for one task.
-        Figure[] overview = results.Settings.HasEdge
+        Figure[] overview = results.Settings.RepeatsPaper
             && (paper, stated, byTime, delay) is ([var a], [var b], [var c], [_])
             ? [NoteStandIn(OverviewFigure.Build(
                 a, b, c, city.Concat(added).Concat(delay).First(), _training!, results.Score))]
             : [];
         accuracy = [.. accuracy.Select(NoteStandIn)];
         Figure[] curves =
-            results.Settings.HasEdge ? [.. stated, .. delay, .. accuracy] : [.. accuracy, .. stated, .. delay];
+            results.Settings.RepeatsPaper ? [.. stated, .. delay, .. accuracy] : [.. accuracy, .. stated, .. delay];
         Figure[] all =
         [
             .. overview, .. city, .. curves, .. byTime.Select(NoteStandIn), .. added, .. paper,

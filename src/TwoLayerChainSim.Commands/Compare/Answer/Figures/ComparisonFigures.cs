@@ -79,7 +79,7 @@ internal static class ComparisonFigures
     private static CurveLabels? LabelTimes(NamedStudy study, CurveLabels delay) =>
         (study.Kind, study.Grid.Base.Settings.Compare) switch
         {
-            (StudyKind.StatedDelay, { HasEdge: true }) => LabelDelays(delay, DelayModels[0] with
+            (StudyKind.StatedDelay, { RepeatsPaper: true }) => LabelDelays(delay, DelayModels[0] with
             {
                 Name = "under the paper's conditions",
                 Explanation = "Only the delays that Feng et al. state count, nobody attacks, "
@@ -87,7 +87,7 @@ internal static class ComparisonFigures
             }),
             (StudyKind.StatedDelay, _) => LabelDelays(delay, DelayModels[0]),
             (StudyKind.Delay, { StatedDelays: false }) => delay,
-            (StudyKind.Delay, { HasEdge: true }) =>
+            (StudyKind.Delay, { RepeatsPaper: true }) =>
                 LabelDelays(delay, DelayModels[1] with { Name = $"in {study.Grid.Base.Settings.Environment}" }),
             (StudyKind.Delay, _) => LabelDelays(delay, DelayModels[1]),
             (StudyKind.City, var compare) => delay with

@@ -2,7 +2,6 @@ using TwoLayerChainSim.Answers;
 using TwoLayerChainSim.Answers.Formatting;
 using TwoLayerChainSim.Answers.Sections;
 using TwoLayerChainSim.Answers.Verdicts;
-using TwoLayerChainSim.Commands.Compare.Studies;
 using TwoLayerChainSim.Studies.Results;
 using TwoLayerChainSim.Studies.Tables;
 
@@ -14,8 +13,6 @@ internal sealed class BriefComparison(ComparisonResult results, Metric[] chosen)
 {
     /// <summary>The characters up to which designs with equal results share a row.</summary>
     private const int MaxSharedName = 40;
-
-    private readonly PointResult[] _unchecked = results.Grids.ListPoints(StudyKind.WithoutAddedCheck);
 
     private LearningScore Score => results.Score;
 
@@ -49,7 +46,6 @@ internal sealed class BriefComparison(ComparisonResult results, Metric[] chosen)
             .. chosen.SelectMany(metric => CreateColumn(Swept.Title(metric), point, metric)),
             .. CreateColumn(Swept.Title(Metrics.BackdoorSuccess), point, Metrics.BackdoorSuccess),
             .. recall is null ? [] : CreateColumn(Phrases.Capitalise(recall.Name), point, recall.Metric),
-            .. recall is null ? [] : CreateColumn("Without check", _unchecked.FirstOrDefault(), recall.Metric),
         ];
         Column<string>[] main =
         [
@@ -58,7 +54,6 @@ internal sealed class BriefComparison(ComparisonResult results, Metric[] chosen)
             .. CreateColumn("Episode", point, Metrics.Delay),
             .. hasOwnRules ? CreateColumn("Energy", point, Metrics.Energy) : [],
             .. CreateColumn(Score.Heading, point, Score.Metric),
-            .. CreateColumn("Without check", _unchecked.FirstOrDefault(), Score.Metric),
             .. CreateStatusColumn(point, rows),
         ];
         var rates = chosen.Select(AmountRate.Find).OfType<AmountRate>().Where(rate => !rate.IsShareOfTotal)
@@ -82,20 +77,17 @@ internal sealed class BriefComparison(ComparisonResult results, Metric[] chosen)
         }
 
         var heading = GridTable.ChooseUnit(metric, grid).FormatHeading(name);
-        GridAxis[] rows = [new("design", NameRow, label => label)];
+        GridAxis[] rows = [new("design", run => results.Legend.Label(run.Design), label => label)];
         var hasSeveralTargets = targets.HasTimes && results.Settings.TargetAccuracy.Length > 1;
         var table = new GridTable(rows, condition with { Describe = value => value }, hasSeveralTargets);
-        var repeated = grid with { Points = _unchecked };
         if (targets.HasTimes)
         {
             heading = hasSeveralTargets ? "Time to the target" : targets.FirstHeading;
             targets.AddTo(table);
-            new TargetAnswer(repeated, Score).AddTo(table);
         }
         else
         {
             table.AddMeans(name, metric, grid, hasIntervals: false);
-            table.AddMeans(name, metric, metric.IsShare ? repeated : grid, hasIntervals: false);
         }
 
         return JoinEqualRows(table.BuildBrief($"{heading} by {condition.Name}"));
@@ -122,9 +114,6 @@ internal sealed class BriefComparison(ComparisonResult results, Metric[] chosen)
             select row;
         return table with { Rows = [.. rows] };
     }
-
-    private string NameRow(PlannedRun run) =>
-        results.Legend.Label(run.Design) + (run.ControlSuffix == AddedCheck.Suffix ? TargetAnswer.Unchecked : "");
 
     private IEnumerable<Column<string>> ListTargetColumns(PointResult point, IEnumerable<string> rows)
     {

@@ -2,7 +2,6 @@ using TwoLayerChainSim.Answers;
 using TwoLayerChainSim.Answers.Findings;
 using TwoLayerChainSim.Answers.Formatting;
 using TwoLayerChainSim.Answers.Verdicts;
-using TwoLayerChainSim.Commands.Compare.Studies;
 using TwoLayerChainSim.Model.Schemes.Episodes.Privacy;
 using TwoLayerChainSim.Studies.Results;
 using TwoLayerChainSim.Studies.Tables;
@@ -37,7 +36,6 @@ internal sealed class ComparisonTable(ComparisonResult results, RankedPoint verd
 
     private readonly PointResult _point = verdict.Point;
     private readonly bool _isCity = results.Grids.IsCity;
-    private readonly PointResult[] _unchecked = results.Grids.ListPoints(StudyKind.WithoutAddedCheck);
 
     /// <summary>The ids of the designs: the rivals by their delay, then the others.</summary>
     public string[] Rows =>
@@ -57,10 +55,6 @@ internal sealed class ComparisonTable(ComparisonResult results, RankedPoint verd
 
     private (string, Func<string, string?>) ScoreColumn =>
         (Score.Heading, id => Format(_point.FindMean(id, Score.Metric), "1"));
-
-    private (string, Func<string, string?>) UncheckedColumn =>
-        (AddedCheckText.NameScore(Score.Heading), id =>
-            Format(_unchecked.FirstOrDefault()?.FindMean(id, Score.Metric), "1"));
 
     public ResultTable Build()
     {
@@ -89,9 +83,7 @@ internal sealed class ComparisonTable(ComparisonResult results, RankedPoint verd
 
         var designs = new GridAxis("design", grid.NameDesign, name => name);
         var table = new GridTable([.. grid.Conditions.Reverse(), .. grid.Choices], designs, namesResults: true);
-        var repeated = grid with { Points = _unchecked };
         new TargetAnswer(grid, Score).AddTo(table);
-        new TargetAnswer(repeated, Score).AddTo(table, TargetAnswer.Unchecked);
         foreach (var metric in chosen.Except([Score.Metric]))
         {
             table.AddMeans(PlainNames.NameMetric(metric), metric, Measuring(metric), hasIntervals: true);
@@ -112,7 +104,6 @@ internal sealed class ComparisonTable(ComparisonResult results, RankedPoint verd
             }
 
             table.AddMeans(Score.Heading, metric, Measuring(metric), hasIntervals: false);
-            table.AddMeans(AddedCheckText.NameScore(Score.Heading), metric, repeated, hasIntervals: false);
         }
 
         var brief = table.BuildBrief("Per episode");
@@ -182,7 +173,7 @@ internal sealed class ComparisonTable(ComparisonResult results, RankedPoint verd
             : null),
         .. _isCity ? ListCityColumns()
             : HasTable ? ListTableColumns()
-            : results.Settings.HasDesigns ? [ScoreColumn, UncheckedColumn] : ListChainColumns(),
+            : results.Settings.HasDesigns ? [ScoreColumn] : ListChainColumns(),
     ];
 
     private IEnumerable<(string, Func<string, string?>)> ListOptionalColumns()
@@ -232,7 +223,6 @@ internal sealed class ComparisonTable(ComparisonResult results, RankedPoint verd
     private (string, Func<string, string?>)[] ListTableColumns() =>
     [
         ScoreColumn,
-        UncheckedColumn,
         ("Score on a site's own data",
             id => Format(_point.FindMean(id, SiteMetrics.Define(Score.Metric.Name, site: null)), "1")),
     ];

@@ -15,11 +15,13 @@ public class CityTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     /// <summary>With links this slow, the designs cross in a city that takes a moment to simulate.</summary>
     private const string Town = """
         environment: metro-5g
-        learning: {mode: timing-only}
+        learning: {mode: timing-only, parameters: 1663370, operations: 12273152}
+        two-layer: {cross-chain: aggregate}
         backbone: {rate: 100 Mbit/s}
         devices: {cpu-shares: [1 GHz=1]}
-        attacks: {malicious-fraction: 0, malfunctioning-mec-nodes: 0}
+        radio: {rate-model: shannon, neighbour-load: 0, uplink-bandwidth: 12.5 MHz, downlink-bandwidth: 10.7 MHz}
         compare:
+          designs: []
           delay-schemes: [two-layer, flchain, vanilla-ideal]
           delay-devices: [2]
           city-sites: [1, 6, 8]
@@ -145,7 +147,7 @@ public class CityTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         var result = InProcessCli.RunAsTyped("compare", file, "--dry-run");
 
-        Assert.Contains("town.yaml:9:", result.Error, StringComparison.Ordinal);
+        Assert.Contains("town.yaml:11:", result.Error, StringComparison.Ordinal);
         Assert.Contains("cannot grow by sites with load.tasks", result.Error, StringComparison.Ordinal);
     }
 
@@ -157,7 +159,8 @@ public class CityTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         string yaml, params string[] expected)
     {
         var scenario = ComparisonTerms.DeriveKeys(
-            ScenarioReader.ReadText($"learning: {{mode: timing-only}}\n{yaml}", "large.yaml").Scenario!);
+            ScenarioReader.ReadText($"learning: {{mode: timing-only}}\ncompare.designs: []\n{yaml}", "large.yaml")
+                .Scenario!);
 
         var omitted = Comparison.Create(scenario).Studies.SelectMany(one => one.TooCostly, (_, run) => run.Key);
 

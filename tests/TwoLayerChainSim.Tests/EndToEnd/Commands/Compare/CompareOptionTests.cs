@@ -74,7 +74,7 @@ public class CompareOptionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("run --shards 1,2", "compare takes a list")]
     [InlineData("compare --shards 1,2 --designs central", "applies to none")]
     [InlineData("compare --shards 1,9", "found 9")]
-    [InlineData("compare overview --shards 1,2", "fixed pairs")]
+    [InlineData("compare overview --shards 1,2 --set compare.delay-replications=2", "fixed pairs")]
     [InlineData("compare --assumptions --metric energy", "fixed metrics")]
     public void An_option_that_cannot_apply_is_refused(string command, string cause)
     {

@@ -22,7 +22,7 @@ public partial class CrossSiloTests(TinyStudy scratch) : IClassFixture<TinyStudy
     [InlineData("run")] // Its long form has the names of metrics as headings.
     [InlineData("compare --verbose")]
     [InlineData("sweep --axis network.devices-per-mec=1,2 --verbose")]
-    [InlineData("stress --verbose")]
+    [InlineData("stress --set compare.designs=[] --verbose")]
     [InlineData("plan --devices 8 --sites 4 --deadline 1min --quick --verbose")]
     [InlineData("why --verbose")]
     public void No_answer_has_a_word_of_mobile_networks(string command)

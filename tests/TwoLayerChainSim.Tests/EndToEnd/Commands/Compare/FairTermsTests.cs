@@ -39,7 +39,6 @@ public class FairTermsTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Theory]
     [InlineData("two-layer-robust", "two-layer.quality-check=none", "", "their update checks")]
     [InlineData("two-layer-robust", "two-layer.quality-check=roni", "", "their update checks")]
-    [InlineData("two-layer-robust", "two-layer.cross-chain=updates", "", "their use of aggregation.cell-rule")]
     [InlineData("flchain-robust", "", "compression.keep=0.1", "compression.keep")]
     [InlineData("flchain-robust", "", "compression.bits=4", "compression.bits")]
     [InlineData("flchain-robust", "privacy.noise=gaussian", "", "privacy.noise")]
@@ -68,14 +67,13 @@ public class FairTermsTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.DoesNotContain("Not like for like", text);
     }
 
-    [Theory]
-    [InlineData("two-layer.quality-check=none", "its update check")]
-    [InlineData("two-layer.cross-chain=updates", "its median at each site")]
-    public void A_robust_design_names_the_protection_that_a_key_switches_off(string setting, string protection)
+    [Fact]
+    public void A_robust_design_says_that_a_key_switches_off_its_check()
     {
-        var text = Ask($"{Timed} --sites 4 --devices 12 --designs two-layer-robust,flchain --set {setting}");
+        var text = Ask($"{Timed} --sites 4 --devices 12 --designs two-layer-robust,flchain "
+            + "--set two-layer.quality-check=none");
 
-        Assert.Contains($"Two-layer robust runs without {protection}.", text);
+        Assert.Contains("Two-layer robust runs without its update check.", text);
         Assert.DoesNotContain("Robust:", text);
     }
 
@@ -112,8 +110,8 @@ public class FairTermsTests(TinyStudy study) : IClassFixture<TinyStudy>
     [InlineData("--environment public-5g", false)]
     public void A_lead_that_needs_the_assumed_port_says_so(string option, bool isNamed)
     {
-        var text = Ask($"{Timed} --sites 40 --devices 400 --designs two-layer,flchain --set compare.delay-devices=[10] "
-            + $"--set learning.samples-per-device=30 {option}");
+        var text = Ask($"{Timed} --sites 40 --devices 400 --designs two-layer-averaged,flchain {option} "
+            + $"--set compare.delay-devices=[10] --set learning.samples-per-device=30 {OptionSets.LargeModel}");
 
         Assert.Equal(isNamed, text.Contains("lead needs our guess of one 1 Gbit/s port", StringComparison.Ordinal));
     }

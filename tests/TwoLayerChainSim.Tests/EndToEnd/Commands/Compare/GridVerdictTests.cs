@@ -80,9 +80,11 @@ public class GridVerdictTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         double GetMean(string metric, string crashed) => double.Parse(reply.ReadRows("summary.csv")
             .Single(row => row["metric"] == metric && row["crashed"] == crashed && row["episode"] == "")["mean"]);
+        double GetRise(string metric) => GetMean(metric, "2") - GetMean(metric, "0");
+        var added = GetRise("delay_upload") - GetRise("delay_to_voters") + GetRise("delay_gmuc");
         Assert.Contains(
-            $"lengthens from {GetMean("delay", "0"):0.0} s to {GetMean("delay", "2"):0} s. The stages 'Copying to "
-                + $"voters' and 'Upload' add {GetMean("delay_upload", "2") - GetMean("delay_upload", "0"):0} s of that",
+            $"lengthens from {GetMean("delay", "0"):0.000} s to {GetMean("delay", "2"):0.00} s. The stages 'Upload' "
+                + $"and 'Global chain' add {added:0.0} s of that",
             reply.Text);
     }
 
@@ -127,8 +129,8 @@ public class GridVerdictTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Fact]
     public void An_incentive_gets_no_change_that_its_interval_does_not_confirm()
     {
-        var text = Ask(
-            "compare --designs two-layer --incentive none,stackelberg --set learning.mode=timing-only --verbose").Text;
+        var text = Ask("compare --designs two-layer --incentive none,stackelberg --set learning.mode=timing-only "
+            + $"{OptionSets.LargeModel} --set movement.churn=0.08").Text;
 
         Assert.Matches(@"Stackelberg against no incentive.* energy \S+ \(95 % CI −\S+ to \+", text);
         Assert.Matches(@"two-layer lengthens .* energy is \S+ J instead of \S+ J; 4 replications", text);

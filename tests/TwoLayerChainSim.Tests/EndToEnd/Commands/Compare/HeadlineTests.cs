@@ -12,91 +12,13 @@ public class HeadlineTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     private const string Trained = "--environment feng2022 --devices 20 --replications 2 --episodes 4";
 
-    [Fact]
-    public void A_win_by_averaging_says_so_and_its_controls_equal_the_full_runs()
-    {
-        var reply = Ask($"compare {SlowLinks} --designs two-layer,flchain");
-        var published = Ask($"run {SlowLinks} --designs two-layer --as-published");
-        var averaged = Ask($"run {SlowLinks} --designs flchain-edge --set aggregation.check=reference");
-
-        Assert.Matches("^Two-layer is the fastest, .* only because its sites average", ReadHeadline(reply));
-        Assert.Equal(ReadDelay(published, "two-layer"), ReadDelay(reply, "two-layer-as-published"), 1e-9);
-        Assert.Equal(ReadDelay(averaged, "flchain-edge"), ReadDelay(reply, "flchain-with-averaging"), 1e-9);
-        Assert.Contains($"{ReadDelay(published, "two-layer"):0.0} s for two-layer as published", reply.Text);
-    }
-
-    [Fact]
-    public void The_best_learner_also_names_its_win_by_averaging() => Assert.Matches(
-        "^Two-layer has the highest accuracy.* It beats FLchain in time only because its sites average",
-        ReadHeadline(Ask("compare --sites 8 --devices 24 --environment public-5g --model-size 1MB --backhaul 20Mbit/s "
-            + "--attackers 30% --designs two-layer,flchain,central --set compare.defence=own --episodes 4")));
-
-    [Fact]
-    public void A_win_that_survives_both_controls_does_not_name_averaging()
-    {
-        var reply = Ask($"compare --sites 4 --devices 40 --model-size 1MB {Timed} --designs two-layer,blockfl");
-
-        Assert.True(ReadDelay(reply, "two-layer-as-published") < ReadDelay(reply, "blockfl-pow"));
-        Assert.Matches("^Two-layer is the fastest, ", ReadHeadline(reply));
-        Assert.DoesNotContain("averag", ReadHeadline(reply));
-    }
-
     [Theory]
-    [InlineData("compare", "--backhaul 20Mbit/s,10Gbit/s", "by averaging")]
-    [InlineData("compare", "--devices 48,64", "its sites average")]
-    [InlineData("sweep", "--backhaul 20Mbit/s,10Gbit/s", "with averaging")]
-    public void A_list_names_the_averaging_where_two_layer_wins(string command, string list, string words)
-    {
-        var options = Regex.Replace(SlowLinks, $@"{list.Split(' ')[0]} \S+", list);
-
-        Assert.Contains(words, ReadHeadline(Ask($"{command} {options} --designs two-layer,flchain")));
-    }
-
-    [Theory]
-    [InlineData("--metric traffic --set learning.mode=timing-only", "^Two-layer has the lowest traffic.* average")]
-    [InlineData("--metric delay,traffic --set learning.mode=timing-only", "^Two-layer is the fastest.* averag")]
-    [InlineData("--target-accuracy 0.5", @"^Two-layer reaches .* soonest \(by averaging")]
-    public void Other_leads_by_averaging_say_so(string options, string headline)
-    {
-        var reply = Ask($"compare --devices 16 --episodes 2 --backhaul 2Mbit/s --designs two-layer,flchain {options}");
-
-        Assert.Matches(headline, ReadHeadline(reply));
-        Assert.Contains("! On equal terms, two-layer loses its lead", reply.Text);
-    }
-
-    [Fact]
-    public void A_lower_latency_by_averaging_says_so()
-    {
-        var reply = Ask("compare --devices 48 --transactions 100 --backhaul 5Mbit/s --designs two-layer,flchain");
-
-        Assert.Contains("by averaging", ReadHeadline(reply));
-        Assert.Contains("! On equal terms with 100 transactions per second, two-layer loses its lead", reply.Text);
-    }
-
-    [Theory]
-    [InlineData("two-layer,flchain")]
-    [InlineData("flchain,two-layer")]
+    [InlineData("two-layer-averaged,flchain")]
+    [InlineData("flchain,two-layer-averaged")]
     public void A_list_of_loads_opens_with_the_best_design_at_the_highest_carried_load(string designs) =>
         Assert.StartsWith(
-            "With two-layer, 1 shard carries 550 transactions/s",
+            "With two-layer averaged, 1 shard carries 550 transactions/s",
             Ask($"compare --sites 8 --devices 32 --backhaul 20Mbit/s --transactions 100,550 --designs {designs}").Text);
-
-    [Fact]
-    public void An_overloaded_design_has_no_lead_to_lose() => Assert.DoesNotContain(
-        "On equal terms with 1000",
-        Ask("compare --sites 8 --devices 32 --backhaul 20Mbit/s --transactions 1000 --designs two-layer,flchain").Text);
-
-    [Fact]
-    public void An_overloaded_control_has_no_time() => Assert.Matches(
-        @"^With two-layer, [^!]*\(by averaging at its sites\).*"
-            + @"two-layer loses its lead: as published, it is overloaded\.",
-        Ask("compare --sites 8 --devices 32 --backhaul 20Mbit/s --transactions 622 --designs flchain,two-layer "
-            + "--set learning.parameters=100000").Text);
-
-    [Fact]
-    public void A_map_says_that_its_winner_averages() => Assert.StartsWith(
-        "Two-layer is fastest everywhere (with averaging at its sites)",
-        Ask("map --sites 4 --devices 20 --x backhaul=10Mbit/s,20Mbit/s --y model-size=2MB,5MB --episodes 2").Text);
 
     [Fact]
     public void The_rates_of_a_plan_are_those_that_slow_links_allow() => Assert.Matches(
@@ -129,7 +51,9 @@ public class HeadlineTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     public void A_loss_near_the_limit_is_given() => Assert.Matches(
         "^Two-layer loses up to 5 points of accuracy if 50 % attack. FLchain then loses 7 points",
         ReadHeadline(Ask("compare --sites 4 --devices 16 --episodes 3 --replications 2 --attackers 0,50% "
-            + "--attack label-flip --non-iid --designs two-layer,flchain")));
+            + $"--attack label-flip --non-iid --designs two-layer,flchain {OptionSets.FalseVotes} "
+            + "--set compare.defence=same --set aggregation.reference-memory=0 --set movement.churn=0.08 "
+            + OptionSets.Averaging)));
 
     [Fact]
     public void Every_listed_incentive_is_in_the_headline_and_every_design_in_the_table()
@@ -140,31 +64,19 @@ public class HeadlineTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Equal(reply.ReadRows("table.csv").Count, ReplyRules.ReadTable(reply).Length);
     }
 
-    [Theory]
-    [InlineData("--as-published")]
-    [InlineData("--set two-layer.cross-chain=aggregate")]
-    public void A_chosen_exchange_gets_no_controls(string choice) => Assert.Equal(
-        ["flchain", "two-layer"],
-        Ask($"compare {SlowLinks} --designs two-layer,flchain {choice}").ReadRows("summary.csv")
-            .Select(row => row["scheme"]).Distinct().Order());
-
-    [Fact]
-    public void The_controls_have_no_ledger_verdict() => Assert.Equal(
-        ["flchain", "two-layer"],
-        Ask($"compare {SlowLinks} --designs two-layer,flchain --crashed 4").ReadRows("verdicts.csv")
-            .Select(row => row["scheme"]).Distinct().Order());
-
     [Fact]
     public void The_lead_in_the_headline_is_that_of_the_means()
     {
-        var reply = Ask($"compare {SlowLinks} --designs two-layer,flchain --as-published");
+        var reply = Ask(
+            $"compare {SlowLinks.Replace("--replications 2", "--replications 4")} --designs two-layer,flchain");
         var (twoLayer, flChain) = (ReadDelay(reply, "two-layer"), ReadDelay(reply, "flchain"));
 
         Assert.Matches($"^FLchain is the fastest, {100 * (1 - (flChain / twoLayer)):0} % ahead of", reply.Text);
     }
 
     [Theory]
-    [InlineData("0,60% --as-published", "^Two-layer loses up to 3 points of accuracy if 60 % attack. FLchain then ")]
+    [InlineData("0,60%", "^Two-layer keeps its accuracy even if 60 % attack. FLchain then ")]
+    [InlineData($"0,60% {OptionSets.FalseVotes}", "^Two-layer loses up to 3 points of accuracy if 60 % attack. FLch")]
     [InlineData("0,10%", "^Two-layer and FLchain keep their accuracy even if 10 % attack.$")]
     [InlineData("0,60% --set compare.defence=none", "^No design keeps its accuracy if 60 % attack. They then ")]
     public void A_list_of_attackers_names_the_designs_that_keep_their_accuracy(string options, string headline) =>
@@ -176,7 +88,8 @@ public class HeadlineTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         var reply = Ask(
             "compare --environment feng2022 --devices 20 --attackers 0,20%,40%,60% --designs two-layer,flchain "
-                + "--replications 3 --set learning.validation-samples=10");
+                + $"--replications 3 --set learning.validation-samples=10 {OptionSets.FalseVotes} "
+                + "--set compare.defence=same");
 
         Assert.Matches("^[^!]*! [^!]*with 60 % attackers: [^!]* chose the block in", reply.Text);
     }
@@ -210,7 +123,8 @@ public class HeadlineTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     [Theory]
     [InlineData("compare", "--attackers 0,50% --as-published", "FLchain .* 0 % attackers, and two-layer with 50 %")]
-    [InlineData("sweep", "--backhaul 2Mbit/s,1Gbit/s", "Two-layer .* 2 Mbit/s, and FLchain with backhaul 1 Gbit/s")]
+    [InlineData("sweep", $"--backhaul 2Mbit/s,1Gbit/s {OptionSets.LargeModel} {OptionSets.Averaging}",
+        "Two-layer .* 2 Mbit/s, and FLchain with backhaul 1 Gbit/s")]
     public void A_target_has_a_winner_in_each_condition(string command, string list, string headline) => Assert.Matches(
         $"^{headline}",
         ReadHeadline(Ask($"{command} --devices 16 --designs two-layer,flchain --target-accuracy 80% {list}")));
@@ -228,13 +142,9 @@ public class HeadlineTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
-    public void A_reversal_by_the_network_is_shown_beside_one_by_averaging()
-    {
-        var reply = Ask($"compare --sites 8 --devices 160 --backhaul 100Mbit/s --designs two-layer,flchain {Timed}");
-
-        Assert.Contains("! On equal terms, two-layer loses its lead", reply.Text);
-        Assert.Contains("! In public-5g (no multicast or D2D), the answer changes", reply.Text);
-    }
+    public void A_reversal_by_the_network_is_shown() => Assert.Contains(
+        "! In public-5g (no multicast or D2D), the answer changes",
+        Ask($"compare --sites 8 --devices 160 --backhaul 100Mbit/s --designs two-layer-averaged,flchain {Timed}").Text);
 
     [Fact]
     public void A_list_of_attackers_shows_the_delay_if_that_is_asked()
@@ -281,7 +191,6 @@ public class HeadlineTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.InRange(reply.Result.Out.TrimEnd().Split('\n').Length, 8, 24);
         Assert.InRange(reply.Result.Out.Split("\n\n")[0].Split('\n').Length, 1, 2);
         Assert.InRange(Regex.Count(ReadHeadline(reply), @"\d[\d.]*"), 0, 3);
-        Assert.Contains("(8 % absent)", reply.Text);
         Assert.All(Enumerable.Range(1, table[0].Length - 1), column => Assert.Single(
             table.Select(row => Regex.Replace(row[column].TrimStart("0123456789".ToCharArray()), @"\d", "0"))
                 .Distinct()));

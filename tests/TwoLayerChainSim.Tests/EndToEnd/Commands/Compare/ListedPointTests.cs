@@ -124,7 +124,7 @@ public class ListedPointTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         if (terms == CommandTerms.Sweep)
         {
             var given = Axis.FromSweep(scenario).DefaultIfEmpty(new Axis("d2d.enabled", ["true"]));
-            var axes = new OptionLists(question, hasSeveralTasks: false).AppendTo(given, scenario);
+            var axes = new OptionLists(question, hasSeveralTasks: false).AppendTo(given);
             var sweep = new SweepStudy(scenario, axes, metrics: ["accuracy"]);
             (scenario, runs) = (sweep.Scenario, sweep.Runs);
         }
@@ -138,12 +138,12 @@ public class ListedPointTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             runs = GridComparison.Create(scenario).Runs;
         }
 
-        return ([.. runs.Where(run => run.ReportsScores).Select(ListSettings)], scenario.ToYaml(mayMoveDefaults: true));
+        return ([.. runs.Where(run => run.ReportsScores).Select(ListSettings)], scenario.ToYaml());
     }
 
     private static string[] ListSettings(PlannedRun run) =>
     [
-        .. run.Scenario.Values.Where(one => one.Key.Section is not ("compare" or "sweep"))
+        .. run.Scenario.Values.Where(one => one.Key.Section is not ("compare" or "sweep") && !one.Key.IsShorthand)
             .Select(one => $"{one.Key.Path}={one.Value.Yaml}"),
     ];
 

@@ -10,7 +10,6 @@ public class OptionListTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 {
     private const string Brief = "--episodes 2 --replications 1";
     private const string Timed = $"{Brief} --set learning.mode=timing-only";
-    private const string Unchecked = "flchain-without-added-check";
 
     private const string Trained = $"{Brief} --set learning.model=softmax --set learning.samples-per-device=50 "
         + "--set learning.validation-samples=50 --set learning.train-samples=4000 --set learning.test-samples=200 "
@@ -47,34 +46,28 @@ public class OptionListTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
-    public void Every_share_of_attackers_has_a_row_with_and_without_the_added_check()
+    public void Every_share_of_attackers_has_a_row()
     {
         const string Common = $"compare --designs two-layer,flchain --devices 20 {Trained}";
         string[] shares = ["0", "0.1", "0.2", "0.3", "0.4", "0.5"];
 
         var reply = Ask($"{Common} --attackers {string.Join(',', shares)} --verbose");
-        var own = Ask($"{Common} --attackers 0.4 --set compare.defence=own");
 
         string Format(string design, string share) =>
             $"{reply.Measure("accuracy", ("scheme", design), ("attacks.malicious-fraction", share)):0.000}";
         var rows = ReadTable(reply).ToLookup(row => row[0]);
         Assert.Equal(["0 %", "10 %", "20 %", "30 %", "40 %", "50 %"], rows["Accuracy"].Select(row => row[1]));
         Assert.Equal(shares.Select(share => Format("flchain", share)), rows["Accuracy"].Select(row => row[3]));
-        Assert.Equal(
-            shares[1..].Select(share => Format(Unchecked, share)),
-            rows["Accuracy without update check"].Select(row => row[3]));
-        Assert.Equal($"{own.Measure("accuracy", ("scheme", "flchain")):0.000}", Format(Unchecked, "0.4"));
-        Assert.NotEqual(Format("flchain", "0.4"), Format(Unchecked, "0.4"));
-        Assert.Equal(["flchain", Unchecked, "two-layer"], ListDesigns(reply));
-        Assert.Equal(["flchain", "two-layer"], ListDesigns(own));
+        Assert.Equal(["flchain", "two-layer"], ListDesigns(reply));
     }
 
     [Fact]
     public void A_sweep_over_attackers_opens_with_accuracy_and_shows_percentages()
     {
-        var reply = Ask($"sweep --designs two-layer,flchain --devices 12 --attackers 0,25% {Trained}");
+        var reply = Ask($"sweep --designs two-layer,flchain --devices 12 --attackers 0,25% {Trained} "
+            + "--set aggregation.check=reference --set aggregation.reference-memory=0");
 
-        Assert.Matches("^Two-layer loses up to . points of accuracy if 25 % attack", reply.Text);
+        Assert.Matches(@"^No design keeps its accuracy if 25 % attack\. They then lose up to . points", reply.Text);
         Assert.Equal(["Accuracy", "25 %"], ReadTable(reply)[1][..2]);
     }
 
@@ -254,8 +247,7 @@ public class OptionListTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     private static IEnumerable<string> ListDesigns(CommandReply reply) =>
-        reply.ReadRows("metrics.csv").Select(row => row["scheme"]).Distinct().Order(StringComparer.Ordinal)
-            .Except(["two-layer-as-published", "flchain-with-averaging"]);
+        reply.ReadRows("metrics.csv").Select(row => row["scheme"]).Distinct().Order(StringComparer.Ordinal);
 
     private CommandReply Ask(string command) => CommandReply.Ask(command, scratch.NewFolder());
 }

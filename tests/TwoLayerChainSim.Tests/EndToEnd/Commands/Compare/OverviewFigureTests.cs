@@ -19,7 +19,8 @@ public class OverviewFigureTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
     private static readonly string[] FourPanels =
     [
-        "compare.edge=metro-5g", "compare.stated-delays=true", "compare.paper-episodes=5",
+        "environment=metro-5g", "compare.stated-delays=true", "compare.paper-episodes=5", "compare.defence=same",
+        "compare.designs=[]",
         "compare.partition=dirichlet", "compare.accuracy-schemes=[two-layer, flchain, vanilla-ideal]",
         "compare.delay-schemes=[two-layer, flchain, vanilla-ideal]", "learning.parameters=1000000",
     ];

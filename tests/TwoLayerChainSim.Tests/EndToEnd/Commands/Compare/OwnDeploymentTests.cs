@@ -20,7 +20,7 @@ public class OwnDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData(Timed, NoMalfunction, "compare.delay-episodes=2", "compare.city-sites=[2]")]
     [InlineData(Timed, "attacks.malfunctioning-mec-nodes=1", "compare.delay-episodes=2")]
     [InlineData(Timed, NoMalfunction, "faults=[{kind: slow-device, count: 1, factor: 1000, from-episode: 2}]")]
-    [InlineData("learning.partition=quantity-skew", "devices.cycles-per-operation=10000")]
+    [InlineData("learning.partition=quantity-skew", "devices.cycles-per-operation=10000", "attackers=0", "episodes=4")]
     public void The_verdict_has_the_delay_of_the_command_run(params string[] settings)
     {
         var expected = ResultFolderCheck.Rows(Path.Combine(Execute("run", settings).Folder, "summary.csv"))
@@ -54,7 +54,7 @@ public class OwnDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Contains("1 malfunctioning site", Execute("compare", [Timed, .. OneDesign]).Text);
 
     [Fact]
-    public void The_causes_of_a_stop_and_its_exit_code_come_first_and_caveats_name_the_variants()
+    public void The_causes_of_a_stop_and_its_exit_code_come_first()
     {
         var (result, text, _) = Execute(
             "compare", "gmuc.shards=2", "compare.delay-replications=0",
@@ -62,7 +62,6 @@ public class OwnDeploymentTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         Assert.Equal(3, result.ExitCode);
         Assert.Matches("^[^!]*! Alpha and Beta stopped[^!]*! A global chain of Alpha[^!]*stopped making", text);
-        Assert.Contains("Alpha, but not those of Beta", text);
     }
 
     [Fact]

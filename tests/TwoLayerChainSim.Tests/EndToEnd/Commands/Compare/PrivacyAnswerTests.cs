@@ -124,7 +124,6 @@ public class PrivacyAnswerTests(TinyStudy study) : IClassFixture<TinyStudy>
             exitCode: 0, size: "--episodes 2 --replications 4");
 
         Assert.Matches(pattern, text);
-        Assert.Contains("A stronger attack may learn more", text);
         Assert.DoesNotContain("nominal", text);
     }
 

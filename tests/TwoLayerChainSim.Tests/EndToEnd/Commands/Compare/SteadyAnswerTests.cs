@@ -196,7 +196,7 @@ public class SteadyAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     public void Why_names_the_timeout_after_a_fault_that_has_just_ended() => Assert.Matches(
         "(timer|timeouts).* s less without the fault",
         Ask("why --sites 8 --devices 16 --shards 2 --transactions 1000 --backhaul 20Mbit/s --episode 4 "
-            + Down("0", "start:~3s,stop:~3.05s")).Text);
+            + "--designs two-layer-averaged " + Down("0", "start:~3s,stop:~3.05s")).Text);
 
     [Fact]
     public void A_plan_keeps_the_leaders_with_which_a_cost_was_fitted()
@@ -287,7 +287,7 @@ public class SteadyAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     public void A_slow_design_does_not_outlast_a_long_outage_that_a_fast_one_is_measured_in()
     {
         var question = "run --sites 4 --devices 4 --transactions 50 --consensus ibft --replications 1 --verbose "
-            + Down("1", "start:~1s,stop:~20min");
+            + $"{Down("1", "start:~1s,stop:~20min")} {StatedOptions.NarrowRadio}";
 
         string[] answers = [Ask(question).Text, Ask($"{question} --set consensus.leader=elected").Text];
 

@@ -267,7 +267,7 @@ public class ThroughputByShardsTests(TinyStudy scratch) : IClassFixture<TinyStud
         var plain = Ask($"run {Small} --shards 2 --model-size 100kB --episodes 9 --set learning.mode=timing-only "
             + "--set consensus.leader=first");
 
-        var grid = Ask($"compare {Small} --shards 2 --transactions 500");
+        var grid = Ask($"compare {Small} --shards 2 --model-size 100kB --transactions 500");
 
         Assert.Equal(plain.Measure("load_delay"), grid.Measure("load_delay", ("transactions", "0")));
     }

@@ -43,7 +43,8 @@ public class TrainingLengthTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.True(result.ExitCode == 0, result.Error);
         File.Move($"{name}.yaml", scratch.PathOf($"{name}.yaml"));
 
-        Assert.Contains($"\nepisodes: {episodes} ", File.ReadAllText(scratch.PathOf($"{name}.yaml")));
+        var question = new Question { File = scratch.PathOf($"{name}.yaml") };
+        Assert.Equal(episodes, QuestionResolver.Resolve(question, CommandTerms.Compare).Scenario!.Settings.Episodes);
     }
 
     [Fact]
@@ -55,18 +56,18 @@ public class TrainingLengthTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         Assert.Equal(100, Count(question, CommandTerms.Compare));
         Assert.Equal(100, Count(question with { IsQuick = true }, CommandTerms.Compare));
-        Assert.Equal(30, Count(question, CommandTerms.Run));
+        Assert.Equal(8, Count(question, CommandTerms.Run));
     }
 
     [Fact]
-    public void A_stored_study_keeps_its_length_even_if_nobody_chose_it()
+    public void A_stored_run_leaves_its_open_length_to_a_comparison()
     {
         var stored = Ask("run --designs central --replications 1", Example).GetPath("config.yaml");
 
         var question = new Question { File = stored, Keys = [DataOfExample] };
         var read = QuestionResolver.Resolve(question, CommandTerms.Compare);
 
-        Assert.Equal(30, read.Scenario!.Settings.Episodes);
+        Assert.Equal(100, read.Scenario!.Settings.Episodes);
     }
 
     [Fact]
@@ -103,7 +104,6 @@ public class TrainingLengthTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData("run --designs central", "The accuracy still rises")]
     [InlineData(
         $"compare {Untimed} --variant Slow:learning.learning-rate=0.03 --variant Fast:learning.learning-rate=0.3",
         "The accuracy still rises with Slow, which is catching up with Fast")]
@@ -121,7 +121,7 @@ public class TrainingLengthTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData($"compare {Untimed} --designs flchain,central --episodes 6")]
     [InlineData($"sweep --designs central --axis {Rates} --metric delay --episodes 12")]
     [InlineData($"sweep --designs central --axis {Rates} --axis episodes=6,12")]
-    [InlineData("run --designs central --set learning.learning-rate=0.3 --episodes 120")]
+    [InlineData("run --designs central --episodes 12")]
     public void An_answer_is_silent_if_no_gap_closes_or_it_does_not_judge_one_length(string command) =>
         Assert.DoesNotContain(ListCaveats($"{command} {Digits}"), caveat => caveat.Contains("--episodes"));
 

@@ -12,7 +12,7 @@ public class WhatIfTests(TinyStudy study) : IClassFixture<TinyStudy>
     {
         var page = Report(
             "what-if", "--set", "compare.delay-schemes=[two-layer, flchain]", "--set", "consensus.store=10 s",
-            "--replications", "4", "--set",
+            "--replications", "4", "--set", "two-layer.cross-chain=aggregate", "--set", "compare.defence=same", "--set",
             "compare.what-if={slow links: {backbone.rate: 10 kbit/s}, fast links: {backbone.rate: 10 Gbit/s}, "
                 + "no check: {compare.defence: none, learning.mode: real}}");
 
@@ -39,11 +39,13 @@ public class WhatIfTests(TinyStudy study) : IClassFixture<TinyStudy>
     public void Only_stated_delays_keep_the_conditions_of_the_paper_also_when_a_result_is_run_again()
     {
         var scenario = ScenarioReader.ReadText(
-            "compare: {edge: metro-5g, stated-delays: true, delay-devices: [2]}", "a.yaml").Scenario!;
+            "{environment: metro-5g, "
+                + "compare: {designs: [], paper-episodes: 1, stated-delays: true, delay-devices: [2]}}",
+            "a.yaml").Scenario!;
         var runs = Comparison.Create(scenario).Runs;
         var again = Comparison.Create(ScenarioReader.ReadText(scenario.ToYaml(), "config.yaml").Scenario!).Runs;
 
-        Assert.All(runs, run => Assert.Equal(
+        Assert.All(runs.Where(run => !(run.ReportsScores && run.Purpose.IsAside)), run => Assert.Equal(
             run.Key.GetSweptValue("delays") == "stated" ? (0.2, "separate") : (0.00079, "block"),
             (Math.Round(run.Scenario["backbone.delay-mean"].Value.Number, 9),
                 run.Scenario["flchain.transfer"].Value.Text)));

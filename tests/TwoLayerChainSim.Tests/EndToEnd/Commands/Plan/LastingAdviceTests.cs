@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using TwoLayerChainSim.Engine;
+using static TwoLayerChainSim.Tests.EndToEnd.StatedOptions;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
@@ -7,7 +8,7 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 [Trait("Category", "EndToEnd")]
 public class LastingAdviceTests(TinyStudy scratch, ITestOutputHelper output) : IClassFixture<TinyStudy>
 {
-    private const string Crashed = "--sites 12 --devices 24 --crashed 2 --model-size 100kB --shards 1";
+    private const string Crashed = $"--sites 12 --devices 24 --crashed 2 --model-size 100kB --shards 1 {NarrowRadio}";
     private const int Replications = 20;
 
     [Fact]
@@ -46,7 +47,8 @@ public class LastingAdviceTests(TinyStudy scratch, ITestOutputHelper output) : I
             "ring.csv", "from,to,rate (Mbit/s),delay (ms)",
             ["A,B,1000,3", "B,C,1000,3", "C,D,1000,3", "D,A,1000,3"]);
 
-        var reply = Ask($"plan --environment cross-silo --network {ring} --devices 8 --deadline 6s --outages 1");
+        var reply = Ask($"plan --environment cross-silo --network {ring} --devices 8 --deadline 6s --outages 1 "
+            + $"--parameters 25557032 --set learning.operations=4089000000 {Averaged}");
 
         Assert.Matches("^With 1 site down, .* miss your 6 s deadline", reply.Text);
     }

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using TwoLayerChainSim.Tests.Cli;
+using static TwoLayerChainSim.Tests.EndToEnd.StatedOptions;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
@@ -8,7 +9,8 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 public class LoadAndSiteTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 {
     private const string City = "plan --sites 32 --devices 32 --compromised 10%";
-    private const string Phones = "plan --devices 48 --model-size 2MB --environment public-lte --deadline 1min";
+    private const string Phones =
+        $"plan --devices 48 --model-size 2MB --environment public-lte --deadline 1min {SpreadCells} {Averaged}";
 
     [Fact]
     public void The_advice_is_the_fewest_safe_shards_that_carry_the_load()
@@ -39,13 +41,6 @@ public class LoadAndSiteTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         "^Use 1 shard.* Little headroom: 800 transactions/s overload",
         Ask("plan --sites 4 --devices 4 --consensus raft --backhaul 10Mbit/s --model-size 5MB "
             + "--transactions 640 --quick").Text);
-
-    /// <summary>An episode takes 0.4 s with a model of 100 kB, and a minute with the environment's.</summary>
-    [Fact]
-    public void A_deadline_under_a_load_is_for_the_model_of_the_environment() => Assert.Contains(
-        "6.65 MB model",
-        Ask("plan --sites 4 --devices 4 --environment public-5g --transactions 5 --deadline 10s "
-            + "--quick --set plan.runs=1").Text);
 
     /// <summary>One shard has a bound of 3,030, but commits about 3,000.</summary>
     [Fact]

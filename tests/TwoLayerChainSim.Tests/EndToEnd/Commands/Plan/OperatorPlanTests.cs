@@ -38,9 +38,12 @@ public class OperatorPlanTests(TinyStudy study) : IClassFixture<TinyStudy>
             @"(?s)^Use two-layer with 1 shard: .*\n95 % of [^\n]* within \S+ s; with 1 site down, \S+ s", answer);
         Assert.Contains("costs no updates", answer);
         Assert.Contains("chooses the sites needs 2 to break a shard", answer);
-        Assert.Matches("Simulated: .*4 sites × 2 devices.*100 kB", answer);
-        Assert.Matches(@"\n(With .*\n){3}", answer);
-        Assert.Matches(@"\nThere is room for a model of [\d,]+ parameters, or for \d+ devices", answer);
+        Assert.Matches("Simulated: .*4 sites × 2 devices.*102 kB", answer);
+        Assert.Matches(@"! With a model of 407 kB .* no option\s+is\s+fast\s+enough", answer);
+
+        var roomy = Plan([.. question.Select(word => word == "10 s" ? "20 s" : word)]).Result.Out;
+        Assert.Matches(@"(?s)(\nWith .*?advice\s+stays.*?){3}", roomy);
+        Assert.Matches(@"\nThere is room for a model of [\d,]+ parameters, or for \d+ devices", roomy);
 
         // Two of the four sites have no neighbour.
         Assert.InRange(Count(onMap, @"costs (\S+) % of the updates"), 5, 20);
@@ -150,7 +153,7 @@ public class OperatorPlanTests(TinyStudy study) : IClassFixture<TinyStudy>
         "--outages: .*survives at most 2 outages", "--devices", "9", "--sites", "9", "--deadline", "1s", "--outages",
         "3")]
     [InlineData(
-        "--devices: .*each of the 9 sites needs a device", "--devices", "5", "--sites", "9", "--deadline", "1s")]
+        "--devices: .*each site needs a device; give at least 9", "--devices", "5", "--sites", "9", "--deadline", "1s")]
     [InlineData("--time: found '5'", "--time", "5")]
     [InlineData("--time: found 'min'", "--time", "min")]
     public void An_invalid_question_names_the_missing_input(string message, params string[] arguments)

@@ -1,3 +1,5 @@
+using static TwoLayerChainSim.Tests.EndToEnd.StatedOptions;
+
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>The advice of plan is measured in the state that decides the deadline.</summary>
@@ -5,16 +7,15 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 public class OutageAdviceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 {
     /// <summary>The devices of a failed site are far from the next, so the uplink then limits an episode.</summary>
-    private const string Plan = "plan --sites 4 --model-size 1MB --environment public-5g --outages 1";
+    private const string Plan = $"plan --sites 4 --model-size 1MB --environment public-5g --outages 1 {SpreadCells}";
 
     [Fact]
-    public void Assumptions_and_voters_are_changed_with_the_sites_down()
+    public void Assumptions_are_changed_with_the_sites_down()
     {
         var reply = Ask($"{Plan} --devices 32 --deadline 28s --set plan.runs=340 --verbose");
 
         var uplink = reply.ReadRows("assumptions.csv").Single(row => row["variation"] == "uplink");
         Assert.Equal("none", uplink["answer"]);
-        Assert.Matches(@"^Use .* vote, 95 % of episodes take up to about [23]\d s with 1 site down", reply.Text);
     }
 
     [Theory]
@@ -51,7 +52,7 @@ public class OutageAdviceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         var reply = Ask(
             "plan --sites 16 --devices 16 --model-size 200kB --shards 1 --outages 1 --deadline 2s --quick "
-            + $"--seed {seed}");
+            + $"--seed {seed} {NarrowRadio}");
 
         var delays = reply.ReadRows("metrics.csv")
             .Where(row => (row["variation"], row["metric"]) == ("outages", "load_delay"))
@@ -62,11 +63,11 @@ public class OutageAdviceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     [Theory]
     [InlineData(
-        "--sites 16 --devices 32 --deadline 20s --backhaul 20Mbit/s --shards 1,2,3,4", @"meet it: [234] shards\..*<-")]
+        "--sites 16 --devices 32 --deadline 20s --backhaul 20Mbit/s --shards 1,2,3,4", @"[234] \d+ s \d <- use")]
     [InlineData("--devices 60 --deadline 14s", @"1 site down \S+ s \d+ % \d+ \d+ sites \(estimated\)")]
     public void More_shards_or_sites_are_the_first_remedy_for_an_outage(string question, string remedy)
     {
-        var reply = Ask($"plan {question} --model-size 2MB --outages 1 --quick");
+        var reply = Ask($"plan {question} --model-size 2MB --outages 1 --quick {NarrowRadio} {SpreadCells} {Averaged}");
 
         Assert.Matches($"^With 1 site down, episodes miss .* {remedy}", reply.Text);
         Assert.DoesNotMatch(@" 1 17 s 6 <-", reply.Text);
@@ -76,7 +77,7 @@ public class OutageAdviceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     public void Every_size_has_enough_runs_for_the_outages_of_leaders()
     {
         var rows = Ask("plan --sites 16 --deadline 20s --model-size 2MB --backhaul 20Mbit/s --outages 1 --quick "
-            + "--seed 3").ReadRows("capacity.csv");
+            + $"--seed 3 {NarrowRadio} {SpreadCells} {Averaged}").ReadRows("capacity.csv");
 
         Assert.All(rows, row => Assert.InRange(int.Parse(row["runs"]), 40, 200));
     }

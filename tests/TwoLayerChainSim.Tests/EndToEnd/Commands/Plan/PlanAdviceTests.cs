@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using TwoLayerChainSim.Tests.Architecture;
 using TwoLayerChainSim.Tests.Cli;
 using TwoLayerChainSim.Tests.Simulation;
+using static TwoLayerChainSim.Tests.EndToEnd.StatedOptions;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
@@ -20,6 +21,7 @@ public class PlanAdviceTests(TinyStudy study) : IClassFixture<TinyStudy>
         var smaller = new Dictionary<string, string> { ["3000"] = "8", ["40"] = "4", ["30s"] = "8s" };
         var page = File.ReadAllText(Path.Combine(SourceTree.Root, "docs", "guides", "plan.md"));
         var question = Regex.Match(page, "(?m)^twolayerchain plan (--devices.* --sites .*)$").Groups[1].Value;
+        question += $" {NarrowRadio} {SpreadCells}";
         string[] arguments = [.. question.Split(' ').Select(word => smaller.GetValueOrDefault(word, word))];
 
         var (result, answer, folder) = Plan([.. arguments, "--threads", "1"]);
@@ -38,7 +40,8 @@ public class PlanAdviceTests(TinyStudy study) : IClassFixture<TinyStudy>
 
         // Training alone takes longer than the deadline, so no change to the transfers can help.
         var changes = ResultFolderCheck.Rows(Path.Combine(folder, "changes.csv")).ToDictionary(row => row["lever"]);
-        Assert.All(["model-size", "local-training"], lever => Assert.Equal("confirmed", changes[lever]["status"]));
+        const string LessTraining = "local-training+sampling";
+        Assert.All(["model-size", LessTraining], lever => Assert.Equal("confirmed", changes[lever]["status"]));
         Assert.All(["backhaul", "compression"], lever => Assert.Equal("insufficient", changes[lever]["status"]));
 
         var report = File.ReadAllText(Path.Combine(folder, "report.html"));
@@ -46,18 +49,20 @@ public class PlanAdviceTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.DoesNotMatch("not as expected|asks for", report);
 
         // A plan that starts from a remedy reaches the same conclusion by its own test.
-        var remedied = Plan([.. arguments, "--set", changes["local-training"]["settings"], "--set", "plan.runs=160"]);
+        var settings = changes[LessTraining]["settings"].Split("; ").SelectMany(setting => new[] { "--set", setting });
+        var remedied = Plan([.. arguments, .. settings, "--set", "plan.runs=160"]);
         Assert.StartsWith("Use two-layer with 1 shard", remedied.Answer, StringComparison.Ordinal);
     }
 
     [Fact]
     public void The_headline_says_that_an_outage_misses_the_deadline()
     {
-        var (result, answer, folder) = Plan([.. Small, "--deadline", "1s", "--outages", "1", "--network", Towns]);
+        var (result, answer, folder) =
+            Plan([.. Small, "--deadline", "1s", "--outages", "1", "--network", Towns, .. NarrowRadio.Split(' ')]);
 
         Assert.Equal(0, result.ExitCode);
         Assert.Matches(
-            @"^With 1 site down, episodes miss your 1 s deadline for an assumed small model\. "
+            @"^With 1 site down, episodes miss your 1 s deadline\. "
                 + @"With all sites up, two-layer with 1 shard meets it\..* as planned, 1 site down [\d.]+ s .*"
                 + "a leader timeout of (?!.*estimated)",
             answer);
@@ -66,8 +71,7 @@ public class PlanAdviceTests(TinyStudy study) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData(@"--model-size.*an assumed model of 100 kB that trains in 0\.1\d+ s")]
-    [InlineData(@"a model of 6\.65 MB that trains in [78]\d", "--set", "environment=metro-5g")]
+    [InlineData(@"a model of 100 kB that trains in 0\.1\d+ s", "--parameters", "25000")]
     [InlineData("a model of 200 kB", "--parameters", "50k", "--set", "environment=metro-5g")]
     [InlineData("a model of 200 kB", "--parameters", "50000")]
     public void The_answer_names_the_model_and_its_training_time(string model, params string[] options) =>

@@ -52,32 +52,31 @@ public class PlanHeadlineTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Contains("! More shards can relieve the links. To search both, add --shards 1,2.", reply.Text);
     }
 
-    [Theory]
-    [InlineData("10s", true)]
-    [InlineData("60s", false)]
-    public void Advice_that_misses_its_deadline_as_published_has_the_time_of_a_full_run(string deadline, bool isLate)
+    [Fact]
+    public void Averaging_is_the_first_remedy_for_slow_links() => Assert.Contains(
+        "way to meet it: one mean per site (two-layer-averaged).",
+        Ask("--sites 4 --devices 40 --model-size 1MB --backhaul 20Mbit/s --deadline 12s --quick "
+            + "--set two-layer.cross-chain=published").Text);
+
+    [Fact]
+    public void Fewer_voters_are_a_remedy_for_a_slow_local_vote() => Assert.Matches(
+        @"\d+ voters per site \(estimated\) [\d.]+ s 100 %",
+        Ask("--sites 4 --devices 80 --model-size 100kB --voters all --deadline 6s --quick "
+            + "--set consensus.device-processing=1000").Text);
+
+    [Fact]
+    public void A_search_for_devices_ends_at_a_hundred_voters_per_site() => Assert.Matches(
+        "^At least 100 devices meet .*The search ends at 100 voters per site",
+        Ask("--sites 1 --model-size 100kB --voters all --deadline 1h").Text);
+
+    [Fact]
+    public void Without_a_given_size_the_headline_has_the_largest_model()
     {
-        var reply = Ask($"--sites 4 --devices 40 --model-size 1MB --backhaul 20Mbit/s --deadline {deadline}");
-        var published = CommandReply.Ask(
-            "run --set two-layer.cross-chain=published", scratch.NewFolder(), reply.GetPath("recommended.yaml"));
+        const string Question = $"{Small} --deadline 10s --set learning.operations=0 --set learning.parameters=";
 
-        var warning = Regex.Match(reply.Text, @"! The advice needs sites that average .*? about ([\d.]+) s");
-        var seconds = published.ReadRows("metrics.csv").Where(row => row["metric"] == "delay")
-            .Select(row => double.Parse(row["value"])).ToArray();
-        Assert.Equal((isLate, isLate), (seconds.Average() > double.Parse(deadline[..^1]), warning.Success));
-        if (isLate)
-        {
-            // The warning has whole seconds.
-            Assert.Equal(seconds.Max(), double.Parse(warning.Groups[1].Value), tolerance: 1);
-        }
+        Assert.Matches(@"Models of up to .*MB fit\.$", string.Join(' ', ReadHeadline(Ask($"{Question}0"))));
+        Assert.DoesNotContain("Models of", Ask($"{Question}25000").Text);
     }
-
-    [Theory]
-    [InlineData("40s", "5 MB")]
-    [InlineData("40s,60s", "1 MB")]
-    public void Unequal_tasks_name_the_model_that_needs_averaging(string deadlines, string model) => Assert.Matches(
-        $@"! The advice needs sites that average .* about \d+ s for the model of {model}\.",
-        Ask($"--sites 8 --devices 80 --tasks 2 --model-size 1MB,5MB --backhaul 20Mbit/s --deadline {deadlines}").Text);
 
     [Fact]
     public void A_search_for_devices_does_not_say_that_no_option_suits_a_public_network() => Assert.Contains(
@@ -109,13 +108,8 @@ public class PlanHeadlineTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         // The command to try and the report's path take two further lines.
         Assert.InRange(text.Length, 1, 22);
-        Assert.Contains("(8 % absent)", reply.Text);
+        Assert.Matches("(Simulated|Deployment): ", reply.Text);
     }
-
-    [Fact]
-    public void The_assumed_model_is_the_first_warning_of_a_capacity() => Assert.Matches(
-        @"^At least \d+ devices .* assumed small model[^!]*! With compare's model of 6\.65 MB",
-        Ask("--sites 4 --deadline 1s --quick").Text);
 
     [Fact]
     public void A_capacity_is_the_marked_row_of_its_table()

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using TwoLayerChainSim.Tests.Cli;
+using static TwoLayerChainSim.Tests.EndToEnd.StatedOptions;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
@@ -13,13 +14,16 @@ public class PlanOptionTests(TinyStudy study) : IClassFixture<TinyStudy>
     public void The_other_chain_is_named_in_the_verdict_and_its_runs_carry_its_name()
     {
         // FLchain sends every update to every site, which slow links cannot carry.
-        var (result, answer, folder) =
-            Plan([.. Small, "--deadline", "8s", "--backhaul", "1Mbit/s", "--set", "scheme=flchain", "--quick"]);
+        var (result, answer, folder) = Plan(
+        [
+            .. Small, "--deadline", "8s", "--backhaul", "1Mbit/s", "--set", "scheme=flchain", "--quick",
+            .. Averaged.Split(' '),
+        ]);
 
         Assert.Equal(4, result.ExitCode);
         Assert.Matches(
-            @"^FLchain misses your 8 s deadline for an assumed small model \(likely, but not confirmed\)\. "
-                + @"One likely way to meet it: two-layer instead of FLchain\..* 100 kB dense model",
+            @"^FLchain misses your 8 s deadline \(likely, but not confirmed\)\. "
+                + @"One likely way to meet it: two-layer averaged instead of FLchain\..* 10\d kB dense model",
             answer);
         Assert.InRange(result.Out.Split('\n').Length, 10, 30);
         var runs = ResultFolderCheck.Rows(Path.Combine(folder, "metrics.csv")).ToLookup(row => row["variation"]);
@@ -35,7 +39,7 @@ public class PlanOptionTests(TinyStudy study) : IClassFixture<TinyStudy>
 
         Assert.Equal(4, result.ExitCode);
         Assert.Matches(
-            @"^Two-layer with 1 shard [^.]*\(likely, but not confirmed\).* 8 runs.* 3 tasks of 8 devices", answer);
+            @"^Two-layer with 1 shard [^.]*\(likely, but not confirmed\).* 7 runs.* 3 tasks of 8 devices", answer);
         Assert.DoesNotContain("Inconclusive", answer, StringComparison.Ordinal);
         var again = Plan([Path.Combine(folder, "config.yaml"), "--threads", "1"]);
         Assert.Equal(
@@ -84,17 +88,9 @@ public class PlanOptionTests(TinyStudy study) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData("--deadline 1h", @"^[^.]*deadline for an assumed small model.* 100 kB dense model")]
-    [InlineData("--deadline 1h --environment public-lte", @"^[^.]*deadline \(likely.* 6\.65 MB model")]
-    [InlineData("--environment public-lte", @"^Use 1 shard: an episode takes \S+ s\. More.* 6\.65 MB model")]
-    [InlineData("--deadline 1h --model-size 100kB", @"^[^.]*deadline \(likely")]
-    public void The_headline_names_an_assumed_model_and_the_setting_its_size(string options, string expected) =>
-        Assert.Matches(expected, Plan($"--sites 4 --devices 4 --quick {options}".Split(' ')).Answer);
-
-    [Theory]
     [InlineData("--deadline 3s --model-size 1MB --backhaul 20Mbit/s --designs flchain")]
     [InlineData("--devices 24 --deadline 8s --backhaul 1Mbit/s --designs flchain --compromised 1")]
-    [InlineData("--deadline 3s --model-size 1MB --set aggregation.check=none")]
+    [InlineData("--deadline 3s --model-size 1MB --set aggregation.check=reference")]
     [InlineData("--devices 4 --deadline 9s --designs central --outages 1")]
     public void Every_hint_can_be_added_to_its_command(string options)
     {

@@ -73,7 +73,8 @@ public class PlanTests(TinyStudy study) : IClassFixture<TinyStudy>
     [InlineData("plan.vary: nothing varies", "plan.vary=[]")]
     [InlineData("plan.vary: found 'gmuc.shards'; allowed: key=a,b,c", "plan.vary=['gmuc.shards']")]
     [InlineData("plan.targets: found 'delay < 3'; allowed: delay p95 <= 5 s", "plan.targets=['delay < 3']")]
-    [InlineData("plan.targets: nothing is asked of a run", "plan.targets=['capture <= 0.1']")]
+    [InlineData(
+        "plan.deadline: is missing", "plan.targets=['capture <= 0.1']", "plan.vary=['gmuc.members=4,6']")]
     [InlineData("nothing is learned", "plan.targets=['accuracy >= 0.9']")]
     public void A_question_that_cannot_be_answered_is_refused_before_anything_runs(
         string named, params string[] settings)
@@ -133,7 +134,8 @@ public class PlanTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Fact]
     public void A_timer_too_short_for_any_decision_is_named()
     {
-        var (result, _) = Plan([], "consensus.view-timeout=0.001 t", "consensus.processing=0 t");
+        var (result, _) =
+            Plan([], "consensus.view-timeout=0.001 t", "consensus.processing=0 t", "consensus.patience=2");
 
         Assert.True(result.ExitCode == 4, result.Error);
         Assert.Contains(

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using TwoLayerChainSim.Studies.Tables;
 using TwoLayerChainSim.Tests.Cli;
+using static TwoLayerChainSim.Tests.EndToEnd.StatedOptions;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
@@ -40,19 +41,20 @@ public class ShardQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             $"plan --sites 12 --devices 48 --voters all --model-size 2MB --backhaul 20Mbit/s {options}",
             scratch.NewFolder());
 
-        var withMeans = Ask("--seed 1 --verbose");
+        var withMeans = Ask("--set two-layer.cross-chain=aggregate --verbose");
         var seconds = double.Parse(Regex.Match(withMeans.Text, @"─ 1 ([\d.]+) ").Groups[1].Value);
-        var said = Regex.Match(Ask("--as-published").Text, @"! Averaging .* 1 shard then takes about ([\d.]+) s");
+        var said = Regex.Match(
+            Ask("--as-published --verbose").Text, @"\(two-layer-averaged\), 1 shard takes only about ([\d.]+) s");
 
         Assert.Equal(seconds, double.Parse(said.Groups[1].Value), tolerance: 0.05 * seconds);
-        Assert.DoesNotContain("Averaging updates", withMeans.Text);
+        Assert.DoesNotContain("(two-layer-averaged), 1 shard", withMeans.Text);
         Assert.DoesNotContain(
-            "Averaging updates", Ask("--as-published --set aggregation.rule=median --verbose").Text);
+            "(two-layer-averaged), 1 shard", Ask("--as-published --set aggregation.rule=median --verbose").Text);
     }
 
     [Theory]
     [InlineData("--sites 4 --devices 4 --set learning.learning-rate=0.3", 0, "learning-rate: has no effect here")]
-    [InlineData(SlowChain, 0, "Use 3 shards: .* for an assumed small model.* 1 .* 3 .* <- use .* 100 kB")]
+    [InlineData(SlowChain, 0, "Use 3 shards: .* 1 .* 3 .* <- use .* 10. kB")]
     [InlineData($"{SlowChain} --set scheme=flchain", 0, "Use [34] shards")]
     [InlineData($"{SlowChain} --compromised 15%", 0, "^Use 2 shards. More are faster, but 2 compromised sites could")]
     [InlineData($"{SlowChain} --compromised 2 --set plan.targets=[capture<=0.21]", 0, "Use 4 .* 20 %.*risk: 21 %")]
@@ -111,7 +113,7 @@ public class ShardQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Fact]
     public void The_saving_is_that_of_the_table_although_its_rows_have_unequal_runs()
     {
-        const string Links = "--environment public-5g --backhaul 100Mbit/s";
+        const string Links = $"--environment public-5g --backhaul 100Mbit/s {SpreadCells} {Averaged}";
         var (result, folder) = Plan($"--sites 12 --devices 24 --model-size 1MB {Links} --seed 1".Split(' '));
 
         var rows = ResultFolderCheck.Rows(Path.Combine(folder, "shards.csv")).SkipWhile(row => row["advice"] != "use");

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using TwoLayerChainSim.Tests.Architecture;
+using static TwoLayerChainSim.Tests.EndToEnd.StatedOptions;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
@@ -26,6 +27,7 @@ public class WorstFailureTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     private string AskAboutBackhaul(string question)
     {
         var links = Path.Combine(SourceTree.Root, "examples", "backhaul", "links.csv").Replace(' ', '~');
-        return CommandReply.Ask($"plan --network {links} {question} --shards 1 --verbose", scratch.NewFolder()).Text;
+        var command = $"plan --network {links} {question} --shards 1 --verbose {NarrowRadio} {SpreadCells} {Averaged}";
+        return CommandReply.Ask(command, scratch.NewFolder()).Text;
     }
 }

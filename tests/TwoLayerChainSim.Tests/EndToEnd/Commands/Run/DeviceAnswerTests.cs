@@ -121,7 +121,7 @@ public class DeviceAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Fact]
     public void A_budget_that_leaves_devices_idle_opens_the_answer_and_they_have_a_row()
     {
-        var run = AskBriefly($"run --devices 20 --incentive stackelberg --budget 1 {Timed}");
+        var run = AskBriefly($"run --devices 20 --incentive stackelberg --budget 1 {Timed} {OptionSets.LargeModel}");
         var hired = run.Devices.Count(row => row["selected"] == "1") / 8.0;
 
         Assert.StartsWith($"A budget of 1 hires {hired:0.#} devices per episode.", run.Text);
@@ -221,7 +221,8 @@ public class DeviceAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("--incentive contract --designs flchain", "FLchain has no reputations")]
     [InlineData("--incentive contract --set contract.reputation-min=0.9", "16 of 16 honest devices")]
     [InlineData("--incentive combined --metric energy,traffic", "^Two-layer needs .* An episode .* 16 honest")]
-    [InlineData("--incentive stackelberg --set stackelberg.budget=100.01", "declined.*leaves only 0.01")]
+    [InlineData($"--incentive stackelberg --set stackelberg.budget=100.01 {OptionSets.LargeModel}",
+        "declined.*leaves only 0.01")]
     [InlineData("--incentive stackelberg --set stackelberg.model-value=0.01", "more than they add")]
     [InlineData("--incentive stackelberg --set stackelberg.pace=1.5GHz", "too slow")]
     [InlineData($"--incentive stackelberg {Skew} --set stackelberg.budget=1000000", "no share of any budget")]

@@ -21,7 +21,7 @@ public class RunHeadlineTests(TinyStudy study) : IClassFixture<TinyStudy>
         var (headline, _, read) = Ask($"{Trained} --designs flchain {options}");
 
         Assert.StartsWith(
-            $"FLchain reaches an accuracy of {read("accuracy")[^1]:0.00}. "
+            $"FLchain reaches an accuracy of {read("accuracy")[^1]:0.00} after 3 episodes. "
             + $"An episode takes {EstimateText.Seconds(read("delay").Average())}, ", headline);
         Assert.EndsWith($"{stage}.", headline);
     }

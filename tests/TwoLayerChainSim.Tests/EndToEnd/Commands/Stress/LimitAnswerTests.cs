@@ -9,6 +9,9 @@ public class LimitAnswerTests(TinyStudy study) : IClassFixture<TinyStudy>
 {
     private const string Small = "stress --sites 4 --devices 20";
 
+    /// <summary>A check without memory fails late, and at the edge of a compromised site's power.</summary>
+    private const string Forgetful = "--set aggregation.reference-memory=0";
+
     private const string Timed = "--set learning.mode=timing-only";
 
     [Theory]
@@ -30,9 +33,9 @@ public class LimitAnswerTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Fact]
     public void A_design_that_falls_in_one_column_and_holds_in_another_has_the_reason()
     {
-        var text = Ask("--designs flchain-robust --compromised 1 --replications 9").Text;
+        var text = Ask($"--designs flchain-robust --compromised 1 --replications 9 {Forgetful}").Text;
 
-        Assert.Matches("^FLchain robust does not survive .* 100 identities holds.* Each column has its own", text);
+        Assert.Matches("^FLchain robust does not survive .* label flips holds.* Each column has its own", text);
     }
 
     [Fact]
@@ -50,10 +53,10 @@ public class LimitAnswerTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Fact]
     public void A_break_that_only_the_longer_runs_show_has_their_episodes()
     {
-        var text = Ask("--designs flchain-robust --episodes 40").Text;
+        var text = Ask($"--designs flchain-robust --episodes 40 {Forgetful}").Text;
 
         Assert.StartsWith("One compromised site breaks FLchain robust in runs of 200 episodes.", text);
-        Assert.Matches(@" 1\* 2 \* Only in runs of 200 episodes\.", text);
+        Assert.Matches(@" 1\* 2 (\? Runs disagree\. )?\* Only in runs of 200 episodes\.", text);
     }
 
     [Theory]

@@ -17,8 +17,8 @@ public class SweepAnswerTests : ResultScratch
         name: s
         episodes: 2
         replications: 3
+        environment: feng2022
         network: { mec-nodes: 3 }
-        attacks: { malicious-fraction: 0, malfunctioning-mec-nodes: 0 }
         learning: { mode: timing-only, parameters: 250000 }
         sweep: { metrics: [delay, bytes_total, ledger_bytes, decided_last] }
         """;
@@ -182,8 +182,8 @@ public class SweepAnswerTests : ResultScratch
 
     [Fact]
     public void A_reversed_order_at_another_point_gets_its_own_winner() => Assert.Matches(
-        @"^Two-layer is the fastest with backhaul 1 Mbit/s \(with averaging.*\), and FLchain with backhaul 1 Gbit/s",
-        Sweep("--axis", "backbone.rate=1 Mbit/s,1 Gbit/s", "--axis", "scheme=two-layer,flchain"));
+        "^Two-layer averaged is the fastest with backhaul 1 Mbit/s, and FLchain with backhaul 1 Gbit/s",
+        Sweep("--axis", "backbone.rate=1 Mbit/s,1 Gbit/s", "--axis", "scheme=two-layer-averaged,flchain"));
 
     [Fact]
     public void One_replication_confirms_no_difference()

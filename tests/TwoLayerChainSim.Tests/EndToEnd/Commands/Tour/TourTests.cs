@@ -58,10 +58,10 @@ public class TourTests(TourTests.Tour tour, TinyStudy scratch, Chromium chromium
                 .ReadRows("table.csv").Select(row => double.Parse(row["Accuracy"])),
         ];
 
-        var withCheck = Train("--set two-layer.cross-chain=published");
+        var withCheck = Train("--set compare.defence=same");
 
         Assert.InRange(withCheck[1], 0.8, 1);
-        Assert.InRange(Train("--as-published --set two-layer.quality-check=none")[0], 0, withCheck[0] - 0.2);
+        Assert.InRange(Train("--set two-layer.quality-check=none")[0], 0, withCheck[0] - 0.2);
     }
 
     [Theory]
@@ -92,13 +92,13 @@ public class TourTests(TourTests.Tour tour, TinyStudy scratch, Chromium chromium
         var printed = Flatten(tour.Result.Out.Replace("█", ""));
         var rows = Regex.Matches(Readme, @"(?m)^\|.* s \|.*").Select(row => Flatten(row.Value.Replace('|', ' ')));
         var headlines = Regex.Matches(Readme, @"(?m)^\*\*((Under|Use) [^*]+)").Select(bold => bold.Groups[1].Value);
-        string[] phrases = ["then takes about 12 s", "attackers are shut out by episode 4", "at 50 devices per site"];
+        string[] phrases = ["attackers are shut out by episode 5", "at 50 devices per site"];
         var prose = Regex.Replace(Readme, @"```[^`]+```|`[^`]+`|\]\([^)]+\)|(?m)^\|.*", "");
 
         Assert.Equal((8, 2), (rows.Count(), headlines.Count()));
         Assert.All(rows.Concat(headlines).Concat(phrases), text => Assert.Contains(text, printed));
         Assert.Equal(
-            "11 2022 30 0.86 50 3 3 12 8 4 12",
+            "11 2022 30 0.86 50 3 3 8 5 12",
             string.Join(' ', Regex.Matches(prose, @"(?<=\s)\d+(\.\d+)?").Select(number => number.Value)));
         Assert.InRange(Flatten(prose).Split(' ').Length, 1, 1000);
         Assert.InRange(Flatten(Readme).Split(' ').Length, 1, 1050);
@@ -275,9 +275,9 @@ public class TourTests(TourTests.Tour tour, TinyStudy scratch, Chromium chromium
         Assert.Matches(
             @"Under attack, two-layer learns best, but FLchain is faster\. .* Two-layer 0\.8\d [34]\.\d\d s .*"
             + @"FLchain 0\.7\d 1\.\d\d s .* only two-layer checks .* With radio limits, .* FLchain beats two-layer .* "
-            + @"Use 3 shards\. More are faster, .* <- use .* Averaging .* 1\d s\. ! .* poison .* "
-            + "Two-layer (keeps its|loses up to . points of) accuracy (even )?if 60 % attack. The others then only "
-            + @"guess.* Not like for like.* Devices that compute faster earn more\. All attackers are shut out",
+            + @"Use 3 shards\. More are faster, .* <- use .* ! .* poison .* "
+            + "Two-layer and FLchain checked (keep their|lose up to . points of) accuracy (even )?if 60 % attack. "
+            + @".* Devices that compute faster earn more\. All attackers are shut out",
             Flatten(result.Out));
     }
 

@@ -44,8 +44,9 @@ public class AttackTests
     [Fact]
     public void A_fixed_number_of_MEC_nodes_malfunctions_and_the_nodes_change()
     {
+        var options = new AttackOptions { MalfunctioningMecNodes = 1 };
         var drawn = Enumerable.Range(1, 60)
-            .Select(episode => new AttackOptions().DrawMalfunctioning(3, episode, Streams)).ToArray();
+            .Select(episode => options.DrawMalfunctioning(3, episode, Streams)).ToArray();
         Assert.All(drawn, nodes => Assert.Single(nodes, true));
         Assert.Equal([0, 1, 2], drawn.Select(nodes => Array.IndexOf(nodes, true)).Distinct().Order());
     }

@@ -89,9 +89,8 @@ public class MeasuredIncentiveTests
             episodes: 6
             incentive: stackelberg
             network: {mec-nodes: 3, devices-per-mec: 4}
-            movement: {churn: 0}
-            learning: {mode: timing-only}
-            attacks: {malicious-fraction: 0, malfunctioning-mec-nodes: {{malfunctioningNodes}} }
+            learning: {mode: timing-only, parameters: 1663370, operations: 12273152}
+            attacks: {malfunctioning-mec-nodes: {{malfunctioningNodes}} }
             consensus: {patience: {{patience}} }
             """;
         var scenario = ScenarioReader.ReadText(yaml, "stall.yaml").Scenario!;

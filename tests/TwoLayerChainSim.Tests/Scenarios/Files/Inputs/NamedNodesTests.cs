@@ -93,7 +93,7 @@ public sealed class NamedNodesTests : IDisposable
     [Theory]
     [InlineData("kind: link-down, between: [0]", "between: found [0]")]
     [InlineData("kind: link-down, between: [Graz, Graz]", "two different ends")]
-    [InlineData("kind: link-down, between: [0, 3]", "between: found 3, which does not exist")]
+    [InlineData("kind: link-down, between: [0, 4]", "between: found 4, which does not exist")]
     [InlineData("kind: link-down, between: [0, 1], count: 1", "count: link-down does not take it")]
     [InlineData("kind: link-down", "link-down needs between")]
     [InlineData("kind: mec-down, count: 1, between: [0, 1]", "between: mec-down does not take it")]
@@ -143,9 +143,9 @@ public sealed class NamedNodesTests : IDisposable
 
         var result = InProcessCli.RunAsTyped(
             command, "--network", Network, "--devices", "8", "--dry-run",
-            "--set", "faults=[{kind: link-down, between: [0, 1]}]");
+            "--set", "faults=[{kind: link-down, between: [0, 3]}]");
 
-        Assert.Contains("site 0 ('A') and site 1 ('B')", result.Error.Replace('\n', ' '), StringComparison.Ordinal);
+        Assert.Contains("site 0 ('D') and site 3 ('A')", result.Error.Replace('\n', ' '), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -8,20 +8,18 @@ using TwoLayerChainSim.Model.World;
 using TwoLayerChainSim.Scenarios.Environments;
 using TwoLayerChainSim.Scenarios.Keys;
 using TwoLayerChainSim.Scenarios.Options;
+using TwoLayerChainSim.Scenarios.Resolving;
 using TwoLayerChainSim.Scenarios.Validation;
 
-namespace TwoLayerChainSim.Scenarios.Resolving;
+namespace TwoLayerChainSim.Scenarios.Deriving;
 
-/// <summary>
-/// The adjustment of defaults that would conflict with values that the user set, so that no error points to a key that
-/// the user did not write.
-/// </summary>
+/// <summary>The fit of open keys to the values that are set, so that no error points to an open key.</summary>
 /// <remarks>
 /// It repairs pairs of minimum and maximum, the deviations of link delays, the number of generated samples, and the hot
 /// spot, each only if it would be invalid. It also scales the CPU frequencies that incentives ask for to the measured
 /// speeds of the devices, and lets BLADE-FL tune its block time.
 /// </remarks>
-internal sealed class DependentDefaults
+internal sealed class FittedValues
 {
     private const string CellRadius = "network.cell-radius";
     private const string HotSpotRadius = "network.hot-spot-radius";
@@ -36,42 +34,18 @@ internal sealed class DependentDefaults
     private const string ViewsMax = "consensus.views-max";
     private const string TrainSamples = "learning.train-samples";
 
-    private static readonly string[] SizeKeys = ["network.mec-nodes", "network.devices-per-mec"];
     /// <summary>The adjusted values by key, in SI units.</summary>
     private readonly Dictionary<string, double> _changed = [];
     private readonly ResolvedScenario _scenario;
 
-    private DependentDefaults(ResolvedScenario scenario) => _scenario = scenario;
+    private FittedValues(ResolvedScenario scenario) => _scenario = scenario;
 
-    /// <summary>
-    /// The keys whose defaults depend on other keys: those that this class adjusts and those that an environment sets.
-    /// The set also has the keys in <see cref="EnvironmentValue.Unless"/>.
-    /// </summary>
-    public static ImmutableHashSet<string> Keys { get; } =
-    [
-        HotSpotRadius, MinDistance, HotSpotDistanceMin, HotSpotDistanceMax, TrainSamples,
-        "reputation.success-probability-min", "reputation.success-probability-max",
-        StackelbergPace, Margin, MiningBudget, ContractFrequencyUnit, BladeBlockTime, ViewsMax, "radio.fading",
-        BackboneOptions.TransferKey, BackboneOptions.RoutesKey,
-        .. EnvironmentCatalog.Entries.SelectMany(entry => entry.Values)
-            .SelectMany(value => value.Unless.Add(value.Key)),
-    ];
-
-    /// <summary>Returns the scenario with its conflicting defaults adjusted.</summary>
-    public static ResolvedScenario Apply(ResolvedScenario scenario)
+    public static void Derive(DerivedValues values)
     {
-        if (scenario.HasNetworkOfLinks)
+        foreach (var (key, number) in new FittedValues(values.Scenario).FitAll())
         {
-            scenario = AssumeRouters(scenario);
+            values.Store(values[key] with { Value = CreateValue(values[key].Key, number) });
         }
-
-        scenario = RestorePortOfEnvironment(scenario);
-        var changed = new DependentDefaults(scenario).FitAll();
-        return changed.Count == 0 ? scenario : new ResolvedScenario([.. scenario.Values.Select(Adjust)]);
-
-        ResolvedValue Adjust(ResolvedValue value) => changed.TryGetValue(value.Key.Path, out var number)
-            ? value with { Value = CreateValue(value.Key, number) }
-            : value;
     }
 
     /// <summary>Computes all adjustments and returns the new values by key.</summary>
@@ -82,6 +56,7 @@ internal sealed class DependentDefaults
         FitLimits("reputation.success-probability-min", "reputation.success-probability-max");
         FitDeviation("backbone");
         FitDeviation("d2d");
+        WidenHotSpot(world);
         FitHotSpot(world.Placement.Kind == PlacementKind.HotSpot);
         FitIncentives(world);
         FitPayments();
@@ -142,58 +117,11 @@ internal sealed class DependentDefaults
     {
         var generatesSamples = world.Learning.Data == ImageOrigin.Generated && world.Learning.Mode == LearningMode.Real;
         var needed = ScenarioWork.SamplesNeeded(world);
-        if (generatesSamples && needed <= ScenarioWork.MaxGeneratedSamples)
+        if (generatesSamples && needed <= ScenarioWork.MaxGeneratedSamples && needed > Number(TrainSamples))
         {
-            Set(TrainSamples, Math.Max(Number(TrainSamples), needed));
-
-            // A file's number was meant for the file's size, so it also grows if an option or an axis sets another.
-            var isResized = SizeKeys.Any(key => _scenario[key].IsOverride);
-            if (isResized && _scenario[TrainSamples].IsFromFile && needed > Number(TrainSamples))
-            {
-                _changed[TrainSamples] = needed;
-            }
+            // Even a stated number grows, because it was meant for another size.
+            _changed[TrainSamples] = needed;
         }
-    }
-
-    /// <summary>Gives a network of links the transfers and routes of real routers.</summary>
-    private static ResolvedScenario AssumeRouters(ResolvedScenario scenario)
-    {
-        var values = scenario.Values;
-        (string Key, string Word)[] defaults =
-            [(BackboneOptions.TransferKey, "flows"), (BackboneOptions.RoutesKey, "fastest")];
-        foreach (var (key, word) in defaults.Where(one => !scenario.IsWritten(one.Key)))
-        {
-            var value = new ScenarioValue(Yaml: word, Text: word, Number: 0, Items: []);
-            values = values.SetItem(ScenarioKeys.IndexOf(key), scenario[key] with { Value = value });
-        }
-
-        return new ResolvedScenario(values);
-    }
-
-    /// <summary>
-    /// Restores the environment's <c>backbone.port</c> if <c>backbone.file</c> is only a list of sites.
-    /// </summary>
-    /// <remarks>
-    /// Setting <c>backbone.file</c> disables the environment's value, because a network file describes routers with one
-    /// port per link. A list of sites has no routers, so the value still applies.
-    /// </remarks>
-    private static ResolvedScenario RestorePortOfEnvironment(ResolvedScenario scenario)
-    {
-        var port = scenario["backbone.port"];
-        var environment = EnvironmentCatalog.Find(scenario.Settings.Environment);
-        if (port.IsWritten
-            || environment.Values.FirstOrDefault(value => value.Key == port.Key.Path) is not { } preset
-            || !PositionFiles.IsSiteList(scenario["backbone.file"].Value))
-        {
-            return scenario;
-        }
-
-        var restored = port with
-        {
-            Value = new ScenarioValue(Yaml: preset.Value, Text: preset.Value, Number: 0, Items: []),
-            Environment = preset,
-        };
-        return new ResolvedScenario(scenario.Values.Replace(port, restored));
     }
 
     /// <summary>
@@ -225,6 +153,16 @@ internal sealed class DependentDefaults
         if (Number(mean) > 0 && Number(deviation) > ScenarioRules.MaxDeviationRatio * Number(mean))
         {
             Set(mean, Number(deviation) * 2);
+        }
+    }
+
+    /// <summary>Gives a crowded hot spot the room that random placement needs: half of it stays free.</summary>
+    private void WidenHotSpot(WorldOptions world)
+    {
+        var needed = Math.Ceiling(Number("network.device-spacing") * Math.Sqrt(world.DevicesPerMec / 2.0));
+        if (world.Placement.Kind == PlacementKind.HotSpot && needed > Number(HotSpotRadius))
+        {
+            Set(HotSpotRadius, needed);
         }
     }
 
@@ -278,10 +216,10 @@ internal sealed class DependentDefaults
     private double Number(string key) =>
         _changed.TryGetValue(key, out var number) ? number : _scenario[key].Value.Number;
 
-    /// <summary>Changes the value of a key, unless the user set it.</summary>
+    /// <summary>Changes the value of a key, if it is open.</summary>
     private void Set(string key, double number)
     {
-        if (!_scenario.IsWritten(key) && number != Number(key))
+        if (_scenario[key].IsOpen && number != Number(key))
         {
             _changed[key] = number;
         }

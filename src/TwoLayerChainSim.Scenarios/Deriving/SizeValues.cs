@@ -1,0 +1,121 @@
+using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Learning.Data;
+using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Scenarios.Files.Inputs;
+using TwoLayerChainSim.Scenarios.Files.Training;
+using TwoLayerChainSim.Scenarios.Keys;
+using TwoLayerChainSim.Scenarios.Options;
+
+namespace TwoLayerChainSim.Scenarios.Deriving;
+
+/// <summary>The sites, devices, model and clean samples that follow from totals and from a table.</summary>
+internal static class SizeValues
+{
+    private const string PlannedSitesKey = "plan.sites";
+    private const string PlannedModelKey = "plan.model-size";
+    private const string CleanSamplesKey = "learning.validation-samples";
+
+    /// <summary>With fewer clean samples, the update check rejects a quarter of the honest updates.</summary>
+    private const int MinCleanSamples = 100;
+
+    /// <summary>With more of a site's rows, the clean copies could train the model by themselves.</summary>
+    private const int RowsPerCleanSample = 10;
+
+    public static void Derive(DerivedValues values)
+    {
+        var table = values[DataFiles.LabelKey].IsSet ? values.World.Learning.Table : null;
+        ImplySites(values, DataFiles.LabelKey, table is null ? null : CountSites(table, values.World));
+        ImplyDevices(values, Shorthands.Devices);
+        ImplyDevices(values, "plan.devices");
+        if (table is not null)
+        {
+            FitToTable(values, table);
+        }
+
+        if (values[PlannedModelKey] is { IsSet: true } size)
+        {
+            values.Imply(PlannedModelKey, Flag.Parameters.Key, Question.CountParameters(size.Value.Number));
+        }
+    }
+
+    /// <summary>Takes the sites from a file, unless the scenario has its own number.</summary>
+    public static void ImplySites(DerivedValues values, string fileKey, int? sites)
+    {
+        if (values[PlannedSitesKey] is { IsSet: true } planned)
+        {
+            values.Imply(PlannedSitesKey, Flag.Sites.Key, planned.Value.Text);
+        }
+
+        if (sites is not null)
+        {
+            values.Imply(fileKey, Flag.Sites.Key, sites);
+        }
+    }
+
+    /// <summary>Returns the devices of a task at each of its sites, rounded up.</summary>
+    public static int CountPerCell(WorldOptions world, int devices) =>
+        ((devices - 1) / Math.Max(1, world.Tasks * world.CellsPerTask)) + 1;
+
+    /// <inheritdoc cref="CountPerCell"/>
+    /// <exception cref="InputException">The scenario cannot have that many devices.</exception>
+    public static int DivideDevices(WorldOptions world, int devices)
+    {
+        var cells = Math.Max(1, world.Tasks * world.CellsPerTask);
+        if (world.DeviceFile is null && devices >= cells)
+        {
+            return CountPerCell(world, devices);
+        }
+
+        var problem = world switch
+        {
+            { DeviceFile: not null } => "network.device-file lists the devices; leave the option out",
+            { Load.Tasks: > 1 } => $"each task needs a device at each of its {world.CellsPerTask} sites; give at least "
+                + $"{cells} devices, fewer tasks, or fewer sites per task with --set {FlagTranslator.TaskCellsKey}=N",
+            _ => $"it is the total, and each site needs a device; give at least {cells}",
+        };
+        throw new InputException(
+            [new(Severity.Error, new(Flag.Devices.Option), Key: "", $"found {devices}, but {problem}")]);
+    }
+
+    private static void ImplyDevices(DerivedValues values, string totalKey)
+    {
+        if (!values[totalKey].IsSet || !values[Flag.Devices.Key].IsOpen)
+        {
+            return;
+        }
+
+        var total = (int)values[totalKey].Value.Number;
+        if (values.World.DeviceList?.Devices.Length != total)
+        {
+            values.Read(totalKey, () => values.Imply(totalKey, Flag.Devices.Key, DivideDevices(values.World, total)));
+        }
+    }
+
+    /// <summary>Returns null if the table says nothing about the sites.</summary>
+    private static int? CountSites(EncodedTable table, WorldOptions world)
+    {
+        if (!table.Sites.IsEmpty)
+        {
+            return table.Sites.Length;
+        }
+
+        return table.DeviceCount > 0 ? Math.Min(world.MecNodes, table.DeviceCount) : null;
+    }
+
+    private static void FitToTable(DerivedValues values, EncodedTable table)
+    {
+        var world = values.World;
+        if (table.DeviceCount > 0)
+        {
+            values.Imply(DataFiles.DeviceKey, Flag.Devices.Key, CountPerCell(world, table.DeviceCount));
+        }
+        else if (!table.Sites.IsEmpty)
+        {
+            var fewestRows = table.Sites.Min(site => site.Samples.Length);
+            values.Fill(Flag.Devices.Key, $"{Math.Min(world.DevicesPerMec, fewestRows)}");
+        }
+
+        var tenth = table.Data.Train.Count / world.MecNodes / RowsPerCleanSample;
+        values.Fill(CleanSamplesKey, $"{Math.Clamp(tenth, MinCleanSamples, new LearningOptions().ValidationSamples)}");
+    }
+}
