@@ -103,7 +103,7 @@ internal static class FlagRules
         int[] listed = terms.Lists == ListUse.Comparison ? ComparedLists.ListTotals(draft) : [];
         return
             from total in listed.DefaultIfEmpty(draft.Settings.TotalDevices)
-            let rounded = SizeValues.CountPerCell(world, total) * world.Tasks * world.CellsPerTask
+            let rounded = SizeValues.CountPerCell(world, total) * world.CellsOfAllTasks
             where rounded != total && total != world.Learning.Table?.DeviceCount
             select $"{total} is rounded up to {rounded}, so that all sites are equal";
     }

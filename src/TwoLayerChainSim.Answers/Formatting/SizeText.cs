@@ -38,7 +38,7 @@ internal static class SizeText
             return $"{nodes}{inShards} and {allDevices} in {tasks}{area}";
         }
 
-        if (worlds.All(world => world.Tasks * world.CellsPerTask == world.MecNodes))
+        if (worlds.All(world => world.CellsOfAllTasks == world.MecNodes))
         {
             return $"{nodes} × {devices}{inTasks}";
         }

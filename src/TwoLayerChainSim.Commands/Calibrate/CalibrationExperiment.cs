@@ -33,7 +33,7 @@ internal sealed class CalibrationExperiment(ResolvedScenario scenario, MeasuredF
     }
 
     /// <summary>The hash of the measurements makes <c>--resume</c> reject runs that were made for other ones.</summary>
-    public override (string Yaml, string RunIdPrefix) Identify(ResolvedScenario recorded, Preparation prepared)
+    public override (string Yaml, string RunIdPrefix) Identify(ResolvedScenario recorded)
     {
         var comment = options.FormatComment(FileHash.Compute(File.ReadAllBytes(file.Path)));
         var yaml = StudyFacts.FormatConfig(recorded, comment);

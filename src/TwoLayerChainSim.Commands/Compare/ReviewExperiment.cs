@@ -38,7 +38,7 @@ internal sealed class ReviewExperiment(ResolvedScenario scenario) : Experiment(C
         return base.Prepare(runner);
     }
 
-    public override (string Yaml, string RunIdPrefix) Identify(ResolvedScenario recorded, Preparation prepared) =>
+    public override (string Yaml, string RunIdPrefix) Identify(ResolvedScenario recorded) =>
         (StudyFacts.FormatConfig(recorded, "# Run with compare --assumptions\n"), recorded.Configuration);
 
     public override bool Run(StudyRunner runner, Preparation prepared)

@@ -73,7 +73,7 @@ internal abstract class Experiment(ResolvedScenario scenario)
 
     /// <summary>Returns the text of config.yaml and the hash with which all run ids begin.</summary>
     /// <param name="recorded">The scenario with the hashes of its input files.</param>
-    public virtual (string Yaml, string RunIdPrefix) Identify(ResolvedScenario recorded, Preparation prepared) =>
+    public virtual (string Yaml, string RunIdPrefix) Identify(ResolvedScenario recorded) =>
         (StudyFacts.FormatConfig(recorded, comments: string.Empty), recorded.Configuration);
 
     /// <summary>Requests the runs of this process. Returns false if it was stopped, but has a partial answer.</summary>

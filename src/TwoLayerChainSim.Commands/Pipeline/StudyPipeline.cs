@@ -80,7 +80,7 @@ internal sealed class StudyPipeline(TimeProvider clock) : IExperimentRunner
     private ResultFolder OpenFolder(
         Experiment experiment, ResolvedScenario recorded, Preparation prepared, ResultLocation location)
     {
-        var (yaml, runIdPrefix) = experiment.Identify(recorded, prepared);
+        var (yaml, runIdPrefix) = experiment.Identify(recorded);
         RunKey[] keys = experiment.IsSearch
             ? []
             : [.. prepared.Runs.Select(run => run.Key with { Configuration = runIdPrefix })];

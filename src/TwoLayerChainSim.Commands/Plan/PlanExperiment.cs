@@ -61,10 +61,8 @@ internal sealed class PlanExperiment(ResolvedScenario scenario, TimeProvider clo
         return _study.Prepared;
     }
 
-    /// <summary>An operator's question is also answered under other assumptions, which are chosen later.</summary>
-    public override (string Yaml, string RunIdPrefix) Identify(ResolvedScenario recorded, Preparation prepared) => (
-        StudyFacts.FormatConfig(recorded, "# Planned\n"),
-        Study.Scenario.Configuration);
+    public override (string Yaml, string RunIdPrefix) Identify(ResolvedScenario recorded) =>
+        (StudyFacts.FormatConfig(recorded, "# Planned\n"), Study.Scenario.Configuration);
 
     public override bool Run(StudyRunner runner, Preparation prepared)
     {

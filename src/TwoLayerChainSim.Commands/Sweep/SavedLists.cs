@@ -53,7 +53,7 @@ internal static class SavedLists
             }
         }
 
-        var cells = world.Tasks * world.CellsPerTask;
+        var cells = world.CellsOfAllTasks;
         Add(Flag.Devices, CompareSettings.SizesKey, perCell => $"{perCell * cells:0}");
         if (axes.Count > 0 && scenario.IsSet(CompareSettings.DelayAttackersKey))
         {

@@ -6,7 +6,7 @@ public sealed record EpisodePlan(
     WorldOptions World, SchemeOptions Schemes, int ParameterCount, int SamplesPerDevice)
 {
     /// <summary>Number of cells with devices, summed over all tasks.</summary>
-    public int Cells => World.Tasks * World.CellsPerTask;
+    public int Cells => World.CellsOfAllTasks;
 
     /// <summary>Number of devices, summed over all tasks. Each sybil identity counts as a device.</summary>
     public int Devices => (int)Math.Min(int.MaxValue, Math.Round(World.DeviceCount * World.IdentitiesPerDevice));

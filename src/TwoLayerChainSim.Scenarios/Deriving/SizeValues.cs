@@ -54,13 +54,13 @@ internal static class SizeValues
 
     /// <summary>Returns the devices of a task at each of its sites, rounded up.</summary>
     public static int CountPerCell(WorldOptions world, int devices) =>
-        ((devices - 1) / Math.Max(1, world.Tasks * world.CellsPerTask)) + 1;
+        ((devices - 1) / Math.Max(1, world.CellsOfAllTasks)) + 1;
 
     /// <inheritdoc cref="CountPerCell"/>
     /// <exception cref="InputException">The scenario cannot have that many devices.</exception>
     public static int DivideDevices(WorldOptions world, int devices)
     {
-        var cells = Math.Max(1, world.Tasks * world.CellsPerTask);
+        var cells = Math.Max(1, world.CellsOfAllTasks);
         if (world.DeviceFile is null && devices >= cells)
         {
             return CountPerCell(world, devices);

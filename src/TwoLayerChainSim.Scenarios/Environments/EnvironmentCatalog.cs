@@ -103,7 +103,7 @@ internal static class EnvironmentCatalog
         new("devices.consensus-cpu", "0 Hz", "[P] signatures take their measured time with any GPU"),
         new("devices.power", "accelerator", "NVIDIA A100 SXM: 400 W at its power limit, about 60 W when idle"),
         new("devices.energy-coefficient", "0", "Selects that power"),
-        ];
+    ];
 
     /// <summary>The values of the mobile environments that do not depend on the location.</summary>
     private static readonly ImmutableArray<EnvironmentValue> CommonValues =

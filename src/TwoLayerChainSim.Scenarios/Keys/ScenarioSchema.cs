@@ -52,6 +52,7 @@ internal static class ScenarioSchema
         {
             property = DescribeEither(property, new() { ["const"] = AutoKeys.Word });
         }
+
         property["description"] =
             $"{key.Description}.{defaultText} Allowed: {key.Allowed}. Source: {key.Source}{string.Concat(words)}";
         return property;

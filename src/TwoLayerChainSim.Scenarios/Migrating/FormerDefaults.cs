@@ -84,12 +84,9 @@ internal static partial class FormerDefaults
         var environment = layers.Draft.Settings.Environment;
         var former = ListRadio(environment).Concat(ListModel(environment, hasOwnModel: false));
         foreach (var (key, _, _) in former.Select(ScenarioOverride.Parse)
-            .Where(one => layers.Draft[one.Key].Value.Yaml == one.Value))
+            .Where(one => !chosen.Contains(one.Key) && layers.Draft[one.Key].Value.Yaml == one.Value))
         {
-            if (!chosen.Contains(key))
-            {
-                binder.TieToEnvironment(key);
-            }
+            binder.TieToEnvironment(key);
         }
     }
 

@@ -103,6 +103,7 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
             // The operations of a file belong to its model.
             Reset("learning.operations");
         }
+
         if (sizes.Distinct().Count() > 1)
         {
             SetKeys(flag.Option, (Flag.TaskSizesKey, $"[{string.Join(", ", sizes)}]"));

@@ -61,7 +61,7 @@ internal static class PositionFiles
         }
 
         // Count at least one cell, to avoid a division by zero.
-        var cells = Math.Max(1, world.Tasks * world.CellsPerTask);
+        var cells = Math.Max(1, world.CellsOfAllTasks);
         return world with { DeviceList = list, DevicesPerMec = (int)Math.Ceiling((double)list.Devices.Length / cells) };
     }
 

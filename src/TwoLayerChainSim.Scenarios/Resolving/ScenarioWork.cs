@@ -37,7 +37,7 @@ internal static class ScenarioWork
     public static double SamplesNeeded(WorldOptions world)
     {
         // If several tasks share the MEC nodes, each task has its own devices in each of its cells.
-        var cells = world.Load.Tasks > 0 ? world.Tasks * world.CellsPerTask : world.MecNodes;
+        var cells = world.Load.Tasks > 0 ? world.CellsOfAllTasks : world.MecNodes;
         var devices = world.DeviceList?.Devices.Length ?? ((double)world.DevicesPerMec * cells);
         return (devices * world.Learning.SamplesPerDevice)
             + ((double)world.MecNodes * world.Learning.ValidationSamples);

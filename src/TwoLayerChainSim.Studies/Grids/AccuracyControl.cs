@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Scenarios.Settings;
+
 namespace TwoLayerChainSim.Studies.Grids;
 
 /// <summary>FLchain with two-layer's update check, which the default designs include if devices attack.</summary>
@@ -9,5 +11,5 @@ internal static class AccuracyControl
     /// <summary>Returns false if the user has named the design, which then competes like any other.</summary>
     public static bool Is(ResolvedScenario scenario, string design) => design == BuiltInVariants.FlChainCheckedId
         && scenario.Settings.Compare.Variants.IsEmpty && scenario.Settings.Compare.Designs.Contains(design)
-        && !scenario.IsSet("compare.designs");
+        && !scenario.IsSet(CompareSettings.DesignsKey);
 }

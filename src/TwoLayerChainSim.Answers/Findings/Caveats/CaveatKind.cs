@@ -24,7 +24,6 @@ internal enum CaveatKind
     SlowDevice,
     UnequalChecks,
     PaperConditions,
-    AssumedModel,
 
     // Conditions that reverse the verdict, and then a chain that attackers took over.
     OtherWinner,

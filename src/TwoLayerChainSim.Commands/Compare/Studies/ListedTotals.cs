@@ -11,15 +11,15 @@ internal static class ListedTotals
     public static IEnumerable<NamedStudy> Create(Study delays)
     {
         var (scenario, designs, sizes) = (delays.Base, delays.Axes[0], delays.Axes[1]);
-        if (!scenario.Settings.Compare.HasDesigns)
+        var totals = ComparedLists.ListTotals(scenario).Distinct().Order().ToArray();
+        if (!scenario.Settings.Compare.HasDesigns || totals.Length < 2)
         {
             yield break;
         }
 
-        var totals = ComparedLists.ListTotals(scenario).Distinct().Order().ToArray();
-        var worlds = scenario.Settings.Compare.Variants.Where(_ => totals.Length > 1)
+        var worlds = scenario.Settings.Compare.Variants
             .ToDictionary(variant => variant.Id, variant => scenario.WithVariant(variant).Settings.World);
-        if (worlds.Values.All(world => CountCells(world) == CountCells(scenario.Settings.World)))
+        if (worlds.Values.All(world => world.CellsOfAllTasks == scenario.Settings.World.CellsOfAllTasks))
         {
             yield break;
         }
@@ -38,6 +38,4 @@ internal static class ListedTotals
             }
         }
     }
-
-    private static int CountCells(WorldOptions world) => world.Tasks * world.CellsPerTask;
 }

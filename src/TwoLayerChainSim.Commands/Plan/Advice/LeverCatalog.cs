@@ -163,7 +163,7 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLi
         var step = PlanVariation.SendMeans(scenario.Settings);
         var isVaried = PlanStudy.IsVaried(scenario, "scheme")
             || PlanStudy.IsVaried(scenario, TwoLayerOptions.CrossChainKey);
-        return new PlanLever(PlanVariation.AveragedDesign, step is null || isVaried ? [] : [step])
+        return new PlanLever(BuiltInVariants.TwoLayerAveragedId, step is null || isVaried ? [] : [step])
         {
             AffectsLearning = false,
         };
@@ -333,7 +333,7 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLi
         // Shares that round up to the same number of devices in an average cell would give the same runs. The current
         // share is put first to eliminate its equivalents, and is then skipped.
         var current = _world.Collection.Sample;
-        var perCell = (double)_world.DeviceCount / (_world.Tasks * _world.CellsPerTask);
+        var perCell = (double)_world.DeviceCount / _world.CellsOfAllTasks;
         var shares = ListRoundNumbers(start: current, end: current / 100).Prepend(current)
             .DistinctBy(share => Rounding.Up(share * perCell))
             .Skip(1);

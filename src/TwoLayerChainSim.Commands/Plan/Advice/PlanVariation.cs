@@ -18,9 +18,6 @@ internal sealed record PlanVariation(string Name, string Words, params Immutable
 {
     public const string Column = "variation";
 
-    /// <summary>The design that <see cref="SendMeans"/> gives.</summary>
-    public const string AveragedDesign = "two-layer-averaged";
-
     private const string LoadKey = "radio.neighbour-load";
 
     /// <summary>Returns the variation in which <c>plan.outages</c> sites are down.</summary>
@@ -98,7 +95,7 @@ internal sealed record PlanVariation(string Name, string Words, params Immutable
         settings.Scheme == TwoLayerScheme.Entry.Name && !settings.Schemes.TwoLayer.SendsMeans(settings.World)
             && settings.World.Aggregation is { TakesOnlyMeans: true, Mixing: UpdateMixing.None }
             && !settings.HasOwnRules
-            ? new(AveragedDesign, $"one mean per site ({AveragedDesign})",
+            ? new(BuiltInVariants.TwoLayerAveragedId, $"one mean per site ({BuiltInVariants.TwoLayerAveragedId})",
                 [new(TwoLayerOptions.CrossChainKey, "aggregate")])
             : null;
 

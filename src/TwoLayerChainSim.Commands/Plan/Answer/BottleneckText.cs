@@ -45,7 +45,7 @@ internal static class BottleneckText
 
         if (bottleneck.UnshardedWithMeans is { } ratioWithMeans and <= SurveyDecision.SimilarDelayRatio)
         {
-            yield return $"With one mean per site ({PlanVariation.AveragedDesign}), 1 shard takes only "
+            yield return $"With one mean per site ({BuiltInVariants.TwoLayerAveragedId}), 1 shard takes only "
                 + $"{FormatDelay(study, candidate, ratioWithMeans)}.";
         }
     }

@@ -280,7 +280,7 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
                 $"{Flag.Attackers.Option}: without --devices, plan varies the devices, so give a share, such as 10%");
         }
 
-        var cells = Math.Max(World.MecNodes, World.Tasks * World.CellsPerTask);
+        var cells = Math.Max(World.MecNodes, World.CellsOfAllTasks);
         layers.Choose(Origin, (DevicesKey, $"{(long)cells * (HasDeadline ? 1 : World.DevicesPerMec)}"));
     }
 

@@ -20,7 +20,7 @@ internal static class CrowdedSites
     public static int CountVoters(ResolvedScenario scenario)
     {
         var world = scenario.Settings.World;
-        return CountVoters(scenario, devices: world.DeviceCount / (world.Tasks * world.CellsPerTask));
+        return CountVoters(scenario, devices: world.DeviceCount / world.CellsOfAllTasks);
     }
 
     /// <summary>Limits a number of devices per site and task, so that at most <see cref="MaxVoters"/> vote.</summary>

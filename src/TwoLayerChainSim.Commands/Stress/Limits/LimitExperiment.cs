@@ -45,10 +45,6 @@ internal sealed class LimitExperiment : Experiment
         return base.Prepare(runner);
     }
 
-    /// <summary>The search derives further scenarios, whose attackers can move defaults.</summary>
-    public override (string Yaml, string RunIdPrefix) Identify(ResolvedScenario recorded, Preparation prepared) =>
-        (StudyFacts.FormatConfig(recorded, comments: string.Empty), recorded.Configuration);
-
     public override bool Run(StudyRunner runner, Preparation prepared)
     {
         var part = runner.Part;

@@ -29,8 +29,6 @@ public enum QualityCheck
 /// <remarks>RONI means "reject on negative influence".</remarks>
 public sealed record QualityOptions
 {
-    internal const string MemoryKey = "aggregation.reference-memory";
-
     // The default is slightly negative because honest updates scatter around a cosine of 0 near convergence.
     [Setting("Minimum cosine between an accepted update and the reference",
         "[P] near convergence honest updates are mostly noise", -1, 1,

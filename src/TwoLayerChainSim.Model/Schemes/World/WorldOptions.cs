@@ -49,9 +49,12 @@ public sealed record WorldOptions
     /// <summary>The traces whose rates replace the radio model, from either file; null for none.</summary>
     internal DeviceTraces? MeasuredRates { get; init; }
 
+    /// <summary>A cell counts once for each task that has devices in it.</summary>
+    internal int CellsOfAllTasks => Tasks * CellsPerTask;
+
     /// <summary>Number of devices of all tasks together.</summary>
     internal int DeviceCount =>
-        DeviceList?.Devices.Length ?? TableDevices?.Sum() ?? (Tasks * CellsPerTask * DevicesPerMec);
+        DeviceList?.Devices.Length ?? TableDevices?.Sum() ?? (CellsOfAllTasks * DevicesPerMec);
 
     /// <summary>The devices at each site, if they are exactly those that a table names; otherwise null.</summary>
     internal int[]? TableDevices => CanFollowTable ? Learning.Table?.CountDevicesBySite(MecNodes, DevicesPerMec) : null;
@@ -60,7 +63,7 @@ public sealed record WorldOptions
     internal bool HasSitesOfTable => CanFollowTable && Learning.Table?.Sites.Length == MecNodes
         && (Learning.Table.DeviceCount == 0 || TableDevices is not null);
 
-    private bool CanFollowTable => DeviceList is null && Load.Tasks <= 1 && Tasks * CellsPerTask == MecNodes;
+    private bool CanFollowTable => DeviceList is null && Load.Tasks <= 1 && CellsOfAllTasks == MecNodes;
 
     /// <summary>Mean number of identities per device; above 1 if malicious devices hold sybil identities.</summary>
     internal double IdentitiesPerDevice => 1 + (Attacks.MaliciousFraction * (Attacks.SybilIdentities - 1));

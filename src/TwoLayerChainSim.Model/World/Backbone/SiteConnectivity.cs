@@ -8,7 +8,7 @@ namespace TwoLayerChainSim.Model.World.Backbone;
 /// <summary>The choice of the site at which an operator would place a server.</summary>
 internal static class SiteConnectivity
 {
-    /// <summary>The size of a model if the routes are chosen without one. It is near that of the default.</summary>
+    /// <summary>The size of a model if the routes are chosen without one.</summary>
     private const long AssumedModelBits = 50_000_000;
 
     /// <summary>The results of earlier searches. Runs have their own graphs, but share a file's links.</summary>

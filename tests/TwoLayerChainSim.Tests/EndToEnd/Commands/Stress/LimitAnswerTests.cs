@@ -56,7 +56,7 @@ public class LimitAnswerTests(TinyStudy study) : IClassFixture<TinyStudy>
         var text = Ask($"--designs flchain-robust --episodes 40 {Forgetful}").Text;
 
         Assert.StartsWith("One compromised site breaks FLchain robust in runs of 200 episodes.", text);
-        Assert.Matches(@" 1\* 2 (\? Runs disagree\. )?\* Only in runs of 200 episodes\.", text);
+        Assert.Matches(@" 1\* 2 \? Runs disagree\. \* Only in runs of 200 episodes\.", text);
     }
 
     [Theory]
