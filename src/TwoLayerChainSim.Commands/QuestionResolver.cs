@@ -49,7 +49,7 @@ internal sealed class QuestionResolver
 
         var layers = Open(question, text, diagnostics);
         var resolver = new QuestionResolver(question, terms, layers);
-        if (!diagnostics.HasErrors && resolver.ApplyOptions(lists))
+        if (!diagnostics.HasErrors && resolver.ApplyOptions(lists, asked.Attacks))
         {
             resolver.ChooseStudy(mostDevices: asked.Devices.DefaultIfEmpty().Max());
             FlagRules.Warn(asked, terms, layers);
@@ -97,9 +97,10 @@ internal sealed class QuestionResolver
 
     /// <summary>Sets the keys of the options, which a file records.</summary>
     /// <returns>False if a value is invalid.</returns>
-    private bool ApplyOptions(OptionLists? lists)
+    private bool ApplyOptions(OptionLists? lists, IEnumerable<SuiteAttack> attacks)
     {
         _flags.RestorePublished();
+        _flags.MakeWayFor(attacks);
         _flags.ApplyFlags();
         ReopenSizesOfTable();
         if (lists is not null && _terms.Lists == ListUse.Comparison)

@@ -29,6 +29,9 @@ internal static partial class FormerDefaults
         "learning.mode", CompareSettings.DesignsKey,
     ];
 
+    /// <summary>The origin of a former default that a file states, although its user never chose it.</summary>
+    public static ValueOrigin Origin { get; } = new("the defaults of 0.11.0");
+
     /// <summary>Lists the former values of the keys that a file lacks.</summary>
     /// <param name="varied">The keys and options that its axes and variants set.</param>
     public static IEnumerable<(string Key, string Value)> List(
@@ -80,11 +83,17 @@ internal static partial class FormerDefaults
             binder.Unbind(key);
         }
 
+        bool IsFormer(ScenarioOverride one) =>
+            !chosen.Contains(one.Key) && layers.Draft[one.Key].Value.Yaml == one.Value;
+        binder.BindResolved(
+            from one in OfAllEnvironments.Select(ScenarioOverride.Parse).Where(IsFormer)
+            where needed[one.Key].Stated is not null
+            select layers.Draft[one.Key] with { Origin = Origin });
+
         // The former values of one environment say nothing about another.
         var environment = layers.Draft.Settings.Environment;
         var former = ListRadio(environment).Concat(ListModel(environment, hasOwnModel: false));
-        foreach (var (key, _, _) in former.Select(ScenarioOverride.Parse)
-            .Where(one => !chosen.Contains(one.Key) && layers.Draft[one.Key].Value.Yaml == one.Value))
+        foreach (var (key, _, _) in former.Select(ScenarioOverride.Parse).Where(IsFormer))
         {
             binder.TieToEnvironment(key);
         }

@@ -59,6 +59,22 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
         }
     }
 
+    /// <summary>Removes the values that would change the named attacks into others. A file keeps the rest.</summary>
+    public void MakeWayFor(IEnumerable<SuiteAttack> attacks)
+    {
+        var present = layers.Draft[AttackSuite.UpdateKey];
+        foreach (var (key, value, _) in attacks.SelectMany(attack => attack.Settings).Select(ScenarioOverride.Parse))
+        {
+            Reset(key);
+
+            // A strength belongs to the attack on updates that the scenario names.
+            if (key == AttackSuite.UpdateKey && present.IsSet && present.Value.Text != value)
+            {
+                Reset(AttackSuite.StrengthKey);
+            }
+        }
+    }
+
     /// <summary>Lets all shards train the same tasks, in place of a file's other layout.</summary>
     public void ShardByArea(string origin)
     {
@@ -144,12 +160,6 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
 
     private void SetShorthands()
     {
-        if (question.Has(Flag.Attack))
-        {
-            // The parts of another attack go, and the attackers keep their places.
-            Array.ForEach([.. NamedAttacks.Keys.Except([AttackSuite.PlacementKey])], Reset);
-        }
-
         (Flag Flag, string? Text)[] texts =
         [
             (Flag.Devices, question.Devices.Select(total => $"{total}").FirstOrDefault()),

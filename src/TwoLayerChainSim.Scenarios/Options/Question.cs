@@ -69,6 +69,8 @@ internal sealed partial record Question
 
     public SuiteAttack? Attack => GetWord(Flag.Attack) is { } name ? NamedAttacks.Get(name) : null;
 
+    public IEnumerable<SuiteAttack> Attacks => ListValues(Flag.Attack).Select(name => With(Flag.Attack, name).Attack!);
+
     public string? Consensus => GetWord(Flag.Consensus);
 
     public Amount? Compromised => ParseAmount(Flag.Compromised);

@@ -12,8 +12,9 @@ internal sealed record ServerPairing(string Chain, string Server, bool HasOtherC
     private static readonly string[] ProtectiveSections = ["aggregation", "compression", "privacy"];
 
     /// <summary>The keys that may differ. Schemes choose their update check by different keys.</summary>
+    /// <remarks>A blockchain has no server to place.</remarks>
     private static readonly string[] ExemptKeys =
-        [DesignNames.Key, ScenarioSettings.ReplicationsKey, "aggregation.check"];
+        [DesignNames.Key, ScenarioSettings.ReplicationsKey, "aggregation.check", "backbone.server-site"];
 
     public bool IsEqual => !HasOtherCheck && OtherKeys.Length == 0;
 

@@ -6,6 +6,7 @@ using TwoLayerChainSim.Scenarios.Deriving;
 using TwoLayerChainSim.Scenarios.Files.Inputs;
 using TwoLayerChainSim.Scenarios.Files.Training;
 using TwoLayerChainSim.Scenarios.Keys;
+using TwoLayerChainSim.Scenarios.Migrating;
 using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Scenarios.Settings;
 using TwoLayerChainSim.Studies.Grids;
@@ -250,9 +251,9 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
     private static bool LacksCleanSamples(ResolvedScenario point) =>
         point.Settings is { UsesValidationSets: false, IsBuiltIn: true };
 
-    /// <summary>Returns whether a value is from a built-in scenario, which the user has not written.</summary>
-    private static bool IsBuiltIn(ValueOrigin origin) =>
-        !File.Exists(origin.Source) && ShippedScenario.All.Any(one => one.Name == origin.Source);
+    /// <summary>Returns whether a value is a former default or of a built-in scenario, and not the user's.</summary>
+    private static bool IsBuiltIn(ValueOrigin origin) => origin == FormerDefaults.Origin
+        || (!File.Exists(origin.Source) && ShippedScenario.All.Any(one => one.Name == origin.Source));
 
     private static ScenarioDiagnostic CreateWarning(ResolvedScenario scenario, string key, string problem) =>
         new(Severity.Warning, scenario[key].Origin, key, problem);

@@ -37,6 +37,14 @@ public class DefaultLawTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Equal(holds, used.Average(row => double.Parse(row["value"])) > 0.8);
     }
 
+    [Fact]
+    public void Honest_updates_that_are_alike_are_no_copies()
+    {
+        var run = Ask($"run --data {RandomData.EasyTable} --label fault --sites 1 --devices 4 --episodes 1");
+
+        Assert.Equal(1, run.Measure("honest_used"));
+    }
+
     [Theory]
     [MemberData(nameof(Seeds))]
     public void A_larger_model_is_never_faster(int seed) =>

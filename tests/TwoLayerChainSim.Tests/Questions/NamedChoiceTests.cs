@@ -27,6 +27,24 @@ public class NamedChoiceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Theory]
+    [InlineData("update-attack: sign-reversal", "sign-flip", 7)]
+    [InlineData("update-attack: auto", "sign-flip", 7)]
+    [InlineData("update-attack: sign-reversal", "noise", 1)]
+    [InlineData("update-attack: ipm", "ipm-weak", 0.1)]
+    [InlineData("update-attack: auto", "sign-flip,ipm-weak", 1)]
+    public void A_file_keeps_its_strength_for_its_own_attack(string ofFile, string attacks, double strength)
+    {
+        var file = Path.Combine(Directory.CreateDirectory(scratch.NewFolder()).FullName, "mine.yaml");
+        File.WriteAllText(file, $"attackers: 25%\nattacks: {{update-strength: 7, sybil-identities: 2, {ofFile}}}");
+
+        var scenario = QuestionResolver.Resolve(
+            new Question { File = file }.With(Flag.Attack, attacks), CommandTerms.Sweep).Scenario!;
+
+        Assert.Equal(strength, scenario.Settings.World.Attacks.UpdateStrength);
+        Assert.Equal(2, scenario[AttackSuite.IdentitiesKey].Value.Number);
+    }
+
+    [Theory]
     [InlineData("attack=noise", "compromised=1")]
     [InlineData("compromised=1", "attack=noise")]
     public void A_named_attack_keeps_its_strength_at_compromised_sites(string option, string axis)

@@ -27,6 +27,13 @@ internal static class RandomData
         return $"{fault},M{machine},P{machine % 4},{fault + (2 * random.NextDouble()):0.00},{random.NextDouble():0.00}";
     });
 
+    /// <summary>A table whose column fault follows from the two others without error.</summary>
+    public static string EasyTable { get; } = Write("easy.csv", "fault,heat,load", random =>
+    {
+        var (heat, load) = (random.NextDouble(), random.NextDouble());
+        return $"{(heat > load ? 1 : 0)},{heat:0.000},{load:0.000}";
+    });
+
     private static string CreateFolder()
     {
         var folder = Directory.CreateTempSubdirectory("tlc-data-");

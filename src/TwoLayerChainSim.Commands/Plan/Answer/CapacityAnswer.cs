@@ -113,7 +113,7 @@ internal sealed class CapacityAnswer : PlanAnswer
             Findings =
             [
                 .. new SearchFindings(Study, _result).ListMissingConfirmation(),
-                .. AdviceCaveats.List(Study, _best, _result.Doubling),
+                .. AdviceCaveats.List(Study, _best, _result.Doubling, shown: 1),
                 .. Findings.ListForSurvey(assumptions),
             ],
         };

@@ -12,8 +12,13 @@ namespace TwoLayerChainSim.Model.Learning.Quality;
 /// <param name="normBound">Maximum norm as a multiple of the reference's norm, positive.</param>
 internal sealed class ReferenceCheck(double threshold, double normBound)
 {
-    /// <summary>Minimum cosine at which an update counts as a noisy copy of another.</summary>
+    /// <summary>The lowest cosine at which an update can count as a noisy copy of another.</summary>
     private const double CopyCosine = 0.99;
+
+    /// <summary>The most that a copy differs from its original, as a share of an honest update's difference.</summary>
+    private const double CopyShare = 0.1;
+
+    private const double RoundingError = 1e-6;
 
     /// <summary>The senders' histories, with the episode of the updates; null to judge each update alone.</summary>
     internal (ReferenceMemory Histories, int Episode)? Memory { get; init; }
@@ -28,7 +33,7 @@ internal sealed class ReferenceCheck(double threshold, double normBound)
     /// <summary>Validates like <see cref="Judge"/>, and returns the test that each update failed.</summary>
     internal RejectionGround[] FindGrounds(IReadOnlyList<ModelUpdate> updates, ModelUpdate reference)
     {
-        var copies = FindCopies(updates);
+        var copies = FindCopies(updates, reference);
         return [.. updates.Select((update, i) => copies[i] ? RejectionGround.Copy : Compare(update, reference))];
     }
 
@@ -76,7 +81,7 @@ internal sealed class ReferenceCheck(double threshold, double normBound)
 
     /// <summary>Returns, for each update, whether it copies one that arrived earlier.</summary>
     /// <param name="updates">The updates in the order of their arrival.</param>
-    internal static bool[] FindCopies(IReadOnlyList<ModelUpdate> updates)
+    internal static bool[] FindCopies(IReadOnlyList<ModelUpdate> updates, ModelUpdate reference)
     {
         double[] norms = [.. updates.Select(Norm)];
         double[] partSquares = [.. norms.Select((_, i) => MultiplyParts(i, i))];
@@ -90,14 +95,31 @@ internal sealed class ReferenceCheck(double threshold, double normBound)
 
         // Unit vectors have the squared distance 2 (1 - cosine). A part of them often exceeds that of copies already.
         bool ArePartsAlike(int i, int j) =>
-            partSquares[i] + partSquares[j] - (2 * MultiplyParts(i, j)) <= (2 * (1 - CopyCosine)) + 1e-6;
+            partSquares[i] + partSquares[j] - (2 * MultiplyParts(i, j)) <= (2 * (1 - CopyCosine)) + RoundingError;
 
         bool AreAlike(int i, int j) =>
             IsPositiveAndFinite(norms[i])
             && IsPositiveAndFinite(norms[j])
             && ArePartsAlike(i, j)
-            && PortableMath.Dot(updates[i].Delta.Span, updates[j].Delta.Span) >= CopyCosine * norms[i] * norms[j];
+            && ComputeCosine(updates[i], updates[j]) >= GetCopyCosine(updates[j], reference);
     }
+
+    /// <summary>Returns the cosine from which another update counts as a copy of this one.</summary>
+    /// <remarks>
+    /// On easy data, honest updates are almost equal. The reference shows how much an independent update differs, and
+    /// updates from more samples differ less.
+    /// </remarks>
+    private static double GetCopyCosine(ModelUpdate original, ModelUpdate reference)
+    {
+        var honestDifference =
+            (1 - ComputeCosine(original, reference)) / GetAllowance(original.Weight, reference.Weight);
+        return double.IsFinite(honestDifference)
+            ? Math.Max(CopyCosine, 1 - RoundingError - (CopyShare * honestDifference))
+            : CopyCosine;
+    }
+
+    private static double ComputeCosine(ModelUpdate a, ModelUpdate b) =>
+        PortableMath.Dot(a.Delta.Span, b.Delta.Span) / (Norm(a) * Norm(b));
 
     private static double Norm(ModelUpdate update) => Math.Sqrt(PortableMath.Dot(update.Delta.Span, update.Delta.Span));
 

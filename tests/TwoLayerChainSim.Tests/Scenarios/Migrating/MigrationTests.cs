@@ -69,6 +69,17 @@ public class MigrationTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
+    public void A_former_default_without_effect_gets_no_warning()
+    {
+        var text = Regex.Replace(Load("revision-10"), "(?m)^scheme: .*", "scheme: flchain");
+
+        var warnings = DryRun.Check(Read(text)).Diagnostics.Select(item => item.Key);
+
+        Assert.Contains("  malicious-votes: true", text);
+        Assert.Empty(warnings.Intersect(["attacks.malicious-votes", "two-layer.cross-chain"]));
+    }
+
+    [Fact]
     public void Validation_of_a_plan_names_the_release_too() => Assert.Single(
         DryRun.Check(Read(Load("unfinished-plan"))).Diagnostics, item => item.Problem.Contains("wrote this file"));
 

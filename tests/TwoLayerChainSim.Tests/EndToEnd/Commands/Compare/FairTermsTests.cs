@@ -1,5 +1,7 @@
 using System.Globalization;
+using TwoLayerChainSim.Tests.Architecture;
 using TwoLayerChainSim.Tests.Cli;
+using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
@@ -22,6 +24,17 @@ public class FairTermsTests(TinyStudy study) : IClassFixture<TinyStudy>
             @"^FLchain robust [^.]* a server with the same protections, and sends 5\.\d times as much between sites\."
                 + @".* FLchain robust .* 9\d MB .* Central robust .* 18 MB",
             text);
+        Assert.DoesNotContain("Not like for like", text);
+    }
+
+    [Fact]
+    public void The_place_of_the_server_is_no_difference_in_terms()
+    {
+        var network = Path.Combine(SourceTree.Root, "examples", "ring-of-hubs", "links.csv");
+
+        var text = Ask($"{Timed} --network {network} --sites 4 --devices 8 --designs flchain-robust,central-robust");
+
+        Assert.Contains("the server at", text);
         Assert.DoesNotContain("Not like for like", text);
     }
 

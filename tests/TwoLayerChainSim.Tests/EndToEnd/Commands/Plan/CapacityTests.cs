@@ -42,6 +42,17 @@ public class CapacityTests(TinyStudy scratch, ITestOutputHelper output) : IClass
     }
 
     [Fact]
+    public void A_warning_is_about_the_remedy_in_the_table()
+    {
+        const string Question = "plan --sites 20 --model-size 2MB --environment public-lte --deadline 1min --quick";
+
+        var (brief, whole) = (Run(Question).Answer, Run($"{Question} --verbose").Answer);
+
+        Assert.Contains("FLchain was timed without a check", whole);
+        Assert.DoesNotContain("FLchain", brief);
+    }
+
+    [Fact]
     public void A_few_more_devices_are_late() => More_devices_are_late_with_any_shards(4, "1.5", seed: 1);
 
     /// <summary>The next step may only be too close to confirm, so it is the one after it that must be late.</summary>

@@ -17,8 +17,21 @@ public class ReferenceCheckTests
             var (original, copy) = (new float[16], new float[16]);
             (original[0], copy[0], copy[place]) = (3, 1, difference);
 
-            Assert.Equal([false, isCopy], ReferenceCheck.FindCopies([new(0, 1, original), new(1, 1, copy)]));
+            Assert.Equal([false, isCopy], FindCopies([new(0, 1, original), new(1, 1, copy)]));
         });
+
+    // The reference has the cosine 0.98 to the original, and the second update 0.995 or 0.9988.
+    [Theory]
+    [InlineData(0.1f, 100, false)]
+    [InlineData(0.05f, 100, true)]
+    [InlineData(0.05f, 200, false)]
+    [InlineData(0f, 10_000, true)]
+    public void A_copy_is_far_closer_than_an_independent_update(float difference, int samples, bool isCopy)
+    {
+        ModelUpdate[] updates = [new(0, samples, new float[] { 1, 0 }), new(1, samples, new[] { 1, difference })];
+
+        Assert.Equal([false, isCopy], ReferenceCheck.FindCopies(updates, new(-1, 100, new[] { 1, -0.2f })));
+    }
 
     [Fact]
     public void Updates_follow_the_reference_or_are_rejected()
@@ -35,7 +48,7 @@ public class ReferenceCheckTests
 
     [Fact]
     public void A_copy_of_an_earlier_update_is_detected() =>
-        Assert.All(Rows("copies"), row => AssertVerdicts(row, ReferenceCheck.FindCopies(Updates(row))));
+        Assert.All(Rows("copies"), row => AssertVerdicts(row, FindCopies(Updates(row))));
 
     [Fact]
     public void The_first_of_two_equal_updates_passes()
@@ -44,6 +57,10 @@ public class ReferenceCheckTests
         Assert.Equal([true, false], check.Judge([new(7, 1, new float[] { 1, 2 }), new(3, 1, new float[] { 1, 2 })],
             new(-1, 1, new float[] { 1, 1 })));
     }
+
+    /// <remarks>A zero reference says nothing about honest updates.</remarks>
+    private static bool[] FindCopies(ModelUpdate[] updates) =>
+        ReferenceCheck.FindCopies(updates, new(-1, 1, new float[updates[0].Delta.Length]));
 
     private static JsonElement[] Rows(string function) =>
         [
