@@ -37,8 +37,8 @@ compare:
   stated-delays: true         # ... and one of delay under the paper's conditions ...
   partition: dirichlet        # ... and everything else with all delays and non-IID data
   what-if:                    # two of the alternatives with which compare --assumptions finds the lead gone
-    updates of 8 bits: {compression.bits: 8}
-    10 Gbit/s between sites: {backbone.rate: 10 Gbit/s}
+    one mean per site: {two-layer.cross-chain: aggregate}
+    100 Mbit/s between sites: {backbone.rate: 100 Mbit/s}
 
   trade-off:                  # the rows of the answer's table; the verdict compares the first two pairs
     Two-layer: {scheme: two-layer}

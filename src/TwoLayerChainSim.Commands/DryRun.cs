@@ -83,8 +83,8 @@ internal static class DryRun
         if (SetsKeyOf(scenario, "stress"))
         {
             yield return () => scenario.Settings.Stress.Suite == SuiteVersion.None
-                ? new StressPlan(StressDefence.Apply(scenario)).Runs
-                : SuitePlan.ListRuns(new SuitePlan(StressDefence.Apply(scenario)).Series);
+                ? new StressPlan(scenario).Runs
+                : SuitePlan.ListRuns(new SuitePlan(scenario).Series);
         }
     }
 

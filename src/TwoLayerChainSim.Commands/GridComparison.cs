@@ -45,7 +45,7 @@ internal static class GridComparison
         }
 
         var adapted = ApplyPartition(scenario);
-        var grid = new Study(ApplyDefence(adapted), axes.Add(ChooseDesigns(scenario)), settings.Replications);
+        var grid = new Study(adapted, axes.Add(ChooseDesigns(scenario)), settings.Replications);
         return new SweepStudy(scenario, grid, RepeatInPublicNetwork(grid));
     }
 

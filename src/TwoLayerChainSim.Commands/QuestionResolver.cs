@@ -3,6 +3,7 @@ using TwoLayerChainSim.Commands.Plan.Questions;
 using TwoLayerChainSim.Scenarios.Files.Inputs;
 using TwoLayerChainSim.Scenarios.Files.Training;
 using TwoLayerChainSim.Scenarios.Keys;
+using TwoLayerChainSim.Scenarios.Migrating;
 using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Scenarios.Resolving;
 using TwoLayerChainSim.Scenarios.Settings;
@@ -99,6 +100,11 @@ internal sealed class QuestionResolver
     /// <returns>False if a value is invalid.</returns>
     private bool ApplyOptions(OptionLists? lists, IEnumerable<SuiteAttack> attacks)
     {
+        if (_terms.Lists == ListUse.Comparison)
+        {
+            FormerDefaults.ReopenChecks(_layers);
+        }
+
         _flags.RestorePublished();
         _flags.MakeWayFor(attacks);
         _flags.ApplyFlags();

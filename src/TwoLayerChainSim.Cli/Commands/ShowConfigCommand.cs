@@ -63,6 +63,10 @@ internal sealed class ShowConfigCommand(Terminal terminal) : ICliCommand
         var isQuantity = key.Kind == KeyKind.Quantity;
         var text = key.IsList || isQuantity ? resolved.Value.Yaml : resolved.Value.Text;
         var siText = isQuantity ? resolved.Value.SiText(key) : null;
+        if (key.IsShorthand && !resolved.IsSet)
+        {
+            text = AutoKeys.Word;
+        }
 
         // An environment's values, like the defaults, cite a source; a value that the user set does not.
         var origin = resolved.Environment is null ? $"{resolved.Origin}" : "environment";

@@ -24,8 +24,8 @@ internal sealed class StressExperiment : Experiment
     {
         _ when SearchesLimits(scenario) => new LimitExperiment(scenario),
         { Settings.Stress.Suite: not SuiteVersion.None } =>
-            new SuiteExperiment(new SuitePlan(StressDefence.Apply(scenario))),
-        _ => new StressExperiment(StressDefence.Apply(scenario)),
+            new SuiteExperiment(new SuitePlan(scenario)),
+        _ => new StressExperiment(scenario),
     };
 
     /// <remarks>A search cannot write devices.csv.</remarks>

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Scenarios.Files.Inputs;
 using TwoLayerChainSim.Scenarios.Keys;
 using TwoLayerChainSim.Scenarios.Options;
@@ -10,9 +11,9 @@ internal static class AttackValues
 {
     private const string FaultsKey = "faults";
 
-    /// <summary>A compromised site lets one of its devices send -500 times its update, and vote for it.</summary>
+    /// <summary>A compromised site lets one of its devices send -500 times its update.</summary>
     private static readonly string[] Collusion =
-        [$"{AttackSuite.UpdateKey}=sign-reversal", $"{AttackSuite.StrengthKey}=500", $"{AttackSuite.VotesKey}=true"];
+        [$"{AttackSuite.UpdateKey}=sign-reversal", $"{AttackSuite.StrengthKey}=500"];
 
     /// <summary>The attacks on updates that do no harm without false labels.</summary>
     private static readonly string[] AttacksThroughLabels = ["none", "within-bounds", "model-replacement"];
@@ -29,6 +30,12 @@ internal static class AttackValues
             values.Read(key, () => apply(values));
         }
 
+        // The accomplices of compromised sites vote for their own updates, whatever their attack.
+        if (values.World.Attacks is { MaliciousMecNodes: > 0, Placement: AttackerPlacement.WithSites })
+        {
+            values.Imply(AttackSuite.PlacementKey, AttackSuite.VotesKey, "true");
+        }
+
         if (!AttacksThroughLabels.Contains(values[AttackSuite.UpdateKey].Value.Text))
         {
             values.Fill(AttackSuite.LabelKey, "none");
@@ -41,7 +48,7 @@ internal static class AttackValues
     private static void CountAttackers(DerivedValues values)
     {
         var share = ParseAmount(values, Flag.Attackers).ToShare(values.World.DeviceCount);
-        values.Imply(Shorthands.Attackers, Flag.Attackers.Key, NumberText.FormatShortest(share));
+        values.ImplyTwin(Shorthands.Attackers, Flag.Attackers.Key, share);
     }
 
     private static void NameAttack(DerivedValues values)

@@ -18,6 +18,7 @@ internal static class AutoValues
         SizeValues.Derive(values);
         ApplyLoad(values);
         AttackValues.Derive(values);
+        DefenceValues.Derive(values);
         FittedValues.Derive(values);
         return values.Scenario;
     }

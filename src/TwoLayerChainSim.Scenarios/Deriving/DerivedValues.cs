@@ -44,6 +44,18 @@ internal sealed class DerivedValues(
         }
     }
 
+    /// <summary>Gives a key the number that its shorthand means. A scenario may state both if they agree.</summary>
+    public void ImplyTwin(string shorthand, string key, double number)
+    {
+        var text = NumberText.FormatShortest(number);
+        if (this[key].Stated is { } stated && stated.Number != number)
+        {
+            diagnostics.Error(this[key].Origin, key, $"found {stated.Text}, but {shorthand} means {text}", "auto");
+        }
+
+        Imply(shorthand, key, text);
+    }
+
     /// <summary>Gives runs another value than the one that the scenario may state.</summary>
     public void Replace(string cause, string key, object value)
     {

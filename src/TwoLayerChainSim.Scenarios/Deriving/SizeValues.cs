@@ -26,7 +26,10 @@ internal static class SizeValues
         var table = values[DataFiles.LabelKey].IsSet ? values.World.Learning.Table : null;
         ImplySites(values, DataFiles.LabelKey, table is null ? null : CountSites(table, values.World));
         ImplyDevices(values, Shorthands.Devices);
-        ImplyDevices(values, "plan.devices");
+        if (values[Flag.Devices.Key].IsOpen)
+        {
+            ImplyDevices(values, "plan.devices");
+        }
         if (table is not null)
         {
             FitToTable(values, table);
@@ -79,7 +82,7 @@ internal static class SizeValues
 
     private static void ImplyDevices(DerivedValues values, string totalKey)
     {
-        if (!values[totalKey].IsSet || !values[Flag.Devices.Key].IsOpen)
+        if (!values[totalKey].IsSet)
         {
             return;
         }
@@ -87,7 +90,8 @@ internal static class SizeValues
         var total = (int)values[totalKey].Value.Number;
         if (values.World.DeviceList?.Devices.Length != total)
         {
-            values.Read(totalKey, () => values.Imply(totalKey, Flag.Devices.Key, DivideDevices(values.World, total)));
+            values.Read(
+                totalKey, () => values.ImplyTwin(totalKey, Flag.Devices.Key, DivideDevices(values.World, total)));
         }
     }
 

@@ -25,7 +25,8 @@ internal static class AutoKeys
     [
         "learning.partition", "learning.samples-per-device", "learning.validation-samples", "learning.train-samples",
         "reputation.success-probability-min", "reputation.success-probability-max", "stackelberg.pace",
-        "stackelberg.margin", "stackelberg.mining-budget", "contract.frequency-unit",
+        "stackelberg.margin", "stackelberg.mining-budget", "contract.frequency-unit", "aggregation.check",
+        "two-layer.quality-check",
     ];
 
     private static readonly string[] OfAttacks =

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using TwoLayerChainSim.Scenarios.Deriving;
 using TwoLayerChainSim.Scenarios.Keys;
 using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Scenarios.Resolving;
@@ -15,7 +16,7 @@ internal static partial class FormerDefaults
         "environment=feng2022", "compare.designs=[]", "compare.defence=same", "consensus.leader=turns",
         "aggregation.reference-memory=0", "two-layer.cross-chain=aggregate", "attacks.malicious-votes=true",
         "backbone.sites=first", "backbone.server-site=", "backbone.largest-component=false",
-        "backbone.missing-position=refuse",
+        "backbone.missing-position=refuse", "attacks.label-attack=flip", "learning.validation-samples=300",
     ];
 
     /// <summary>The keys and options with which a scenario replaced the model of its environment.</summary>
@@ -28,6 +29,8 @@ internal static partial class FormerDefaults
         Flag.Environment.Key, Flag.Sites.Key, Flag.Devices.Key, Flag.Episodes.Key, ScenarioSettings.ReplicationsKey,
         "learning.mode", CompareSettings.DesignsKey,
     ];
+
+    private static readonly string[] CheckKeys = [DefenceValues.CommonCheckKey, DefenceValues.TwoLayerCheckKey];
 
     /// <summary>The origin of a former default that a file states, although its user never chose it.</summary>
     public static ValueOrigin Origin { get; } = new("the defaults of 0.11.0");
@@ -90,6 +93,11 @@ internal static partial class FormerDefaults
             where needed[one.Key].Stated is not null
             select layers.Draft[one.Key] with { Origin = Origin });
 
+        binder.BindResolved(
+            from key in CheckKeys
+            where needed[key].Stated is not null && IsReplacedByDefence(layers.Draft, key)
+            select layers.Draft[key] with { Origin = Origin });
+
         // The former values of one environment say nothing about another.
         var environment = layers.Draft.Settings.Environment;
         var former = ListRadio(environment).Concat(ListModel(environment, hasOwnModel: false));
@@ -98,6 +106,22 @@ internal static partial class FormerDefaults
             binder.TieToEnvironment(key);
         }
     }
+
+    /// <summary>Lets a comparison apply <c>compare.defence</c>, which other commands ignored up to 0.11.0.</summary>
+    public static void ReopenChecks(ScenarioLayers layers)
+    {
+        foreach (var key in CheckKeys.Where(key => layers.Draft[key].Origin == Origin))
+        {
+            layers.Unset(key);
+        }
+    }
+
+    private static bool IsReplacedByDefence(ResolvedScenario scenario, string checkKey) =>
+        scenario.Settings.Compare.Defence switch
+        {
+            CompareDefence.Same => checkKey == DefenceValues.CommonCheckKey && scenario.HasDefault(checkKey),
+            var defence => defence == CompareDefence.None,
+        };
 
     private static string[] ListModel(string? environment, bool hasOwnModel)
     {

@@ -42,11 +42,19 @@ internal sealed partial class Migration
             return;
         }
 
-        if (text.Contains(StoredConfig.AttackSignature, StringComparison.Ordinal)
-            && migration.FindText("attacks.label-attack") == "targeted")
+        // Up to 0.11.0, the deployments that plan and stress saved named no release.
+        if (SavedDeployment().IsMatch(text) && !VersionComment().IsMatch(text))
         {
-            migration.KeepClassesByPosition();
-            root = root with { Entries = [.. migration._entries] };
+            if (migration.FindText("attacks.label-attack") == "targeted")
+            {
+                migration.KeepClassesByPosition();
+            }
+
+            migration.KeepFormerDefaults(diagnostics);
+            migration.ReportWriter(release: null, diagnostics);
+            binder.BindDocument(root with { Entries = [.. migration._entries] }, folder);
+            FormerDefaults.ReopenKeys(binder, new StoredConfig(Comments: []), diagnostics);
+            return;
         }
 
         binder.BindDocument(root, folder);
@@ -98,8 +106,11 @@ internal sealed partial class Migration
         MoveToEdge();
         KeepFormerDefaults(diagnostics);
         Array.ForEach(FormerDefaults.ListSearchedKeys(stored), Remove);
-        diagnostics.Add(new(Severity.Warning, _origin, Key: "", DescribeWriter(release, RemoveWords())));
+        ReportWriter(release, diagnostics);
     }
+
+    private void ReportWriter(string? release, DiagnosticList diagnostics) =>
+        diagnostics.Add(new(Severity.Warning, _origin, Key: "", DescribeWriter(release, RemoveWords())));
 
     /// <summary>Up to 0.11.0, a comparison without incentives ran in compare.edge in place of feng2022.</summary>
     private void MoveToEdge()
@@ -200,6 +211,9 @@ internal sealed partial class Migration
 
     [GeneratedRegex($@"^{StoredConfig.VersionPrefix}(\S+)", RegexOptions.Multiline)]
     private static partial Regex VersionComment();
+
+    [GeneratedRegex("^# (The advice of plan, |For the runs without attackers, add )", RegexOptions.Multiline)]
+    private static partial Regex SavedDeployment();
 
     [GeneratedRegex(@"^# Model revision ([0-9]{1,6})\.", RegexOptions.Multiline)]
     private static partial Regex RevisionComment();

@@ -7,9 +7,6 @@ internal sealed record StoredConfig(ImmutableArray<string> Comments)
     /// <summary>The comment that marks a scenario as written by the simulator.</summary>
     public const string Signature = "# Effective scenario: every key with its value.";
 
-    /// <summary>The comment that marks a scenario in which stress has saved an attack.</summary>
-    public const string AttackSignature = "# For the runs without attackers, add --attackers 0 --compromised 0.";
-
     /// <summary>The start of the comment with the version of the simulator.</summary>
     public const string VersionPrefix = "# Written by TwoLayerChainSim ";
 

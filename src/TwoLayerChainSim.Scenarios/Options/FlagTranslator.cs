@@ -11,6 +11,7 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
     public const string TaskCellsKey = "load.task-cells";
 
     private const string RateKey = "transactions.rate";
+    private const string OperationsKey = "learning.operations";
 
     /// <summary>Each shard is the chain of one area, and its sites divide the sending to other shards.</summary>
     public static readonly (string Key, string Value)[] AreaShards =
@@ -113,11 +114,20 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
     private void SizeModels()
     {
         var (flag, sizes) = (question.Has(Flag.ModelSize) ? Flag.ModelSize : Flag.Parameters, question.TaskSizes);
-        Set(flag, question.Parameters);
-        if (sizes.Length > 0)
+        var learning = layers.Draft.Settings.World.Learning;
+        var setsOperations = question.Sets(OperationsKey);
+        if (sizes.Length > 0 && learning is { Parameters: > 0, Operations: > 0 } && !setsOperations)
         {
-            // The operations of a file belong to its model.
-            Reset("learning.operations");
+            // The model keeps its work per parameter, so that a larger one never trains faster.
+            var operations = NumberText.FormatShortest(learning.Operations * sizes.Max() / learning.Parameters);
+            layers.Set(new ScenarioOverride(OperationsKey, operations, flag.Option));
+        }
+
+        Set(flag, question.Parameters);
+        if (setsOperations && question.Varied.Contains(flag))
+        {
+            // These operations hold for all listed sizes, so they belong to none.
+            layers.Unset(flag.Key);
         }
 
         if (sizes.Distinct().Count() > 1)

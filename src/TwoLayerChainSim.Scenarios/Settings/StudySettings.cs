@@ -21,7 +21,7 @@ internal enum CompareDefence
         "[P] so that designs are compared and not defences")]
     Same,
 
-    [Choice("No scheme checks updates", "[P] ablation")]
+    [Choice("No scheme checks updates, unless its own key asks for it", "[P] ablation")]
     None,
 }
 
@@ -79,7 +79,7 @@ internal sealed record CompareSettings
         "[P]")]
     public ImmutableArray<string> Incentives { get; init; } = ["none"];
 
-    [Setting("How the compared schemes check updates before using them", "[P]")]
+    [Setting("How the designs check updates before using them, in every command", "[P]")]
     public CompareDefence Defence { get; init; } = CompareDefence.Own;
 
     [Setting(

@@ -34,7 +34,6 @@ internal sealed class ScenarioRules(ResolvedScenario scenario, IReadOnlySet<stri
 
     public override void Check()
     {
-        CheckTwins();
         CheckUpperLimits();
         CheckOptionalRate("devices.hash-rate", "to derive it");
         CheckLearning();
@@ -42,14 +41,6 @@ internal sealed class ScenarioRules(ResolvedScenario scenario, IReadOnlySet<stri
         CheckIncentives();
         WarnOfDefences();
         WarnOfPrivacy();
-    }
-
-    private void CheckTwins()
-    {
-        foreach (var (shorthand, key) in Shorthands.Twins.Where(pair => IsStated(pair.Shorthand)))
-        {
-            Demand(!IsStated(key), key, $"{shorthand} says that too", "only one of them; the other may be auto");
-        }
     }
 
     private void WarnOfPrivacy()

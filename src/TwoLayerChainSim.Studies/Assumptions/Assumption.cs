@@ -40,6 +40,9 @@ internal sealed record Assumption(string Key, string Reason)
     /// </summary>
     public ImmutableArray<double> Factors { get; init; } = [];
 
+    /// <summary>True if 0 stands for "no limit" or "tuned", and so is not the lowest number.</summary>
+    public bool HasSpecialZero { get; init; }
+
     /// <summary>Alternatives as differences from the scenario's value, for levels in decibels.</summary>
     public ImmutableArray<double> Offsets { get; init; } = [];
 

@@ -64,7 +64,8 @@ internal static class ChainAssumptions
         Choose("gmuc.window", DesignChoice, "1", "4"),
 
         // The count 0 sets no limit on the entries of a block. With the time 0 s, a block does not wait for more.
-        Choose("gmuc.batch-count", Tuning, "0", "10"),
+        Choose("gmuc.batch-count", Tuning, "0", "10")
+            with { HasSpecialZero = true },
         Choose("gmuc.batch-time", Tuning, "0 s", "1 s"),
         Choose("gmuc.shared-sending", DesignChoice),
         Choose("gmuc.block-content", DesignChoice),
@@ -107,7 +108,8 @@ internal static class ChainAssumptions
         .. RestrictToSchemes(
             [BlockFlPow.Entry],
             // The value 0 Hz selects the mining rate with the shortest expected episode.
-            Choose("blockfl.mining-rate", "the optimal rate or the paper's", "0 Hz", "0.1 Hz"),
+            Choose("blockfl.mining-rate", "the optimal rate or the paper's", "0 Hz", "0.1 Hz")
+                with { HasSpecialZero = true },
             Scale("blockfl.wait", 0.1, 10, Tuning)),
         .. RestrictToSchemes([BlockFlPow.Entry, BlockFlBft.Entry], Choose("blockfl.download", DesignChoice)),
         .. RestrictToSchemes(
@@ -124,7 +126,8 @@ internal static class ChainAssumptions
     private static IEnumerable<Assumption> BladeFl => RestrictToSchemes(
         [BladeFlScheme.Entry],
         Scale("blade-fl.peers", 0.5, 2, Tuning),
-        Choose("blade-fl.block-time", "the tuned time or a cautious one", "0 s", "10 min"));
+        Choose("blade-fl.block-time", "the tuned time or a cautious one", "0 s", "10 min")
+            with { HasSpecialZero = true });
 
     private static IEnumerable<Assumption> Crowdsensing => RestrictToSchemes(
         [CrowdsensingFl.Entry],

@@ -48,7 +48,8 @@ internal static class WorldAssumptions
 
         // With "shared", all messages that leave a MEC node wait in one queue instead of one queue per link.
         Choose("backbone.port", "a server has one port; only a router has one for each link", "shared"),
-        Choose("backbone.tcp-window", "connections may be tuned or have Linux's default", "0 B", "4 MiB"),
+        Choose("backbone.tcp-window", "connections may be tuned or have Linux's default", "0 B", "4 MiB")
+            with { HasSpecialZero = true },
         Choose("backbone.usable-share", "small buffers cost more, and headers alone less", "0.75", "0.94"),
         Choose("backbone.slow-start", "CUBIC starts slowly after a pause, and BBR does not", "true", "false"),
 

@@ -29,7 +29,9 @@ internal static class FlagAxes
         {
             var given = layers.Draft;
             bool IsKept(string key) => given[key] is { IsSet: true, Stated: not null };
-            var translator = new FlagTranslator(question, layers, IsKept);
+            var ofVariant = changes.Select(change => new ScenarioOverride(change.Key.Path, change.Value.Yaml));
+            var point = question with { Keys = [.. question.Keys, .. ofVariant] };
+            var translator = new FlagTranslator(point, layers, IsKept);
             translator.RestorePublished();
             translator.ApplyFlags();
         });

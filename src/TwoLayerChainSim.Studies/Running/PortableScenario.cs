@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Scenarios.Files.Tables;
 using TwoLayerChainSim.Scenarios.Files.Training;
 using TwoLayerChainSim.Scenarios.Keys;
+using TwoLayerChainSim.Scenarios.Migrating;
 using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Scenarios.Resolving;
 using TwoLayerChainSim.Scenarios.Settings;
@@ -38,7 +39,8 @@ internal static class PortableScenario
         string[] kept = [.. AlwaysWritten, .. attackKeys, .. TargetedClasses.ListDecidingKeys(point)];
         bool IsKept(string key) => kept.Contains(key) || (isNamedByVoters && key == Flag.Voters.Key);
         var reduced = ScenarioReduction.Reduce(wanted, IsKept);
-        Write(folder, name, headline, reduced.Values, ScenarioTemplate.GetComment);
+        var head = $"{headline}\n{StoredConfig.VersionPrefix}{ToolVersion.Text}";
+        Write(folder, name, head, reduced.Values, ScenarioTemplate.GetComment);
     }
 
     public static void Write(

@@ -275,5 +275,6 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
     private bool Reads(ResolvedScenario point, string key) =>
         SchemeCatalog.Find(point.Settings.Scheme).Reads(key)
         || (TrialPoints.Contains(point) && TwoLayerScheme.Entry.Reads(key))
-        || (key == "two-layer.quality-check" && point["aggregation.check"].Origin.Source == "compare.defence");
+        || (key == DefenceValues.TwoLayerCheckKey && point.Settings.Compare.Defence == CompareDefence.Same
+            && point[DefenceValues.CommonCheckKey].Stated is null);
 }

@@ -17,7 +17,13 @@ public class LaterValueTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("compromised=1", "attacks.malicious-mec-nodes=0", "attacks.malicious-fraction=0")]
     [InlineData("attack=sign-flip", "attacks.label-attack=none", "attacks.update-attack=sign-reversal")]
     [InlineData("attack=whitewashing", "attacks.whitewashing=false", "attacks.whitewashing=false")]
-    [InlineData("learning.operations=12273152", "model-size=1MB", "learning.operations=0")]
+    [InlineData("learning.operations=12273152", "model-size=1MB", "learning.operations=12273152")]
+    [InlineData("compromised=1", "attack=sign-flip", "attacks.malicious-votes=true")]
+    [InlineData("devices=24", "network.devices-per-mec=6", "network.devices-per-mec=6")]
+    [InlineData("compare.defence=same", "designs=flchain", "aggregation.check=reference")]
+    [InlineData("compare.defence=same", "two-layer.quality-check=roni", "aggregation.check=roni")]
+    [InlineData("compare.defence=same", "aggregation.check=none", "aggregation.check=none")]
+    [InlineData("compare.defence=none", "designs=two-layer", "two-layer.quality-check=none")]
     [InlineData("devices=24", "sites=8", "network.devices-per-mec=3")]
     [InlineData("attackers=4", "devices=80", "attacks.malicious-fraction=0.05")]
     public void A_later_value_keeps_the_rest_of_a_run(string saved, string later, string expected)
@@ -30,6 +36,31 @@ public class LaterValueTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             expected.Split(' ').Select(ScenarioOverride.Parse),
             wanted => Assert.Equal(wanted.Value, scenario[wanted.Key].Value.Yaml));
     }
+
+    [Theory]
+    [InlineData("", "2000", 14_000)]
+    [InlineData("", "2000,3000", 21_000)]
+    [InlineData("", "5000,3000", 21_000)]
+    [InlineData("learning.operations=5", "2000", 5)]
+    [InlineData("learning.operations=5", "2000,3000", 5)]
+    public void A_model_keeps_its_work_per_parameter_unless_that_is_set_too(string set, string sizes, int operations)
+    {
+        var file = Save("learning: {parameters: 1000, operations: 7000}");
+        var question = (set is "" ? new Question() : Ask(set)).With(Flag.Parameters, sizes) with { File = file };
+
+        var scenario = Resolve(question, CommandTerms.Sweep);
+        var last = FlagAxes.Resolve(scenario, variant: null, [new(Flag.Parameters.Name, sizes.Split(',')[^1])]);
+
+        Assert.Equal(operations, (sizes.Contains(',') ? last.Scenario! : scenario).Settings.World.Learning.Operations);
+    }
+
+    [Theory]
+    [InlineData("total-devices: 16\nnetwork.devices-per-mec: 4", true)]
+    [InlineData("total-devices: 16\nnetwork.devices-per-mec: 5", false)]
+    [InlineData("attackers: 10\nattacks.malicious-fraction: 0.25", true)]
+    [InlineData("attackers: 10\nattacks.malicious-fraction: 0.3", false)]
+    public void A_total_may_stand_beside_what_it_means(string text, bool agrees) =>
+        Assert.Equal(agrees, ScenarioReader.ReadText(text, "mine.yaml").Scenario is not null);
 
     [Fact]
     public void The_key_of_a_saved_list_replaces_it()

@@ -31,7 +31,6 @@ public class SensitivityTests
         ["plan.runs"] = "says when it gives up",
         ["plan.confirm"] = "says when it stops; see PlanOptionTests",
         ["compare.answer"] = "chooses the verdict; see PaperVerdictTests",
-        ["compare.defence"] = "says which checks the compared schemes have; see ComparisonTermsTests",
         ["stress.suite"] = "chooses the study of stress; see AttackSuiteTests",
         ["stress.confirm"] = "says when the search stops; see StressLimitTests",
         ["stress.attacks"] = "chooses the suite's attacks; see SuitePlanTests",

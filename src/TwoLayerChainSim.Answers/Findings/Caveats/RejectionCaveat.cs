@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Answers.Findings.Failures;
 using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Scenarios;
+using TwoLayerChainSim.Scenarios.Settings;
 
 namespace TwoLayerChainSim.Answers.Findings.Caveats;
 
@@ -75,7 +76,7 @@ internal static class RejectionCaveat
             return "--set two-layer.quality-check=none";
         }
 
-        var isAdded = point.Run.Scenario["aggregation.check"].Origin == new ValueOrigin("compare.defence");
+        var isAdded = point.Settings.Compare.Defence == CompareDefence.Same;
         return isAdded ? "--as-published" : "--set aggregation.check=none";
     }
 }

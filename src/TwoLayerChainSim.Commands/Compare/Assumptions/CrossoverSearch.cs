@@ -34,7 +34,7 @@ internal static class CrossoverSearch
         return review with { Results = [.. review.Results.Select(AddCrossover)] };
     }
 
-    /// <summary>Returns the crossover; null if a value in between cannot be simulated.</summary>
+    /// <summary>Returns the crossover; null if there are no values in between, or one cannot be simulated.</summary>
     private static Crossover? Bisect(
         RankingQuestion question, Ranking baseline, AlternativeResult reversal, MeasureProbes measure)
     {
@@ -47,6 +47,11 @@ internal static class CrossoverSearch
 
         var ahead = new LeadAtValue(assumption.GetNumber(question.Baseline), baseline.ComputeLead(winner));
         var behind = GetLead(reversal.Alternative, reversal.Ranking);
+
+        if (assumption.HasSpecialZero && (ahead.Number == 0 || behind.Number == 0))
+        {
+            return null;
+        }
 
         var replications = question.BisectionReplications;
         for (var step = 0; step < Bisections; step++)

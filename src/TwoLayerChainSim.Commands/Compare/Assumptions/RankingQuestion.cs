@@ -26,10 +26,7 @@ internal sealed partial class RankingQuestion(
     /// <summary>The result by which the designs are ranked: delay or accuracy.</summary>
     public Affects Subject { get; } = subject;
 
-    /// <summary>
-    /// The scenario at the point of the comparison's verdict. <c>compare.defence</c> has not been applied to it yet,
-    /// because an alternative may change that key.
-    /// </summary>
+    /// <summary>The scenario at the point of the comparison's verdict.</summary>
     public ResolvedScenario Baseline { get; } = baseline;
 
     /// <summary>The schemes or variants that the comparison's verdict ranks.</summary>
@@ -183,7 +180,7 @@ internal sealed partial class RankingQuestion(
         (string Setting, string Value) label, IEnumerable<ScenarioOverride> changes, IEnumerable<string> designs,
         int replications)
     {
-        var scenario = ComparisonTerms.ApplyDefence(Baseline.Changed(changes));
+        var scenario = Baseline.Changed(changes);
         string[] texts = [IsDelay ? Metric.Name : Metrics.Accuracy.Name, label.Setting, label.Value];
         SweptValue[] labels = [.. Columns.Zip(texts, (column, text) => new SweptValue(column, text))];
         var study = new Study(scenario, [Designs.Only(designs)], replications) { WarmUpEpisodes = WarmUpEpisodes };

@@ -94,28 +94,10 @@ internal static class ComparisonTerms
             : scenario;
     }
 
-    /// <summary>Applies the conditions of Fig. 5b: no attackers, and FLchain sends the model to every site.</summary>
+    /// <summary>Applies the conditions of Fig. 5b: no attackers or added checks, and FLchain's own transfer.</summary>
     public static ResolvedScenario ApplyPaperConditions(ResolvedScenario scenario) => scenario.Changed(
         new(EnvironmentKey, PaperEnvironment), new("attacks.malicious-fraction", "0"),
-        new("flchain.transfer", "separate"));
-
-    /// <summary>
-    /// Applies <c>compare.defence</c>: no update check, two-layer's check in every design, or each design's own.
-    /// </summary>
-    public static ResolvedScenario ApplyDefence(ResolvedScenario scenario)
-    {
-        const string Key = "compare.defence";
-        const string CommonCheck = "aggregation.check";
-        const string TwoLayerCheck = "two-layer.quality-check";
-        return scenario.Settings.Compare.Defence switch
-        {
-            CompareDefence.None => scenario.Changed(new(CommonCheck, "none", Key), new(TwoLayerCheck, "none", Key)),
-
-            CompareDefence.Same when scenario.Settings.World.Aggregation.Check == QualityCheck.None =>
-                scenario.Changed(new ScenarioOverride(CommonCheck, scenario[TwoLayerCheck].Value.Yaml, Key)),
-            _ => scenario,
-        };
-    }
+        new("flchain.transfer", "separate"), Flag.AsPublished.Set("own"));
 
     /// <summary>Returns whether a file that trains says nothing about the length of its curves of delay.</summary>
     private static bool LeavesCurvesOpen(ResolvedScenario scenario) => scenario.Trains

@@ -33,10 +33,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
         && _compare.Variants.Select(variant => Adapted.WithVariant(variant)).DefaultIfEmpty(Adapted)
             .Any(design => design.Settings is { HasUnequalData: true } or { HasOwnCode: true });
 
-    /// <summary>The compared scenario before <c>compare.defence</c>, which a what-if may still change.</summary>
     private ResolvedScenario Adapted => field ??= ApplyPartition(scenario);
-
-    private ResolvedScenario Defended => field ??= ApplyDefence(Adapted);
 
     /// <summary>Creates the study of accuracy by episode.</summary>
     /// <param name="axes">The schemes and any other axes.</param>
@@ -74,7 +71,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
         ? point with { Base = point.Base.Changed(TrainingNeed.Defer(scenario)) }
         : point;
 
-    /// <summary>Returns the point of the verdict before <c>compare.defence</c>, with the ranked designs.</summary>
+    /// <summary>Returns the point of the verdict, with the ranked designs.</summary>
     /// <param name="trains">True for the training runs, false for the runs that only time the verdict.</param>
     /// <param name="isBrief">True to time only <c>compare.delay-episodes</c>, unless faults need more.</param>
     public Study FindVerdictPoint(bool trains, bool isBrief = false)
@@ -113,7 +110,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
     private List<NamedStudy> ListIncentiveStudies()
     {
         var grid = new Study(
-            ApplyDefence(scenario), [_trained, IncentiveAxis.Create(scenario)], scenario.Settings.Replications);
+            scenario, [_trained, IncentiveAxis.Create(scenario)], scenario.Settings.Replications);
         return [new(StudyKind.Incentives, Metrics.Payment, grid), .. CheatingStudies.Create(grid)];
     }
 
@@ -135,7 +132,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
         {
             var trained = studies.Where(study => study?.Kind == StudyKind.Accuracy)
                 .SelectMany(study => study!.Runs, (_, run) => EqualRuns.Identify(run.Scenario)).ToHashSet();
-            var delays = SelectDelays(Defended, "all") with
+            var delays = SelectDelays(Adapted, "all") with
             {
                 IsTrainedElsewhere = point => trained.Contains(EqualRuns.Identify(point)),
             };
@@ -147,7 +144,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
 
         if (CityStudy.IsPlanned(scenario))
         {
-            studies.Add(CreateTimed(StudyKind.City, CityStudy.Create(Defended)));
+            studies.Add(CreateTimed(StudyKind.City, CityStudy.Create(Adapted)));
         }
 
         studies.Add(CreateMalfunctions());
@@ -204,14 +201,14 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
             }
 
             var kind = share == own ? StudyKind.Accuracy : StudyKind.OtherShare;
-            yield return new(kind, Metrics.Accuracy, CreateAccuracyStudy(Defended, axes));
+            yield return new(kind, Metrics.Accuracy, CreateAccuracyStudy(Adapted, axes));
         }
     }
 
     private NamedStudy CreateStatedDelay()
     {
         const int Factor = 10, SufficientReplications = 40;
-        var grid = SelectDelays(_compare.RepeatsPaper ? ApplyPaperConditions(scenario) : Defended, "stated");
+        var grid = SelectDelays(_compare.RepeatsPaper ? ApplyPaperConditions(scenario) : Adapted, "stated");
         if (!_compare.TradeOff.IsEmpty)
         {
             // These runs judge the paper's claim. They are cheap, and BlockFL varies by a quarter between them.
@@ -225,7 +222,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
     /// <summary>Times the deployment. Beside training, that serves only what-ifs and added delay schemes.</summary>
     private NamedStudy CreateDeployment()
     {
-        var grid = TimeDeployment(Defended, isBrief: false);
+        var grid = TimeDeployment(Adapted, isBrief: false);
         var designs = grid.Axes[0];
         if (scenario.Trains && (_compare.WhatIf.IsEmpty || TimesByTraining))
         {
@@ -270,7 +267,9 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
             return null;
         }
 
-        var paper = scenario.Changed(new(EnvironmentKey, PaperEnvironment, Key), new("episodes", $"{episodes}", Key));
+        var paper = scenario.Changed(
+            new(EnvironmentKey, PaperEnvironment, Key), new("episodes", $"{episodes}", Key),
+            new(Flag.AsPublished.Key, "own", Key));
         var grid = CreateAccuracyStudy(paper, _trained) with { Purpose = RunPurpose.PaperAccuracy };
         return new(StudyKind.PaperAccuracy, Metrics.Accuracy, grid);
     }
@@ -283,11 +282,11 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
         }
 
         // A variant that sets the number of malfunctions itself cannot have it varied.
-        var affected = SelectAttacked(Defended, _trained)
+        var affected = SelectAttacked(Adapted, _trained)
             .Where(id => _trained.FindVariant(id)?.Sets(ScenarioSettings.MalfunctionsKey) != true);
         const string Key = ScenarioSettings.MalfunctionsKey;
         var malfunctions = new Axis(Key, ["0", scenario[Key].Value.Yaml]);
-        var grid = CreateTimingStudy(Defended, [_trained.Only(affected), malfunctions]);
+        var grid = CreateTimingStudy(Adapted, [_trained.Only(affected), malfunctions]);
         return new(StudyKind.Malfunctions, Metrics.Delay, grid with { Purpose = RunPurpose.Malfunctions });
     }
 
@@ -302,7 +301,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
         }
 
         var point = DeferTraining(FindVerdictPoint(trains || TimesByTraining));
-        var changed = ApplyDefence(point.Base.WithVariant(change));
+        var changed = point.Base.WithVariant(change);
         if (point.Axes[0].Values.Length < 2)
         {
             return null;
@@ -321,7 +320,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
     /// <summary>Creates an entry of <c>compare.studies</c>. Its axis and metric are stored as keys of sweep.</summary>
     private NamedStudy CreateListed(Variant entry)
     {
-        var changed = ApplyDefence(Adapted.WithVariant(entry));
+        var changed = Adapted.WithVariant(entry);
         var metric = entry.Sets(AskedMetrics.Key) ? AskedMetrics.Resolve(changed)[0] : Metrics.Delay;
         ImmutableArray<Axis> axes = [ChooseDesigns(entry, changed)];
         if (entry.Sets(SweepStudy.AxesKey))

@@ -42,7 +42,7 @@ internal static class TradeOffStudies
         }
 
         var point = translator.FindVerdictPoint(trains);
-        var changed = ComparisonTerms.ApplyDefence(point.Base.WithVariant(entry));
+        var changed = point.Base.WithVariant(entry);
         var grid = point with
         {
             Base = changed,

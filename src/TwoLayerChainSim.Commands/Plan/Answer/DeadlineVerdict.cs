@@ -178,10 +178,9 @@ internal sealed class DeadlineVerdict(PlanStudy study, DeadlineResult result, Pl
             return $"The model can hardly be larger than {FormatModelSize(scenario)}.";
         }
 
-        // The first step is the largest that was tried, so the true limit may be higher.
-        var bound = room.StepIndex == 0 ? "at least" : "up to";
-        var about = room.Status == LeverStatus.Estimated && room.StepIndex > 0 ? "about " : string.Empty;
-        return $"Models of {bound} {about}{FormatModelSize(scenario.Changed(room.Step.Changes))} fit.";
+        // The search leaves a margin, so a somewhat larger model may fit too.
+        var about = room.Status == LeverStatus.Estimated ? "about " : string.Empty;
+        return $"A model of {about}{FormatModelSize(scenario.Changed(room.Step.Changes))} still fits.";
     }
 
     private static string FormatModelSize(ResolvedScenario scenario) =>

@@ -22,11 +22,11 @@ internal static class AttackScenario
         var attacked = limit.Question.Plan(sample.Trial).Scenario;
         var point = attacked.Changed(
             new("name", sample.Attack.Name), new("replications", $"{sample.Runs[^1].Key.Replication + 1}"),
-            new(Flag.Designs.Key, $"[{attacked.Settings.Scheme}]"), Flag.AsPublished.Set("own"));
+            new(Flag.Designs.Key, $"[{attacked.Settings.Scheme}]"));
         var broken = string.Join(", ", sample.Broken.Select(run => run.Key.Replication));
         var headline = $"{sample.Attack.Definition.Meaning}.\n"
             + $"# Attackers: {sample.Trial.Count}. Broken replications, counted from 0: {broken}.\n"
-            + StoredConfig.AttackSignature;
+            + "# For the runs without attackers, add --attackers 0 --compromised 0.";
         if (limit.Question.CountSimulatedSites(sample.Trial) is not null)
         {
             headline += "\n# The attack stays within local chains, so only their sites and one more are simulated.";

@@ -31,7 +31,6 @@ internal sealed class LimitPlan
     public LimitPlan(ResolvedScenario scenario, Func<ResolvedScenario, ResolvedScenario> introduce)
     {
         _introduce = introduce;
-        scenario = scenario.Settings.Compare.Defence == CompareDefence.None ? StressDefence.Apply(scenario) : scenario;
         Scenario = StressPlan.RequireDesigns(scenario);
         var world = scenario.Settings.World;
         var devices = Rounding.Nearest(world.Attacks.MaliciousFraction * world.DeviceCount);

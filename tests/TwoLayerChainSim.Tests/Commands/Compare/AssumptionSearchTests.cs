@@ -31,6 +31,14 @@ public class AssumptionSearchTests
     }
 
     [Fact]
+    public void There_is_no_crossover_between_no_limit_and_a_limit()
+    {
+        var review = Search("backbone.tcp-window", (bits, _) => bits > 0 ? 50 : 150);
+
+        Assert.Null(Assert.Single(review.Reversals).Crossover);
+    }
+
+    [Fact]
     public void A_reversal_in_the_first_replication_only_is_not_reported()
     {
         var review = Search("backbone.rate", (rate, replication) => rate > 1e9 && replication == 0 ? 95 : 150);

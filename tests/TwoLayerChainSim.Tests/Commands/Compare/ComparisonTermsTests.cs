@@ -9,10 +9,12 @@ namespace TwoLayerChainSim.Tests.Commands.Compare;
 public class ComparisonTermsTests
 {
     [Theory]
-    [InlineData("same", "none", QualityCheck.Reference, QualityCheck.Reference)]
+    [InlineData("same", "auto", QualityCheck.Reference, QualityCheck.Reference)]
+    [InlineData("same", "none", QualityCheck.Reference, QualityCheck.None)]
     [InlineData("same", "cosine", QualityCheck.Reference, QualityCheck.Cosine)]
     [InlineData("own", "none", QualityCheck.Reference, QualityCheck.None)]
-    [InlineData("none", "cosine", QualityCheck.None, QualityCheck.None)]
+    [InlineData("none", "auto", QualityCheck.None, QualityCheck.None)]
+    [InlineData("none", "cosine", QualityCheck.None, QualityCheck.Cosine)]
     public void All_schemes_judge_updates_as_the_scenario_says(
         string defence, string check, QualityCheck twoLayer, QualityCheck others)
     {

@@ -68,7 +68,8 @@ public sealed class TargetedClassTests : IDisposable
     [Fact]
     public void An_attack_that_stress_saved_in_release_0_10_keeps_its_positions() => Assert.Contains(
         "class '2' as '3'",
-        Repeat($"{StoredConfig.AttackSignature}\nepisodes: 1\nreplications: 1\nlearning:\n  label: y\n"
+        Repeat("# For the runs without attackers, add --attackers 0.\nepisodes: 1\nreplications: 1\n"
+            + "learning:\n  label: y\n"
             + "attacks:\n  malicious-fraction: 0.3\n  label-attack: targeted\n  target-to: 2").Text);
 
     [Fact]

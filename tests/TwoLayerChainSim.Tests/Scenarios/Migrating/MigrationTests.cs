@@ -79,6 +79,31 @@ public class MigrationTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Empty(warnings.Intersect(["attacks.malicious-votes", "two-layer.cross-chain"]));
     }
 
+    [Theory]
+    [InlineData("# The advice of plan, for run, compare, why, stress and explore.")]
+    [InlineData("# For the runs without attackers, add --attackers 0 --compromised 0.")]
+    public void A_deployment_that_a_search_saved_keeps_its_former_defaults(string head)
+    {
+        const string Keys = "environment: metro-5g\nattacks.malicious-fraction: 0.1\n";
+        string[] keys = ["attacks.malicious-votes", "two-layer.cross-chain", "radio.rate-model", "learning.parameters"];
+        string Describe(string text) => string.Join(' ', keys.Select(key => Read(text).Scenario![key].Value.Text));
+
+        Assert.Equal("true aggregate shannon 1663370", Describe($"{head}\n{Keys}"));
+        Assert.Equal(Describe(Keys), Describe($"{head}\n{StoredConfig.VersionPrefix}{ToolVersion.Text}\n{Keys}"));
+    }
+
+    [Theory]
+    [InlineData(true, "reference")]
+    [InlineData(false, "none")]
+    public void Only_a_comparison_gets_the_check_that_it_added_by_default(bool compares, string check)
+    {
+        var file = Path.Combine(AppContext.BaseDirectory, "Data", "released", "revision-3-compare", "config.yaml");
+
+        var read = QuestionResolver.Resolve(new() { File = file }, compares ? CommandTerms.Compare : CommandTerms.Run);
+
+        Assert.Equal(check, read.Scenario!["aggregation.check"].Value.Text);
+    }
+
     [Fact]
     public void Validation_of_a_plan_names_the_release_too() => Assert.Single(
         DryRun.Check(Read(Load("unfinished-plan"))).Diagnostics, item => item.Problem.Contains("wrote this file"));

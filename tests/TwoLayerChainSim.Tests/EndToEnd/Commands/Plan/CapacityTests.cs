@@ -44,7 +44,7 @@ public class CapacityTests(TinyStudy scratch, ITestOutputHelper output) : IClass
     [Fact]
     public void A_warning_is_about_the_remedy_in_the_table()
     {
-        const string Question = "plan --sites 20 --model-size 2MB --environment public-lte --deadline 1min --quick";
+        const string Question = "plan --sites 6 --model-size 2MB --environment public-lte --deadline 1min";
 
         var (brief, whole) = (Run(Question).Answer, Run($"{Question} --verbose").Answer);
 

@@ -74,8 +74,8 @@ public class PlanHeadlineTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         const string Question = $"{Small} --deadline 10s --set learning.operations=0 --set learning.parameters=";
 
-        Assert.Matches(@"Models of up to .*MB fit\.$", string.Join(' ', ReadHeadline(Ask($"{Question}0"))));
-        Assert.DoesNotContain("Models of", Ask($"{Question}25000").Text);
+        Assert.Matches(@"A model of .*MB still fits\.$", string.Join(' ', ReadHeadline(Ask($"{Question}0"))));
+        Assert.DoesNotContain("still fits", Ask($"{Question}25000").Text);
     }
 
     [Fact]
