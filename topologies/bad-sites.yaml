@@ -22,7 +22,6 @@ attacks:
   malfunctioning-mec-nodes: 0
 
 compare:
-  designs: [two-layer, flchain]
   variants:                   # any scenario can use the last two: --variant flchain-tuned
     Two-layer: {scheme: two-layer}
     FLchain: {scheme: flchain}

@@ -10,7 +10,7 @@ internal sealed record FollowUp(string Command, string File, params string[] Opt
 {
     private string Invitation { get; init; } = "Try it:";
 
-    /// <summary>Creates a sweep of a run's scenario, without any variants or metrics that it lists.</summary>
+    /// <summary>Creates a sweep of a run's scenario, without its other designs and its metrics.</summary>
     /// <param name="purpose">The words that follow "Try it".</param>
     public static FollowUp CreateSweep(ResolvedScenario scenario, string purpose, string axis)
     {
@@ -19,7 +19,7 @@ internal sealed record FollowUp(string Command, string File, params string[] Opt
         // A stored scenario lacks the place of its data.
         var data = scenario["learning.data-directory"].Value.Text;
         options.AddRange(data == "none" ? [] : ["--data", data]);
-        options.AddRange(scenario.Settings.Compare.Variants.IsEmpty ? [] : ["--set", $"{Variant.Key}={{}}"]);
+        options.AddRange(scenario.Settings.Compare.Variants is [.., var own] ? ["--variant", own.Name] : []);
         options.AddRange(scenario.Settings.Sweep.Metrics.IsEmpty ? [] : ["--set", $"{AskedMetrics.Key}=[]"]);
         return new("sweep", ResultFolder.ConfigName, [.. options]) { Invitation = $"Try it: {purpose}," };
     }

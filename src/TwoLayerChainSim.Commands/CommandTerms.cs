@@ -50,6 +50,8 @@ internal sealed record CommandTerms
 
     public string DesignsKey { get; init; } = CompareSettings.DesignsKey;
 
+    public bool TakesOneDesign => DesignsKey == DesignNames.Key;
+
     /// <summary>A further key that <c>--replications</c> sets; null for none.</summary>
     public string? ReplicationsKey { get; init; }
 

@@ -38,7 +38,8 @@ internal static class ComparedLists
         // A comparison of incentives has no curves by devices or attackers.
         Flag[] served = layers.Draft.Settings.Compare.Incentives.Length > 1 ? [Flag.Shards] : WithOwnStudies;
         var totals = Find(Flag.Devices)?.Devices ?? [];
-        if (axes.IsEmpty || !axes.All(axis => axis.Fixed.IsEmpty && served.Any(flag => flag.Name == axis.Key)))
+        var hasCurves = axes.All(axis => axis.Fixed.IsEmpty && served.Any(flag => flag.Name == axis.Key));
+        if (axes.IsEmpty || !hasCurves || !HaveEqualSites(layers.Draft, totals))
         {
             ExpandGrid(layers, axes, totals);
             return;
@@ -91,6 +92,15 @@ internal static class ComparedLists
             var designs = string.Join(", ", compare.Designs.Insert(flChain + 1, BuiltInVariants.FlChainCheckedId));
             layers.Choose("the attackers", (Flag.Designs.Key, $"[{designs}]"));
         }
+    }
+
+    /// <remarks>The curves by devices give every site the same number.</remarks>
+    private static bool HaveEqualSites(ResolvedScenario draft, int[] totals)
+    {
+        var designs = draft.Settings.Compare.Variants.Select(variant => FlagAxes.Resolve(draft, variant, []).Scenario)
+            .Prepend(draft).OfType<ResolvedScenario>();
+        return totals.All(
+            total => designs.All(design => total % Math.Max(1, design.Settings.World.CellsOfAllTasks) == 0));
     }
 
     /// <summary>Adds the scenario's own load to an axis from 0 to another load.</summary>

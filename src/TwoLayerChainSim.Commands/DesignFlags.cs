@@ -17,6 +17,15 @@ internal sealed class DesignFlags(Question question, CommandTerms terms, Scenari
         var given = Draft;
         ApplyDesigns();
         RecordOnlyDesign();
+        if (terms.TakesOneDesign)
+        {
+            FileDesigns.TakeLastVariant(layers);
+        }
+        else
+        {
+            FileDesigns.Join(layers);
+        }
+
         WarnOfReplacedKeys(given);
     }
 
@@ -38,8 +47,8 @@ internal sealed class DesignFlags(Question question, CommandTerms terms, Scenari
     /// <summary>Stores the name of a command's built-in design, because the key scheme keeps only its keys.</summary>
     private void RecordOnlyDesign()
     {
-        if (terms.DesignsKey == DesignNames.Key && question.Designs is [var only]
-            && DesignNames.FindVariant(only) is not null)
+        if (terms.TakesOneDesign && question.Designs is [var only]
+            && DesignNames.FindVariant(only) is not null && !question.HasDesignOfFile)
         {
             flags.SetKeys(Flag.Designs.Option, (Flag.Designs.Key, $"[{only}]"));
         }
@@ -83,12 +92,18 @@ internal sealed class DesignFlags(Question question, CommandTerms terms, Scenari
 
         layers.Set([VariantReader.ReadTyped(layers, question.AllVariants)]);
         var (scheme, variants) = (Draft.Settings.Scheme, Draft.Settings.Compare.Variants);
-        if (terms.DesignsKey == DesignNames.Key && !variants.IsEmpty)
+        if (terms.TakesOneDesign)
         {
-            layers.Set(variants[^1].Changes);
-            layers.Unset(Variant.Key);
+            return;
         }
-        else if (designs.Length > 0 && !designs.Contains(scheme) && !Draft.IsSet(DesignNames.Key))
+
+        if (Draft.Settings.Compare.HasDesigns)
+        {
+            // The options name all designs of the study.
+            flags.Reset(Flag.Designs.Key);
+        }
+
+        if (designs.Length > 0 && !designs.Contains(scheme) && !Draft.IsSet(DesignNames.Key))
         {
             foreach (var variant in variants.Where(variant => !variant.Sets(DesignNames.Key)))
             {
@@ -104,10 +119,12 @@ internal sealed class DesignFlags(Question question, CommandTerms terms, Scenari
         var warnings =
             from value in given.Values
             let key = value.Key.Path
-            where terms.DesignsKey == DesignNames.Key && question.Sets(key)
+            where terms.TakesOneDesign && question.Sets(key)
             where value.Key.Kind != KeyKind.Variants && Draft[key].Value.Yaml != value.Value.Yaml
             let problem = $"has no effect, because {Draft[key].Origin} sets {Draft[key].Value.Yaml}; to change a key "
-                + "of a design, name the design with --set scheme=NAME"
+                + (Draft.Settings.Compare.Variants.IsEmpty
+                    ? "of a design, name the design with --set scheme=NAME"
+                    : "of a variant, change the variant")
             select new ScenarioDiagnostic(Severity.Warning, value.Origin, key, problem);
         warnings.ToList().ForEach(layers.Diagnostics.Add);
     }
@@ -116,7 +133,7 @@ internal sealed class DesignFlags(Question question, CommandTerms terms, Scenari
     private void WarnOfDroppedVariants()
     {
         var variants = Draft.Settings.Compare.Variants;
-        var comparesVariants = terms.DesignsKey != DesignNames.Key && !question.Sets(Variant.Key);
+        var comparesVariants = !terms.TakesOneDesign && !question.Sets(Variant.Key);
         if (comparesVariants && !variants.IsEmpty && !variants.Any(variant => variant.Sets(DesignNames.Key)))
         {
             flags.Warn(Flag.Designs, $"it replaces the scenario's variants, such as '{variants[^1].Name}'; to try "

@@ -43,7 +43,7 @@ internal static class FlagRules
             throw new InputException("--incentive: give one name; compare takes a list");
         }
 
-        if (terms.DesignsKey == DesignNames.Key && question.Designs.Length + question.AllVariants.Length > 1)
+        if (terms.TakesOneDesign && question.Designs.Length + question.AllVariants.Length > 1)
         {
             throw new InputException("this command takes one design; compare takes several");
         }
@@ -73,11 +73,6 @@ internal static class FlagRules
             Add(new(Flag.Devices.Option), "this is a list of sizes; write a single number without commas");
         }
 
-        foreach (var problem in ListRoundings(question, terms, draft))
-        {
-            Add(draft.FindOrigin([Shorthands.Devices, CompareSettings.AxesKey]), problem);
-        }
-
         var attackers = draft[Shorthands.Attackers];
         var hasOneValue = attackers.IsSet && question.Attackers.Length < 2 && !draft.HasAxis(Flag.Attackers.Key);
         if (hasOneValue && draft[Flag.Attackers.Key].Origin != attackers.Origin && draft.IsSet(Shorthands.Compromised))
@@ -86,26 +81,6 @@ internal static class FlagRules
         }
 
         WarnOfOmittedTarget(question, terms, layers);
-    }
-
-    /// <remarks>If a study varies the size, only its answer can say how the devices were rounded.</remarks>
-    private static IEnumerable<string> ListRoundings(Question question, CommandTerms terms, ResolvedScenario draft)
-    {
-        var sizeFlags = Flag.All.Where(flag => flag.ChangesSize);
-        var isVaried = sizeFlags.Any(flag => draft.HasAxis(flag.Key)) || PlanAssumptions.SeeksSites(draft)
-            || (terms.Lists == ListUse.Axes && sizeFlags.Any(flag => question.ListValues(flag).Length > 1));
-        var world = draft.Settings.World;
-        if (isVaried || world.DeviceFile is not null || !draft.IsSet(Shorthands.Devices))
-        {
-            return [];
-        }
-
-        int[] listed = terms.Lists == ListUse.Comparison ? ComparedLists.ListTotals(draft) : [];
-        return
-            from total in listed.DefaultIfEmpty(draft.Settings.TotalDevices)
-            let rounded = SizeValues.CountPerCell(world, total) * world.CellsOfAllTasks
-            where rounded != total && total != world.Learning.Table?.DeviceCount
-            select $"{total} is rounded up to {rounded}, so that all sites are equal";
     }
 
     private static void WarnOfOmittedTarget(Question question, CommandTerms terms, ScenarioLayers layers)

@@ -40,7 +40,8 @@ internal sealed class QuestionResolver
             return new ScenarioReadResult(Scenario: null, [.. diagnostics.Sorted()]);
         }
 
-        question = TakeFlagsOfOnlyVariant(question, terms, text);
+        var typed = question;
+        question = FileDesigns.Complete(typed, terms, () => Open(typed, text, new DiagnosticList()));
         FlagRules.Check(question, terms);
         question = terms.Lists == ListUse.Comparison ? GridComparison.AddZeroLoad(question) : question;
         var lists = terms.Lists == ListUse.Refused ? null : FindLists(question, text);
@@ -68,19 +69,6 @@ internal sealed class QuestionResolver
             ? (file, ScenarioReader.GetFolder(file))
             : (ValueOrigin.BuiltInQuestion, ".");
         return ScenarioReader.OpenText(text, name, folder, question.LiteralKeys, diagnostics);
-    }
-
-    /// <summary>Treats the flags of a variant as options, if the command takes only one design.</summary>
-    private static Question TakeFlagsOfOnlyVariant(Question question, CommandTerms terms, string text)
-    {
-        if (terms.DesignsKey != DesignNames.Key || question.Variants.IsEmpty)
-        {
-            return question;
-        }
-
-        // Errors are reported when the question itself is resolved.
-        var variants = VariantReader.ReadTyped(Open(question, text, new DiagnosticList()), question.Variants);
-        return question.WithFlags(variants.Value.Variants.LastOrDefault()?.Flags ?? []);
     }
 
     private static OptionLists FindLists(Question question, string text)

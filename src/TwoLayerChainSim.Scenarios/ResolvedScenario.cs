@@ -84,7 +84,7 @@ internal sealed class ResolvedScenario
     /// value is stated or derived.
     /// </summary>
     public string ConfigHash => field ??= Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(
-        string.Concat(Portable.Where(value => !value.Key.IsShorthand)
+        string.Concat(Portable.Where(value => IsReadByRuns(value.Key))
             .Select(value => $"{value.Key.Path}={value.Value.SiText(value.Key)}\n")))));
 
     /// <summary>The first 12 digits of the hash, which prefix the ids of runs.</summary>
@@ -191,6 +191,10 @@ internal sealed class ResolvedScenario
 
         return yaml.ToString();
     }
+
+    /// <summary>Returns false for a shorthand that other keys express completely.</summary>
+    internal bool IsReadByRuns(ScenarioKey key) =>
+        !key.IsShorthand || (key.Path == Shorthands.Devices && Settings.World.MissingDevices > 0);
 
     /// <summary>Returns the value that stands for an omitted key.</summary>
     public static ScenarioValue GetDefault(ScenarioKey key) =>

@@ -26,7 +26,7 @@ internal static class ScenarioTemplate
         ("attacks.malicious-fraction", false, "share of the devices that attack"),
         ("attacks.malfunctioning-mec-nodes", false, "sites that add noise"),
         ("attacks.malicious-mec-nodes", false, "compromised sites"),
-        (CompareSettings.DesignsKey, true, "such as [two-layer, flchain]; see list designs"),
+        (CompareSettings.DesignsKey, true, "names in brackets; see list designs"),
     ];
 
     /// <summary>Gives a line with auto to each starter that the scenario states in no way.</summary>

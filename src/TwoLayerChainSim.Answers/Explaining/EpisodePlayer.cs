@@ -31,9 +31,7 @@ internal sealed class EpisodePlayer(IReadOnlyList<Recording> recordings, string 
     public static long CountDevices(ResolvedScenario scenario)
     {
         var world = scenario.Settings.World;
-        var devices =
-            world.DeviceList?.Devices.Length ?? ((long)world.Tasks * world.CellsPerTask * world.DevicesPerMec);
-        return (long)Math.Round(devices * world.IdentitiesPerDevice);
+        return (long)Math.Round(world.DeviceCount * world.IdentitiesPerDevice);
     }
 
     /// <summary>Appends the player to a page.</summary>

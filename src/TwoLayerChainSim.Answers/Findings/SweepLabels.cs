@@ -35,20 +35,6 @@ internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
 
     public Legend Legend => legend;
 
-    /// <summary>Says which asked numbers of devices were not simulated as they are; empty if all were.</summary>
-    public string DescribeRounding()
-    {
-        string[] changes =
-        [
-            .. from run in runs
-               where run.Scenario.IsSet(Shorthands.Devices)
-               group run.Scenario.Settings.World.DeviceCount by run.Scenario.Settings.TotalDevices into totals
-               where totals.Any(total => total != totals.Key)
-               select $"{totals.Key} became {Phrases.Join(totals.Distinct().Select(total => $"{total}"), "or")}",
-        ];
-        return changes.Length == 0 ? "" : $"All sites have equally many devices, so {Phrases.JoinFirst(changes, 6)}.";
-    }
-
     /// <summary>Names an axis, such as "backbone rate" or "clients".</summary>
     public string Name(string axis) => ShowsTotal(axis)
         ? $"{_nouns.Device}s"
@@ -218,16 +204,13 @@ internal sealed class SweepLabels(IReadOnlyList<PlannedRun> runs, Legend legend)
         return new(symbol, Dimension.Speed.Units.FirstOrDefault(unit => unit.Symbol == symbol)?.Factor ?? 1);
     }
 
-    private bool ShowsTotal(string axis) => axis == Flag.Devices.Name
-        ? _totals.Any(total => total.Key != $"{total.Value}")
-        : axis == DevicesKey && _totals.Count > 0;
+    private bool ShowsTotal(string axis) => axis == DevicesKey && _totals.Count > 0;
 
     private static Dictionary<string, int> CountTotals(IReadOnlyList<PlannedRun> runs)
     {
-        var axis = runs.Any(run => GetValue(run.Key, Flag.Devices.Name).Length > 0) ? Flag.Devices.Name : DevicesKey;
         (string Value, int Total)[] pairs =
         [
-            .. runs.Select(run => (GetValue(run.Key, axis), run.Scenario.Settings.World.DeviceCount)).Distinct(),
+            .. runs.Select(run => (GetValue(run.Key, DevicesKey), run.Scenario.Settings.World.DeviceCount)).Distinct(),
         ];
 
         // Another axis may change the number of MEC nodes, and a list of devices fixes the total.

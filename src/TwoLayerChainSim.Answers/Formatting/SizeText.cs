@@ -38,13 +38,14 @@ internal static class SizeText
             return $"{nodes}{inShards} and {allDevices} in {tasks}{area}";
         }
 
+        var size = worlds.Any(world => world.MissingDevices > 0) ? $"{nodes} and {allDevices}" : $"{nodes} × {devices}";
         if (worlds.All(world => world.CellsOfAllTasks == world.MecNodes))
         {
-            return $"{nodes} × {devices}{inTasks}";
+            return $"{size}{inTasks}";
         }
 
-        var usedCells = FormatRange(worlds.Select(world => (double)world.Tasks * world.CellsPerTask));
-        return $"{usedCells} of {nodes} × {devices}{inTasks}";
+        var usedCells = FormatRange(worlds.Select(world => (double)world.CellsOfAllTasks));
+        return $"{usedCells} of {size}{inTasks}";
     }
 
     private static string DescribeShards(ResolvedScenario[] scenarios)

@@ -130,6 +130,12 @@ internal sealed class NewCommand(Terminal terminal) : ICliCommand
         var command = csharp ? $"dotnet run {name}.cs --" : "twolayerchain";
 
         var question = QuestionOptions.Read(file: null, parsed).With(new("name", name));
+        if (!question.Variants.IsEmpty && question.NamedDesigns is [_, ..] rivals)
+        {
+            // The file keeps them in their own line, where they are easy to change.
+            question = question.With(new(Flag.Designs.Key, $"[{string.Join(", ", rivals)}]", Flag.Designs.Option));
+        }
+
         var read = QuestionResolver.Resolve(question, CommandTerms.Compare);
         ScenarioSource.PrintDiagnostics([.. read.Diagnostics.Where(diagnostic => !diagnostic.IsOnlyForFaults)]);
         if (read.Scenario is not { } scenario)

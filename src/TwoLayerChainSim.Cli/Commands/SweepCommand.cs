@@ -26,26 +26,32 @@ internal sealed class SweepCommand(Terminal terminal, Interruption interruption,
 
     protected override Experiment CreateExperiment(ResolvedScenario scenario, Question question, ParseResult parsed)
     {
+        var designs = FileDesigns.ListTyped(question, scenario);
         var given = ParseAxes(parsed.GetValue(_axes) ?? []);
         var lists = new OptionLists(question, hasSeveralTasks: scenario.Settings.World.Load.Tasks > 1);
         if (given.IsEmpty && lists.Flags.Length > 0)
         {
             given = [.. lists.RemoveReplaced(Axis.FromSweep(scenario))];
-            given = given.RemoveAll(axis => axis.Key == DesignNames.Key && question.Designs.Length > 0);
+            given = given.RemoveAll(axis => axis.Key == DesignNames.Key && designs.Length > 0);
         }
 
         var axes = lists.AppendTo(given);
         if (axes.IsEmpty && Axis.FromSweep(scenario).IsEmpty)
         {
             axes = SavedLists.ListAxes(scenario);
-            axes = axes.RemoveAll(axis => axis.Key == DesignNames.Key && question.Designs.Length > 0);
+            axes = axes.RemoveAll(axis => axis.Key == DesignNames.Key && designs.Length > 0);
         }
 
-        if (question.Designs is [_, ..] designs)
+        var varied = axes.IsEmpty ? Axis.FromSweep(scenario) : axes;
+        if (designs.Length > 0)
         {
             // The designs are the curves, in place of the file's axis of schemes.
-            axes = (axes.IsEmpty ? Axis.FromSweep(scenario).RemoveAll(axis => axis.Key == DesignNames.Key) : axes)
+            axes = (axes.IsEmpty ? varied.RemoveAll(axis => axis.Key == DesignNames.Key) : axes)
                 .Add(new Axis(DesignNames.Key, [.. designs]) { Source = Flag.Designs.Option });
+        }
+        else if (!FileDesigns.ListStated(scenario).IsEmpty && !varied.Any(axis => axis.Keys.Contains(DesignNames.Key)))
+        {
+            axes = varied.Add(Axis.FromDesigns(scenario, Flag.Designs.Key));
         }
 
         var study = new SweepStudy(scenario, axes, _metric.GetNames(parsed));

@@ -147,9 +147,10 @@ internal sealed class WhyCommand(Terminal terminal, Interruption interruption) :
         var isOneScheme = parsed.GetValue(SharedOptions.Scheme) is not null && question.Variants.IsEmpty;
         var variants = (isOneScheme ? [] : scenario.Settings.Compare.Variants)
             .Select(variant => new Subject(variant.Name, Label: variant.Name, scenario.WithVariant(variant)));
+        var designs = FileDesigns.ListTyped(question, scenario).Union(FileDesigns.ListStated(scenario));
         return
         [
-            .. variants.Concat(question.Designs.Select(CreateNamed)).DefaultIfEmpty(Create(scenario)),
+            .. variants.Concat(designs.Select(CreateNamed)).DefaultIfEmpty(Create(scenario)),
             .. parsed.GetValue(SharedOptions.Beside)!.Distinct().Select(CreateNamed),
         ];
     }

@@ -4,6 +4,7 @@ using TwoLayerChainSim.Commands.Plan.Results;
 using TwoLayerChainSim.Commands.Plan.Search;
 using TwoLayerChainSim.Model.Schemes.FlChain;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
+using TwoLayerChainSim.Scenarios.Keys;
 using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Studies.Running;
 using TwoLayerChainSim.Studies.Storage;
@@ -26,14 +27,14 @@ internal static class RecommendedScenario
     public static void Write(ResultFolder folder, PlanStudy study, PlanResult result, PlanCandidate advice)
     {
         var planned = study.ScenarioOf(advice);
-        var (world, design) = (planned.Settings.World, DesignNames.Identify(planned));
+        var world = planned.Settings.World;
         var runs = study.Survey != SurveyKind.None
             ? new SurveyDecision(study, result.State.Candidates).EstimateDelay(advice).Count
             : Math.Min(advice.Samples.Count, SurveyDecision.MaxRuns);
         ScenarioOverride[] changes =
         [
             new("name", "recommended"), new("replications", $"{Math.Max(1, runs)}"),
-            new(Flag.Designs.Key, $"[{design}, {ChooseRival(design)}]"),
+            new(Flag.Designs.Key, $"[{string.Join(", ", ListDesigns(planned))}]"),
             .. world.Load is { Tasks: > 0 } load && load.TaskCells == world.MecNodes
                 ? [new(FlagTranslator.TaskCellsKey, "0")]
                 : Array.Empty<ScenarioOverride>(),
@@ -63,12 +64,12 @@ internal static class RecommendedScenario
 
         var recommended = planned.Changed(changes);
         var layout = (result as DeadlineResult)?.Advice.Layout?.Step.Changes ?? [];
-        PortableScenario.WriteDeployment(folder, FileName, headline, recommended.Changed(layout));
+        Save(folder, FileName, headline, recommended.Changed(layout));
         if (result.Bottleneck is { Links: not null, Upgrade: { } upgrade })
         {
             var upgradedHeadline = $"{headline}\n# The links that limit it have {upgrade.Words}.";
             var upgraded = recommended.Changed(upgrade.Changes);
-            PortableScenario.WriteDeployment(folder, UpgradedFileName, upgradedHeadline, upgraded);
+            Save(folder, UpgradedFileName, upgradedHeadline, upgraded);
         }
 
         if (result.Failures is { } failures)
@@ -84,7 +85,40 @@ internal static class RecommendedScenario
         var scenario = recommended.Changed(
             [new("name", $"worst-{part}"), new("replications", "1"), .. effect.Variation.Changes]);
         var headline = $"The advice of plan, without the {part} whose loss hurts it most.";
-        PortableScenario.WriteDeployment(folder, fileName, headline, scenario);
+        Save(folder, fileName, headline, scenario);
+    }
+
+    /// <summary>Keeps the keys of a planned variant in that variant, so that the other designs lack them.</summary>
+    private static void Save(ResultFolder folder, string name, string headline, ResolvedScenario advice)
+    {
+        if (advice.Settings.Compare.Variants is [.. var others, var planned])
+        {
+            // The advice may have replaced a key, and the deployment already has the values of the flags.
+            var kept = planned.Changes.RemoveAll(change => advice[change.Key.Path].Value.Yaml != change.Value.Yaml);
+            var variants = Variant.ToValue([.. others, planned with { Changes = kept, Flags = [] }]);
+            var ofDeployment =
+                from change in kept
+                let usual = change.Key.IsAuto ? AutoKeys.Word : change.Key.Default
+                select new ScenarioOverride(change.Key.Path, advice[change.Key.Path].Stated?.Yaml ?? usual);
+            advice = advice.Changed([.. ofDeployment, new(Variant.Key, variants.Yaml)]);
+        }
+
+        PortableScenario.WriteDeployment(folder, name, headline, advice);
+    }
+
+    /// <summary>Lists the designs of the planned scenario, or else its design and a rival.</summary>
+    private static IEnumerable<string> ListDesigns(ResolvedScenario planned)
+    {
+        var compare = planned.Settings.Compare;
+        var listed = planned[Flag.Designs.Key].Stated is null ? [] : compare.Designs;
+        if (!compare.Variants.IsEmpty)
+        {
+            var scheme = BuiltInVariants.GetPlainForm(planned.Settings.Scheme);
+            return listed.IsEmpty ? [ChooseRival(scheme)] : listed;
+        }
+
+        var design = DesignNames.Identify(planned);
+        return listed.Except([design]).DefaultIfEmpty(ChooseRival(design)).Prepend(design);
     }
 
     /// <summary>Returns the other chain in the same form, such as robust, since it inherits the file's keys.</summary>

@@ -26,13 +26,14 @@ internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scen
 
     public override IReadOnlyList<PlannedRun> Runs { get; } = Study.FromScenario(scenario).PlanRuns();
 
-    public override Legend Legend => field ??= new(Scenario.Settings.Compare.Variants) { SoleDesign = Design };
+    /// <remarks>The runs of a variant have the id of its scheme.</remarks>
+    public override Legend Legend => field ??= Scenario.Settings.Compare.Variants is [.., var variant]
+        ? new([variant with { Id = Scenario.Settings.Scheme }])
+        : new([]) { SoleDesign = DesignNames.Identify(Scenario) };
 
     public override bool ExpectsVerdicts => true;
 
     public override bool WantsDevices => Scenario.Settings.DeviceTable != DeviceTable.Never;
-
-    private string Design => DesignNames.Identify(Scenario);
 
     public override bool Run(StudyRunner runner, Preparation prepared)
     {
@@ -69,8 +70,6 @@ internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scen
             FaultTimeline.Lost,
         ]);
 
-        // The file's variants do not run, although one may have the id of the scheme.
-        var legend = new Legend([]) { SoleDesign = Design };
         var loads = DeploymentLoads.Create(Scenario, NetworkLoads.Average(results.Results.Select(run => run.Loads)));
         ReportContent Build(MetricTable table, IReadOnlyList<SummaryRow> summary)
         {
@@ -80,23 +79,23 @@ internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scen
             var probed = Scenario.Settings.World.Privacy.Probe ? new PointResult(results.Runs, [.. table.Rows]) : null;
             ReportContent BuildUsual() => point is null
                 ? own.Build(designs: null)
-                : new RunAnswer(table, point, results.Results, means, legend).Build(own.Build, loads);
+                : new RunAnswer(table, point, results.Results, means, Legend).Build(own.Build, loads);
             var opening = ReportContent.TryBuild(
-                "the verdict", () => LeakageAnswer.Lead(BuildUsual(), probed, summary, table.Score, legend));
-            var curves = ComparisonReport.BuildCurves(table, summary, legend, ComparisonFigures.GetLabels(table.Score));
+                "the verdict", () => LeakageAnswer.Lead(BuildUsual(), probed, summary, table.Score, Legend));
+            var curves = ComparisonReport.BuildCurves(table, summary, Legend, ComparisonFigures.GetLabels(table.Score));
 
             // More episodes do not fix a model that each episode ruins.
             var unsettled = point?.FindCause() == FailureCause.HugeUpdate
                 ? null
                 : UnsettledTraining.Find(new LearningCurves(results.Runs, summary, table.Score).Read(results.Runs));
             var asked = ReportContent.TryBuild(
-                "the figures of the chosen metrics", () => DrawAsked(results, table, legend));
+                "the figures of the chosen metrics", () => DrawAsked(results, table));
             opening = opening with
             {
                 Answer = opening.Answer with { FigureId = asked.Answer.FigureId ?? opening.Answer.FigureId },
             };
             return ReportContent.Join(opening, curves, own.Devices.BuildSections(opening.Answer), asked)
-                .With(UnsettledText.List(unsettled, run => legend.Label(run.Scheme)))
+                .With(UnsettledText.List(unsettled, run => Legend.Label(run.Scheme)))
                 .With(StudyFinding.FromSetting("saved-model", DescribeModel(table, point)));
         }
 
@@ -110,7 +109,7 @@ internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scen
     }
 
     /// <summary>Draws the metrics of <c>--metric</c>, and names the first figure. The score always has one.</summary>
-    private ReportContent DrawAsked(StudyResults results, MetricTable table, Legend legend)
+    private ReportContent DrawAsked(StudyResults results, MetricTable table)
     {
         Metric[] metrics = [.. AskedMetrics.List(Scenario).Except([table.Score.Metric])];
         if (metrics.Length == 0)
@@ -122,7 +121,7 @@ internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scen
         var rows = results.Folder.Rows(seen: (_, _) => { });
         SummaryRow[] summary = [.. Summary.Compute(rows).Where(row => metrics.Contains(row.Metric))];
         var point = new PointResult(results.Runs, [.. table.Rows]);
-        Figure[] figures = [.. metrics.SelectMany(metric => new AskedFigures(metric, legend).Draw(point, summary))];
+        Figure[] figures = [.. metrics.SelectMany(metric => new AskedFigures(metric, Legend).Draw(point, summary))];
         return new(figures, StudyAnswer.None with { FigureId = figures.FirstOrDefault()?.Id });
     }
 

@@ -14,7 +14,9 @@ internal sealed class MapStudy
     {
         X = ParseAxis("map.x");
         Y = ParseAxis("map.y");
-        Between = Axis.FromVariants(scenario) ?? ParseAxis("map.between");
+        Between = FileDesigns.ListStated(scenario).Length > 1 && !scenario.IsSet("map.between")
+            ? Axis.FromDesigns(scenario, CompareSettings.DesignsKey)
+            : Axis.FromVariants(scenario) ?? ParseAxis("map.between");
         if (Between.Values.Length < 2)
         {
             throw new InputException($"{Between.Source}: found one value; allowed: two or more that compete");
@@ -41,7 +43,7 @@ internal sealed class MapStudy
     /// <summary>The vertical axis.</summary>
     public Axis Y { get; }
 
-    /// <summary>The competitors: the scenario's variants, or else the values of <c>map.between</c>.</summary>
+    /// <summary>The competitors: the scenario's variants or designs, or else <c>map.between</c>.</summary>
     public Axis Between { get; }
 
     public ImmutableArray<PlannedRun> Runs { get; }

@@ -95,7 +95,6 @@ internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scena
             .With(PublicNetworkText.List(grid, Fill(PublicNetwork.Suffix).Points))
             .With(ThresholdCaveats.List(runs, table, axes))
             .With(StudyFinding.From("design", Importance.Setup, design))
-            .With(StudyFinding.FromSetting("rounding", labels.DescribeRounding()))
             .With(PaymentCaveats.CheckBudgets(runs, table, axes));
     }
 }

@@ -12,6 +12,7 @@ namespace TwoLayerChainSim.Scenarios.Deriving;
 internal static class SizeValues
 {
     private const string PlannedSitesKey = "plan.sites";
+    private const string PlannedDevicesKey = "plan.devices";
     private const string PlannedModelKey = "plan.model-size";
     private const string CleanSamplesKey = "learning.validation-samples";
 
@@ -28,7 +29,14 @@ internal static class SizeValues
         ImplyDevices(values, Shorthands.Devices);
         if (values[Flag.Devices.Key].IsOpen)
         {
-            ImplyDevices(values, "plan.devices");
+            ImplyDevices(values, PlannedDevicesKey);
+        }
+
+        // A plan states the devices per site of each candidate, and its total still holds.
+        var planned = values.Scenario.Settings.Plan.Devices;
+        if ((values.World with { TotalDevices = planned }).MissingDevices > 0)
+        {
+            values.Imply(PlannedDevicesKey, Shorthands.Devices, planned);
         }
         if (table is not null)
         {

@@ -40,7 +40,7 @@ internal static class AutoKeys
     /// <summary>The length and number of runs, whether and what they train, and what a command searches.</summary>
     private static readonly string[] OfCommands =
     [
-        "episodes", ScenarioSettings.ReplicationsKey, "learning.mode", "learning.model", "consensus.patience",
+        "scheme", "episodes", ScenarioSettings.ReplicationsKey, "learning.mode", "learning.model", "consensus.patience",
         "gmuc.chains", "gmuc.shared-sending", "load.task-cells", CompareSettings.DesignsKey,
         "compare.accuracy-schemes", "compare.delay-schemes", CompareSettings.SizesKey, "compare.delay-episodes",
         "compare.delay-replications", CompareSettings.TargetsKey, "compare.what-if", "plan.runs",

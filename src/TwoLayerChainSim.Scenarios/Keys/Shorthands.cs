@@ -2,7 +2,8 @@ using TwoLayerChainSim.Scenarios.Settings;
 
 namespace TwoLayerChainSim.Scenarios.Keys;
 
-/// <summary>The keys that mean what an option says. No run reads them, only the keys that follow from them.</summary>
+/// <summary>The keys that mean what an option says. Runs read the keys that follow from them.</summary>
+/// <remarks>Of the total of devices, they also read what its division leaves over.</remarks>
 internal static class Shorthands
 {
     public const string Devices = "total-devices";

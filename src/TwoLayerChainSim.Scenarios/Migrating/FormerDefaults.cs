@@ -27,7 +27,7 @@ internal static partial class FormerDefaults
     private static readonly string[] StudyKeys =
     [
         Flag.Environment.Key, Flag.Sites.Key, Flag.Devices.Key, Flag.Episodes.Key, ScenarioSettings.ReplicationsKey,
-        "learning.mode", CompareSettings.DesignsKey,
+        "learning.mode", CompareSettings.DesignsKey, DesignNames.Key,
     ];
 
     private static readonly string[] CheckKeys = [DefenceValues.CommonCheckKey, DefenceValues.TwoLayerCheckKey];
@@ -94,8 +94,8 @@ internal static partial class FormerDefaults
             select layers.Draft[one.Key] with { Origin = Origin });
 
         binder.BindResolved(
-            from key in CheckKeys
-            where needed[key].Stated is not null && IsReplacedByDefence(layers.Draft, key)
+            from key in CheckKeys.Where(key => IsReplacedByDefence(layers.Draft, key)).Append(Variant.Key)
+            where needed[key].Stated is not null && layers.Draft.IsSet(key)
             select layers.Draft[key] with { Origin = Origin });
 
         // The former values of one environment say nothing about another.
@@ -107,10 +107,13 @@ internal static partial class FormerDefaults
         }
     }
 
+    /// <summary>Returns whether a stored value acts only in the commands that read it up to 0.11.0.</summary>
+    public static bool IsKept(ResolvedValue value) => value.Origin == Origin;
+
     /// <summary>Lets a comparison apply <c>compare.defence</c>, which other commands ignored up to 0.11.0.</summary>
     public static void ReopenChecks(ScenarioLayers layers)
     {
-        foreach (var key in CheckKeys.Where(key => layers.Draft[key].Origin == Origin))
+        foreach (var key in CheckKeys.Where(key => IsKept(layers.Draft[key])))
         {
             layers.Unset(key);
         }

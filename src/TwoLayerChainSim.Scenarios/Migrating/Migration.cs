@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using TwoLayerChainSim.Scenarios.Files.Training;
 using TwoLayerChainSim.Scenarios.Keys;
 using TwoLayerChainSim.Scenarios.Resolving;
+using TwoLayerChainSim.Scenarios.Settings;
 
 namespace TwoLayerChainSim.Scenarios.Migrating;
 
@@ -24,6 +25,8 @@ internal sealed partial class Migration
     private Migration(SectionNode root, string file) => (_entries, _origin) = ([.. Flatten(root)], new(file));
 
     private bool HasTable => FindText(DataFiles.LabelKey) is not (null or "none");
+
+    private bool HasVariants => Find(Variant.Key) is SectionNode { Entries.IsEmpty: false };
 
     /// <summary>Binds a scenario's keys as this release would have written them.</summary>
     public static void Bind(
@@ -130,6 +133,12 @@ internal sealed partial class Migration
             Remove("compare.what-if");
         }
 
+        // Variants replaced the list of designs.
+        if (HasVariants && Find(CompareSettings.DesignsKey) is ListNode { Items.IsEmpty: false })
+        {
+            Set(CompareSettings.DesignsKey, CreateText(AutoKeys.Word));
+        }
+
         var varied = _entries.Where(entry => ScenarioKeys.IsKey(entry.Key.Value))
             .Where(entry => ScenarioKeys.Get(entry.Key.Value).Section is "compare" or "sweep" or "map" or "plan")
             .SelectMany(entry => ListWords(entry.Value)).ToHashSet();
@@ -179,9 +188,8 @@ internal sealed partial class Migration
     private void MoveSweepToKeys(StoredConfig stored)
     {
         // The variants had a comment too, as an axis of schemes.
-        var hasVariants = Find(Variant.Key) is SectionNode { Entries.IsEmpty: false };
         var axes = stored.FindComments(AxisComment).Select(comment => comment.Split(": ", 2))
-            .Where(parts => !(hasVariants && parts[0] == DesignNames.Key))
+            .Where(parts => !(HasVariants && parts[0] == DesignNames.Key))
             .Select(parts => string.Join('=', parts));
         SetList("sweep.axes", [.. axes]);
         SetList("sweep.metrics", [.. stored.FindComments(MetricComment)]);

@@ -34,7 +34,7 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
     public const string TaskSizesKey = "load.parameters";
 
     public static Flag Sites { get; } = new("sites", "network.mec-nodes", "n", "Number of sites, each with a MEC node")
-    { ChangesSize = true, PlanKey = "plan.sites" };
+    { PlanKey = "plan.sites" };
 
     public static Flag Devices { get; } = new(
         "devices", "network.devices-per-mec", "n",
@@ -42,7 +42,6 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
     {
         Alias = "clients",
         Form = FlagForm.LargeNumber,
-        ChangesSize = true,
         Shorthand = Shorthands.Devices,
         PlanKey = "plan.devices",
     };
@@ -80,8 +79,7 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
         HasOwnWarning = true,
     };
 
-    public static Flag Tasks { get; } = new("tasks", "load.tasks", "n", "Learning tasks, which divide the devices")
-    { ChangesSize = true };
+    public static Flag Tasks { get; } = new("tasks", "load.tasks", "n", "Learning tasks, which divide the devices");
 
     public static Flag Transactions { get; } =
         new("transactions", "transactions.total", "n", "Transactions per second that the shards also carry")
@@ -180,8 +178,6 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
 
     /// <summary>True if its text is the value of its key, so that no other code needs to know it.</summary>
     public bool IsLiteral { get; private init; }
-
-    public bool ChangesSize { get; private init; }
 
     /// <summary>The key that holds its text, from which its <see cref="Keys"/> follow; null if it sets those.</summary>
     public string? Shorthand { get; private init; }

@@ -90,10 +90,15 @@ internal sealed partial record Question
         }
     }
 
+    public string[] DesignTexts => Split(Flag.Designs);
+
+    /// <summary>True if <c>--designs</c> holds the first design of the file, whose list therefore stays.</summary>
+    public bool HasDesignOfFile { get; init; }
+
     /// <summary>The ids in <c>--designs</c>. An unknown name stays, so that its key reports it.</summary>
     public string[] NamedDesigns =>
     [
-        .. Split(Flag.Designs).SelectMany(text => DesignNames.FindId(text) is null ? text.Split(' ') : [text])
+        .. DesignTexts.SelectMany(text => DesignNames.FindId(text) is null ? text.Split(' ') : [text])
             .Select(name => DesignNames.FindId(name) ?? name).Distinct(),
     ];
 

@@ -38,7 +38,8 @@ internal static class ScenarioWork
     {
         // If several tasks share the MEC nodes, each task has its own devices in each of its cells.
         var cells = world.Load.Tasks > 0 ? world.CellsOfAllTasks : world.MecNodes;
-        var devices = world.DeviceList?.Devices.Length ?? ((double)world.DevicesPerMec * cells);
+        var devices = world.DeviceList?.Devices.Length
+            ?? (((double)world.DevicesPerMec * cells) - world.MissingDevices);
         return (devices * world.Learning.SamplesPerDevice)
             + ((double)world.MecNodes * world.Learning.ValidationSamples);
     }

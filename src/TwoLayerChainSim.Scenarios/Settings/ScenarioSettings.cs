@@ -75,7 +75,9 @@ internal sealed record ScenarioSettings
         "[P]")]
     public string Environment { get; init; } = EnvironmentCatalog.Metro.Name;
 
-    [Setting("Devices at all sites together, as in --devices; it gives network.devices-per-mec", "[P]", 1, 1e7)]
+    [Setting(
+        "Devices at all sites together, as in --devices; sites and tasks get network.devices-per-mec, or one fewer",
+        "[P]", 1, 1e7)]
     public int TotalDevices { get; init; } = 40;
 
     [Setting("Malicious devices, such as 20% or 3, as in --attackers; it gives attacks.malicious-fraction", "[P]",
@@ -299,6 +301,7 @@ internal sealed record ScenarioSettings
         {
             TimeUnit = unit,
             Load = world.Load.TaskCells == 0 ? world.Load with { TaskCells = world.MecNodes } : world.Load,
+            TotalDevices = GetValue(Shorthands.Devices).IsSet ? settings.TotalDevices : 0,
             MecCpuHz = settings.Schemes.TwoLayer.MecCpuHz,
             Learning = world.Learning with { ProgramFacts = programFacts },
             Gmuc = settings.Schemes.TwoLayer.Gmuc,

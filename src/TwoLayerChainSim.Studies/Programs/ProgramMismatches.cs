@@ -91,7 +91,7 @@ internal static class ProgramMismatches
         // Validation sets are first taken from owners without a device. Those hold least if the largest have one.
         int[] tasksOfCells = [.. FederatedTask.TasksOfCells(world).Select(tasks => tasks.Length)];
         var held = data.Owners.CountBy(owner => owner).Select(owner => owner.Value).OrderDescending()
-            .Take(tasksOfCells.Sum() * world.DevicesPerMec).Sum();
+            .Take(world.DeviceCount).Sum();
         var sets = tasksOfCells.Count(tasks => tasks > 0);
         var taken = ((long)sets * world.Learning.ValidationSamples) - (data.Train.Count - held);
         return taken <= 0 || taken >= held

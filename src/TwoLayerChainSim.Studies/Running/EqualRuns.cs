@@ -45,7 +45,7 @@ internal static class EqualRuns
     private static string Hash(ResolvedScenario scenario) => FileHash.Compute(Encoding.UTF8.GetBytes(string.Join(
         '\n',
         from value in scenario.Values
-        where value.Key.Path is not ("episodes" or "replications") && !value.Key.IsShorthand
+        where value.Key.Path is not ("episodes" or "replications") && scenario.IsReadByRuns(value.Key)
             && (value.Key.Section != "compare" || ReadByRuns.Contains(value.Key.Path))
             && (value.Key.Path != Flag.Validators.Key || scenario.Settings.World.Gmuc.Validators is not null)
         select $"{value.Value.Yaml}\n{value.Value.Text}")));

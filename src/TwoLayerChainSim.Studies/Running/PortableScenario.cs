@@ -16,7 +16,7 @@ namespace TwoLayerChainSim.Studies.Running;
 internal static class PortableScenario
 {
     private static readonly string[] AlwaysWritten =
-        [Flag.Environment.Key, DesignNames.Key, Flag.Sites.Key, Flag.Devices.Key, Flag.Shards.Key, Flag.Episodes.Key];
+        [Flag.Environment.Key, DesignNames.Key, Flag.Sites.Key, Flag.Shards.Key, Flag.Episodes.Key];
 
     /// <summary>Writes the fewest keys with which <c>run</c> repeats one point of a study.</summary>
     public static void WriteDeployment(ResultFolder folder, string name, string headline, ResolvedScenario point)
@@ -26,17 +26,19 @@ internal static class PortableScenario
         var isNamedByVoters = DesignNames.Identify(point) == BuiltInVariants.TwoLayerRobustId;
         var wanted = KeepProgramDirectory(point).Values
             .Where(one => one.Key.Section is not ("plan" or "compare" or "sweep" or "map" or "stress")
-                || one.Key.Path is CompareSettings.DesignsKey or "compare.defence" or "compare.capped-committee"
+                || one.Key.Path is CompareSettings.DesignsKey or Variant.Key or "compare.defence"
+                    or "compare.capped-committee"
                 || (isNamedByVoters && one.Key.Path == CompareSettings.OverridesKey))
             .Where(one => hasVoters || one.Key.Path != Flag.Voters.Key)
-            .Where(one => !one.Key.IsShorthand)
+            .Where(one => point.IsReadByRuns(one.Key))
             .Select(one => one with { Origin = new ValueOrigin(name) });
 
         // A program's attack would replace the defaults of these keys.
         string[] attackKeys = point.Settings.World.Learning.ProgramFacts is { Attacks: true }
             ? [AttackSuite.LabelKey, AttackSuite.UpdateKey]
             : [];
-        string[] kept = [.. AlwaysWritten, .. attackKeys, .. TargetedClasses.ListDecidingKeys(point)];
+        var sizeKey = point.Settings.World.MissingDevices > 0 ? Shorthands.Devices : Flag.Devices.Key;
+        string[] kept = [.. AlwaysWritten, sizeKey, .. attackKeys, .. TargetedClasses.ListDecidingKeys(point)];
         bool IsKept(string key) => kept.Contains(key) || (isNamedByVoters && key == Flag.Voters.Key);
         var reduced = ScenarioReduction.Reduce(wanted, IsKept);
         var head = $"{headline}\n{StoredConfig.VersionPrefix}{ToolVersion.Text}";

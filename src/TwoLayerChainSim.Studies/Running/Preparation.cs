@@ -127,7 +127,7 @@ internal sealed record Preparation(
     {
         foreach (var samePositions in runs.GroupBy(run => (run.Key.Replication, factories[run.Scenario].PlacementKey)))
         {
-            var largest = samePositions.MaxBy(run => run.Scenario.Settings.World.DevicesPerMec)!;
+            var largest = samePositions.MaxBy(run => run.Scenario.Settings.World.DeviceCount)!;
             var factory = factories[largest.Scenario];
             AttributeErrors(largest.Scenario, () => factory.CheckPlacement(largest.Key.Replication), PlacementKeys);
         }

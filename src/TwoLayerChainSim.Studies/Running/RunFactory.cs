@@ -8,6 +8,7 @@ using TwoLayerChainSim.Model.Learning.Partitions;
 using TwoLayerChainSim.Model.Learning.Privacy;
 using TwoLayerChainSim.Model.Schemes.Episodes.Privacy;
 using TwoLayerChainSim.Model.Schemes.Learning;
+using TwoLayerChainSim.Model.Schemes.World;
 using TwoLayerChainSim.Model.Schemes.World.Devices;
 using TwoLayerChainSim.Model.World;
 using TwoLayerChainSim.Model.World.Geometry;
@@ -120,10 +121,8 @@ internal sealed class RunFactory(
         }
 
         var streams = new RandomStreams(scenario.Seed, replication);
-        foreach (var (cell, tasks) in FederatedTask.TasksOfCells(_world).Index())
+        foreach (var (cell, devices) in WorldLayout.CountDevicesByCell(_world).Index())
         {
-            var devices = _world.TableDevices?[cell] ?? (tasks.Length * _world.DevicesPerMec);
-
             // Where a fit is not guaranteed, draw the actual positions; drawing throws if it fails.
             if (_world.DeviceList is null && !Placement.HasRoom(_world.Placement, devices))
             {

@@ -66,7 +66,7 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
             && own.Value.Yaml == given.Value.Yaml
             ? given
             : own
-        where value is { IsSet: true, Stated: not null, Key.IsShorthand: false }
+        where value is { IsSet: true, Key.IsShorthand: false } && (value.Stated is not null || IsOfVariant(value))
             && FindFlag(value) is not { HasOwnWarning: true }
             && !(point.Settings.HasOwnCode && KeysOfOwnRules.Contains(value.Key.Path))
             && (value.Origin == given.Origin || point.IsVaried(value.Key.Path))
@@ -88,6 +88,10 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
         where points.Count > 0 && points.All(
             point => point[key].Origin.Source == "--axis" && point[key].Value.Yaml != given.Value.Yaml)
         select CreateWarning(scenario, key, "has no effect, because --axis gives it other values");
+
+    /// <summary>Returns whether a command with one design has laid a variant's value over the scenario.</summary>
+    private bool IsOfVariant(ResolvedValue value) => value.Overlay == Overlay.Implied
+        && scenario.Settings.Compare.Variants is [.., var last] && last.Sets(value.Key.Path);
 
     private IEnumerable<ScenarioDiagnostic> ListRefusedTraining()
     {

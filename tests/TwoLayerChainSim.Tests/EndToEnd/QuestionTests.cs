@@ -50,7 +50,6 @@ public class QuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("--attackers 0,2", 2, "--attackers: found '0,2'")]
     [InlineData("--designs flchain --variant A:", 0, "names no scheme")]
     [InlineData("--sites 5 --set network.mec-nodes=6", 2, "keep one")]
-    [InlineData($"--sites 4 --devices 10 {Timed}", 0, "rounded up to 12")]
     [InlineData($"--sites 8 --set compare.delay-mec-nodes=4 {Timed}", 0, "compare.delay-mec-nodes: has no effect")]
     [InlineData("--sites 200 --devices 4000 --designs central", 0, "too many to train")]
     public void An_option_that_cannot_apply_as_given_is_named(string options, int exitCode, string message)

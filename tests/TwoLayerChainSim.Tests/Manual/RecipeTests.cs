@@ -36,7 +36,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
     [InlineData("How many shards do I need", "^Use .* An episode of two-layer takes .* It would take")]
     [InlineData("How many transactions", "carry 8,000 transactions/s.* overloaded.* that carries 5,000")]
     [InlineData("How much disk", "of storage, .* of traffic and .* Per 1,000 episodes.* catches up .* episodes 2")]
-    [InlineData("Which sites of my backhaul", @"Worst link to lose: .* site \d \(Graz\) catches up in")]
+    [InlineData("Which sites of my backhaul", @"shard.* site \d \(Graz\) catches up in")]
     [InlineData("How do I get curves", "Two-layer FLchain BlockFL .* Accuracy 40 % .* non-IID")]
     [InlineData("Is federated learning worth it", "Balanced accuracy .* Sites alone .* Pooled data")]
     [InlineData("What does each device", "compute faster earn more.* A budget of 1 hires .* unlimited budget hires")]

@@ -41,7 +41,7 @@ internal sealed partial class RankingQuestion(
 
     public bool IsAboutCity { get; private init; }
 
-    private int WarmUpEpisodes { get; init; }
+    public int WarmUpEpisodes { get; init; }
 
     /// <summary>The replications of each step that locates a crossover.</summary>
     public int BisectionReplications =>

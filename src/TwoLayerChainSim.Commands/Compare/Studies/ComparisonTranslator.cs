@@ -252,7 +252,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
             : CreateTimingStudy(own, [designs]);
         var isTimedAlready = study.Base.ConfigHash == delays.Base.ConfigHash
             && study.WarmUpEpisodes == delays.WarmUpEpisodes
-            && sizes.Values.Contains(size)
+            && sizes.Values.Contains(size) && own.Settings.World.MissingDevices == 0
             && !designs.Variants.Any(HasOwnSize);
         return isTimedAlready ? SelectSize(size) : study with { Purpose = RunPurpose.Deployment };
     }

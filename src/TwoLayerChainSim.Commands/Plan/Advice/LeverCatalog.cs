@@ -98,7 +98,7 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLi
     }
 
     public PlanVariation CreateDeviceStep(double perCell) => CreateStep(
-        Flag.Devices.Key, perCell, Invariant($"{perCell * _world.DeviceCount / _world.DevicesPerMec:N0} devices"));
+        Flag.Devices.Key, perCell, Invariant($"{perCell * _world.CellsOfAllTasks:N0} devices"));
 
     /// <summary>Lists the improvements of the operator's network.</summary>
     public IEnumerable<PlanLever> ListUpgrades() => _world.IsWired

@@ -67,8 +67,9 @@ internal sealed class DeadlineVerdict(PlanStudy study, DeadlineResult result, Pl
         var duringOutage = study.Scenario.Settings.Plan.Outages > 0 ? " even with the outage" : string.Empty;
         var success = $"meets it{duringOutage}, in {Number(seconds)} s";
 
-        // The other chain ran with the keys of a built-in variant, which the option would drop.
-        if (DesignNames.Identify(study.ScenarioOf(chosen)) == _design.Scheme)
+        // The other chain ran with the keys of a variant, which the option would drop.
+        var planned = study.ScenarioOf(chosen);
+        if (DesignNames.Identify(planned) == _design.Scheme && planned.Settings.Compare.Variants.IsEmpty)
         {
             var check = _design.KeepCheckAgainstAttackers().Select(change => $" --set {change.Key}={change.Value}");
             var options = $"{Flag.Designs.Option} {other.Scheme}{string.Concat(check)}";

@@ -41,8 +41,7 @@ internal sealed class SiteAnswer(PlanStudy study, PlanState state, PlanCandidate
     {
         var range = DescribeRange();
         var answer = content.Answer with { Explanation = [range, .. content.Answer.Explanation] };
-        answer = answer.With(Caveat.From(CaveatKind.Unconfirmed, DescribeUntried()))
-            .With(Caveat.From(CaveatKind.ReplacedValue, DescribeRounding()));
+        answer = answer.With(Caveat.From(CaveatKind.Unconfirmed, DescribeUntried()));
 
         // After a missed deadline, the table of remedies says more.
         if (_rows.Length > 1 && IsDeadlineMet)
@@ -62,12 +61,6 @@ internal sealed class SiteAnswer(PlanStudy study, PlanState state, PlanCandidate
         ? $"From {sites} sites on, only some numbers of sites and shards were tried. To try the others, "
             + $"{(state.IsInterrupted ? "resume the plan" : "raise plan.runs")}."
         : string.Empty;
-
-    private string DescribeRounding()
-    {
-        var (asked, used) = (study.Scenario.Settings.Plan.Devices, study.ScenarioOf(chosen).Settings.World.DeviceCount);
-        return used > asked ? $"{asked} devices are rounded up to {used}, so that all sites are equal." : string.Empty;
-    }
 
     private string DescribeRange()
     {

@@ -20,6 +20,11 @@ internal sealed class PlanDesign(ResolvedScenario scenario)
     {
         get
         {
+            if (scenario.Settings.Compare.Variants is [.., var own] && DesignNames.FindId(own.Id) is null)
+            {
+                return own.Name;
+            }
+
             var label = DesignNames.FindVariant(DesignNames.Identify(scenario))?.Name ?? _entry.Style.Label;
             label = _entry == VanillaFl.Plain ? "a central server" : label;
             var hasAcronym = label.Split(' ')[0].Skip(1).Any(char.IsUpper);
@@ -75,7 +80,7 @@ internal sealed class PlanDesign(ResolvedScenario scenario)
             : Scheme == twoLayer || Scheme == TwoLayerScheme.Capped.Name ? flChain
             : null;
         if (scheme is null || scenario.Settings.Schemes.FlChain.Mode != FlChainMode.Synchronous
-            || scenario.With(new ScenarioOverride("scheme", scheme)).Scenario is not { } changed)
+            || scenario.With(new("scheme", scheme), new(Variant.Key, "{}")).Scenario is not { } changed)
         {
             return null;
         }

@@ -22,7 +22,7 @@ internal static class AttackScenario
         var attacked = limit.Question.Plan(sample.Trial).Scenario;
         var point = attacked.Changed(
             new("name", sample.Attack.Name), new("replications", $"{sample.Runs[^1].Key.Replication + 1}"),
-            new(Flag.Designs.Key, $"[{attacked.Settings.Scheme}]"));
+            new(Flag.Designs.Key, $"[{attacked.Settings.Scheme}]"), new(Variant.Key, "{}"));
         var broken = string.Join(", ", sample.Broken.Select(run => run.Key.Replication));
         var headline = $"{sample.Attack.Definition.Meaning}.\n"
             + $"# Attackers: {sample.Trial.Count}. Broken replications, counted from 0: {broken}.\n"

@@ -122,10 +122,11 @@ internal sealed class LimitPlan
         {
             Shards: 1, Tasks: 1, Load.Tasks: 0, DeviceFile: null, BackboneFile: null, Devices.TraceFile: null,
             Faults.Faults: [], Attacks.MalfunctioningMecNodes: 0, Movement.Model: MovementModel.None,
+            MissingDevices: 0,
         }
         && timed.Values.Where(value => value.Key.Section == "collection").All(value => timed.HasDefault(value.Key.Path))
         && timed.HasDefault("incentive")
-        && timed.With(new(Flag.Sites.Key, "2"), new("gmuc.shard-mec-nodes", "all")).Scenario is not null;
+        && timed.With(LimitQuestion.ListKeysOfFewerSites(timed, 2).Select(ScenarioOverride.Parse)).Scenario is not null;
 
     private ImmutableArray<string> ListDefaultDesigns(ResolvedScenario scenario)
     {

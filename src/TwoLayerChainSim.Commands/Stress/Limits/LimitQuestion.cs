@@ -139,6 +139,13 @@ internal sealed record LimitQuestion(
         return sites < world.MecNodes ? sites : null;
     }
 
+    /// <summary>Lists the settings that keep only some sites, each with as many devices as before.</summary>
+    public static string[] ListKeysOfFewerSites(ResolvedScenario system, int sites) =>
+    [
+        $"{Flag.Sites.Key}={sites}", $"{Flag.Devices.Key}={system.Settings.World.DevicesPerMec}",
+        "gmuc.shard-mec-nodes=all",
+    ];
+
     /// <summary>Returns the attackers of the other kind that help a number of devices or sites.</summary>
     /// <remarks>A compromised site controls its own local chain anyway, and has no vote in the others.</remarks>
     public int CountHelpers(int count) => Kind switch
@@ -174,7 +181,7 @@ internal sealed record LimitQuestion(
         if (CountSimulatedSites(trial) is { } fewer)
         {
             share = (double)trial.Count / (fewer * System.Settings.World.DevicesPerMec);
-            size = [$"{Flag.Sites.Key}={fewer}", "gmuc.shard-mec-nodes=all"];
+            size = ListKeysOfFewerSites(System, fewer);
         }
 
         // The first two undo the attack that --compromised brings. A later setting replaces an earlier one.

@@ -14,10 +14,7 @@ internal static class WorldLayout
     /// </summary>
     public static Topology CreateTopology(WorldOptions options, RandomStreams streams)
     {
-        // Each task in a cell has its own devices there.
-        var tasksByCell = FederatedTask.TasksOfCells(options);
-        var devicesPerCell =
-            options.TableDevices ?? [.. tasksByCell.Select(tasks => tasks.Length * options.DevicesPerMec)];
+        var devicesPerCell = CountDevicesByCell(options);
         var graph = GetBackbone(options);
 
         if (!options.HasCellsAtSites)
@@ -31,8 +28,31 @@ internal static class WorldLayout
             return Topology.Create(GetPlacement(options), cells, devicesPerCell, graph, streams);
         }
 
+        var tasksByCell = FederatedTask.TasksOfCells(options);
         Cell[] cellsWithTasks = [.. cells.Where(cell => !tasksByCell[cell.Id].IsEmpty)];
         return new Topology(cells, list.AssignToNearestCells(graph, cellsWithTasks), graph);
+    }
+
+    /// <summary>Returns the devices that are drawn in each cell. Each task in a cell has its own there.</summary>
+    /// <remarks>The devices that a total lacks are missing at even intervals, so areas also differ by one.</remarks>
+    public static int[] CountDevicesByCell(WorldOptions options)
+    {
+        if (options.TableDevices is { } ofTable)
+        {
+            return ofTable;
+        }
+
+        var (missing, groups) = (options.MissingDevices, Math.Max(1, options.CellsOfAllTasks));
+        int CountInFirst(long count) => (int)((count * options.DevicesPerMec) - (count * missing / groups));
+        var devices = new int[options.MecNodes];
+        var earlier = 0;
+        foreach (var (cell, tasks) in FederatedTask.TasksOfCells(options).Index())
+        {
+            devices[cell] = CountInFirst(earlier + tasks.Length) - CountInFirst(earlier);
+            earlier += tasks.Length;
+        }
+
+        return devices;
     }
 
     /// <summary>Returns the user's network, or else the full mesh.</summary>
@@ -49,20 +69,29 @@ internal static class WorldLayout
         return SiteLayout.CreateCells(options.BackboneGraph!, backboneNodeByMec, options.Placement.CellRadiusMetres);
     }
 
-    /// <summary>Returns the task of each device. A cell's devices form one consecutive, equal group per task.</summary>
+    /// <summary>Returns the task of each device. A cell's devices form one consecutive group per task.</summary>
+    /// <remarks>The devices that an equal division leaves over go to the tasks that have had fewest of those.</remarks>
     /// <param name="tasksByCell">For each cell, the tasks that have devices there.</param>
     public static ImmutableArray<int> AssignTasks(Topology topology, ImmutableArray<ImmutableArray<int>> tasksByCell)
     {
-        int[] physicalDevicesByCell = [.. topology.Cells.Select(
-            cell => topology.DevicesOf(cell.Id).Count(device => topology.Devices[device].SybilOwner is null))];
-        return [.. topology.Devices.Select(device => FindTask(topology.GetPhysicalDevice(device.Id)))];
-
-        int FindTask(Device device)
+        var extrasByTask = new Dictionary<int, int>();
+        var taskByCellAndIndex = new int[tasksByCell.Length][];
+        foreach (var (cell, tasks) in tasksByCell.Index().Where(entry => !entry.Item.IsEmpty))
         {
-            var tasks = tasksByCell[device.Cell];
-            var devicesInCell = physicalDevicesByCell[device.Cell];
-            return tasks[(int)((long)device.IndexInCell * tasks.Length / devicesInCell)];
+            var devices = topology.DevicesOf(cell).Count(device => topology.Devices[device].SybilOwner is null);
+            var (share, extras) = Math.DivRem(devices, tasks.Length);
+            int[] larger = [.. tasks.OrderBy(task => extrasByTask.GetValueOrDefault(task)).Take(extras)];
+            Array.ForEach(larger, task => extrasByTask[task] = extrasByTask.GetValueOrDefault(task) + 1);
+            taskByCellAndIndex[cell] =
+                [.. tasks.SelectMany(task => Enumerable.Repeat(task, share + larger.Count(task)))];
         }
+
+        return
+        [
+            .. from device in topology.Devices
+               let physical = topology.GetPhysicalDevice(device.Id)
+               select taskByCellAndIndex[physical.Cell][physical.IndexInCell],
+        ];
     }
 
     /// <summary>

@@ -54,7 +54,21 @@ public sealed record WorldOptions
 
     /// <summary>Number of devices of all tasks together.</summary>
     internal int DeviceCount =>
-        DeviceList?.Devices.Length ?? TableDevices?.Sum() ?? (CellsOfAllTasks * DevicesPerMec);
+        DeviceList?.Devices.Length ?? TableDevices?.Sum() ?? ((CellsOfAllTasks * DevicesPerMec) - MissingDevices);
+
+    /// <summary>The key <c>total-devices</c>; 0 if the scenario has only <see cref="DevicesPerMec"/>.</summary>
+    internal int TotalDevices { get; init; }
+
+    /// <summary>How many of the <see cref="CellsOfAllTasks"/> have one device fewer, to give the total.</summary>
+    /// <remarks>A total counts only as long as <see cref="DevicesPerMec"/> is its share, rounded up.</remarks>
+    internal int MissingDevices
+    {
+        get
+        {
+            var missing = ((long)CellsOfAllTasks * DevicesPerMec) - TotalDevices;
+            return TotalDevices > 0 && missing > 0 && missing < CellsOfAllTasks ? (int)missing : 0;
+        }
+    }
 
     /// <summary>The devices at each site, if they are exactly those that a table names; otherwise null.</summary>
     internal int[]? TableDevices => CanFollowTable ? Learning.Table?.CountDevicesBySite(MecNodes, DevicesPerMec) : null;
@@ -63,7 +77,8 @@ public sealed record WorldOptions
     internal bool HasSitesOfTable => CanFollowTable && Learning.Table?.Sites.Length == MecNodes
         && (Learning.Table.DeviceCount == 0 || TableDevices is not null);
 
-    private bool CanFollowTable => DeviceList is null && Load.Tasks <= 1 && CellsOfAllTasks == MecNodes;
+    private bool CanFollowTable => DeviceList is null && Load.Tasks <= 1 && CellsOfAllTasks == MecNodes
+        && (MissingDevices == 0 || Learning.Table?.DeviceCount is 0 || Learning.Table?.DeviceCount == TotalDevices);
 
     /// <summary>Mean number of identities per device; above 1 if malicious devices hold sybil identities.</summary>
     internal double IdentitiesPerDevice => 1 + (Attacks.MaliciousFraction * (Attacks.SybilIdentities - 1));

@@ -130,7 +130,7 @@ internal static class TraceFile
 
     /// <summary>Counts the devices of all learning tasks. A task has its own devices in each of its cells.</summary>
     private static int CountDevices(WorldOptions world) =>
-        FederatedTask.CellsOfTasks(world).Sum(cells => cells.Length) * world.DevicesPerMec;
+        WorldLayout.CountDevicesByCell(world).Sum();
 
     /// <summary>Returns why a trace has too few nodes or too large an area for the world; null if it fits.</summary>
     private static string? FindProblem(MovementTrace trace, WorldOptions world)

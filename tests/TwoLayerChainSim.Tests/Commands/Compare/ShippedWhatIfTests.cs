@@ -53,7 +53,10 @@ public class ShippedWhatIfTests
     {
         var typicalRow = Record.Values.First(row => row["outcome"] == "reverses");
         var designs = Question.Designs.Only([typicalRow["leader"], typicalRow["rival"]]);
-        var duel = new RankingQuestion(Affects.Delay, Question.Baseline, designs, Question.Replications);
+        var duel = new RankingQuestion(Affects.Delay, Question.Baseline, designs, Question.Replications)
+        {
+            WarmUpEpisodes = Question.WarmUpEpisodes,
+        };
         var alternatives = Question.ListAlternatives()
             .Where(one => !Record.ContainsKey(one.ToString()));
         var delays = new Dictionary<RunKey, double>();

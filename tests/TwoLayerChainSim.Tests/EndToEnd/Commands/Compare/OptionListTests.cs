@@ -129,14 +129,13 @@ public class OptionListTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
-    public void Rounded_devices_have_their_true_number()
+    public void Listed_totals_are_simulated_as_they_are()
     {
         var reply = Ask($"sweep --designs flchain --axis devices=5,12,30 {Timed}");
 
         var points = reply.ReadRows("figures/delay-by-devices.csv");
-        Assert.Equal(["8", "12", "32"], ReadTable(reply).Select(row => row[0]));
-        Assert.Contains("5 became 8 and 30 became 32.", reply.Text);
-        Assert.Equal(["8", "12", "32"], points.Select(row => row["devices"]));
+        Assert.Equal(["5", "12", "30"], ReadTable(reply).Select(row => row[0]));
+        Assert.Equal(["5", "12", "30"], points.Select(row => row["devices"]));
     }
 
     [Fact]
@@ -224,7 +223,7 @@ public class OptionListTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Contains("With 2 compromised sites and 4 sites, FLchain stopped", reply.Text);
         Assert.Contains("In 3 of 6 deployments, FLchain learned nothing", reply.Text);
         Assert.Equal(3, ReadTable(reply).Count(row => row[^1].EndsWith(" (failed)", StringComparison.Ordinal)));
-        Assert.Contains("30 became 32 or 35", reply.Text);
+        Assert.Contains("4 to 7 sites and 30 devices", reply.Text);
         Assert.DoesNotContain("warning", reply.Result.Error);
     }
 

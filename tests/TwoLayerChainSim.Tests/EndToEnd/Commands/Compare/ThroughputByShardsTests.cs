@@ -25,7 +25,9 @@ public class ThroughputByShardsTests(TinyStudy scratch) : IClassFixture<TinyStud
     [Trait("Category", "LongFindings")]
     public void The_rates_and_latencies_match_a_queue_simulation(int seed)
     {
-        var reply = Ask($"compare --sites 32 --shards 1,2,4,8 --transactions 2000,8000 --seed {seed} --verbose");
+        // That simulation has no updates that compete with the transactions.
+        var reply = Ask($"compare --sites 32 --shards 1,2,4,8 --transactions 2000,8000 --seed {seed} --verbose "
+            + "--set two-layer.cross-chain=aggregate");
 
         foreach (var (shards, offered, committed, latency) in WorkedValues)
         {
@@ -322,7 +324,7 @@ public class ThroughputByShardsTests(TinyStudy scratch) : IClassFixture<TinyStud
         "commits 20 of 400 transactions/s and drops the rest",
         Ask("run --sites 4 --devices 16 --tasks 1 --designs flchain --episodes 1 --set learning.mode=timing-only "
             + "--replications 1 --set transactions.rate=400 --set transactions.arrivals=even "
-            + "--set consensus.entry-processing=50ms").Text);
+            + "--set consensus.entry-processing=50ms --parameters 1663370 --set learning.operations=12273152").Text);
 
     private string WriteStar(Func<char, int> getRate) =>
         WriteLinks(string.Join('\n', "BCDEFG".Select(site => $"A,{site},{getRate(site)}")));

@@ -83,8 +83,8 @@ public class PlanHeadlineTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         "or D2D), this many devices miss the deadline", Ask("--sites 4 --model-size 2MB --deadline 10s --quick").Text);
 
     [Fact]
-    public void A_search_for_sites_says_that_it_rounds_the_devices_up() => Assert.Contains(
-        "! 15 devices are rounded up to 21", Ask("--devices 15 --deadline 20s --compromised 2 --quick").Text);
+    public void A_search_for_sites_keeps_the_devices() => Assert.Contains(
+        "Simulated: 7 sites and 15 devices", Ask("--devices 15 --deadline 20s --compromised 2 --quick").Text);
 
     [Theory]
     [InlineData($"{SlowChain} --compromised 2")]
