@@ -11,6 +11,7 @@ items:
   - name: Guides
     items:
       - href: guides/compare.md
+      - href: guides/variant.md
       - href: guides/plan.md
       - href: guides/stress.md
       - href: guides/explore.md

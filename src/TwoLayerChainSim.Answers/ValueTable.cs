@@ -14,6 +14,9 @@ internal sealed record ValueCell(string[] Row, string Column, string Text)
     /// <summary>The mean with its confidence interval, if it has one.</summary>
     public string FullText { get; private init; } = Text;
 
+    /// <inheritdoc cref="ResultCell.WithInterval"/>
+    public string? WithInterval { get; private init; }
+
     /// <summary>The mean behind the text in the metric's own unit; null for any other cell.</summary>
     public (double Mean, Metric Metric, ReadableUnit Unit)? Value { get; private init; }
 
@@ -41,9 +44,21 @@ internal sealed record ValueCell(string[] Row, string Column, string Text)
             return new(row, column, $"{cell.Text} (failed)");
         }
 
-        // An interval far below the last digit of the mean would only add digits.
-        var hasInterval = estimate.HalfWidth > 1e-4 * Math.Abs(estimate.Mean.Value);
-        return hasInterval ? cell with { FullText = EstimateText.Format(estimate) } : cell;
+        return FormatInterval(estimate) is { } full ? cell with { FullText = full, WithInterval = full } : cell;
+    }
+
+    /// <summary>Creates the cell of a mean that has its unit, and gives it its interval for table.tex.</summary>
+    public static ResultCell AddInterval(string? text, DesignResult? result, Metric metric)
+    {
+        ResultCell cell = text;
+        if (text is null || result is null || (result.Status >= DesignStatus.Untrained && metric.Unit == "s"))
+        {
+            return cell;
+        }
+
+        var unit = ReadableUnit.ChooseForCell(metric.Unit, result.Mean);
+        var full = FormatInterval(unit.Convert(Estimate.OfMean([.. result.Values.Values]).ClipToRange(metric)));
+        return full is null ? cell : cell with { WithInterval = unit.Symbol == "1" ? full : $"{full} {unit.Symbol}" };
     }
 
     /// <summary>Formats a mean. A time says if its design failed, and a stopped design has none.</summary>
@@ -56,6 +71,10 @@ internal sealed record ValueCell(string[] Row, string Column, string Text)
     };
 
     public ValueCell WithoutInterval() => this with { FullText = Text };
+
+    /// <summary>Returns null for an interval far below the last digit of the mean, which only adds digits.</summary>
+    private static string? FormatInterval(Estimate estimate) =>
+        estimate.HalfWidth > 1e-4 * Math.Abs(estimate.Mean!.Value) ? EstimateText.Format(estimate) : null;
 }
 
 /// <summary>The table of an answer that has a row for each value that the user listed.</summary>
@@ -64,6 +83,7 @@ internal static class ValueTable
     /// <summary>The heading of the column that names the metric of a row.</summary>
     public const string Result = "Result";
 
+    private const string IntervalSuffix = "; with 95 % intervals";
     private const int TerminalWidth = 80;
     private const int ColumnSpacing = 3;
 
@@ -71,7 +91,7 @@ internal static class ValueTable
     /// <param name="headings">The headings of the columns that identify a row.</param>
     public static ResultTable Build(string name, string title, string[] headings, IReadOnlyList<ValueCell> cells)
     {
-        var full = LayOut($"{title}; with 95 % intervals", cell => cell.FullText);
+        var full = LayOut(title + IntervalSuffix, cell => cell.FullText);
         var hasIntervals = cells.Any(cell => cell.FullText != cell.Text);
         var fits = MeasureWidth(full) <= TerminalWidth;
         return hasIntervals && fits ? full : LayOut(title, cell => cell.Text);
@@ -79,11 +99,12 @@ internal static class ValueTable
         ResultTable LayOut(string caption, Func<ValueCell, string> getText)
         {
             string[] columns = [.. cells.OrderBy(cell => cell.IsOptional).Select(cell => cell.Column).Distinct()];
+            ResultCell ToCell(ValueCell cell) => (ResultCell)getText(cell) with { WithInterval = cell.WithInterval };
             var rows =
                 from row in cells.GroupBy(cell => string.Join('\n', cell.Row))
-                let texts = row.ToLookup(cell => cell.Column, getText)
+                let texts = row.ToLookup(cell => cell.Column, ToCell)
                 let values = columns.Select(column => texts[column].FirstOrDefault(CurveTable.Missing))
-                select row.First().Row.Concat(values).Select(text => (ResultCell)text).ToImmutableArray();
+                select row.First().Row.Select(text => (ResultCell)text).Concat(values).ToImmutableArray();
             return new ResultTable(name, caption, [.. headings, .. columns], [.. rows])
             {
                 KeyColumns = headings.Length,
@@ -91,6 +112,17 @@ internal static class ValueTable
                 OptionalColumns = cells.Where(cell => cell.IsOptional).DistinctBy(cell => cell.Column).Count(),
             };
         }
+    }
+
+    /// <summary>Returns any table with the intervals that its cells have, however wide that makes it.</summary>
+    public static ResultTable ShowIntervals(ResultTable table)
+    {
+        static ResultCell Show(ResultCell cell) => cell.WithInterval is { } full ? full : cell;
+        return table.Rows.All(row => row.All(cell => cell.WithInterval is null)) ? table : table with
+        {
+            Title = table.Title.Replace(IntervalSuffix, "", StringComparison.Ordinal) + IntervalSuffix,
+            Rows = [.. table.Rows.Select(row => row.Select(Show).ToImmutableArray())],
+        };
     }
 
     /// <summary>Lays out the same cells for a short answer: no intervals, and one format for each metric.</summary>

@@ -58,7 +58,11 @@ internal static class DryRun
     private static IEnumerable<Func<IReadOnlyList<PlannedRun>>> ListStudies(ResolvedScenario scenario)
     {
         yield return () => Study.FromScenario(scenario).PlanRuns();
-        if (SetsKeyOf(scenario, "compare"))
+        if (scenario.Settings.Compare.Ablation)
+        {
+            yield return () => [.. new AblationStudy(scenario).Study.Runs];
+        }
+        else if (SetsKeyOf(scenario, "compare"))
         {
             yield return () => scenario.Settings.Compare.Axes.IsEmpty
                 ? Comparison.Create(scenario).Runs

@@ -80,7 +80,7 @@ internal sealed class QuestionResolver
 
         // Errors are reported when the question itself is resolved.
         var variants = VariantReader.ReadTyped(Open(question, text, new DiagnosticList()), question.Variants);
-        return question.WithFlags(variants.Value.Variants.LastOrDefault()?.Flags ?? []);
+        return question.WithFlagsOf(variants.Value.Variants.LastOrDefault());
     }
 
     private static OptionLists FindLists(Question question, string text)

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Scenarios.Options;
 
 namespace TwoLayerChainSim.Scenarios;
@@ -26,6 +27,12 @@ internal sealed partial record Variant(string Id, string Name, ImmutableArray<Re
     /// <summary>The name as a YAML text.</summary>
     public string QuotedName { get; init; } = Name;
 
+    /// <summary>The name of the variant that an ablation changed into this one; otherwise null.</summary>
+    public string? Parent { get; init; }
+
+    /// <summary>True for a design of the user's: one that is not named after a scheme or a built-in variant.</summary>
+    public bool IsOwn => Parent is null && FindDesign(Family) is null;
+
     /// <summary>The name without the suffix of <see cref="NameWithShards"/>.</summary>
     /// <remarks>config.yaml stores only the name, and its rerun must give the same answer.</remarks>
     public string Family => ShardSuffix().Replace(Name, string.Empty);
@@ -44,6 +51,11 @@ internal sealed partial record Variant(string Id, string Name, ImmutableArray<Re
         var yaml = string.Join(", ", variants.Select(variant => $"{variant.QuotedName}: {variant.Settings}"));
         return new($"{{{yaml}}}", Text: "", Number: 0, Items: []) { Variants = [.. variants] };
     }
+
+    /// <summary>Returns the id of the scheme or built-in variant with a name or a label; otherwise null.</summary>
+    public static string? FindDesign(string name) =>
+        SchemeCatalog.Entries.FirstOrDefault(entry => entry.Name == name || entry.Style.Label == name)?.Name
+        ?? DesignNames.FindId(name);
 
     public bool Sets(string key) => Keys.Any(one => one.Key == key);
 

@@ -22,11 +22,13 @@ internal readonly record struct ReadableUnit(string Symbol, double Size)
         };
     }
 
+    /// <summary>Chooses a unit for one row. Terabytes would hide how far it lies above rows in gigabytes.</summary>
+    public static ReadableUnit ChooseForCell(string unit, double value) => Choose(unit, Math.Min(value, 1e9));
+
     /// <summary>Formats a table's value in the unit that suits it; null for no value.</summary>
     public static string? Format(double? value, string unit, int digits = 3)
     {
-        // Terabytes would hide how far a row lies above its neighbours in gigabytes.
-        var readable = Choose(unit, Math.Min(value ?? 0, 1e9));
+        var readable = ChooseForCell(unit, value ?? 0);
         return value is { } known ? EstimateText.WithUnit(known / readable.Size, readable.Symbol, digits) : null;
     }
 

@@ -41,15 +41,11 @@ internal static class AnswerTableFiles
         return [new TableDescription(folder.Write(CsvName, table.WriteCsv), table.Title, columns, PrimaryKey: null)];
     }
 
-    private static Download[] ListDocuments(ResultTable table)
-    {
-        var printed = new PrintedTable(table);
-        return
-        [
-            new("md", "text/markdown", MarkdownTable.Write(printed)),
-            new("tex", "text/plain", LatexTable.Write(printed)),
-        ];
-    }
+    private static Download[] ListDocuments(ResultTable table) =>
+    [
+        new("md", "text/markdown", MarkdownTable.Write(new PrintedTable(table))),
+        new("tex", "text/plain", LatexTable.Write(new PrintedTable(ValueTable.ShowIntervals(table)))),
+    ];
 
     private static Column DescribeColumn(ResultTable table, int index) => new(
         table.Columns[index].Name,

@@ -14,6 +14,11 @@ internal sealed class CompareCommand(Terminal terminal, Interruption interruptio
         Description = "Try the plausible alternatives to every setting, and report those that change the winner",
     };
 
+    private static readonly Option<bool> Ablation = new(CompareRouter.AblationOption)
+    {
+        Description = "Say which keys of your variant give its gain, and whether a rival catches up with them",
+    };
+
     private readonly MetricOption _metric = new(MetricOption.OpensAnswer);
 
     public override CommandTerms Terms => CommandTerms.Compare;
@@ -22,11 +27,12 @@ internal sealed class CompareCommand(Terminal terminal, Interruption interruptio
         name: "compare",
         description: "Compares the designs: accuracy against episode, and delay against devices",
         example: "compare --sites 8 --devices 160 --attackers 20% --shards 2",
-        [.. QuestionOptions.All, Assumptions, _metric]);
+        [.. QuestionOptions.All, Ablation, Assumptions, _metric]);
 
     protected override Experiment CreateExperiment(ResolvedScenario scenario, Question question, ParseResult parsed)
     {
         var isReview = parsed.GetValue(Assumptions);
+        scenario = parsed.GetValue(Ablation) ? CompareRouter.StoreAblation(scenario) : scenario;
         if (_metric.GetNames(parsed).Length > 0)
         {
             CompareRouter.RequireOpenMetrics(scenario, isReview);

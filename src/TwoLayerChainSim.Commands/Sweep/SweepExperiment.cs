@@ -2,6 +2,7 @@ using TwoLayerChainSim.Answers;
 using TwoLayerChainSim.Answers.Findings;
 using TwoLayerChainSim.Answers.Findings.Caveats;
 using TwoLayerChainSim.Answers.Page;
+using TwoLayerChainSim.Answers.Sections;
 using TwoLayerChainSim.Answers.Verdicts;
 using TwoLayerChainSim.Commands.Pipeline;
 using TwoLayerChainSim.Commands.Sweep.Answer;
@@ -90,7 +91,10 @@ internal sealed class SweepExperiment(SweepStudy study) : Experiment(study.Scena
             content = new BudgetAnswer(swept, grid, table.Score.Metric, observed, targets).Extend(content);
         }
 
-        return (content with { Answer = targets.OpenWithTable(content.Answer) })
+        var differences = ReportContent.TryBuild(
+            "the differences from the rivals",
+            new VariantDifferences(grid, Legend, metrics.Select(AskedMetrics.GetReported)).Build);
+        return ReportContent.Join(content with { Answer = targets.OpenWithTable(content.Answer) }, differences)
             .With(TargetAnswer.CheckTraining(Scenario, runs))
             .With(PublicNetworkText.List(grid, Fill(PublicNetwork.Suffix).Points))
             .With(ThresholdCaveats.List(runs, table, axes))

@@ -219,5 +219,10 @@ internal sealed record Flag(string Name, string Key, string Placeholder, string 
     /// <summary>Returns the <see cref="Keys"/> of such a flag, and any other name as it is.</summary>
     public static string[] GetKeys(string name) => FindTranslated(name)?.Keys ?? [name];
 
+    /// <summary>Returns whether a value comes from the flag, as an option or inside a variant.</summary>
+    /// <remarks>See <see cref="Question.WithFlagsOf"/> for the latter origin.</remarks>
+    public bool IsSourceOf(ValueOrigin origin) =>
+        origin.Source == Option || origin.Source.EndsWith($"': {Name}", StringComparison.Ordinal);
+
     public ScenarioOverride Set(object value) => new(Key, FormattableString.Invariant($"{value}"), Option);
 }

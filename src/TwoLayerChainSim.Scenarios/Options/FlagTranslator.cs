@@ -36,13 +36,14 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
         if (question.Shards is { } shards)
         {
             Set(Flag.Shards, shards);
-            ShardByArea(Flag.Shards.Option);
+            ShardByArea(question.Locate(Flag.Shards));
         }
 
         OfferTransactions();
         if (question.Consensus is { } protocol)
         {
-            layers.Set(Flag.Consensus.Keys.Select(key => new ScenarioOverride(key, protocol, Flag.Consensus.Option)));
+            var origin = question.Locate(Flag.Consensus);
+            layers.Set(Flag.Consensus.Keys.Select(key => new ScenarioOverride(key, protocol, origin)));
         }
 
         Set(Flag.NonIid, question.Has(Flag.NonIid) ? "dirichlet" : null);
@@ -97,7 +98,7 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
     }
 
     public void Warn(Flag flag, string problem) =>
-        layers.Diagnostics.Add(new(Severity.Warning, new(flag.Option), Key: "", problem));
+        layers.Diagnostics.Add(new(Severity.Warning, new(question.Locate(flag)), Key: "", problem));
 
     /// <summary>Stops at a wrong value, because a size derived from its default would bring false errors.</summary>
     public void RequireValidValues()
@@ -108,7 +109,8 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
         }
     }
 
-    private void Set(Flag flag, object? value) => layers.Set(value is null ? [] : [flag.Set(value)]);
+    private void Set(Flag flag, object? value) =>
+        layers.Set(value is null ? [] : [flag.Set(value) with { Option = question.Locate(flag) }]);
 
     /// <summary>Gives the tasks their own models, or the same one in place of a file's.</summary>
     private void SizeModels()
@@ -120,7 +122,7 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
         {
             // The model keeps its work per parameter, so that a larger one never trains faster.
             var operations = NumberText.FormatShortest(learning.Operations * sizes.Max() / learning.Parameters);
-            layers.Set(new ScenarioOverride(OperationsKey, operations, flag.Option));
+            layers.Set(new ScenarioOverride(OperationsKey, operations, question.Locate(flag)));
         }
 
         Set(flag, question.Parameters);
@@ -132,7 +134,7 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
 
         if (sizes.Distinct().Count() > 1)
         {
-            SetKeys(flag.Option, (Flag.TaskSizesKey, $"[{string.Join(", ", sizes)}]"));
+            SetKeys(question.Locate(flag), (Flag.TaskSizesKey, $"[{string.Join(", ", sizes)}]"));
         }
         else if (sizes.Length > 0)
         {
@@ -144,7 +146,7 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
     {
         if (question.Tasks is { } tasks)
         {
-            SetKeys(Flag.Tasks.Option, HasTasks ? [] : [.. AreaShards, (TaskCellsKey, "0")]);
+            SetKeys(question.Locate(Flag.Tasks), HasTasks ? [] : [.. AreaShards, (TaskCellsKey, "0")]);
             Set(Flag.Tasks, tasks);
         }
     }
@@ -162,10 +164,10 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
             // A calibrated scenario has the load of its measurements, and may have a task on only one site.
             Warn(Flag.Transactions, $"it replaces {RateKey}, and the tasks use all sites");
             Reset(RateKey);
-            SetKeys(Flag.Transactions.Option, (TaskCellsKey, "0"));
+            SetKeys(question.Locate(Flag.Transactions), (TaskCellsKey, "0"));
         }
 
-        ShardByArea(Flag.Transactions.Option);
+        ShardByArea(question.Locate(Flag.Transactions));
     }
 
     private void SetShorthands()
@@ -181,6 +183,6 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
         layers.Set(
             from pair in texts
             where pair.Text is not null
-            select new ScenarioOverride(pair.Flag.Shorthand!, pair.Text, pair.Flag.Option));
+            select new ScenarioOverride(pair.Flag.Shorthand!, pair.Text, question.Locate(pair.Flag)));
     }
 }

@@ -33,6 +33,9 @@ internal sealed partial record Question
 
     public bool IsQuick { get; init; }
 
+    /// <summary>The places of the flags that a variant sets.</summary>
+    private ImmutableDictionary<Flag, string> FlagSources { get; init; } = [];
+
     /// <summary>All values that need no translation.</summary>
     public ScenarioOverride[] LiteralKeys =>
         [.. Keys, .. Flag.All.Where(flag => flag.IsLiteral && Has(flag)).Select(one => one.Set(Flags[one]))];
@@ -181,6 +184,25 @@ internal sealed partial record Question
     public Question WithFlags(IEnumerable<ScenarioOverride> flags) =>
         flags.Aggregate(this, (question, flag) => question.With(Flag.Find(flag.Key)!, flag.Value));
 
+    /// <summary>Adds the flags of a variant. Messages name them as its parts, because they are no options.</summary>
+    /// <exception cref="InputException">One of them is invalid.</exception>
+    public Question WithFlagsOf(Variant? variant)
+    {
+        var question = this;
+        foreach (var (name, text, place) in variant?.Flags ?? [])
+        {
+            var flag = Flag.Find(name)!;
+            var source = place == flag.Option ? place : $"{place}: '{variant!.Parent ?? variant.Family}': {name}";
+            new Question().With(flag, text).RequireOneValue(flag, new(source));
+            question = question.With(flag, text) with { FlagSources = question.FlagSources.SetItem(flag, source) };
+        }
+
+        return question;
+    }
+
+    /// <summary>Returns the place of a flag for messages.</summary>
+    public string Locate(Flag flag) => FlagSources.GetValueOrDefault(flag, flag.Option);
+
     /// <summary>Returns the question with a value in place of all else that sets its key.</summary>
     public Question With(ScenarioOverride value) =>
         Without(value.Key) with { Keys = Without(value.Key).Keys.Add(value) };
@@ -238,6 +260,24 @@ internal sealed partial record Question
         return count is >= 1 and <= 1e9 && double.IsInteger(count)
             ? (int)count
             : throw Reject(Flag.Parameters, text, "a whole number from 1 to 1G, such as 25000, 25k or 1.6M");
+    }
+
+    /// <summary>Reads the question's only flag, and reports its errors at the given place.</summary>
+    private void RequireOneValue(Flag flag, ValueOrigin origin)
+    {
+        try
+        {
+            // Reading a property parses its flag. A list of model sizes is one value, with a size for each task.
+            _ = (Sites, Shards, Tasks, Loads, Devices, Attackers, Attack, Consensus, Compromised, Crashed, Has(flag));
+            if (TaskSizes.Length == 0 && ListValues(flag).Length > 1)
+            {
+                throw Reject(flag, Flags[flag], "one value; write a variant for each");
+            }
+        }
+        catch (InputException invalid) when (invalid.Diagnostics.Count > 0)
+        {
+            throw new InputException([.. invalid.Diagnostics.Select(error => error with { Origin = origin })]);
+        }
     }
 
     private bool MaySeparateThousands(Flag flag) => Thousands().IsMatch(Flags.GetValueOrDefault(flag, ""))

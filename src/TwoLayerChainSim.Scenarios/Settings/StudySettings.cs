@@ -54,6 +54,7 @@ internal sealed record CompareSettings
     public const string TargetsKey = "compare.target-accuracy";
     public const string StudiesKey = "compare.studies";
     public const string TradeOffKey = "compare.trade-off";
+    public const string AblationKey = "compare.ablation";
     public const int MaxDelayEpisodes = 10_000;
 
     [SchemeSetting(
@@ -133,6 +134,11 @@ internal sealed record CompareSettings
     [Setting(
         "Named curves that replace the lists of schemes in compare, sweep, stress, map and why", "[P]")]
     public ImmutableArray<Variant> Variants { get; init; } = [];
+
+    [Setting(
+        "Whether compare takes the last variant apart: it runs without each of its keys, and each rival with them",
+        "[P]")]
+    public bool Ablation { get; init; }
 
     // The "paper's conditions", here and below, are the setup of Feng et al. 2022 in the environment feng2022.
     [Setting(

@@ -35,7 +35,7 @@ internal static class FixedSettings
             "compare.trade-off", CompareSettings.DelayAttackersKey,
             "compare.incentives", CompareSettings.TargetsKey, "compare.delay-replications", "compare.delay-episodes",
             "compare.delay-devices", "compare.delay-mec-nodes", "compare.stated-delays", "compare.variants",
-            "compare.what-if", "compare.axes", "compare.answer",
+            "compare.what-if", "compare.axes", "compare.answer", "compare.ablation",
             "sweep.axes", "sweep.metrics", "map.x", "map.y", "map.between", "map.by",
             "plan.devices", "plan.sites", "plan.deadline", "plan.outages", "plan.model-size", "plan.vary",
             "plan.prices", "plan.targets", "plan.byzantine-mec-nodes", "plan.runs", "plan.confirm",

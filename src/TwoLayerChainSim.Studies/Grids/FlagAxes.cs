@@ -24,7 +24,7 @@ internal static class FlagAxes
             throw new InputException($"{values.First().Option}: two axes set {twice}; keep one");
         }
 
-        var question = new Question { Keys = [.. isFlag[false]] }.WithFlags(isFlag[true]);
+        var question = new Question { Keys = [.. isFlag[false]] }.WithFlags(isFlag[true]).WithFlagsOf(variant);
         return scenario.WithChanges(changes, question.Keys, layers =>
         {
             var given = layers.Draft;

@@ -74,7 +74,7 @@ internal sealed record ResultTable(
     /// <summary>Replaces the texts of the headings and cells.</summary>
     internal ResultTable MapTexts(Func<string, string> map)
     {
-        ResultCell MapCell(ResultCell cell) => cell.Text is { } text ? map(text) : cell;
+        ResultCell MapCell(ResultCell cell) => cell.Text is { } text ? cell with { Text = map(text) } : cell;
         return this with
         {
             Columns = [.. Columns.Select(column => column with { Name = map(column.Name) })],
@@ -95,7 +95,10 @@ internal readonly record struct ResultCell
     public static ResultCell Missing => default;
 
     /// <summary>The text; null for a number or a missing value.</summary>
-    public string? Text { get; }
+    public string? Text { get; init; }
+
+    /// <summary>A mean with its 95 % interval for table.tex, which has no limit on its width; else null.</summary>
+    public string? WithInterval { get; init; }
 
     /// <summary>The finite number; null for a text or a missing value.</summary>
     public double? Number { get; }

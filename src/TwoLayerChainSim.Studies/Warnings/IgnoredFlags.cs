@@ -2,23 +2,42 @@ using TwoLayerChainSim.Scenarios.Options;
 
 namespace TwoLayerChainSim.Studies.Warnings;
 
-/// <summary>The warnings about flags that cannot act, once for all keys that a flag sets.</summary>
-/// <param name="scenario">The scenario as the user gave it.</param>
-/// <param name="points">The scenarios in which designs are simulated.</param>
-internal sealed class IgnoredFlags(ResolvedScenario scenario, IReadOnlyList<ResolvedScenario> points)
+/// <summary>The warning about a flag that cannot act, once for all keys that it sets.</summary>
+/// <param name="origin">The option, or the place of the flag in a variant.</param>
+/// <param name="points">The scenarios in which the flag should act.</param>
+internal sealed class IgnoredFlags(Flag flag, ValueOrigin origin, ResolvedScenario[] points)
 {
     private const string DeviceProtocolKey = "blockfl.consensus";
 
-    public IEnumerable<ScenarioDiagnostic> List() =>
+    /// <param name="scenario">The scenario as the user gave it.</param>
+    /// <param name="points">The scenarios in which designs are simulated.</param>
+    public static IEnumerable<ScenarioDiagnostic> List(ResolvedScenario scenario, ResolvedScenario[] points) =>
         from flag in Flag.All.Where(flag => flag.HasOwnWarning).OrderBy(flag => flag.Name, StringComparer.Ordinal)
-        where points.Count > 0 && points.Append(scenario).Any(point => flag.Keys.Any(key => Sets(flag, point, key)))
-        let problem = FindProblem(flag)
-        where problem is not null
-        select new ScenarioDiagnostic(Severity.Warning, new(flag.Option), Key: "", problem);
+        from origin in points.Prepend(scenario).SelectMany(point => ListOrigins(flag, point)).Distinct()
 
-    private static bool Sets(Flag flag, ResolvedScenario point, string key) =>
-        point[key].Origin.Source == flag.Option
-        || (flag.Shorthand is { } named && point.IsSet(named) && point[key].Origin == point[named].Origin);
+        // A flag inside a variant concerns no other design.
+        let isOfVariant = origin.Source != flag.Option
+        let concerned = points.Where(point => !isOfVariant || ListOrigins(flag, point).Contains(origin)).ToArray()
+        where concerned.Length > 0
+        let problem = new IgnoredFlags(flag, origin, concerned).FindProblem()
+        where problem is not null
+        select new ScenarioDiagnostic(Severity.Warning, origin, Key: "", problem);
+
+    private static IEnumerable<ValueOrigin> ListOrigins(Flag flag, ResolvedScenario point) =>
+        flag.Keys.Select(key => FindOrigin(flag, point, key)).OfType<ValueOrigin>();
+
+    /// <summary>Returns the place of the flag that set a key; null if the flag did not.</summary>
+    private static ValueOrigin? FindOrigin(Flag flag, ResolvedScenario point, string key)
+    {
+        var place = point[key].Origin;
+        if (flag.IsSourceOf(place))
+        {
+            return place;
+        }
+
+        var isOfShorthand = flag.Shorthand is { } named && point.IsSet(named) && place == point[named].Origin;
+        return isOfShorthand ? new(flag.Option) : null;
+    }
 
     private static bool Reads(ResolvedScenario point, string key) =>
         SchemeCatalog.Find(point.Settings.Scheme).Reads(key);
@@ -26,10 +45,12 @@ internal sealed class IgnoredFlags(ResolvedScenario scenario, IReadOnlyList<Reso
     private static string NameDesigns(IEnumerable<ResolvedScenario> points) =>
         string.Join(", ", points.Select(DesignNames.Identify).Distinct());
 
-    private string? FindProblem(Flag flag)
+    private bool Sets(ResolvedScenario point, string key) => FindOrigin(flag, point, key) == origin;
+
+    private string? FindProblem()
     {
         var replaced = flag.Keys.Where(key => points.Any(point => Reads(point, key)))
-            .FirstOrDefault(key => !points.Any(point => Reads(point, key) && Sets(flag, point, key)));
+            .FirstOrDefault(key => !points.Any(point => Reads(point, key) && Sets(point, key)));
         if (replaced is not null)
         {
             return $"has no effect on {replaced}, which an axis or a variant sets";
@@ -62,7 +83,7 @@ internal sealed class IgnoredFlags(ResolvedScenario scenario, IReadOnlyList<Reso
         var unread =
             from point in attacked
             from key in NamedAttacks.Keys
-            where Sets(Flag.Attack, point, key) && !point.HasDefault(key) && point[key].Value.Text != "none"
+            where Sets(point, key) && !point.HasDefault(key) && point[key].Value.Text != "none"
             where !Reads(point, key) && !SchemeCatalog.Find(point.Settings.Scheme).IgnoresAttacks
             group point by key;
         if (unread.FirstOrDefault() is { } part)

@@ -77,7 +77,7 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
         ListForeign().Concat(ListUnusable()).Concat(ListReplacedByAxis()).Concat(ListReplacedBySearch())
             .Concat(ListKeysOfTrials()).Concat(ListRefusedTraining())
             .Where(warning => !IsBuiltIn(warning.Origin))
-            .Concat(new IgnoredFlags(scenario, [.. points.Except(TrialPoints)]).List());
+            .Concat(IgnoredFlags.List(scenario, [.. points.Except(TrialPoints)]));
 
     /// <summary>Warns of each value of the command line that an axis replaces at every point.</summary>
     /// <remarks>A value that a flag derives, such as the devices per site, is derived again at each point.</remarks>
@@ -126,7 +126,7 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
     private IEnumerable<ScenarioDiagnostic> ListForeign() =>
         from use in Uses
         let key = use.Key.Key
-        where !use.Any(point => Reads(point, key)) && use.Key.Origin.Source != Flag.Tasks.Option
+        where !use.Any(point => Reads(point, key)) && !Flag.Tasks.IsSourceOf(use.Key.Origin)
 
         where !use.Any(point => RepeatsReadProtocol(point, key))
         let schemes = use.Select(point => SchemeCatalog.Find(point.Settings.Scheme)).Distinct().ToArray()
@@ -231,7 +231,7 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
         scenario[flag.Key].Stated is not null && points.Count > 0 && points.All(point => differs(point.Settings.World));
 
     private static Flag? FindFlag(ResolvedValue value) =>
-        Flag.All.FirstOrDefault(flag => flag.Option == value.Origin.Source);
+        Flag.All.FirstOrDefault(flag => flag.IsSourceOf(value.Origin));
 
     private static KeyCondition GetCondition(string key)
     {

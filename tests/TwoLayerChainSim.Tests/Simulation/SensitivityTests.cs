@@ -30,6 +30,7 @@ public class SensitivityTests
         ["plan.outages"] = "is part of an operator's question; see OperatorPlanTests",
         ["plan.runs"] = "says when it gives up",
         ["plan.confirm"] = "says when it stops; see PlanOptionTests",
+        ["compare.ablation"] = "chooses the study; see AblationTests",
         ["compare.answer"] = "chooses the verdict; see PaperVerdictTests",
         ["stress.suite"] = "chooses the study of stress; see AttackSuiteTests",
         ["stress.confirm"] = "says when the search stops; see StressLimitTests",

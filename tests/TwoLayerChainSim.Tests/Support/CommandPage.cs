@@ -34,7 +34,8 @@ internal static class CommandPage
         const string Pattern = @"(?m)^(\$ )?twolayerchain (.*)\n[^`]*";
         var text = Regex.Replace(File.ReadAllText(path), Pattern, command =>
         {
-            results.Add(run(command.Groups[2].Value.Split(' ')));
+            var words = Regex.Matches(command.Groups[2].Value, "\"[^\"]*\"|[^ ]+");
+            results.Add(run([.. words.Select(word => word.Value.Trim('"'))]));
             return command.Groups[1].Success
                 ? $"$ twolayerchain {command.Groups[2]}\n{results[^1].Out.TrimEnd()}\n"
                 : command.Value;

@@ -56,8 +56,8 @@ internal sealed class Legend(ImmutableArray<Variant> variants)
             return SchemeStyle.Get(id) with { Label = SchemeStyle.Get(SoleDesign ?? id).Label };
         }
 
-        // There are five colours, five dash patterns and five markers, so the colours repeat after five variants. In
-        // each further cycle, the dashes and markers shift against the colours, which keeps the styles distinct.
+        // There are five dash patterns and five markers. In each further cycle of five variants, they shift against
+        // each other, which keeps the styles distinct.
         const int choices = 5;
         var cycle = index / choices;
         return new PlotStyle(
@@ -72,6 +72,9 @@ internal sealed class Legend(ImmutableArray<Variant> variants)
 
     /// <summary>Returns the label that the variants of a design with different numbers of shards share.</summary>
     public string Family(string id) => IndexOf(id) < 0 ? Label(id) : variants[IndexOf(id)].Family;
+
+    /// <inheritdoc cref="Variant.IsOwn"/>
+    public bool IsOwn(string id) => IndexOf(id) >= 0 && variants[IndexOf(id)].IsOwn;
 
     /// <summary>Creates an axis with one category for each design.</summary>
     public FigureAxis CreateAxis(string column, IReadOnlyList<string> designs) => new(column, "Design", Unit: "1")
@@ -96,36 +99,33 @@ internal sealed class Legend(ImmutableArray<Variant> variants)
         ],
     };
 
-    /// <summary>Gives each variant its scheme's colour, unless that would not tell a user's variants apart.</summary>
+    /// <summary>Gives a built-in design its usual colour, and a user's variant that of its name.</summary>
     private static string[] ChooseColors(ImmutableArray<Variant> variants)
     {
-        string[] schemes =
-        [
-            .. variants.SelectMany(variant => variant.Changes.Where(one => one.Key.Path == DesignNames.Key).Take(1))
-                .Select(scheme => scheme.Value.Text),
-        ];
-        string[] colors =
-        [
-            .. variants.Zip(schemes, (variant, scheme) =>
-                SchemeStyle.FindOwnColor(DesignNames.RemoveLimitPrefix(variant.Id))
-                ?? SchemeStyle.GetFamilyColor(scheme)),
-        ];
-        if (schemes.Length < variants.Length || colors.Distinct().Count() < 2)
+        var colors = variants.Where(variant => variant.Parent is null && !variant.IsOwn).ToDictionary(
+            variant => variant.Id, variant => SchemeStyle.GetColorAmongVariants(Variant.FindDesign(variant.Family)!));
+        if (colors.Count == variants.Length && colors.Count > 1 && colors.Values.Distinct().Count() == 1)
         {
             return [.. variants.Select((_, index) => SchemeStyle.Colors[index % SchemeStyle.Colors.Count])];
         }
 
-        var repeated = Enumerable.Range(0, variants.Length)
-            .Where(index => DesignNames.FindVariant(DesignNames.RemoveLimitPrefix(variants[index].Id)) is null)
-            .GroupBy(index => schemes[index])
-            .SelectMany(family => family.Skip(1));
-        string[] unused = [.. SpareColors.Concat(SchemeStyle.Colors).Except(colors)];
-        foreach (var (index, color) in repeated.Zip(unused))
+        void Take(Variant variant, IEnumerable<string> wanted) => colors[variant.Id] =
+            wanted.Concat(SpareColors).Concat(SchemeStyle.Colors).Except(colors.Values).FirstOrDefault(wanted.First());
+
+        // If two names give the same colour, the later variant keeps it, because run and plan show only the last.
+        foreach (var variant in variants.Where(variant => variant.IsOwn).Reverse())
         {
-            colors[index] = color;
+            Take(variant, SchemeStyle.ListColorsOfVariant(variant.Family));
         }
 
-        return colors;
+        var families = variants.Where(variant => variant.Parent is null && !variant.IsOwn).GroupBy(one => one.Family);
+        foreach (var repeated in families.SelectMany(family => family.Skip(1)))
+        {
+            Take(repeated, [colors[repeated.Id]]);
+        }
+
+        Variant FindParent(Variant variant) => variants.FirstOrDefault(other => other.Name == variant.Parent, variant);
+        return [.. variants.Select(variant => colors[FindParent(variant).Id])];
     }
 
     private int IndexOf(string id) => variants.Select(variant => variant.Id).ToList().IndexOf(id);

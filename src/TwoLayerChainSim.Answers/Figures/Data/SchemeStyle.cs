@@ -62,6 +62,17 @@ internal static class SchemeStyle
     public static IReadOnlyList<string> Colors { get; } =
         [PlotStyle.Blue, PlotStyle.Vermillion, PlotStyle.Green, PlotStyle.Purple, PlotStyle.Black];
 
+    /// <summary>The palette for users' variants, with the same contrast. No built-in design has one of them.</summary>
+    public static IReadOnlyList<string> VariantColors { get; } =
+        ["#6B86E8", "#A0603C", "#1695A3", "#D6285B", "#6B8E23", "#C02BC0"];
+
+    /// <summary>Lists the colours of a user's variant: its own, and then those for when that is taken.</summary>
+    public static IEnumerable<string> ListColorsOfVariant(string name)
+    {
+        var first = (int)(StableHash.Of(Variant.CreateId(name, earlier: [])) % (ulong)VariantColors.Count);
+        return VariantColors.Skip(first).Concat(VariantColors.Take(first));
+    }
+
     /// <summary>Returns the style of a scheme. An unknown name gets a style derived from a hash of the name.</summary>
     public static PlotStyle Get(string scheme)
     {
@@ -94,11 +105,11 @@ internal static class SchemeStyle
         return index < 0 ? Known.Length : index;
     }
 
-    /// <summary>Returns the colour of a built-in variant that has its own; otherwise null.</summary>
-    public static string? FindOwnColor(string id) =>
-        Companions.Where(design => design.Name == id).Select(design => design.Style.Color).FirstOrDefault();
+    /// <summary>Returns the colour of a scheme or a built-in variant in a list of variants.</summary>
+    public static string GetColorAmongVariants(string id) =>
+        Companions.Any(design => design.Name == id) ? Get(id).Color : GetFamilyColor(DesignNames.GetScheme(id));
 
     /// <summary>Returns the colour of a scheme's variants. Edge averaging is a form of FLchain.</summary>
-    public static string GetFamilyColor(string scheme) =>
+    private static string GetFamilyColor(string scheme) =>
         Get(scheme == FlChainScheme.EdgeAveraging.Name ? FlChainScheme.Entry.Name : scheme).Color;
 }

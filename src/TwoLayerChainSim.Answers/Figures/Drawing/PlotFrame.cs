@@ -95,6 +95,12 @@ internal sealed class PlotFrame
             {
                 lines[^1] += $" {word}";
             }
+            else if (word.Length > 1 && char.IsLetter(word[0]) && FigureText.Width(word) > availableWidth)
+            {
+                // The name of a variant may contain a key, which breaks after its section.
+                var parts = word.Split('.', 2, StringSplitOptions.RemoveEmptyEntries);
+                lines.AddRange(parts.Length == 2 && char.IsLetter(parts[1][0]) ? [$"{parts[0]}.", parts[1]] : [word]);
+            }
             else
             {
                 lines.Add(word);

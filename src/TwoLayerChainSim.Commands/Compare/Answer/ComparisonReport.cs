@@ -97,6 +97,7 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
                 FilesOnly = files,
                 LeftOut = [.. scores.LeftOut, .. optional.LeftOut],
             },
+            TryBuild("the differences from the rivals", BuildDifferences),
             BuildCurvesOfShares(main),
             TryBuild("the scores of the sites", () => BaselineAnswer.Create(results)?.BuildSites() ?? Empty),
             TryBuild("the claims of the paper", paper.BuildSection),
@@ -114,6 +115,14 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
             BuildEach("the cost of malfunctions", BuildMalfunctions, StudyKind.Malfunctions),
             BuildEach("a further study", result => BuildListed(result, paper.Covers(result)), StudyKind.Listed),
             own.Devices.BuildSections(opening.Answer));
+    }
+
+    private ReportContent BuildDifferences()
+    {
+        Metric[] metrics = [.. AskedMetrics.List(results.Plan.Scenario), Metrics.Delay, results.Score.Metric];
+        return results.Verdict is null
+            ? Empty
+            : new VariantDifferences(results.Grids.Main, results.Legend, metrics).Build();
     }
 
     /// <summary>Gives the curves a section if the accuracy by attackers has taken their place.</summary>

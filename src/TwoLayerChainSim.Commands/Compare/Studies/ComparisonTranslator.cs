@@ -66,6 +66,10 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
         };
     }
 
+    /// <summary>Creates the runs of all designs in the own deployment, which train if the scenario does.</summary>
+    public Study CreateDeploymentStudy() =>
+        scenario.Trains ? CreateAccuracyStudy(Adapted, _trained) : TimeDeployment(Adapted, isBrief: false);
+
     /// <summary>Lets a timed point of the verdict train where its times need it, if the verdict trains.</summary>
     public Study DeferTraining(Study point) => HasTrainedVerdict && !point.Base.Trains
         ? point with { Base = point.Base.Changed(TrainingNeed.Defer(scenario)) }

@@ -27,7 +27,10 @@ internal static class ProbabilityFigures
             var hasBreak = samples.Any(sample => sample.Breaks.Successes > 0);
             return new(attack.Name, [.. samples.Select(sample => ToPoint(sample, hasBreak))])
             {
-                Style = styles.Style(attack.Name),
+                Style = styles.Style(attack.Name) with
+                {
+                    Color = SchemeStyle.Colors[styles.Rank(attack.Name) % SchemeStyle.Colors.Count],
+                },
             };
         }
 

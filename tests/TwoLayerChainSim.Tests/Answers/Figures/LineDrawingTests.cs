@@ -191,7 +191,7 @@ public class LineDrawingTests
     [Fact]
     public void Every_colour_stands_out_on_white_and_in_the_dark()
     {
-        foreach (var color in SchemeStyle.Colors)
+        foreach (var color in SchemeStyle.Colors.Concat(SchemeStyle.VariantColors))
         {
             Assert.True(Contrast(color, "#FFFFFF") >= 3, color);
             Assert.True(Contrast(color == SchemeStyle.Black ? "#E8E8E8" : color, "#1b1b1f") >= 3, color);

@@ -40,7 +40,7 @@ internal static class SvgRules
         }
 
         Check(
-            findings, colors.All(color => SchemeStyle.Colors.Concat(AreaColors).Contains(color)),
+            findings, !colors.Except([.. SchemeStyle.Colors, .. SchemeStyle.VariantColors, .. AreaColors]).Any(),
             "a colour is not of the palette");
         Check(
             findings, !elements.Attributes().Any(a => a.Name.LocalName is "style" or "class"),

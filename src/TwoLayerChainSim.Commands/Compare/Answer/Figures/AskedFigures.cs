@@ -88,7 +88,7 @@ internal sealed class AskedFigures(Metric metric, Legend legend)
         });
     }
 
-    private Figure[] DrawBars(PointResult point)
+    public Figure[] DrawBars(PointResult point)
     {
         DesignResult[] results = [.. ListResults(point).OrderBy(result => legend.Rank(result.Id))];
         if (results.Length == 0)

@@ -53,8 +53,7 @@ internal sealed class ComparisonTable(ComparisonResult results, RankedPoint verd
 
     private bool HasOwnAllocation => _point.Designs.Any(run => run.Scenario.Settings.HasOwnAllocation);
 
-    private (string, Func<string, string?>) ScoreColumn =>
-        (Score.Heading, id => Format(_point.FindMean(id, Score.Metric), "1"));
+    private (string, Func<string, ResultCell>) ScoreColumn => (Score.Heading, id => FormatMean(id, Score.Metric));
 
     public ResultTable Build()
     {
@@ -64,10 +63,12 @@ internal sealed class ComparisonTable(ComparisonResult results, RankedPoint verd
                 + $"{Phrases.Count([settings.World.DevicesPerMec], "device")}; traffic per episode, energy per update"
             : DescribeNumbers(_point.DescribeSize());
         var rows = Rows;
-        Column<string>[] KeepFilled(IEnumerable<(string Name, Func<string, string?> Format)> columns) =>
+        static ResultCell FillIn(ResultCell cell) => cell.Text is null ? string.Empty : cell;
+        Column<string>[] KeepFilled(IEnumerable<(string Name, Func<string, ResultCell> Format)> columns) =>
         [
-            .. columns.Where(column => rows.Any(id => column.Format(id) is not null)).DistinctBy(column => column.Name)
-                .Select(column => new Column<string>(column.Name, id => column.Format(id) ?? string.Empty)),
+            .. columns.Where(column => rows.Any(id => column.Format(id).Text is not null))
+                .DistinctBy(column => column.Name)
+                .Select(column => new Column<string>(column.Name, id => FillIn(column.Format(id)))),
         ];
         var optional = KeepFilled(ListOptionalColumns().Concat(ListRateColumns()));
         var table = ResultTable.Of<string>("answer", title, [.. KeepFilled(ListMainColumns()), .. optional], rows);
@@ -147,15 +148,15 @@ internal sealed class ComparisonTable(ComparisonResult results, RankedPoint verd
         }
     }
 
-    private (string, Func<string, string?>) CreateChosenColumn(Metric metric)
+    private (string, Func<string, ResultCell>) CreateChosenColumn(Metric metric)
     {
         bool HasValue(string id) =>
             _point.CanHave(id, metric) && (LearningScore.IsScore(metric) || !_point.Baselines.Contains(id));
 
-        return (Swept.Title(metric), id => HasValue(id) ? Format(_point.FindMean(id, metric), metric.Unit) : null);
+        return (Swept.Title(metric), id => HasValue(id) ? FormatMean(id, metric) : ResultCell.Missing);
     }
 
-    private IEnumerable<(string, Func<string, string?>)> ListRateColumns()
+    private IEnumerable<(string, Func<string, ResultCell>)> ListRateColumns()
     {
         foreach (var rate in chosen.Select(AmountRate.Find).OfType<AmountRate>())
         {
@@ -163,20 +164,20 @@ internal sealed class ComparisonTable(ComparisonResult results, RankedPoint verd
         }
     }
 
-    private (string, Func<string, string?>)[] ListMainColumns() =>
+    private (string, Func<string, ResultCell>)[] ListMainColumns() =>
     [
-        ("Design", results.Legend.Label),
+        ("Design", id => results.Legend.Label(id)),
         .. chosen.Select(CreateChosenColumn),
-        (EpisodeTime, id => ValueCell.FormatResult(_point.Find(id, Metrics.Delay), "s")),
-        ("Energy", id => HasTable ? Format(_point.FindEnergy(id), "J", digits: 2)
-            : HasOwnAllocation && !_isCity ? Format(_point.FindMean(id, Metrics.Energy), "J")
-            : null),
+        (EpisodeTime, id => FormatDelay(_point.Find(id, Metrics.Delay))),
+        ("Energy", id => HasTable ? AddInterval(Format(_point.FindEnergy(id), "J", digits: 2), id, Metrics.TotalEnergy)
+            : HasOwnAllocation && !_isCity ? FormatMean(id, Metrics.Energy)
+            : ResultCell.Missing),
         .. _isCity ? ListCityColumns()
             : HasTable ? ListTableColumns()
             : results.Settings.HasDesigns ? [ScoreColumn] : ListChainColumns(),
     ];
 
-    private IEnumerable<(string, Func<string, string?>)> ListOptionalColumns()
+    private IEnumerable<(string, Func<string, ResultCell>)> ListOptionalColumns()
     {
         yield return (Consensus, id => FormatConsensus(_point, id));
         if (_isCity || HasTable)
@@ -186,8 +187,7 @@ internal sealed class ComparisonTable(ComparisonResult results, RankedPoint verd
 
         if (results.Settings.HasDesigns)
         {
-            yield return (BetweenSites,
-                id => Format(_point.FindMean(id, Metrics.BytesBetweenSites), "B", digits: 2));
+            yield return (BetweenSites, id => FormatMean(id, Metrics.BytesBetweenSites, digits: 2));
             yield return (_point.Settings.World.IsWired ? "Traffic on local cables" : "Traffic by radio",
                 id => Format(TrafficMetrics.WithinSites.Sum(metric => _point.FindMean(id, metric)), "B", digits: 2));
         }
@@ -208,7 +208,7 @@ internal sealed class ComparisonTable(ComparisonResult results, RankedPoint verd
         return percent < 10 ? $"{percent:0.0} %" : $"{percent:0} %";
     }
 
-    private (string, Func<string, string?>)[] ListCityColumns() =>
+    private (string, Func<string, ResultCell>)[] ListCityColumns() =>
     [
         (BetweenSites, id => Format(_point.MeasureLastEpisode(id, Metrics.BytesBetweenSites), "B", digits: 2)),
         ("Downlink traffic", id => Format(_point.MeasureLastEpisode(id, TrafficMetrics.Downlink), "B", digits: 2)),
@@ -220,14 +220,13 @@ internal sealed class ComparisonTable(ComparisonResult results, RankedPoint verd
         ("Ledger trusts", id => _point.GetSettings(id).Trust?.Parties ?? "unknown"),
     ];
 
-    private (string, Func<string, string?>)[] ListTableColumns() =>
+    private (string, Func<string, ResultCell>)[] ListTableColumns() =>
     [
         ScoreColumn,
-        ("Score on a site's own data",
-            id => Format(_point.FindMean(id, SiteMetrics.Define(Score.Metric.Name, site: null)), "1")),
+        ("Score on a site's own data", id => FormatMean(id, SiteMetrics.Define(Score.Metric.Name, site: null))),
     ];
 
-    private IEnumerable<(string, Func<string, string?>)> ListChainColumns()
+    private IEnumerable<(string, Func<string, ResultCell>)> ListChainColumns()
     {
         // The fastest design without a chain shows how long federated learning alone takes.
         var plain = _point.Rank(Metrics.Delay).Designs.FirstOrDefault(one => !results.Blockchains.Contains(one.Id));
@@ -253,6 +252,15 @@ internal sealed class ComparisonTable(ComparisonResult results, RankedPoint verd
         yield return ScoreColumn;
     }
 
-    private string? FormatBytes(string id, Metric metric) =>
-        _point.FindMean(id, metric) is > 0 and var bytes ? Format(bytes, "B") : null;
+    private ResultCell FormatBytes(string id, Metric metric) =>
+        _point.FindMean(id, metric) > 0 ? FormatMean(id, metric) : ResultCell.Missing;
+
+    private ResultCell FormatMean(string id, Metric metric, int digits = 3) =>
+        AddInterval(Format(_point.FindMean(id, metric), metric.Unit, digits), id, metric);
+
+    private ResultCell AddInterval(string? text, string id, Metric metric) =>
+        ValueCell.AddInterval(text, _point.Find(id, metric), metric);
+
+    private static ResultCell FormatDelay(DesignResult? delay) =>
+        ValueCell.AddInterval(ValueCell.FormatResult(delay, "s"), delay, Metrics.Delay);
 }
