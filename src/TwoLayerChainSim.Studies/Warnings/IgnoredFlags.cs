@@ -9,13 +9,12 @@ internal sealed class IgnoredFlags(Flag flag, ValueOrigin origin, ResolvedScenar
 {
     private const string DeviceProtocolKey = "blockfl.consensus";
 
+    /// <remarks>A flag inside a variant concerns no other design.</remarks>
     /// <param name="scenario">The scenario as the user gave it.</param>
     /// <param name="points">The scenarios in which designs are simulated.</param>
     public static IEnumerable<ScenarioDiagnostic> List(ResolvedScenario scenario, ResolvedScenario[] points) =>
         from flag in Flag.All.Where(flag => flag.HasOwnWarning).OrderBy(flag => flag.Name, StringComparer.Ordinal)
         from origin in points.Prepend(scenario).SelectMany(point => ListOrigins(flag, point)).Distinct()
-
-        // A flag inside a variant concerns no other design.
         let isOfVariant = origin.Source != flag.Option
         let concerned = points.Where(point => !isOfVariant || ListOrigins(flag, point).Contains(origin)).ToArray()
         where concerned.Length > 0
