@@ -27,7 +27,7 @@ internal static class FileDesigns
             : VariantReader.ReadTyped(layers.Value, question.Variants).Value.Variants;
         if (!variants.IsEmpty)
         {
-            return question.WithFlags(variants[^1].Flags);
+            return question.WithFlagsOf(variants[^1]);
         }
 
         // A list that includes the usual design does not displace it.

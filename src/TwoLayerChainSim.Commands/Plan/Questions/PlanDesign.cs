@@ -20,7 +20,7 @@ internal sealed class PlanDesign(ResolvedScenario scenario)
     {
         get
         {
-            if (scenario.Settings.Compare.Variants is [.., var own] && DesignNames.FindId(own.Id) is null)
+            if (scenario.Settings.Compare.Variants is [.., { IsOwn: true } own])
             {
                 return own.Name;
             }
