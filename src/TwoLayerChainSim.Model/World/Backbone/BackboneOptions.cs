@@ -116,8 +116,8 @@ public sealed record BackboneOptions
 
     // MEC node 0 is at the first place, node 1 at the second, and so on, starting over at the end of the list.
     [Setting(
-        "Places from backbone.round-trips, assigned to the MEC nodes in turn and linked directly; [] uses all places "
-            + "in that file",
+        "Places from backbone.round-trips, which share the MEC nodes equally and number them in this order, so that a "
+            + "shard is an area; [] uses all places in that file",
         "[P]", Form = TextForm.Line)]
     public ImmutableArray<string> Regions { get; init; } = [];
 

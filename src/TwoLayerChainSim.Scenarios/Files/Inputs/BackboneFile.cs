@@ -282,8 +282,8 @@ internal static class BackboneFile
                 $"found '{string.Join("', '", unknown)}', expected places of {path ?? "AWS"}: {known}{more}");
         }
 
-        return matrix.Between(
-            regions.IsEmpty ? matrix.Places : regions, world.MecNodes, world.Backbone.RateBitsPerSecond);
+        var places = matrix.ListByRegion(regions, world.MecNodes);
+        return matrix.Between(places, world.MecNodes, world.Backbone.RateBitsPerSecond);
     }
 
     private static LatencyMatrix ReadLatencyMatrix(ResolvedScenario scenario)

@@ -79,9 +79,33 @@ internal sealed class LatencyMatrix
         BackboneNode CreateNode(int node)
         {
             var place = Places[placeOfNode[node]];
-            var numberAtPlace = (node / places.Length) + 1;
+            var numberAtPlace = placeOfNode.AsSpan(0, node + 1).Count(placeOfNode[node]);
             var name = numberAtPlace == 1 ? place : FormattableString.Invariant($"{place}#{numberAtPlace}");
             return new BackboneNode(name) { FirstAtPlace = numberAtPlace == 1 ? null : place };
+        }
+    }
+
+    /// <summary>Returns the place of each node. A place's nodes are consecutive, as a shard's are.</summary>
+    /// <param name="regions">The places in their order; empty for all, each followed by the nearest one left.</param>
+    /// <returns>The places of the nodes, followed by those that get none.</returns>
+    public ImmutableArray<string> ListByRegion(ImmutableArray<string> regions, int nodes)
+    {
+        var places = regions.IsEmpty ? [.. ChainNearest(nodes), .. Places.Skip(nodes)] : regions;
+        var ranks = Enumerable.Range(0, Math.Max(nodes, places.Length)).Select(node => node % places.Length);
+        return [.. ranks.Order().Select(rank => places[rank])];
+    }
+
+    /// <summary>Orders the first places so that each is followed by the nearest one that is left.</summary>
+    private IEnumerable<string> ChainNearest(int count)
+    {
+        List<int> left = [.. Enumerable.Range(0, Math.Min(count, Places.Length))];
+        int? last = null;
+        while (left.Count > 0)
+        {
+            var next = last is { } from ? left.MinBy(place => GetOneWayMs(from, place)) : left[0];
+            left.Remove(next);
+            last = next;
+            yield return Places[next];
         }
     }
 

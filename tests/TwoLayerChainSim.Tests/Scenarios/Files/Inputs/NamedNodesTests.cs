@@ -50,7 +50,7 @@ public sealed class NamedNodesTests : IDisposable
             "backbone.regions=[eu-west-1, us-east-1]", "network.mec-nodes=4",
             "faults=[{kind: mec-down, nodes: [us-east-1]}]");
 
-        Assert.Equal([1, 3], ListVictims(scenario, replication: 0));
+        Assert.Equal([2, 3], ListVictims(scenario, replication: 0));
     }
 
     [Fact]
