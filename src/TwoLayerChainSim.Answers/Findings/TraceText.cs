@@ -89,12 +89,20 @@ internal static class TraceText
             facts.Add($"online {Percent(traces.OnlineShare)} of the time");
         }
 
-        var source = traces.BelongTo(worlds[0].DeviceList)
-            ? $"Each device replays its own trace of {traces.FileName}"
-            : traces.All.Length == 1 ? $"All devices replay the one trace of {traces.FileName}"
-            : $"Devices draw at random from the {Phrases.Count([traces.All.Length], "trace")} of {traces.FileName}";
+        var source = GetOwners(traces, worlds[0]) switch
+        {
+            TraceOwners.ListedDevices or TraceOwners.TableDevices =>
+                $"Each device replays its own trace of {traces.FileName}",
+            TraceOwners.TableSites or TraceOwners.NetworkSites =>
+                $"Each device replays its site's trace of {traces.FileName}",
+            _ when traces.All.Length == 1 => $"All devices replay the one trace of {traces.FileName}",
+            _ => $"Devices draw at random from the {Phrases.Count([traces.All.Length], "trace")} of {traces.FileName}",
+        };
         return facts.Count == 0 ? $"{source}." : $"{source}: {string.Join("; ", facts)}.";
     }
+
+    private static TraceOwners GetOwners(DeviceTraces? traces, WorldOptions world) =>
+        traces?.ByLine is null ? world.TraceOwners : TraceOwners.ListedDevices;
 
     private static string DescribeWait(SlowTransfer transfer, ScenarioSettings settings, double deadlineSeconds)
     {
@@ -106,7 +114,8 @@ internal static class TraceText
             { WentOffline: true } => "which was offline at rate 0",
             _ => $"whose {link} was at rate 0",
         };
-        var device = world.MeasuredRates?.BelongTo(world.DeviceList) == true ? "device" : "a device with trace";
+        var isOwn = GetOwners(world.MeasuredRates, world) is TraceOwners.ListedDevices or TraceOwners.TableDevices;
+        var device = isOwn ? "device" : "a device with trace";
         var wait = $"An episode waited {Format(transfer.Seconds, "s")} for {device} {UserText.Quote(transfer.Trace)}, "
             + $"{cause}.";
         var deadline = world.Collection.Deadline.TotalSeconds;

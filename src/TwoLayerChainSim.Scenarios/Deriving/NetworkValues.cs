@@ -44,7 +44,8 @@ internal static class NetworkValues
         if (Examine(file, values) is { } layout)
         {
             values.Fill(SitesKey, layout.LacksPositions ? "by-links" : "spread");
-            SizeValues.ImplySites(values, Flag.Network.Key, layout.Sites);
+            var sites = SharedNames.CountPlaces(values.World, file.ListNodes) ?? layout.Sites;
+            SizeValues.ImplySites(values, Flag.Network.Key, sites);
         }
     }
 

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.World;
+using TwoLayerChainSim.Model.World;
 using TwoLayerChainSim.Model.World.Geometry;
 using TwoLayerChainSim.Model.World.Traces;
 using TwoLayerChainSim.Scenarios.Files.GraphMl;
@@ -50,6 +51,10 @@ internal static class PositionFiles
     public static bool IsSiteList(ScenarioValue file) => TryReadNetwork(file)?.Sites is not null;
 
     public static NetworkFile? TryReadNetwork(ScenarioValue file) => TryRead(file, ReadNetwork);
+
+    /// <summary>Returns all nodes of <c>backbone.file</c>; null if it is not set or is invalid.</summary>
+    public static BackboneGraph? TryListNodes(ScenarioValue file) =>
+        TryRead(file, network => ReadNetwork(network).ListNodes());
 
     /// <summary>Returns the world with its list of devices, and with their mean number per cell.</summary>
     /// <param name="file">The value of <c>network.device-file</c>.</param>

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.World.Traces;
 
 namespace TwoLayerChainSim.Scenarios.Resolving;
 
@@ -23,7 +24,7 @@ internal static class ProcessorSpeeds
             return untracedHz;
         }
 
-        if (traces.BelongTo(list))
+        if (world.TraceOwners == TraceOwners.ListedDevices)
         {
             return list!.Devices.Min(device => traces.Find(device)!.CpuHz ?? device.CpuHz ?? drawnHz);
         }

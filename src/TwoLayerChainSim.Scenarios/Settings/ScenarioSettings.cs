@@ -14,6 +14,7 @@ using TwoLayerChainSim.Model.Schemes.World;
 using TwoLayerChainSim.Model.Schemes.World.Devices;
 using TwoLayerChainSim.Model.Schemes.World.Shards;
 using TwoLayerChainSim.Scenarios.Environments;
+using TwoLayerChainSim.Scenarios.Files.Inputs;
 using TwoLayerChainSim.Scenarios.Files.Training;
 using TwoLayerChainSim.Scenarios.Keys;
 using TwoLayerChainSim.Scenarios.Options;
@@ -309,6 +310,7 @@ internal sealed record ScenarioSettings
         };
         world = FitValidators(world, settings);
         world = TargetedClasses.Resolve(DataFiles.AddTo(world, GetValue), GetValue);
+        world = SharedNames.Join(world, GetValue(Flag.Network.Key).Value);
         return settings with
         {
             World = settings.IsBaseline ? RemoveProtections(world, settings.Scheme) : world,

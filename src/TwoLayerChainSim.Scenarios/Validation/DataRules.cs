@@ -64,11 +64,12 @@ internal sealed class DataRules(ResolvedScenario scenario, IReadOnlySet<string> 
         var (key, wayOut) = table.HasFileSites
             ? (DataFiles.PathKey, "join the files into one")
             : (DataFiles.SiteKey, "this column");
+        var sizes = world.DeviceList is null ? "--sites, --devices and --tasks" : "the list of devices";
         Demand(
             learning.Mode != LearningMode.Real || table.Sites.IsEmpty || world.HasSitesOfTable, key,
             $"it names {table.Sites.Length} sites{devices}, but the scenario has {world.MecNodes} sites with "
             + $"{world.DeviceCount} devices",
-            $"one task of the table's size; leave out --sites, --devices and --tasks, or {wayOut}",
+            $"one task of the table's size; leave out {sizes}, or {wayOut}",
             Flag.Sites.Key, Flag.Devices.Key);
     }
 }

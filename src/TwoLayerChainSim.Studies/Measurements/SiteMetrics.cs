@@ -17,7 +17,7 @@ internal static partial class SiteMetrics
     /// <summary>The means over the sites.</summary>
     public static IEnumerable<Metric> Means => Scores.Keys.Select(score => Define(score, site: null));
 
-    /// <param name="site">The number of a site; null for the mean over the sites.</param>
+    /// <param name="site">The position of a site in the table; null for the mean over the sites.</param>
     public static Metric Define(string score, int? site) => new(
         site is null ? $"site_{score}" : $"site_{site}_{score}", Unit: "1",
         $"The {score} on a site's own test rows; site_0_{score} is that of the first, and site_{score} their mean.")

@@ -8,6 +8,7 @@ using TwoLayerChainSim.Model.Learning.Partitions;
 using TwoLayerChainSim.Model.Learning.Privacy;
 using TwoLayerChainSim.Model.Schemes.Episodes.Privacy;
 using TwoLayerChainSim.Model.Schemes.Learning;
+using TwoLayerChainSim.Model.Schemes.World;
 using TwoLayerChainSim.Model.Schemes.World.Devices;
 using TwoLayerChainSim.Model.World;
 using TwoLayerChainSim.Model.World.Geometry;
@@ -58,6 +59,7 @@ internal sealed class RunFactory(
         .Concat(BackboneFile.Warnings(scenario))
         .Concat(DeviceFile.Warnings(scenario, _world))
         .Concat(DeviceTraceFile.Warnings(scenario))
+        .Concat(SharedNames.Warnings(scenario, _world))
         .Concat(scenario.Settings.Columns.IsEmpty ? [] : ReadDiagnostics.ListUnusedColumns(scenario, ListReports()));
 
     /// <summary>The warnings about the input files, the scheme and heavily loaded links.</summary>
@@ -120,9 +122,10 @@ internal sealed class RunFactory(
         }
 
         var streams = new RandomStreams(scenario.Seed, replication);
+        var tableDevices = TableOwners.CountDevices(_world, streams);
         foreach (var (cell, tasks) in FederatedTask.TasksOfCells(_world).Index())
         {
-            var devices = _world.TableDevices?[cell] ?? (tasks.Length * _world.DevicesPerMec);
+            var devices = tableDevices?[cell] ?? (tasks.Length * _world.DevicesPerMec);
 
             // Where a fit is not guaranteed, draw the actual positions; drawing throws if it fails.
             if (_world.DeviceList is null && !Placement.HasRoom(_world.Placement, devices))
@@ -285,6 +288,7 @@ internal sealed class RunFactory(
     {
         DeviceTraceFile.Validate(scenario);
         var world = scenario.Settings.World with { BackboneGraph = BackboneFile.LoadForRuns(scenario) };
+        SharedNames.Validate(scenario, world);
         return DeviceFile.Validate(scenario, world with { Trace = TraceFile.Load(scenario, world) });
     }
 

@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Model.Learning;
 using TwoLayerChainSim.Model.Learning.Data;
 using TwoLayerChainSim.Model.Learning.Partitions;
+using TwoLayerChainSim.Model.Schemes.World;
 using TwoLayerChainSim.Scenarios.Resolving;
 using TwoLayerChainSim.Scenarios.Settings;
 
@@ -57,17 +58,8 @@ internal sealed class SampleDivision(ScenarioSettings settings, SimulatedWorld w
     }
 
     /// <summary>Returns the table's name of each identity; empty if the table names no devices.</summary>
-    public static string[] NameDevices(SimulatedWorld world)
-    {
-        if (world.Options.Learning.Table is not { DeviceCount: > 0 } table)
-        {
-            return [];
-        }
-
-        int[] owners =
-            [.. DrawOwners(world.Topology.PhysicalDeviceCount, table.DeviceCount, world.Streams.Stream("partition"))];
-        return [.. world.Topology.Devices.Select(one => table.DeviceNames[owners[one.SybilOwner ?? one.Id]])];
-    }
+    public static string[] NameDevices(SimulatedWorld world) =>
+        TableOwners.NameDevices(world.Options, world.Topology, world.Streams);
 
     private int[]? CountUnequalSamples()
     {
@@ -86,7 +78,7 @@ internal sealed class SampleDivision(ScenarioSettings settings, SimulatedWorld w
         return _learning.Partition switch
         {
             PartitionKind.Natural when _learning.Profile.SamplesByOwner is [_, ..] owned =>
-                [.. DrawOwners(_devices, owned.Length, random).Select(owner => owned[owner])],
+                [.. ListOwners(owned.Length, random).Select(owner => owned[owner])],
             PartitionKind.QuantitySkew =>
                 _learning.QuantitySkew.DrawSizes((long)_devices * _learning.SamplesPerDevice, _devices, random),
             _ => null,
@@ -112,22 +104,16 @@ internal sealed class SampleDivision(ScenarioSettings settings, SimulatedWorld w
         }
     }
 
-    /// <summary>Returns the owner of each device: all in turn as often as they fit, then a random few.</summary>
-    private static IEnumerable<int> DrawOwners(int devices, int owners, RandomStream random)
-    {
-        var drawn = Shuffle([.. Enumerable.Range(0, owners)], random);
-        var rest = devices % owners;
-        return Enumerable.Range(0, devices - rest).Select(device => device % owners).Concat(drawn[..rest].Order());
-    }
+    private int[] ListOwners(int owners, RandomStream random) => _learning.Table is { DeviceCount: > 0 }
+        ? TableOwners.ListOwners(world.Options, world.Topology, world.Streams, random)
+        : TableOwners.Draw(_devices, owners, random);
 
     private ImmutableArray<ImmutableArray<int>> DivideTable(EncodedTable table, RandomStream random)
     {
         var all = Enumerable.Range(0, table.Data.Train.Count);
         if (table.DeviceCount == 0)
         {
-            return world.Options.HasSitesOfTable
-                ? [.. table.Sites.SelectMany((site, cell) => Deal([.. site.Samples], ListDevices(cell).Count()))]
-                : Deal([.. all], _devices);
+            return world.Options.HasSitesOfTable ? DealBySite() : Deal([.. all], _devices);
         }
 
         if (_devices > table.DeviceCount)
@@ -137,9 +123,19 @@ internal sealed class SampleDivision(ScenarioSettings settings, SimulatedWorld w
                 + "devices or tasks, or leave out --device-column");
         }
 
-        var owners = DrawOwners(_devices, table.DeviceCount, random);
+        var owners = ListOwners(table.DeviceCount, random);
         var byOwner = Shuffle([.. all], random).ToLookup(sample => table.Data.Owners[sample]);
         return [.. owners.Select(owner => byOwner[owner].ToImmutableArray())];
+
+        // The sites draw in the table's order, so that a site's devices get the same rows wherever it lies.
+        ImmutableArray<ImmutableArray<int>> DealBySite()
+        {
+            var places = world.TablePlaces;
+            var dealt = table.Sites
+                .Select((site, place) => Deal([.. site.Samples], ListDevices(Array.IndexOf(places, place)).Count()))
+                .ToArray();
+            return [.. places.SelectMany(place => dealt[place])];
+        }
 
         ImmutableArray<ImmutableArray<int>> Deal(int[] rows, int devices)
         {

@@ -224,7 +224,7 @@ internal sealed class DeviceCsv : IDisposable
         var network = world.Topology.Backbone;
         if (cell >= 0 && world.Options.HasSitesOfTable)
         {
-            return world.Options.Learning.Table!.Sites[cell].Name;
+            return world.Options.Learning.Table!.Sites[world.TablePlaces[cell]].Name;
         }
 
         return cell < 0 || network.IsFullMesh ? "" : network.Names[world.Topology.Cells[cell].BackboneNode];

@@ -2,6 +2,7 @@ using TwoLayerChainSim.Engine.Numerics;
 using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Schemes.World.Shards;
+using TwoLayerChainSim.Model.World.Traces;
 using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Studies.Grids.Forecasts;
 using TwoLayerChainSim.Studies.Running;
@@ -89,7 +90,7 @@ internal static class LongOperation
         var hasUnequalLeaders = world.HasNetwork || world.Attacks.MaliciousMecNodes > 0
             || ListLastingFaults(scenario).Any(fault => fault.Select is { Count: 0, Fraction: 0 });
         return (hasUnequalLeaders && scenario.RotatesLeaders)
-            || world.DeviceTraces?.BelongTo(world.DeviceList) == true;
+            || world.TraceOwners != TraceOwners.None;
     }
 
     /// <summary>Lists the faults that keep certain sites from leading, for the rest of the operation.</summary>

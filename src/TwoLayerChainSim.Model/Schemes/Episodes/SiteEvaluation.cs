@@ -26,20 +26,21 @@ internal sealed class SiteEvaluation(FederatedTask task, GlobalModel global, IHa
         return results is [] ? null : EvaluationResult.Average(results);
     }
 
-    /// <summary>Returns the result of each site that has test rows of its own.</summary>
-    public Dictionary<int, EvaluationResult>? ScoreOnOwnRows(WorldOptions world)
+    /// <summary>Returns the result of each site that has test rows, by its position in the table.</summary>
+    public Dictionary<int, EvaluationResult>? ScoreOnOwnRows(SimulatedWorld world)
     {
-        if (task.Learning is not RealLearning learning || !world.HasSitesOfTable)
+        if (task.Learning is not RealLearning learning || !world.Options.HasSitesOfTable)
         {
             return null;
         }
 
         var scores =
             from site in task.Cells
-            let test = world.Learning.Table!.Sites[site].Test
+            let place = world.TablePlaces[site]
+            let test = world.Options.Learning.Table!.Sites[place].Test
             where test.Count > 0
             let model = sites?.ModelsBySite[site] ?? global
-            select (site, learning.Trainer.Evaluate(model.Parameters!, test));
+            select (place, learning.Trainer.Evaluate(model.Parameters!, test));
         return scores.ToDictionary();
     }
 }

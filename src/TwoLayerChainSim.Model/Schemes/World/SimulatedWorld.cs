@@ -120,6 +120,9 @@ public sealed class SimulatedWorld
     /// <summary>The cells, the devices with their home cells, and the backbone graph.</summary>
     public Topology Topology { get; }
 
+    /// <inheritdoc cref="TableOwners.FindPlaces"/>
+    internal int[] TablePlaces => field ??= TableOwners.FindPlaces(Options, Streams);
+
     /// <summary>The devices' positions over time.</summary>
     public DevicePositions DevicePositions { get; }
 

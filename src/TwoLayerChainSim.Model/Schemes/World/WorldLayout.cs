@@ -16,8 +16,8 @@ internal static class WorldLayout
     {
         // Each task in a cell has its own devices there.
         var tasksByCell = FederatedTask.TasksOfCells(options);
-        var devicesPerCell =
-            options.TableDevices ?? [.. tasksByCell.Select(tasks => tasks.Length * options.DevicesPerMec)];
+        var devicesPerCell = TableOwners.CountDevices(options, streams)
+            ?? [.. tasksByCell.Select(tasks => tasks.Length * options.DevicesPerMec)];
         var graph = GetBackbone(options);
 
         if (!options.HasCellsAtSites)

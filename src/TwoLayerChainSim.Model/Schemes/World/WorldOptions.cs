@@ -46,6 +46,12 @@ public sealed record WorldOptions
     /// <summary>The content of <see cref="DeviceOptions.TraceFile"/>; null without one.</summary>
     internal DeviceTraces? DeviceTraces { get; init; }
 
+    /// <summary>The things whose names the ids of <see cref="DeviceTraces"/> are.</summary>
+    internal TraceOwners TraceOwners { get; init; }
+
+    /// <summary>True if each id of <see cref="DeviceList"/> names a device of the training table.</summary>
+    internal bool ListsDevicesOfTable { get; init; }
+
     /// <summary>The traces whose rates replace the radio model, from either file; null for none.</summary>
     internal DeviceTraces? MeasuredRates { get; init; }
 
@@ -56,7 +62,7 @@ public sealed record WorldOptions
     internal int DeviceCount =>
         DeviceList?.Devices.Length ?? TableDevices?.Sum() ?? (CellsOfAllTasks * DevicesPerMec);
 
-    /// <summary>The devices at each site, if they are exactly those that a table names; otherwise null.</summary>
+    /// <summary>The devices of each site in a table's order, if they are exactly those it names; else null.</summary>
     internal int[]? TableDevices => CanFollowTable ? Learning.Table?.CountDevicesBySite(MecNodes, DevicesPerMec) : null;
 
     /// <summary>True if each site has the rows that a table gives it.</summary>

@@ -69,6 +69,12 @@ public sealed record MecSites(
     public double ReachRadii { get; init; } = 3;
 
     /// <summary>
+    /// The names that a training table gives the MEC nodes, in the table's order; empty for none. If the backbone has
+    /// them all, the rule only orders their nodes.
+    /// </summary>
+    internal ImmutableArray<string> TableNames { get; init; } = [];
+
+    /// <summary>
     /// Returns the backbone node of each MEC node. With more MEC nodes than sites, consecutive MEC nodes share a site.
     /// </summary>
     /// <param name="graph">The backbone.</param>
@@ -98,6 +104,11 @@ public sealed record MecSites(
             case SiteRule.Random:
                 streams.Stream("mec-sites").Shuffle<int>(nodes);
                 break;
+        }
+
+        if (Rule != SiteRule.ByName && graph.Names.FindEach(TableNames) is { } named)
+        {
+            nodes = [.. nodes.Intersect(named)];
         }
 
         // With regions, or with more MEC nodes than candidates, the MEC nodes are distributed evenly over the

@@ -70,6 +70,13 @@ internal sealed class NodeNames
     /// <summary>Returns the one node that <see cref="FindAll"/> finds; null if it finds none or several.</summary>
     public int? Find(string name) => FindAll(name) is [var only] ? only : null;
 
+    /// <summary>Returns the node of each name; null unless there are names, and each has a node of its own.</summary>
+    public int[]? FindEach(ImmutableArray<string> names)
+    {
+        int[] nodes = [.. names.Select(Find).OfType<int>().Distinct()];
+        return nodes.Length == names.Length && nodes.Length > 0 ? nodes : null;
+    }
+
     /// <summary>
     /// Returns the node with this name, id or unique label. Without one, it returns all nodes that have the text as
     /// one of these apart from case, accents and punctuation.

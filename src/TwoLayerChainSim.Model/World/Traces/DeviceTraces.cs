@@ -24,6 +24,17 @@ internal sealed record DeviceTrace(string Id, int Line, long PeriodNanoseconds)
     public double? CpuHz { get; init; }
 }
 
+/// <summary>The things in another input file after which the traces are named.</summary>
+internal enum TraceOwners
+{
+    /// <summary>Nothing, so that devices draw their traces.</summary>
+    None,
+    ListedDevices,
+    TableDevices,
+    TableSites,
+    NetworkSites,
+}
+
 /// <summary>The traces of one file. All or none of them have rates, and all or none have online times.</summary>
 /// <param name="fileName">The file's name without its folder.</param>
 /// <param name="traces">At least one trace.</param>
@@ -60,21 +71,13 @@ internal sealed class DeviceTraces(string fileName, ImmutableArray<DeviceTrace> 
     /// <summary>The mean share of the time in which a device is online.</summary>
     public double OnlineShare => traces.Average(trace => trace.Online?.Mean ?? 1);
 
-    private Dictionary<string, DeviceTrace> ById => field ??= traces.ToDictionary(trace => trace.Id);
+    public string[] Ids => field ??= [.. traces.Select(trace => trace.Id)];
 
-    private ILookup<string, DeviceTrace> ByAnySpelling => field ??= traces.ToLookup(one => NodeNames.Identify(one.Id));
-
-    /// <summary>Returns the first listed device whose id has no trace; null if each has its own.</summary>
-    public ListedDevice? FindDeviceWithoutTrace(DeviceList list) =>
-        list.Devices.FirstOrDefault(device => Find(device) is null);
-
-    /// <summary>Returns true if there is a list of devices, and each of them has its own trace.</summary>
-    public bool BelongTo(DeviceList? list) => list is not null && FindDeviceWithoutTrace(list) is null;
+    public NameIndex Index => field ??= new(Ids);
 
     public DeviceTrace? Find(ListedDevice device) => ByLine?[device.Line] ?? (device.Id is { } id ? Find(id) : null);
 
-    private DeviceTrace? Find(string id) =>
-        ById.GetValueOrDefault(id) ?? (ByAnySpelling[NodeNames.Identify(id)].ToArray() is [var only] ? only : null);
+    public DeviceTrace? Find(string id) => Index.Find(id) is { } index ? traces[index] : null;
 
     private RateSummary Summarise(Func<DeviceTrace, StepCurve> getCurve)
     {

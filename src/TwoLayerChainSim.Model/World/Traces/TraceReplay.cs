@@ -1,5 +1,3 @@
-using TwoLayerChainSim.Model.World.Geometry;
-
 namespace TwoLayerChainSim.Model.World.Traces;
 
 /// <summary>The trace that a device replays in one replication.</summary>
@@ -7,21 +5,22 @@ namespace TwoLayerChainSim.Model.World.Traces;
 internal readonly record struct TraceReplay(DeviceTrace Trace, long Offset)
 {
     /// <summary>Gives each device its own trace if all have one. Otherwise each draws a trace and a start.</summary>
-    /// <param name="list">The user's list of devices; null if they are placed at random.</param>
+    /// <param name="findOwn">Returns the trace of a physical device; null if they have none of their own.</param>
     /// <param name="hasRandomStart">True to start own traces at a random time, which all devices share.</param>
     public static ImmutableArray<TraceReplay> Assign(
-        DeviceTraces traces, Topology topology, DeviceList? list, RandomStreams streams, bool hasRandomStart = false)
+        DeviceTraces traces, Topology topology, Func<Device, DeviceTrace>? findOwn, RandomStreams streams,
+        bool hasRandomStart)
     {
-        var areOwn = traces.BelongTo(list);
+        var areOwn = findOwn is not null;
         var latestStart = areOwn && hasRandomStart ? traces.All.Max(trace => trace.PeriodNanoseconds) : 0;
         var commonStart = (long)(streams.Stream("trace-start").NextDouble() * latestStart);
         return [.. topology.Devices.Select(device => Choose(topology.GetPhysicalDevice(device.Id)))];
 
         TraceReplay Choose(Device device)
         {
-            if (areOwn)
+            if (findOwn is not null)
             {
-                return new TraceReplay(traces.Find(device.Listed!)!, commonStart);
+                return new TraceReplay(findOwn(device), commonStart);
             }
 
             var draws = streams.Stream("device-trace", device.StableId);

@@ -1,4 +1,4 @@
-using TwoLayerChainSim.Model.World.Geometry;
+using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.World.Traces;
 using TwoLayerChainSim.Scenarios.Files.Traces;
 using TwoLayerChainSim.Scenarios.Options;
@@ -42,12 +42,12 @@ internal static class DeviceTraceFile
             return [];
         }
 
-        var report = ListProblems(traces, scenario.Settings.World.DeviceList).Aggregate(
+        var report = ListProblems(traces, scenario.Settings.World).Aggregate(
             traces.Report, (sum, problem) => sum.AddWarning($"{traces.Report.Location}: {problem}"));
         return ReadDiagnostics.List(scenario, Key, report, HeadingHint.DeviceTraces, DeviceTraceColumns.KnownHeadings);
     }
 
-    private static IEnumerable<string> ListProblems(DeviceTraces traces, DeviceList? list)
+    private static IEnumerable<string> ListProblems(DeviceTraces traces, WorldOptions world)
     {
         if (traces.HasRates && traces.Downlinks.Median / traces.Uplinks.Median is > IdleRatio or < 1 / IdleRatio)
         {
@@ -66,21 +66,15 @@ internal static class DeviceTraceFile
                 + $"traces, first in line {first.Line}; the scenario sets the speeds of those devices";
         }
 
-        if (list is null)
-        {
-            yield break;
-        }
-
-        if (traces.FindDeviceWithoutTrace(list) is { } device)
-        {
-            var name = device.Id is null ? "has no device_id" : $"has the id '{UserText.Quote(device.Id)}'";
-            yield return $"no trace belongs to line {device.Line} of {PositionFiles.DeviceKey}, which {name}. So all "
-                + "devices draw their traces at random; use the same ids in both files to give each its own";
-        }
-        else if (traces.StartsDiffer)
+        if (world.TraceOwners != TraceOwners.None && traces.StartsDiffer)
         {
             yield return "the traces begin at different times, but each starts with its first row; give all devices a "
                 + "row at one time to keep them aligned";
+        }
+
+        if (world.DeviceList is not { } list)
+        {
+            yield break;
         }
 
         if (traces.HasRates && list.Rates is not null)

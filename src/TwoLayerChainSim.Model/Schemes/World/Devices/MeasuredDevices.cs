@@ -17,7 +17,8 @@ internal sealed class MeasuredDevices
     private MeasuredDevices(WorldOptions options, Topology topology, RandomStreams streams)
     {
         ImmutableArray<TraceReplay> Assign(DeviceTraces traces) =>
-            TraceReplay.Assign(traces, topology, options.DeviceList, streams, options.HasRandomStart);
+            TraceReplay.Assign(
+                traces, topology, MatchTraces(traces, options, topology, streams), streams, options.HasRandomStart);
         if (options.DeviceTraces is { } traces)
         {
             _replays = Assign(traces);
@@ -67,6 +68,27 @@ internal sealed class MeasuredDevices
     /// <summary>Returns the time until one of some devices is online; null if none ever is.</summary>
     public SimDuration? FindWaitForAny(IEnumerable<int> devices, SimTime now) =>
         (_hasOnlineTimes ? devices.Min(device => FindWait(device, now)) : 0) is { } wait ? new SimDuration(wait) : null;
+
+    /// <summary>Returns the way to a device's own trace; null if the traces are not named after anything.</summary>
+    private static Func<Device, DeviceTrace>? MatchTraces(
+        DeviceTraces traces, WorldOptions options, Topology topology, RandomStreams streams)
+    {
+        switch (traces.ByLine is null ? options.TraceOwners : TraceOwners.ListedDevices)
+        {
+            case TraceOwners.ListedDevices:
+                return device => traces.Find(device.Listed!)!;
+            case TraceOwners.TableDevices:
+                var names = TableOwners.NameDevices(options, topology, streams);
+                return device => traces.Find(names[device.Id])!;
+            case TraceOwners.TableSites:
+                var places = TableOwners.FindPlaces(options, streams);
+                return device => traces.Find(options.Sites.TableNames[places[device.Cell]])!;
+            case TraceOwners.NetworkSites:
+                return device => traces.Find(topology.Backbone.Names[topology.Cells[device.Cell].BackboneNode])!;
+            default:
+                return null;
+        }
+    }
 
     private long? FindWait(int device, SimTime now) =>
         _replays[device].Trace.Online!.FindWaitUntilPositive(_replays[device].ToTraceTime(now));

@@ -238,7 +238,7 @@ public sealed class TraceReplayTests : IDisposable
     }
 
     [Theory]
-    [InlineData("id,available\nd0,1\nx,1", "no trace belongs to line 3 of network.device-file, which has the id 'd1'")]
+    [InlineData("id,available\nx,1\ny,1", "so all devices draw their traces at random")]
     [InlineData("id,time,available\nd0,0,1\nd1,5,1", "the traces begin at different times")]
     [InlineData("id,cpu (GHz)\nd0,1\nd1,", "the cpu is missing in 1 of 2 traces, first in line 3")]
     [InlineData("id,up (Mbit/s),down (Mbit/s)\nd0,0.1,40\nd1,0.1,40", "the uplink is over 100 times slower")]
