@@ -53,11 +53,14 @@ internal sealed class RunMeans(IEnumerable<Metric> metrics)
     public double? GetMean(string task, int? episode, Metric metric) =>
         _sums.TryGetValue((task, episode, metric.Name), out var numbers) ? numbers.Sum / numbers.Count : null;
 
-    /// <summary>
-    /// Returns the mean of all measurements of a metric, over episodes and tasks; null if there are none.
-    /// </summary>
+    /// <summary>Returns a metric's value for all tasks, or else its mean over them; null if there is none.</summary>
     public double? GetOverallMean(Metric metric)
     {
+        if (GetMean(task: "", episode: null, metric) is { } ofAllTasks)
+        {
+            return ofAllTasks;
+        }
+
         var totals = _sums.Where(entry => entry.Key.Metric == metric.Name).Select(entry => entry.Value).ToArray();
         return totals.Length == 0 ? null : totals.Sum(total => total.Sum) / totals.Sum(total => total.Count);
     }

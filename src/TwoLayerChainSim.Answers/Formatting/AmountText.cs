@@ -8,6 +8,8 @@ internal static class AmountText
 
     public const string LedgerMeaning = "Ledger growth counts digests, not whole updates.";
 
+    public const string OfUnequalTasks = "Amounts cover all tasks during one episode of the slowest.";
+
     private const int Episodes = 1000;
 
     public static bool IsAmount(Metric metric) => metric.Unit is "B" or "J" && PlainNames.IsPerEpisode(metric);

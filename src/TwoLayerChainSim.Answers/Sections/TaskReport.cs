@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Answers.Findings;
 using TwoLayerChainSim.Answers.Findings.Caveats;
 using TwoLayerChainSim.Scenarios.Resolving;
+using TwoLayerChainSim.Studies.Grids;
 using TwoLayerChainSim.Studies.Storage;
 using TwoLayerChainSim.Studies.Tables;
 
@@ -71,10 +72,11 @@ internal sealed class TaskReport(ImmutableArray<ObservedPoint> points, IEnumerab
         var isCovered = _points.SelectMany(point => _runs[point.Run.Key.Point]).SelectMany(run => run.Measurements)
             .All(one => one.Metric != TaskMetrics.TimedEpisodes || one.Value > 0);
         var coverage = sizes.Select(tasks => (tasks.Key, Average(first, tasks, TaskMetrics.TimedEpisodes) ?? 0));
+        var scope = AskedMetrics.List(first.Run.Scenario).Any(AmountText.IsAmount) ? AmountText.OfUnequalTasks : "";
         return new StudyAnswer($"For the largest model ({ScenarioWork.FormatModelSize(sizes[^1].Key)}):", table).With(
         [
             .. Caveat.From(CaveatKind.TaskWindow, isCovered ? "" : PartialWindow),
-            new("task-window", Importance.Setup, DescribeCoverage(coverage)),
+            new("task-window", Importance.Setup, $"{DescribeCoverage(coverage)} {scope}".TrimEnd()) { Brief = scope },
         ]);
     }
 

@@ -57,40 +57,40 @@ internal sealed record AmountRate(Metric Metric, string Per)
         var sentences = kinds.Select(clauses => clauses.Key == Day
             ? $"Per day of continuous episodes{place}, {Phrases.Join(clauses)}."
             : $"Per participating device and episode{place}, {Phrases.Join(clauses)}; {DescribeAbsent(point)}.");
-        return rates.Any(rate => rate.Metric == Metrics.Storage) ? sentences.Concat(DescribeStorage(point)) : sentences;
+        return sentences.Concat(DescribeScope(rates, point));
     }
 
     /// <summary>Formats a design's rate; null if it failed or has none.</summary>
     public string? Format(PointResult point, string design) =>
         Measure(point, design) is { } value ? ReadableUnit.Choose(Metric.Unit, value).Format(value) : null;
 
-    private static IEnumerable<string> DescribeStorage(PointResult point)
+    /// <summary>Says what the amounts cover where that is not one episode of everything.</summary>
+    private static IEnumerable<string> DescribeScope(AmountRate[] rates, PointResult point)
     {
-        if (point.Worlds.Any(world => world.Load.Tasks > 1))
+        if (rates.Length > 0 && point.Worlds.Any(world => world.Load.HasUnequalTasks))
         {
-            yield return "Storage covers all tasks, and any other amount one task.";
+            yield return AmountText.OfUnequalTasks;
         }
 
-        if (point.Worlds.Any(world => world.HasSingleTransactions))
+        var hasStorage = rates.Any(rate => rate.Metric == Metrics.Storage);
+        if (hasStorage && point.Worlds.Any(world => world.HasSingleTransactions))
         {
             yield return "Storage leaves out the load of transactions.";
         }
     }
 
-    /// <summary>The joint storage of concurrent tasks is counted per episode of the slowest.</summary>
-    private static double? MeasureEpisode(PointResult point, string design, Metric amount) =>
-        amount == Metrics.Storage && point.GetSettings(design).World.Load.Tasks > 1
-            ? point.MeasureSlowestTask(design)
+    private static double? MeasureEpisode(PointResult point, string design) =>
+        point.GetSettings(design).World.Tasks > 1
+            ? point.MeasureCommonEpisode(design)
             : point.FindMean(design, Metrics.Delay);
 
     private static string DescribeAbsent(PointResult point)
     {
-        // A metric is the mean over the tasks.
         var designs = (
             from design in point.Measure(Selected)
             where HasWorked(design)
             let world = point.GetSettings(design.Id).World
-            let present = world.Tasks * CountParticipants(point, design.Id)
+            let present = CountParticipants(point, design.Id)
             select (Total: world.DeviceCount, Absent: Math.Max(0, world.DeviceCount - present))).ToArray();
         var devices = Phrases.Count(designs.Select(design => design.Total), Device);
         var absent = Phrases.FormatRange(designs.Select(design => design.Absent));
@@ -114,7 +114,7 @@ internal sealed record AmountRate(Metric Metric, string Per)
         }
 
         var divisor = Per == Day
-            ? MeasureEpisode(point, design, Metric) / TimeSpan.SecondsPerDay
+            ? MeasureEpisode(point, design) / TimeSpan.SecondsPerDay
             : CountParticipants(point, design);
         return divisor > 0 ? amount.Mean / divisor : null;
     }

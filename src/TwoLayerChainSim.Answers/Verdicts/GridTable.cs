@@ -9,6 +9,8 @@ namespace TwoLayerChainSim.Answers.Verdicts;
 /// <param name="namesResults">True if a first column names the result of each row.</param>
 internal sealed class GridTable(GridAxis[] rowAxes, GridAxis? columnAxis, bool namesResults)
 {
+    public const string BetweenSites = "Traffic between sites";
+
     private readonly List<ValueCell> _cells = [];
 
     private string[] Headings => Prefix(ValueTable.Result, rowAxes.Select(axis => Phrases.Capitalise(axis.Name)));
@@ -32,22 +34,20 @@ internal sealed class GridTable(GridAxis[] rowAxes, GridAxis? columnAxis, bool n
         }
     }
 
-    /// <summary>Adds last columns with a metric per device or per day, in the rows of its means.</summary>
-    public void AddRates(Metric metric, ResultGrid grid)
+    /// <summary>Adds last columns in the rows of a metric's means: its part on the backhaul, and its rate.</summary>
+    public void AddDetails(Metric metric, ResultGrid grid)
     {
-        if (AmountRate.Find(metric) is not { } rate)
+        if (metric == Metrics.BytesTotal)
         {
-            return;
+            var unit = ChooseUnit(Metrics.BytesBetweenSites, grid);
+            AddColumns(metric, grid, BetweenSites, "between sites", (point, design) =>
+                point.FindMean(design, Metrics.BytesBetweenSites) is { } bytes ? unit.Format(bytes) : null);
         }
 
-        var heading = ChooseUnit(metric, grid).FormatHeading(PlainNames.NameMetric(metric));
-        _cells.AddRange(
-            from point in grid.Points
-            from run in point.Designs
-            let text = rate.Format(point, point.GetId(run))
-            where text is not null
-            let column = columnAxis is null ? rate.Heading : $"{NameColumn(heading, run)} per {rate.Per}"
-            select new ValueCell(IdentifyRow(heading, run), column, text) { IsOptional = true });
+        if (AmountRate.Find(metric) is { } rate)
+        {
+            AddColumns(metric, grid, rate.Heading, $"per {rate.Per}", rate.Format);
+        }
     }
 
     public ResultTable Build(string name, string title) => ValueTable.Build(name, title, Headings, _cells);
@@ -56,6 +56,22 @@ internal sealed class GridTable(GridAxis[] rowAxes, GridAxis? columnAxis, bool n
 
     public static ReadableUnit ChooseUnit(Metric metric, ResultGrid grid) => ReadableUnit.Choose(
         metric.Unit, grid.Points.SelectMany(point => point.Measure(metric)).Max(design => (double?)design.Mean) ?? 0);
+
+    /// <param name="name">The heading if the results are the columns.</param>
+    /// <param name="suffix">The end of each heading if the values of an axis are.</param>
+    /// <param name="format">Gives the text of a design at a point; null for none.</param>
+    private void AddColumns(
+        Metric metric, ResultGrid grid, string name, string suffix, Func<PointResult, string, string?> format)
+    {
+        var heading = ChooseUnit(metric, grid).FormatHeading(PlainNames.NameMetric(metric));
+        _cells.AddRange(
+            from point in grid.Points
+            from run in point.Designs
+            let text = format(point, point.GetId(run))
+            where text is not null
+            let column = columnAxis is null ? name : $"{NameColumn(heading, run)} {suffix}"
+            select new ValueCell(IdentifyRow(heading, run), column, text) { IsOptional = true });
+    }
 
     private string[] IdentifyRow(string name, PlannedRun run) => Prefix(name, rowAxes.Select(axis => axis.Format(run)));
 

@@ -67,12 +67,17 @@ internal sealed class CalibrationTrials(ResolvedScenario scenario, MeasuredFile 
     }
 
     /// <summary>
-    /// Averages a row's metric over the replications. Each replication gives its value for the whole run if the metric
-    /// has one, and otherwise the mean over its episodes.
+    /// Averages a row's metric over the replications. Each replication gives its value for all tasks or the whole run
+    /// if the metric has one, and otherwise the mean over its episodes.
     /// </summary>
     private static double Mean(MeasuredRow row, IEnumerable<ReplicationResult> results) => results.Average(result =>
     {
         var values = result.Measurements.Where(measurement => measurement.Metric.Name == row.Metric.Name).ToArray();
+        if (values.FirstOrDefault(measurement => measurement.Task.Length == 0).Value is { } ofAllTasks)
+        {
+            return ofAllTasks;
+        }
+
         var runLevel = values.Where(measurement => measurement.Episode is null).ToArray();
         return (runLevel.Length > 0 ? runLevel : values).Average(measurement => measurement.Value) ?? double.NaN;
     });

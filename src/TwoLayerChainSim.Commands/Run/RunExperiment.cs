@@ -120,7 +120,10 @@ internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scen
 
         // The summary of a report has only the last episode of most metrics.
         var rows = results.Folder.Rows(seen: (_, _) => { });
-        SummaryRow[] summary = [.. Summary.Compute(rows).Where(row => metrics.Contains(row.Metric))];
+        var byMetric = rows.Where(row => row.Measurement.Metric == Metrics.Completed
+            || metrics.Contains(row.Measurement.Metric)).GroupBy(row => row.Measurement.Metric);
+        var drawn = byMetric.SelectMany(series => series.Key.IsAdditive ? TaskMetrics.SumByEpisode(series) : series);
+        var summary = Summary.Compute(new MetricTable(table.SweptKeys, drawn));
         var point = new PointResult(results.Runs, [.. table.Rows]);
         Figure[] figures = [.. metrics.SelectMany(metric => new AskedFigures(metric, legend).Draw(point, summary))];
         return new(figures, StudyAnswer.None with { FigureId = figures.FirstOrDefault()?.Id });

@@ -234,6 +234,9 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
             LaterEpisodes = _laterReports,
             WarmUpEpisodes = warmUp,
             HasUnequalTasks = world.Options.Load.HasUnequalTasks,
+            EpisodesOfDeployment = world.Options.Load.HasUnequalTasks
+                ? measured.CountBy(episode => episode.Task).Select(task => task.Value).DefaultIfEmpty().Min()
+                : (double)measured.Count / world.Options.Tasks,
             Chains = start is null ? end.Chains : end.Chains.Subtract(start.Chains),
 
             // Other users' transactions are counted only if they arrive one by one and go into the chains' blocks.

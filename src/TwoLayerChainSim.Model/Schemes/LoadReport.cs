@@ -73,6 +73,9 @@ internal sealed record LoadReport
 
     internal bool HasUnequalTasks { get; init; }
 
+    /// <summary>The measured episodes of an average task, or of the slowest of unequal tasks.</summary>
+    internal double EpisodesOfDeployment { get; init; }
+
     /// <summary>Number of chains of MEC nodes.</summary>
     internal int ChainCount { get; init; }
 

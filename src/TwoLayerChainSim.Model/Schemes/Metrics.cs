@@ -50,7 +50,8 @@ public static class Metrics
     { HasMean = true };
 
     internal static Metric<EpisodeReport> BytesBetweenSites { get; } =
-        DefineMean("bytes_backbone", "B", "Bytes between MEC nodes.", report => report.Effort.BackboneBits / 8.0);
+        DefineAmount("bytes_backbone", "B", "Bytes between MEC nodes, on the backhaul.",
+            report => report.Effort.BackboneBits / 8.0);
 
     internal static Metric<EpisodeReport> Upload { get; } = new(
         "delay_upload", "s", "Delay due to sending updates to where they are verified.",
@@ -69,32 +70,32 @@ public static class Metrics
     { HasMean = true };
 
     /// <summary>Updates in the aggregate.</summary>
-    public static Metric<EpisodeReport> Aggregated { get; } = DefineMean(
+    public static Metric<EpisodeReport> Aggregated { get; } = DefineAmount(
         "updates_aggregated", "1", "Updates that went into the aggregate.", report => report.Counts.Aggregated);
 
     /// <summary>Energy of the devices.</summary>
     public static Metric<EpisodeReport> Energy { get; } = new(
         "energy", "J", "Energy that all devices spend on training, checks, consensus, mining and radio transmission.",
         report => report.Effort.DeviceEnergyJoules)
-    { HasMean = true };
+    { HasMean = true, IsAdditive = true };
 
     internal static Metric<EpisodeReport> TotalEnergy { get; } = new(
         "energy_total", "J", "Energy of all devices and MEC nodes: the sum of energy and energy_mec.",
         report => report.Effort.DeviceEnergyJoules + report.Effort.MecEnergyJoules)
-    { HasMean = true };
+    { HasMean = true, IsAdditive = true };
 
     /// <summary>Traffic on all links.</summary>
     public static Metric<EpisodeReport> BytesTotal { get; } = new(
         "bytes_total", "B", "Bytes on all links: uplink, downlink, D2D and backbone.",
         report => (report.Effort.UplinkBits + report.Effort.DownlinkBits + report.Effort.D2dBits
             + report.Effort.BackboneBits) / 8.0)
-    { HasMean = true };
+    { HasMean = true, IsAdditive = true };
 
     /// <summary>Growth of the ledgers.</summary>
     public static Metric<EpisodeReport> LedgerBytes { get; } = new(
         "ledger_bytes", "B", "Bytes that the episode added to the ledgers, for one copy of each ledger.",
         report => report.Effort.LedgerBits / 8.0)
-    { HasMean = true };
+    { HasMean = true, IsAdditive = true };
 
     /// <summary>Disk space of the fullest site. It is in no list here, because it follows all other metrics.</summary>
     internal static Metric<EpisodeReport> Storage { get; } = new(
@@ -109,24 +110,24 @@ public static class Metrics
         "devices_still_busy", "1",
         "Devices of an asynchronous design whose update of an earlier episode was not yet on the chain.",
         report => report.Counts.StillBusy)
-    { HasMean = true };
+    { HasMean = true, IsAdditive = true };
 
     /// <summary>Income of the devices.</summary>
     public static Metric<EpisodeReport> Payment { get; } = new(
         "payment", "token", "Total payment to all devices.", report => report.Incentive.Payment.InTokens)
-    { HasMean = true };
+    { HasMean = true, IsAdditive = true };
 
     /// <summary>Number of devices that declined the incentive's terms.</summary>
     public static Metric<EpisodeReport> Abstaining { get; } = new(
         "devices_abstaining", "1", "Candidates that declined the incentive.",
         report => report.Incentive.Abstaining)
-    { HasMean = true };
+    { HasMean = true, IsAdditive = true };
 
     /// <summary>Devices that miss their deadline.</summary>
     public static Metric<EpisodeReport> Late { get; } = new(
         "devices_late", "1", "Devices that missed a deadline; their updates are not used.",
         report => report.Incentive.Late)
-    { HasMean = true };
+    { HasMean = true, IsAdditive = true };
 
     /// <summary>CPU frequency that devices choose.</summary>
     public static Metric<EpisodeReport> TrainingFrequency { get; } = new(
@@ -154,10 +155,10 @@ public static class Metrics
             report => report.Delay.Download.TotalSeconds) { Stage = "Download" },
         new("delay_restart", "s", "Delay due to forks and restarts.",
             report => report.Delay.Restarts.TotalSeconds) { Stage = "Restarts" },
-        DefineMean("devices_selected", "1", "Devices that took part.", report => report.Counts.Selected),
-        DefineMean("updates_rejected", "1", "Updates that the update check rejected.",
+        DefineAmount("devices_selected", "1", "Devices that took part.", report => report.Counts.Selected),
+        DefineAmount("updates_rejected", "1", "Updates that the update check rejected.",
             report => report.Counts.Rejected),
-        DefineMean("view_changes", "1", "View changes in all consensus instances.",
+        DefineAmount("view_changes", "1", "View changes in all consensus instances.",
             report => report.Counts.ViewChanges),
     ];
 
@@ -168,7 +169,7 @@ public static class Metrics
         Payment,
         Abstaining,
         new("devices_renegotiated", "1", "Devices that took part on renegotiated terms.",
-            report => report.Incentive.Renegotiated) { HasMean = true },
+            report => report.Incentive.Renegotiated) { HasMean = true, IsAdditive = true },
         Late,
         TrainingFrequency,
         DefineMean("selection_honest", "1", "Share of honest devices that took part.", report =>
@@ -198,9 +199,10 @@ public static class Metrics
         DefineSetUp("setup_delay_download", "s", "Setup time for downloading the initial model.",
             report => report.Delay.Download.TotalSeconds),
         DefineSetUp("setup_bytes", "B", "Bytes sent during setup.",
-            report => (report.Effort.UplinkBits + report.Effort.DownlinkBits + report.Effort.BackboneBits) / 8.0),
+            report => (report.Effort.UplinkBits + report.Effort.DownlinkBits + report.Effort.BackboneBits) / 8.0,
+            isAdditive: true),
         DefineSetUp("setup_messages", "1", "Consensus messages for the first block.",
-            report => report.Effort.GlobalChainMessages),
+            report => report.Effort.GlobalChainMessages, isAdditive: true),
     ];
 
     /// <summary>The metrics that appear only in result files.</summary>
@@ -208,15 +210,15 @@ public static class Metrics
     [
         ToVoters,
         TotalEnergy,
-        DefineMean("messages_lmuc", "1", "Consensus messages on the local chains.",
+        DefineAmount("messages_lmuc", "1", "Consensus messages on the local chains.",
             report => report.Effort.LocalChainMessages),
-        DefineMean("messages_gmuc", "1", "Consensus messages on the global chain, or the only chain.",
+        DefineAmount("messages_gmuc", "1", "Consensus messages on the global chain, or the only chain.",
             report => report.Effort.GlobalChainMessages),
-        DefineMean("bytes_uplink", "B", "Bytes from devices to base stations.",
+        DefineAmount("bytes_uplink", "B", "Bytes from devices to base stations.",
             report => report.Effort.UplinkBits / 8.0),
-        DefineMean("bytes_downlink", "B", "Bytes from base stations; a multicast counts once in each cell.", report =>
+        DefineAmount("bytes_downlink", "B", "Bytes from base stations; a multicast counts once in each cell.", report =>
             report.Effort.DownlinkBits / 8.0),
-        DefineMean("bytes_d2d", "B", "Bytes between devices; a broadcast counts once.",
+        DefineAmount("bytes_d2d", "B", "Bytes between devices; a broadcast counts once.",
             report => report.Effort.D2dBits / 8.0),
         BytesBetweenSites,
         BytesTotal,
@@ -225,10 +227,11 @@ public static class Metrics
             report.Effort.MecEnergyJoules)
         {
             HasMean = true,
+            IsAdditive = true,
         },
-        DefineMean("devices_selected_malicious", "1", "Malicious devices that took part.",
+        DefineAmount("devices_selected_malicious", "1", "Malicious devices that took part.",
             report => report.Counts.SelectedMalicious),
-        DefineMean("updates_rejected_malicious", "1", "Rejected updates that came from malicious devices.",
+        DefineAmount("updates_rejected_malicious", "1", "Rejected updates that came from malicious devices.",
             report => report.Counts.RejectedMalicious),
 
         // The next four metrics time the last block of the global chain, or of the only chain. The "first leader" is
@@ -268,22 +271,22 @@ public static class Metrics
             report => report.Privacy?.Largest),
         new("epsilon_mean", "1", "Mean privacy loss of a device so far; nominal per sample, except with dp-sgd.",
             report => report.Privacy?.Mean),
-        DefineMean("forks", "1", "Forks that forced a restart.", report => report.Counts.Forks),
+        DefineAmount("forks", "1", "Forks that forced a restart.", report => report.Counts.Forks),
 
         // MEC nodes relay local blocks. A block that a node corrupts on the way is fetched by another route.
-        DefineMean("refetches", "1", "Local blocks that failed verification after the relay and were refetched.",
+        DefineAmount("refetches", "1", "Local blocks that failed verification after the relay and were refetched.",
             report => report.Counts.Refetches),
-        DefineMean("lost", "1", "Local blocks or decisions lost in the episode.", report => report.Counts.Lost),
-        DefineMean(
+        DefineAmount("lost", "1", "Local blocks or decisions lost in the episode.", report => report.Counts.Lost),
+        DefineAmount(
             "captured", "1", "Blocks that a coalition forced through, and results that a colluding server forged.",
             report => report.Counts.Captured),
-        DefineMean("handovers", "1", "Handovers between base stations.",
+        DefineAmount("handovers", "1", "Handovers between base stations.",
             report => report.Handovers?.Count),
-        DefineMean("updates_lost_handover", "1", "Updates lost in a handover.",
+        DefineAmount("updates_lost_handover", "1", "Updates lost in a handover.",
             report => report.Handovers?.UpdatesLost),
         DefineMean("d2d_share", "1", "Share of local-chain messages sent over D2D.",
             report => ComputeD2dShare(report.Counts)),
-        DefineMean("d2d_relayed", "1", "Local-chain messages that a device relayed.",
+        DefineAmount("d2d_relayed", "1", "Local-chain messages that a device relayed.",
             report => report.Counts.MessagesRelayed),
     ];
 
@@ -292,9 +295,14 @@ public static class Metrics
         string name, string unit, string meaning, Func<EpisodeReport, double?> getValue) =>
         new(name, unit, meaning, getValue) { Summary = RunSummary.Mean };
 
-    private static Metric<EpisodeReport> DefineSetUp(
+    /// <summary>Defines a metric like <see cref="DefineMean"/>, whose values add up over the tasks.</summary>
+    private static Metric<EpisodeReport> DefineAmount(
         string name, string unit, string meaning, Func<EpisodeReport, double?> getValue) =>
-        new(name, unit, meaning, getValue) { Summary = RunSummary.WholeRun };
+        new(name, unit, meaning, getValue) { Summary = RunSummary.Mean, IsAdditive = true };
+
+    private static Metric<EpisodeReport> DefineSetUp(
+        string name, string unit, string meaning, Func<EpisodeReport, double?> getValue, bool isAdditive = false) =>
+        new(name, unit, meaning, getValue) { Summary = RunSummary.WholeRun, IsAdditive = isAdditive };
 
     /// <summary>Returns the recall of one class; null if the model was not evaluated or has no such class.</summary>
     private static double? GetRecall(EpisodeReport report, int label) =>

@@ -90,6 +90,7 @@ internal static class Synonyms
     /// <summary>Words that mean the same wherever they are part of a name.</summary>
     public static IReadOnlyDictionary<string, string> OfParts { get; } = new Dictionary<string, string>
     {
+        ["backhaul"] = "backbone",
         ["client"] = "device",
         ["phone"] = "device",
         ["round"] = "episode",

@@ -43,7 +43,7 @@ internal readonly record struct Measurement(Metric Metric, double? Value, int? E
         select new Measurement(metric, double.IsFinite(value.Value) ? value : null);
 
     /// <summary>Returns a metric's value for a whole run, or else for its last episode, averaged over tasks.</summary>
-    /// <remarks>A value for all tasks takes the place of their average; see <see cref="TaskMetrics"/>.</remarks>
+    /// <remarks>A total or other value for all tasks replaces that mean; see <see cref="TaskMetrics"/>.</remarks>
     internal static double? GetFinal(IEnumerable<Measurement> run, Metric metric)
     {
         var tasks = run.Where(one => one.Metric.Name == metric.Name).ToLookup(one => one.Task);

@@ -80,16 +80,17 @@ internal sealed class PointResult
     public double? FindEnergy(string design) =>
         Baselines.Contains(design) ? null : FindMean(design, Metrics.TotalEnergy);
 
-    /// <summary>Returns a design's mean over the replications in the last episode.</summary>
-    public double MeasureLastEpisode(string design, Metric metric) => MetricRanking.Collect(
-        SelectRows(metric).Where(row => GetId(row.Run) == design && row.Measurement.Episode is not null),
-        metric)[0].Mean;
+    /// <summary>Returns an amount of all tasks in the last episode, as the mean over the replications.</summary>
+    public double MeasureLastEpisode(string design, Metric amount) => MetricRanking.Collect(
+        TaskMetrics.SumByEpisode(SelectRows(amount).Where(row => GetId(row.Run) == design)), amount)[0].Mean;
 
-    /// <summary>Returns the mean over a design's replications of the episode of the slowest task.</summary>
-    public double? MeasureSlowestTask(string design) => SelectRows(Metrics.Delay)
+    /// <summary>Returns the time in which a design's concurrent tasks finish one episode each, on average.</summary>
+    /// <remarks>It is the harmonic mean of their delays, because a fast task finishes more episodes.</remarks>
+    public double? MeasureCommonEpisode(string design) => SelectRows(Metrics.Delay)
         .Where(row => GetId(row.Run) == design)
         .GroupBy(row => row.Run, row => row.Measurement)
-        .Average(run => run.GroupBy(one => one.Task).Max(task => Measurement.GetFinal(task, Metrics.Delay)));
+        .Average(run => 1 / run.GroupBy(delay => delay.Task)
+            .Average(task => 1 / Measurement.GetFinal(task, Metrics.Delay)));
 
     /// <summary>Lists a design's times to a target accuracy, one entry per task; empty without training.</summary>
     public TargetTimes[] ListTimes(string design, AccuracyTarget target) =>

@@ -265,7 +265,8 @@ internal sealed class RunBatch
         var run = _factories[planned.Scenario].CreateSetUp(planned.Key.Replication, topology);
         run.EpisodeCompleted += reports.Add;
         return run.Execute(cancellation).All(ledger => ledger.Problem is null)
-            ? reports.SelectMany(report => Measurement.CollectForTask(Metrics.SetUp, report))
+            ? TaskMetrics.AddTotals(
+                run, [.. reports.SelectMany(report => Measurement.CollectForTask(Metrics.SetUp, report))])
             : [];
     }
 

@@ -34,7 +34,7 @@ internal sealed record Law(Func<RunFiles, IEnumerable<Instance>> Check, Action<R
     public static IReadOnlyList<Law> OfOneRun { get; } =
     [
         .. BlockLaws.All, .. CommitteeLaws.All, .. UpdateLaws.All, .. MetricLaws.All, .. PaymentLaws.All,
-        .. ResourceLaws.All, .. CopyLaws.All,
+        .. ResourceLaws.All, .. CopyLaws.All, .. TotalLaws.All,
     ];
 
     public static IReadOnlyList<Law> Relations { get; } =

@@ -104,7 +104,7 @@ public class LawTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.True(violations.Length == 0, $"{string.Join('\n', violations)}\n{deployment}");
     }
 
-    private static void PlantError(Law law, RunFiles run)
+    internal static void PlantError(Law law, RunFiles run)
     {
         var row = law.Check(run).First().Row;
         var restore = row.Save();

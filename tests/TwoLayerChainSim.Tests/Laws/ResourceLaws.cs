@@ -79,7 +79,8 @@ internal static class ResourceLaws
         from first in run.SiteLoads.Take(1)
         let sent = run.SiteLoads.Sum(site => site.ReadNumber("sent_bytes"))
         let received = run.SiteLoads.Sum(site => site.ReadNumber("traffic_bytes")) - sent
-        let carried = run.ListSeries("bytes_backbone").Average(bytes => bytes.Value)
+        let carried = run.ListSeries("bytes_backbone").GroupBy(bytes => bytes.Round.Episode)
+            .Average(tasks => tasks.Sum(bytes => bytes.Value))
         let isCounted = run.HasUnreportedEpisodes || Math.Abs(sent - carried) <= run.Sites.Count
         select new Instance(
             first, isCounted && Math.Abs(sent - received) <= 2 * run.Sites.Count,

@@ -33,9 +33,9 @@ internal static class MaskingCaveats
         var losses =
             from point in masked
             let world = point.Settings.World
-            let lost = Read(point, PrivacyMetrics.GroupsLost).DefaultIfEmpty().Average()
+            let lost = world.Tasks * Read(point, PrivacyMetrics.GroupsLost).DefaultIfEmpty().Average()
             let lostDevices = lost * SecureSumConflicts.EstimateGroupSize(point.Settings)
-            where lostDevices >= NotableLoss * world.DeviceCount / world.Tasks
+            where lostDevices >= NotableLoss * world.DeviceCount
             let deadline = world.Learning.Deadline.TotalSeconds > 0 ? ", learning.deadline" : ""
             orderby lostDevices descending
             select $"{Name(point)}, {lost:0.#} groups per episode are lost for lack of members (movement.churn "

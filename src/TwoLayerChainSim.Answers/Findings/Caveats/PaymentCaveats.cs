@@ -18,7 +18,10 @@ internal static class PaymentCaveats
             var affected = runs.Where(run => incentives.Contains(run.Scenario.Settings.Incentive))
                 .Select(run => run.Key).ToHashSet();
             var rows = table.Rows.Where(row => affected.Contains(row.Run)).ToLookup(row => row.Measurement.Metric.Name);
-            var (otherAxes, payments) = (axes.Except([axis]).ToArray(), rows[Metrics.Payment.Name]);
+
+            // Each task has its own budget, so their total says nothing about it.
+            var payments = rows[Metrics.Payment.Name].Where(row => row.Measurement.Task.Length > 0).ToArray();
+            var otherAxes = axes.Except([axis]).ToArray();
 
             // The runs of a replication share their random numbers, so only the budget can change an episode's pay.
             var episodes = payments.ToLookup(

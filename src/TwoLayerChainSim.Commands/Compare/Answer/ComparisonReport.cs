@@ -178,13 +178,16 @@ internal sealed class ComparisonReport(ComparisonResult results, Func<CurveRanki
             + "For the other sizes, use sweep with a list in --devices.");
     }
 
-    /// <summary>Builds the verdict on the first task's incentives; null unless incentives are compared.</summary>
+    /// <summary>Builds the verdict on the incentives; null unless they are compared.</summary>
     private StudyAnswer? BuildCosts(IReadOnlyList<Figure> figures)
     {
-        var study = results.Find(StudyKind.Incentives);
-        return IncentiveAnswer.ListDecisions(study?.Summary ?? [], results.Legend)
-            .Zip(figures, (decision, figure) => new IncentiveAnswer(decision, results.Legend).Build(figure.Id, study!))
-            .FirstOrDefault();
+        if (results.Find(StudyKind.Incentives) is not { } study || figures.Count == 0)
+        {
+            return null;
+        }
+
+        var decision = IncentiveAnswer.Decide(study.Table, study.Summary, results.Legend);
+        return decision is null ? null : new IncentiveAnswer(decision, results.Legend).Build(figures[0].Id, study);
     }
 
     private ReportContent BuildEach(string subject, Func<StudyResult, ReportContent> build, params StudyKind[] kinds) =>

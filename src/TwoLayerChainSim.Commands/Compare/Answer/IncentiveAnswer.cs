@@ -15,22 +15,29 @@ namespace TwoLayerChainSim.Commands.Compare.Answer;
 /// <summary>The words for an <see cref="IncentiveDecision"/>: how payments change time, energy and accuracy.</summary>
 internal sealed class IncentiveAnswer(IncentiveDecision decision, Legend legend)
 {
-    /// <summary>Returns the decision of each task, with its options in the order of the legend.</summary>
-    public static IncentiveDecision[] ListDecisions(IEnumerable<SummaryRow> summary, Legend legend) =>
-        IncentiveDecision.Create(summary
+    /// <summary>Returns the decision, with its options in the order of the legend.</summary>
+    public static IncentiveDecision? Decide(MetricTable table, IEnumerable<SummaryRow> summary, Legend legend)
+    {
+        var ordered = summary
             .OrderBy(row => legend.Rank(row.Scheme))
             .ThenBy(row => row.Scheme, StringComparer.Ordinal)
             .ThenBy(row => SchemeStyle.Rank(row.GetSweptValue(IncentiveDecision.Key)))
-            .ThenBy(row => row.GetSweptValue(IncentiveDecision.Key), StringComparer.Ordinal));
+            .ThenBy(row => row.GetSweptValue(IncentiveDecision.Key), StringComparer.Ordinal);
+        return IncentiveDecision.Create(ordered, table);
+    }
 
-    /// <summary>Builds the figure of each task, and the paired differences between the incentives.</summary>
+    /// <summary>Builds the figure, and the paired differences between the incentives.</summary>
     public static ReportContent BuildDetails(MetricTable table, IEnumerable<SummaryRow> summary, Legend legend)
     {
-        var tasks = ListDecisions(summary, legend);
-        var sentences = tasks.SelectMany(task => new IncentiveAnswer(task, legend).ListDifferences(table));
+        if (Decide(table, summary, legend) is not { } decision)
+        {
+            return ReportContent.Empty;
+        }
+
+        var sentences = new IncentiveAnswer(decision, legend).ListDifferences(table);
         return ReportContent.FromDetails("incentives", sentences) with
         {
-            Figures = [.. tasks.Select(task => IncentiveFigure.Build(task, tasks.Length, legend))],
+            Figures = [IncentiveFigure.Build(decision, legend)],
         };
     }
 
@@ -107,12 +114,12 @@ internal sealed class IncentiveAnswer(IncentiveDecision decision, Legend legend)
         return doubt + RatioText.Compare(delay.End / delay.Start, ("as long", "longer", "less time"));
     }
 
-    private PointResult Collect(IncentiveOption option, StudyResult study)
+    private static PointResult Collect(IncentiveOption option, StudyResult study)
     {
         bool IsOwn(RunKey run) =>
             run.Scheme == option.Design && run.GetSweptValue(IncentiveDecision.Key) == option.Incentive;
 
-        var rows = study.Table.Rows.Where(row => row.Measurement.Task == decision.Task && IsOwn(row.Run));
+        var rows = study.Table.Rows.Where(row => IsOwn(row.Run));
         return new(study.Runs.Where(run => IsOwn(run.Key)), [.. rows]);
     }
 
@@ -162,7 +169,7 @@ internal sealed class IncentiveAnswer(IncentiveDecision decision, Legend legend)
     /// <summary>Compares, within each design, every other working incentive with the first.</summary>
     private IEnumerable<string> ListDifferences(MetricTable table) =>
         from design in decision.Options.Eligible.GroupBy(option => option.Design)
-        let rows = table.Rows.Where(row => row.Run.Scheme == design.Key && row.Measurement.Task == decision.Task)
+        let rows = table.Rows.Where(row => row.Run.Scheme == design.Key)
         let baseline = design.First()
         from option in design.Skip(1)
         let against = NameInSentence(baseline)

@@ -104,9 +104,9 @@ internal sealed class ProbeSet(RankingQuestion question, StudyRunner runner)
         var designs = MetricRanking.Collect(rows, question.Metric);
         var ranking = new Ranking(designs, MetricRanking.GetScale(question.Metric), comparisons: 1);
         var updates = results.GroupBy(run => run.Run.Scheme).ToDictionary(design => design.Key, design => design
-            .SelectMany(run => run.Measurements)
-            .Where(one => one.Metric == Metrics.Aggregated)
-            .Average(one => one.Value));
+            .SelectMany(run => TaskMetrics.SumByEpisode(
+                run.Rows().Where(row => row.Measurement.Metric == Metrics.Aggregated)))
+            .Average(row => row.Measurement.Value));
 
         // A lead over a design that has failed means nothing.
         return question.IsDelay && ranking.Contenders.Length < 2 && ranking.Designs[^1] is var last

@@ -21,7 +21,7 @@ internal sealed record IncentiveOption(string Design, string Incentive, SummaryR
     public double? FindMean(Metric metric) => Find(metric)?.Mean;
 }
 
-/// <summary>The options of one task that are worth their delay, accuracy, energy and payment.</summary>
+/// <summary>The options that are worth their delay, accuracy, energy and payment.</summary>
 internal sealed class IncentiveDecision
 {
     public const string Key = "incentive";
@@ -40,8 +40,6 @@ internal sealed class IncentiveDecision
     public Contest<IncentiveOption> Options { get; }
 
     public LearningScore Score => Options.All[0].Rows[0].Score;
-
-    public string Task => Options.All[0].Rows[0].Task;
 
     public Metric[] Objectives { get; }
 
@@ -65,24 +63,28 @@ internal sealed class IncentiveDecision
     private IEnumerable<IncentiveOption> OfFirstDesign =>
         Options.Eligible.Where(option => option.Design == Rivals.Concat(Options.Eligible).First().Design);
 
-    /// <summary>Decides for each task; for none if no device was paid and no incentives are compared.</summary>
+    /// <summary>Decides for the deployment; null if no device was paid and no incentives are compared.</summary>
     /// <param name="summary">The rows, in the order in which their options are to be listed.</param>
-    public static IncentiveDecision[] Create(IEnumerable<SummaryRow> summary)
+    /// <param name="table">The runs behind the rows.</param>
+    public static IncentiveDecision? Create(IEnumerable<SummaryRow> summary, MetricTable table)
     {
         var rows = summary.Where(row => row.Swept.All(value => value.Key is Key or RunPurpose.Column)).ToArray();
         if (!rows.Any(row => row.Metric == Metrics.Payment && (row.Estimate.Mean > 0 || row.GetSweptValue(Key) != "")))
         {
-            return [];
+            return null;
         }
 
-        var decisions =
-            from row in rows
-            group row by (row.Task, row.Scheme, Incentive: row.GetSweptValue(Key)) into same
-            let option = new IncentiveOption(same.Key.Scheme, same.Key.Incentive, [.. same])
-            where same.Key.Task.Length > 0 && option.Find(Metrics.Payment) is not null
-            group option by same.Key.Task into task
-            select new IncentiveDecision([.. task]);
-        return [.. decisions.Where(decision => decision.Objectives.Length > 1)];
+        IncentiveOption[] options =
+        [
+            .. from row in rows
+               group row by (row.Scheme, Incentive: row.GetSweptValue(Key)) into same
+               let joined = same.GroupBy(row => row.Metric).SelectMany(ofMetric => JoinTasks([.. ofMetric], table))
+               let option = new IncentiveOption(same.Key.Scheme, same.Key.Incentive, [.. joined])
+               where option.Find(Metrics.Payment) is not null
+               select option,
+        ];
+        var decision = options.Length == 0 ? null : new IncentiveDecision(options);
+        return decision?.Objectives.Length > 1 ? decision : null;
     }
 
     /// <summary>Returns whether a design ignores all attacks to show the best possible result.</summary>
@@ -90,6 +92,23 @@ internal sealed class IncentiveDecision
         SchemeCatalog.Entries.Any(entry => entry.Name == design && entry.IgnoresAttacks);
 
     public bool IsMeasured(Metric metric) => Options.All.All(option => option.Find(metric) is not null);
+
+    /// <summary>Replaces the rows of several tasks by one for the deployment.</summary>
+    /// <param name="rows">The rows of one metric of one option.</param>
+    private static SummaryRow[] JoinTasks(SummaryRow[] rows, MetricTable table)
+    {
+        var first = rows[0];
+        if (rows.All(row => row.Task == first.Task))
+        {
+            return rows;
+        }
+
+        var runs = table.GetRows(first.Metric)
+            .Where(row => row.Run.Scheme == first.Scheme && row.Run.Swept.SequenceEqual(first.Swept));
+        var values = MetricRanking.Collect(runs, first.Metric).SelectMany(design => design.Values.Values);
+        var estimate = Estimate.OfMean([.. values]).ClipToRange(first.Metric);
+        return [first with { Task = "", Episode = null, Estimate = estimate }];
+    }
 
     private static double GetCost(IncentiveOption option, Metric metric) =>
         option.FindMean(metric)!.Value * (MetricRanking.GetScale(metric).IsLessBetter ? 1 : -1);

@@ -8,12 +8,15 @@ namespace TwoLayerChainSim.Commands.Run.Answer;
 /// <summary>The words for a <see cref="PayDecision"/>: prices, frequencies, pay and the bill.</summary>
 internal sealed class PayText(PayDecision decision, ObservedPoint point)
 {
+    /// <summary>The bills of the decision are those of an average task.</summary>
+    private int Tasks => point.Settings.World.Tasks;
+
     public string DescribeBill()
     {
-        var publisher = point.Settings.World.Tasks > 1 ? "A task's publisher" : "The publisher";
+        var publisher = Tasks > 1 ? "Together, the publishers pay" : "The publisher pays";
         return decision.TrainingHz is null
             ? "Nobody is paid."
-            : $"{publisher} pays {PaymentCaveats.FormatTokens(decision.Bill)} tokens per episode.";
+            : $"{publisher} {PaymentCaveats.FormatTokens(Tasks * decision.Bill)} tokens per episode.";
     }
 
     public string Describe()
@@ -53,5 +56,6 @@ internal sealed class PayText(PayDecision decision, ObservedPoint point)
 
     private string DescribeDesignBill() => decision.DesignBill == 0
         ? string.Empty
-        : $" {point.Label}'s own rewards add {EstimateText.Significant(decision.DesignBill, digits: 3)} to that.";
+        : $" {point.Label}'s own rewards add {EstimateText.Significant(Tasks * decision.DesignBill, digits: 3)} "
+            + "to that.";
 }

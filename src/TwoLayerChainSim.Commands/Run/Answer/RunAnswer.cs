@@ -184,6 +184,7 @@ internal sealed class RunAnswer(
     /// <summary>Gives the metrics of <c>--metric</c>, or says why one is missing.</summary>
     private IEnumerable<RunTopic> ListMetrics()
     {
+        Metric[] backhaul = Amounts.Contains(Metrics.BytesTotal) ? [Metrics.BytesBetweenSites] : [];
         var amounts = Amounts.Length == 0 ? null : ResultTable.Of<Metric>(
             "answer",
             string.Empty,
@@ -192,7 +193,7 @@ internal sealed class RunAnswer(
                 new("Per episode", metric => Format(metric)),
                 new($"Per {AmountText.Period}", metric => FormatTotal(metric)),
             ],
-            Amounts);
+            Amounts.Union(backhaul));
         foreach (var some in Amounts.Chunk(AmountsPerSentence))
         {
             var each = some.Select(metric => $"{Format(metric)} of {PlainNames.NameMetric(metric)}");

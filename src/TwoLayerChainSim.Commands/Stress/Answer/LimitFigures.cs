@@ -124,7 +124,7 @@ internal sealed class LimitFigures(LimitDecision decision, Legend legend)
             from value in folder.Find(run)!.Measurements
             where value.Metric == drawn && value.Episode is not null
             group value.Value ?? 0 by value.Episode!.Value into episode
-            select ((double)episode.Key, episode.Average()));
+            select ((double)episode.Key, drawn.IsAdditive ? episode.Sum() : episode.Average()));
         var subject = question.IsOfModel ? Score.Heading : "Used";
         Curve[] curves =
         [

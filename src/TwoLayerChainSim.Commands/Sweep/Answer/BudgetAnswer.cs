@@ -75,6 +75,7 @@ internal sealed class BudgetAnswer(
     private string Describe(RunKey[] series)
     {
         RunKey[] ends = [.. series.Take(1).Union(series.TakeLast(1))];
+        var perTask = observed.Any(point => point.Settings.World.Tasks > 1) ? " per task" : string.Empty;
         var hires =
             from point in ends
             let budget = LabelBudget(point) switch
@@ -82,7 +83,7 @@ internal sealed class BudgetAnswer(
                 "own" => "the incentive's own budget",
                 var label => char.IsAsciiDigit(label[0]) ? $"a budget of {label}" : "an unlimited budget",
             }
-            select $"{budget} hires {Phrases.CountMean(grid.Collect(point, Hired)!.Mean, "device")}";
+            select $"{budget}{perTask} hires {Phrases.CountMean(grid.Collect(point, Hired)!.Mean, "device")}";
         var place = _otherAxes.Length > 0 ? $"with {swept.Labels.Describe(series[0], _otherAxes)}, " : string.Empty;
         var verdict = Phrases.Capitalise($"{place}{string.Join(", and ", hires)}.");
         if (ends.Length < 2 || ends.Any(point => grid.Collect(point, score) is null))

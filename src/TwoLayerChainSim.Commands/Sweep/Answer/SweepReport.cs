@@ -179,7 +179,7 @@ internal sealed class SweepReport(SweptGrid swept, ResultGrid grid, MetricTable 
             cells.AddMeans(name, metric, grid, hasIntervals, swept.Planned);
             if (Asked.Length > 0)
             {
-                cells.AddRates(metric, grid);
+                cells.AddDetails(metric, grid);
             }
         }
 

@@ -15,7 +15,7 @@ internal sealed record BladeFlReport(double DepositLeft, bool IsMinerMalicious)
             new Metric<EpisodeReport>(
                 "deposit_left", "token",
                 "Funds that the contract holds for later episodes, including forfeited stakes.",
-                report => (report.Own as BladeFlReport)?.DepositLeft),
+                report => (report.Own as BladeFlReport)?.DepositLeft) { IsAdditive = true },
             new Metric<EpisodeReport>(
                 "mined_by_malicious", "1", "Share of blocks that malicious clients mined.",
                 report => (report.Own as BladeFlReport)?.MaliciousBlocks)

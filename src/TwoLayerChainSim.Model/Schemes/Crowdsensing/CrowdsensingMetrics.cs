@@ -34,7 +34,7 @@ internal static class CrowdsensingMetrics
                 "payment_billed", "token", "Amount due for the round.", settlement => settlement.Billed.InTokens),
             Metrics.Payment,
             DefineForSettlement("models_delivered", "1", "Models that the leader delivered to the requestor.",
-                settlement => settlement.IsDelivered ? 1 : 0),
+                settlement => settlement.IsDelivered ? 1 : 0) with { IsAdditive = true },
             DefineForSettlement("requestor_cooperation", "1",
                 "The requestor pays in full with this probability after the leader published the model.",
                 settlement => settlement.Mix.AfterCooperation, RunSummary.Final),
@@ -61,13 +61,14 @@ internal static class CrowdsensingMetrics
                 settlement => settlement.LongRun?.Requestor ?? double.NaN, RunSummary.Final),
         ]);
 
-    /// <summary>Defines a metric that is read from an episode's crowdsensing report.</summary>
+    /// <summary>Defines a time or a count that is read from an episode's crowdsensing report.</summary>
     private static Metric<EpisodeReport> Define(
         string name, string unit, string meaning, Func<CrowdsensingReport, double> getValue,
         RunSummary summary = RunSummary.Mean) =>
         new(name, unit, meaning, report => report.Crowdsensing is { } crowdsensing ? getValue(crowdsensing) : null)
         {
             Summary = summary,
+            IsAdditive = unit != "s",
         };
 
     /// <summary>
@@ -79,5 +80,6 @@ internal static class CrowdsensingMetrics
         new(name, unit, meaning, report => report.Crowdsensing?.Settlement is { } settled ? getValue(settled) : null)
         {
             Summary = summary,
+            IsAdditive = unit == "token",
         };
 }

@@ -13,7 +13,7 @@ internal static class DeviceMetrics
         .. DefineGroup("honest", report => report.Devices?.Honest),
         .. DefineGroup("malicious", report => report.Devices?.Malicious),
         new("utility_publisher", "token", "Worth of the used updates less their cost, as the incentive defines both.",
-            report => report.Devices?.PublisherUtility) { HasMean = true },
+            report => report.Devices?.PublisherUtility) { HasMean = true, IsAdditive = true },
         PaymentRatio,
     ];
 

@@ -22,6 +22,9 @@ public record Metric(string Name, string Unit, string Meaning) : ICatalogueEntry
     public bool IsShare { get; init; }
 
     internal virtual RunSummary Summary { get; init; }
+
+    /// <summary>True for an amount, of which a deployment has the sum over its tasks, not their mean.</summary>
+    internal bool IsAdditive { get; init; }
 }
 
 /// <summary>A metric together with the function that computes it from a report.</summary>

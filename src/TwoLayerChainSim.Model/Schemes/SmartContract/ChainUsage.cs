@@ -97,7 +97,11 @@ internal sealed class ChainUsage(Episode episode, SmartContractOptions options)
     public Report Summarise() => new(_gas, _blocks, _totalLatency.TotalSeconds / _included);
 
     private static Metric<EpisodeReport> Define(string name, string unit, string meaning, Func<Report, double> get) =>
-        new(name, unit, meaning, report => report.Own is Report own ? get(own) : null) { HasMean = true };
+        new(name, unit, meaning, report => report.Own is Report own ? get(own) : null)
+        {
+            HasMean = true,
+            IsAdditive = unit != "s",
+        };
 
     private void AddToLedger(int senderNode, long sizeBits)
     {

@@ -80,15 +80,21 @@ public class ParetoFigureTests
     }
 
     [Fact]
-    public void Every_task_has_a_figure_of_its_own()
+    public void Several_tasks_have_one_figure_with_their_mean_delay_and_total_energy()
     {
-        var figures = Draw(
-            [
-                .. Rows("two-layer", "", 3, 0.9, 4, 0.1),
-                .. Rows("two-layer", "", 3, 0.9, 4, 0.1).Select(row => row with { Task = "1" }),
-            ]);
+        Measurement[] measurements =
+        [
+            new(Metrics.Completed, 1),
+            new(Metrics.Delay, 2, Task: "0"), new(Metrics.Delay, 4, Task: "1"),
+            new(Metrics.Energy, 3, Task: "0"), new(Metrics.Energy, 5, Task: "1"), new(Metrics.Energy, 8),
+            new(Metrics.Payment, 1, Task: "0"), new(Metrics.Payment, 1, Task: "1"), new(Metrics.Payment, 2),
+        ];
+        var run = new RunKey("study", "two-layer", [], replication: 0, seed: 1);
+        var table = new MetricTable([], measurements.Select(measurement => new MetricRow(run, measurement)));
 
-        Assert.Equal(["pareto-task-0", "pareto-task-1"], figures.Select(figure => figure.Id));
+        var figures = IncentiveAnswer.BuildDetails(table, Summary.Compute(table), Legend.OfSchemes).Figures;
+
+        Assert.Equal([3, 8, 2], Assert.Single(Assert.Single(figures).Curves).Points.Select(point => point.Y));
     }
 
     [Fact]
@@ -168,7 +174,7 @@ public class ParetoFigureTests
 
         var figure = Assert.Single(Draw(rows));
 
-        Assert.Equal("none", Assert.Single(IncentiveDecision.Create(rows)[0].Front).Incentive);
+        Assert.Equal("none", Assert.Single(IncentiveDecision.Create(rows, new MetricTable([], []))!.Front).Incentive);
         Assert.Equal("none", Assert.Single(figure.Curves, point => figure.IsNotDominated(point, All)).Incentive);
     }
 

@@ -95,18 +95,21 @@ public class AmountTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         var perSecond = Enumerable.Range(0, 8)
             .Sum(task => reply.Measure("storage", ("task", $"{task}")) / reply.Measure("delay", ("task", $"{task}")));
-        var perDay = Regex.Match(reply.Text, @"storage is (\d+) GB\. Storage covers all tasks").Groups[1].Value;
+        var perDay = Regex.Match(reply.Text, @"storage is (\d+) GB\.").Groups[1].Value;
         Assert.Equal(1, 1e9 * CsvNumbers.TryParse(perDay)!.Value / (perSecond * TimeSpan.SecondsPerDay), 0.1);
     }
 
     [Fact]
-    public void The_traffic_for_the_largest_model_is_that_of_its_task()
+    public void The_traffic_of_unequal_tasks_covers_all_of_them_during_an_episode_of_the_slowest()
     {
         var reply = AskWithTasks("--devices 16 --tasks 2 --model-size 400kB,4MB --metric traffic");
 
         var megabytes = Regex.Match(reply.Text, @"For the largest model \(4 MB\): FLchain needs (\d+) MB").Groups[1];
-        var expected = reply.Measure("bytes_total", ("task", "1"));
-        Assert.Equal(1, 1e6 * CsvNumbers.TryParse(megabytes.Value)!.Value / expected, tolerance: 0.01);
+        double Measure(string metric, int task) => reply.Measure(metric, ("task", $"{task}"));
+        var pace = Measure("delay", task: 1) / Measure("delay", task: 0);
+        var expected = Measure("bytes_total", task: 1) + (pace * Measure("bytes_total", task: 0));
+        Assert.Equal(1, 1e6 * CsvNumbers.TryParse(megabytes.Value)!.Value / expected, tolerance: 0.05);
+        Assert.Contains("Amounts cover all tasks during one episode of the slowest.", reply.Text);
     }
 
     [Fact]

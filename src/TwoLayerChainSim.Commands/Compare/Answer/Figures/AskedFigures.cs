@@ -19,7 +19,7 @@ internal sealed class AskedFigures(Metric metric, Legend legend)
         return figures.Length == 0 && results.Trained is { } trained ? DrawBars(trained) : figures;
     }
 
-    /// <summary>Draws a run by episode, one figure per task. A metric of the whole run is a bar.</summary>
+    /// <summary>Draws a run by episode, one figure per task of the rows. A whole run's metric is a bar.</summary>
     public Figure[] Draw(PointResult run, IReadOnlyList<SummaryRow> summary)
     {
         var labels = ComparisonFigures.Accuracy with

@@ -21,8 +21,8 @@ internal static class IncentiveFigure
         (DeviceMetrics.PaymentRatio, "Payment per cost of honest work"),
     ];
 
-    /// <summary>Builds the figure of one task.</summary>
-    public static Figure Build(IncentiveDecision decision, int taskCount, Legend legend)
+    /// <summary>Builds the figure.</summary>
+    public static Figure Build(IncentiveDecision decision, Legend legend)
     {
         var measured = Quantities.Where(one => decision.IsMeasured(one.Metric))
             .Where(one => one.Metric != DeviceMetrics.PaymentRatio || decision.Objectives.Contains(one.Metric))
@@ -41,9 +41,8 @@ internal static class IncentiveFigure
         ];
         return new Figure
         {
-            Id = taskCount == 1 ? "pareto" : $"pareto-task-{decision.Task}",
-            Title = $"Delay, {decision.Score.Name}, energy and payment"
-                + (taskCount == 1 ? string.Empty : $", task {decision.Task}"),
+            Id = "pareto",
+            Title = $"Delay, {decision.Score.Name}, energy and payment",
 
             Description =
                 "Each point is a design under an incentive: mean over the replications with a cross of 95 % confidence "

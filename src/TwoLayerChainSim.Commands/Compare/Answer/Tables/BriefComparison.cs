@@ -58,9 +58,13 @@ internal sealed class BriefComparison(ComparisonResult results, Metric[] chosen)
         ];
         var rates = chosen.Select(AmountRate.Find).OfType<AmountRate>().Where(rate => !rate.IsShareOfTotal)
             .Select(rate => new Column<string>(rate.Heading, id => rate.Format(point, id) ?? CurveTable.Missing));
-        var optional = asked.Length > 0
-            ? [.. rates]
-            : CreateColumn(ComparisonTable.BetweenSites, point, Metrics.BytesBetweenSites);
+        var showsBackhaul = asked.Length == 0 || (chosen.Contains(Metrics.BytesTotal)
+            && !chosen.Contains(Metrics.BytesBetweenSites));
+        Column<string>[] optional =
+        [
+            .. showsBackhaul ? CreateColumn(ComparisonTable.BetweenSites, point, Metrics.BytesBetweenSites) : [],
+            .. rates,
+        ];
         var table = ResultTable.Of<string>(
             "brief", title: string.Empty, [.. main.Concat(optional).DistinctBy(column => column.Name)], rows);
         return table with { OptionalColumns = optional.Length, ListsAskedValues = true };

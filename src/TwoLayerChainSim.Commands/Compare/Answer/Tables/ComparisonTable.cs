@@ -14,7 +14,7 @@ namespace TwoLayerChainSim.Commands.Compare.Answer.Tables;
 internal sealed class ComparisonTable(ComparisonResult results, RankedPoint verdict, Metric[] chosen)
 {
     public const string Receivers = "Receivers per update";
-    public const string BetweenSites = "Traffic between sites";
+    public const string BetweenSites = GridTable.BetweenSites;
     public const string EpisodeTime = "Time per episode";
 
     private const string Consensus = "Share of consensus";
@@ -87,7 +87,7 @@ internal sealed class ComparisonTable(ComparisonResult results, RankedPoint verd
         foreach (var metric in chosen.Except([Score.Metric]))
         {
             table.AddMeans(PlainNames.NameMetric(metric), metric, Measuring(metric), hasIntervals: true);
-            table.AddRates(metric, grid);
+            table.AddDetails(metric, grid);
         }
 
         var attackers = ComparisonGrids.Attackers;
@@ -179,12 +179,8 @@ internal sealed class ComparisonTable(ComparisonResult results, RankedPoint verd
     private IEnumerable<(string, Func<string, string?>)> ListOptionalColumns()
     {
         yield return (Consensus, id => FormatConsensus(_point, id));
-        if (_isCity || HasTable)
-        {
-            yield break;
-        }
-
-        if (results.Settings.HasDesigns)
+        var isPlain = !_isCity && !HasTable;
+        if (!_isCity && (chosen.Contains(Metrics.BytesTotal) || (isPlain && results.Settings.HasDesigns)))
         {
             yield return (BetweenSites,
                 id => Format(_point.FindMean(id, Metrics.BytesBetweenSites), "B", digits: 2));
@@ -192,7 +188,10 @@ internal sealed class ComparisonTable(ComparisonResult results, RankedPoint verd
                 id => Format(TrafficMetrics.WithinSites.Sum(metric => _point.FindMean(id, metric)), "B", digits: 2));
         }
 
-        yield return (Receivers, id => FormatExposure(_point, id));
+        if (isPlain)
+        {
+            yield return (Receivers, id => FormatExposure(_point, id));
+        }
     }
 
     private string? FormatConsensus(PointResult point, string id)

@@ -5,12 +5,18 @@ using TwoLayerChainSim.Model.World.Backbone;
 namespace TwoLayerChainSim.Model.Schemes.Chains.Loads;
 
 /// <summary>The measurement of a run's <see cref="NetworkLoads"/>.</summary>
-/// <remarks>The amounts are those of all tasks together, per episode of the task that has finished fewest.</remarks>
+/// <remarks>
+/// The amounts are those of all tasks together. Of equal tasks they cover one episode each, so that they are the sums
+/// of the tasks' metrics. Of unequal tasks they cover the time of one episode of the slowest.
+/// </remarks>
 /// <param name="tasks">The number of concurrent tasks.</param>
 internal sealed class NetworkLoadMeter(SimulatedWorld world, int tasks, bool hasLedger)
 {
     /// <summary>A program may run only some of a world's tasks, so their indices need not start at 0.</summary>
     private readonly Dictionary<int, int> _episodesByTask = [];
+
+    /// <summary>The episodes of each task that the amounts cover.</summary>
+    private readonly Dictionary<int, double> _coveredByTask = [];
     private readonly double[] _storedBits = new double[world.Options.MecNodes];
 
     /// <summary>The end of the latest measured episode. The clock runs on after it, until all timers expire.</summary>
@@ -33,7 +39,15 @@ internal sealed class NetworkLoadMeter(SimulatedWorld world, int tasks, bool has
 
     private int Rounds => _episodesByTask.Count < tasks ? 0 : _episodesByTask.Values.Min();
 
-    private int Episodes => Math.Max(1, Rounds);
+    private bool HasUnequalTasks => world.Options.Load.HasUnequalTasks;
+
+    /// <summary>The traffic of the covered episodes. Utilisation ends with the time in which all tasks ran.</summary>
+    private BackboneTraffic Amounts => HasUnequalTasks ? Traffic : world.Backbone.Traffic;
+
+    private double Episodes => Math.Max(1, HasUnequalTasks ? Rounds : _coveredByTask.Values.Sum() / tasks);
+
+    /// <summary>Returns how many episodes of a task the amounts of one episode of the deployment cover.</summary>
+    public double GetPace(int task) => HasUnequalTasks ? _coveredByTask.GetValueOrDefault(task) / Episodes : 1;
 
     /// <summary>Ends the measurement of concurrent tasks if the slowest has just finished an episode.</summary>
     public void StopAtEndOfRound()
@@ -57,7 +71,8 @@ internal sealed class NetworkLoadMeter(SimulatedWorld world, int tasks, bool has
         }
 
         // An episode that outlasts the measurement counts in proportion to its time until then.
-        var share = end > _seconds ? Math.Max(0, _seconds - start) / (end - start) : 1;
+        var share = HasUnequalTasks && end > _seconds ? ComputeShareUntilEnd(start, end) : 1;
+        _coveredByTask[episode.Task.Index] = _coveredByTask.GetValueOrDefault(episode.Task.Index) + share;
         foreach (var (site, bits) in episode.Traffic.Storage.BitsBySite)
         {
             _storedBits[site] += episode.IsMissedBy(site) ? 0 : share * bits;
@@ -78,7 +93,9 @@ internal sealed class NetworkLoadMeter(SimulatedWorld world, int tasks, bool has
                 sendingSeconds[link.From] += forward / GetPortRate(link, link.From);
                 sendingSeconds[link.To] += backward / GetPortRate(link, link.To);
                 var busy = ToShare(Math.Max(forward / link.GetRate(link.From), backward / link.GetRate(link.To)));
-                links.Add(new LinkLoad(index, ToBytesPerEpisode(forward), ToBytesPerEpisode(backward), busy));
+                var forwardBytes = ToBytesPerEpisode(Amounts.GetLinkBits(index, link.From));
+                var backwardBytes = ToBytesPerEpisode(Amounts.GetLinkBits(index, link.To));
+                links.Add(new LinkLoad(index, forwardBytes, backwardBytes, busy));
             }
         }
 
@@ -102,8 +119,8 @@ internal sealed class NetworkLoadMeter(SimulatedWorld world, int tasks, bool has
                 cell.Id,
                 node,
                 Devices: topology.DevicesOf(cell.Id).Count(device => topology.Devices[device].SybilOwner is null),
-                SentBytes: ToBytesPerEpisode(Traffic.GetSentBits(node)) / sitesByNode[node],
-                ReceivedBytes: ToBytesPerEpisode(Traffic.GetReceivedBits(node)) / sitesByNode[node],
+                SentBytes: ToBytesPerEpisode(Amounts.GetSentBits(node)) / sitesByNode[node],
+                ReceivedBytes: ToBytesPerEpisode(Amounts.GetReceivedBits(node)) / sitesByNode[node],
                 StorageBytes: hasLedger ? _storedBits[cell.Id] / 8 / Episodes : null,
                 PortBusyShare: hasSharedPorts ? ToShare(sendingSeconds[node]) : null);
         }
@@ -112,6 +129,10 @@ internal sealed class NetworkLoadMeter(SimulatedWorld world, int tasks, bool has
     /// <summary>Returns the rate at which a shared port sends to a link. Flows use several links at once.</summary>
     private double GetPortRate(BackboneLink link, int node) =>
         world.Backbone is { Flows: not null, SharesPorts: true } ? world.Backbone.PortRates[node] : link.GetRate(node);
+
+    private double ComputeShareUntilEnd(double start, double end) => start < _seconds
+        ? (_seconds - start) / (end - start)
+        : 0;
 
     private double ToBytesPerEpisode(long bits) => bits / 8.0 / Episodes;
 

@@ -33,6 +33,7 @@ internal static class CollectionMetrics
         new("devices_dropped_out", "1", "Selected devices that dropped out.", report => report.Collection?.DroppedOut)
         {
             HasMean = true,
+            IsAdditive = true,
         },
         Abandoned,
         .. UsedBySpeed,

@@ -12,7 +12,7 @@ internal static class PrivacyMetrics
 
     public static Metric<EpisodeReport> GroupsLost { get; } = Define(
         "groups_lost", "Groups of secure aggregation in which too few devices remained to unmask the sum.",
-        report => report.Masking?.GroupsLost);
+        report => report.Masking?.GroupsLost, isAdditive: true);
 
     public static Metric<EpisodeReport> SmallestSum { get; } = Define(
         "smallest_sum", "Fewest honest devices in an unmasked sum that has any.",
@@ -20,7 +20,7 @@ internal static class PrivacyMetrics
 
     public static Metric<EpisodeReport> ValuesClipped { get; } = Define(
         "values_clipped", "Values in honest updates that secure aggregation cut to its limit.",
-        report => report.Masking?.ValuesClipped);
+        report => report.Masking?.ValuesClipped, isAdditive: true);
 
     public static Metric<EpisodeReport> LargestChange { get; } = Define(
         "largest_change", "Largest absolute value in an honest update before secure aggregation clips it.",
@@ -39,6 +39,7 @@ internal static class PrivacyMetrics
     public static ImmutableArray<Metric<EpisodeReport>> All { get; } =
         [SeenByDevices, SeenByNodes, GroupsLost, SmallestSum, ValuesClipped, LargestChange, LabelLeak, LabelLeakBlind];
 
-    private static Metric<EpisodeReport> Define(string name, string meaning, Func<EpisodeReport, double?> getValue) =>
-        new(name, "1", meaning, getValue) { HasMean = true };
+    private static Metric<EpisodeReport> Define(
+        string name, string meaning, Func<EpisodeReport, double?> getValue, bool isAdditive = false) =>
+        new(name, "1", meaning, getValue) { HasMean = true, IsAdditive = isAdditive };
 }

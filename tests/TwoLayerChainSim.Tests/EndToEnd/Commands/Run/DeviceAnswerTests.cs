@@ -24,13 +24,14 @@ public class DeviceAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         var run = Ask($"run {Game} {Skew} {options}");
         var workers = run.Devices.Where(row => row["selected"] == "1").ToArray();
-        var bill = Sum(run.Devices, "payment") / (2 * 4 * tasks);
+        var bill = Sum(run.Devices, "payment") / (2 * 4);
+        var publishers = tasks > 1 ? "the publishers pay" : "publisher pays";
 
         Assert.Contains(
             $"Under the Stackelberg game, devices train at {FormatRange(workers, "frequency_hz", 1e9)} GHz for "
             + $"{FormatRange(workers, "training_price")} tokens a minute, and earn "
             + $"{FormatRange(workers.Where(row => row["update"] == "used"), "payment")} tokens", run.Text);
-        Assert.Contains($"publisher pays {EstimateText.Significant(bill, 3)} tokens", run.Text);
+        Assert.Contains($"{publishers} {EstimateText.Significant(bill, 3)} tokens", run.Text);
         Assert.Contains("An episode of", run.Text);
         Assert.DoesNotContain("work is equal", run.Text);
         Assert.All(workers.Where(row => row["replication"] == "0").GroupBy(row => row["device"]), device =>
